@@ -86,7 +86,7 @@ std::string asked_which(const std::string& what) {
 class founding {
 public:
     founding(hall::hall& rooms, const serve_options& with)
-        : rooms_(rooms), edited_(with.edited), known_(with.data, with.log != "memory") {}
+        : rooms_(rooms), edited_(with.edited), known_(with.data, with.log == "sqlite") {}
 
     int found(const std::string& path) {
         const auto text = read_file(path);

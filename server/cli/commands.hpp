@@ -9,15 +9,21 @@
 
 namespace sawt::cli {
 
-struct serve_options {
+// Where the workshops are kept.
+struct log_options {
+    std::string data = "./sawt-data";  // of a node: its keys alone
+    std::string log = "sqlite";        // or "memory", or the address of a database
+    bool one_copy = false;
+};
+
+struct serve_options : log_options {
     std::vector<std::string> agendas;
     std::string edited;  // of a file that is other than its workshop: "keep" or "new"; "" asks
     std::string listen = "0.0.0.0:8080";
-    std::string data = "./sawt-data";
     std::string tls_certificate;
     std::string tls_key;
-    std::string log = "sqlite";  // or "memory"
-    unsigned threads = 0;        // 0: one a core
+    bool no_keys = false;  // are printed
+    unsigned threads = 0;  // 0: one a core
     int phone_tallies = 3;
     std::uint32_t messages_in_10_s = 200;
     std::string public_url;
@@ -29,30 +35,33 @@ struct serve_options {
 
 int serve(const serve_options& with);
 
+struct keys_options : log_options {
+    std::string public_url;  // "" gives the addresses from their path on
+};
+
+int print_keys(const keys_options& with);
+
 int count(const std::vector<std::string>& case_files);
 
-struct export_options {
+struct export_options : log_options {
     std::string code;
     std::string format = "jsonl";
     std::string language;  // of the report and the sheets; "" for the first of the workshop's
-    std::string data = "./sawt-data";
-    std::string to;  // "" for standard output
+    std::string to;        // "" for standard output
 };
 
 int write_export(const export_options& with);
 
-struct backup_options {
-    std::string to;  // a folder that is not there yet
-    std::string data = "./sawt-data";
+struct backup_options : log_options {
+    std::string to;  // a folder that is not there yet, or a database without a log
 };
 
 int back_up(const backup_options& with);
 
-struct take_out_options {
+struct take_out_options : log_options {
     std::string code;
     std::string to;     // a file that is not there yet
     std::string again;  // the code once more, where nobody can be asked
-    std::string data = "./sawt-data";
 };
 
 int take_out(const take_out_options& with);

@@ -1,11 +1,11 @@
 #include "server/cli/commands.hpp"
 #include "server/cli/kept_keys.hpp"
+#include "server/cli/kept_log.hpp"
 #include "server/cli/taken_home.hpp"
 #include "server/cli/terminal.hpp"
 
 #include "server/hall/downloads.hpp"
 #include "server/log/advice.hpp"
-#include "server/log/sqlite_log.hpp"
 #include "server/net/body_file.hpp"
 
 #include <sawt/checkpoint.hpp>
@@ -57,7 +57,7 @@ int write_export(const export_options& with) {
         return fail(2, "a terminal cannot show " + with.format + "; name a file for it with -o");
     if (!with.to.empty())
         if (const auto why = why_not_there(with.to, with.data)) return fail(2, *why);
-    auto opened = log::open_sqlite_log(with.data, log::access::read_only);
+    auto opened = open_log(with, log::access::read_only);
     if (const auto* why = std::get_if<log::open_problem>(&opened)) return fail(2, why->text);
     const auto& from = *std::get<std::unique_ptr<log::event_log>>(opened);
     const auto records = from.workshops();
@@ -67,7 +67,7 @@ int write_export(const export_options& with) {
         std::string codes;
         for (const log::workshop_record& one : *records) codes.append(codes.empty() ? "" : ", ").append(one.code);
         return fail(2,
-            "there is no workshop " + with.code + " in " + with.data +
+            "there is no workshop " + with.code + " in " + place_of(with) +
                 (codes.empty() ? "; it holds none" : "; it holds " + codes));
     }
     std::optional<note_signer> signer;

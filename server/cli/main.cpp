@@ -1,5 +1,6 @@
 #include "server/cli/commands.hpp"
 #include "server/cli/terminal.hpp"
+#include "server/log/postgres_log.hpp"
 
 #include <sawt/languages.hpp>
 
@@ -41,6 +42,33 @@ void take_from_process_list(int argc, char** argv, std::string_view secret) {
     }
 }
 
+// --public-url is SAWT_PUBLIC_URL there.
+void also_from_environment(CLI::Option* option) {
+    std::string name = "SAWT_" + option->get_lnames().front();
+    for (char& letter : name) letter = letter == '-' ? '_' : static_cast<char>(std::toupper(letter));
+    option->envname(name);
+}
+
+void add_log_options(CLI::App& command, log_options& into) {
+    const bool serves = command.get_name() == "serve";
+    const auto is_known = [serves](const std::string& said) -> std::string {
+        if (said == "sqlite" || log::is_database(said) || (serves && said == "memory")) return {};
+        return serves ? "takes sqlite, memory or postgres://…" : "takes sqlite or postgres://…";
+    };
+    also_from_environment(command.add_option("--data", into.data, "Folder that keeps the workshops, or a node's keys")
+                              ->capture_default_str());
+    also_from_environment(
+        command
+            .add_option("--log", into.log,
+                std::string(
+                    "sqlite: in the data folder; postgres://USER@HOST,HOST,HOST/DATABASE: shared by many nodes") +
+                    (serves ? "; memory keeps nothing, for rehearsals" : ""))
+            ->check(is_known)
+            ->capture_default_str());
+    also_from_environment(
+        command.add_flag("--one-copy", into.one_copy, "A database without a synchronous standby will do"));
+}
+
 }  // namespace
 
 }  // namespace sawt::cli
@@ -51,7 +79,10 @@ int main(int argc, char** argv) {
     if (sodium_init() < 0) return fail(1, "the system gives no random numbers");
 
     CLI::App app{"Sawt: a room of people votes, and the strategy it agrees on can be proven.", "sawt"};
-    app.set_version_flag("--version", "sawt " SAWT_VERSION);
+    app.set_version_flag("--version",
+        "sawt " SAWT_VERSION "\nreads agendas and messages of version 1, data folders up to format " +
+            std::to_string(sawt::log::sqlite_format) + ", databases up to format " +
+            std::to_string(sawt::log::postgres_format));
     app.require_subcommand(1);
     int status = 0;
 
@@ -65,16 +96,12 @@ int main(int argc, char** argv) {
         ->check(CLI::IsMember({"keep", "new"}));
     serving->add_option("--listen", served.listen, "Where to listen, HOST:PORT (port 0: any free one)")
         ->capture_default_str();
-    serving->add_option("--data", served.data, "Folder that keeps the workshops")->capture_default_str();
+    add_log_options(*serving, served);
     serving->add_option("--tls-cert", served.tls_certificate, "Certificate chain (PEM) for https");
     serving->add_option("--tls-key", served.tls_key, "Private key (PEM) for https");
     serving->add_option("--threads", served.threads, "Number of threads (default: one for each core)")
         ->check(CLI::Range(1, 256));
-    serving
-        ->add_option(
-            "--log", served.log, "sqlite keeps every ballot in the data folder; memory keeps nothing, for rehearsals")
-        ->check(CLI::IsMember({"sqlite", "memory"}))
-        ->capture_default_str();
+    serving->add_flag("--no-keys", served.no_keys, "Print no keys, as a service should not; `sawt keys` tells them");
     serving
         ->add_option("--phone-tallies", served.phone_tallies,
             "How often a second live results reach the phones; the stage always gets ten")
@@ -89,14 +116,22 @@ int main(int argc, char** argv) {
         "--public-url", served.public_url, "The address that phones are told, such as https://vote.example.org");
     serving->add_option(
         "--wifi-name", served.wifi_name, "Name of the hall's Wi-Fi, shown as a QR picture on the stage");
-    serving->add_option("--wifi-password", served.wifi_password, "Its password")->envname("SAWT_WIFI_PASSWORD");
+    serving->add_option("--wifi-password", served.wifi_password, "Its password");
     serving->add_option("--wifi-password-file", served.wifi_password_file, "A file that holds its password");
     serving->add_option("--retry", served.retry,
         "A workshop that is left out since a fault ended the program while it was at it: open it again");
+    for (CLI::Option* one : serving->get_options())
+        if (one != serving->get_help_ptr() && one->nonpositional()) also_from_environment(one);
     serving->callback([&] {
         take_from_process_list(argc, argv, served.wifi_password);
         status = serve(served);
     });
+
+    keys_options asked_keys;
+    CLI::App* telling = app.add_subcommand("keys", "Print the addresses of all workshops, with their keys");
+    add_log_options(*telling, asked_keys);
+    also_from_environment(telling->add_option("--public-url", asked_keys.public_url, "What the addresses begin with"));
+    telling->callback([&] { status = print_keys(asked_keys); });
 
     std::vector<std::string> case_files;
     CLI::App* counting =
@@ -117,15 +152,16 @@ int main(int argc, char** argv) {
         ->add_option(
             "--lang", exported.language, "Language of the report and the sheets (default: the workshop's first)")
         ->check(CLI::IsMember(sawt::language_codes()));
-    exporting->add_option("--data", exported.data, "Folder that keeps the workshops")->capture_default_str();
+    add_log_options(*exporting, exported);
     exporting->add_option("-o,--output", exported.to, "File to write (default: standard output)");
     exporting->callback([&] { status = write_export(exported); });
 
     backup_options backed_up;
-    CLI::App* backing_up = app.add_subcommand(
-        "backup", "Copy the data folder, also while a server runs on it, into one from which a server can be started");
-    backing_up->add_option("FOLDER", backed_up.to, "The folder to make")->required();
-    backing_up->add_option("--data", backed_up.data, "Folder that keeps the workshops")->capture_default_str();
+    CLI::App* backing_up = app.add_subcommand("backup",
+        "Copy all workshops, also while people vote, into a folder or a database from which a server can be started");
+    backing_up->add_option("TO", backed_up.to, "The folder to make, or postgres://… of a database without a log")
+        ->required();
+    add_log_options(*backing_up, backed_up);
     backing_up->callback([&] { status = back_up(backed_up); });
 
     take_out_options taken;
@@ -134,7 +170,7 @@ int main(int argc, char** argv) {
     taking->add_option("CODE", taken.code, "The workshop's six digits")->required();
     taking->add_option("-o,--output", taken.to, "The file to make of its log")->required();
     taking->add_option("--again", taken.again, "The six digits once more, where nobody can be asked for them");
-    taking->add_option("--data", taken.data, "Folder that keeps the workshops")->capture_default_str();
+    add_log_options(*taking, taken);
     taking->callback([&] { status = take_out(taken); });
 
     verify_options verified;

@@ -3,14 +3,14 @@
 #include "server/cli/entrances.hpp"
 #include "server/cli/fault_watch.hpp"
 #include "server/cli/kept_keys.hpp"
+#include "server/cli/kept_log.hpp"
+#include "server/cli/keys.hpp"
 #include "server/cli/terminal.hpp"
 
-#include "server/hall/api.hpp"
 #include "server/hall/hall.hpp"
-#include "server/log/sqlite_log.hpp"
+#include "server/hall/porch.hpp"
 #include "server/net/http_head.hpp"
 #include "server/net/http_server.hpp"
-#include "server/net/websocket.hpp"
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
@@ -20,6 +20,7 @@
 
 #include <pthread.h>
 #include <sys/resource.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <csignal>
@@ -36,36 +37,30 @@ namespace {
 
 namespace asio = boost::asio;
 
-constexpr int goodbye_within_s = 3;
+constexpr int goodbye_within_s = 3, end_within_s = 8;
 
-nlohmann::json ready_line(const std::string& listening, const std::string& base, const std::string& admin_key,
-    const std::vector<std::shared_ptr<hall::room_host>>& rooms) {
+nlohmann::json keys_of(const std::string& admin_key, const std::vector<std::shared_ptr<hall::room_host>>& rooms) {
     auto workshops = nlohmann::json::array();
     for (const auto& host : rooms) {
         const core::workshop_keys keys = host->identities()->keys();
-        workshops.push_back(
-            {{"code", host->code()}, {"title", to_json(host->plan().title)}, {"log_key", to_text(host->signer().key())},
-                {"keys", {{"facilitator", keys.facilitator}, {"stage", keys.stage}, {"organiser", keys.organiser}}}});
+        workshops.push_back({{"code", host->code()}, {"title", to_json(host->named().title)},
+            {"log_key", to_text(host->signer().key())},
+            {"keys", {{"facilitator", keys.facilitator}, {"stage", keys.stage}, {"organiser", keys.organiser}}}});
     }
-    return {{"listen", listening}, {"url", base}, {"admin_key", admin_key}, {"workshops", std::move(workshops)}};
+    return {{"admin_key", admin_key}, {"workshops", std::move(workshops)}};
 }
 
 void print_sheet(
     const std::string& base, const std::string& admin_key, const std::vector<std::shared_ptr<hall::room_host>>& rooms) {
     for (const auto& host : rooms) {
         const hall::addresses pages = hall::addresses_of(base, host->code(), host->identities()->keys());
-        for (const auto& [language, title] : host->plan().title.by_language) std::cout << "\n  " << one_line(title);
-        std::cout << (host->plan().sample ? "  [تجريبي / sample]" : "") << "\n\n" << std::flush;
+        const auto named = host->named();
+        for (const auto& [language, title] : named.title.by_language) std::cout << "\n  " << one_line(title);
+        std::cout << (named.sample ? "  [تجريبي / sample]" : "") << "\n\n" << std::flush;
         terminal::unguarded() << hall::qr_for_terminal(pages.phone) << std::flush;
-        std::cout << "\n"
-                  << "  code     " << host->code() << "\n"
-                  << "  phones   " << pages.phone << "\n"
-                  << "  stage    " << pages.stage << "\n"
-                  << "  desk     " << pages.desk << "\n"
-                  << "  records  " << pages.records << "\n"
-                  << "  log key  " << to_text(host->signer().key()) << "\n";
+        print_addresses(base, host->code(), host->identities()->keys(), host->signer());
     }
-    std::cout << "\n  all workshops, and a new one:  " << base << "/desk#key=" << admin_key << "\n\n";
+    print_admin_address(base, admin_key);
 }
 
 // Each phone is a descriptor, and many systems give a program 1,024 of them until it asks for what it may have. Some
@@ -86,13 +81,30 @@ std::size_t take_all_descriptors() {
     return static_cast<std::size_t>(std::min<rlim_t>(left, connections_max));
 }
 
-std::variant<std::unique_ptr<log::event_log>, log::open_problem> open_log(const serve_options& with) {
-    if (with.log != "memory") return log::open_sqlite_log(with.data, log::access::write);
-    spdlog::warn("nothing is kept of what happens now: --log memory is for rehearsals");
-    std::error_code failed;
-    std::filesystem::create_directories(
-        with.data, failed);  // of the keys; who cannot write there is told when they are made
-    return log::make_memory_log();
+// Whatever the log does. All that was acknowledged is kept already, and nothing else is promised.
+void end_within(unsigned seconds, int status) {
+    static std::atomic<int> ends_with;
+    ends_with = status;
+    std::signal(SIGALRM, [](int) {
+        constexpr std::string_view text =
+            "sawt: not waiting any longer for the log; all that was acknowledged is in it\n";
+        [[maybe_unused]] const auto written = ::write(STDERR_FILENO, text.data(), text.size());
+        ::_exit(ends_with);
+    });
+    ::alarm(seconds);
+}
+
+void renew_at(asio::signal_set& hangup, net::http_server& server, const net::tls_files& tls) {
+    hangup.async_wait([&](const boost::system::error_code& failed, int) {
+        if (failed) return;
+        if (tls.certificate.empty())
+            spdlog::info("there is no certificate to read anew");
+        else if (const auto why = server.renew(tls))
+            spdlog::error("the old certificate stays: {}", why->text);
+        else
+            spdlog::info("the certificate was read anew");
+        renew_at(hangup, server, tls);
+    });
 }
 
 // What goes wrong in a room ends in its room_host. Anything else ends the one connection or request that it was of.
@@ -108,7 +120,47 @@ void keep_running(asio::io_context& core) {
     }
 }
 
+// A thread for each core, until this ends.
+class running_cores {
+public:
+    explicit running_cores(const std::vector<asio::io_context*>& cores) : cores_(cores) {
+        for (asio::io_context* core : cores) {
+            kept_busy_.push_back(asio::make_work_guard(*core));
+            workers_.emplace_back([core, name = "sawt core " + std::to_string(workers_.size())] {
+                ::pthread_setname_np(::pthread_self(), name.substr(0, 15).c_str());  // for who looks with top
+                keep_running(*core);
+            });
+        }
+    }
+
+    ~running_cores() {
+        kept_busy_.clear();
+        for (asio::io_context* core : cores_) core->stop();
+        for (std::thread& worker : workers_) worker.join();
+        // What the cores had not come to is done here: an answer by HTTP may be among it, and nothing may be left that
+        // holds on to another core.
+        for (std::size_t done = 1, rounds = 0; done > 0 && rounds < 100; ++rounds) {
+            done = 0;
+            for (asio::io_context* core : cores_) {
+                core->restart();
+                done += core->poll();
+            }
+        }
+    }
+
+private:
+    const std::vector<asio::io_context*>& cores_;
+    std::vector<asio::executor_work_guard<asio::io_context::executor_type>> kept_busy_;
+    std::vector<std::thread> workers_;
+};
+
 bool sound_options(const serve_options& with) {
+    // What is sealed or proven where there is no https is so for one node alone.
+    if (log::is_database(with.log) && !with.public_url.starts_with("https://")) {
+        fail(2,
+            "nodes need the one address that people reach all of them by, with https: --public-url https://vote.example.org");
+        return false;
+    }
     if (with.tls_certificate.empty() != with.tls_key.empty()) {
         fail(2, "https needs both --tls-cert and --tls-key");
         return false;
@@ -140,11 +192,14 @@ int serve(const serve_options& with) {
     const auto password = wifi_password_of(with);
     if (!password)
         return fail(2, with.wifi_password_file + " cannot be read; give the file that holds the Wi-Fi's password");
+    const bool is_service = with.no_keys || prints_into_journal();
+    if (is_service) std::signal(SIGHUP, SIG_IGN);  // until it serves
     std::signal(SIGPIPE, SIG_IGN);
     std::signal(SIGXFSZ, SIG_IGN);  // a limit on the size of files is told by the write that meets it
     net::http_limits limits;
     limits.connections_max = take_all_descriptors();
-    auto opened = open_log(with);
+    if (with.log == "memory") spdlog::warn("nothing is kept of what happens now: --log memory is for rehearsals");
+    auto opened = open_log(with, log::access::write);
     if (const auto* why = std::get_if<log::open_problem>(&opened)) return fail(2, why->text);
     log::event_log& kept = *std::get<std::unique_ptr<log::event_log>>(opened);
     const auto admin_key = admin_key_of(with.data);
@@ -155,27 +210,12 @@ int serve(const serve_options& with) {
     const unsigned threads = with.threads != 0 ? with.threads : std::max(1u, std::thread::hardware_concurrency());
     std::vector<std::unique_ptr<asio::io_context>> contexts;
     std::vector<asio::io_context*> cores;
-    std::vector<asio::executor_work_guard<asio::io_context::executor_type>> kept_busy;
     for (unsigned i = 0; i < threads; ++i) {
         contexts.push_back(std::make_unique<asio::io_context>(1));
         cores.push_back(contexts.back().get());
-        kept_busy.push_back(asio::make_work_guard(*contexts.back()));
     }
 
-    // The port is known only when it is bound, and what phones are told holds the port: so bind first, answer when the
-    // rooms are there.
-    struct late_site : net::site {
-        std::unique_ptr<hall::api> inside;
-        void serve(net::request asked, std::function<void(net::response)> answer) override {
-            inside->serve(std::move(asked), std::move(answer));
-        }
-        bool takes_sockets(std::string_view path) const override { return inside->takes_sockets(path); }
-        std::unique_ptr<net::conversation> connected(
-            const net::request& asked, net::websocket& socket, std::size_t core) override {
-            return inside->connected(asked, socket, core);
-        }
-        void on_full(const crowd& found) override { inside->on_full(found); }
-    } site;
+    hall::porch site(cores);
     net::http_server server(cores, site, limits, net::read_origin(with.public_url).value_or(""));
     const net::tls_files tls{with.tls_certificate, with.tls_key};
     const auto listening = server.listen(with.listen, with.tls_certificate.empty() ? nullptr : &tls);
@@ -192,15 +232,34 @@ int serve(const serve_options& with) {
     hall::hall rooms(cores, kept,
         {ways.now(), {with.wifi_name, *password}, std::get<key_seed>(log_key),
             {with.messages_in_10_s, with.phone_tallies}, left_out_in(with.data)});
-    if (const auto replayed = rooms.replay_all(); const auto* why = std::get_if<hall::problem>(&replayed))
-        return fail(1, why->text);
-    if (const int status = found_all(rooms, with); status != 0) return status;
-    site.inside = std::make_unique<hall::api>(rooms, std::get<std::string>(admin_key), server);
+    std::promise<void> stop_asked;
+    asio::signal_set signals(*cores.front()), hangup(*cores.front());
 
-    std::promise<int> stop_asked;
-    asio::signal_set signals(*cores.front(), SIGTERM, SIGINT);
-    signals.async_wait(
-        [&](const boost::system::error_code& failed, int signal) { stop_asked.set_value(failed ? SIGTERM : signal); });
+    // A node tells its balancer that it starts. On a laptop whoever comes early waits a moment, and is served then.
+    std::optional<running_cores> running;
+    if (kept.shared() != nullptr) running.emplace(cores);
+    const auto stop = [&](int status) {
+        end_within(end_within_s, status);
+        site.close();
+        server.stop_accepting();
+        rooms.stop(goodbye_within_s);
+        return status;
+    };
+    if (const auto replayed = rooms.replay_all(); const auto* why = std::get_if<hall::problem>(&replayed))
+        return running ? stop(fail(1, why->text)) : fail(1, why->text);
+    if (const int status = found_all(rooms, with); status != 0) return running ? stop(status) : status;
+    site.open(rooms, std::make_unique<hall::api>(rooms, std::get<std::string>(admin_key), server));
+
+    signals.add(SIGTERM);
+    signals.add(SIGINT);
+    signals.async_wait([&](const boost::system::error_code& failed, int) {
+        if (!failed) stop_asked.set_value();
+    });
+    // Else the program ends with its terminal, as any other does.
+    if (is_service || !tls.certificate.empty()) {
+        hangup.add(SIGHUP);
+        renew_at(hangup, server, tls);
+    }
 
     ways.follow([&, told = base]() mutable {
         if (const std::string best = ways.now().front().url; std::exchange(told, best) != best)
@@ -208,36 +267,23 @@ int serve(const serve_options& with) {
         rooms.move_to(ways.now());
     });
 
-    print_sheet(base, std::get<std::string>(admin_key), rooms.all());
-    if (const std::string advice = ways.advice(); !advice.empty()) std::cout << "  " << advice << "\n\n";
-    std::cout << "ready " << quoted_json(ready_line(where, base, std::get<std::string>(admin_key), rooms.all()).dump())
-              << std::endl;
-    std::vector<std::thread> workers;
-    for (std::size_t i = 0; i < cores.size(); ++i)
-        workers.emplace_back([core = cores[i], name = "sawt core " + std::to_string(i)] {
-            ::pthread_setname_np(
-                ::pthread_self(), name.substr(0, 15).c_str());  // for who looks at the machine with top
-            keep_running(*core);
-        });
-
-    for (auto asked = stop_asked.get_future(); asked.wait_for(std::chrono::seconds(1)) != std::future_status::ready;)
-        if (watching) watching->look();
-    spdlog::info("stopping: finishing what is acknowledged");
-    server.stop_accepting();
-    rooms.stop(goodbye_within_s);
-    kept_busy.clear();
-    for (asio::io_context* core : cores) core->stop();
-    for (std::thread& worker : workers) worker.join();
-    // What the cores had not come to is done here: an answer by HTTP may be among it, and nothing may be left that
-    // holds on to another core.
-    for (std::size_t done = 1, rounds = 0; done > 0 && rounds < 100; ++rounds) {
-        done = 0;
-        for (asio::io_context* core : cores) {
-            core->restart();
-            done += core->poll();
-        }
+    nlohmann::json ready{{"listen", where}, {"url", base}};
+    if (is_service) {
+        std::cout << "`sawt keys` tells the addresses of the workshops\n";
+    } else {
+        print_sheet(base, std::get<std::string>(admin_key), rooms.all());
+        if (const std::string advice = ways.advice(); !advice.empty()) std::cout << "  " << advice << "\n\n";
+        ready.update(keys_of(std::get<std::string>(admin_key), rooms.all()));
     }
-    return 0;
+    std::cout << "ready " << quoted_json(ready.dump()) << std::endl;
+    if (!running) running.emplace(cores);
+
+    for (auto asked = stop_asked.get_future(); asked.wait_for(std::chrono::seconds(1)) != std::future_status::ready;) {
+        if (watching) watching->look();
+        if (const auto why = rooms.tell_trouble()) return stop(fail(3, why->text));
+    }
+    spdlog::info("stopping: finishing what is acknowledged");
+    return stop(0);
 }
 
 }  // namespace sawt::cli

@@ -1,10 +1,10 @@
 #include "server/cli/commands.hpp"
 #include "server/cli/fault_watch.hpp"
 #include "server/cli/kept_keys.hpp"
+#include "server/cli/kept_log.hpp"
 
 #include "server/log/advice.hpp"
 #include "server/log/data_folder.hpp"
-#include "server/log/sqlite_log.hpp"
 
 #include <sawt/checkpoint.hpp>
 #include <sawt/log_seal.hpp>
@@ -88,7 +88,7 @@ boost::system::error_code write_whole_log(
 bool is_meant(const take_out_options& with) {
     if (!with.again.empty()) return with.again == with.code;
     if (::isatty(STDIN_FILENO) == 0) return false;
-    std::cout << "\n  Workshop " << with.code << " goes out of " << with.data
+    std::cout << "\n  Workshop " << with.code << " goes out of " << place_of(with)
               << ", for good. All of its log is written to " << with.to
               << " first.\n  Its codes, addresses and keys end with it.\n\n  Type the six digits again: " << std::flush;
     std::string answer;
@@ -99,24 +99,24 @@ bool is_meant(const take_out_options& with) {
 
 int take_out(const take_out_options& with) {
     std::error_code failed;
-    if (!fs::exists(fs::path(with.data) / "sawt.db", failed))
+    if (with.log == "sqlite" && !fs::exists(fs::path(with.data) / "sawt.db", failed))
         return fail(
             2, "there is no log in the folder " + with.data + " (no sawt.db): name the data folder with --data");
     if (fs::exists(fs::symlink_status(with.to, failed)))
         return fail(2, with.to + " is there already: name a file that is not there yet");
-    auto opened = log::open_sqlite_log(with.data, log::access::write);  // fails while a server runs on it
+    auto opened = open_log(with, log::access::write);  // fails while a server runs on it
     if (const auto* why = std::get_if<log::open_problem>(&opened)) return fail(2, why->text);
     log::event_log& from = *std::get<std::unique_ptr<log::event_log>>(opened);
     const auto records = from.workshops();
     if (!records) return fail(1, log::sentence("the list of workshops cannot be read", records.error()));
     if (std::none_of(
             records->begin(), records->end(), [&](const log::workshop_record& one) { return one.code == with.code; }))
-        return fail(2, "there is no workshop " + with.code + " in " + with.data);
+        return fail(2, "there is no workshop " + with.code + " in " + place_of(with));
     const auto key = log_key_in(with.data);
     if (const auto* why = std::get_if<key_problem>(&key)) return fail(1, why->text);
     if (!is_meant(with))
         return fail(2,
-            "nothing was taken out; to take workshop " + with.code + " out of " + with.data +
+            "nothing was taken out; to take workshop " + with.code + " out of " + place_of(with) +
                 ", say its code twice: --again " + with.code);
 
     new_file file(with.to);
@@ -127,7 +127,7 @@ int take_out(const take_out_options& with) {
     if (const auto why = from.take_out(with.code))
         return fail(1, log::sentence("workshop " + with.code + " cannot be taken out; its log is in " + with.to, why));
     try_again(with.data, with.code);
-    std::cout << "workshop " << with.code << " is out of " << with.data << "; its log is in " << with.to << "\n";
+    std::cout << "workshop " << with.code << " is out of " << place_of(with) << "; its log is in " << with.to << "\n";
     return 0;
 }
 

@@ -112,6 +112,11 @@ decision decide_countdown(const workshop& state, const item_state& of) {
     done.by = "countdown";
     done.item = of.plan.id;
     done.round = of.now().number;
+    // Every node closes under the same id, so one close counts. Whoever has used that id up keeps no vote open by it.
+    done.id = of.plan.id + "/" + std::to_string(*done.round) + "/" + std::to_string(*of.ends);
+    do {
+        done.id = "zero-" + code_of(done.id);
+    } while (state.answered(once_of(done)));
     return if_lawful(state, std::move(done));
 }
 

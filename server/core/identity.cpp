@@ -140,11 +140,15 @@ std::optional<workshop_keys> read_keys(std::string_view json_text) {
     return keys;
 }
 
-std::string with_round_key(const std::string& json_text, const round_id& of, const std::optional<sealing_key>& key) {
+std::string with_round_key(const std::string& json_text, const round_id& of, const sealing_key& key) {
     auto keys = read_keys(json_text);
-    if (!keys) return json_text;
+    return keys && keys->rounds.emplace(of, key).second ? to_json_text(*keys) : json_text;
+}
+
+std::string without_round_key(const std::string& json_text, const round_id& of, const sealing_key& key) {
+    auto keys = read_keys(json_text);
+    if (!keys || !keys->rounds.contains(of) || keys->rounds.at(of) != key) return json_text;
     keys->rounds.erase(of);
-    if (key) keys->rounds.emplace(of, *key);
     return to_json_text(*keys);
 }
 

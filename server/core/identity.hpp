@@ -49,8 +49,10 @@ std::string to_json_text(const workshop_keys& keys);
 // Nothing when the text is not what was written.
 std::optional<workshop_keys> read_keys(std::string_view json_text);
 
-// The same text with the key of a round in it, or without one; as it was where it cannot be read.
-std::string with_round_key(const std::string& json_text, const round_id& of, const std::optional<sealing_key>& key);
+// The same text with the key of a round in it, unless it has one: of two nodes that open it, the first makes its key.
+// And without it, unless that is another one by now. As it was where it cannot be read.
+std::string with_round_key(const std::string& json_text, const round_id& of, const sealing_key& key);
+std::string without_round_key(const std::string& json_text, const round_id& of, const sealing_key& key);
 
 // The stored text with other keys for the pages; all else in it stays.
 std::string with_page_keys(const std::string& json_text, const page_keys& fresh);

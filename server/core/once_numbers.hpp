@@ -18,7 +18,7 @@ class once_numbers {
 public:
     static constexpr std::int64_t good_ms = 60'000;
 
-    // The secret is made anew at each start.
+    // Whoever has the same secret takes the same numbers, each once.
     explicit once_numbers(std::string secret) : secret_(std::move(secret)) {}
 
     // "1795507200000.RANDOM.MAC"

@@ -3,6 +3,7 @@ add_library(sawt_hall STATIC api.cpp at_work.cpp audience.cpp downloads.cpp figu
 find_path(QRCODEGEN_INCLUDE qrcodegen.hpp PATH_SUFFIXES qrcodegencpp qrcodegen REQUIRED)
 find_library(QRCODEGEN_LIBRARY qrcodegencpp REQUIRED)
 target_include_directories(sawt_hall SYSTEM PRIVATE ${QRCODEGEN_INCLUDE})
+target_sources(sawt_hall PRIVATE lookout.cpp porch.cpp room_host_log.cpp)
 pkg_check_modules(XLSXWRITER REQUIRED IMPORTED_TARGET xlsxwriter)
 pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET prometheus-cpp-core)
 pkg_check_modules(ARCHIVE REQUIRED IMPORTED_TARGET libarchive)

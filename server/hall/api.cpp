@@ -89,7 +89,11 @@ bool reads(const net::request& asked) { return asked.method == "GET" || asked.me
 }  // namespace
 
 api::api(hall& rooms, std::string admin_key, const net::http_server& server)
-    : rooms_(rooms), admin_key_(std::move(admin_key)), numbers_(core::to_text(random_16())), server_(server) {}
+    : rooms_(rooms),
+      admin_key_(std::move(admin_key)),
+      numbers_(to_hex(rooms.key_for("numbers"))),
+      exchange_(rooms.key_for("exchange")),
+      server_(server) {}
 
 // A ticket is the number, a dot, and the answer to the number, the method and the address.
 bool api::shows(const net::request& asked, const std::function<bool(const core::shown_key&)>& fits) {
@@ -119,12 +123,6 @@ net::response api::with_keys(const net::request& asked, std::string body, unsign
 void api::serve(net::request asked, std::function<void(net::response)> done) {
     net::response page;
     if (net::serve_page(asked, page)) return done(std::move(page));
-    if (asked.path == "/healthz" && reads(asked)) return done(plain("ok\n"));
-    if (asked.path == "/readyz" && reads(asked)) {
-        net::response r = plain(rooms_.saving() ? "ready\n" : "not saving\n");
-        r.status = rooms_.saving() ? 200 : 503;
-        return done(std::move(r));
-    }
     if (asked.path == number_path && reads(asked)) {
         net::response r;
         r.headers.emplace_back("Cache-Control", "no-store");
@@ -151,6 +149,8 @@ void api::metrics(const net::request& asked, const answer& done) {
     if (!shows(asked, admin_key_)) return done(error(401, "wrong-key", asked));
     if (!reads(asked)) return done(error(405, "wrong-method", asked));
     net::response r = plain(rooms_.measured().text(server_.figures(), rooms_.all().size(), rooms_.saving()));
+    if (const log::shared_log* shared = rooms_.log().shared())
+        r.body += figures::text(shared->condition(), rooms_.writer().unconfirmed_for());
     r.type = "text/plain; version=0.0.4; charset=utf-8";
     done(std::move(r));
 }
@@ -275,9 +275,15 @@ void api::plan(const net::request& asked, const answer& done) {
 void api::results(const net::request& asked, room_host& host, const answer& done) {
     const bool with_key = opens(asked, host);
     if (!asked.bearer.empty() && !with_key) return done(error(401, "wrong-key", asked));
-    host.results(with_key, [done](std::string text) {
+    host.results(with_key, [done, has = asked.if_none_match](const room_host::told_results& told) {
         net::response r;
-        r.body = std::move(text);
+        // So that any proxy can carry the onlookers of an election night.
+        if (!told.tag.empty())
+            r.headers = {{"ETag", told.tag}, {"Cache-Control", "public, max-age=1"}, {"Vary", "Authorization"}};
+        if (!told.tag.empty() && has.find(told.tag) != std::string::npos)
+            r.status = 304;
+        else
+            r.body = told.text;
         done(std::move(r));
     });
 }

@@ -16,7 +16,7 @@ using prometheus::MetricType;
 
 double seconds(std::chrono::nanoseconds took) { return std::chrono::duration<double>(took).count(); }
 
-MetricFamily single(MetricType kind, const char* name, const char* help, std::uint64_t value) {
+MetricFamily single(MetricType kind, const char* name, const char* help, auto value) {
     prometheus::ClientMetric metric;
     if (kind == MetricType::Counter)
         metric.counter.value = static_cast<double>(value);
@@ -89,6 +89,19 @@ std::string figures::text(const net::socket_totals& sockets, std::size_t rooms, 
     all.push_back(single(MetricType::Gauge, "sawt_saving", "1 while the log takes entries, 0 while nothing is accepted",
         saving ? 1 : 0));
     return prometheus::TextSerializer().Serialize(all);
+}
+
+std::string figures::text(const log::shared_log::health& log, std::chrono::milliseconds unconfirmed) {
+    return prometheus::TextSerializer().Serialize({
+        single(MetricType::Gauge, "sawt_log_behind_entries", "Entries of other nodes that the last look found",
+            log.behind),
+        single(
+            MetricType::Gauge, "sawt_log_unconfirmed_seconds", "Since the last confirmed look", seconds(unconfirmed)),
+        single(MetricType::Gauge, "sawt_log_timeline", "Of the primary; it grows with each failover", log.timeline),
+        single(MetricType::Gauge, "sawt_clock_difference_seconds",
+            "How far the database's clock was ahead of this machine's when they connected",
+            seconds(std::chrono::milliseconds(log.clock_ahead_ms))),
+    });
 }
 
 }  // namespace sawt::hall

@@ -2,6 +2,7 @@
 // /metrics). Any thread may note something; the figures of sockets are counted by server/net and only read here.
 #pragma once
 
+#include "server/log/event_log.hpp"
 #include "server/net/http_server.hpp"
 
 #include <chrono>
@@ -27,6 +28,9 @@ public:
 
     // Text exposition format 0.0.4.
     std::string text(const net::socket_totals& sockets, std::size_t rooms, bool saving) const;
+
+    // What a node of a shared log has to add.
+    static std::string text(const log::shared_log::health& log, std::chrono::milliseconds unconfirmed);
 
 private:
     struct inside;

@@ -1,6 +1,7 @@
 #include "server/hall/hall.hpp"
 
 #include "server/log/advice.hpp"
+#include "server/log/postgres_log.hpp"
 
 #include <sawt/canonical.hpp>
 #include <sawt/checkpoint.hpp>
@@ -77,7 +78,33 @@ std::variant<std::size_t, problem> hall::replay_all() {
             leave_out(record.code, fault.what());
         }
     }
-    return records->size() - left_out_.size();
+    const std::size_t opened = records->size() - left_out_.size();
+    if (log::shared_log* shared = log_.shared()) {
+        shared->listen({[this](log::news&& heard) { take_news(std::move(heard)); }, &set_clock});
+        writer_.keep_looking();
+    }
+    return opened;
+}
+
+// On the log's thread.
+void hall::take_news(log::news&& heard) {
+    if (is_left_out(heard.workshop)) return;
+    if (const auto host = find(heard.workshop)) {
+        auto keys = heard.secrets ? core::read_keys(*heard.secrets) : std::nullopt;
+        if (keys) {
+            const core::workshop_keys had = host->identities()->keys();
+            if (std::tie(keys->facilitator, keys->stage, keys->organiser, keys->changed) !=
+                std::tie(had.facilitator, had.stage, had.organiser, had.changed))
+                take_keys(*host, {keys->facilitator, keys->stage, keys->organiser});
+        }
+        return host->take_news(std::move(heard), std::move(keys));
+    }
+    try {
+        const auto opened = open_room({heard.workshop, heard.secrets.value()}, heard.entries);
+        if (const auto* why = std::get_if<problem>(&opened)) leave_out(heard.workshop, why->text);
+    } catch (const std::exception& fault) {
+        leave_out(heard.workshop, fault.what());
+    }
 }
 
 // What it was made of is read all the same, so that its agenda file does not become a second workshop by itself.
@@ -85,30 +112,40 @@ void hall::leave_out(const std::string& code, std::string_view why) {
     spdlog::error(
         "workshop {0} is left out, since a fault ends it ({1}); all others are served. Its log is whole: sawt export {0} writes it to a file. To try it again, start with --retry {0}; to be rid of it, sawt take-out {0}",
         code, why);
-    left_out_.insert(code);
     prepared was;
     (void)log_.follow(code, 1, std::numeric_limits<std::int64_t>::max(), [&](log::stored_entry&& one) {
         const auto read = read_entry(one.line);
         if (const auto* what = std::get_if<entry>(&read)) was.see(what->what);
     });
     prepared_[code] = std::move(was);
+    const std::lock_guard guard(lock_);
+    left_out_.insert(code);
 }
 
-bool hall::is_left_out(const std::string& code) const { return left_out_.contains(code); }
+bool hall::is_left_out(const std::string& code) const {
+    const std::lock_guard guard(lock_);
+    return left_out_.contains(code);
+}
 
-std::variant<std::shared_ptr<room_host>, problem> hall::open_room(const log::workshop_record& record) {
+// Of the entries that came as news, where some did; else they are read.
+std::variant<std::shared_ptr<room_host>, problem> hall::open_room(
+    const log::workshop_record& record, std::span<const log::placed> heard) {
     const at_work here(record.code, at_work::aside);
     auto keys = core::read_keys(record.secrets);
     if (!keys) return problem{log::sentence("the keys of workshop " + record.code + " cannot be read", damage)};
     // Rooms are spread over the cores by their code, so that a room's home is the same after a restart.
     const std::size_t home = std::hash<std::string>{}(record.code) % cores_.size();
-    auto host = std::make_shared<room_host>(cores_, home, writer_, counting_, figures_,
+    auto host = std::make_shared<room_host>(cores_, home, writer_, log_.shared(), counting_, figures_,
         core::identity(*std::move(keys)), note_signer(log_origin(record.code), settings_.log_key), settings_.limits);
     prepared was;
     std::string trouble;
     boost::system::error_code why = damage;
-    const auto replayed =
-        log_.follow(record.code, 1, std::numeric_limits<std::int64_t>::max(), [&](log::stored_entry&& one) {
+    for (const log::placed& one : heard) {
+        host->replaying().replay({one.at.number, one.time, one.what->what()}, one.at.leaf);
+        was.see(one.what->what());
+    }
+    const auto replayed = log_.follow(
+        record.code, heard.size() + 1, std::numeric_limits<std::int64_t>::max(), [&](log::stored_entry&& one) {
             const auto read = read_entry(one.line);
             if (const auto* what = std::get_if<entry>(&read)) {
                 host->replaying().replay(*what, one.leaf);
@@ -164,34 +201,54 @@ std::variant<std::shared_ptr<room_host>, problem> hall::take_edit(
     return host;
 }
 
-std::variant<std::shared_ptr<room_host>, agenda_problem, problem> hall::found(
-    const std::string& agenda_text, bool once) {
-    const std::lock_guard one_at_a_time(founding_);
+hall::founding hall::found(const std::string& agenda_text, bool once) {
     const auto read = read_file(agenda_text);
     if (const auto* why = std::get_if<agenda_problem>(&read)) return *why;
-    const auto& file = std::get<nlohmann::json>(read);
+    // Another node may have taken the code, or founded the same agenda: then that workshop has come as news.
+    std::optional<founding> made;
+    for (int tries = 0; !made && tries < 20; ++tries)
+        writer_.run([&] { made = try_to_found(std::get<nlohmann::json>(read), agenda_text, once); });
+    return made.value_or(problem{"the workshop cannot be saved just now: try again"});
+}
+
+// On the log's thread. Nothing where another node was first.
+std::optional<hall::founding> hall::try_to_found(
+    const nlohmann::json& file, const std::string& agenda_text, bool once) {
     if (once)
         for (const auto& [code, agenda] : prepared_)
             if (agenda.is_of(file)) return find(code);
     const core::workshop_keys keys = fresh_keys(agenda_text);
-    const log::workshop_record record{free_code(), core::to_json_text(keys)};
+    const log::workshop_record record{
+        free_code(), core::to_json_text(keys), once ? to_hex(sha256(canonical(whole_agenda(file)).value())) : ""};
     const auto made = log_.found(record, {record.code, canonical(file).value()}, whole_minute(now_ms() / 1000));
+    if (!made && made.error() == boost::system::errc::file_exists) return std::nullopt;
     if (!made) return problem{log::sentence("the workshop cannot be saved", made.error())};
+    if (auto heard_of = find(record.code)) return heard_of;
     auto opened = open_room(record);
     if (auto* why = std::get_if<problem>(&opened)) return std::move(*why);
     return std::get<std::shared_ptr<room_host>>(std::move(opened));
 }
 
 std::optional<problem> hall::change_keys(const std::string& code, const core::page_keys& fresh) {
-    const auto changed =
-        log_.change_secrets(code, [&](const std::string& stored) { return core::with_page_keys(stored, fresh); });
+    boost::system::result<void> changed = make_error_code(boost::system::errc::operation_canceled);
+    writer_.run([&] {
+        changed =
+            log_.change_secrets(code, [&](const std::string& stored) { return core::with_page_keys(stored, fresh); });
+    });
     if (!changed)
         return problem{log::sentence("the new keys of workshop " + code + " cannot be saved", changed.error())};
-    const auto host = find(code);
-    host->take_keys(fresh);
-    const std::lock_guard guard(lock_);
-    host->move_to(ways_in(settings_.entrances, code, host->identities()->keys(), settings_.network));
+    if (log_.shared() == nullptr) take_keys(*find(code), fresh);  // else they have come as news, as at every node
     return std::nullopt;
+}
+
+void hall::take_keys(room_host& host, const core::page_keys& fresh) {
+    host.take_keys(fresh);
+    const std::lock_guard guard(lock_);
+    host.move_to(ways_in(settings_.entrances, host.code(), host.identities()->keys(), settings_.network));
+}
+
+hash hall::key_for(std::string_view purpose) const {
+    return log_.shared() != nullptr ? log::common_key(settings_.log_key, purpose) : sha256(random_text(32));
 }
 
 std::string hall::free_code() const {
@@ -252,7 +309,20 @@ void hall::in_background(const std::string& workshop, std::function<void()> work
     });
 }
 
+std::optional<problem> hall::tell_trouble() {
+    if (log_.shared() == nullptr) return std::nullopt;
+    const auto now = log_.shared()->condition();
+    if (now.has_ended) return problem{now.trouble};
+    if (std::exchange(trouble_, now.trouble) == now.trouble) return std::nullopt;
+    if (now.trouble.empty())
+        spdlog::info("the database saves again, on timeline {}", now.timeline);
+    else
+        spdlog::error("nothing is saved, and ballots wait on the phones: {}", now.trouble);
+    return std::nullopt;
+}
+
 bool hall::saving() const {
+    if (log_.shared() != nullptr) return writer_.unconfirmed_for().count() < room::log_watch::silent_ms;
     const auto rooms = all();
     return std::all_of(rooms.begin(), rooms.end(), [](const auto& host) { return host->saving(); });
 }

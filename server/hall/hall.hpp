@@ -53,7 +53,8 @@ public:
 
     // Makes a workshop of an agenda (the text of the file). Blocks for the disk. With `once`, the workshop that has
     // this agenda already is found again: null where it is left out.
-    std::variant<std::shared_ptr<room_host>, agenda_problem, problem> found(const std::string& agenda_text, bool once);
+    using founding = std::variant<std::shared_ptr<room_host>, agenda_problem, problem>;
+    founding found(const std::string& agenda_text, bool once);
 
     // How a file that was edited differs from what this workshop was made of, and whether it may still take it in.
     struct edit {
@@ -88,14 +89,27 @@ public:
     void in_background(const std::string& workshop, std::function<void()> work);
     log::event_log& log() { return log_; }
 
+    log::log_writer& writer() { return writer_; }
+
+    // A secret for this purpose: the same on all nodes of a log, and on a server by itself one that ends with it.
+    hash key_for(std::string_view purpose) const;
+
     bool saving() const;
+
+    // About once a second: what is wrong with a shared log is said at the terminal, when it begins and when it ends.
+    // Gives why this node must not serve any more.
+    std::optional<problem> tell_trouble();
 
     // Says bye to all clients and, when they are gone or `within_s` has passed, finishes the log. Blocks; the cores
     // must still be running.
     void stop(int within_s);
 
 private:
-    std::variant<std::shared_ptr<room_host>, problem> open_room(const log::workshop_record& record);
+    std::variant<std::shared_ptr<room_host>, problem> open_room(
+        const log::workshop_record& record, std::span<const log::placed> heard = {});
+    std::optional<founding> try_to_found(const nlohmann::json& file, const std::string& agenda_text, bool once);
+    void take_news(log::news&& heard);
+    void take_keys(room_host& host, const core::page_keys& fresh);
     void leave_out(const std::string& code, std::string_view why);
     std::string free_code() const;
 
@@ -107,11 +121,11 @@ private:
     boost::asio::thread_pool background_{1};
     boost::asio::thread_pool counting_{1};
     std::atomic<std::int64_t> full_told_s_ = 0;
-    std::mutex founding_;
+    std::string trouble_;  // that was told last
     mutable std::mutex lock_;
     std::map<std::string, std::shared_ptr<room_host>> rooms_;  // guarded by lock_
-    std::set<std::string> left_out_;                           // does not change once the server listens
-    std::map<std::string, prepared> prepared_;                 // by code; guarded by founding_ once the server listens
+    std::set<std::string> left_out_;                           // guarded by lock_
+    std::map<std::string, prepared> prepared_;  // by code; the log's thread has it once the server listens
 };
 
 }  // namespace sawt::hall

@@ -26,8 +26,7 @@ bool is_page_key(std::string_view text) {
 
 }  // namespace
 
-key_exchange::key_exchange() {
-    randombytes_buf(secret_.data(), secret_.size());
+key_exchange::key_exchange(const std::array<unsigned char, 32>& secret) : secret_(secret) {
     std::array<unsigned char, crypto_scalarmult_BYTES> open{};
     crypto_scalarmult_base(open.data(), secret_.data());
     public_text_ = to_base64(open);

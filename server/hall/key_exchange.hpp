@@ -14,7 +14,7 @@ namespace sawt::hall {
 
 class key_exchange {
 public:
-    key_exchange();  // with a secret of its own, which ends with the program
+    explicit key_exchange(const std::array<unsigned char, 32>& secret);
 
     // In base 64, for everybody.
     const std::string& public_key() const { return public_text_; }

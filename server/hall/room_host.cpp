@@ -1,8 +1,8 @@
 #include "server/hall/room_host.hpp"
 
 #include "server/hall/proofs.hpp"
+#include "server/hall/room_host_turn.hpp"
 #include "server/hall/session.hpp"
-#include "server/log/advice.hpp"
 
 #include <boost/asio/dispatch.hpp>
 #include <boost/asio/post.hpp>
@@ -24,6 +24,17 @@ namespace {
 // Members who came by HTTP have no socket, so they are on no core.
 constexpr std::uint32_t no_core = std::numeric_limits<std::uint32_t>::max();
 
+std::int64_t read_ms(clockid_t clock) {
+    timespec now{};
+    ::clock_gettime(clock, &now);
+    return std::int64_t{now.tv_sec} * 1000 + now.tv_nsec / 1'000'000;
+}
+
+std::atomic<std::int64_t>& boot_ms() {
+    static std::atomic<std::int64_t> at = read_ms(CLOCK_REALTIME) - read_ms(CLOCK_BOOTTIME);
+    return at;
+}
+
 }  // namespace
 
 room::random_bytes random_16() {
@@ -34,21 +45,17 @@ room::random_bytes random_16() {
 
 std::uint32_t random_number(std::uint32_t below) { return randombytes_uniform(below); }
 
-std::int64_t now_ms() {
-    const auto read_ms = [](clockid_t clock) {
-        timespec now{};
-        ::clock_gettime(clock, &now);
-        return std::int64_t{now.tv_sec} * 1000 + now.tv_nsec / 1'000'000;
-    };
-    static const std::int64_t zero = read_ms(CLOCK_REALTIME) - read_ms(CLOCK_BOOTTIME);
-    return zero + read_ms(CLOCK_BOOTTIME);
-}
+std::int64_t now_ms() { return boot_ms().load(std::memory_order_relaxed) + read_ms(CLOCK_BOOTTIME); }
+
+void set_clock(std::int64_t ms) { boot_ms() = ms - read_ms(CLOCK_BOOTTIME); }
 
 room_host::room_host(std::vector<asio::io_context*> cores, std::size_t home, log::log_writer& writer,
-    asio::thread_pool& counting, figures& measured, core::identity who_is_who, note_signer signer, hall_limits limits)
+    log::shared_log* shared, asio::thread_pool& counting, figures& measured, core::identity who_is_who,
+    note_signer signer, hall_limits limits)
     : cores_(std::move(cores)),
       home_(home),
       writer_(writer),
+      shared_(shared),
       counting_(counting),
       figures_(measured),
       signer_(std::move(signer)),
@@ -62,19 +69,6 @@ room_host::room_host(std::vector<asio::io_context*> cores, std::size_t home, log
     for (std::size_t core = 0; core < cores_.size(); ++core) audiences_.emplace_back(limits.phone_tallies_a_second);
 }
 
-// All that a room does, on whatever thread, it does in here.
-template <class Work> void room_host::in_room(Work work, std::chrono::seconds patience) noexcept {
-    if (has_stopped()) return;
-    const at_work here(code_, patience);
-    try {
-        work();
-    } catch (const std::exception& fault) {
-        break_off(fault.what());
-    } catch (...) {
-        break_off("no exception of ours");
-    }
-}
-
 // Nobody touches the room again, since nobody knows what state it is in; the log is as sound as ever. Should this fail
 // as well, the program begins anew without the room (cli/fault_watch).
 void room_host::break_off(std::string_view fault) noexcept {
@@ -84,6 +78,7 @@ void room_host::break_off(std::string_view fault) noexcept {
         code_, fault);
     asio::post(*cores_[home_], [self = shared_from_this()] {
         self->timer_.cancel();
+        if (self->shared_ != nullptr) self->shared_->tell_present(self->code_, "");
         self->visitors_.clear();  // which answers them
     });
     for (std::uint32_t core = 0; core < cores_.size(); ++core)
@@ -91,25 +86,10 @@ void room_host::break_off(std::string_view fault) noexcept {
             [self = shared_from_this(), core] { self->audiences_[core].dismiss_all("workshop-stopped"); });
 }
 
-template <class Work> void room_host::at_home(Work work) {
-    asio::post(*cores_[home_], [self = shared_from_this(), work = std::move(work)]() mutable {
-        self->in_room([&] {
-            work(*self);
-            self->speak();
-        });
-    });
-}
-
-// At once when called on that core.
-template <class Work> void room_host::at_core(std::uint32_t core, Work work) {
-    asio::dispatch(*cores_[core], [self = shared_from_this(), core, work = std::move(work)]() mutable {
-        self->in_room([&] { work(self->audiences_[core]); });
-    });
-}
-
 // The end of a turn at home: what the room wants written goes to the log, what it says to the cores, and what has moved
 // is told in time.
 void room_host::speak() {
+    note_saving();
     if (!room_.idle()) keep_ticking();
     if (!batch_.empty() && !writing_) submit();
     for (std::uint32_t core = 0; core < cores_.size(); ++core)
@@ -129,7 +109,7 @@ std::size_t room_host::behind() {
 void room_host::open() {
     code_ = room_.state().code();
     note_label();
-    at_home([](room_host&) {});
+    at_home([](room_host& self) { self.watch_log(); });
 }
 
 std::uint64_t room_host::enter(std::uint32_t core, session& who) {
@@ -157,16 +137,20 @@ void room_host::hear(room::member_id who, std::optional<core::message> says) {
 
 void room_host::listen(std::vector<heard> all) {
     in_room([&] {
+        watch_log();
+        if (shared_ != nullptr) hold_hellos(all);
         const std::int64_t now = now_ms();
-        for (heard& one : all) {
-            const at_work turn(code_);  // many small turns are no endless one
-            if (!one.says)
-                room_.leave(one.who);
-            else if (!stopping_)
-                room_.say(one.who, std::move(*one.says), now);
-        }
+        for (heard& one : all) pass_on(std::move(one), now);
         speak();
     });
+}
+
+void room_host::pass_on(heard one, std::int64_t now) {
+    const at_work turn(code_);  // many small turns are no endless one
+    if (!one.says)
+        room_.leave(one.who);
+    else if (!stopping_)
+        room_.say(one.who, std::move(*one.says), now);
 }
 
 void room_host::visit(
@@ -178,8 +162,18 @@ void room_host::visit(
     });
 }
 
-void room_host::results(bool with_key, std::function<void(std::string)> done) {
-    at_home([with_key, done = std::move(done)](room_host& self) { done(self.room_.results(with_key)); });
+void room_host::results(bool with_key, std::function<void(const told_results&)> done) {
+    at_home([with_key, done = std::move(done)](room_host& self) {
+        if (with_key) return done({self.room_.results(true)});
+        const auto now = std::chrono::steady_clock::now();
+        if (std::exchange(self.onlookers_act_, self.room_.last_act()) != self.room_.last_act() ||
+            now >= self.onlookers_until_) {
+            self.onlookers_.text = self.room_.results(false);
+            self.onlookers_.tag = '"' + to_hex(sha256(self.onlookers_.text)).substr(0, 24) + '"';
+            self.onlookers_until_ = now + std::chrono::milliseconds(500);
+        }
+        done(self.onlookers_);
+    });
 }
 
 void room_host::plan_page(language in, std::function<void(std::optional<exporting::report>)> done) {
@@ -221,27 +215,6 @@ void room_host::note_full(core::full_house found) {
     at_home([found = std::move(found)](room_host& self) mutable { self.room_.note_full(std::move(found), now_ms()); });
 }
 
-void room_host::append(log::proposal what) { batch_.push_back(std::move(what)); }
-
-void room_host::keep_key(const core::round_id& of, const std::optional<core::sealing_key>& key) {
-    writer_.change_secrets(
-        code_, [of, key](const std::string& secrets) { return core::with_round_key(secrets, of, key); },
-        [self = shared_from_this(), of](boost::system::result<void> done) {
-            self->at_home([of, done = done.has_value()](room_host& home) { home.room_.key_kept(of, done, now_ms()); });
-        });
-}
-
-// One batch of a room is with the log at a time; what comes meanwhile is the next one.
-void room_host::submit() {
-    writing_ = true;
-    const std::size_t how_many = batch_.size();
-    writer_.submit(std::exchange(batch_, {}),
-        [self = shared_from_this(), how_many](boost::system::result<std::vector<log::placed>> places) {
-            self->at_home([places = std::move(places), how_many](
-                              room_host& home) mutable { home.answered(std::move(places), how_many); });
-        });
-}
-
 room_host::label room_host::named() const {
     const std::scoped_lock lock(label_lock_);
     return label_;
@@ -265,26 +238,6 @@ void room_host::note_label() {
     if (label_.title == plan().title && label_.sample == plan().sample) return;
     const std::scoped_lock lock(label_lock_);
     label_ = {plan().title, plan().sample};
-}
-
-void room_host::answered(boost::system::result<std::vector<log::placed>> places, std::size_t how_many) {
-    writing_ = false;
-    const bool was_saving = saving();
-    if (places.has_value()) {
-        if (!was_saving) spdlog::info("workshop {} is being saved again", code_);
-        room_.committed(*places, now_ms());
-        note_label();
-        figures_.note_receipts(places->size());
-    } else {
-        // Once, and before anybody is refused; phones send what was refused again by themselves, so this may come many
-        // times a second.
-        if (was_saving)
-            spdlog::error(
-                "{}", log::sentence("workshop " + code_ + " cannot be saved, and takes no ballots", places.error()));
-        room_.not_saved(how_many, now_ms());
-    }
-    saving_.store(room_.saving(), std::memory_order_relaxed);
-    if (stopping_ && batch_.empty()) say_goodbye();
 }
 
 void room_host::welcome(room::member_id to, core::role as, room::frame text) {
@@ -358,7 +311,9 @@ void room_host::tick() {
     ticking_ = false;
     ticked_ = std::chrono::steady_clock::now();
     figures_.note_tick(ticked_ - timer_.expiry());
+    watch_log();
     room_.tick(now_ms());
+    if (shared_ != nullptr) shared_->tell_present(code_, room_.present_here());
     if (const auto& rush = room_.rush(); rush && std::exchange(rush_told_, rush->since) != rush->since)
         spdlog::warn(
             "workshop {}: {} new voters came within {} s; if not so many are in the hall, lock the door (L at the desk)",
@@ -374,11 +329,19 @@ void room_host::stop() {
     at_home([](room_host& self) {
         self.stopping_ = true;
         self.timer_.cancel();
-        if (!self.writing_) self.say_goodbye();
+        if (self.shared_ != nullptr) self.shared_->tell_present(self.code_, "");
+        if (!self.writing_) return self.say_goodbye();
+        // A log that is silent keeps nobody here.
+        self.timer_.expires_after(std::chrono::milliseconds(room::log_watch::silent_ms));
+        self.timer_.async_wait([weak = self.weak_from_this()](const boost::system::error_code& failed) {
+            if (const auto still = weak.lock(); still != nullptr && !failed)
+                still->in_room([&] { still->say_goodbye(); });
+        });
     });
 }
 
 void room_host::say_goodbye() {
+    timer_.cancel();
     speak();  // receipts first
     for (std::uint32_t core = 0; core < cores_.size(); ++core)
         at_core(core, [](audience& there) { there.dismiss_all("stopping"); });

@@ -37,6 +37,9 @@ std::uint32_t random_number(std::uint32_t below);
 // sleeps): when somebody sets the laptop's clock, an open vote is neither ended by it nor prolonged.
 std::int64_t now_ms();
 
+// From now on it is carried on from this one: nodes go by the time of their database.
+void set_clock(std::int64_t ms);
+
 // What the operator may set for all rooms.
 struct hall_limits {
     std::uint32_t messages_in_10_s_max = 200;  // of one client
@@ -46,8 +49,8 @@ struct hall_limits {
 class room_host : public std::enable_shared_from_this<room_host>, private room::room_port {
 public:
     room_host(std::vector<boost::asio::io_context*> cores, std::size_t home, log::log_writer& writer,
-        boost::asio::thread_pool& counting, figures& measured, core::identity who_is_who, note_signer signer,
-        hall_limits limits);
+        log::shared_log* shared, boost::asio::thread_pool& counting, figures& measured, core::identity who_is_who,
+        note_signer signer, hall_limits limits);
 
     // Before the server listens.
     room::room& replaying() { return room_; }
@@ -81,8 +84,17 @@ public:
     // A cast by HTTP; `done` gets the one answer, on the home core.
     void visit(std::string token, core::posted_cast says, core::language in, std::function<void(std::string)> done);
 
-    // The results as they are then; `done` is called on the home core.
-    void results(bool with_key, std::function<void(std::string)> done);
+    // The results as they are then; `done` is called on the home core. All who have no key get the same text, which is
+    // made anew after an act, and else twice a second at most.
+    struct told_results {
+        std::string text;
+        std::string tag{};  // an ETag; "" for whoever has a key
+    };
+    void results(bool with_key, std::function<void(const told_results&)> done);
+
+    // What other nodes have done; `stored` are the secrets among it. And how a look has ended (lookout.hpp).
+    void take_news(log::news news, std::optional<core::workshop_keys> stored);
+    void has_looked(bool is_fresh);
 
     // The strategy as a page for everybody; nothing before it was on the wall.
     void plan_page(language in, std::function<void(std::optional<exporting::report>)> done);
@@ -129,7 +141,12 @@ private:
     void listen(std::vector<heard> all);
     void speak();
     void submit();
-    void answered(boost::system::result<std::vector<log::placed>> places, std::size_t how_many);
+    void answered(boost::system::result<std::vector<log::placed>> places);
+    void pass_on(heard one, std::int64_t now);
+    void hold_hellos(std::vector<heard>& all);
+    void note_look(bool is_fresh);
+    void watch_log();
+    void note_saving();
     void keep_ticking();
     void tick();
     void say_goodbye();
@@ -138,6 +155,7 @@ private:
     std::vector<boost::asio::io_context*> cores_;
     std::size_t home_;
     log::log_writer& writer_;
+    log::shared_log* shared_;             // null where the log is this server's alone
     boost::asio::thread_pool& counting_;  // for what takes too long on a core
     figures& figures_;
     note_signer signer_;
@@ -148,6 +166,7 @@ private:
     // On the home core.
     std::vector<log::proposal> batch_;
     bool writing_ = false;
+    bool has_failed_ = false;  // the last batch
     bool stopping_ = false;
     bool ticking_ = false;
     boost::asio::steady_timer timer_;
@@ -157,7 +176,11 @@ private:
     std::uint64_t visits_ = 0;
     entry_number rush_told_ = 0;
     plan_pages plans_;
-    std::vector<std::vector<saying>> sayings_;  // by core, until the end of the turn
+    told_results onlookers_;
+    entry_number onlookers_act_ = 0;
+    std::chrono::steady_clock::time_point onlookers_until_{};
+    std::map<room::member_id, std::vector<heard>> held_;  // a hello that waits for a look, and what came behind it
+    std::vector<std::vector<saying>> sayings_;            // by core, until the end of the turn
 
     // Each touched by its own core only.
     std::vector<audience> audiences_;

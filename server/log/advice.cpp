@@ -12,6 +12,8 @@ std::string advice(const boost::system::error_code& why) {
         return "keep this folder, and start the server again on a copy of the folder from before the damage";
     if (why == errc::device_or_resource_busy)
         return "another program has the log open: end it, then start the server again";
+    if (why == errc::not_connected || why == errc::timed_out || why == errc::connection_aborted)
+        return "see that the database has a primary with a standby, then try again";
     if (why == errc::not_enough_memory || why == errc::too_many_files_open ||
         why == errc::too_many_files_open_in_system)
         return "end other programs, then start the server again";

@@ -2,8 +2,10 @@
 
 #include "server/log/advice.hpp"
 #include "server/log/data_folder.hpp"
+#include "server/log/postgres_tables.hpp"
 #include "server/log/sqlite_file.hpp"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <fstream>
@@ -20,6 +22,8 @@ namespace sawt::log {
 namespace {
 
 namespace fs = std::filesystem;
+using opened_log = std::variant<std::unique_ptr<event_log>, open_problem>;
+using copier = std::function<std::optional<open_problem>(const fs::path& into)>;
 
 // Without the log-key the copy would sign with another one, and those who know the first could no longer check it.
 constexpr const char* key_files[] = {"admin-key", "log-key"};
@@ -47,6 +51,51 @@ std::optional<open_problem> copy_log(const fs::path& folder, const fs::path& int
         sentence("cannot copy the log to " + file.string(), meaning(stepped == SQLITE_DONE ? finished : stepped))};
 }
 
+// Each entry is written anew, and must come out with the hash it had.
+boost::system::error_code copy_workshop(const event_log& from, const workshop_record& record, event_log& to) {
+    const auto changed = make_error_code(boost::system::errc::illegal_byte_sequence);
+    boost::system::error_code why;
+    std::vector<proposal> batch;
+    std::vector<hash> leaves;
+    const auto write = [&] {
+        const auto places = to.append(std::exchange(batch, {}));
+        if (!places)
+            why = places.error();
+        else if (!std::ranges::equal(
+                     *places, std::exchange(leaves, {}), {}, [](const placed& one) { return one.at.leaf; }))
+            why = changed;
+    };
+    const auto read = from.follow(record.code, 1, std::numeric_limits<std::int64_t>::max(), [&](stored_entry&& one) {
+        if (why) return;
+        auto line = read_entry(one.line);
+        auto* its = std::get_if<entry>(&line);
+        if (its == nullptr) {
+            why = changed;
+        } else if (const auto* made = std::get_if<workshop_made>(&its->what)) {
+            const auto first = to.found(record, *made, its->at);
+            if (!first || first->leaf != one.leaf) why = first ? changed : first.error();
+        } else {
+            batch.push_back(
+                {record.code, its->at, std::make_shared<const keyed_event>(std::move(its->what), once_digest{})});
+            leaves.push_back(one.leaf);
+            if (batch.size() == 1024) write();
+        }
+    });
+    if (!read) return read.error();
+    if (!why) write();
+    return why;
+}
+
+std::optional<open_problem> copy_workshops(const event_log& from, opened_log to) {
+    if (auto* why = std::get_if<open_problem>(&to)) return std::move(*why);
+    const auto records = from.workshops();
+    if (!records) return open_problem{sentence("the list of workshops cannot be read", records.error())};
+    for (const workshop_record& one : *records)
+        if (const auto why = copy_workshop(from, one, *std::get<std::unique_ptr<event_log>>(to)))
+            return open_problem{sentence("workshop " + one.code + " cannot be copied", why)};
+    return std::nullopt;
+}
+
 std::optional<open_problem> copy_keys(const fs::path& folder, const fs::path& into) {
     for (const char* name : key_files) {
         std::error_code failed;
@@ -63,8 +112,7 @@ std::optional<open_problem> copy_keys(const fs::path& folder, const fs::path& in
 }
 
 // As a server would open it, and each entry against its leaf: what cannot be restored is no backup.
-std::variant<backup_content, open_problem> read_again(const fs::path& folder) {
-    auto opened = open_sqlite_log(folder, access::write);
+std::variant<backup_content, open_problem> read_again(opened_log opened) {
     if (auto* why = std::get_if<open_problem>(&opened)) return std::move(*why);
     const auto& log = *std::get<std::unique_ptr<event_log>>(opened);
     const auto records = log.workshops();
@@ -81,27 +129,23 @@ std::variant<backup_content, open_problem> read_again(const fs::path& folder) {
     return content;
 }
 
-std::variant<backup_content, open_problem> fill_backup(const fs::path& folder, const fs::path& into) {
+std::variant<backup_content, open_problem> fill_backup(
+    const fs::path& folder, const fs::path& into, const copier& copy) {
     if (auto why = make_folder(into)) return std::move(*why);
-    if (auto why = copy_log(folder, into)) return std::move(*why);
+    if (auto why = copy(into)) return std::move(*why);
     if (auto why = copy_keys(folder, into)) return std::move(*why);
-    return read_again(into);
+    return read_again(open_sqlite_log(into, access::write));
 }
 
-}  // namespace
-
-std::variant<backup_content, open_problem> back_up(const fs::path& folder, const fs::path& to) {
+std::variant<backup_content, open_problem> make_backup(const fs::path& folder, const fs::path& to, const copier& copy) {
     std::error_code failed;
     const fs::path target = fs::absolute(to, failed).lexically_normal();
     const fs::path name = target.has_filename() ? target : target.parent_path();
     if (fs::exists(fs::symlink_status(name, failed)))
         return open_problem{name.string() + " is there already: name a folder that is not there yet"};
-    if (!fs::exists(log_file(folder), failed))
-        return open_problem{"there is no log in the folder " + folder.string() +
-            " (no sawt.db): name the data folder of a server with --data"};
     const fs::path unfinished = name.string() + ".unfinished-" + std::to_string(::getpid());
     fs::remove_all(unfinished, failed);  // of one that was killed, whose number this process has now
-    auto made = fill_backup(folder, unfinished);
+    auto made = fill_backup(folder, unfinished, copy);
     if (std::holds_alternative<open_problem>(made) || ::rename(unfinished.c_str(), name.c_str()) != 0) {
         if (std::holds_alternative<backup_content>(made))
             made = cannot("cannot give the backup its name " + name.string(), errno);
@@ -111,6 +155,43 @@ std::variant<backup_content, open_problem> back_up(const fs::path& folder, const
         fs::remove_all(name, failed);
     }
     return made;
+}
+
+}  // namespace
+
+std::variant<backup_content, open_problem> back_up(const fs::path& folder, const fs::path& to) {
+    std::error_code failed;
+    if (!fs::exists(log_file(folder), failed))
+        return open_problem{"there is no log in the folder " + folder.string() +
+            " (no sawt.db): name the data folder of a server with --data"};
+    return make_backup(folder, to, [&](const fs::path& into) { return copy_log(folder, into); });
+}
+
+std::variant<backup_content, open_problem> back_up(const event_log& from, const fs::path& keys, const fs::path& to) {
+    return make_backup(
+        keys, to, [&](const fs::path& into) { return copy_workshops(from, open_sqlite_log(into, access::write)); });
+}
+
+// It gets its name when it is whole, so no node ever serves half of it.
+std::variant<backup_content, open_problem> back_up(const event_log& from, const database& to) {
+    database unfinished = to;
+    unfinished.schema += "_unfinished";
+    try {
+        auto link = postgres::newest_primary(postgres::servers_in(to.address), 0, "sawt backup", to.schema).link;
+        link.be_patient();
+        link.run("select pg_advisory_lock(hashtext('sawt backup'))");
+        if (postgres::has_tables(link))
+            return open_problem{"this database has a log already: name one that has none yet"};
+        link.run("drop schema if exists " + unfinished.schema + " cascade");
+        if (auto why = copy_workshops(from, open_postgres_log(unfinished, access::write))) return std::move(*why);
+        auto made = read_again(open_postgres_log(unfinished, access::read_only));
+        if (std::holds_alternative<backup_content>(made))
+            link.run("drop schema if exists " + to.schema + "; alter schema " + unfinished.schema + " rename to " +
+                to.schema);
+        return made;
+    } catch (const postgres::failure& fault) {
+        return open_problem{fault.what()};
+    }
 }
 
 }  // namespace sawt::log

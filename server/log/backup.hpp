@@ -1,7 +1,8 @@
-// A copy of a data folder while a server may be writing into it, from which a server can be started. Blocks.
+// A copy of a log, in a folder or a database, from which a server can be started: backup, restore, and the move from a
+// laptop to many nodes and back. Entries keep their bytes, so receipts and checkpoints hold. Blocks.
 #pragma once
 
-#include "server/log/sqlite_log.hpp"
+#include "server/log/postgres_log.hpp"
 
 #include <cstdint>
 #include <filesystem>
@@ -19,5 +20,12 @@ struct backup_content {
 // fails.
 std::variant<backup_content, open_problem> back_up(
     const std::filesystem::path& folder, const std::filesystem::path& to);
+
+// The same of any log; `keys` is the data folder of one of its servers.
+std::variant<backup_content, open_problem> back_up(
+    const event_log& from, const std::filesystem::path& keys, const std::filesystem::path& to);
+
+// Into a database that has no log yet. It has all of it when this succeeds, and none when it fails.
+std::variant<backup_content, open_problem> back_up(const event_log& from, const database& to);
 
 }  // namespace sawt::log

@@ -1,6 +1,7 @@
-// The one ordered, durable record of all workshops on this server. An event_log gives events their positions and makes
-// them durable; what they mean is the fold's affair. Implementations: memory_log (tests), sqlite_log; one contract
-// suite (tests/log) holds them all. Every call blocks; one thread appends (log_writer), any thread may read.
+// The one ordered, durable record of all workshops. An event_log gives events their positions and makes them durable;
+// what they mean is the fold's affair. Implementations: memory_log (tests), sqlite_log, and postgres_log, which several
+// nodes share; one contract suite (tests/log) holds them all. Every call blocks; one thread writes (log_writer), any
+// thread may read.
 #pragma once
 
 #include <sawt/entry.hpp>
@@ -10,6 +11,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -24,11 +26,26 @@ struct proposal {
     std::shared_ptr<const keyed_event> what;
 };
 
+// An event under the key by which a log keeps it once. An opened ballot has none of its own; but every node opens the
+// same ones in the same order, so its place among them serves. No message's id has a slash.
+inline std::shared_ptr<const keyed_event> keyed(event what) {
+    const auto* one = std::get_if<ballot_opened>(&what);
+    if (one == nullptr) return std::make_shared<const keyed_event>(std::move(what));
+    act same;
+    same.id = "opened/" + one->item + "/" + std::to_string(one->round) + "/" + std::to_string(one->place);
+    return std::make_shared<const keyed_event>(std::move(what), once_of(same));
+}
+
 // One line of the log as stored: its bytes are what was hashed into `leaf`.
 struct stored_entry {
     entry_number number = 0;
     hash leaf{};
     std::string line;
+
+    // The bytes give the leaf, and they are this entry's: a sound line that stands at another's place is damage too.
+    bool is_sound() const {
+        return leaf_hash(line) == leaf && line.find("\"entry\":" + std::to_string(number)) != std::string::npos;
+    }
 };
 
 struct place {
@@ -36,15 +53,60 @@ struct place {
     hash leaf{};
 };
 
+// An event at its place, whoever brought it there.
 struct placed {
     place at;
     bool repeated = false;  // `at` is the first entry with that key; nothing was added
+    utc_seconds time = 0;
+    std::shared_ptr<const keyed_event> what{};
 };
 
 // A workshop and what only the server may know of it (keys), as one JSON text the log does not look into.
 struct workshop_record {
     std::string code;
     std::string secrets;
+    std::string once{};  // when it is founded: of nodes that found with the same text here, one succeeds; "" for none
+};
+
+// What other nodes have done to a workshop, as of one moment. Of a workshop that is new it begins with entry 1.
+struct news {
+    std::string workshop;
+    std::vector<placed> entries{};                      // they follow what was told or appended before, without a gap
+    std::optional<std::string> secrets{};               // where they have changed
+    std::optional<std::vector<std::string>> present{};  // what each other node says of who is there, where it changed
+};
+
+// What a log that several nodes share has beside the rest. Nothing leaves it, as news or by `follow`, until a write of
+// this node that began after reading it was confirmed: so nothing is shown that could still vanish.
+class shared_log {
+public:
+    struct listener {
+        std::function<void(news&&)> told{};
+        std::function<void(std::int64_t ms)> clock{};  // the time that all nodes go by, since 1970, at each connection
+    };
+
+    // From now on every call that writes, and `look`, tells what came before it, and then returns. So whoever makes
+    // these calls on one thread has all entries in their order.
+    virtual void listen(listener to) = 0;
+
+    // Looks for news. With `confirm`, success also says that this is still the log that all nodes write into.
+    virtual boost::system::error_code look(bool confirm) = 0;
+
+    // Who is at this node, as a text for the others; "" for nobody. It goes with the next look, and they forget it
+    // 5 s after this node's last. Any thread, and does not block; so is `condition`.
+    virtual void tell_present(const std::string& workshop, std::string text) = 0;
+
+    struct health {
+        std::uint64_t behind = 0;  // entries of others that the last look found
+        std::uint32_t timeline = 0;
+        std::int64_t clock_ahead_ms = 0;  // the log's of this machine's
+        std::string trouble;              // why the last call failed, and what to do; "" where it did not
+        bool has_ended = false;           // for good: this node must not serve any more
+    };
+    virtual health condition() const = 0;
+
+protected:
+    ~shared_log() = default;
 };
 
 class event_log {
@@ -66,7 +128,8 @@ public:
     // are 1, 2, 3, … in each workshop, without gaps. A proposal for a workshop that does not exist fails the batch with
     // errc::no_such_file_or_directory. After a failed sync the log refuses every further append until the server is
     // started again, since nobody knows what is on disk; a full disk is answered with errc::no_space_on_device, leaves
-    // nothing behind and may pass.
+    // nothing behind and may pass. After any error of a shared log the fate of the batch is unknown: if it was kept, it
+    // comes as news.
     virtual boost::system::result<std::vector<placed>> append(std::span<const proposal> batch) = 0;
 
     virtual boost::system::result<std::vector<workshop_record>> workshops() const = 0;
@@ -80,6 +143,9 @@ public:
     // ones before it.
     virtual boost::system::result<std::uint64_t> follow(const std::string& workshop, entry_number from,
         std::uint64_t most, const std::function<void(stored_entry&&)>& give) const = 0;
+
+    // Null where nobody else writes into this log.
+    virtual shared_log* shared() { return nullptr; }
 };
 
 std::unique_ptr<event_log> make_memory_log();

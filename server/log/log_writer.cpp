@@ -1,7 +1,9 @@
 #include "server/log/log_writer.hpp"
 
+#include <atomic>
 #include <cassert>
 #include <condition_variable>
+#include <future>
 #include <iterator>
 #include <mutex>
 #include <new>
@@ -22,9 +24,19 @@ using append_result = boost::system::result<std::vector<placed>>;
 // waits long behind them.
 constexpr std::size_t proposals_max = 4096;
 
+using std::chrono::steady_clock;
+
+// Another node's ballot is then in the tallies within a tick. A primary that was replaced has no news, and only a
+// commit tells it from a quiet one: so now and then a look is confirmed though it found nothing.
+constexpr std::chrono::milliseconds look_every{50}, confirm_every{400}, look_again{250};
+
+// By then the phone has been told that nothing is saved, and may have voted anew at another node.
+constexpr std::chrono::seconds stale_after{2};
+
 struct waiting {
     std::vector<proposal> batch;
     log_writer::answer done;
+    steady_clock::time_point since = steady_clock::now();
 };
 
 // Errors that are the fault of one submit, not of the disk: the others of its transaction must not suffer from it.
@@ -39,6 +51,8 @@ struct log_writer::inside {
     inside(event_log& log, observer watches) : into(log), watching(std::move(watches)), thread([this] { run(); }) {}
 
     void run();
+    void send(std::function<void(bool)> errand);
+    void look_if_due();
     void write(std::span<waiting> group);
     append_result append(std::span<const proposal> batch);
 
@@ -48,6 +62,10 @@ struct log_writer::inside {
     std::condition_variable woken;
     std::vector<waiting> queue;
     std::vector<std::function<void(bool)>> errands;  // told whether the log can still be written
+    std::vector<std::function<void(bool)>> lookers;
+    std::optional<steady_clock::time_point> next_look;  // nothing until keep_looking()
+    bool is_lost = false;                               // the last look failed, and the next is not hurried
+    std::atomic<steady_clock::time_point> confirmed = steady_clock::now();
     bool stopping = false;
     std::mutex joining;  // so that two who stop at once both return after the end; never held together with `mutex`
     std::thread thread;  // last: it uses all above
@@ -73,19 +91,70 @@ void log_writer::submit(std::vector<proposal> batch, answer done) {
 
 void log_writer::change_secrets(std::string workshop, std::function<std::string(const std::string&)> change,
     std::function<void(boost::system::result<void>)> done) {
-    auto errand = [this, workshop = std::move(workshop), change = std::move(change), done = std::move(done)](bool may) {
+    inside_->send([this, workshop = std::move(workshop), change = std::move(change), done = std::move(done)](bool may) {
         if (!may) return done(errc::make_error_code(errc::operation_canceled));
         done(inside_->into.change_secrets(workshop, change));
-    };
+    });
+}
+
+bool log_writer::run(const std::function<void()>& work) {
+    const auto task = std::make_shared<std::packaged_task<bool(bool)>>([&work](bool may) {
+        if (may) work();
+        return may;
+    });
+    auto done = task->get_future();
+    inside_->send([task](bool may) { (*task)(may); });
+    return done.get();
+}
+
+void log_writer::inside::send(std::function<void(bool)> errand) {
     {
-        const std::scoped_lock lock(inside_->mutex);
-        if (!inside_->stopping) {
-            inside_->errands.push_back(std::move(errand));
-            inside_->woken.notify_one();
+        const std::scoped_lock lock(mutex);
+        if (!stopping) {
+            errands.push_back(std::move(errand));
+            woken.notify_one();
             return;
         }
     }
     errand(false);
+}
+
+void log_writer::keep_looking() {
+    const std::scoped_lock lock(inside_->mutex);
+    inside_->next_look = steady_clock::now();
+    inside_->woken.notify_one();
+}
+
+void log_writer::look(std::function<void(bool)> done) {
+    {
+        const std::scoped_lock lock(inside_->mutex);
+        if (!inside_->stopping) {
+            inside_->lookers.push_back(std::move(done));
+            inside_->woken.notify_one();
+            return;
+        }
+    }
+    done(false);
+}
+
+std::chrono::milliseconds log_writer::unconfirmed_for() const {
+    const steady_clock::time_point since = inside_->confirmed;
+    return std::chrono::floor<std::chrono::milliseconds>(steady_clock::now() - since);
+}
+
+void log_writer::inside::look_if_due() {
+    std::unique_lock lock(mutex);
+    const auto began = steady_clock::now();
+    if (stopping || !next_look || (began < *next_look && (lookers.empty() || is_lost))) return;
+    const auto waiting_for_it = std::exchange(lookers, {});
+    lock.unlock();
+    const bool confirms = !waiting_for_it.empty() || began - confirmed.load() >= confirm_every;
+    const bool failed = into.shared()->look(confirms).failed();
+    if (confirms && !failed) confirmed = began;
+    for (const auto& done : waiting_for_it) done(!failed);
+    lock.lock();
+    is_lost = failed;
+    next_look = failed ? steady_clock::now() + look_again : began + look_every;
 }
 
 void log_writer::stop() {
@@ -106,14 +175,23 @@ void log_writer::inside::run() {
         std::vector<std::function<void(bool)>> first;
         {
             std::unique_lock lock(mutex);
-            woken.wait(lock, [this] { return stopping || !queue.empty() || !errands.empty(); });
-            if (queue.empty() && errands.empty()) return;  // stopping, and nothing is left
+            const auto has_work = [this] { return stopping || !queue.empty() || !errands.empty(); };
+            if (next_look)
+                woken.wait_until(lock, *next_look, [&] { return has_work() || (!lookers.empty() && !is_lost); });
+            else
+                woken.wait(lock, [&] { return has_work() || next_look; });
+            if (stopping && queue.empty() && errands.empty()) break;
             taken.swap(queue);
             first.swap(errands);
         }
         for (const auto& errand : first) errand(true);
         std::span<waiting> left(taken);
         while (!left.empty()) {
+            if (into.shared() != nullptr && steady_clock::now() - left.front().since > stale_after) {
+                left.front().done(errc::make_error_code(errc::timed_out));
+                left = left.subspan(1);
+                continue;
+            }
             std::size_t submits = 0;
             std::size_t proposals = 0;
             while (submits < left.size() && (submits == 0 || proposals + left[submits].batch.size() <= proposals_max))
@@ -122,7 +200,9 @@ void log_writer::inside::run() {
             left = left.subspan(submits);
         }
         taken.clear();
+        look_if_due();
     }
+    for (const auto& done : std::exchange(lookers, {})) done(false);
 }
 
 void log_writer::inside::write(std::span<waiting> group) {

@@ -1,6 +1,6 @@
 // The log's own thread: it takes everything that waits and appends it in one transaction, so a batch is whatever
 // arrived during the last flush (group commit, no timer). Any thread may submit; answers come on the log's thread and
-// must only pass things on.
+// must only pass things on. Where nodes share the log, this thread also looks for their news.
 #pragma once
 
 #include "server/log/event_log.hpp"
@@ -32,6 +32,19 @@ public:
     // As event_log::change_secrets, on the log's thread, before what waits there.
     void change_secrets(std::string workshop, std::function<std::string(const std::string&)> change,
         std::function<void(boost::system::result<void>)> done);
+
+    // Any other work with the log, on its thread; blocks until it is done, and throws what it throws. False, and not
+    // done, once it has stopped.
+    bool run(const std::function<void()>& work);
+
+    // Of a shared log: from now on it is looked at every 50 ms.
+    void keep_looking();
+
+    // `done` is told whether a look that began after this call was confirmed. All who wait share one.
+    void look(std::function<void(bool)> done);
+
+    // Since the last confirmed look began.
+    std::chrono::milliseconds unconfirmed_for() const;
 
     // Finishes what was submitted, then ends the thread. Later submits are answered with errc::operation_canceled.
     void stop();

@@ -111,7 +111,8 @@ private:
 
     placed place(const proposal& p) {
         one_log& into = logs_.find(p.workshop)->second;
-        if (const auto first = into.firsts.find(p.what->once())) return {{*first, into.entries[*first - 1].leaf}, true};
+        if (const auto first = into.firsts.find(p.what->once()))
+            return {{*first, into.entries[*first - 1].leaf}, true, p.at, p.what};
         std::string line;
         line.reserve(line_bytes);
         append_line(line, into.entries.size() + 1, p.at, p.what->what());
@@ -123,7 +124,7 @@ private:
             into.entries.pop_back();
             throw;
         }
-        return {{into.entries.size(), leaf}, false};
+        return {{into.entries.size(), leaf}, false, p.at, p.what};
     }
 
     void take_back(std::span<const proposal> batch, const std::vector<placed>& places) {

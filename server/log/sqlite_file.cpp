@@ -15,7 +15,6 @@ namespace errc = boost::system::errc;
 namespace fs = std::filesystem;
 
 constexpr std::int64_t our_mark = 0x53415754;  // "SAWT", the application_id by which file(1) and we know the file
-constexpr std::int64_t our_format = 2;  // user_version; goes up when an older server could not read the tables any more
 
 constexpr const char* tables = R"(
 create table workshop(code text not null unique, secrets text not null, last integer not null) strict;
@@ -45,14 +44,14 @@ std::optional<open_problem> read_marks(marks& into, const sqlite::connection& fr
 std::optional<open_problem> check(const marks& found, const fs::path& file) {
     if (found.application != our_mark)
         return open_problem{file.string() + " is not a log of Sawt: choose another folder with --data"};
-    if (found.format > our_format)
+    if (found.format > sqlite_format)
         return open_problem{file.string() + " was written by a newer version of Sawt (format " +
-            std::to_string(found.format) + ", this one knows " + std::to_string(our_format) + "): run that version"};
+            std::to_string(found.format) + ", this one knows " + std::to_string(sqlite_format) + "): run that version"};
     if (found.format < 1) return open_problem{file.string() + " has a log format that Sawt never wrote"};
     return std::nullopt;
 }
 
-std::string mark_format() { return "pragma user_version = " + std::to_string(our_format); }
+std::string mark_format() { return "pragma user_version = " + std::to_string(sqlite_format); }
 
 int make_tables(sqlite3* in) {
     int result = sqlite::run(in, "begin immediate");
@@ -148,7 +147,7 @@ std::optional<open_problem> open_to_write(sqlite::connection& into, const fs::pa
     if (result == SQLITE_OK) result = sqlite::run(into.get(), "pragma secure_delete = on");  // of replaced secrets
     if (result == SQLITE_OK && fresh) result = make_tables(into.get());
     // An earlier version reads one entry a row, and must not write behind rows that hold more.
-    if (result == SQLITE_OK && !fresh && found.format < our_format)
+    if (result == SQLITE_OK && !fresh && found.format < sqlite_format)
         result = sqlite::run(into.get(), mark_format().c_str());
     if (result == SQLITE_OK) result = bring_to_disk(into.get());
     if (result != SQLITE_OK) return trouble(into, file, errno);

@@ -9,6 +9,8 @@
 
 namespace sawt::log {
 
+constexpr std::int64_t sqlite_format = 2;  // user_version; goes up when an older server could not read the tables
+
 enum class access : std::uint8_t { write, read_only };
 
 // What kept the folder from being opened, in one sentence for the person at the terminal (another server runs on it, no

@@ -13,11 +13,6 @@ namespace errc = boost::system::errc;
 constexpr std::size_t helping_entries_max = 1024;
 constexpr std::size_t helping_bytes_max = 512 * 1024;
 
-// The bytes give the leaf, and they are this entry's: a sound line that stands at another's place is damage too.
-bool sound(const stored_entry& e) {
-    return leaf_hash(e.line) == e.leaf && e.line.find("\"entry\":" + std::to_string(e.number)) != std::string::npos;
-}
-
 }  // namespace
 
 std::optional<open_problem> sqlite_reader::open(const std::filesystem::path& file, bool looked_at) {
@@ -69,7 +64,7 @@ boost::system::result<std::uint64_t> sqlite_reader::follow(const std::string& wo
         helping.clear();
         const int result = read_some(workshop, next, until, helping);
         for (auto& e : helping) {
-            if (e.number != next || !sound(e)) return errc::make_error_code(errc::illegal_byte_sequence);
+            if (e.number != next || !e.is_sound()) return errc::make_error_code(errc::illegal_byte_sequence);
             ++next;
             give(std::move(e));
         }

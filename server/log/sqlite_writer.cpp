@@ -270,13 +270,13 @@ int sqlite_writer::put(const proposal& p, head& at, std::size_t row_bytes, place
     if (!at.firsts)
         if (const int result = read_firsts(p.workshop, at); result != SQLITE_OK) return result;
     if (const auto first = at.firsts->find(once)) {
-        into = {{*first, {}}, true};
+        into = {{*first, {}}, true, p.at, p.what};
         return find_leaf(p.workshop, at, into.at);
     }
     if (!at.lines.empty()) at.lines += '\n';
     const std::size_t begin = at.lines.size();
     append_line(at.lines, at.last + 1, p.at, p.what->what());
-    into = {{at.last + 1, leaf_hash(std::string_view(at.lines).substr(begin))}, false};
+    into = {{at.last + 1, leaf_hash(std::string_view(at.lines).substr(begin))}, false, p.at, p.what};
     at.leaves += bytes_of(into.at.leaf);
     at.firsts->add(once);
     ++at.last;

@@ -30,8 +30,8 @@ using core_timer = boost::asio::basic_waitable_timer<std::chrono::steady_clock,
 struct house {
     site& target;
     const http_limits limits;
-    const std::string public_origin;                 // as of http_server
-    std::shared_ptr<boost::asio::ssl::context> tls;  // set before the first accept, then only read; null without TLS
+    const std::string public_origin;                              // as of http_server
+    std::atomic<std::shared_ptr<boost::asio::ssl::context>> tls;  // for new connections; null without TLS
     std::atomic<std::size_t> connections = 0;
     std::atomic<bool> stopping = false;
     guests here{};

@@ -58,7 +58,7 @@ struct http_server::inside {
 http_server::http_server(
     std::vector<asio::io_context*> cores, site& target, http_limits limits, std::string public_origin)
     : inside_(std::make_shared<inside>()) {
-    inside_->shared = std::shared_ptr<house>(new house{target, limits, std::move(public_origin), nullptr});
+    inside_->shared = std::shared_ptr<house>(new house{target, limits, std::move(public_origin), {}});
     for (std::size_t i = 0; i < cores.size(); ++i)
         inside_->cores.push_back(std::make_shared<core>(*cores[i], i, inside_->shared));
 }
@@ -70,11 +70,8 @@ std::variant<std::string, http_server::listen_problem> http_server::listen(
     auto at = endpoint_of(where, inside_->cores.front()->context());
     if (auto* wrong = std::get_if<listen_problem>(&at)) return *wrong;
     auto endpoint = std::get<tcp::endpoint>(at);
-    if (tls != nullptr) {
-        auto made = make_tls(*tls);
-        if (auto* wrong = std::get_if<listen_problem>(&made)) return *wrong;
-        inside_->shared->tls = std::get<0>(made);
-    }
+    if (tls != nullptr)
+        if (auto wrong = renew(*tls)) return *wrong;
 
     const bool shared_port = inside_->cores.size() > 1;
     error_code ec;
@@ -103,6 +100,14 @@ std::variant<std::string, http_server::listen_problem> http_server::listen(
     for (const auto& one : listeners) one->start();
     inside_->listeners.insert(inside_->listeners.end(), listeners.begin(), listeners.end());
     return text_of(endpoint);
+}
+
+// Connections of before keep the old context: OpenSSL counts who uses it.
+std::optional<http_server::listen_problem> http_server::renew(const tls_files& tls) {
+    auto made = make_tls(tls);
+    if (auto* wrong = std::get_if<listen_problem>(&made)) return *wrong;
+    inside_->shared->tls = std::get<0>(made);
+    return std::nullopt;
 }
 
 socket_totals http_server::figures() const {

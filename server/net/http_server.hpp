@@ -6,6 +6,7 @@
 
 #include <boost/asio/io_context.hpp>
 
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -56,6 +57,9 @@ public:
         std::string text;
     };
     std::variant<std::string, listen_problem> listen(const std::string& where, const tls_files* tls = nullptr);
+
+    // Reads them anew, for connections from now on; where that fails the old ones stay. Any thread.
+    std::optional<listen_problem> renew(const tls_files& tls);
 
     // Stops accepting and closes idle HTTP connections. WebSockets are the site's to say goodbye to.
     void stop_accepting();

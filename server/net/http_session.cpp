@@ -381,7 +381,7 @@ private:
 }  // namespace
 
 void serve_connection(std::shared_ptr<core> home, plain_stream socket, place seat) {
-    if (const auto tls = home->shared()->tls) {
+    if (const auto tls = home->shared()->tls.load()) {
         std::make_shared<http_session<tls_stream>>(home, std::move(socket), std::move(seat), *tls)->start();
     } else {
         std::make_shared<http_session<plain_stream>>(home, std::move(socket), std::move(seat))->start();

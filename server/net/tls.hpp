@@ -1,5 +1,4 @@
-// The TLS side of the server: version 1.2 and 1.3, forward-secret suites only. Files are read once, before the first
-// connection.
+// The TLS side of the server: version 1.2 and 1.3, forward-secret suites only.
 #pragma once
 
 #include "server/net/http_server.hpp"

@@ -43,6 +43,7 @@ std::shared_ptr<const core::shown_result> counts::find_in_steps(const item_state
     if (frozen != nullptr && frozen->closed) return find(it, round, true);
     const auto newest = find(it, round, false);
     known& of = known_[{it.plan.id, round.number, false}];
+    of.stepped = of_.last();
     if (frozen != nullptr || newest == nullptr) return of.told;
     const std::uint64_t step = of_.plan().rules.group_limit;
     if (round.status != item_status::open || step <= 1)
@@ -50,6 +51,12 @@ std::shared_ptr<const core::shown_result> counts::find_in_steps(const item_state
     else if (newest->ballots >= (of.next == nullptr ? 0 : of.next->ballots) + step)
         of.told = std::exchange(of.next, newest);
     return of.told;
+}
+
+std::shared_ptr<const core::shown_result> counts::find_told(
+    const item_state& it, const vote_round& round, entry_number since) {
+    const known& of = known_[{it.plan.id, round.number, false}];
+    return of.stepped != 0 && of.stepped >= since ? of.told : find_in_steps(it, round);
 }
 
 std::shared_ptr<const core::shown_result> counts::find_now(const item_state& it, const vote_round& round) {
@@ -107,7 +114,8 @@ bool counts::take(const count_key& key, const round_result& result, std::int64_t
 std::string room::results(bool with_key) {
     return core::results_view(
         state_, with_key, [this](const item_state& it, const vote_round& round, core::picture which) {
-            return which == core::picture::in_steps ? counts_.find_in_steps(it, round) : counts_.find_now(it, round);
+            return which == core::picture::in_steps ? counts_.find_told(it, round, last_act_)
+                                                    : counts_.find_now(it, round);
         });
 }
 

@@ -41,6 +41,10 @@ public:
     // Null until there are two steps.
     std::shared_ptr<const core::shown_result> find_in_steps(const item_state& it, const vote_round& round);
 
+    // The same for onlookers, who make nobody count: as it was last worked out, unless that was before this entry.
+    std::shared_ptr<const core::shown_result> find_told(
+        const item_state& it, const vote_round& round, entry_number since);
+
     // As of now; of a heavy round as of its last count, and null where there is none yet.
     std::shared_ptr<const core::shown_result> find_now(const item_state& it, const vote_round& round);
 
@@ -67,6 +71,7 @@ private:
         bool slow = false;
         std::optional<moment> asked;                           // a count of that is under way
         std::shared_ptr<const core::shown_result> told, next;  // to those without a key
+        entry_number stepped = 0;                              // when these were last looked after
     };
 
     moment now(const vote_round& round, bool frozen) const;

@@ -93,6 +93,8 @@ void room::take_cast(member_id id, member& who, core::cast asked, std::int64_t n
     if (who.as == role::voter && is_outside(who)) why = refusal{reason::door_locked, "", {}};
     // A repeat is answered as the first was, whatever has happened to the item since.
     if (answer_if_known(id, ballot)) return;
+    // Before any other refusal: a node that is cut off does not know what is open.
+    if (log_.is_paused()) return refuse(id, ballot->what(), {reason::not_saving, "", {}});
     if (why) {
         turn_away(ballot->what(), *why, now_ms);
         return refuse(id, ballot->what(), *why);
@@ -103,44 +105,7 @@ void room::take_cast(member_id id, member& who, core::cast asked, std::int64_t n
     // Of a secret ballot the log tells the minute its round was opened in.
     const bool secret = it != nullptr && it->plan.ballots == secrecy::secret;
     if (is_sealed) return propose_sealed(id, who.participant, ballot);
-    propose(ballot, id, secret ? it->now().opened_at : whole_minute(now_ms / 1000));
-    in_flight_.back().caster = who.participant;
-}
-
-void room::propose(std::shared_ptr<const keyed_event> what, std::optional<member_id> by, utc_seconds at) {
-    if (!what->once().empty()) flying_.add(what->once().low, landed_ + in_flight_.size(), key_of_flight());
-    if (const auto* done = std::get_if<act>(&what->what())) {
-        ++acts_in_flight_;
-        locking_ = locking_ || done->what == deed::lock;
-        if (done->what == deed::lock) locking_since_ = done->since;
-    }
-    if (std::holds_alternative<ballot_opened>(what->what())) ++acts_in_flight_;  // what comes next wants the result
-    if (std::holds_alternative<participant_joined>(what->what())) ++joins_in_flight_;
-    in_flight_.push_back({at, what, by, {}, what->once().low, {}});
-    out_.append({state_.code(), at, std::move(what)});
-}
-
-bool room::is_joining(const core::pseudonym& participant) const {
-    if (joins_in_flight_ == 0) return false;
-    return std::any_of(in_flight_.begin(), in_flight_.end(), [text = core::to_text(participant)](const flight& one) {
-        const auto* joined = std::get_if<participant_joined>(&one.what->what());
-        return joined != nullptr && joined->participant == text;
-    });
-}
-
-bool room::answer_if_known(member_id who, const std::shared_ptr<const keyed_event>& asked) {
-    if (const auto known = state_.answered(asked->once())) {
-        if (known->refused)
-            refuse(who, asked->what(), *known->refused);
-        else
-            answer(who, asked->what(), log::place{known->entry, known->leaf});
-        return true;
-    }
-    const auto flying = flying_.find(
-        asked->once().low, [&](std::uint64_t at) { return in_flight_[at - landed_].what->once() == asked->once(); });
-    if (!flying) return false;
-    in_flight_[*flying - landed_].repeated.push_back({who, asked});
-    return true;
+    propose(ballot, id, secret ? it->now().opened_at : whole_minute(now_ms / 1000)).caster = who.participant;
 }
 
 void room::answer(member_id who, const event& asked, const place_or_refusal& with) {
@@ -161,60 +126,21 @@ void room::answer(member_id who, const event& asked, const place_or_refusal& wit
     if (found->second.visiting) members_.erase(found);
 }
 
-void room::answer_all(const flight& landed, const place_or_refusal& with) {
-    if (landed.by) answer(*landed.by, landed.question(), with);
-    for (const waiter& one : landed.repeated) answer(one.who, one.asked->what(), with);
-}
-
-void room::committed(std::span<const log::placed> places, std::int64_t now_ms) {
-    if (!here_.saving) {
-        here_.saving = true;
-        room_moved_ = true;
-    }
-    for (const log::placed& place : places) {
-        if (in_flight_.size() > 8) in_flight_[8].what->come();
-        if (in_flight_.size() > 4) {
-            in_flight_[4].what->come_nearer();
-            state_.expect(*in_flight_[4].what);
-        }
-        apply(land(), place, now_ms);
-    }
-    take_deferred(now_ms);
-}
-
-// The oldest proposal comes back from the log, saved or not.
-room::flight room::land() {
-    assert(!in_flight_.empty());
-    const keyed_event& what = *in_flight_.front().what;
-    if (!what.once().empty()) flying_.take_out(what.once().low, landed_, key_of_flight());
-    flight landed = std::move(in_flight_.front());
-    in_flight_.pop_front();
-    ++landed_;
-    if (std::holds_alternative<ballot_opened>(what.what())) --acts_in_flight_;
-    if (std::holds_alternative<participant_joined>(what.what())) --joins_in_flight_;
-    if (const auto* done = std::get_if<act>(&what.what())) {
-        --acts_in_flight_;
-        if (done->by == "countdown") closing_.erase(done->item);
-        if (done->what == deed::lock) locking_ = false;
-    }
-    return landed;
-}
-
 void room::apply(const flight& what, const log::placed& place, std::int64_t now_ms) {
-    if (place.repeated) {
-        const auto known = state_.answered(what.what->once());
-        if (!known) return answer_all(what, refusal{reason::bad_message, "", {}});
-        return answer_all(what,
-            known->refused ? place_or_refusal(*known->refused)
-                           : place_or_refusal(log::place{known->entry, known->leaf}));
-    }
-    const auto* done = std::get_if<act>(&what.what->what());
+    const auto* done = std::get_if<act>(&place.what->what());
     const bool regroups = done != nullptr && done->what == deed::agenda;
     const std::vector<std::string> groups = regroups ? state_.group_ids() : std::vector<std::string>{};
-    const std::vector<act> late = leaving_out(what.what->what());
-    const entry_number before = standing_before(what.what->what());
-    applied did = state_.apply(place.at.number, what.at, *what.what, place.at.leaf);
+    const std::vector<act> late = leaving_out(place.what->what());
+    const entry_number before = standing_before(place.what->what());
+    applied did = state_.apply(place.at.number, place.time, *place.what, place.at.leaf);
     note_opening(did);
+    if (did.done || did.opened) last_act_ = place.at.number;
+    if (did.done == deed::open || did.done == deed::close) casters_.clear();
+    if (did.done == deed::exclude && log_.is_shared()) {
+        const core::round_id round{done->item, done->round.value_or(state_.find(done->item)->now().number)};
+        left_out_since_.erase(round);
+        if (done->since) left_out_since_[round] = *done->since;
+    }
     if (regroups && did.done) regroup(groups);
     if (did.done == deed::open || did.done == deed::lock || did.done == deed::agenda) counts_.cut_anew();
 
@@ -235,7 +161,7 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
         if (const auto who = state_.participants().find(core::to_text(what.caster)); who != state_.participants().end())
             arrivals_.cast(place.at.number, who->second.came);
         has_moved(did.counted_item, did.counted_round);
-        note_replaced(before, did, {place.at.number, what.at});
+        note_replaced(before, did, {place.at.number, place.time});
         tell_other_phones(what, did, place.at.leaf);
         last_ballots_[{did.counted_item, did.counted_round}] = now_ms;
         if (did.counted_item == watched_.first) mark_voted(what.caster);
@@ -244,17 +170,6 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     for (const act& one : late) propose(std::make_shared<const keyed_event>(one), {}, whole_minute(now_ms / 1000));
     if (opens_by(what, place.at, did, now_ms)) return;
     answer_all(what, did.refused ? place_or_refusal(*std::move(did.refused)) : place_or_refusal(place.at));
-}
-
-void room::not_saved(std::size_t how_many, std::int64_t now_ms) {
-    const bool was_saving = std::exchange(here_.saving, false);
-    for (std::size_t i = 0; i < how_many && !in_flight_.empty(); ++i) {
-        const flight lost = land();
-        if (const auto* one = std::get_if<ballot_opened>(&lost.what->what())) has_landed(*one, false, now_ms);
-        answer_all(lost, refusal{reason::not_saving, "", {}});
-    }
-    if (was_saving) tell_room(now_ms, true);
-    take_deferred(now_ms);
 }
 
 // Ballots come by the thousand between two ticks, nearly all of them to the round of the one before.
@@ -315,9 +230,10 @@ void room::tell_room(std::int64_t now_ms, bool at_once) {
     const auto last = last_ballots_.find(watched_);
     here_.last_ballot_ms = last == last_ballots_.end() ? 0 : last->second;
     room_moved_ = false;
+    const core::presence everybody = others_.beside(here_, watched_);
     for (const role to : all_roles) {
         told_room& told = rooms_told_[static_cast<std::size_t>(to)];
-        std::string text = core::room_frame(state_, here_, to);
+        std::string text = core::room_frame(state_, everybody, to);
         const std::int64_t since = now_ms - told.at_ms;
         if (!at_once && since >= 0 && since < heartbeat_ms && (since < room_ms || text == told.text)) {
             room_moved_ = room_moved_ || text != told.text;
@@ -332,20 +248,25 @@ void room::tell_room(std::int64_t now_ms, bool at_once) {
 
 void room::close_ended(std::int64_t now_ms) {
     for (const auto& it : state_.items()) {
-        if (!it->ends || !it->close_at_zero || now_ms < *it->ends * 1000 || closing_.contains(it->plan.id)) continue;
+        if (!it->ends || !it->close_at_zero || now_ms < *it->ends * 1000) continue;
         auto decided = core::decide_countdown(state_, *it);
         if (!std::holds_alternative<event>(decided)) continue;
-        closing_.insert(it->plan.id);
+        if (flights_.contains(once_of(std::get<event>(decided)))) continue;
         propose(std::make_shared<const keyed_event>(with_heads(std::get<event>(std::move(decided)))), {},
             whole_minute(now_ms / 1000));
     }
 }
 
 void room::tick(std::int64_t now_ms) {
-    close_ended(now_ms);
-    open_more(now_ms);
-    drop_keys(now_ms);
-    tell_turned_away(now_ms);
+    log_.tick(!flights_.empty() || new_key_.has_value(), now_ms);
+    note_saving(now_ms);
+    if (!log_.is_paused()) {
+        close_ended(now_ms);
+        open_more(now_ms);
+        drop_keys(now_ms);
+        tell_turned_away(now_ms);
+        leave_out_own(now_ms);
+    }
     newest_moved_ = {};
     for (const auto& [item, round] : std::exchange(moved_, {})) tell_tally(item, round, false);
     const std::int64_t since = now_ms - room_looked_ms_;

@@ -9,7 +9,9 @@
 #include "server/log/event_log.hpp"
 #include "server/room/arrivals.hpp"
 #include "server/room/counts.hpp"
+#include "server/room/log_watch.hpp"
 #include "server/room/member.hpp"
+#include "server/room/other_nodes.hpp"
 #include "server/room/pace.hpp"
 
 #include <array>
@@ -21,6 +23,7 @@
 #include <span>
 #include <string>
 #include <unordered_map>
+#include <unordered_set>
 #include <variant>
 #include <vector>
 
@@ -33,7 +36,7 @@ class room_port {
 public:
     virtual ~room_port() = default;
 
-    // Wants a place in the log; answered, in this order, by committed() or not_saved().
+    // Wants a place in the log; it comes back by follow(), or not_saved() is called.
     virtual void append(log::proposal what) = 0;
 
     // Keeps the key of a secret vote's round with the workshop's secrets, or destroys it there. Answered by key_kept().
@@ -111,17 +114,36 @@ public:
     void visit(member_id from, const std::string& token, const core::posted_cast& says, core::language in,
         std::int64_t now_ms);
 
-    // What the log answered to the oldest appended proposals.
-    void committed(std::span<const log::placed> places, std::int64_t now_ms);
-    void not_saved(std::size_t how_many, std::int64_t now_ms);
+    // The next entries of the log, whoever wrote them: each is folded, and whoever waits for it is answered. One that
+    // was folded before only answers. Throws std::logic_error at a gap.
+    void follow(std::span<const log::placed> entries, std::int64_t now_ms);
+
+    // Of all that was appended and has not come back, nothing is waited for any more. If it was kept all the same, it
+    // comes by follow() like another node's.
+    void not_saved(std::int64_t now_ms);
+
+    // Where nodes share the log: the room has all that the log had at `as_of_ms`; or that could not be found out.
+    void confirmed(std::int64_t as_of_ms, std::int64_t now_ms);
+    void unconfirmed(std::int64_t now_ms);
+
+    // Who is at this node, for the others ("" for nobody), and what they say.
+    std::string present_here();
+    void present_elsewhere(const std::vector<std::string>& nodes);
+
+    // The keys of secret rounds as they are stored, after the entries of the same moment.
+    const std::map<core::round_id, core::sealing_key>& round_keys() const { return keys_; }
+    void take_round_keys(std::map<core::round_id, core::sealing_key> stored) { keys_ = std::move(stored); }
 
     // Whether the key that keep_key was asked for is on the disk, or gone from it.
     void key_kept(const core::round_id& of, bool done, std::int64_t now_ms);
 
     void counted(const count_key& of, const round_result& result, std::int64_t took_us);
 
-    // The answer of GET …/results.
+    // The answer of GET …/results. Without a key it is made of what was counted anyway.
     std::string results(bool with_key);
+
+    // The entry of the last act that took effect: what was worked out before it may tell what must no longer be told.
+    entry_number last_act() const { return last_act_; }
 
     // A ballot that took the place of an earlier one of the same voter.
     struct later_ballot {
@@ -145,6 +167,7 @@ private:
     struct waiter {
         member_id who;
         std::shared_ptr<const keyed_event> asked;
+        std::uint32_t times = 1;  // that this client sent it; each gets its answer
     };
 
     // Who is connected, by participant: a second tab is not a second person.
@@ -158,11 +181,10 @@ private:
 
     // An event on its way to its place in the log, and who wants to know of it.
     struct flight {
-        utc_seconds at = 0;
         std::shared_ptr<const keyed_event> what;
-        std::optional<member_id> by;                 // whose message it is
-        std::vector<waiter> repeated;                // the same message, come again meanwhile
-        std::uint64_t key = 0;                       // of flying_
+        std::optional<member_id> by{};               // whose message it is
+        std::uint64_t turn = 0;                      // in the order of proposing; 0: it is another node's
+        std::vector<waiter> repeated{};              // the same message, come again meanwhile
         core::pseudonym caster{};                    // of a ballot: who joined as that
         std::shared_ptr<const keyed_event> asked{};  // what was asked, where that is sealed in the log
 
@@ -188,16 +210,18 @@ private:
     void take_cast(member_id id, member& who, core::cast asked, std::int64_t now_ms);
     void take_act(member_id id, member& who, const core::act_request& asked, std::int64_t now_ms);
     void take_deferred(std::int64_t now_ms);
-    void propose(std::shared_ptr<const keyed_event> what, std::optional<member_id> by, utc_seconds at);
-    auto key_of_flight() const {
-        return [this](std::uint64_t at) { return in_flight_[at - landed_].key; };
-    }
+    flight& propose(std::shared_ptr<const keyed_event> what, std::optional<member_id> by, utc_seconds at);
     bool is_joining(const core::pseudonym& participant) const;
     bool answer_if_known(member_id who, const std::shared_ptr<const keyed_event>& asked);
     void answer(member_id who, const event& asked, const place_or_refusal& with);
     void answer_all(const flight& landed, const place_or_refusal& with);
     void refuse(member_id who, const event& asked, const refusal& why) { answer(who, asked, why); }
-    flight land();
+    flight land(const std::shared_ptr<const keyed_event>& what);
+    void note_saving(std::int64_t now_ms);
+    void find_caster(flight& of_another);
+    void note_caster(member& who, bool is_here);
+    void leave_out_own(std::int64_t now_ms);
+    act without_newcomers(const item_state& it, const vote_round& round, entry_number since);
     void apply(const flight& what, const log::placed& place, std::int64_t now_ms);
     const std::string& common_welcome(core::role to);
     void has_moved(const std::string& item, round_number round);
@@ -214,8 +238,9 @@ private:
     bool awaits_key(const event& decided, member_id who, const core::act_request& asked);
     void note_opening(const applied& did);
     bool opens_by(const flight& what, const log::place& at, const applied& did, std::int64_t now_ms);
+    void open_later(std::int64_t now_ms);
     void open_more(std::int64_t now_ms);
-    void has_landed(const ballot_opened& one, bool saved, std::int64_t now_ms);
+    void has_landed(const ballot_opened& one, std::int64_t now_ms);
     bool is_spare(const core::round_id& key) const;
     void drop_keys(std::int64_t now_ms);
     std::vector<act> leaving_out(const event& lock);
@@ -268,11 +293,21 @@ private:
 
     std::map<std::string, std::uint32_t, std::less<>> votes_;  // numbers of items, by their ids
 
-    std::deque<flight> in_flight_;
-    std::uint64_t landed_ = 0;  // flights before the first in in_flight_
-    place_index flying_;        // by the digest of the key: flight n is at n - landed_
+    std::unordered_map<once_digest, flight, key_hash> flights_;
+    std::uint64_t turns_ = 0;
     std::size_t acts_in_flight_ = 0;
-    std::size_t joins_in_flight_ = 0;
+    std::unordered_multiset<std::string> joining_;  // participants
+    std::unordered_set<std::string> unjoined_;      // whose joining the log could not take
+    log_watch log_;
+    entry_number last_act_ = 0;
+
+    other_nodes others_;
+    // By item, since another node's first ballot on it: the participants who are connected here, by their pseudonyms.
+    std::map<std::string, std::unordered_map<std::string, core::pseudonym>> casters_;
+    // Until this node has added the latecomers that it knows. Those of a lock it knew only before that took effect.
+    std::map<core::round_id, entry_number> left_out_since_;
+    std::map<std::pair<core::round_id, entry_number>, std::vector<std::string>> locked_out_;
+
     bool locking_ = false;                       // a lock is in flight: who joins behind it comes too late
     std::optional<entry_number> locking_since_;  // and so does who joined at that entry or later
     arrivals arrivals_;
@@ -287,7 +322,6 @@ private:
     std::map<core::round_id, opening> openings_;
 
     std::deque<deferred_act> deferred_;  // acts that wait for the state that the acts before them make
-    std::set<std::string> closing_;      // items whose countdown's close is in flight
 
     // Ballots that were refused at the door, by item and round, until the log has their number. What is sent again is
     // the same ballot. They are told together, ever more seldom, so that nobody can fill the log by being refused.

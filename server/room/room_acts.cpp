@@ -9,7 +9,7 @@ namespace sawt::room {
 using core::role;
 
 void room::take_act(member_id id, member& who, const core::act_request& asked, std::int64_t now_ms) {
-    const bool must_wait = who.as == role::facilitator && acts_in_flight_ > 0;
+    const bool must_wait = who.as == role::facilitator && acts_in_flight_ > 0 && !log_.is_paused();
     if (must_wait && deferred_.size() < deferred_max) {
         // "Open" and "countdown" sent in one breath: the second is decided on the state that the first one makes.
         deferred_.push_back({id, asked});
@@ -22,6 +22,7 @@ void room::take_act(member_id id, member& who, const core::act_request& asked, s
     if (must_wait) return refuse(id, asked.what, {reason::too_busy, "", {}});  // it may not overtake the others
     const auto question = std::make_shared<const keyed_event>(asked.what);
     if (answer_if_known(id, question)) return;
+    if (log_.is_paused()) return refuse(id, asked.what, {reason::not_saving, "", {}});
     // Seconds are rounded up: a countdown of one second must not end after a tenth of it.
     auto decided = core::decide(state_, {who.as, "", ""}, who.as == role::facilitator ? with_newcomers(asked) : asked,
         (now_ms + 999) / 1000, out_.random());

@@ -88,19 +88,42 @@ std::vector<act> room::leaving_out(const event& lock) {
     if (done == nullptr || done->what != deed::lock || !done->since) return all;
     for (const auto& it : state_.items()) {
         if (it->rounds.empty() || !it->now().is_sealed || it->now().status != item_status::open) continue;
-        act late;
-        late.what = deed::exclude;
-        late.by = "server";
-        late.item = it->plan.id;
-        late.round = it->now().number;
-        late.since = done->since;
-        late = with_newcomers({std::move(late)}).what;
-        std::set<std::string> without(late.without.begin(), late.without.end());
-        without.insert(it->now().excluded.begin(), it->now().excluded.end());
-        late.without.assign(without.begin(), without.end());
+        act late = without_newcomers(*it, it->now(), *done->since);
+        if (log_.is_shared()) locked_out_[{{late.item, *late.round}, *done->since}] = late.without;
         if (!late.without.empty()) all.push_back(std::move(late));
     }
     return all;
+}
+
+// Leaves out those who came since then, beside those who are left out already.
+act room::without_newcomers(const item_state& it, const vote_round& round, entry_number since) {
+    act late;
+    late.what = deed::exclude;
+    late.by = "server";
+    late.item = it.plan.id;
+    late.round = round.number;
+    late.since = since;
+    late = with_newcomers({std::move(late)}).what;
+    std::set<std::string> without(late.without.begin(), late.without.end());
+    without.insert(round.excluded.begin(), round.excluded.end());
+    if (const auto known = locked_out_.find({{it.plan.id, round.number}, since}); known != locked_out_.end())
+        without.insert(known->second.begin(), known->second.end());
+    late.without.assign(without.begin(), without.end());
+    return late;
+}
+
+// A node knows the latecomers among its own voters alone. So each adds them, until none of them is counted.
+void room::leave_out_own(std::int64_t now_ms) {
+    if (acts_in_flight_ > 0) return;
+    std::erase_if(left_out_since_, [&](const auto& one) {
+        const item_state* it = state_.find(one.first.first);
+        const vote_round* round = it == nullptr ? nullptr : it->round(one.first.second);
+        if (round == nullptr) return true;
+        act late = without_newcomers(*it, *round, one.second);
+        if (late.without.size() == round->excluded.size() || state_.objection(late)) return true;
+        propose(log::keyed(std::move(late)), {}, whole_minute(now_ms / 1000));
+        return false;
+    });
 }
 
 void room::tell_arrivals(member_id to, const member& who, const core::arrivals_request& asked) {

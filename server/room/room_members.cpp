@@ -148,7 +148,8 @@ void room::welcome(member_id id, member& who, std::int64_t now_ms) {
         guest.pages = pages;
     }
     out_.welcome(id, who.as,
-        std::make_shared<const std::string>(core::welcome_frame(state_, guest, here_, now_ms, common_welcome(who.as))));
+        std::make_shared<const std::string>(
+            core::welcome_frame(state_, guest, others_.beside(here_, watched_), now_ms, common_welcome(who.as))));
 }
 
 way_in room::way() const {
@@ -207,7 +208,10 @@ void room::join_if_new(const member& who, std::int64_t now_ms) {
     if (known != state_.participants().end() && !moves_.take(who.participant, now_ms)) return;
     const auto joined = std::make_shared<const keyed_event>(std::move(came));
     if (state_.objection(joined->what())) return;
-    propose(joined, {}, whole_minute(now_ms / 1000));
+    if (!log_.is_paused())
+        propose(joined, {}, whole_minute(now_ms / 1000));
+    else if (!who.visiting)
+        unjoined_.insert(core::to_text(who.participant));
 }
 
 void room::leave(member_id who) {
@@ -241,6 +245,7 @@ void room::count_in(member_id id, member& who) {
     present& here = connected_[who.participant];
     here.sockets.push_back(id);
     if (here.sockets.size() > 1) return;
+    note_caster(who, true);
     here.group = who.group;
     ++here_.connected;
     ++here_.by_group[group_id(here.group)];
@@ -253,6 +258,8 @@ void room::count_out(member_id id, const member& who) {
     if (found == connected_.end()) return;
     std::erase(found->second.sockets, id);
     if (!found->second.sockets.empty()) return;
+    note_caster(members_.at(id), false);
+    if (!unjoined_.empty()) unjoined_.erase(core::to_text(who.participant));
     set_missing(found->second, false);
     --here_.connected;
     --here_.by_group[group_id(found->second.group)];
@@ -318,10 +325,12 @@ void room::mark_voted(const core::pseudonym& participant) {
 }
 
 // Who can vote in the current round of an item now: those who have, and those who are here and have not. Nothing where
-// nobody is connected, as right after a start: then nobody can tell who is in the hall.
+// nobody is connected, as right after a start, or where other nodes have not said it: then nobody can tell who is in
+// the hall.
 std::optional<attendance> room::heads_in(const item_state& it) {
-    if (here_.connected == 0) return std::nullopt;
     const vote_round& round = it.now();
+    const core::round_id closing{it.plan.id, round.number};
+    if ((here_.connected == 0 && !others_.have_voters()) || !others_.watch(closing)) return std::nullopt;
     attendance heads;
     for (const auto& [group, ballots] : round.voted) heads.by_group[group] = ballots;
     if (watch() == &it) {
@@ -334,7 +343,14 @@ std::optional<attendance> room::heads_in(const item_state& it) {
                 can_vote(who.participant, who.group) && !has_voted(who, it))
                 ++heads.by_group[group_of(who)];
     }
+    // What other nodes say is a moment old: who has voted since must not make more people than have joined.
+    const core::presence elsewhere = others_.beside({}, closing);
+    for (const auto& [group, missing] : elsewhere.missing_by_group)
+        if (const std::uint64_t known = heads.of(group); missing > 0 && known < state_.voters_of(group))
+            heads.by_group[group] = std::min(known + missing, state_.voters_of(group));
     for (const auto& [group, people] : heads.by_group) heads.all += people;
+    if (elsewhere.missing > 0 && it.plan.ballots == secrecy::secret)
+        heads.all = std::min(heads.all, std::max(state_.voters(), round.ballots_told()));
     if (it.plan.ballots == secrecy::secret || state_.plan().groups.empty()) heads.by_group.clear();
     return heads;
 }
@@ -351,6 +367,7 @@ event room::with_heads(event decided) {
 
 bool room::idle() const {
     if (!members_.empty() || !moved_.empty() || !openings_.empty()) return false;
+    if (!flights_.empty() || !left_out_since_.empty()) return false;
     if (std::any_of(keys_.begin(), keys_.end(), [this](const auto& one) { return is_spare(one.first); })) return false;
     if (std::any_of(doors_.begin(), doors_.end(), [](const auto& one) { return !one.second.since.empty(); }))
         return false;

@@ -34,11 +34,11 @@ void room::propose_sealed(
     const random_bytes first = out_.random(), second = out_.random();
     std::copy(first.begin(), first.end(), nonce.begin());
     std::copy_n(second.begin(), nonce.size() - first.size(), nonce.begin() + first.size());
-    propose(std::make_shared<const keyed_event>(
-                core::seal(it.plan, cast, who_is_who_.once(cast.voter, cast.id), key->second, nonce)),
-        who, it.now().opened_at);
-    in_flight_.back().asked = ballot;
-    in_flight_.back().caster = caster;
+    flight& sealed =
+        propose(log::keyed(core::seal(it.plan, cast, who_is_who_.once(cast.voter, cast.id), key->second, nonce)), who,
+            it.now().opened_at);
+    sealed.asked = ballot;
+    sealed.caster = caster;
 }
 
 // A secret round opens once its key is on the disk, so that what is acknowledged can be read after any crash. Until
@@ -68,7 +68,7 @@ void room::key_kept(const core::round_id& of, bool done, std::int64_t now_ms) {
     }
     --acts_in_flight_;
     if (done) {
-        keys_.insert(*new_key_);
+        keys_.insert(*new_key_);  // unless another node was first, whose key has come by now
     } else if (!deferred_.empty()) {
         const deferred_act first = std::move(deferred_.front());
         deferred_.pop_front();
@@ -78,6 +78,8 @@ void room::key_kept(const core::round_id& of, bool done, std::int64_t now_ms) {
         }
     }
     new_key_.reset();
+    if (done) log_.answered();
+    note_saving(now_ms);
     take_deferred(now_ms);
 }
 
@@ -85,7 +87,7 @@ void room::key_kept(const core::round_id& of, bool done, std::int64_t now_ms) {
 void room::note_opening(const applied& did) {
     if (did.opened)
         std::erase_if(openings_, [this](const auto& one) {
-            return one.second.flying == 0 && !state_.find(one.first.first)->round(one.first.second)->is_opening();
+            return !one.second.closed_by && !state_.find(one.first.first)->round(one.first.second)->is_opening();
         });
     if (did.done != deed::close && did.done != deed::annul) return;
     const item_state& it = *state_.find(did.items.front());
@@ -94,7 +96,7 @@ void room::note_opening(const applied& did) {
 
 // Whether the answer waits: who closes a secret vote is told so when it has its result.
 bool room::opens_by(const flight& what, const log::place& at, const applied& did, std::int64_t now_ms) {
-    if (const auto* one = std::get_if<ballot_opened>(&what.what->what())) has_landed(*one, true, now_ms);
+    if (const auto* one = std::get_if<ballot_opened>(&what.what->what())) has_landed(*one, now_ms);
     if (did.done != deed::close && did.done != deed::annul) return false;
     const item_state& it = *state_.find(did.items.front());
     const auto opened = openings_.find({it.plan.id, it.now().number});
@@ -114,17 +116,19 @@ void room::open_more(std::int64_t now_ms) {
         if (one.all.empty()) one.all = core::unseal(it, round, key->second);
         for (std::size_t next = round.ballots.size(); next < one.all.size() && one.flying < opened_at_once; ++next) {
             ++one.flying;
-            propose(std::make_shared<const keyed_event>(one.all[next]), {}, round.closed_at);
+            propose(log::keyed(one.all[next]), {}, round.closed_at);
         }
     }
 }
 
-void room::has_landed(const ballot_opened& ballot, bool saved, std::int64_t now_ms) {
+void room::open_later(std::int64_t now_ms) {
+    for (auto& [id, one] : openings_) one.again_ms = now_ms + try_again_ms;
+}
+
+void room::has_landed(const ballot_opened& ballot, std::int64_t now_ms) {
     const auto found = openings_.find({ballot.item, ballot.round});
-    if (found == openings_.end()) return;
+    if (found == openings_.end()) return drop_keys(now_ms);
     opening& one = found->second;
-    --one.flying;
-    if (!saved) one.again_ms = now_ms + try_again_ms;
     if (state_.find(ballot.item)->round(ballot.round)->is_opening()) {
         if (one.flying == 0) open_more(now_ms);
         return;

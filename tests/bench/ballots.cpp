@@ -171,7 +171,7 @@ private:
         }
         writing_ = false;
         if (!batch_.empty()) submit();
-        room_.committed(answered->first.value(), now_ms_);
+        room_.follow(answered->first.value(), now_ms_);
     }
 
     void wait_for_answer() {

@@ -101,7 +101,10 @@ TEST_CASE("the key of a secret round stands with the others until it is taken ou
     REQUIRE(read_keys(with));
     CHECK(read_keys(with)->rounds == std::map<round_id, sealing_key>{{round, {9, 8, 7}}});
     CHECK(read_keys(with)->facilitator == some_keys().facilitator);
-    CHECK(with_round_key(with, round, std::nullopt) == before);
+    CHECK(without_round_key(with, round, sealing_key{9, 8, 7}) == before);
+    // Another node, which comes late.
+    CHECK(with_round_key(with, round, sealing_key{1}) == with);
+    CHECK(without_round_key(with, round, sealing_key{1}) == with);
 
     std::string flipped = with;
     flipped[flipped.find("ideas/2") + 12] ^= 1;

@@ -27,6 +27,7 @@ export class Caller {
         caller.#hear(said);
       });
       caller.socket.on('error', failed);
+      caller.socket.on('close', (code) => failed(new Error(`closed with ${code} before a welcome`)));
       caller.socket.on('close', () => caller.#waiting.forEach((answered) => answered({ type: 'gone' })));
     });
   }

@@ -62,8 +62,8 @@ async function vote(workshop, ready, life, deed) {
   if (refused) {
     done.refused += 1;
     must(
-      await until(async () => (await get(ready, '/readyz')).status === 503, 2000),
-      'nothing is saved, and /readyz says ready',
+      await until(async () => (await get(ready, '/readyz')).text === 'ready, not saving\n', 2000),
+      'nothing is saved, and /readyz does not say so',
     );
     must(await until(() => !workshop.voter.saving, 2000), 'nothing is saved, and phones are not told');
   }

@@ -22,7 +22,7 @@
 #include <unistd.h>
 
 enum kind { WRITE = 1, SYNC = 2, TRUNCATE = 4, NAME = 8, READ = 16 }; /* NAME: open, mkdir, unlink, rename */
-enum deed { SHORT = -1, KILL_BEFORE = -2, KILL_AFTER = -3, PRETEND = -4 }; /* above zero: the errno to fail with */
+enum deed { SHORT = -1, KILL_BEFORE = -2, KILL_AFTER = -3, PRETEND = -4, STAND = -5 }; /* above zero: the errno to fail with */
 
 struct control {
     int64_t clock_ms;     /* added to the time of day */
@@ -79,7 +79,9 @@ static int64_t turn(enum kind kind, const char* call, const char* path, int file
     snprintf(control->what, sizeof control->what, "%s %s", call, name ? name + 1 : path);
     atomic_fetch_add(&control->hits, 1);
     if (control->deed == KILL_BEFORE) kill(getpid(), SIGKILL);
-    return control->deed;
+    if (control->deed != STAND) return control->deed;
+    while (*(volatile int64_t*)&control->first != 0) usleep(10000);
+    return 0;
 }
 
 static int fails(int64_t deed) {

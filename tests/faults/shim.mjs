@@ -15,7 +15,7 @@ if (!existsSync(shim)) {
 
 export const kinds = { write: 1, sync: 2, truncate: 4, name: 8, read: 16 };
 const changing = kinds.write | kinds.sync | kinds.truncate | kinds.name;
-const deeds = { short: -1, 'kill before': -2, 'kill after': -3, pretend: -4 };
+const deeds = { short: -1, 'kill before': -2, 'kill after': -3, pretend: -4, 'stand still': -5 };
 const field = { clock: 0, calls: 8, first: 16, last: 24, deed: 32, kinds: 40, hits: 48, what: 56 };
 const bytes = 256;
 const forever = Number.MAX_SAFE_INTEGER;
@@ -48,7 +48,7 @@ export class Shim {
 
   /**
    * From now on the calls numbered `first` to `last`, counted anew, have a fault.
-   * @param {string} deed EIO, ENOSPC, EROFS …; short (half is written); kill before, kill after; pretend (nothing is done, and success claimed)
+   * @param {string} deed EIO, ENOSPC, EROFS …; short (half is written); kill before, kill after; pretend (nothing is done, and success claimed); stand still (until it is healed)
    */
   fail(deed, first = 1, last = forever, of = changing) {
     const code = deeds[deed] ?? constants.errno[deed];

@@ -176,7 +176,10 @@ export async function refusesAll(workshop, life, ready) {
   for (let i = 0; i < 3; i++)
     must((await workshop.cast()).reason === 'not-saving', 'a ballot is not refused as one that cannot be saved');
   must(await until(() => advice.test(life.said), 2000), `the terminal does not say what to do:\n${life.said}`);
-  must(await until(async () => (await get(ready, '/readyz')).status === 503), '/readyz says ready');
+  must(
+    await until(async () => (await get(ready, '/readyz')).text === 'ready, not saving\n'),
+    '/readyz does not say so',
+  );
   must(await until(() => !workshop.voter.saving), 'phones are not told that nothing is saved');
   await workshop.auditServed(ready); // downloads go on
 }

@@ -29,12 +29,30 @@ const troubles = {
       'there is room again, and what was refused is not saved',
     );
     must(
-      await until(async () => (await get(ready, '/readyz')).status === 200),
+      await until(async () => (await get(ready, '/readyz')).text === 'ready\n'),
       'there is room again, and /readyz says no',
     );
     must(await until(() => workshop.voter.saving), 'phones are not told that it saves again');
     await votes(workshop);
     await workshop.auditServed(ready);
+    await workshop.end(life);
+  },
+
+  async 'the disk stands still'(workshop) {
+    const { life, ready } = await opened(workshop);
+    const standsStill = async () => {
+      await votes(workshop);
+      workshop.shim.fail('stand still', 1, undefined, kinds.sync);
+      const waiting = workshop.cast();
+      must(await until(() => !workshop.desk.saving), 'the desk is not told');
+      await refusesAll(workshop, life, ready);
+      return { waiting };
+    };
+    const { waiting } = await standsStill();
+    workshop.shim.heal();
+    must((await waiting).type === 'receipt', 'the disk goes on, and what waited for it gets no receipt');
+    must(await until(() => workshop.desk.saving), 'the desk is not told that it saves again');
+    await standsStill();
     await workshop.end(life);
   },
 

@@ -234,7 +234,7 @@ private:
     }
 
     void not_saved() {
-        if (!proposed_.empty()) hall_.not_saved(std::exchange(proposed_, {}).size(), now_);
+        if (!std::exchange(proposed_, {}).empty()) hall_.not_saved(now_);
     }
 
     // The log writes, the other thread counts, and what follows from that is written too.
@@ -245,7 +245,7 @@ private:
             const auto batch = std::exchange(proposed_, {});
             const auto places = log_->append(batch);
             must(places.has_value(), "an entry that the log cannot take");
-            hall_.committed(*places, now_);
+            hall_.follow(*places, now_);
         }
         for (const auto& [of, votes] : std::exchange(elsewhere_, {})) hall_.counted(of, sawt::count(*votes), 10);
         hall_.tick(now_ += 100);

@@ -1,5 +1,6 @@
 // What every event_log keeps to. Each case runs against each implementation; another one joins by a line in
-// `log_under_test`.
+// `log_under_test`. Where SAWT_TEST_DATABASE names a database (tests/nodes starts one), they run against that.
+#include "server/log/postgres_log.hpp"
 #include "tests/catch.hpp"
 #include "tests/log/scratch.hpp"
 
@@ -16,11 +17,23 @@ namespace errc = boost::system::errc;
 
 namespace {
 
+// A node on tables of this test's own.
+std::unique_ptr<event_log> node_in(const scratch_folder& own) {
+    const std::string schema = "test_" + to_hex(sha256(own.path.string())).substr(0, 12);
+    auto log = open_postgres_log({std::getenv("SAWT_TEST_DATABASE"), key_seed{1}, false, schema}, access::write);
+    if (const auto* problem = std::get_if<open_problem>(&log)) FAIL(problem->text);
+    return std::get<std::unique_ptr<event_log>>(std::move(log));
+}
+
 struct log_under_test {
     scratch_folder folder;
     std::unique_ptr<event_log> log;
 
     log_under_test() {
+        if (std::getenv("SAWT_TEST_DATABASE") != nullptr) {
+            log = node_in(folder);
+            return;
+        }
         const std::string kind = GENERATE(as<std::string>{}, "memory", "sqlite");
         log = kind == "memory" ? make_memory_log() : opened(folder.path / "data");
         UNSCOPED_INFO("log: " << kind);
@@ -313,4 +326,35 @@ TEST_CASE("a workshop that is taken out is gone, and the others stay") {
     CHECK(log->append(late).error() == errc::no_such_file_or_directory);
     CHECK(append(*log, {ballot("100000", "ballot-1-2")}).front().at.number == 3);
     CHECK(log->found({"482913", "{}"}, sample_workshop("482913"), morning).value().number == 1);
+}
+
+TEST_CASE("nodes that write the same ballots at once keep each once, and have one stream without a gap", "[.shared]") {
+    const scratch_folder own;
+    const std::array nodes{node_in(own), node_in(own), node_in(own)};
+    std::array<std::vector<hash>, 3> streams;
+    for (std::size_t i = 0; i < nodes.size(); ++i)
+        nodes[i]->shared()->listen({[&stream = streams[i]](news&& heard) {
+            for (const placed& one : heard.entries) stream.push_back(one.at.leaf);
+        }});
+    nodes[0]->found({"482913", "{}", "the agenda"}, sample_workshop("482913"), morning).value();
+    CHECK(nodes[1]->found({"100000", "{}", "the agenda"}, sample_workshop("100000"), morning).error() ==
+        errc::file_exists);
+    const auto write = [&](std::size_t node) {
+        for (int i = 0; i < 100; ++i) {
+            const std::string id = "ballot-" + std::to_string(i);
+            for (const placed& one :
+                append(*nodes[node], {ballot("482913", id), ballot("482913", id, "own-" + std::to_string(node))}))
+                if (!one.repeated) streams[node].push_back(one.at.leaf);
+        }
+    };
+    std::thread one(write, 0), two(write, 1);
+    one.join();
+    two.join();
+    CHECK(entries(*nodes[2], "482913").empty());  // it has confirmed none of it
+    for (const auto& node : nodes) REQUIRE_FALSE(node->shared()->look(false));
+    std::vector<hash> leaves;
+    for (const stored_entry& kept : entries(*nodes[2], "482913")) leaves.push_back(kept.leaf);
+    CHECK(leaves.size() == 301);
+    for (const auto& stream : streams) CHECK(stream == leaves);
+    CHECK(nodes[0]->take_out("482913") == errc::device_or_resource_busy);
 }

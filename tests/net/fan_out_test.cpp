@@ -202,3 +202,31 @@ TEST_CASE("over TLS everybody is told as well") {
         CHECK(other.next()->payload == words);
     }
 }
+
+// Of the last one a part goes out or nothing at all, as its size has it.
+TEST_CASE("the tally that finds a phone's line full comes later, and who has left is not behind") {
+    const std::size_t bytes = GENERATE(508, 1020, 2044, 3000);
+    const bool leaves = GENERATE(false, true);
+    running_server running;
+    listener talking(running.port()), slow(running.port(), 4096);
+    REQUIRE(running.site().wait_until([](const auto& h) { return h.opened == 2; }));
+    const auto answer_to = [&](const std::string& words) {
+        talking.ws.send(words);
+        return talking.ws.next_but_pings().value().payload;
+    };
+    std::string last;
+    for (int i = 0; answer_to("who is behind") == "0"; ++i) {
+        REQUIRE(i < 50'000);
+        last = std::to_string(i);
+        last.resize(bytes, '.');
+        answer_to("tally:" + last);
+    }
+    if (leaves) {
+        slow.client.reset();
+        REQUIRE(running.site().wait_until([](const auto& h) { return h.closed == 1; }));
+        CHECK(answer_to("who is behind") == "0");
+    } else {
+        while (slow.ws.next().value().payload != last) {
+        }
+    }
+}

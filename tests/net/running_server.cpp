@@ -34,6 +34,7 @@ struct small_site::guest : conversation {
         if (way != "/ws/all" && way != "/ws/late") return socket.send(words);
         if (words == "one round an hour") return site.all_[core].set_pace(std::chrono::hours(1));
         if (words == "many rounds a second") return site.all_[core].set_pace(std::chrono::milliseconds(20));
+        if (words == "who is behind") return socket.send(std::to_string(site.all_[core].behind()));
         if (words == "answer me") return socket.send("answer");
         const auto colon = words.find(':');
         site.all_[core].tell(words.substr(0, colon), framed(words.substr(colon + 1)));

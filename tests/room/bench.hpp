@@ -112,12 +112,12 @@ struct bench : room::room_port {
             const auto batch = std::exchange(proposed, {});
             const auto places = log->append(batch);
             REQUIRE(places.has_value());
-            hall.committed(*places, now);
+            hall.follow(*places, now);
         }
     }
     void fail() {
-        const std::size_t how_many = std::exchange(proposed, {}).size();
-        hall.not_saved(how_many, now);
+        proposed.clear();
+        hall.not_saved(now);
     }
     void pass(std::int64_t ms) {
         for (const std::int64_t until = now + ms; now < until;) {

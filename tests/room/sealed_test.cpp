@@ -253,7 +253,7 @@ TEST_CASE("ballots that cannot be saved opened are opened when the log can save 
     for (std::size_t i = 0; i < 9; ++i) day.vote(i, i);
     day.b.acts(day.desk, "close-1-1", R"("do":"close","item":"priorities")");
     const auto batch = std::exchange(day.b.proposed, {});
-    day.b.hall.committed(*day.b.log->append(batch), day.b.now);
+    day.b.hall.follow(*day.b.log->append(batch), day.b.now);
     REQUIRE(day.b.proposed.size() == 9);
     day.b.fail();
     CHECK(round_in(day.b).is_opening());

@@ -56,7 +56,10 @@ function waysOf({ code, storage }) {
 export function arrive({ session: current }) {
   const session = current(),
     [first] = Object.values(session?.voting.receipts() ?? {});
-  if (session && first) void checkReceipt(first, waysOf(session));
+  if (!session || !first) return;
+  // A proof takes its room a third of a millisecond: a hall asks at once, a country within five minutes.
+  const within_ms = Math.min(300000, 3 * session.state.room.connected);
+  setTimeout(() => void checkReceipt(first, waysOf(session)), Math.random() * within_ms);
 }
 
 export const watch = createChanged((session, entry) => waysOf(session).ask(`proof?entry=${entry}`));

@@ -1,0 +1,65 @@
+#include "server/cli/keys.hpp"
+
+#include "server/cli/kept_keys.hpp"
+#include "server/cli/kept_log.hpp"
+#include "server/cli/terminal.hpp"
+#include "server/hall/join_sheet.hpp"
+#include "server/log/advice.hpp"
+#include "server/log/data_folder.hpp"
+#include "server/net/http_head.hpp"
+
+#include <sawt/checkpoint.hpp>
+
+#include <cstdlib>
+#include <iostream>
+
+#include <sys/stat.h>
+#include <unistd.h>
+
+namespace sawt::cli {
+
+void print_addresses(
+    const std::string& base, const std::string& code, const core::workshop_keys& keys, const note_signer& signer) {
+    const hall::addresses pages = hall::addresses_of(base, code, keys);
+    std::cout << "\n"
+              << "  code     " << code << "\n"
+              << "  phones   " << pages.phone << "\n"
+              << "  stage    " << pages.stage << "\n"
+              << "  desk     " << pages.desk << "\n"
+              << "  records  " << pages.records << "\n"
+              << "  log key  " << to_text(signer.key()) << "\n";
+}
+
+void print_admin_address(const std::string& base, const std::string& admin_key) {
+    std::cout << "\n  all workshops, and a new one:  " << base << "/desk#key=" << admin_key << "\n\n";
+}
+
+// The variable is handed down to programs whose output goes elsewhere, so it is compared (systemd.exec(5)).
+bool prints_into_journal() {
+    const char* const journal = std::getenv("JOURNAL_STREAM");
+    struct stat out {};
+    return journal != nullptr && ::fstat(STDOUT_FILENO, &out) == 0 &&
+        journal == std::to_string(out.st_dev) + ":" + std::to_string(out.st_ino);
+}
+
+int print_keys(const keys_options& with) {
+    const auto opened = open_log(with, log::access::read_only);
+    if (const auto* why = std::get_if<log::open_problem>(&opened)) return fail(2, why->text);
+    const auto records = std::get<std::unique_ptr<log::event_log>>(opened)->workshops();
+    if (!records) return fail(1, log::sentence("the list of workshops cannot be read", records.error()));
+    const auto log_key = log_key_in(with.data);
+    if (const auto* why = std::get_if<key_problem>(&log_key)) return fail(1, why->text);
+    const auto& seed = std::get<std::optional<key_seed>>(log_key);
+    const auto admin_key = read_file(log::admin_key_file(with.data).string());
+    if (!seed || !admin_key) return fail(2, "there are no keys in " + with.data + " yet: `sawt serve` makes them");
+    const std::string base = net::read_origin(with.public_url).value_or("");
+    for (const log::workshop_record& one : *records) {
+        const auto keys = core::read_keys(one.secrets);
+        if (!keys) return fail(1, "the keys of workshop " + one.code + " are damaged: go on from a backup");
+        print_addresses(base, one.code, *keys, note_signer(log_origin(one.code), *seed));
+    }
+    print_admin_address(base, admin_key->substr(0, admin_key->find('\n')));
+    return 0;
+}
+
+}  // namespace sawt::cli

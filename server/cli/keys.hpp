@@ -1,0 +1,17 @@
+// The addresses of a workshop with their keys, as `serve` prints them for a person and `keys` when it is asked.
+#pragma once
+
+#include "server/core/identity.hpp"
+
+#include <sawt/signed_note.hpp>
+
+namespace sawt::cli {
+
+void print_addresses(
+    const std::string& base, const std::string& code, const core::workshop_keys& keys, const note_signer& signer);
+void print_admin_address(const std::string& base, const std::string& admin_key);
+
+// Standard output goes into systemd's journal, which many may read.
+bool prints_into_journal();
+
+}  // namespace sawt::cli

@@ -1,0 +1,119 @@
+// Between a room and its log: what it wants written, what comes back, and what other nodes have done.
+#include "server/hall/lookout.hpp"
+#include "server/hall/room_host_turn.hpp"
+#include "server/log/advice.hpp"
+
+#include <spdlog/spdlog.h>
+
+#include <utility>
+
+namespace sawt::hall {
+
+void room_host::append(log::proposal what) { batch_.push_back(std::move(what)); }
+
+// One batch of a room is with the log at a time; what comes meanwhile is the next one.
+void room_host::submit() {
+    writing_ = true;
+    writer_.submit(
+        std::exchange(batch_, {}), [self = shared_from_this()](boost::system::result<std::vector<log::placed>> places) {
+            self->at_home([places = std::move(places)](room_host& home) mutable { home.answered(std::move(places)); });
+        });
+}
+
+void room_host::answered(boost::system::result<std::vector<log::placed>> places) {
+    writing_ = false;
+    watch_log();
+    if (places.has_value()) {
+        room_.follow(*places, now_ms());
+        note_label();
+        figures_.note_receipts(places->size());
+        has_failed_ = false;
+    } else {
+        // Once, and before anybody is refused; phones send what was refused again by themselves, so this may come many
+        // times a second.
+        if (!std::exchange(has_failed_, true) && shared_ == nullptr)
+            spdlog::error(
+                "{}", log::sentence("workshop " + code_ + " cannot be saved, and takes no ballots", places.error()));
+        batch_.clear();
+        room_.not_saved(now_ms());
+    }
+    if (stopping_ && batch_.empty()) say_goodbye();
+}
+
+// The trouble of a shared log is that of all its workshops, and is told once for them (hall::tell_trouble).
+void room_host::note_saving() {
+    if (saving() == room_.saving()) return;
+    saving_.store(room_.saving(), std::memory_order_relaxed);
+    if (shared_ != nullptr) return;
+    if (room_.saving())
+        spdlog::info("workshop {} is being saved again", code_);
+    else if (!has_failed_)
+        spdlog::error(
+            "workshop {} takes no ballots, since the disk does not answer; they wait on the phones. End other programs that use it; if it stays so, start the server again",
+            code_);
+}
+
+void room_host::keep_key(const core::round_id& of, const std::optional<core::sealing_key>& key) {
+    writer_.change_secrets(
+        code_,
+        [of, change = key ? &core::with_round_key : &core::without_round_key,
+            which = key ? *key : room_.round_keys().at(of)](
+            const std::string& secrets) { return change(secrets, of, which); },
+        [self = shared_from_this(), of](boost::system::result<void> done) {
+            self->at_home([of, done = done.has_value()](room_host& home) { home.room_.key_kept(of, done, now_ms()); });
+        });
+}
+
+void room_host::take_news(log::news news, std::optional<core::workshop_keys> stored) {
+    at_home([news = std::move(news), stored = std::move(stored)](room_host& self) mutable {
+        if (!news.entries.empty()) self.room_.follow(news.entries, now_ms());
+        if (stored) self.room_.take_round_keys(std::move(stored->rounds));
+        if (news.present) self.room_.present_elsewhere(*news.present);
+        self.note_label();
+    });
+}
+
+void room_host::watch_log() {
+    if (shared_ == nullptr) return;
+    const std::int64_t now = now_ms();
+    room_.confirmed(now - writer_.unconfirmed_for().count(), now);
+}
+
+void room_host::has_looked(bool is_fresh) {
+    at_home([is_fresh](room_host& self) { self.note_look(is_fresh); });
+}
+
+void room_host::note_look(bool is_fresh) {
+    const std::int64_t now = now_ms();
+    if (is_fresh)
+        room_.confirmed(now, now);
+    else
+        room_.unconfirmed(now);
+}
+
+// Takes the hellos out, until the room has all that their phones may have been told at another node.
+void room_host::hold_hellos(std::vector<heard>& all) {
+    std::vector<room::member_id> greeting;
+    for (heard& one : std::exchange(all, {})) {
+        const bool is_held = held_.contains(one.who),
+                   greets = one.says && std::holds_alternative<core::hello>(*one.says);
+        if (greets && !is_held) greeting.push_back(one.who);
+        std::vector<heard>& into = greets || is_held ? held_[one.who] : all;
+        into.push_back(std::move(one));
+    }
+    if (greeting.empty()) return;
+    after_a_look(writer_, *cores_[home_], [weak = weak_from_this(), greeting = std::move(greeting)](bool is_fresh) {
+        const auto self = weak.lock();
+        if (self == nullptr) return;
+        self->in_room([&] {
+            self->note_look(is_fresh);
+            for (const room::member_id who : greeting) {
+                auto its = self->held_.extract(who);
+                for (heard& one : its.mapped()) self->pass_on(std::move(one), now_ms());
+            }
+            self->speak();
+        });
+    });
+}
+
+}  // namespace sawt::hall

@@ -1,0 +1,40 @@
+// How work comes to a room and to its audiences; for the sources of room_host alone.
+#pragma once
+
+#include "server/hall/room_host.hpp"
+
+#include <boost/asio/dispatch.hpp>
+#include <boost/asio/post.hpp>
+
+namespace sawt::hall {
+
+// All that a room does, on whatever thread, it does in here.
+template <class Work> void room_host::in_room(Work work, std::chrono::seconds patience) noexcept {
+    if (has_stopped()) return;
+    const at_work here(code_, patience);
+    try {
+        work();
+    } catch (const std::exception& fault) {
+        break_off(fault.what());
+    } catch (...) {
+        break_off("no exception of ours");
+    }
+}
+
+template <class Work> void room_host::at_home(Work work) {
+    boost::asio::post(*cores_[home_], [self = shared_from_this(), work = std::move(work)]() mutable {
+        self->in_room([&] {
+            work(*self);
+            self->speak();
+        });
+    });
+}
+
+// At once when called on that core.
+template <class Work> void room_host::at_core(std::uint32_t core, Work work) {
+    boost::asio::dispatch(*cores_[core], [self = shared_from_this(), core, work = std::move(work)]() mutable {
+        self->in_room([&] { work(self->audiences_[core]); });
+    });
+}
+
+}  // namespace sawt::hall

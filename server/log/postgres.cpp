@@ -1,0 +1,182 @@
+#include "server/log/postgres.hpp"
+
+#include <libpq-fe.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <future>
+#include <optional>
+
+#include <poll.h>
+
+namespace sawt::log::postgres {
+
+namespace {
+
+namespace errc = boost::system::errc;
+using std::chrono::steady_clock;
+
+// A node that stands still or is cut off gives back its locks within seconds. Each statement sees what was committed
+// before it, whatever the database's own default is; and a warning must not be kept from us.
+constexpr const char* session_settings = R"(
+    set idle_in_transaction_session_timeout = '2s'; set lock_timeout = '2s'; set client_connection_check_interval = '1s';
+    set tcp_keepalives_idle = 2; set tcp_keepalives_interval = 1; set tcp_keepalives_count = 3; set tcp_user_timeout = 5000;
+    set synchronous_commit = on; set statement_timeout = 0; set default_transaction_isolation = 'read committed';
+    set client_min_messages = warning; set client_encoding = 'UTF8'; set search_path = )";
+
+std::vector<std::string> between_commas(const std::string& text) {
+    std::vector<std::string> all(1);
+    for (const char letter : text)
+        if (letter == ',')
+            all.emplace_back();
+        else
+            all.back() += letter;
+    return all;
+}
+
+}  // namespace
+
+rows::rows(pg_result* taken) : result_(taken, &PQclear) {}
+
+int rows::size() const { return PQntuples(result_.get()); }
+
+std::string_view rows::bytes(int row, int column) const {
+    if (row >= size()) throw failure(errc::illegal_byte_sequence, "a row of Sawt's tables is missing");
+    return {PQgetvalue(result_.get(), row, column), static_cast<std::size_t>(PQgetlength(result_.get(), row, column))};
+}
+
+std::uint64_t rows::number(int row, int column) const {
+    std::uint64_t whole = 0;
+    for (const char byte : bytes(row, column)) whole = whole << 8 | static_cast<unsigned char>(byte);
+    return whole;
+}
+
+std::vector<server> servers_in(const std::string& address) {
+    const std::unique_ptr<PQconninfoOption, void (*)(PQconninfoOption*)> read(
+        PQconninfoParse(address.c_str(), nullptr), &PQconninfoFree);
+    if (read == nullptr)
+        throw failure(errc::invalid_argument,
+            "the database's address cannot be read: write it as postgres://sawt@db1,db2,db3/sawt");
+    server common;
+    for (const PQconninfoOption* one = read.get(); one->keyword != nullptr; ++one)
+        if (one->val != nullptr) common[one->keyword] = one->val;
+    if (common.contains("password") || common.contains("sslpassword"))
+        throw failure(errc::invalid_argument,
+            "everybody on this machine can read a password in the database's address: put it into ~/.pgpass, or a file that PGPASSFILE names");
+    std::vector<server> all(
+        std::max(between_commas(common["host"]).size(), between_commas(common["hostaddr"]).size()), common);
+    for (const char* list : {"host", "hostaddr", "port"}) {
+        const auto each = between_commas(common[list]);
+        for (std::size_t i = 0; i < all.size(); ++i) all[i][list] = each[std::min(i, each.size() - 1)];
+    }
+    return all;
+}
+
+connection::connection(const server& to, const std::string& name, const std::string& schema)
+    : to_(to), link_(nullptr, &PQfinish) {
+    to_["application_name"] = name;
+    std::vector<const char*> keywords, values;
+    for (const auto& [keyword, value] : to_) {
+        keywords.push_back(keyword.c_str());
+        values.push_back(value.c_str());
+    }
+    keywords.push_back(nullptr);
+    values.push_back(nullptr);
+    link_.reset(PQconnectStartParams(keywords.data(), values.data(), 0));
+    if (link_ == nullptr) throw std::bad_alloc();
+    PQsetNoticeProcessor(
+        link_.get(), [](void* kept, const char* text) { *static_cast<std::string*>(kept) = text; }, warning_.get());
+    const auto until = steady_clock::now() + patience;
+    for (auto next = PGRES_POLLING_WRITING; next != PGRES_POLLING_OK; next = PQconnectPoll(link_.get())) {
+        if (PQstatus(link_.get()) == CONNECTION_BAD) fail(errc::not_connected, PQerrorMessage(link_.get()));
+        wait(next == PGRES_POLLING_READING ? POLLIN : POLLOUT, until);
+    }
+    if (PQserverVersion(link_.get()) < 140000) fail(errc::not_supported, "Sawt needs PostgreSQL 14 or newer");
+    PQsetnonblocking(link_.get(), 1);
+    warning_->clear();  // a greeting, such as one about collations, is not about what we write
+    run(session_settings + schema);
+}
+
+rows connection::ask(const char* sql, std::initializer_list<std::string_view> values) {
+    const auto [known, is_first] = prepared_.try_emplace(sql, "s" + std::to_string(prepared_.size()));
+    if (is_first) answer(PQsendPrepare(link_.get(), known->second.c_str(), sql, 0, nullptr));
+    std::vector<const char*> starts;
+    std::vector<int> lengths;
+    for (const std::string_view one : values) {
+        starts.push_back(one.empty() ? "" : one.data());  // a null pointer would be NULL
+        lengths.push_back(static_cast<int>(one.size()));
+    }
+    const std::vector<int> binary(values.size(), 1);
+    return answer(PQsendQueryPrepared(link_.get(), known->second.c_str(), static_cast<int>(values.size()),
+        starts.data(), lengths.data(), binary.data(), 1));
+}
+
+void connection::run(const std::string& sql) { answer(PQsendQuery(link_.get(), sql.c_str())); }
+
+rows connection::answer(int sent) {
+    if (sent == 0) fail(errc::not_connected, PQerrorMessage(link_.get()));
+    for (rows last;;) {
+        const int unsent = PQflush(link_.get());
+        if (unsent < 0) fail(errc::not_connected, PQerrorMessage(link_.get()));
+        if (unsent > 0 || PQisBusy(link_.get()) != 0) {
+            wait(unsent > 0 ? POLLIN | POLLOUT : POLLIN, steady_clock::now() + patience_);
+            if (PQconsumeInput(link_.get()) == 0) fail(errc::not_connected, PQerrorMessage(link_.get()));
+            continue;
+        }
+        PGresult* const next = PQgetResult(link_.get());
+        if (next == nullptr && !warning_->empty()) fail(errc::connection_aborted, *warning_);
+        if (next == nullptr) return last;
+        last = rows(next);
+        if (PQresultStatus(next) != PGRES_COMMAND_OK && PQresultStatus(next) != PGRES_TUPLES_OK)
+            fail(errc::connection_aborted, PQresultErrorMessage(next));
+    }
+}
+
+void connection::wait(short events, steady_clock::time_point until) const {
+    for (pollfd socket{PQsocket(link_.get()), events, 0};;) {
+        const auto left = std::chrono::ceil<std::chrono::milliseconds>(until - steady_clock::now()).count();
+        const int ready = ::poll(&socket, 1, static_cast<int>(std::max<std::int64_t>(left, 0)));
+        if (ready > 0) return;
+        if (ready == 0 || errno != EINTR)
+            fail(errc::timed_out, "no answer; see that it runs, and that a standby is connected to it");
+    }
+}
+
+void connection::fail(errc::errc_t kind, std::string_view what) const {
+    const std::string& port = to_.at("port");
+    throw failure(
+        kind, to_.at("host") + (port.empty() ? "" : ":" + port) + ": " + std::string(what.substr(0, what.find('\n'))));
+}
+
+primary newest_primary(
+    const std::vector<server>& all, std::uint32_t timeline_min, const std::string& name, const std::string& schema) {
+    std::vector<std::future<primary>> asked;
+    for (const server& one : all)
+        asked.push_back(std::async(std::launch::async, [&] {
+            connection link(one, name, schema);
+            // The name of the file that is being written has the timeline at once; the control file has it later.
+            const rows is = link.ask(R"(select case when current_setting('transaction_read_only')::boolean then 0
+                else ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int end)");
+            return primary{std::move(link), static_cast<std::uint32_t>(is.number(0, 0))};
+        }));
+    std::optional<primary> newest;
+    std::string troubles;
+    for (auto& answer : asked) {
+        try {
+            primary one = answer.get();
+            if (one.timeline == 0 || one.timeline < timeline_min)
+                troubles +=
+                    "; " + one.link.to().at("host") + (one.timeline == 0 ? " is a standby" : " is an old primary");
+            else if (!newest || one.timeline > newest->timeline)
+                newest.emplace(std::move(one));
+        } catch (const failure& fault) {
+            troubles += std::string("; ") + fault.what();
+        }
+    }
+    if (!newest)
+        throw failure(errc::not_connected,
+            "no primary is to be reached: start it, or promote a standby (" + troubles.substr(2) + ")");
+    return *std::move(newest);
+}
+
+}  // namespace sawt::log::postgres
