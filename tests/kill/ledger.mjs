@@ -21,6 +21,7 @@ export class Ledger {
   #of = new Map(); // by whom -> what they asked, in that order
   complaints = [];
   receipts = 0;
+  newest = 0; // of the entries that were acknowledged
   deaf = false; // what is told from now on does not count: the power is being cut
 
   ask(wanted) {
@@ -44,6 +45,7 @@ export class Ledger {
     if (!asked.receipt) {
       asked.receipt = { entry, leaf, code };
       this.receipts += 1;
+      this.newest = Math.max(this.newest, entry);
     } else if (asked.receipt.entry !== entry || asked.receipt.leaf !== leaf || asked.receipt.code !== code) {
       this.complaints.push(`${id} was acknowledged as entry ${asked.receipt.entry}, and again as entry ${entry}`);
     }

@@ -61,7 +61,7 @@ export class Season {
         );
       });
     this.audit((await asked('log.jsonl')).text);
-    this.#compare(JSON.parse((await asked('results')).text));
+    compareTallies(this.auditor, JSON.parse((await asked('results')).text));
     return ready;
   }
 
@@ -112,14 +112,15 @@ export class Season {
     if (lost.length + wrong.length > 0)
       fail(`lost ${lost.length}, wrong ${wrong.length}\n${[...lost, ...wrong].slice(0, 20).join('\n')}`);
   }
+}
 
-  #compare({ items }) {
-    for (const { key, ballots, scores } of this.auditor.tallies()) {
-      const [item, number] = key.split('/');
-      const round = items.find(({ id }) => id === item)?.rounds.find((one) => one.round === Number(number));
-      const differs = Object.entries(scores).some(([option, score]) => round?.result.scores[option] !== score);
-      if (round?.ballots !== ballots || differs)
-        fail(`${key} has ${ballots} ballots ${JSON.stringify(scores)}; the program says ${JSON.stringify(round)}`);
-    }
+/** What the results address says, against the count of an auditor. */
+export function compareTallies(auditor, { items }) {
+  for (const { key, ballots, scores } of auditor.tallies()) {
+    const [item, number] = key.split('/');
+    const round = items.find(({ id }) => id === item)?.rounds.find((one) => one.round === Number(number));
+    const differs = Object.entries(scores).some(([option, score]) => round?.result.scores[option] !== score);
+    if (round?.ballots !== ballots || differs)
+      fail(`${key} has ${ballots} ballots ${JSON.stringify(scores)}; the program says ${JSON.stringify(round)}`);
   }
 }

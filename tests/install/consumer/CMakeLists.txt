@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
 project(count_an_election LANGUAGES CXX)
 
-find_package(sawt 0.1 REQUIRED)
+find_package(sawt 0.2 REQUIRED)
 
 add_executable(count_an_election main.cpp)
 target_link_libraries(count_an_election PRIVATE sawt::sawt)

@@ -1,0 +1,168 @@
+// Many nodes are one hall: whatever is done at one holds at every other, at once for whoever asks.
+
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { createHmac } from 'node:crypto';
+import { after, before, describe, test } from 'node:test';
+import { promisify } from 'node:util';
+
+import { until } from '../browser/engines/until.mjs';
+import { Caller } from '../faults/caller.mjs';
+import { entriesOf, Ledger } from '../kill/ledger.mjs';
+import { agenda, get } from '../kill/program.mjs';
+import { Databases, tool } from './databases.mjs';
+import { deskAt, startNodes, stopNodes, voterAt } from './nodes.mjs';
+
+describe('three nodes', () => {
+  let databases, nodes;
+  before(async () => {
+    databases = await Databases.start({ servers: 2 });
+    nodes = await startNodes(databases, 3);
+  });
+  after(async () => {
+    await stopNodes(nodes);
+    await databases.stop();
+  });
+
+  /** A workshop that is made at the first node; the others have not heard of it yet. */
+  async function workshop(vote = {}) {
+    const { listen, admin_key } = nodes[0].ready,
+      body = JSON.stringify({ ...agenda, settings: { group_limit: 1 }, items: [{ ...agenda.items[1], ...vote }] }),
+      made = await until('a workshop is made', async () => {
+        const answer = await fetch(`http://${listen}/api/workshops`, {
+          method: 'POST',
+          headers: { authorization: `Bearer ${admin_key}` },
+          body,
+        });
+        return answer.ok && answer.json();
+      });
+    for (const { ready } of nodes) ready.workshops = [made];
+  }
+  const entries = async (node) =>
+    entriesOf((await node.read('log.jsonl')).text)
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line));
+  const round = async (node) => JSON.parse((await node.read('results')).text).items[0]?.rounds[0];
+
+  test('keep the contract of every log', async () => {
+    const env = { ...process.env, SAWT_TEST_DATABASE: databases.address() },
+      { stdout } = await promisify(execFile)(process.env.SAWT_CONTRACT, ['-#', '[#log_contract_test],[shared]'], {
+        env,
+      });
+    assert.match(stdout, /All tests passed/);
+  });
+
+  test('that start together with one agenda make one workshop, whose keys are in no dump', async () => {
+    for (const { ready } of nodes) assert.deepEqual(ready.workshops, [nodes[0].workshop]);
+    const dump = await tool('pg_dump', ...databases.primary.words, '-n', 'sawt', 'sawt'),
+      has = (text) => dump.includes(text) || dump.includes(Buffer.from(text).toString('hex'));
+    assert.equal(has(agenda.title), true);
+    assert.deepEqual(Object.values(nodes[0].workshop.keys).filter(has), []);
+  });
+
+  test('first look, then answer: a new workshop, the newest ballot and its proof are at every node', async (t) => {
+    await workshop();
+    await (await deskAt(t, nodes[1])).act('open', 'one');
+    const phone = await voterAt(t, nodes[2]);
+    for (const choice of 'abcdabcd') {
+      const { entry, leaf } = await phone.cast('one', { choice }),
+        [proof, again] = await Promise.all([
+          nodes[0].read(`proof?entry=${entry}`, ''),
+          voterAt(t, nodes[1], phone.welcome.you.token),
+        ]);
+      assert.equal(JSON.parse(proof.text).leaf, leaf);
+      assert.equal(again.welcome.mine.one.entry, entry);
+      again.leave();
+    }
+    const { number } = JSON.parse((await get(nodes[0].ready, '/api/number')).text),
+      { code, keys } = nodes[0].workshop,
+      ticket = createHmac('sha256', keys.organiser)
+        .update(`${number}\nGET\n/api/workshops/${code}/results`)
+        .digest('base64url');
+    assert.equal(
+      (await nodes[1].read('results', `${number}.${ticket}`)).status,
+      200,
+      'the number of one is good at another',
+    );
+  });
+
+  test('add up who is here, and a countdown closes a secret vote once, whose ballots are opened once', async (t) => {
+    await workshop({ secrecy: 'secret' });
+    const desk = await deskAt(t, nodes[0]);
+    await desk.act('open', 'one');
+    const phones = await Promise.all([...nodes, ...nodes].map((node) => voterAt(t, node)));
+    for (const phone of phones.slice(0, 4)) await phone.cast('one', { choice: 'b' });
+    await desk.hears('room', ({ connected, voted, here }) => connected === 6 && voted === 4 && here === 6);
+    const elsewhere = await voterAt(t, nodes[1], phones[0].welcome.you.token);
+    await elsewhere.cast('one', { choice: 'c' });
+    await phones[0].hears('receipt', ({ ballot }) => ballot?.choice === 'c');
+    await desk.act('countdown', 'one', { seconds: 1, then: 'close' });
+    for (const node of nodes) {
+      const { result, voters } = await until('there is a result', () => round(node));
+      assert.deepEqual([result.scores, voters], [{ a: 0, b: 3, c: 1, d: 0 }, 6]);
+    }
+    const types = (await entries(nodes[2])).map(({ type }) => type);
+    assert.deepEqual(types.slice(types.indexOf('close')), ['close', 'opened', 'opened', 'opened', 'opened']);
+  });
+
+  test('leave out the latecomers of all of them', async (t) => {
+    await workshop();
+    const desk = await deskAt(t, nodes[0]);
+    await desk.act('open', 'one');
+    const { entry } = await (await voterAt(t, nodes[1])).cast('one', { choice: 'a' });
+    for (const node of nodes) await (await voterAt(t, node)).cast('one', { choice: 'b' });
+    await desk.act('close', 'one');
+    await desk.act('exclude', 'one', { since: entry + 1 });
+    await until('the first alone is counted', async () => {
+      const { a, b } = (await round(nodes[2])).result.scores;
+      return a === 1 && b === 0;
+    });
+  });
+
+  test('give onlookers one text that a proxy may keep, and none that was hidden again', async (t) => {
+    await workshop({ results: 'live' });
+    const desk = await deskAt(t, nodes[0]),
+      look = (headers) =>
+        fetch(`http://${nodes[0].ready.listen}/api/workshops/${nodes[0].workshop.code}/results`, { headers });
+    await desk.act('open', 'one');
+    const first = await look(),
+      has = { 'if-none-match': first.headers.get('etag') };
+    assert.equal((await first.json()).items.length, 1);
+    assert.equal(first.headers.get('cache-control'), 'public, max-age=1');
+    assert.equal((await look(has)).status, 304);
+    await desk.act('hide', 'one');
+    assert.deepEqual((await (await look(has)).json()).items, []);
+    assert.equal(
+      (await look({ authorization: `Bearer ${nodes[0].workshop.keys.organiser}` })).headers.get('cache-control'),
+      'no-store',
+    );
+  });
+
+  test('welcome people with what they have while the database is silent, sign nothing, and can be stopped', async () => {
+    const [node] = nodes,
+      { ready } = node;
+    for (const link of node.links) link.stall();
+    const phone = await Caller.open(ready, { role: 'voter', group: 'makers' }, new Ledger());
+    assert.equal(phone.welcome.room.saving, false);
+    assert.equal(
+      (await phone.ask({ type: 'cast', id: 'ballot-01', item: 'one', round: 7, ballot: {} })).reason,
+      'not-saving',
+    );
+    assert.equal((await get(ready, `/api/workshops/${node.workshop.code}/checkpoint`)).status, 503);
+    await node.saves(false);
+    assert.match((await get(ready, '/metrics', ready.admin_key)).text, /^sawt_saving 0$/m);
+    assert.equal((await node.end('SIGTERM')).code, 0);
+  });
+
+  test('stop with a sentence at an entry that they cannot read, and at a newer format', async () => {
+    const { code } = nodes[1].workshop;
+    await databases.primary.sql(`with next as (update sawt.workshop set last = last + 1 where code = '${code}'
+        returning last, convert_to('{"entry":' || last || ',"type":"of-a-newer-version"}', 'UTF8') as line)
+      insert into sawt.batch select '${code}', last, sha256('\\x00' || line), line from next`);
+    assert.equal((await nodes[1].life.ended).code, 3);
+    assert.match(nodes[1].life.said, /sawt: entry \d+ of workshop \d+ cannot be read .* run that version/);
+    await databases.primary.sql('update sawt.log set format = format + 1');
+    await assert.rejects(nodes[1].start(), /a newer version of Sawt \(format 2/);
+  });
+});
