@@ -38,6 +38,7 @@ struct hello {
     std::optional<language> lang;
     std::optional<screen_size> screen;  // of a stage that the room sees; the desk's picture of it gives none
     bool late = false;                  // came when only the places were left that are kept for who is known
+    bool last = false;                  // and of those only the ones for keys
 };
 
 struct cast {

@@ -336,7 +336,8 @@ std::unique_ptr<net::conversation> api::connected(const net::request& asked, net
         : host == nullptr                                                              ? "unknown-workshop"
                                                                                        : "";
     if (!bye.empty()) host.reset();
-    const session::terms terms{asked.query == "number" ? &letters_ : nullptr, asked.late, bye, language_of(asked)};
+    const session::terms terms{
+        asked.query == "number" ? &letters_ : nullptr, asked.late, asked.last, bye, language_of(asked)};
     return std::make_unique<session>(socket, std::move(host), static_cast<std::uint32_t>(core), terms);
 }
 

@@ -50,7 +50,8 @@ session::session(net::websocket& socket, std::shared_ptr<room_host> in, std::uin
       window_began_(std::chrono::steady_clock::now()),
       core_(core),
       lang_(on.lang),
-      late_(on.late) {
+      late_(on.late),
+      last_(on.last) {
     if (in_ == nullptr) {
         say_bye(on.bye);
         return;
@@ -76,6 +77,7 @@ void session::on_text(std::string_view text) {
     if (auto* greeting = std::get_if<core::hello>(&says)) {
         lang_ = greeting->lang.value_or(lang_);
         greeting->late = late_;
+        greeting->last = last_;
         greeting->number = asked_;
         if (!greeting->sealed.empty() && !unseal(*greeting)) return say_bye("wrong-token");
         greeted_ = true;

@@ -30,6 +30,7 @@ public:
     struct terms {
         const letter_box* asks = nullptr;  // where it begins with a number, which the client's key answers in hello
         bool late = false;                 // the place is one of those that are kept for who is known
+        bool last = false;                 // or for keys alone
         std::string_view bye;              // all that it says, where it is in no room
         core::language lang{};             // until it says hello
     };
@@ -65,6 +66,7 @@ private:
     core::language lang_{};
     bool greeted_ = false;
     bool late_ = false;
+    bool last_ = false;
 };
 
 }  // namespace sawt::hall

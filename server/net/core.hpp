@@ -72,6 +72,9 @@ public:
     // The last places are for who has a key or has voted, and for questions that are answered at once.
     bool late() const { return number_ > house_->limits.connections_max - house_->limits.connections_max / 8; }
 
+    // Voters can be invented, and have voted then; so a quarter of those places is for keys alone.
+    bool last() const { return number_ > house_->limits.connections_max - house_->limits.connections_max / 32; }
+
     // Beyond the limit a connection is told so, and beyond these extra places it is dropped without a word.
     bool over() const { return number_ > house_->limits.connections_max; }
     bool far_over() const { return number_ > house_->limits.connections_max + refusals_max; }

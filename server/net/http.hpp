@@ -31,6 +31,7 @@ struct request {
     bool accepts_html = false;  // a person will read the answer
     bool secure = false;        // came over TLS
     bool late = false;          // came when only the places were left that are kept for those who are known
+    bool last = false;          // and of those only the ones for keys
     client_address from{};
     std::string body;
 };

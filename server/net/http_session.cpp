@@ -204,6 +204,7 @@ private:
         asked_.from =
             here.public_origin.empty() ? seat_.from() : behind_proxy(seat_.from(), last_of(head, "X-Forwarded-For"));
         asked_.late = seat_.late();
+        asked_.last = seat_.last();
         if (asked_.late) this->home().shared()->note_full(std::chrono::steady_clock::now());
         keep_alive_ = parser_->keep_alive() && !asked_.late;
         old_client_ = head.version() < 11;

@@ -231,6 +231,8 @@ private:
     void regroup(const std::vector<std::string>& before);
     bool has_voted(member& who, const item_state& it);
     bool has_ever_voted(const std::string& token) const;
+    bool has_kept_place(const core::hello& says, const std::string& token, bool is_tablet) const;
+    void keep_newest(const core::pseudonym& participant, bool is_late);
     bool can_vote(const core::pseudonym& participant, std::uint32_t group) const;
     bool is_outside(const member& who) const;
     bool is_outside(const core::pseudonym& participant) const;

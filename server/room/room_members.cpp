@@ -28,8 +28,7 @@ void room::hello(member_id from, const core::hello& says, std::int64_t now_ms) {
     // Nor another voter: a page whose second tab made another one comes back on a new socket.
     if (found != members_.end() && !shown.empty() && shown != found->second.token.text())
         return turn_away("another-voter");
-    if (says.late && found == members_.end() && says.as == role::voter && !is_tablet && !has_ever_voted(shown))
-        return turn_away("full");
+    if (says.late && found == members_.end() && !has_kept_place(says, shown, is_tablet)) return turn_away("full");
 
     member fresh;
     fresh.as = says.as;
@@ -67,18 +66,8 @@ void room::hello(member_id from, const core::hello& says, std::int64_t now_ms) {
     count_in(from, place);
     welcome(from, place, now_ms);
     join_if_new(place, now_ms);
+    if (says.as == role::voter) keep_newest(place.participant, says.late);
     room_moved_ = true;
-}
-
-// Whether a ballot of this voter is in the log.
-bool room::has_ever_voted(const std::string& token) const {
-    if (token.empty()) return false;
-    return std::any_of(state_.items().begin(), state_.items().end(), [&](const auto& it) {
-        if (it->rounds.empty() || is_by_tables(it->plan)) return false;
-        const std::string voter = core::to_text(who_is_who_.voter_on(it->plan, token));
-        return std::any_of(it->rounds.begin(), it->rounds.end(),
-            [&](const vote_round& round) { return round.by_voter().find(voter).has_value(); });
-    });
 }
 
 // What the log knows of this voter.

@@ -87,12 +87,14 @@ TEST_CASE("the last places are for keys and for people who have voted") {
     b.flush();
     b.casts(voted, "ballot-1", R"({"points":{"a":3}})");
     b.flush();
+    bool are_last = false;
     const auto comes = [&](core::role as, const std::string& token, const std::string& key) {
         core::hello says;
         says.as = as;
         says.token = token;
         says.key = key;
         says.late = true;
+        says.last = are_last;
         const member_id id{0, ++b.made};
         b.hall.hello(id, says, b.now);
         return b.clients[id].dismissed;
@@ -104,6 +106,32 @@ TEST_CASE("the last places are for keys and for people who have voted") {
     CHECK(comes(core::role::facilitator, "", "facilitator-key").empty());
     CHECK(comes(core::role::stage, "", "stage-key").empty());
     CHECK(comes(core::role::stage, "", "guessed") == "wrong-key");
+
+    // One voter with hundreds of connections once took them all, and kept the wall out.
+    const auto inside = [&](core::role as) {
+        return std::ranges::count_if(
+            b.clients, [&](const auto& one) { return one.second.as == as && one.second.dismissed.empty(); });
+    };
+    for (int i = 0; i < 20; ++i) CHECK(comes(core::role::voter, token_of(voted), "").empty());
+    CHECK(inside(core::role::voter) == 2 + 1);
+    for (int i = 0; i < 20; ++i) comes(core::role::organiser, "", "organiser-key");
+    CHECK(inside(core::role::organiser) == 6);
+    are_last = true;
+    CHECK(comes(core::role::voter, token_of(voted), "") == "full");
+    CHECK(comes(core::role::stage, "", "stage-key").empty());
+}
+
+TEST_CASE("one ballot is told to a few tabs of its voter, however many were opened") {
+    bench b;
+    b.open();
+    member_id tab = b.voter();
+    b.flush();
+    const std::string token = b.last(tab, "welcome")["you"]["token"];
+    for (int i = 0; i < 30; ++i) tab = b.joins(R"({"type":"hello","role":"voter","token":")" + token + "\"}");
+    b.forget();
+    b.casts(tab, "ballot-1", R"({"points":{"a":3}})");
+    b.flush();
+    CHECK(std::ranges::count_if(b.clients, [&](const auto& one) { return !b.got(one.first, "receipt").empty(); }) == 8);
 }
 
 TEST_CASE("the desk hears that the server is full, and by whom, until it is not") {
