@@ -24,7 +24,11 @@ static_assert(16 + mac_bytes == sizeof(packed_token));
 
 // What a token's MAC is made for.
 constexpr std::string_view of_phone = "token";
-constexpr std::string_view of_tablet = "tablet token";
+
+// Those of the tablet open a locked door, so they end with the key that they were made by.
+std::string of_tablet(const workshop_keys& keys) {
+    return keys.changed ? "tablet token " + keys.facilitator : "tablet token";
+}
 
 constexpr std::string_view alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
@@ -215,7 +219,7 @@ std::array<unsigned char, SHA256_DIGEST_LENGTH> identity::mac(
 
 std::string identity::make_token(const std::array<unsigned char, 16>& random, bool on_tablet) const {
     const std::string token = text_of(random);
-    const auto whole = mac(on_tablet ? of_tablet : of_phone, {token});
+    const auto whole = on_tablet ? mac(of_tablet(keys_), {token}) : mac(of_phone, {token});
     return token + text_of(std::span(whole).first<mac_bytes>());
 }
 
@@ -236,7 +240,7 @@ std::string identity::token_of(std::string_view shown, bool on_tablet) const {
 }
 
 bool identity::is_token(std::string_view token) const { return is_token_for(of_phone, token) || is_of_tablet(token); }
-bool identity::is_of_tablet(std::string_view token) const { return is_token_for(of_tablet, token); }
+bool identity::is_of_tablet(std::string_view token) const { return is_token_for(of_tablet(keys_), token); }
 
 pseudonym identity::participant(std::string_view token) const { return first_16(mac("participant", {token})); }
 

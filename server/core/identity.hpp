@@ -93,7 +93,7 @@ public:
     bool opens(role as, std::string_view key) const { return opens(as, shown_key{std::string(key), {}, {}}); }
 
     // A token is 16 random bytes and a MAC over them, so that only this server's tokens vote, without a list of them.
-    // One that was made on the tablet that goes round stays known as such.
+    // One that was made on the tablet that goes round is known as such, and is none once the keys were changed.
     std::string make_token(const std::array<unsigned char, 16>& random, bool on_tablet = false) const;
     bool is_token(std::string_view token) const;
 

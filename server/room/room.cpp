@@ -58,7 +58,8 @@ void room::say(member_id from, core::message says, std::int64_t now_ms) {
 
 void room::visit(
     member_id from, const std::string& token, const core::posted_cast& says, core::language in, std::int64_t now_ms) {
-    assert(who_is_who_.is_token(token));
+    if (!who_is_who_.is_token(token))  // of the tablet, whose key was changed while this was on its way
+        return out_.reply(from, core::refused_frame(says.what.id, says.what.item, {reason::not_allowed, "", {}}, in));
     member& who = members_[from];
     who.visiting = true;
     who.lang = in;

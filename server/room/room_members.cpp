@@ -212,7 +212,7 @@ void room::take_keys(const core::page_keys& fresh) {
     who_is_who_ = who_is_who_.with(fresh);
     std::vector<std::pair<member_id, core::language>> old;
     for (const auto& [id, who] : members_)
-        if (who.as != role::voter) old.emplace_back(id, who.lang);
+        if (who.as != role::voter || (who.on_tablet && !who.visiting)) old.emplace_back(id, who.lang);
     for (const auto& [id, lang] : old) {
         leave(id);
         out_.dismiss(id, "key-changed", lang);

@@ -179,3 +179,28 @@ TEST_CASE("a word that was taken down is told to nobody, and still counted") {
     b.flush();
     CHECK(told(b)["result"]["winners"] == json{"an insult"});
 }
+
+// Who had photographed the tablet's picture could make voters in stock, and bring them through the locked door.
+TEST_CASE("voters of the tablet end with its key") {
+    bench b;
+    b.open();
+    const auto on_tablet = [&] {
+        return b.joins(R"({"type":"hello","role":"voter","group":"tanneries","key":")" +
+            core::tablet_key(b.hall.identities().keys()) + "\"}");
+    };
+    b.acts(b.facilitator(), "lock-1-1", R"("do":"lock")");
+    for (const char* fresh : {"second", "third"}) {
+        const member_id stolen = on_tablet();
+        b.flush();
+        const std::string token = token_held_by(b, stolen);
+        b.hall.take_keys({fresh, "s", "o"});
+        CHECK(b.clients[stolen].dismissed == "key-changed");
+        CHECK(b.clients[b.joins(greeting(token))].dismissed == "wrong-token");
+        const member_id visitor{7, ++b.made};
+        b.hall.visit(visitor, token, {{"ballot-1", "priorities", 1, R"({"points":{"a":3}})"}, {}, {}}, {}, b.now);
+        CHECK(b.last(visitor, "refused")["reason"] == "not-allowed");
+    }
+    b.casts(on_tablet(), "ballot-2", R"({"points":{"b":3}})");
+    b.flush();
+    CHECK(priorities(b).ballots.size() == 1);
+}
