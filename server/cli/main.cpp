@@ -143,8 +143,10 @@ int main(int argc, char** argv) {
     verifying->add_option("LOG", verified.log, "The log, as JSON Lines (-: standard input)")->required();
     verifying->add_option("--code", verified.codes,
         "A check code as it was on the wall or stands on the signed paper, of any round; best of the last");
-    verifying->add_option("--key", verified.key, "The log key that the server printed, or a file that holds it");
-    verifying->add_option("--checkpoint", verified.checkpoint, "A checkpoint that was kept elsewhere than the log");
+    verifying->add_option(
+        "--key", verified.key, "The log key that the server printed, as text; a file is only compared");
+    verifying->add_option(
+        "--checkpoint", verified.checkpoint, "A checkpoint that you kept, as text; a file is only compared");
     verifying->add_flag("--json", verified.json, "Print what was found as JSON");
     verifying->callback([&] { status = verify(verified); });
 

@@ -50,13 +50,16 @@ void print_yardsticks(std::ostream& to, const audit_report& found, const audit_t
                     ", which is in the log; of the others it says nothing"
                             : "Measured by the check code " + one.code + ", which the log had after entry " +
                     std::to_string(one.entry));
+    if (found.yardsticks.size() == 1 && found.yardsticks.front() == "code")
+        line(
+            "A check code is short: a strong computer can make another log to fit it. Where much is at stake, give the log key too");
     if (knows.key && found.key)
         line(knows.key_came_along
-                ? "The key that you gave lies beside the log: what may have come with it proves nothing. Paste it as text from where you kept it"
+                ? "The key that you gave is a file: what may have come with the log proves nothing. Paste it as text from where you kept it"
                 : "Measured by the log key that you gave; it must be the one that the server printed, not one from this archive");
     if (!found.kept_matches) return;
     line(knows.checkpoint_came_along
-            ? "The checkpoint that you gave lies beside the log: what may have come with it proves nothing"
+            ? "The checkpoint that you gave is a file: it fits, but what may have come with the log proves nothing. Paste it as text from where you kept it"
             : "Measured by the checkpoint that you kept: nothing in its " + std::to_string(found.kept_entries) +
                 " entries was changed since; of later ones it says nothing");
 }

@@ -3,7 +3,6 @@
 #include "server/cli/verified.hpp"
 
 #include <array>
-#include <filesystem>
 #include <fstream>
 #include <iostream>
 
@@ -42,19 +41,6 @@ std::string trimmed(std::string text) {
     return text;
 }
 
-// Whether a file lies in the log's folder or below it, as what came in the same archive does. Nothing tells it from
-// what a forger put there, so it is no yardstick; a person who kept it elsewhere has it elsewhere.
-bool came_along(const std::string& file, const std::string& log) {
-    namespace fs = std::filesystem;
-    std::error_code failed;
-    const fs::path read = log == "-" ? "/dev/stdin" : log;
-    // What comes through a pipe was most likely a file here.
-    const fs::path home =
-        fs::is_regular_file(read, failed) ? fs::canonical(read, failed).parent_path() : fs::current_path(failed);
-    const fs::path at = fs::canonical(file, failed).lexically_relative(home);
-    return failed || (!at.empty() && *at.begin() != "..");
-}
-
 }  // namespace
 
 int verify(const verify_options& with) {
@@ -67,21 +53,25 @@ int verify(const verify_options& with) {
                     " is no check code; give one as it was on the wall or stands on the signed paper: eight letters and digits, XXXX-XXXX");
         knows.codes.insert(knows.codes.end(), codes->begin(), codes->end());
     }
+    // An archive can put a file into any folder, and nothing tells it from one that was kept. So files are compared
+    // with the log, and only what is given as text is a yardstick.
     if (!with.key.empty()) {
         auto read = read_note_key(with.key);
         if (std::holds_alternative<note_problem>(read))
             if (const auto text = read_file(with.key)) {
                 read = read_note_key(trimmed(*text));
-                knows.key_came_along = came_along(with.key, with.log);
+                knows.key_came_along = true;
             }
         if (const auto* why = std::get_if<note_problem>(&read))
             return fail(2, "the log key " + why->problem + "; give it as the server printed it, sawt/CODE+ID+KEY");
         knows.key = std::get<note_key>(read);
     }
-    if (!with.checkpoint.empty()) {
+    if (with.checkpoint.find('\n') != std::string::npos) {
+        knows.checkpoint = trimmed(with.checkpoint) + "\n";
+    } else if (!with.checkpoint.empty()) {
         knows.checkpoint = read_file(with.checkpoint);
         if (!knows.checkpoint) return fail(2, with.checkpoint + " cannot be read; give the file of a checkpoint");
-        knows.checkpoint_came_along = came_along(with.checkpoint, with.log);
+        knows.checkpoint_came_along = true;
     }
     audit check(knows);
     std::ifstream file;

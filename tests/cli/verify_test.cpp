@@ -158,7 +158,9 @@ TEST_CASE("without a yardstick from elsewhere no log is called sound, whatever l
             (folder / "checkpoint.txt").string() + "'";
     };
     std::filesystem::create_directory(log.folder.path / "more");
-    for (const std::string& words : {std::string(), given(log.folder.path), given(log.folder.path / "more")}) {
+    const scratch_folder next_door;
+    for (const std::string& words :
+        {std::string(), given(log.folder.path), given(log.folder.path / "more"), given(next_door.path)}) {
         for (const std::string& from : {path, "- < " + path}) {
             const ran did = run("verify " + words + " " + from);
             INFO(did.said);
@@ -166,11 +168,9 @@ TEST_CASE("without a yardstick from elsewhere no log is called sound, whatever l
             CHECK_FALSE(says(did, "SOUND"));
             CHECK(says(did, "UNCHANGED SINCE SOMEBODY SIGNED IT"));
             CHECK(says(did, "--code XXXX-XXXX"));
-            CHECK(says(did, "lies beside the log") == !words.empty());
+            CHECK(says(did, "may have come with the log") == !words.empty());
         }
     }
-    const scratch_folder elsewhere;
-    CHECK(run("verify " + path + given(elsewhere.path)).status == 0);
 }
 
 TEST_CASE("a check code from the wall is a yardstick") {
@@ -311,7 +311,7 @@ TEST_CASE("another key, another checkpoint, a log that is not there and one that
 
     const json end = json::parse(log.lines.back());
     const scratch_folder elsewhere;
-    const std::string kept = "'" + (elsewhere.path / "kept").string() + "'";
+    const std::string kept = "\"$(cat '" + (elsewhere.path / "kept").string() + "')\"";
     log.write(elsewhere.path / "kept", end["note"]);
     CHECK(run("verify " + path + " --checkpoint " + kept).status == 0);
     log.write(elsewhere.path / "kept", stranger.sign(to_text(checkpoint{log_origin(code), 3, leaf_hash("x")})));
