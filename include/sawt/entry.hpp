@@ -57,6 +57,7 @@ struct ballot_opened {
     std::uint64_t place = 0;  // from 1, without gaps
     std::string code;         // code_of the message's id, by which its own phone finds it
     std::string ballot;       // canonical JSON
+    std::string salt{};  // anybody may ask for a leaf's hash, and all else here can be guessed; "" in logs of before
 };
 
 // `annul` is "void" in the log, which C++ keeps for itself.

@@ -86,7 +86,7 @@ struct vote_round {
     local_text annulled;                                              // why the round is void; empty while it stands
     std::map<std::string, local_text, std::less<>> annulled_options;  // by option id
     std::unique_ptr<ballot_box> box;
-    kept_ballots ballots;  // by voter; in a sealed round those that are opened, by their codes, with their place as id
+    kept_ballots ballots;  // by voter; in a sealed round those that are opened, by their codes, with "PLACE SALT" as id
 
     // The ballots of a secret vote come sealed. The newest one of each voter is kept, and at the close they are opened:
     // until the last one is, the round has no result and no check code. Then their texts are forgotten, and what is

@@ -44,6 +44,13 @@ said read_sealed(const std::string& bound, const kept_ballot& kept, const sealin
     return {code_of(id), std::move(id), text.substr(ballot, text.find(padding, ballot) - ballot)};
 }
 
+// Made of the place alone, so it says nothing of the voter, and is the same when a close is finished after a crash.
+std::string salt_at(std::size_t place, const sealing_key& key) {
+    std::array<unsigned char, 16> salt{};
+    crypto_kdf_derive_from_key(salt.data(), salt.size(), place, "sawtsalt", key.data());
+    return to_text(salt);
+}
+
 }  // namespace
 
 ballot_sealed seal(
@@ -69,7 +76,8 @@ std::vector<ballot_opened> unseal(const item_state& of, const vote_round& round,
     });
     std::vector<ballot_opened> opened;
     for (said& one : all)
-        opened.push_back({of.plan.id, round.number, opened.size() + 1, std::move(one.code), std::move(one.ballot)});
+        opened.push_back({of.plan.id, round.number, opened.size() + 1, std::move(one.code), std::move(one.ballot),
+            salt_at(opened.size() + 1, key)});
     return opened;
 }
 

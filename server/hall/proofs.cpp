@@ -40,7 +40,9 @@ std::optional<std::string> opened_json(
     const vote_round* round = it == nullptr ? nullptr : it->round(number);
     const auto kept = round == nullptr || !round->is_sealed ? std::nullopt : round->ballots.find(code);
     if (!kept) return std::nullopt;
-    const ballot_opened one{item, number, std::stoull(std::string(kept->id)), code, std::string(kept->ballot)};
+    const std::string id(kept->id);
+    const ballot_opened one{
+        item, number, std::stoull(id), code, std::string(kept->ballot), id.substr(id.find(' ') + 1)};
     nlohmann::json proof = inclusion(of.tree(), kept->entry, by);
     proof["line"] = to_line({kept->entry, round->closed_at, one});
     return proof.dump();

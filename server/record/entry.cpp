@@ -188,7 +188,8 @@ event read_event(const json& from) {
     }
     if (type == "opened")
         return ballot_opened{id_of(from, "item"), static_cast<round_number>(whole_of(from, "round", number_max)),
-            whole_of(from, "n", number_max), id_of(from, "code"), canonical_of(from, "ballot")};
+            whole_of(from, "n", number_max), id_of(from, "code"), canonical_of(from, "ballot"),
+            from.contains("salt") ? id_of(from, "salt") : std::string{}};
     if (type == "join")
         return participant_joined{id_of(from, "participant"),
             from.contains("group") ? id_of(from, "group") : std::string{}, text_or_empty(from, "name"),
@@ -313,8 +314,10 @@ struct line_of {
     void operator()(const ballot_cast& b) const { append_ballot_line(into, number, at, b); }
     void operator()(const ballot_sealed& b) const { append_sealed_line(into, number, at, b); }
     void operator()(const ballot_opened& b) const {
-        finish(json{{"type", "opened"}, {"item", b.item}, {"round", b.round}, {"n", b.place}, {"code", b.code},
-            {"ballot", json::parse(b.ballot)}});
+        json line{{"type", "opened"}, {"item", b.item}, {"round", b.round}, {"n", b.place}, {"code", b.code},
+            {"ballot", json::parse(b.ballot)}};
+        if (!b.salt.empty()) line["salt"] = b.salt;
+        finish(std::move(line));
     }
     void operator()(const act& a) const { finish(act_json(a)); }
     void operator()(const participant_joined& j) const {

@@ -40,7 +40,7 @@ void workshop::take(const ballot_opened& one, entry_number at, applied& into) {
     vote_round& round = to_change(one.item)->rounds[one.round - 1];
     std::string name = one.code;
     while (round.ballots.find(name)) name += '+';  // of a million ballots two may share a code
-    round.ballots.put(name, {at, std::to_string(one.place), one.ballot, ""});
+    round.ballots.put(name, {at, std::to_string(one.place) + " " + one.salt, one.ballot, ""});
     round.newest_code = one.code;
     round.box->add(*round.readings.of(round.box->rule(), one.ballot), "", 1);
     if (round.is_opening()) return;

@@ -322,3 +322,22 @@ TEST_CASE("whoever the door is locked behind is left out when the ballots are op
     CHECK(day.b.last(day.desk, "refused")["reason"] == "bad-act");
     CHECK(day.b.last(day.desk, "refused")["text"].get<std::string>().find("belong to nobody") != std::string::npos);
 }
+
+// Hashes of leaves are told to anybody, and of an opened ballot only the 40 bits of its code were unknown.
+TEST_CASE("who guesses code and choice of an opened ballot cannot tell by its leaf that they are right") {
+    std::set<std::string> salts, leaves;
+    for (const int chance : {100, 200}) {
+        bench b(plan_of("secret"));
+        b.random_calls = static_cast<unsigned char>(chance);  // the same day but for the round's key
+        b.open();
+        for (std::size_t i = 0; i < 5; ++i) b.casts(b.voter(), id_of(i), ballot(0));
+        b.acts(b.facilitator(), "close-1-1", R"("do":"close","item":"priorities")");
+        b.flush();
+        for (const json& one : entries_of(b, "opened")) {
+            salts.insert(one.value("salt", ""));
+            leaves.insert(one.value("leaf", ""));
+        }
+    }
+    CHECK(salts.size() == 10);
+    CHECK(leaves.size() == 10);
+}
