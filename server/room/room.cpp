@@ -91,6 +91,8 @@ void room::take_cast(member_id id, member& who, core::cast asked, std::int64_t n
     const auto ballot = asked_as(ballot_by(who, std::move(asked)), is_sealed);
     state_.expect(*ballot);
     auto why = core::objection(state_, who.as, gave_name, ballot->what());
+    // A secret ballot names no group, but who has none has not joined: the desk would not see them come.
+    if (!why && is_sealed && lacks_group(who.group)) why = refusal{reason::group_needed, "", {}};
     if (who.as == role::voter && is_outside(who)) why = refusal{reason::door_locked, "", {}};
     // A repeat is answered as the first was, whatever has happened to the item since.
     if (answer_if_known(id, ballot)) return;

@@ -233,6 +233,7 @@ private:
     bool has_ever_voted(const std::string& token) const;
     bool has_kept_place(const core::hello& says, const std::string& token, bool is_tablet) const;
     void keep_newest(const core::pseudonym& participant, bool is_late);
+    bool lacks_group(std::uint32_t group) const;
     bool can_vote(const core::pseudonym& participant, std::uint32_t group) const;
     bool is_outside(const member& who) const;
     bool is_outside(const core::pseudonym& participant) const;

@@ -251,8 +251,11 @@ void room::count_out(member_id id, const member& who) {
 // Whoever has yet to choose a stakeholder group is only looking at the page, and so is who came after the door was
 // locked.
 bool room::can_vote(const core::pseudonym& participant, std::uint32_t group) const {
-    const bool has_group = group != 0 || state_.plan().groups.empty() || !state_.plan().rules.group_required;
-    return has_group && !is_outside(participant);
+    return !lacks_group(group) && !is_outside(participant);
+}
+
+bool room::lacks_group(std::uint32_t group) const {
+    return group == 0 && !state_.plan().groups.empty() && state_.plan().rules.group_required;
 }
 
 void room::set_missing(present& here, bool missing) {

@@ -341,3 +341,17 @@ TEST_CASE("who guesses code and choice of an opened ballot cannot tell by its le
     CHECK(salts.size() == 10);
     CHECK(leaves.size() == 10);
 }
+
+// Invented voters who chose no group were counted: no rush was told of them, and no lock left them out.
+TEST_CASE("nobody votes in secret without having joined") {
+    json agenda = json::parse(plan_of("secret"));
+    agenda["groups"] = json::parse(test::plan)["groups"];
+    bench b(*canonical(agenda));
+    b.open();
+    const member_id ghost = b.joins(R"({"type":"hello","role":"voter"})");
+    b.casts(ghost, id_of(0), ballot(0));
+    b.casts(b.voter(), id_of(1), ballot(1));
+    b.flush();
+    CHECK(b.last(ghost, "refused")["reason"] == "group-needed");
+    CHECK(round_in(b).ballots_told() == 1);
+}
