@@ -60,7 +60,7 @@ bool is_private(const client_address& of) {
 }
 
 client_address network_of(client_address one) {
-    if (!is_ipv4(one)) std::fill(one.begin() + 8, one.end(), static_cast<unsigned char>(0));
+    if (!is_ipv4(one)) std::fill(one.begin() + 6, one.end(), static_cast<unsigned char>(0));
     return one;
 }
 

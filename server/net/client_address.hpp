@@ -25,7 +25,7 @@ client_address read_address(std::string_view text);  // all zeros where it is no
 std::string to_text(const client_address& of);       // "192.168.1.7"
 bool is_private(const client_address& of);           // this machine, or a network that nobody reaches from outside
 
-// One customer has one IPv4 address, but 2^64 of IPv6: of those only the network counts.
+// One customer has one IPv4 address, but up to 2^80 of IPv6 (RFC 6177): of those the first 48 bits count.
 client_address network_of(client_address one);
 
 // Who asks through a proxy: the last that `forwarded_for` names, which is the one that the proxy saw itself.

@@ -45,7 +45,8 @@ TEST_CASE("who has a whole network of IPv6 guesses no faster for it") {
     code_guard guard;
     learnt_within(guard, std::chrono::seconds(1), net::read_address("2001:db8::1"), {});
     CHECK_FALSE(guard.may_ask(net::read_address("2001:db8::2"), "123456", false, {}));
-    CHECK(guard.may_ask(net::read_address("2001:db8:0:1::2"), "123456", false, {}));
+    CHECK_FALSE(guard.may_ask(net::read_address("2001:db8:0:ffff::2"), "123456", false, {}));
+    CHECK(guard.may_ask(net::read_address("2001:db8:1::2"), "123456", false, {}));
 }
 
 TEST_CASE("questions from everywhere are not remembered without end") {
