@@ -91,13 +91,14 @@ bool reads(const net::request& asked) { return asked.method == "GET" || asked.me
 api::api(hall& rooms, std::string admin_key, const net::http_server& server)
     : rooms_(rooms), admin_key_(std::move(admin_key)), numbers_(core::to_text(random_16())), server_(server) {}
 
-// A ticket is the number, a dot, and the answer to the number, the method and the address.
+// A ticket is the number, a dot, and the answer to the number, the method, the address and the body: who hears
+// a request begin can put no other behind its head.
 bool api::shows(const net::request& asked, const std::function<bool(const core::shown_key&)>& fits) {
     const auto cut = asked.bearer.rfind('.');
     if (cut == std::string::npos) return fits({asked.bearer, {}, {}});
     const std::string number = asked.bearer.substr(0, cut);
-    const std::string question =
-        number + "\n" + asked.method + "\n" + asked.path + (asked.query.empty() ? "" : "?" + asked.query);
+    const std::string question = number + "\n" + asked.method + "\n" + asked.path +
+        (asked.query.empty() ? "" : "?" + asked.query) + (asked.body.empty() ? "" : "\n" + asked.body);
     return numbers_.is_good(number, now_ms()) && fits({{}, question, asked.bearer.substr(cut + 1)}) &&
         numbers_.use(number, now_ms());
 }
@@ -212,7 +213,10 @@ void api::change_keys(const net::request& asked, room_host& host, const answer& 
         return done(error(401, "wrong-key", asked));
     auto fresh = exchange_.read(asked.body);
     if (!fresh) return done(error(400, "bad-message", asked));
-    rooms_.in_background(host.code(), [this, asked, done, code = host.code(), fresh = *std::move(fresh)] {
+    rooms_.in_background(host.code(), [this, asked, done, now, code = host.code(), fresh = *std::move(fresh)] {
+        // Who asked with the old key a moment after the desk must not have the last word.
+        if (rooms_.find(code)->identities()->keys().facilitator != now->keys().facilitator)
+            return done(error(401, "wrong-key", asked));
         if (const auto why = rooms_.change_keys(code, fresh)) {
             spdlog::error("{}", why->text);
             return done(error(503, "not-saving", asked));
@@ -229,7 +233,7 @@ std::string api::voter_in(const net::request& asked, const room_host& host) {
     const auto who = host.identities();
     secret_token shown{{}, asked.bearer, {}};
     if (asked.bearer.size() > 100) {
-        auto told = letters_.open(asked.bearer);
+        auto told = letters_.open(asked.bearer, asked.body);
         if (!told || !numbers_.is_good(told->number, now_ms()) || !numbers_.use(told->number, now_ms())) return {};
         shown = *std::move(told);
     }

@@ -26,8 +26,8 @@ public:
     // Of the public key, in hexadecimal; its exponent is 65537.
     const std::string& modulus() const;
 
-    // Nothing where it was not sealed for this box. Takes a third of a millisecond.
-    std::optional<secret_token> open(std::string_view sealed) const;
+    // Nothing where it was not sealed for this box, and for this body of a request. Takes a third of a millisecond.
+    std::optional<secret_token> open(std::string_view sealed, std::string_view body = {}) const;
 
 private:
     struct key;

@@ -55,10 +55,10 @@ export function openSession(code, page, kindOf) {
     };
   }
 
-  /** The phone makes its token, so that it need not be told. @param {import('./sealed.js').Seal|null} by @returns {{sealed?: string, token?: string, key?: string}} */
-  function who(by) {
+  /** The phone makes its token, so that it need not be told. @param {import('./sealed.js').Seal|null} by @param {string} [body] @returns {{sealed?: string, token?: string, key?: string}} */
+  function who(by, body) {
     const token = storage.get('token') ?? (made ||= hexOf(crypto.getRandomValues(new Uint8Array(16))));
-    return by ? { sealed: sealed(by, `${token} ${tablet}`) } : { token, key: tablet || undefined };
+    return by ? { sealed: sealed(by, `${token} ${tablet}`, body) } : { token, key: tablet || undefined };
   }
 
   /** A token that this server does not know is dropped; the voter comes in anew. @param {string} reason */
@@ -96,7 +96,16 @@ export function openSession(code, page, kindOf) {
     const stop = new AbortController(),
       limit = setTimeout(() => stop.abort(), 8000);
     try {
-      const { token, sealed: secret } = who(in_the_open ? await (await fetch('/api/number')).json() : null);
+      const body = JSON.stringify({
+        ...message,
+        group: storage.get('group') ?? undefined,
+        name: storage.get('name') ?? undefined,
+      });
+      // Only a seal has room for the tablet's key, without which its token is another voter's.
+      const { token, sealed: secret } = who(
+        in_the_open || tablet ? await (await fetch('/api/number')).json() : null,
+        body,
+      );
       const answer = await fetch(`/api/workshops/${code}/cast`, {
         method: 'POST',
         headers: {
@@ -104,11 +113,7 @@ export function openSession(code, page, kindOf) {
           'Content-Type': 'application/json',
           'Accept-Language': page.lang(),
         },
-        body: JSON.stringify({
-          ...message,
-          group: storage.get('group') ?? undefined,
-          name: storage.get('name') ?? undefined,
-        }),
+        body,
         cache: 'no-store',
         signal: stop.signal,
       });

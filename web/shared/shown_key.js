@@ -40,6 +40,6 @@ export function unveiled(key, value) {
 /** A request that shows a key by a ticket, which is good for it alone. @param {string} key @param {string} path @param {RequestInit} [init] */
 export async function fetchWith(key, path, init = {}) {
   const { number } = await (await fetch('/api/number', { cache: 'no-store', signal: init.signal })).json(),
-    ticket = `${number}.${answerTo(key, number, init.method ?? 'GET', path)}`;
+    ticket = `${number}.${answerTo(key, number, init.method ?? 'GET', path, ...(init.body ? [String(init.body)] : []))}`;
   return fetch(path, { cache: 'no-store', ...init, headers: { ...init.headers, Authorization: `Bearer ${ticket}` } });
 }

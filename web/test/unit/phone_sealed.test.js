@@ -18,6 +18,6 @@ test('a sealed text is read with the private key, and is never the same twice', 
   for (const text of [once, again]) {
     const bytes = opened(text);
     assert.equal(bytes[0], 0);
-    assert.equal(bytes.toString('latin1', 1).split('\n')[0], 'NUMBER token tablet');
+    assert.equal(bytes.toString('latin1', 1).split('\n')[0], 'NUMBER token tablet 0');
   }
 });
