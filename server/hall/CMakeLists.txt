@@ -1,5 +1,5 @@
 # Floor 5: the rooms of this server behind its addresses. Knows rooms, log and sockets; Beast stays below.
-add_library(sawt_hall STATIC api.cpp at_work.cpp audience.cpp downloads.cpp figures.cpp hall.cpp join_sheet.cpp key_exchange.cpp letter_box.cpp plan_pages.cpp prepared.cpp proofs.cpp room_host.cpp scratch_file.cpp session.cpp workbook.cpp workbook_sheets.cpp zip_archive.cpp code_guard.cpp)
+add_library(sawt_hall STATIC api.cpp at_work.cpp audience.cpp downloads.cpp figures.cpp hall.cpp join_sheet.cpp key_exchange.cpp letter_box.cpp plan_pages.cpp prepared.cpp proofs.cpp room_host.cpp scratch_file.cpp session.cpp workbook.cpp workbook_sheets.cpp zip_archive.cpp code_guard.cpp turns.cpp)
 find_path(QRCODEGEN_INCLUDE qrcodegen.hpp PATH_SUFFIXES qrcodegencpp qrcodegen REQUIRED)
 find_library(QRCODEGEN_LIBRARY qrcodegencpp REQUIRED)
 target_include_directories(sawt_hall SYSTEM PRIVATE ${QRCODEGEN_INCLUDE})

@@ -307,7 +307,7 @@ void api::prove_growth(const net::request& asked, room_host& host, const answer&
 
 void api::download(const net::request& asked, room_host& host, const download_kind& kind, const answer& done) {
     if (!opens(asked, host)) return done(error(401, "wrong-key", asked));
-    rooms_.in_background(host.code(), [this, asked, code = host.code(), signer = host.signer(), kind, done] {
+    auto make = [this, asked, code = host.code(), signer = host.signer(), kind, done] {
         auto made = make_download(
             rooms_.log(), code, kind.format, {std::string(download_language(asked, kind.format)), &signer, {}});
         if (!made) {
@@ -321,7 +321,8 @@ void api::download(const net::request& asked, room_host& host, const download_ki
         const std::uint64_t size = made->size();
         r.file = std::make_shared<const net::body_file>(made->release(), size);
         done(std::move(r));
-    });
+    };
+    if (!downloads_.take(host.code(), std::move(make))) done(error(429, "too-many-messages", asked));
 }
 
 bool api::takes_sockets(std::string_view path) const {

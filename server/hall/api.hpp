@@ -8,6 +8,7 @@
 #include "server/hall/hall.hpp"
 #include "server/hall/key_exchange.hpp"
 #include "server/hall/letter_box.hpp"
+#include "server/hall/turns.hpp"
 #include "server/net/http.hpp"
 
 #include <functional>
@@ -63,6 +64,8 @@ private:
     void slow_down(const net::request& asked, const answer& done);
 
     hall& rooms_;
+    turns downloads_{
+        [this](const std::string& code, turns::work what) { rooms_.in_background(code, std::move(what)); }};
     code_guard guard_;
     std::string admin_key_;
     core::once_numbers numbers_;
