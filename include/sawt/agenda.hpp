@@ -82,6 +82,7 @@ struct settings {
     std::string digits = "latn";    // or "arab"
     std::uint64_t group_limit = 5;  // smallest number of ballots a group is shown on its own with
     bool group_required = true;     // where there are groups
+    bool long_code = false;         // the six digits let nobody in without what the QR picture holds besides
 };
 
 // What papers that go out open and end with: who invited, where it was held, and who signs.

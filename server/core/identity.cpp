@@ -64,6 +64,7 @@ std::optional<std::map<round_id, sealing_key>> read_rounds(const nlohmann::json&
 std::string check_of(const workshop_keys& keys) {
     std::string all =
         keys.facilitator + "\n" + keys.stage + "\n" + keys.organiser + "\n" + keys.secret + "\n" + keys.source;
+    if (!keys.long_code.empty()) all += "\nlong " + keys.long_code;
     if (keys.changed) all += "\nchanged";
     for (const auto& [round, key] : keys.rounds) all += "\n" + name_of(round) + " " + to_hex(key);
     return to_hex(sha256(all));
@@ -118,6 +119,7 @@ std::string to_json_text(const workshop_keys& keys) {
     nlohmann::json text{{"facilitator", keys.facilitator}, {"stage", keys.stage}, {"organiser", keys.organiser},
         {"secret", keys.secret}, {"source", keys.source}};
     for (const auto& [round, key] : keys.rounds) text["rounds"][name_of(round)] = to_base64(key);
+    if (!keys.long_code.empty()) text["long_code"] = keys.long_code;
     if (keys.changed) text["changed"] = true;
     text["check"] = check_of(keys);
     return text.dump();
@@ -138,6 +140,8 @@ std::optional<workshop_keys> read_keys(std::string_view json_text) {
         if (!read) return std::nullopt;
         keys.rounds = *std::move(read);
     }
+    if (const auto code = from->find("long_code"); code != from->end() && code->is_string())
+        keys.long_code = code->get<std::string>();
     keys.changed = from->contains("changed");
     // Absent where an earlier version wrote them.
     if (const auto check = from->find("check"); check != from->end() && *check != check_of(keys)) return std::nullopt;

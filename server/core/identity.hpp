@@ -33,6 +33,7 @@ struct workshop_keys {
                            // when made at the desk
     bool changed = false;  // the first three, at the desk
     std::map<round_id, sealing_key> rounds{};  // of secret votes, until their ballots are opened
+    std::string long_code{};                   // what the QR picture holds besides the six digits; "" for none
 };
 
 // Those that open pages, and can be changed.

@@ -84,6 +84,12 @@ std::string_view download_language(const net::request& asked, download_format wh
     return facts_of(named.value_or(language_of(asked))).code;
 }
 
+bool lacks_long_code(const net::request& asked, const room_host& host) {
+    const auto who = host.identities();
+    const std::string& wanted = who->keys().long_code;
+    return !wanted.empty() && !core::same_key(text_in(asked.query, "long").value_or(""), wanted);
+}
+
 bool reads(const net::request& asked) { return asked.method == "GET" || asked.method == "HEAD"; }
 
 }  // namespace
@@ -193,6 +199,10 @@ void api::serve_workshop(
     const download_kind* kind = download_at(what);
     // Its log is as it was, and can be taken home.
     if (host == nullptr || (host->has_stopped() && kind == nullptr)) return done(error(503, "workshop-stopped", asked));
+    // A key does in place of the long code. A ticket is good once, so it is left to those that look at it themselves.
+    const bool asks_key = kind != nullptr || what == "keys" || (what == "results" && !asked.bearer.empty());
+    if (!asks_key && lacks_long_code(asked, *host) && !opens(asked, *host))
+        return done(error(403, "wrong-long-code", asked));
     if (what == "cast")
         return asked.method == "POST" ? cast(asked, *host, done) : done(error(405, "wrong-method", asked));
     if (what == "keys")
@@ -264,7 +274,8 @@ void api::plan(const net::request& asked, const answer& done) {
     if (!is_known) return done(error(404, "unknown-workshop", asked));
     if (host == nullptr || host->has_stopped()) return done(error(503, "workshop-stopped", asked));
     if (!reads(asked)) return done(error(405, "wrong-method", asked));
-    const auto named = asked.query.starts_with("lang=") ? find_language(asked.query.substr(5)) : std::nullopt;
+    if (lacks_long_code(asked, *host)) return done(error(403, "wrong-long-code", asked));
+    const auto named = find_language(text_in(asked.query, "lang").value_or(""));
     host->plan_page(named.value_or(language_of(asked)), [asked, done](std::optional<exporting::report> page) {
         if (!page) return done(error(404, "not-shown", asked));
         net::response r;
@@ -341,8 +352,8 @@ std::unique_ptr<net::conversation> api::connected(const net::request& asked, net
         : host == nullptr                                                              ? "unknown-workshop"
                                                                                        : "";
     if (!bye.empty()) host.reset();
-    const session::terms terms{
-        asked.query == "number" ? &letters_ : nullptr, asked.late, asked.last, bye, language_of(asked)};
+    const session::terms terms{text_in(asked.query, "number") ? &letters_ : nullptr, asked.late, asked.last,
+        host != nullptr && lacks_long_code(asked, *host), bye, language_of(asked)};
     return std::make_unique<session>(socket, std::move(host), static_cast<std::uint32_t>(core), terms);
 }
 

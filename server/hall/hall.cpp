@@ -173,7 +173,8 @@ std::variant<std::shared_ptr<room_host>, agenda_problem, problem> hall::found(
     if (once)
         for (const auto& [code, agenda] : prepared_)
             if (agenda.is_of(file)) return find(code);
-    const core::workshop_keys keys = fresh_keys(agenda_text);
+    core::workshop_keys keys = fresh_keys(agenda_text);
+    if (std::get<agenda>(read_agenda(file)).rules.long_code) keys.long_code = random_text(12);
     const log::workshop_record record{free_code(), core::to_json_text(keys)};
     const auto made = log_.found(record, {record.code, canonical(file).value()}, whole_minute(now_ms() / 1000));
     if (!made) return problem{log::sentence("the workshop cannot be saved", made.error())};

@@ -48,8 +48,7 @@ std::string wifi_text(const wifi& network) {
 // "192.168.1.7:8080"
 std::string host_of(const std::string& base) { return base.substr(base.find("://") + 3); }
 
-json join_json(const entrance& by, const std::string& code, const wifi& network) {
-    const std::string url = by.url + "/" + code;
+json join_json(const entrance& by, const std::string& url, const wifi& network) {
     json join{{"url", url}, {"host", host_of(by.url)}, {"qr", qr_json(url)}};
     if (!network.name.empty()) join["wifi"] = {{"name", network.name}, {"qr", qr_json(wifi_text(network))}};
     // For phones whose camera reads no such picture.
@@ -61,8 +60,9 @@ json join_json(const entrance& by, const std::string& code, const wifi& network)
 }  // namespace
 
 addresses addresses_of(const std::string& base, const std::string& code, const core::workshop_keys& keys) {
-    return {base + "/" + code, base + "/stage/" + code + "#key=" + keys.stage,
-        base + "/desk/" + code + "#key=" + keys.facilitator, base + "/records/" + code + "#key=" + keys.organiser};
+    return {base + "/" + code + (keys.long_code.empty() ? "" : "?long=" + keys.long_code),
+        base + "/stage/" + code + "#key=" + keys.stage, base + "/desk/" + code + "#key=" + keys.facilitator,
+        base + "/records/" + code + "#key=" + keys.organiser};
 }
 
 std::vector<room::way_in> ways_in(
@@ -74,7 +74,7 @@ std::vector<room::way_in> ways_in(
     for (const entrance& one : all) {
         const addresses pages = addresses_of(one.url, code, keys);
         const std::string tablet = pages.phone + "#tablet=" + core::tablet_key(keys);
-        ways.push_back({host_of(one.url), join_json(one, code, network).dump(),
+        ways.push_back({host_of(one.url), join_json(one, pages.phone, network).dump(),
             json{{"phone", pages.phone}, {"stage", pages.stage}, {"desk", pages.desk}, {"records", pages.records},
                 {"tablet", {{"url", tablet}, {"qr", qr_json(tablet)}}}, {"hosts", hosts}}
                 .dump()});

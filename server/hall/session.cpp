@@ -21,6 +21,7 @@ constexpr goodbye goodbyes[] = {
     {"workshop-stopped", 4500, false},
     {"wrong-key", 4401, false},
     {"wrong-token", 4401, false},
+    {"wrong-long-code", 4401, false},
     {"key-changed", 4401, false},
     {"another-voter", 4409, true},
     {"bad-message", 4400, false},
@@ -51,7 +52,8 @@ session::session(net::websocket& socket, std::shared_ptr<room_host> in, std::uin
       core_(core),
       lang_(on.lang),
       late_(on.late),
-      last_(on.last) {
+      last_(on.last),
+      uninvited_(on.uninvited) {
     if (in_ == nullptr) {
         say_bye(on.bye);
         return;
@@ -76,6 +78,7 @@ void session::on_text(std::string_view text) {
     core::message says = core::read_message(text);
     if (auto* greeting = std::get_if<core::hello>(&says)) {
         lang_ = greeting->lang.value_or(lang_);
+        if (uninvited_ && greeting->as == core::role::voter) return say_bye("wrong-long-code");
         greeting->late = late_;
         greeting->last = last_;
         greeting->number = asked_;

@@ -31,6 +31,7 @@ public:
         const letter_box* asks = nullptr;  // where it begins with a number, which the client's key answers in hello
         bool late = false;                 // the place is one of those that are kept for who is known
         bool last = false;                 // or for keys alone
+        bool uninvited = false;            // it lacks the long code, so it can be no voter
         std::string_view bye;              // all that it says, where it is in no room
         core::language lang{};             // until it says hello
     };
@@ -67,6 +68,7 @@ private:
     bool greeted_ = false;
     bool late_ = false;
     bool last_ = false;
+    bool uninvited_ = false;
 };
 
 }  // namespace sawt::hall

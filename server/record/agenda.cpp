@@ -225,11 +225,12 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
 }
 
 settings read_settings(const node& from) {
-    from.is_object_of({"digits", "group_limit", "group_required"});
+    from.is_object_of({"digits", "group_limit", "group_required", "long_code"});
     settings rules;
     if (const auto digits = from.maybe("digits")) rules.digits = digits->one_of({"latn", "arab"});
     if (const auto limit = from.maybe("group_limit")) rules.group_limit = limit->whole(1, 1000);
     if (const auto required = from.maybe("group_required")) rules.group_required = required->yes_or_no();
+    if (const auto is_long = from.maybe("long_code")) rules.long_code = is_long->yes_or_no();
     return rules;
 }
 
@@ -307,7 +308,13 @@ agenda read_changed(const node& from, agenda all) {
     if (const auto list = from.maybe("languages")) all.languages = read_languages(*list);
     if (const auto sample = from.maybe("sample")) all.sample = sample->yes_or_no();
     if (const auto list = from.maybe("groups")) all.groups = groups(*list);
-    if (const auto rules = from.maybe("settings")) all.rules = read_settings(*rules);
+    if (const auto rules = from.maybe("settings")) {
+        const bool is_long = all.rules.long_code;
+        all.rules = read_settings(*rules);
+        if (rules->maybe("long_code") && all.rules.long_code != is_long)
+            refuse("settings.long_code", "stays as it was when the workshop was made; make a new one (--edited new)");
+        all.rules.long_code = is_long;
+    }
     if (const auto paper = from.maybe("letterhead")) all.paper = read_letterhead(*paper);
     check_weights(all.groups);
     if (const auto list = from.maybe("items")) all.items = read_items(*list, all.groups, source::people);

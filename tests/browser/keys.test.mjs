@@ -9,6 +9,7 @@ import { Listener } from './room/listener.mjs';
 import { Desk, Phone, Records, Stage } from './room/people.mjs';
 import { need } from './engines/packages.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
+import { Witness } from './room/witness.mjs';
 
 const WebSocket = need('ws');
 const addressOf = (person) => person.page.eval(() => location.href);
@@ -84,6 +85,29 @@ inEachEngine('keys', (place) => {
     const [, path, ticket] = /GET (\S+log\.jsonl) [\s\S]*?authorization: (Bearer \S+)/i.exec(heard) ?? [];
     const again = await fetch(`http://127.0.0.1:${running.port}${path}`, { headers: { authorization: ticket } });
     assert.equal(again.status, 401);
+  });
+
+  test('with a long code the picture lets a phone in, and the six digits do not', async (t) => {
+    const running = await server(t, { ...agenda(), settings: { long_code: true } }),
+      desk = await facilitator(t, running),
+      witness = await Witness.open(running.port);
+    t.after(() => witness.close());
+    const wall = await Stage.open(await place.context(t), running);
+    await wall.shows({ view: 'join' });
+    await wall.sees('the wall asks nobody to type', () => document.querySelector('.join-code')?.offsetParent === null);
+    await desk.act('open', { item: 'one' });
+    const phone = await Phone.open(await place.context(t, { touch: true }), running, { lang: 'en' });
+    await phone.sees('the phone says what to do', () => document.body.innerText.includes('six digits are not enough'));
+    await phone.page.open(running.address('phone', { port: witness.port }) + new URL(desk.welcome.join.url).search);
+    await phone.joins('tanneries');
+    await phone.seesView('vote');
+    witness.breakSockets();
+    await phone.votes({ choice: 'lab' });
+    await phone.opensReceipts();
+    assert.deepEqual(
+      (await phone.verdicts()).map(([, verdict]) => verdict),
+      ['found'],
+    );
   });
 
   test('and the tokens of phones are not heard either, by socket or by plain requests', async (t) => {

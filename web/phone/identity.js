@@ -5,6 +5,9 @@ import { openStorage } from '../shared/storage.js';
 
 const query = new URLSearchParams(location.search);
 
+/** What the QR picture held besides the six digits, as the end of a query. */
+export const long_code = query.get('long') ? `&long=${query.get('long')}` : '';
+
 /** Languages and the like, the same for all workshops. */
 export const settings = openStorage('sawt.');
 

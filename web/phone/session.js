@@ -4,7 +4,7 @@
 import { connect, socketUrl } from '../shared/socket.js';
 import { createStore } from '../shared/store.js';
 import { HELLO, RECEIPT, REFUSED, WELCOME } from '../shared/wire.js';
-import { tablet, workshopStorage } from './identity.js';
+import { long_code, tablet, workshopStorage } from './identity.js';
 import { createOutbox } from './outbox.js';
 import { hexOf, sealed } from './sealed.js';
 import { createVoting } from './voting.js';
@@ -33,7 +33,7 @@ export function openSession(code, page, kindOf) {
   const outbox = createOutbox({ storage, send: (message) => socket.send(message), post, onAnswer: settled });
   const voting = createVoting(storage, outbox, kindOf);
   const socket = connect({
-    url: socketUrl(code) + (in_the_open ? '?number' : ''),
+    url: socketUrl(code) + (in_the_open ? '?number' : '?') + long_code,
     hello,
     onMessage: receive,
     onState: changed,
@@ -106,7 +106,7 @@ export function openSession(code, page, kindOf) {
         in_the_open || tablet ? await (await fetch('/api/number')).json() : null,
         body,
       );
-      const answer = await fetch(`/api/workshops/${code}/cast`, {
+      const answer = await fetch(`/api/workshops/${code}/cast${long_code && location.search}`, {
         method: 'POST',
         headers: {
           Authorization: `Bearer ${secret ?? token}`,
@@ -142,6 +142,7 @@ export function openSession(code, page, kindOf) {
 
   return {
     code,
+    long_code,
     voting,
     outbox,
     storage,

@@ -15,3 +15,6 @@ export function qrElement({ size, path }, label) {
     svg('path', { d: path, transform: `translate(${QUIET} ${QUIET})`, fill: '#000' }),
   );
 }
+
+/** Whether address and six digits let people in, or only the picture with its long code. @param {{url: string} | null | undefined} join */
+export const canBeTyped = (join) => !join?.url.includes('?long=');

@@ -2,7 +2,7 @@
 // height; address and code stand under it in digits that the last row can read; the hall's Wi-Fi has its own picture.
 
 import { el, setAttr, setShown, setText, setWords } from '../shared/dom.js';
-import { qrElement } from '../shared/qr.js';
+import { canBeTyped, qrElement } from '../shared/qr.js';
 import { secondOf } from './texts.js';
 
 /** @typedef {import('./stage.js').Wall} Wall */
@@ -94,6 +94,7 @@ export function createJoinView({ i18n }) {
       setShown(alone, join?.alone === true);
       setText(alone, i18n.t('alone'));
       setText(scan.line, i18n.t('join_scan'));
+      for (const typed of [or, host, code]) setShown(typed, canBeTyped(join));
       setText(or, i18n.t('join_type'));
       setText(host, join?.host ?? '');
       setText(code, workshop.code);

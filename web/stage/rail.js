@@ -3,7 +3,7 @@
 
 import { el, setAttr, setShown, setText, svg } from '../shared/dom.js';
 import { inDigits } from '../shared/numbers.js';
-import { qrElement } from '../shared/qr.js';
+import { canBeTyped, qrElement } from '../shared/qr.js';
 import { clockOf } from './clock.js';
 import { createFacts } from './facts.js';
 import { createTurnout } from './turnout.js';
@@ -96,6 +96,7 @@ export function createCorner({ i18n }, name) {
     update({ join, workshop, room }) {
       if (!join || !workshop) return;
       setText(invite, i18n.t(room.locked ? 'door_closed_join' : 'join_corner'));
+      for (const typed of [host, code]) setShown(typed, canBeTyped(join));
       setText(host, join.host);
       setText(code, workshop.code);
       const key = `${join.qr.path}${i18n.lang}`;

@@ -31,14 +31,17 @@ const STAMPS = /** @type {const} */ ({
 });
 
 /** @param {Session} session @returns {import('./proof.js').Ways} */
-function waysOf({ code, storage }) {
+function waysOf({ code, long_code, storage }) {
   return {
     origin: `sawt/${code}`,
     async ask(what) {
       const stop = new AbortController(),
         limit = setTimeout(() => stop.abort(), LIMIT_MS);
       try {
-        const answer = await fetch(`/api/workshops/${code}/${what}`, { cache: 'no-store', signal: stop.signal });
+        const answer = await fetch(`/api/workshops/${code}/${what}${long_code}`, {
+          cache: 'no-store',
+          signal: stop.signal,
+        });
         const said = await answer.json();
         if (said.error?.reason === 'unknown-entry') return null;
         if (!answer.ok) throw new Error(said.error?.reason);

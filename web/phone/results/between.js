@@ -23,7 +23,7 @@ export const missedOf = (state, voting) =>
  */
 export function showBetween(
   place,
-  { i18n, wordsFor, session: { code, voting }, refresh, durable },
+  { i18n, wordsFor, session: { code, long_code, voting }, refresh, durable },
   state,
   { quiet, shown },
 ) {
@@ -56,7 +56,7 @@ export function showBetween(
           : el('a', { class: 'button button-act', target: '_blank', 'data-action': 'plan' }),
     (node, one) => {
       if (typeof one === 'string') {
-        if (one !== 'memory') setAttr(node, 'href', `/plan/${code}?lang=${i18n.lang}`);
+        if (one !== 'memory') setAttr(node, 'href', `/plan/${code}?lang=${i18n.lang}${long_code}`);
         return setText(node, i18n.t(one));
       }
       const [told, text, button] = node.children,
