@@ -6,6 +6,16 @@
 
 namespace sawt::room {
 
+namespace {
+
+// Of the ballots of one step a single one may be of a group, whose numbers would then tell it.
+std::shared_ptr<const core::shown_result> without_groups(core::shown_result shown) {
+    shown.groups.clear();
+    return std::make_shared<const core::shown_result>(std::move(shown));
+}
+
+}  // namespace
+
 counts::moment counts::now(const vote_round& round, bool frozen) const {
     if (frozen) return {0, false, of_.frozen()};
     const turnout cast = round.box->cast();
@@ -43,13 +53,20 @@ std::shared_ptr<const core::shown_result> counts::find_in_steps(const item_state
     if (frozen != nullptr && frozen->closed) return find(it, round, true);
     const auto newest = find(it, round, false);
     known& of = known_[{it.plan.id, round.number, false}];
-    if (frozen != nullptr || newest == nullptr) return of.told;
-    const std::uint64_t step = of_.plan().rules.group_limit;
-    if (round.status != item_status::open || step <= 1)
-        of.told = of.next = newest;
-    else if (newest->ballots >= (of.next == nullptr ? 0 : of.next->ballots) + step)
-        of.told = std::exchange(of.next, newest);
-    return of.told;
+    // A word that is taken down does not wait for the next step.
+    if (of.covered != it.plan.covered) {
+        of.covered = it.plan.covered;
+        for (step* one : {&of.told, &of.next})
+            if (one->shown != nullptr) one->shown = without_groups(core::show(of_, it, round, *one->counted));
+    }
+    if (frozen != nullptr || newest == nullptr) return of.told.shown;
+    const std::uint64_t least = of_.plan().rules.group_limit;
+    // A slow count from before the close may lack just one ballot, so the last one is waited for.
+    if (least <= 1 || round.status == item_status::waiting || of.as_of.closed)
+        of.told = of.next = {newest, of.counted};
+    else if (newest->ballots >= (of.next.shown == nullptr ? 0 : of.next.shown->ballots) + least)
+        of.told = std::exchange(of.next, {without_groups(*newest), of.counted});
+    return of.told.shown;
 }
 
 std::shared_ptr<const core::shown_result> counts::find_now(const item_state& it, const vote_round& round) {

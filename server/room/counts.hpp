@@ -59,14 +59,21 @@ private:
         friend bool operator==(const moment&, const moment&) = default;
     };
 
+    // A result for those without a key.
+    struct step {
+        std::shared_ptr<const core::shown_result> shown;
+        std::shared_ptr<const round_result> counted;
+    };
+
     struct known {
         std::shared_ptr<const core::shown_result> shown;
         std::shared_ptr<const round_result> counted;  // what is shown, kept where counting is slow
         moment as_of;
         entry_number entry = 0;  // that it was made at, 0 where ballots are missing
         bool slow = false;
-        std::optional<moment> asked;                           // a count of that is under way
-        std::shared_ptr<const core::shown_result> told, next;  // to those without a key
+        std::optional<moment> asked;  // a count of that is under way
+        step told, next;
+        decltype(item::covered) covered;  // the words that were, when these two were made
     };
 
     moment now(const vote_round& round, bool frozen) const;

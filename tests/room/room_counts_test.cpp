@@ -140,3 +140,48 @@ TEST_CASE("whoever has no key gets live results in steps in which no single ball
     CHECK(told.back() == 23);
     for (std::size_t i = 1; i < told.size(); ++i) CHECK(told[i] - told[i - 1] >= 5);
 }
+
+TEST_CASE("no step tells one ballot by its group, nor by a count that was late for the close") {
+    bench b;
+    const member_id desk = b.facilitator();
+    std::vector<member_id> phones;
+    for (int i = 0; i < 23; ++i) phones.push_back(b.voter(i % 2 == 0 ? "tanneries" : "designers"));
+    b.acts(desk, "open-1-1", R"("do":"open","item":"priorities")");
+    b.acts(desk, "reveal-1", R"("do":"reveal","item":"priorities")");
+    b.flush();
+    b.count_takes_us = room::counts::slow_us + 1;
+    const auto anybody_reads = [&] { return json::parse(b.hall.results(false))["items"][0]["rounds"][0]; };
+    for (const member_id phone : phones) {
+        b.count_all();
+        b.casts(phone, "ballot-1", R"({"points":{"a":1}})");
+        b.flush();
+        b.pass(100);
+        CHECK_FALSE(anybody_reads().contains("groups"));
+    }
+    b.acts(desk, "close-1-", R"("do":"close","item":"priorities")");
+    b.flush();
+    CHECK(anybody_reads()["result"]["scores"]["a"] == 15);
+    for (int i = 0; i < 2; ++i) b.count_all();
+    CHECK(b.last(phones[0], "tally")["result"]["scores"]["a"] == 23);
+    CHECK(anybody_reads()["groups"].size() == 2);
+}
+
+TEST_CASE("a word that is taken down leaves the step that phones have, and the next one") {
+    bench b(
+        R"({"items":[{"id":"priorities","kind":"vote","method":"words","results":"live","title":"T"}],"languages":["en"],"sawt":1,"title":"W"})");
+    b.open();
+    const member_id phone = b.voter();
+    const auto write = [&](int people) {
+        for (int i = 0; i < people; ++i) {
+            b.casts(b.voter(), "ballot-1", R"({"words":["insult","leather"]})");
+            b.flush();
+            b.pass(100);
+        }
+        return b.last(phone, "tally")["result"]["scores"];
+    };
+    CHECK(write(10) == json{{"insult", 5}, {"leather", 5}});
+    b.acts(b.facilitator(), "cover-11", R"("do":"cover","item":"priorities","word":"insult","text":"Rude")");
+    b.flush();
+    CHECK(write(0) == json{{"leather", 5}});
+    CHECK(write(5) == json{{"leather", 10}});
+}
