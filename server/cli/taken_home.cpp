@@ -42,7 +42,9 @@ std::optional<std::string> why_not_there(const fs::path& file, const fs::path& d
 std::optional<std::string> write_for_owner(const fs::path& file, const std::function<bool(std::ostream&)>& write) {
     std::error_code failed;
     const bool is_device = fs::exists(file, failed) && !fs::is_regular_file(file, failed);
-    if (is_device || file.string().starts_with("/dev/")) {
+    // A file that the caller has opened. Not all under /dev is one: /dev/shm is a folder that everybody reads.
+    const bool is_open = file == "/dev/stdout" || file == "/dev/stderr" || file.parent_path() == "/dev/fd";
+    if (is_device || is_open) {
         std::ofstream to(file, std::ios::binary | std::ios::app);
         if (to && write(to)) return std::nullopt;
         return not_written(file, errno != 0 ? errno : EIO);

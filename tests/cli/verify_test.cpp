@@ -233,6 +233,8 @@ TEST_CASE("an export never lands among the workshops, and is for its owner alone
     CHECK(log.read(log.data() / "sawt.db") == before);
     using std::filesystem::perms;
     CHECK(std::filesystem::status(log.folder.path / "same").permissions() == (perms::owner_read | perms::owner_write));
+    CHECK(run(words + "'/dev/.." + (log.folder.path / "plain").string() + "'").status == 0);
+    CHECK(std::filesystem::status(log.folder.path / "plain").permissions() == (perms::owner_read | perms::owner_write));
     CHECK(run(words + "/dev/null").status == 0);
     CHECK(run(words + "/dev/stdout").said == log.text);
 }
