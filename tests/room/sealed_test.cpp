@@ -1,6 +1,7 @@
 // Secret votes as the room holds them: sealed while they are open, opened together, and nobody's from then on.
 #include "tests/room/bench.hpp"
 
+#include <sawt/audit.hpp>
 #include <sawt/canonical.hpp>
 
 #include <algorithm>
@@ -354,4 +355,18 @@ TEST_CASE("nobody votes in secret without having joined") {
     b.flush();
     CHECK(b.last(ghost, "refused")["reason"] == "group-needed");
     CHECK(round_in(b).ballots_told() == 1);
+}
+
+// Whoever had a code from the moment of the close was told that any ballots behind it were sound.
+TEST_CASE("what speaks for the close of a secret vote does not speak for the ballots that were opened after it") {
+    secret_vote day;
+    for (std::size_t i = 0; i < 5; ++i) day.vote(i, i);
+    day.closes();
+    const auto by_code_of = [&](entry_number upto) {
+        audit check({{}, {}, {short_code(day.b.hall.state().tree().root(upto))}});
+        for (const std::string& line : day.b.lines()) check.add(line);
+        return check.finish().is;
+    };
+    CHECK(by_code_of(day.b.hall.state().last()) == audit_report::verdict::sound);
+    CHECK(by_code_of(day.b.hall.state().last() - 5) == audit_report::verdict::unproven);
 }
