@@ -204,3 +204,15 @@ TEST_CASE("voters of the tablet end with its key") {
     b.flush();
     CHECK(priorities(b).ballots.size() == 1);
 }
+
+TEST_CASE("a lock behind latecomers holds from the moment it was sent") {
+    bench b;
+    b.open();
+    const member_id early = b.voter(), late = b.voter();
+    b.flush();
+    b.acts(b.facilitator(), "lock-1-1", R"("do":"lock","since":)" + std::to_string(b.hall.state().last()));
+    for (const member_id phone : {early, late}) b.casts(phone, "ballot-1", R"({"points":{"a":3}})");
+    b.flush();
+    CHECK(b.last(late, "refused")["reason"] == "door-locked");
+    CHECK(priorities(b).ballots.size() == 1);
+}

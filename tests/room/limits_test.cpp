@@ -144,3 +144,13 @@ TEST_CASE("the desk hears that the server is full, and by whom, until it is not"
     b.pass(room::room::full_ms + 3000);
     CHECK_FALSE(b.last(desk, "room").contains("full"));
 }
+
+TEST_CASE("an act of somebody who may not act is refused before anything is worked out for it") {
+    bench b;
+    b.open();
+    const member_id phone = b.voter();
+    const auto drawn = b.random_calls;  // each act that is decided draws once
+    b.acts(phone, "exclude-1", R"("do":"exclude","item":"priorities","since":1)");
+    CHECK(b.last(phone, "refused")["reason"] == "not-allowed");
+    CHECK(b.random_calls == drawn);
+}

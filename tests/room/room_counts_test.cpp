@@ -185,3 +185,37 @@ TEST_CASE("a word that is taken down leaves the step that phones have, and the n
     CHECK(write(0) == json{{"leather", 5}});
     CHECK(write(5) == json{{"leather", 10}});
 }
+
+TEST_CASE("after a start even the first count of a heavy round is made elsewhere") {
+    json agenda = json::parse(test::plan);
+    for (int i = 0; i < 78; ++i)
+        agenda["items"][1]["options"].push_back({{"id", "o" + std::to_string(i)}, {"text", std::to_string(i)}});
+    bench before(agenda.dump());
+    before.open();
+    for (int i = 0; i < 16; ++i) before.casts(before.voter(), "ballot-1", R"({"points":{"a":1}})");
+    before.flush();
+    bench b(before.lines(), {});
+    const member_id desk = b.facilitator();
+    CHECK_FALSE(b.last(desk, "welcome")["tallies"][0].contains("result"));
+    REQUIRE(b.elsewhere.size() == 1);
+    b.count_all();
+    CHECK(b.last(desk, "tally")["result"]["scores"]["a"] == 16);
+}
+
+// A group's voters once stayed as they were at the count: 30 live, and 55 in the recount.
+TEST_CASE("who comes after a slow count is in its numbers as in those of a recount") {
+    bench b;
+    std::vector<member_id> phones;
+    for (int i = 0; i < 10; ++i) phones.push_back(b.voter(i % 2 == 0 ? "tanneries" : "designers"));
+    b.open();
+    b.count_takes_us = room::counts::slow_us + 1;
+    for (const member_id phone : phones) b.casts(phone, "ballot-1", R"({"points":{"a":1}})");
+    b.flush();
+    b.pass(200);
+    b.voter();
+    b.flush();
+    const json groups = b.last(b.facilitator(), "welcome")["tallies"][0]["groups"];
+    CHECK(groups[1]["voters"] == 6);
+    const json recount = json::parse(core::results_view(b.hall.state(), true, core::counting_at_once(b.hall.state())));
+    CHECK(groups == recount["items"][0]["rounds"][0]["groups"]);
+}

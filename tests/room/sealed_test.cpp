@@ -370,3 +370,12 @@ TEST_CASE("what speaks for the close of a secret vote does not speak for the bal
     CHECK(by_code_of(day.b.hall.state().last()) == audit_report::verdict::sound);
     CHECK(by_code_of(day.b.hall.state().last() - 5) == audit_report::verdict::unproven);
 }
+
+TEST_CASE("ballots under one code are opened in an order that does not tell which came first") {
+    secret_vote day;
+    for (std::size_t i = 0; i < 6; ++i) day.b.casts(day.phones[i], id_of(0), ballot(5 - i));
+    day.closes();
+    const auto opened = entries_of(day.b, "opened");
+    REQUIRE(opened.size() == 6);
+    for (std::size_t i = 0; i < 6; ++i) CHECK(opened[i]["ballot"]["choice"] == choice(i));
+}

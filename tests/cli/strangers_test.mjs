@@ -1,0 +1,84 @@
+// What a stranger can do with the running program: one who has overheard the head of a request, and one who tries codes.
+
+import assert from 'node:assert/strict';
+import { get } from 'node:http';
+import { after, before, test } from 'node:test';
+
+import { sealed } from '../../web/phone/sealed.js';
+import { answerTo } from '../../web/shared/shown_key.js';
+import { Facilitator, newId } from '../browser/room/clients.mjs';
+import { Server } from '../browser/room/server.mjs';
+import { agenda } from '../kill/program.mjs';
+
+let running, desk, at, long;
+before(async () => {
+  running = await Server.start({ ...agenda, settings: { long_code: true } }, [
+    '--public-url',
+    'http://vote.example.org',
+  ]);
+  desk = await Facilitator.open(running);
+  await desk.act('open', { item: 'one' });
+  await desk.act('show', { view: 'plan' });
+  at = `/api/workshops/${running.code}`;
+  long = new URL(desk.welcome.join.url).search.slice(1);
+});
+after(() => running.stop());
+
+async function statusOf(path, bearer, body) {
+  const answer = await fetch(`http://127.0.0.1:${running.port}${path}`, {
+    method: body === undefined ? 'GET' : 'POST',
+    headers: { connection: 'close', ...(bearer && { authorization: `Bearer ${bearer}` }) },
+    body,
+  });
+  await answer.arrayBuffer();
+  return answer.status;
+}
+const freshNumber = async () => JSON.parse(await running.get('/api/number'));
+const token = '0123456789abcdef'.repeat(2),
+  id = newId();
+const ballot = (choice) => JSON.stringify({ id, item: 'one', round: 1, group: 'makers', ballot: { choice } });
+
+test('the ticket of a request is good for its own body alone', async () => {
+  const { number } = await freshNumber(),
+    body = JSON.stringify(agenda),
+    ticket = `${number}.${answerTo(running.ready.admin_key, number, 'POST', '/api/workshops', body)}`;
+  for (const other of [body.replace('Makers', 'Takers'), ''])
+    assert.equal(await statusOf('/api/workshops', ticket, other), 401);
+  assert.equal(await statusOf('/api/workshops', ticket, body), 201);
+});
+
+test('a sealed token is good for its own ballot alone, once', async () => {
+  const bearer = sealed(await freshNumber(), `${token} `, ballot('a')),
+    posts = (body) => statusOf(`${at}/cast?${long}`, bearer, body);
+  assert.deepEqual([await posts(ballot('b')), await posts(ballot('a')), await posts(ballot('a'))], [401, 200, 401]);
+});
+
+test('who guesses behind a proxy is not another one for a line of their own in the head', async () => {
+  const guess = (own, real) =>
+    new Promise((done, failed) => {
+      const headers = { 'X-Forwarded-For': [own, real] };
+      get(`http://127.0.0.1:${running.port}/api/workshops/000000/results`, { headers, agent: false }, (answer) =>
+        done(answer.resume().statusCode),
+      ).on('error', failed);
+    });
+  let tried = 0;
+  while (tried < 250 && (await guess(`198.51.100.${tried}`, '203.0.113.7')) === 404) tried += 1;
+  assert.ok(tried >= 60 && tried < 250, `${tried} codes`);
+  assert.equal(await guess('203.0.113.7', '203.0.113.8'), 404);
+});
+
+test('without the long code or a key nothing is told or taken, whatever the desk changes, and after a restart', async () => {
+  await desk.act('agenda', { what: { settings: { digits: 'arab' } } });
+  await assert.rejects(desk.act('agenda', { what: { settings: { long_code: false } } }), /long_code/);
+  await running.kill();
+  await running.restart();
+  const told = ['results?', 'checkpoint?', 'proof?entry=1&', 'consistency?from=1&'].map((what) => `${at}/${what}`);
+  for (const path of [...told, `/plan/${running.code}?lang=en&`]) {
+    for (const wrong of ['', 'long=', long.slice(0, -1)]) assert.equal(await statusOf(path + wrong), 403, path + wrong);
+    assert.notEqual(await statusOf(path, 'guessed'), 200, path);
+    assert.equal(await statusOf(path + long), 200, path);
+  }
+  for (const path of told) assert.equal(await statusOf(path, running.keys.organiser), 200, path);
+  assert.equal(await statusOf(`${at}/cast`, token, ballot('a')), 403);
+  assert.ok(!(await running.log('jsonl')).includes(long.slice('long='.length)));
+});
