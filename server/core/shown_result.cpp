@@ -79,6 +79,16 @@ json with_best_terms(json result, const terms_limit& most) {
     return result;
 }
 
+// Of a long list phones get what they draw. How it came about goes first, then the spread of each option's ratings.
+std::string without_working(json result, std::size_t lines_bytes) {
+    result = without_matrices(std::move(result));
+    result.erase("rounds");
+    result["decision"].erase("ties");
+    if (result.dump().size() + lines_bytes > on_phones.bytes)
+        for (const char* spread : {"stats", "agreement", "measures"}) result.erase(spread);
+    return result.dump();
+}
+
 // How groups agree with each other names them, so groups that are shown with others for their smallness have no part in
 // it.
 void tell_only(json& result, const std::set<std::string>& named) {
@@ -145,6 +155,8 @@ shown_result show(
     shown.result = result.dump();
     if (is_written && shown.result.size() > on_phones.bytes)
         shown.brief = with_best_terms(std::move(result), on_phones).dump();
+    else if (shown.result.size() + shown.lines.size() > on_phones.bytes)
+        shown.brief = without_working(std::move(result), shown.lines.size());
     if (const json why = to_json(explain(of.plan(), it.plan, counted)); !why.empty()) shown.explained = why.dump();
     if (counted.groups.empty()) return shown;
     json groups = json::array();

@@ -14,7 +14,7 @@ namespace sawt::core {
 struct shown_result {
     std::uint64_t ballots = 0;
     std::string result;     // R of the protocol
-    std::string brief;      // the same as phones get it, where people wrote more than a hall's air can carry; else ""
+    std::string brief;      // the same as phones get it, where it is more than a hall's air can carry; else ""
     std::string groups;     // [G, …], or "" where the workshop has no groups
     std::string explained;  // or "" where there is nothing to say
     std::string sheet;      // the lines of options and the tables behind them

@@ -154,3 +154,27 @@ TEST_CASE("an act of somebody who may not act is refused before anything is work
     CHECK(b.last(phone, "refused")["reason"] == "not-allowed");
     CHECK(b.random_calls == drawn);
 }
+
+TEST_CASE("voters who all rate differently make no tally for phones larger than 32 KB") {
+    json agenda = json::parse(test::plan);
+    json& vote = agenda["items"][1];
+    vote.update({{"method", "score"}, {"results", "live"}, {"params", {{"min", 0}, {"max", 1000}}}});
+    for (int i = 0; i < 58; ++i)
+        vote["options"].push_back({{"id", "o" + std::to_string(i)}, {"text", std::to_string(i)}});
+    bench b(agenda.dump());
+    b.open();
+    member_id phone;
+    for (int i = 0; i < 70; ++i) {
+        json ballot;
+        for (const json& option : vote["options"]) ballot["scores"][option["id"].get<std::string>()] = 100 + i;
+        b.casts(phone = b.voter(), "ballot-1", ballot.dump());
+        if (i < 69) b.clients.erase(phone);  // one listens
+    }
+    b.acts(b.facilitator(), "close-1-1", R"("do":"close","item":"priorities")");
+    b.flush();
+    b.count_all();
+    const json tally = b.last(phone, "tally");
+    CHECK(tally["result"]["turnout"]["counted"] == 70);
+    CHECK(tally["result"]["scores"].size() == 60);
+    CHECK(tally.dump().size() < 32 * 1024);
+}
