@@ -8,7 +8,9 @@ import { sealed } from '../../web/phone/sealed.js';
 import { answerTo } from '../../web/shared/shown_key.js';
 import { Facilitator, newId } from '../browser/room/clients.mjs';
 import { Server } from '../browser/room/server.mjs';
+import { bytes } from '../browser/room/taken_home.mjs';
 import { agenda } from '../kill/program.mjs';
+import { unzipped } from '../plan/word_file.mjs';
 
 let running, desk, at, long;
 before(async () => {
@@ -65,6 +67,15 @@ test('who guesses behind a proxy is not another one for a line of their own in t
   while (tried < 250 && (await guess(`198.51.100.${tried}`, '203.0.113.7')) === 404) tried += 1;
   assert.ok(tried >= 60 && tried < 250, `${tried} codes`);
   assert.equal(await guess('203.0.113.7', '203.0.113.8'), 404);
+});
+
+test('a title is no formula over a chart, nor a name behind blanks in a table', async () => {
+  await desk.act('amend', { item: 'one', text: '=[1]Other!A1' });
+  const cast = JSON.stringify({ ...JSON.parse(ballot('a')), id: newId(), name: 'x; =6*7' });
+  assert.equal(await statusOf(`${at}/cast?${long}`, token, cast), 200);
+  assert.ok((await running.log('csv')).includes("x;' =6*7"));
+  const parts = unzipped(Buffer.from((await bytes(running, 'log.xlsx')).body));
+  assert.match(parts.get('xl/charts/chart1.xml').toString(), /<a:t> =\[1\]Other/);
 });
 
 test('without the long code or a key nothing is told or taken, whatever the desk changes, and after a restart', async () => {
