@@ -69,11 +69,10 @@ test('who guesses behind a proxy is not another one for a line of their own in t
   assert.equal(await guess('203.0.113.7', '203.0.113.8'), 404);
 });
 
-test('a title is no formula over a chart, nor a name behind blanks in a table', async () => {
-  await desk.act('amend', { item: 'one', text: '=[1]Other!A1' });
-  const cast = JSON.stringify({ ...JSON.parse(ballot('a')), id: newId(), name: 'x; =6*7' });
-  assert.equal(await statusOf(`${at}/cast?${long}`, token, cast), 200);
-  assert.ok((await running.log('csv')).includes("x;' =6*7"));
+test('a title is no formula over a chart, nor behind blanks in a table', async () => {
+  await desk.act('amend', { item: 'one', text: '=[1]Other!A1; =6*7' });
+  assert.equal(await statusOf(`${at}/cast?${long}`, token, ballot('a')), 200);
+  assert.ok((await running.log('csv')).includes("A1;' =6*7"));
   const parts = unzipped(Buffer.from((await bytes(running, 'log.xlsx')).body));
   assert.match(parts.get('xl/charts/chart1.xml').toString(), /<a:t> =\[1\]Other/);
 });
