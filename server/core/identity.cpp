@@ -24,7 +24,11 @@ static_assert(16 + mac_bytes == sizeof(packed_token));
 
 // What a token's MAC is made for.
 constexpr std::string_view of_phone = "token";
-constexpr std::string_view of_tablet = "tablet token";
+
+// Those of the tablet open a locked door, so they end with the key that they were made by.
+std::string of_tablet(const workshop_keys& keys) {
+    return keys.changed ? "tablet token " + keys.facilitator : "tablet token";
+}
 
 constexpr std::string_view alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
@@ -60,6 +64,7 @@ std::optional<std::map<round_id, sealing_key>> read_rounds(const nlohmann::json&
 std::string check_of(const workshop_keys& keys) {
     std::string all =
         keys.facilitator + "\n" + keys.stage + "\n" + keys.organiser + "\n" + keys.secret + "\n" + keys.source;
+    if (!keys.long_code.empty()) all += "\nlong " + keys.long_code;
     if (keys.changed) all += "\nchanged";
     for (const auto& [round, key] : keys.rounds) all += "\n" + name_of(round) + " " + to_hex(key);
     return to_hex(sha256(all));
@@ -114,6 +119,7 @@ std::string to_json_text(const workshop_keys& keys) {
     nlohmann::json text{{"facilitator", keys.facilitator}, {"stage", keys.stage}, {"organiser", keys.organiser},
         {"secret", keys.secret}, {"source", keys.source}};
     for (const auto& [round, key] : keys.rounds) text["rounds"][name_of(round)] = to_base64(key);
+    if (!keys.long_code.empty()) text["long_code"] = keys.long_code;
     if (keys.changed) text["changed"] = true;
     text["check"] = check_of(keys);
     return text.dump();
@@ -134,6 +140,8 @@ std::optional<workshop_keys> read_keys(std::string_view json_text) {
         if (!read) return std::nullopt;
         keys.rounds = *std::move(read);
     }
+    if (const auto code = from->find("long_code"); code != from->end() && code->is_string())
+        keys.long_code = code->get<std::string>();
     keys.changed = from->contains("changed");
     // Absent where an earlier version wrote them.
     if (const auto check = from->find("check"); check != from->end() && *check != check_of(keys)) return std::nullopt;
@@ -219,7 +227,7 @@ std::array<unsigned char, SHA256_DIGEST_LENGTH> identity::mac(
 
 std::string identity::make_token(const std::array<unsigned char, 16>& random, bool on_tablet) const {
     const std::string token = text_of(random);
-    const auto whole = mac(on_tablet ? of_tablet : of_phone, {token});
+    const auto whole = on_tablet ? mac(of_tablet(keys_), {token}) : mac(of_phone, {token});
     return token + text_of(std::span(whole).first<mac_bytes>());
 }
 
@@ -240,7 +248,7 @@ std::string identity::token_of(std::string_view shown, bool on_tablet) const {
 }
 
 bool identity::is_token(std::string_view token) const { return is_token_for(of_phone, token) || is_of_tablet(token); }
-bool identity::is_of_tablet(std::string_view token) const { return is_token_for(of_tablet, token); }
+bool identity::is_of_tablet(std::string_view token) const { return is_token_for(of_tablet(keys_), token); }
 
 pseudonym identity::participant(std::string_view token) const { return first_16(mac("participant", {token})); }
 

@@ -84,6 +84,12 @@ std::string_view download_language(const net::request& asked, download_format wh
     return facts_of(named.value_or(language_of(asked))).code;
 }
 
+bool lacks_long_code(const net::request& asked, const room_host& host) {
+    const auto who = host.identities();
+    const std::string& wanted = who->keys().long_code;
+    return !wanted.empty() && !core::same_key(text_in(asked.query, "long").value_or(""), wanted);
+}
+
 bool reads(const net::request& asked) { return asked.method == "GET" || asked.method == "HEAD"; }
 
 }  // namespace
@@ -95,13 +101,14 @@ api::api(hall& rooms, std::string admin_key, const net::http_server& server)
       exchange_(rooms.key_for("exchange")),
       server_(server) {}
 
-// A ticket is the number, a dot, and the answer to the number, the method and the address.
+// A ticket is the number, a dot, and the answer to the number, the method, the address and the body: who hears
+// a request begin can put no other behind its head.
 bool api::shows(const net::request& asked, const std::function<bool(const core::shown_key&)>& fits) {
     const auto cut = asked.bearer.rfind('.');
     if (cut == std::string::npos) return fits({asked.bearer, {}, {}});
     const std::string number = asked.bearer.substr(0, cut);
-    const std::string question =
-        number + "\n" + asked.method + "\n" + asked.path + (asked.query.empty() ? "" : "?" + asked.query);
+    const std::string question = number + "\n" + asked.method + "\n" + asked.path +
+        (asked.query.empty() ? "" : "?" + asked.query) + (asked.body.empty() ? "" : "\n" + asked.body);
     return numbers_.is_good(number, now_ms()) && fits({{}, question, asked.bearer.substr(cut + 1)}) &&
         numbers_.use(number, now_ms());
 }
@@ -192,6 +199,10 @@ void api::serve_workshop(
     const download_kind* kind = download_at(what);
     // Its log is as it was, and can be taken home.
     if (host == nullptr || (host->has_stopped() && kind == nullptr)) return done(error(503, "workshop-stopped", asked));
+    // A key does in place of the long code. A ticket is good once, so it is left to those that look at it themselves.
+    const bool asks_key = kind != nullptr || what == "keys" || (what == "results" && !asked.bearer.empty());
+    if (!asks_key && lacks_long_code(asked, *host) && !opens(asked, *host))
+        return done(error(403, "wrong-long-code", asked));
     if (what == "cast")
         return asked.method == "POST" ? cast(asked, *host, done) : done(error(405, "wrong-method", asked));
     if (what == "keys")
@@ -212,7 +223,10 @@ void api::change_keys(const net::request& asked, room_host& host, const answer& 
         return done(error(401, "wrong-key", asked));
     auto fresh = exchange_.read(asked.body);
     if (!fresh) return done(error(400, "bad-message", asked));
-    rooms_.in_background(host.code(), [this, asked, done, code = host.code(), fresh = *std::move(fresh)] {
+    rooms_.in_background(host.code(), [this, asked, done, now, code = host.code(), fresh = *std::move(fresh)] {
+        // Who asked with the old key a moment after the desk must not have the last word.
+        if (rooms_.find(code)->identities()->keys().facilitator != now->keys().facilitator)
+            return done(error(401, "wrong-key", asked));
         if (const auto why = rooms_.change_keys(code, fresh)) {
             spdlog::error("{}", why->text);
             return done(error(503, "not-saving", asked));
@@ -229,7 +243,7 @@ std::string api::voter_in(const net::request& asked, const room_host& host) {
     const auto who = host.identities();
     secret_token shown{{}, asked.bearer, {}};
     if (asked.bearer.size() > 100) {
-        auto told = letters_.open(asked.bearer);
+        auto told = letters_.open(asked.bearer, asked.body);
         if (!told || !numbers_.is_good(told->number, now_ms()) || !numbers_.use(told->number, now_ms())) return {};
         shown = *std::move(told);
     }
@@ -260,7 +274,8 @@ void api::plan(const net::request& asked, const answer& done) {
     if (!is_known) return done(error(404, "unknown-workshop", asked));
     if (host == nullptr || host->has_stopped()) return done(error(503, "workshop-stopped", asked));
     if (!reads(asked)) return done(error(405, "wrong-method", asked));
-    const auto named = asked.query.starts_with("lang=") ? find_language(asked.query.substr(5)) : std::nullopt;
+    if (lacks_long_code(asked, *host)) return done(error(403, "wrong-long-code", asked));
+    const auto named = find_language(text_in(asked.query, "lang").value_or(""));
     host->plan_page(named.value_or(language_of(asked)), [asked, done](std::optional<exporting::report> page) {
         if (!page) return done(error(404, "not-shown", asked));
         net::response r;
@@ -309,7 +324,7 @@ void api::prove_growth(const net::request& asked, room_host& host, const answer&
 
 void api::download(const net::request& asked, room_host& host, const download_kind& kind, const answer& done) {
     if (!opens(asked, host)) return done(error(401, "wrong-key", asked));
-    rooms_.in_background(host.code(), [this, asked, code = host.code(), signer = host.signer(), kind, done] {
+    auto make = [this, asked, code = host.code(), signer = host.signer(), kind, done] {
         auto made = make_download(
             rooms_.log(), code, kind.format, {std::string(download_language(asked, kind.format)), &signer, {}});
         if (!made) {
@@ -323,7 +338,8 @@ void api::download(const net::request& asked, room_host& host, const download_ki
         const std::uint64_t size = made->size();
         r.file = std::make_shared<const net::body_file>(made->release(), size);
         done(std::move(r));
-    });
+    };
+    if (!downloads_.take(host.code(), std::move(make))) done(error(429, "too-many-messages", asked));
 }
 
 bool api::takes_sockets(std::string_view path) const {
@@ -342,7 +358,8 @@ std::unique_ptr<net::conversation> api::connected(const net::request& asked, net
         : host == nullptr                                                              ? "unknown-workshop"
                                                                                        : "";
     if (!bye.empty()) host.reset();
-    const session::terms terms{asked.query == "number" ? &letters_ : nullptr, asked.late, bye, language_of(asked)};
+    const session::terms terms{text_in(asked.query, "number") ? &letters_ : nullptr, asked.late, asked.last,
+        host != nullptr && lacks_long_code(asked, *host), bye, language_of(asked)};
     return std::make_unique<session>(socket, std::move(host), static_cast<std::uint32_t>(core), terms);
 }
 

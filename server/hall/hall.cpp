@@ -217,7 +217,8 @@ std::optional<hall::founding> hall::try_to_found(
     if (once)
         for (const auto& [code, agenda] : prepared_)
             if (agenda.is_of(file)) return find(code);
-    const core::workshop_keys keys = fresh_keys(agenda_text);
+    core::workshop_keys keys = fresh_keys(agenda_text);
+    if (std::get<agenda>(read_agenda(file)).rules.long_code) keys.long_code = random_text(12);
     const log::workshop_record record{
         free_code(), core::to_json_text(keys), once ? to_hex(sha256(canonical(whole_agenda(file)).value())) : ""};
     const auto made = log_.found(record, {record.code, canonical(file).value()}, whole_minute(now_ms() / 1000));

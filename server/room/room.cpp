@@ -58,7 +58,8 @@ void room::say(member_id from, core::message says, std::int64_t now_ms) {
 
 void room::visit(
     member_id from, const std::string& token, const core::posted_cast& says, core::language in, std::int64_t now_ms) {
-    assert(who_is_who_.is_token(token));
+    if (!who_is_who_.is_token(token))  // of the tablet, whose key was changed while this was on its way
+        return out_.reply(from, core::refused_frame(says.what.id, says.what.item, {reason::not_allowed, "", {}}, in));
     member& who = members_[from];
     who.visiting = true;
     who.lang = in;
@@ -90,6 +91,8 @@ void room::take_cast(member_id id, member& who, core::cast asked, std::int64_t n
     const auto ballot = asked_as(ballot_by(who, std::move(asked)), is_sealed);
     state_.expect(*ballot);
     auto why = core::objection(state_, who.as, gave_name, ballot->what());
+    // A secret ballot names no group, but who has none has not joined: the desk would not see them come.
+    if (!why && is_sealed && lacks_group(who.group)) why = refusal{reason::group_needed, "", {}};
     if (who.as == role::voter && is_outside(who)) why = refusal{reason::door_locked, "", {}};
     // A repeat is answered as the first was, whatever has happened to the item since.
     if (answer_if_known(id, ballot)) return;

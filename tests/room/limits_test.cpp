@@ -87,12 +87,14 @@ TEST_CASE("the last places are for keys and for people who have voted") {
     b.flush();
     b.casts(voted, "ballot-1", R"({"points":{"a":3}})");
     b.flush();
+    bool are_last = false;
     const auto comes = [&](core::role as, const std::string& token, const std::string& key) {
         core::hello says;
         says.as = as;
         says.token = token;
         says.key = key;
         says.late = true;
+        says.last = are_last;
         const member_id id{0, ++b.made};
         b.hall.hello(id, says, b.now);
         return b.clients[id].dismissed;
@@ -104,6 +106,32 @@ TEST_CASE("the last places are for keys and for people who have voted") {
     CHECK(comes(core::role::facilitator, "", "facilitator-key").empty());
     CHECK(comes(core::role::stage, "", "stage-key").empty());
     CHECK(comes(core::role::stage, "", "guessed") == "wrong-key");
+
+    // One voter with hundreds of connections once took them all, and kept the wall out.
+    const auto inside = [&](core::role as) {
+        return std::ranges::count_if(
+            b.clients, [&](const auto& one) { return one.second.as == as && one.second.dismissed.empty(); });
+    };
+    for (int i = 0; i < 20; ++i) CHECK(comes(core::role::voter, token_of(voted), "").empty());
+    CHECK(inside(core::role::voter) == 2 + 1);
+    for (int i = 0; i < 20; ++i) comes(core::role::organiser, "", "organiser-key");
+    CHECK(inside(core::role::organiser) == 6);
+    are_last = true;
+    CHECK(comes(core::role::voter, token_of(voted), "") == "full");
+    CHECK(comes(core::role::stage, "", "stage-key").empty());
+}
+
+TEST_CASE("one ballot is told to a few tabs of its voter, however many were opened") {
+    bench b;
+    b.open();
+    member_id tab = b.voter();
+    b.flush();
+    const std::string token = b.last(tab, "welcome")["you"]["token"];
+    for (int i = 0; i < 30; ++i) tab = b.joins(R"({"type":"hello","role":"voter","token":")" + token + "\"}");
+    b.forget();
+    b.casts(tab, "ballot-1", R"({"points":{"a":3}})");
+    b.flush();
+    CHECK(std::ranges::count_if(b.clients, [&](const auto& one) { return !b.got(one.first, "receipt").empty(); }) == 8);
 }
 
 TEST_CASE("the desk hears that the server is full, and by whom, until it is not") {
@@ -115,4 +143,38 @@ TEST_CASE("the desk hears that the server is full, and by whom, until it is not"
     CHECK_FALSE(b.last(phone, "room").contains("full"));
     b.pass(room::room::full_ms + 3000);
     CHECK_FALSE(b.last(desk, "room").contains("full"));
+}
+
+TEST_CASE("an act of somebody who may not act is refused before anything is worked out for it") {
+    bench b;
+    b.open();
+    const member_id phone = b.voter();
+    const auto drawn = b.random_calls;  // each act that is decided draws once
+    b.acts(phone, "exclude-1", R"("do":"exclude","item":"priorities","since":1)");
+    CHECK(b.last(phone, "refused")["reason"] == "not-allowed");
+    CHECK(b.random_calls == drawn);
+}
+
+TEST_CASE("voters who all rate differently make no tally for phones larger than 32 KB") {
+    json agenda = json::parse(test::plan);
+    json& vote = agenda["items"][1];
+    vote.update({{"method", "score"}, {"results", "live"}, {"params", {{"min", 0}, {"max", 1000}}}});
+    for (int i = 0; i < 58; ++i)
+        vote["options"].push_back({{"id", "o" + std::to_string(i)}, {"text", std::to_string(i)}});
+    bench b(agenda.dump());
+    b.open();
+    member_id phone;
+    for (int i = 0; i < 70; ++i) {
+        json ballot;
+        for (const json& option : vote["options"]) ballot["scores"][option["id"].get<std::string>()] = 100 + i;
+        b.casts(phone = b.voter(), "ballot-1", ballot.dump());
+        if (i < 69) b.clients.erase(phone);  // one listens
+    }
+    b.acts(b.facilitator(), "close-1-1", R"("do":"close","item":"priorities")");
+    b.flush();
+    b.count_all();
+    const json tally = b.last(phone, "tally");
+    CHECK(tally["result"]["turnout"]["counted"] == 70);
+    CHECK(tally["result"]["scores"].size() == 60);
+    CHECK(tally.dump().size() < 32 * 1024);
 }

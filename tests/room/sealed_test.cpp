@@ -1,6 +1,7 @@
 // Secret votes as the room holds them: sealed while they are open, opened together, and nobody's from then on.
 #include "tests/room/bench.hpp"
 
+#include <sawt/audit.hpp>
 #include <sawt/canonical.hpp>
 
 #include <algorithm>
@@ -321,4 +322,60 @@ TEST_CASE("whoever the door is locked behind is left out when the ballots are op
     day.b.flush();
     CHECK(day.b.last(day.desk, "refused")["reason"] == "bad-act");
     CHECK(day.b.last(day.desk, "refused")["text"].get<std::string>().find("belong to nobody") != std::string::npos);
+}
+
+// Hashes of leaves are told to anybody, and of an opened ballot only the 40 bits of its code were unknown.
+TEST_CASE("who guesses code and choice of an opened ballot cannot tell by its leaf that they are right") {
+    std::set<std::string> salts, leaves;
+    for (const int chance : {100, 200}) {
+        bench b(plan_of("secret"));
+        b.random_calls = static_cast<unsigned char>(chance);  // the same day but for the round's key
+        b.open();
+        for (std::size_t i = 0; i < 5; ++i) b.casts(b.voter(), id_of(i), ballot(0));
+        b.acts(b.facilitator(), "close-1-1", R"("do":"close","item":"priorities")");
+        b.flush();
+        for (const json& one : entries_of(b, "opened")) {
+            salts.insert(one.value("salt", ""));
+            leaves.insert(one.value("leaf", ""));
+        }
+    }
+    CHECK(salts.size() == 10);
+    CHECK(leaves.size() == 10);
+}
+
+// Invented voters who chose no group were counted: no rush was told of them, and no lock left them out.
+TEST_CASE("nobody votes in secret without having joined") {
+    json agenda = json::parse(plan_of("secret"));
+    agenda["groups"] = json::parse(test::plan)["groups"];
+    bench b(*canonical(agenda));
+    b.open();
+    const member_id ghost = b.joins(R"({"type":"hello","role":"voter"})");
+    b.casts(ghost, id_of(0), ballot(0));
+    b.casts(b.voter(), id_of(1), ballot(1));
+    b.flush();
+    CHECK(b.last(ghost, "refused")["reason"] == "group-needed");
+    CHECK(round_in(b).ballots_told() == 1);
+}
+
+// Whoever had a code from the moment of the close was told that any ballots behind it were sound.
+TEST_CASE("what speaks for the close of a secret vote does not speak for the ballots that were opened after it") {
+    secret_vote day;
+    for (std::size_t i = 0; i < 5; ++i) day.vote(i, i);
+    day.closes();
+    const auto by_code_of = [&](entry_number upto) {
+        audit check({{}, {}, {short_code(day.b.hall.state().tree().root(upto))}});
+        for (const std::string& line : day.b.lines()) check.add(line);
+        return check.finish().is;
+    };
+    CHECK(by_code_of(day.b.hall.state().last()) == audit_report::verdict::sound);
+    CHECK(by_code_of(day.b.hall.state().last() - 5) == audit_report::verdict::unproven);
+}
+
+TEST_CASE("ballots under one code are opened in an order that does not tell which came first") {
+    secret_vote day;
+    for (std::size_t i = 0; i < 6; ++i) day.b.casts(day.phones[i], id_of(0), ballot(5 - i));
+    day.closes();
+    const auto opened = entries_of(day.b, "opened");
+    REQUIRE(opened.size() == 6);
+    for (std::size_t i = 0; i < 6; ++i) CHECK(opened[i]["ballot"]["choice"] == choice(i));
 }

@@ -4,7 +4,7 @@
 import { connect, socketUrl } from '../shared/socket.js';
 import { createStore } from '../shared/store.js';
 import { HELLO, RECEIPT, REFUSED, WELCOME } from '../shared/wire.js';
-import { tablet, workshopStorage } from './identity.js';
+import { long_code, tablet, workshopStorage } from './identity.js';
 import { createOutbox } from './outbox.js';
 import { hexOf, sealed } from './sealed.js';
 import { createVoting } from './voting.js';
@@ -33,7 +33,7 @@ export function openSession(code, page, kindOf) {
   const outbox = createOutbox({ storage, send: (message) => socket.send(message), post, onAnswer: settled });
   const voting = createVoting(storage, outbox, kindOf);
   const socket = connect({
-    url: socketUrl(code) + (in_the_open ? '?number' : ''),
+    url: socketUrl(code) + (in_the_open ? '?number' : '?') + long_code,
     hello,
     onMessage: receive,
     onState: changed,
@@ -55,10 +55,10 @@ export function openSession(code, page, kindOf) {
     };
   }
 
-  /** The phone makes its token, so that it need not be told. @param {import('./sealed.js').Seal|null} by @returns {{sealed?: string, token?: string, key?: string}} */
-  function who(by) {
+  /** The phone makes its token, so that it need not be told. @param {import('./sealed.js').Seal|null} by @param {string} [body] @returns {{sealed?: string, token?: string, key?: string}} */
+  function who(by, body) {
     const token = storage.get('token') ?? (made ||= hexOf(crypto.getRandomValues(new Uint8Array(16))));
-    return by ? { sealed: sealed(by, `${token} ${tablet}`) } : { token, key: tablet || undefined };
+    return by ? { sealed: sealed(by, `${token} ${tablet}`, body) } : { token, key: tablet || undefined };
   }
 
   /** A token that this server does not know is dropped; the voter comes in anew. @param {string} reason */
@@ -96,19 +96,24 @@ export function openSession(code, page, kindOf) {
     const stop = new AbortController(),
       limit = setTimeout(() => stop.abort(), 8000);
     try {
-      const { token, sealed: secret } = who(in_the_open ? await (await fetch('/api/number')).json() : null);
-      const answer = await fetch(`/api/workshops/${code}/cast`, {
+      const body = JSON.stringify({
+        ...message,
+        group: storage.get('group') ?? undefined,
+        name: storage.get('name') ?? undefined,
+      });
+      // Only a seal has room for the tablet's key, without which its token is another voter's.
+      const { token, sealed: secret } = who(
+        in_the_open || tablet ? await (await fetch('/api/number')).json() : null,
+        body,
+      );
+      const answer = await fetch(`/api/workshops/${code}/cast${long_code && location.search}`, {
         method: 'POST',
         headers: {
           Authorization: `Bearer ${secret ?? token}`,
           'Content-Type': 'application/json',
           'Accept-Language': page.lang(),
         },
-        body: JSON.stringify({
-          ...message,
-          group: storage.get('group') ?? undefined,
-          name: storage.get('name') ?? undefined,
-        }),
+        body,
         cache: 'no-store',
         signal: stop.signal,
       });
@@ -137,6 +142,7 @@ export function openSession(code, page, kindOf) {
 
   return {
     code,
+    long_code,
     voting,
     outbox,
     storage,
