@@ -100,12 +100,13 @@ inEachEngine(
       );
       if (place.engine === 'chromium') assert.deepEqual(await violations(desk.page), []);
       await desk.click('[data-act="tablet"]');
-      // Its key is in the QR picture alone, since a desk may be mirrored on the wall.
-      assert.match((await textsOf(desk.page, '.tablet-address bdi'))[0], /\/\d{6}$/u);
+      // Its key is in the QR picture alone, since a desk may be mirrored on the wall; without it the address is a phone's.
+      assert.doesNotMatch((await textsOf(desk.page, '[data-dialog="tablet"]'))[0], /http|tablet=/u);
       await desk.page.press('Escape');
       const [said] = await textsOf(stage.page, '.turnout-channels');
       assert.match(said, /5.*12/u);
       assert.deepEqual(await textsOf(desk.page, '[data-part="channels"], .room .big-number'), ['17', said]);
+      await desk.click(`[data-field="hands-${two}"]`); // Space goes on from a field for hands too
       await closes();
       const { rounds } = (await running.results()).items.find(({ id }) => id === item);
       assert.deepEqual([rounds[0].result.scores[one], rounds[0].result.scores[two]], [5, 12]);

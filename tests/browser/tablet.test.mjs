@@ -7,7 +7,7 @@ import { agenda } from './room/agenda.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
-import { facilitator, inEachEngine, server } from './room/suite.mjs';
+import { facilitator, few, inEachEngine, server } from './room/suite.mjs';
 
 /** A workshop with one open vote, and the tablet's address as the desk shows it. */
 async function hall(t, item = 'one') {
@@ -129,6 +129,36 @@ inEachEngine('a tablet that goes round', (place) => {
     assert.deepEqual(await countsOf(running, 'ideas'), { 2: 1, lab: 1 });
   });
 });
+
+inEachEngine(
+  'paper slips',
+  (place) => {
+    // A digit once chose by place: on a shuffled paper another option than the slip's, and "12" was the first and the second.
+    test('are counted for the number on the wall, on a long and shuffled paper too', async (t) => {
+      const { running, desk, hash } = await hall(t, null);
+      const options = Array.from({ length: 12 }, (_, at) => ({ id: `o${at + 1}`, text: `Project ${at + 1}` }));
+      const what = {
+        id: 'long',
+        kind: 'vote',
+        method: 'dots',
+        params: { dots: 5 },
+        shuffle: true,
+        title: 'Which?',
+        options,
+      };
+      await desk.act('add', { what });
+      await desk.act('open', { item: 'long' });
+      const tablet = await tabletAt(place, t, running.address('phone') + hash);
+      await tablet.joins('tanneries');
+      await tablet.seesPaper();
+      for (const key of [...['12', '3', '01', '10', '1'].join(''), 'Enter']) await tablet.page.press(key);
+      await tablet.seesView('pass');
+      const given = Object.entries(await countsOf(running, 'long')).filter(([, dots]) => dots > 0);
+      assert.deepEqual(Object.fromEntries(given), { o1: 2, o3: 1, o10: 1, o12: 1 });
+    });
+  },
+  few('chromium'),
+);
 
 inEachEngine(
   'a tablet and axe',

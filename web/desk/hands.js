@@ -54,6 +54,12 @@ export function createHands(desk) {
       'data-field': `hands-${option}`,
       onchange: () => send(item.id, option, input),
       onkeydown: (/** @type {KeyboardEvent} */ event) => {
+        // No number has a use for these, and the large button still says Space.
+        if (event.key === ' ' || event.key === 'PageDown') {
+          event.preventDefault();
+          input.blur();
+          desk.commands.run('step');
+        }
         if (event.key !== 'Enter') return;
         // To the next option: leaving the field sends it.
         const fields = [...list.querySelectorAll('input')];

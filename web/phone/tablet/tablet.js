@@ -4,7 +4,7 @@
 
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { itemsInOrder } from '../../shared/store.js';
-import { press } from './keys.js';
+import { layPaper, press } from './keys.js';
 
 export { words } from '#words/phone/tablet';
 
@@ -42,6 +42,7 @@ function forget({ session, again }) {
   } catch {
     /* a browser that keeps nothing has nothing to forget */
   }
+  layPaper([]);
   again();
 }
 
@@ -71,12 +72,14 @@ export function createTurn(context) {
   };
 }
 
-/** Over the question: whose turn it is, and the way out for whoever finds the tablet half used. @param {HTMLElement} place @param {Context} context @param {unknown} _ @param {{name: string}} view */
-export function showBetween(place, context, _, { name }) {
+/** Over the question: whose turn it is, and the way out for whoever finds the tablet half used. @param {HTMLElement} place @param {Context} context @param {Session['state']} state @param {{name: string, shown?: string}} view */
+export function showBetween(place, context, state, { name, shown = '' }) {
   const { i18n, session } = context,
     barred = session.connection.phase === 'ended',
     waits = !session.outbox.empty,
-    late = name === 'closed';
+    late = name === 'closed',
+    ids = (state.items[shown]?.options ?? []).map(({ id }) => id);
+  layPaper(ids);
   if (!place.firstElementChild)
     place.append(
       el('strong'),
@@ -87,7 +90,7 @@ export function showBetween(place, context, _, { name }) {
   const [turn, keys, anew] = /** @type {HTMLElement[]} */ ([...place.children]);
   setShown(place, barred || name === 'group' || name === 'vote' || name === 'closed');
   setText(turn, i18n.t(barred ? 'tablet_barred' : waits ? 'tablet_hold' : late ? 'tablet_late' : 'tablet_turn'));
-  setText(keys, i18n.t('tablet_keys'));
+  setText(keys, i18n.t(ids.length < 10 ? 'tablet_keys' : 'tablet_long_keys'));
   setShown(keys, !waits && !barred && !late);
   setAttr(anew, 'data-action', late ? 'next-person' : 'begin-anew');
   setText(anew, i18n.t(late ? 'tablet_next' : 'tablet_anew'));

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { isWhole } from '../../phone/tablet/keys.js';
 import { turnOf } from '../../phone/tablet/tablet.js';
 import { openStorage } from '../../shared/storage.js';
 
@@ -54,4 +55,12 @@ test('a vote that opens after the thanks waits for the next person', () => {
   const { storage, session } = tablet({ a: { status: 'closed', name: 'counted' }, b: { status: 'open' } });
   storage.set('done', true);
   assert.equal(turnOf({ name: 'vote' }, session).name, 'pass');
+});
+
+test('every number of a list can be typed, and none is taken before its last digit', () => {
+  for (const many of [4, 9, 10, 12, 26, 200])
+    for (let number = 1; number <= many; number += 1) {
+      assert.ok(isWhole(String(number).padStart(String(many).length, '0'), many));
+      if (number > 9) assert.ok(!isWhole(String(number).slice(0, -1), many), `${number} of ${many}`);
+    }
 });
