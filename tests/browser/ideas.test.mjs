@@ -1,12 +1,15 @@
 // What is missing? The room writes ideas, the wall fills with closed envelopes, one key opens them, and a person joins what means the same.
 
 import assert from 'node:assert/strict';
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { FREELY_WORDED } from '../../web/test/unit/sample_ideas.js';
-import { until } from './engines/index.mjs';
+import { top, until } from './engines/index.mjs';
 import { settle, violations } from './room/axe.mjs';
-import { Desk, Stage } from './room/people.mjs';
+import { byKeys, optionsOn } from './room/day.mjs';
+import { Desk, Phone, Stage } from './room/people.mjs';
 import { facilitator, few, inEachEngine, server, voters } from './room/suite.mjs';
 
 const agenda = {
@@ -24,6 +27,7 @@ const agenda = {
       params: { max_words: 3 },
       secrecy: 'secret',
     },
+    { id: 'first', kind: 'vote', title: 'ما أولوياتنا؟', method: 'dots', params: { dots: 5 }, carries: 'ideas' },
   ],
 };
 const [people, stacks] = [30, 12];
@@ -32,13 +36,13 @@ const ideas = [...all, ...Array.from({ length: 60 - all.length }, (_, at) => `ف
 const twinsOf = (text) => FREELY_WORDED.slice(0, stacks).find((same) => same.includes(text)) ?? [text];
 
 /** 60 ideas of 30 people, closed. */
-async function written(t, place) {
+async function written(t, place, texts = ideas) {
   const running = await server(t, agenda),
     byWire = await facilitator(t, running),
     stage = await Stage.open(await place.context(t), running);
   await byWire.act('open', { item: 'ideas' });
   const crowd = await voters(t, running, Array(people).fill(null));
-  crowd.forEach((voter, at) => voter.cast('ideas', { words: ideas.slice(2 * at, 2 * at + 2) }));
+  crowd.forEach((voter, at) => voter.cast('ideas', { words: texts.slice(2 * at, 2 * at + 2) }));
   await Promise.all(crowd.map((voter) => voter.settled()));
   return { running, byWire, stage };
 }
@@ -131,7 +135,13 @@ inEachEngine(
         'the desk asks what goes on the ballot',
         () => !document.querySelector('dialog[open]') && !!document.querySelector('[data-act="carry-take"]'),
       );
-      await desk.presses('carry-pass');
+      const { goesOn } = byKeys(desk, stage);
+      await goesOn({ item: 'first' });
+      await goesOn({ status: 'open' });
+      assert.equal((await optionsOn(desk)).length, stacks);
+
+      await byWire.act('show', { item: 'ideas' });
+      await stage.shows({ item: 'ideas' });
       for (const lang of ['en', 'fr', 'es']) {
         await desk.setsLanguage(lang);
         await stage.setsLanguage(lang);
@@ -139,6 +149,61 @@ inEachEngine(
         for (const person of [desk, stage]) await isClean(person, lang);
         await desk.page.press('Escape');
       }
+    });
+
+    test('reads sixty long ideas whole on any wall, and one press takes one off it', async (t) => {
+      const long = ideas.map((_, at) =>
+        [...ideas, ...ideas]
+          .slice(at, at + 9)
+          .join('، ')
+          .slice(0, 120),
+      );
+      const { byWire, stage, running } = await written(t, place, long);
+      for (const act of ['close', 'reveal']) await byWire.act(act, { item: 'ideas' });
+      const folder = join(top, 'build/screenshots');
+      mkdirSync(folder, { recursive: true });
+      const looksAt = async ({ page }, name) => {
+        await settle(page);
+        await page.screenshot(join(folder, `${place.engine}-long-ideas-${name}.png`));
+      };
+      for (const size of [
+        [1024, 768],
+        [1920, 1080],
+      ]) {
+        await stage.page.viewport(...size);
+        await stage.sees('the cards of this page are whole', () => {
+          const cards = [...document.querySelectorAll('.card:not(.visually-hidden)')];
+          const isWhole = (card) =>
+            card.scrollHeight <= card.clientHeight + 1 && card.getBoundingClientRect().bottom <= innerHeight;
+          return cards.length > 1 && cards.every(isWhole);
+        });
+        await looksAt(stage, `wall-${size[0]}`);
+      }
+      const phone = await Phone.open(await place.context(t), running);
+      await phone.page.viewport(390, 844);
+      await phone.sees('the phone has the ideas', () => !!document.querySelector('.idea'));
+      await looksAt(phone, 'phone');
+      const desk = await Desk.open(await place.context(t), running);
+      await desk.click('.ideas li:first-child [data-act="cover"]');
+      await stage.sees('one card less', () => document.querySelectorAll('.card').length === 59);
+      await looksAt(desk, 'desk');
+      await isClean(desk);
+    });
+
+    test('is told at the desk how many more ideas there are than it shows', async (t) => {
+      const running = await server(t, { ...agenda, items: [{ ...agenda.items[0], params: { max_words: 20 } }] }),
+        byWire = await facilitator(t, running),
+        crowd = await voters(t, running, Array(16).fill(null));
+      await byWire.act('open', { item: 'ideas' });
+      crowd.forEach((voter, at) =>
+        voter.cast('ideas', { words: Array.from({ length: 20 }, (_, n) => `فكرة ${20 * at + n}`) }),
+      );
+      await Promise.all(crowd.map((voter) => voter.settled()));
+      await byWire.act('close', { item: 'ideas' });
+      const desk = await Desk.open(await place.context(t), running);
+      await desk.sees('20 of 320 have no room', () =>
+        /\b20\b/.test(document.querySelector('[data-part="untold"]:not([hidden])')?.textContent),
+      );
     });
 
     test('has the same stacks at two desks that join and part at the same moment', async (t) => {

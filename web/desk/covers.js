@@ -81,7 +81,7 @@ export function createCovers(desk) {
       setShown(root, texts && shown);
       if (!texts) return;
       const spellings = /** @type {any} */ (tally?.result)?.spellings ?? {},
-        // A sentence is no button: it is taken down where ideas are joined.
+        // A sentence is no button: it has one beside it, in the list of ideas.
         terms = isCards(item) ? [] : (tally?.result?.ranking ?? []).flat().slice(0, WORDS);
       keyed(
         words,

@@ -140,7 +140,9 @@ export function createHand(desk, item, round, looked, onChange) {
       if (!now) return take(row.term);
       joined = [...joined, row.term];
       chosen = rows.slice(rows.indexOf(row) + 1).find(({ is }) => is === 'free')?.term ?? row.term;
-      void send({ do: 'merge', options: [now.term, row.stack.term] });
+      // What comes into the hand last is worded least like the others, so it must not rename the stack that it joins.
+      const both = row.stack.ideas.length > now.ideas.length ? [row.stack, now] : [now, row.stack];
+      void send({ do: 'merge', options: both.map((each) => each.term) });
     },
     /** @param {string|null} [term] a row */
     part(term = last()) {

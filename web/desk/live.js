@@ -36,10 +36,11 @@ export function createLive(desk) {
     table = createGroupTable(i18n),
     outcome = createOutcomeTables(i18n),
     why = createExplainedList(i18n),
-    ideas = createIdeas(i18n),
+    ideas = createIdeas(desk),
     covers = createCovers(desk);
   const remarks = el('ul', { class: 'remarks' }),
     code = el('p', { class: 'check-code' }),
+    untold = el('p', { class: 'sealed', 'data-part': 'untold' }),
     annulled = createAnnulledNote(i18n),
     hidden = el('p', { class: 'soft small' }, i18n.t('hidden_here')),
     sealed = el('p', { class: 'sealed', 'data-part': 'sealed' }, i18n.t('secret_waits'));
@@ -59,6 +60,7 @@ export function createLive(desk) {
     hidden,
     decision.root,
     bars.root,
+    untold,
     ideas.root,
     covers.root,
     outcome.root,
@@ -117,6 +119,8 @@ export function createLive(desk) {
         caption: `${i18n.pick(item.title).text}: ${i18n.t('by_group')}`,
         shown,
       });
+    setText(untold, i18n.t('untold', { more: result?.untold ?? 0 }));
+    setShown(untold, shown && !!result?.untold);
     ideas.update(item, tally, !ui.hidden);
     covers.update(item, tally, !ui.hidden);
     why.update(shown && !by_group ? tally?.explained : null);

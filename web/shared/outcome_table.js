@@ -18,7 +18,7 @@ export function createOutcomeTables(i18n) {
     root,
     /** @param {import('./wire.js').Item} item @param {import('./wire.js').Tally|null} tally @param {boolean} final the round is closed */
     update(item, tally, final) {
-      const tables = tablesOf(i18n, item, tally?.sheet, adoptedBy(tally?.result, final));
+      const tables = tablesOf(i18n, item, tally?.sheet, adoptedBy(tally?.result, final), tally?.result?.spellings);
       keyed(
         root,
         tables.map((table, at) => ({ table, at })),

@@ -72,9 +72,11 @@ export function toneOf(decision) {
 /**
  * The tables of a result, ready to be drawn.
  * @param {I18n} i18n @param {Item} item @param {import('./wire.js').Sheet|undefined} sheet @param {Set<string>} adopted
+ * @param {Record<string, string>} [spellings] of what voters wrote, which is counted without its capitals and marks
  * @returns {Table[]}
  */
-export function tablesOf(i18n, item, sheet, adopted) {
+export function tablesOf(i18n, item, sheet, adopted, spellings = {}) {
+  const spelt = new Map(Object.entries(spellings));
   const options = item.options ?? [];
   return (sheet?.tables ?? []).map(({ caption, heads, rows, remarks = [] }) => ({
     name: i18n.t(caption),
@@ -86,7 +88,9 @@ export function tablesOf(i18n, item, sheet, adopted) {
         cells = values.map((cell) => cellText(i18n, item, cell));
       // A row of something else than an option comes with its name at the end, where the others say how it went for them.
       const words =
-        id === '' ? { text: cells.pop() ?? '', lang: '', dir: 'auto' } : i18n.pick(options[index]?.text ?? id);
+        id === ''
+          ? { text: cells.pop() ?? '', lang: '', dir: 'auto' }
+          : i18n.pick(options[index]?.text ?? spelt.get(id) ?? id);
       if (id === '') cells.push('');
       return { id, cells: [`${number} ${words.text}`.trim(), ...cells], lead: adopted.has(id), number, words };
     }),

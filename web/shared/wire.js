@@ -160,6 +160,8 @@ export const BYE = 'bye';
  * @typedef {object} Result
  * @property {Decision} [decision] not in the results of single groups
  * @property {Record<string, Wire>} scores
+ * @property {number} [untold] how many more texts were written than are told
+ * @property {Record<string, string>} [spellings] of texts, as most people wrote them
  * @property {{of:string, value:Wire}} base
  * @property {string[]} winners
  * @property {(string|string[])[]} ranking

@@ -82,7 +82,11 @@ export function createResultsView(wall) {
       setShown(working_place, shown === 'working');
       setText(base, baseText(i18n, item, tally.result));
       explained.update(tally.explained, shown === 'explained', refit || turned);
-      twin.update(cards ? [] : tablesOf(i18n, item, tally.sheet, told.adopted), shown === 'table', refit || turned);
+      twin.update(
+        cards ? [] : tablesOf(i18n, item, tally.sheet, told.adopted, tally.result?.spellings),
+        shown === 'table',
+        refit || turned,
+      );
       if (shown === 'picture') picture?.update(told, refit || turned, before);
       if (shown === 'working') working?.update(told, refit || turned, before);
       if (shown === 'explained') pager.set(1);

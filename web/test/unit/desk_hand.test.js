@@ -97,7 +97,7 @@ test('a stack that came with one text goes as it came', () => {
   assert.equal(hand.now.held === 'young people' || hand.now.held === 'a fair', false);
   const row = /** @type {any} */ (hand.now.rows.find(({ stack }) => stack.ideas.length > 1));
   hand.join(row.term);
-  assert.equal(inHand(hand)?.length, 3);
+  assert.deepEqual(inHand(hand), ['young people', 'a fair', hand.now.held], 'the larger one keeps its words');
   hand.part(row.term);
   assert.equal(inHand(hand)?.length, 1);
   assert.deepEqual(

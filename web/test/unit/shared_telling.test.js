@@ -159,3 +159,12 @@ test('how the votes came is said where not all came by phone', () => {
   assert.equal(channelWords(i18n, { hands: 1 }), '1 hand');
   assert.equal(channelWords(i18n, undefined), '');
 });
+
+test('a table has words as people spelt them, and not as they are counted', () => {
+  const sheet = { tables: [{ caption: 'result', heads: [], rows: [['الات'], ['constructor']] }] };
+  const [{ lines }] = tablesOf(i18n, vote({ options: [] }), sheet, new Set(), { الات: 'آلات' });
+  assert.deepEqual(
+    lines.map(({ words }) => words.text),
+    ['آلات', 'constructor'],
+  );
+});
