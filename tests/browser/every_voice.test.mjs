@@ -3,11 +3,14 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
+import { examine } from '../../web/check/examine.js';
+import { openLibrary } from '../../web/check/library.js';
 import { compareRounds } from '../../web/records/compare.js';
+import { channelsOf } from '../../web/records/count.js';
 import { replay } from '../../web/records/recount.js';
 import { recount } from '../counting/outsider/log.mjs';
 import { agenda, optionIds } from './room/agenda.mjs';
@@ -77,6 +80,19 @@ test('phones, a tablet and corrected hands are one tally, with one split, in eve
     results = await running.results();
   const [verdict] = compareRounds(replay(log), results);
   assert.deepEqual([verdict.item, verdict.ballots, verdict.differences], ['one', 22, []]);
+  assert.deepEqual(channelsOf(replay(log).items.get('one').rounds[0]), wanted.split);
+  if (process.env.SAWT_LIBRARY !== 'no') {
+    const library = await openLibrary(readFileSync(new URL('../../build/wasm/record.wasm', import.meta.url)));
+    const checked = await examine(new Blob([log]), { key: '', checkpoint: '' }, library, {
+      progress() {},
+      stopped: () => false,
+    });
+    const [{ channels, result }] = checked.tallies;
+    assert.deepEqual({ split: channels, scores: result.scores }, wanted, 'on the check page');
+    assert.deepEqual(checked.verdicts[0].differences, []);
+  }
+  results.items.find(({ id }) => id === 'one').rounds[0].channels = { phone: 5, hands: 15, tablet: 2 };
+  assert.deepEqual(compareRounds(replay(log), results)[0].differences, [{ what: 'tablet', log: '3', wall: '2' }]);
   const [[round]] = recount(log.trim().split('\n'))
     .filter(({ id }) => id === 'one')
     .map(({ rounds }) => rounds);

@@ -2,7 +2,7 @@
 // time, and at the end each round of the one is held against that of the other. No piece is kept.
 
 import { compareRounds } from '../records/compare.js';
-import { ballotsOf, countRound, handsOf } from '../records/count.js';
+import { ballotsOf, channelsOf, countRound, handsOf } from '../records/count.js';
 import { createReplay } from '../records/recount.js';
 
 /** @typedef {import('../records/compare.js').Verdict} Verdict */
@@ -121,7 +121,7 @@ function compareItem(book, item, tallies, refused) {
         : {
             ...verdict,
             ballots: rounds.find(({ round }) => round === verdict.round)?.ballots ?? 0,
-            differences: verdict.differences.filter(({ what }) => what !== 'ballots'),
+            differences: verdict.differences.filter(({ what }) => what !== 'ballots' && what !== 'tablet'),
           },
     );
 }
@@ -156,6 +156,7 @@ function tallyOf(book, id, number) {
     round: number,
     entry: book.entries,
     ballots: round ? ballotsOf(round) : 0,
+    channels: round && channelsOf(round),
     voters: (round?.voters ?? book.participants) + (round ? handsOf(round) : 0),
     ...(result ? { result, sheet: { tables: [scoresTable(result)] } } : {}),
   });

@@ -1,13 +1,13 @@
 // Rows against wall: the recount of the log beside the results that the server shows, round by round and number by number.
 // Everything that differs is named, with both values; nothing is rounded. Pure.
 
-import { ballotsOf, countRound } from './count.js';
+import { ballotsOf, channelsOf, countRound } from './count.js';
 
 /** @typedef {import('./recount.js').Recount} Recount */
 /** @typedef {import('./count.js').Counted} Counted */
 /** @typedef {import('../shared/wire.js').GroupTally} GroupTally */
 /** @typedef {import('../shared/wire.js').T} T */
-/** @typedef {{round: number, status: string, check?: string, ballots: number, voters: number, result?: any, groups?: GroupTally[]}} WallRound */
+/** @typedef {{round: number, status: string, check?: string, ballots: number, voters: number, channels?: import('../shared/wire.js').Channels, result?: any, groups?: GroupTally[]}} WallRound */
 /** @typedef {{code: string, entry: number, items: {id: string, title: T, method?: string, rounds: WallRound[]}[]}} Wall */
 /** @typedef {{what: string, option?: string, group?: string, log: string, wall: string}} Difference */
 /** @typedef {{item: string, title: T, method: string, round: number, status: string, counted: boolean, ballots: number, superseded: number, differences: Difference[]}} Verdict */
@@ -71,6 +71,9 @@ function differencesOf(item, round, counted, shown) {
   };
   same('status', round.status, shown.status);
   same('ballots', ballotsOf(round), shown.ballots);
+  const channels = channelsOf(round);
+  same('hands', channels?.hands ?? 0, shown.channels?.hands ?? 0);
+  same('tablet', channels?.tablet ?? 0, shown.channels?.tablet ?? 0);
   same('check', round.check, shown.check);
   if (counted && shown.result) compareResult(counted, shown.result, {}, same);
   for (const group of counted ? (shown.groups ?? []) : []) {

@@ -67,6 +67,13 @@ export const handsOf = ({ hands }) => [...hands.values()].reduce((all, n) => all
 /** How many ballots are told of a round: the last ones of its voters, and raised hands. @param {import('./recount.js').Round} round */
 export const ballotsOf = (round) => votersOf(round).size - round.excluded.size + handsOf(round);
 
+/** How they came, where not all came by phone. @param {import('./recount.js').Round} round */
+export function channelsOf(round) {
+  const hands = handsOf(round),
+    tablet = [...round.on_tablet].filter((voter) => !round.excluded.has(voter)).length;
+  return hands + tablet > 0 ? { phone: ballotsOf(round) - hands - tablet, hands, tablet } : undefined;
+}
+
 /**
  * The result of one round, or of the ballots of some groups of it; null for a method that this page does not count.
  * @param {import('./recount.js').Item} item @param {import('./recount.js').Round} round @param {string[]} [groups]

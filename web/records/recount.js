@@ -28,6 +28,7 @@ const NAME_BYTES_MAX = 320;
  * @property {T} [void] why the round does not stand; it is counted all the same
  * @property {Record<string, T>} void_options why single options of it do not
  * @property {Set<string>} excluded voters who came after the moment that the facilitator chose
+ * @property {Set<string>} on_tablet voters whose last ballot came from the tablet that goes round
  * @property {Map<string, number>} hands that were raised, by option: ballots without voters, of no group
  */
 /**
@@ -205,7 +206,13 @@ function cast(book, context, entry) {
   const round = item.rounds[item.rounds.length - 1];
   if (entry.round !== round.round) return 'wrong-round';
   if (round.status !== 'open') return round.status === 'closed' ? 'closed' : 'not-open';
-  if (entry.type === 'sealed') return seal(round, entry);
+  const reason = entry.type === 'sealed' ? seal(round, entry) : take(context, item, round, entry);
+  if (reason === null) round.on_tablet[entry.channel === 'tablet' ? 'add' : 'delete'](entry.voter);
+  return reason;
+}
+
+/** A ballot that is not sealed. @param {Context} context @param {Item} item @param {Round} round @param {any} entry @returns {string | null} why it is refused */
+function take(context, item, round, entry) {
   const refused = voterFault(context, item, entry);
   if (refused !== null) return refused;
   if (!hasWeight(item, entry.group ?? '')) return 'invalid-ballot';

@@ -257,6 +257,7 @@ function fresh(round) {
     superseded: 0,
     void_options: {},
     excluded: new Set(),
+    on_tablet: new Set(),
     hands: new Map(),
     to_open: 0,
     newest_code: '',
