@@ -20,7 +20,6 @@ import { createPanes } from './panes.js';
 import { whenNothingIsPressed } from './pressed.js';
 import { createRoom } from './room.js';
 import { createSorting } from './sort.js';
-import { createStillOpen } from './still_open.js';
 import { drawEnded } from './ended.js';
 import { currentItem, firstUi, isArmed } from './ui.js';
 import { keepAwake } from './wake.js';
@@ -125,17 +124,15 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
   function build() {
     language = i18n.lang + i18n.digits;
     const head = createHeader(desk),
-      still_open = createStillOpen(desk),
       columns = [createAgenda(desk), createNow(desk), createRoom(desk)],
       panes = createPanes(desk);
-    parts = [head, still_open, ...columns, panes];
+    parts = [head, ...columns, panes];
     root.replaceChildren(
       el(
         'div',
         { class: 'desk' },
         head.root,
         el('main', { class: 'columns' }, ...columns.map((part) => part.root)),
-        still_open.root,
         panes.root,
       ),
       notices.root,

@@ -7,6 +7,7 @@ import { markElement } from '../shared/mark.js';
 import { inDigits } from '../shared/numbers.js';
 import { nearby } from '../shared/page_keys.js';
 import { createDoorStrip } from './door.js';
+import { createStillOpen } from './still_open.js';
 
 /** Not earlier: a short gap is nobody's business. */
 const LOST_MS = 3000;
@@ -25,6 +26,7 @@ export function createHeader(desk) {
       type: 'button',
       class: 'join',
       'data-act': 'addresses',
+      title: i18n.t('addresses'),
       'aria-haspopup': 'dialog',
       onclick: desk.dialogs.addresses,
     },
@@ -43,7 +45,8 @@ export function createHeader(desk) {
   full.append(icon('full'));
   const keys = iconButton('keys', desk.dialogs.keys, i18n.t('keys_title'));
   keys.append(icon('keys'));
-  const door = createDoorStrip(desk);
+  const door = createDoorStrip(desk),
+    still_open = createStillOpen(desk);
   const root = el(
     'header',
     { class: 'head' },
@@ -51,6 +54,7 @@ export function createHeader(desk) {
     el('h1', { class: 'head-title' }, title),
     sample,
     link,
+    still_open.root,
     el('div', { class: 'head-end' }, join, stage, records, language, dark, full, keys),
     door.root,
   );
@@ -70,6 +74,7 @@ export function createHeader(desk) {
     setAttr(dark, 'aria-label', i18n.t(theme.current === 'dark' ? 'theme_light' : 'theme_dark'));
     setAttr(dark, 'title', dark.getAttribute('aria-label'));
     door.update();
+    still_open.update();
   }
   return { root, update };
 }

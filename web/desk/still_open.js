@@ -1,5 +1,5 @@
-// Votes that go on while the room looks at something else: named along the edge of the desk until they are closed. It is the edge from which
-// no button moves when the line comes: the lower one, and on a phone, whose buttons stand at the foot, the upper.
+// Votes that go on while the room looks at something else: named at the top of the desk until they are closed. On a laptop the line takes
+// the place of the title, so that no button moves when it comes.
 
 import { el, keyed, setAttr, setShown, setText } from '../shared/dom.js';
 import { icon } from '../shared/icons.js';
