@@ -68,7 +68,8 @@ function withTwins(lines, stays) {
   const first = new Map();
   return lines.map((line, index) => {
     if (line.left !== '') return line;
-    const form = sameForm(line.text),
+    // Real budgets have projects of one name with different costs.
+    const form = `${sameForm(line.text)}\n${line.cost ?? ''}`,
       sameAs = first.get(form);
     if (sameAs === undefined) first.set(form, index);
     return sameAs === undefined || stays(index) ? line : { ...line, sameAs, left: 'twin' };

@@ -256,3 +256,11 @@ test('lines of an older vote stand as they are among new ones', () => {
   assert.deepEqual(options('1. one\n2. two\n2. two!\nthree', { own }), ['1. one', '2. two', '2. two!', 'three']);
   assert.deepEqual(options('1. one\n- three\n- four', { own }), ['1. one', 'three', 'four']);
 });
+
+test('projects of one name are twins only where they cost the same', () => {
+  const { lines } = readList('Playground; 4000\nPlayground; 9000\nPlayground; 4000', { costs: true, titled: true });
+  assert.deepEqual(
+    lines.map(({ left }) => left),
+    ['', '', 'twin'],
+  );
+});
