@@ -8,7 +8,7 @@ import { agenda } from './room/agenda.mjs';
 import { Link } from './room/link.mjs';
 import { Phone, Stage } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
-import { facilitator, inEachEngine, server } from './room/suite.mjs';
+import { facilitator, few, inEachEngine, server } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
 
 const titles = Object.fromEntries(agenda().items.map((item) => [item.id, item.title]));
@@ -157,3 +157,33 @@ inEachEngine('a voter', (place) => {
     await phone.seesView('closed');
   });
 });
+
+inEachEngine(
+  'an unfinished ballot',
+  (place) => {
+    test('says what the rest would count as, and is named when its vote closes behind a slide', async (t) => {
+      const plan = agenda();
+      Object.assign(plan.items[1], { method: 'majority_judgment', params: { grades: ['Poor', 'Fair', 'Good'] } });
+      const running = await server(t, plan),
+        desk = await facilitator(t, running);
+      await desk.act('open', { item: 'one' });
+      const phone = await Phone.open(await place.context(t), running, { group: 'tanneries' });
+      await phone.seesPaper();
+      await phone.marks({ scores: { lab: 2 } });
+      await phone.sees(
+        'the main button is the next step, and sending names the worst grade',
+        () =>
+          document.querySelector('.dock .button-act:not([hidden])').dataset.action === 'next' &&
+          document.querySelector('[data-action="send"]').textContent.includes('Poor'),
+      );
+      await desk.act('show', { item: 'welcome' });
+      await desk.act('close', { item: 'one' });
+      await phone.sees(
+        'the phone says that it was not sent',
+        () => !!document.querySelector('[data-missed="one"]')?.offsetParent,
+      );
+      assert.deepEqual(await ballotsIn(running), []);
+    });
+  },
+  few('chromium'),
+);
