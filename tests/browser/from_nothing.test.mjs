@@ -6,8 +6,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { until } from './engines/index.mjs';
+import { violations } from './room/axe.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
-import { inEachEngine, server, voters } from './room/suite.mjs';
+import { facilitator, few, inEachEngine, server, voters } from './room/suite.mjs';
 
 const halls = {
   ar: {
@@ -89,8 +90,8 @@ inEachEngine('from an empty page', (place) => {
       await desk.presses('show-item');
       await stage.shows({ item: first });
       await desk.sees(
-        'the desk names the vote that is still open',
-        (id, question) => document.querySelector(`[data-still-open="${id}"]`)?.textContent.includes(question),
+        'the desk names at its top the vote that is still open',
+        (id, question) => document.querySelector(`.head [data-still-open="${id}"]`)?.textContent.includes(question),
         second,
         hall.questions[1],
       );
@@ -149,3 +150,60 @@ inEachEngine('from an empty page', (place) => {
       await desk.sees('the door is locked', () => !!document.querySelector('[data-door="locked"]'));
     });
 });
+
+inEachEngine(
+  'a workshop that is made at the desk',
+  (place) => {
+    test('comes onto a wall that no room needs, and gets an analysis and a vote that answers it', async (t) => {
+      const running = await server(t, null),
+        context = await place.context(t),
+        desk = new Desk(await context.page());
+      const makes = async (title) => {
+        await desk.page.open(running.lobby());
+        await desk.page.type('[data-field="title"]', title);
+        await desk.click('[data-act="new-workshop"]');
+        await desk.sees('the desk is there', () => document.body.dataset.view === 'cockpit');
+        running.knows((await running.workshops()).find((one) => JSON.stringify(one.title).includes(title)));
+      };
+      await makes('Rehearsal');
+      const stage = await Stage.open(context, running);
+      await stage.shows({ view: 'join' });
+      await makes('Today');
+      await stage.sees('the wall went along', () => document.title.includes('Today'));
+      await voters(t, running, [null]);
+
+      await desk.click('.agenda [data-act="new-slide"]');
+      await desk.page.type('[data-field="title"]', 'Where we stand');
+      await desk.click('[data-act="toggle-swot"]');
+      await desk.page.type('[data-field="weaknesses"]', 'No tests');
+      await desk.click('[data-act="save"]');
+      await desk.sees(
+        'it is on the agenda',
+        () => !document.querySelector('dialog[open]') && !!document.querySelector('.agenda-item'),
+      );
+      await desk.click('.agenda [data-act="new-vote"]');
+      await desk.page.type('[data-field="options"]', 'Which?\nFair\nLab');
+      await desk.click('[data-act="about"]');
+      await desk.page.type('[data-field="note"]', 'This year');
+      await desk.picks('[data-field="about"]', 'o2');
+      await desk.page.type('[data-field="detail"]', 'For all');
+      await desk.click('[data-answers="w1"]');
+      await desk.picks('[data-field="tie_break"]', 'order');
+      if (place.engine === 'chromium') assert.deepEqual(await violations(desk.page), []);
+      await desk.click('[data-act="save-open"]');
+      await stage.showsTurnout(0, 1);
+      const [swot, vote] = (await facilitator(t, running)).welcome.workshop.items;
+      assert.deepEqual(swot.lines.weaknesses, [{ id: 'w1', text: 'No tests' }]);
+      assert.deepEqual([vote.note, vote.params.tie_break], ['This year', 'order']);
+      assert.deepEqual(vote.options, [
+        { id: 'o1', text: 'Fair' },
+        { id: 'o2', text: 'Lab', detail: 'For all', answers: ['w1'] },
+      ]);
+
+      const today = running.code;
+      await makes('Tomorrow');
+      assert.equal(await stage.page.eval(() => location.pathname), `/stage/${today}`, 'a room keeps its wall');
+    });
+  },
+  few('chromium'),
+);

@@ -7,7 +7,7 @@ import { LANGS } from '../shared/i18n.js';
 /**
  * @typedef {object} Field
  * @property {string} name of the parameter
- * @property {'number'|'check'|'choice'|'money'|'lines'|'axes'} type
+ * @property {'number'|'check'|'choice'|'money'|'word'|'bands'|'lines'|'axes'} type
  * @property {any} first what a new vote begins with; null is an empty field
  * @property {any} [plain] what the server does when nothing is said; such a value is not sent
  * @property {number} [least]
@@ -42,6 +42,7 @@ const choice = (name, values, more) => ({
 });
 
 const seats = number('seats', 1, { plain: 1, most: 200 });
+const ties = choice('tie_break', ['none', 'order']);
 const places = number('seats', 3, { plain: 1, most: 200 });
 const ranked = number('max_ranked', null, { optional: true, most: 200 });
 /** @param {number} low @param {number} high */
@@ -63,7 +64,7 @@ export const FAMILIES = [
       {
         method: 'plurality',
         ballot: 'choice',
-        fields: [choice('majority', ['', '1/2', '2/3'], { more: false }), seats],
+        fields: [choice('majority', ['', '1/2', '2/3'], { more: false }), seats, ties],
       },
       {
         method: 'approval',
@@ -72,6 +73,7 @@ export const FAMILIES = [
           number('max', 3, { optional: true, most: 200 }),
           number('min', null, { optional: true, most: 200, more: true }),
           seats,
+          ties,
         ],
       },
       { method: 'qa_upvotes', ballot: 'approval', asks: true, fields: [] },
@@ -83,18 +85,24 @@ export const FAMILIES = [
       {
         method: 'dots',
         ballot: 'dots',
-        fields: [number('dots', 5), number('cap', 3, { optional: true }), check('use_all', false, false, true), seats],
+        fields: [
+          number('dots', 5),
+          number('cap', 3, { optional: true }),
+          check('use_all', false, false, true),
+          seats,
+          ties,
+        ],
       },
       {
         method: 'allocation',
         ballot: 'points',
-        fields: [number('total', 100, { most: 100000 }), check('exact', true, true), seats],
+        fields: [number('total', 100, { most: 100000 }), check('exact', true, true), seats, ties],
         fixed: { report_mean: true },
       },
       {
         method: 'quadratic',
         ballot: 'points',
-        fields: [number('credits', 25, { most: 10000 }), check('negative', false, false), seats],
+        fields: [number('credits', 25, { most: 10000 }), check('negative', false, false), seats, ties],
       },
     ],
   },
@@ -105,20 +113,25 @@ export const FAMILIES = [
         method: 'score',
         ballot: 'scores',
         asks: true,
-        fields: [...scale(0, 10), choice('rank_by', ['mean', 'median', 'sum']), raters, seats],
+        fields: [...scale(0, 10), choice('rank_by', ['mean', 'median', 'sum']), raters, seats, ties],
       },
       { method: 'star', ballot: 'scores', fields: [number('max', 5, { most: 100 })], fixed: { min: 0 } },
       { method: 'agreement', ballot: 'scores', asks: true, fields: scale(1, 5) },
       {
         method: 'majority_judgment',
         ballot: 'scores',
-        fields: [{ name: 'grades', type: 'lines', first: null }, choice('missing', ['worst', 'normalise']), seats],
+        fields: [
+          { name: 'grades', type: 'lines', first: null },
+          choice('missing', ['worst', 'normalise']),
+          seats,
+          ties,
+        ],
       },
       {
         method: 'priority_matrix',
         ballot: 'matrix',
         asks: true,
-        fields: [{ name: 'axes', type: 'axes', first: null }, choice('rank_by', ['sum', 'product']), seats],
+        fields: [{ name: 'axes', type: 'axes', first: null }, choice('rank_by', ['sum', 'product']), seats, ties],
       },
       {
         method: 'delphi',
@@ -134,12 +147,20 @@ export const FAMILIES = [
       {
         method: 'borda',
         ballot: 'ranking',
-        fields: [ranked, choice('variant', ['average', 'zero', 'modified', 'dowdall']), seats],
+        fields: [ranked, choice('variant', ['average', 'zero', 'modified', 'dowdall']), seats, ties],
       },
-      { method: 'schulze', ballot: 'ranking', fields: [ranked, unranked, strength, seats] },
-      { method: 'ranked_pairs', ballot: 'ranking', fields: [ranked, unranked, strength, seats] },
+      { method: 'schulze', ballot: 'ranking', fields: [ranked, unranked, strength, seats, ties] },
+      { method: 'ranked_pairs', ballot: 'ranking', fields: [ranked, unranked, strength, seats, ties] },
       { method: 'condorcet', ballot: 'ranking', fields: [ranked, unranked] },
-      { method: 'irv', ballot: 'ranking', fields: [ranked, choice('equal_ranks', ['split', 'exhaust'])] },
+      {
+        method: 'irv',
+        ballot: 'ranking',
+        fields: [
+          ranked,
+          choice('equal_ranks', ['split', 'exhaust']),
+          choice('tie_break', ['order', 'backward', 'none']),
+        ],
+      },
       {
         method: 'stv',
         ballot: 'ranking',
@@ -148,6 +169,7 @@ export const FAMILIES = [
           ranked,
           choice('variant', ['wigm', 'scottish', 'meek']),
           choice('quota', ['droop', 'hb', 'hare']),
+          choice('tie_break', ['order', 'backward']),
         ],
       },
       { method: 'pairwise_comparison', ballot: 'pairs', fields: [choice('model', ['win_rate', 'bradley_terry'])] },
@@ -183,8 +205,11 @@ export const FAMILIES = [
         method: 'sheets',
         ballot: 'sheets',
         asks: true,
-        fields: [number('each', 3, { plain: 3, most: 3 })],
-        fixed: { costs: [10000, 50000, 250000], money: 'EUR' },
+        fields: [
+          number('each', 3, { plain: 3, most: 3 }),
+          { name: 'money', type: 'word', first: 'EUR' },
+          { name: 'costs', type: 'bands', first: '10000\n50000\n250000' },
+        ],
       },
     ],
   },

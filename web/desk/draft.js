@@ -11,10 +11,13 @@ import { secrecyOf } from '../shared/secrecy.js';
 /** @typedef {import('../shared/wire.js').Item} Item */
 /** @typedef {import('../shared/wire.js').T} T */
 /** @typedef {import('./paste.js').Line} Line */
+/** @typedef {{text: string, detail?: string, answers?: string[]}} About of the option with this text: its second line, and the lines of an analysis that it answers */
 /** @typedef {Record<string, any>} Values of the fields of one method */
 /**
  * @typedef {object} Draft
  * @property {string} question
+ * @property {string} note under the question
+ * @property {About[]} about what was changed of single options
  * @property {string} text one option a line; "project; cost" for a budget
  * @property {string[]} kept lines that would be left out, and are wanted all the same
  * @property {boolean} plain lines are taken as they are
@@ -42,6 +45,8 @@ export const OPTIONS_MAX = 200;
 export function blank() {
   return {
     question: '',
+    note: '',
+    about: [],
     text: '',
     kept: [],
     plain: false,
@@ -80,6 +85,7 @@ export function draftOf(item, pick) {
   return {
     ...blank(),
     question: pick(item.title),
+    note: item.note ? pick(item.note) : '',
     text: lines.join('\n'),
     method,
     rules: { [method]: valuesOf(kind, params, pick) },
@@ -148,7 +154,8 @@ export function voteOf(draft, id, item, pick) {
     kept.map((line) => line.text),
     item,
     pick,
-  );
+  ).map((option) => withAbout(option, draft.about, pick));
+  const note = reworded(item?.note, draft.note, pick);
   /** @type {Wrong[]} */
   const wrong = [];
   if (title === '') wrong.push({ at: 'question' });
@@ -167,7 +174,7 @@ export function voteOf(draft, id, item, pick) {
   return {
     wrong: [...wrong, ...of_rule],
     what: {
-      ...(item?.note ? { note: item.note } : {}),
+      ...(note ? { note } : {}),
       ...(draft.seconds > 0 ? { seconds: draft.seconds, then: draft.closes ? 'close' : 'warn' } : {}),
       id,
       kind: 'vote',
@@ -182,6 +189,17 @@ export function voteOf(draft, id, item, pick) {
       ...(draft.decides === null ? {} : { decides: draft.decides }),
     },
   };
+}
+
+/** The old text with all its languages where the words are still the same. @param {T | undefined} old @param {string} now @param {Pick} pick */
+export const reworded = (old, now, pick) => (old !== undefined && now.trim() === pick(old).trim() ? old : now.trim());
+
+/** @param {import('../shared/wire.js').Option} option @param {About[]} about @param {Pick} pick */
+function withAbout({ detail: old_detail, answers: old_answers, ...option }, about, pick) {
+  const said = about.find(({ text }) => text === pick(option.text)),
+    detail = said?.detail === undefined ? old_detail : reworded(old_detail, said.detail, pick),
+    answers = said?.answers ?? old_answers ?? [];
+  return { ...option, ...(detail ? { detail } : {}), ...(answers.length > 0 ? { answers } : {}) };
 }
 
 /** @param {Line} line without a cost that is clear @returns {Wrong} */

@@ -1,6 +1,7 @@
 // The rule of a draft: from parameters to the values of fields and back, with what is wrong about them. Pure.
 
 import { ELECTORATE, FIRST_AXES, FIRST_GRADES, METHODS } from './catalogue.js';
+import { linesIn } from './cells.js';
 import { isOpen, readAmount, wireCost } from './costs.js';
 
 /** @typedef {import('./catalogue.js').Field} Field */
@@ -36,6 +37,8 @@ export function valuesOf(kind, params, pick) {
         value = params[name];
       if (type === 'lines') return [name, gradeLines(value ?? [], pick)];
       if (type === 'axes') return [name, axesWords(value ?? FIRST_AXES, pick)];
+      if (type === 'word') return [name, value ?? ''];
+      if (type === 'bands') return [name, (value ?? []).join('\n')];
       if (type === 'money') return [name, value === undefined ? null : String(value)];
       return [name, value ?? (optional ? null : (plain ?? firstOf(field, pick)))];
     }),
@@ -96,6 +99,14 @@ function valueOf(field, value, wrong, { item, pick, point }) {
       if (typeof value !== 'number' || !Number.isInteger(value) || value < least || value > most)
         wrong.push({ at: name, key: 'wrong_number', args: { least, most } });
       return value;
+    case 'word':
+      return value.trim();
+    case 'bands': {
+      const bands = linesIn(value).map((line) => Number(readAmount(line, point)));
+      if (bands.some((band, at) => !Number.isSafeInteger(band) || band <= (bands[at - 1] ?? 0)))
+        wrong.push({ at: name, key: 'wrong_bands' });
+      return bands.length > 0 ? bands : undefined;
+    }
     case 'money': {
       const old = /** @type {Record<string, any> | undefined} */ (item?.params)?.[name];
       if (old !== undefined && String(old) === value) return old;

@@ -133,7 +133,7 @@ export function createKindFields(i18n, draft, pick, onChange) {
       return el('label', { class: 'check' }, input, el('span', null, i18n.t(`field_${name}`)));
     }
     if (type === 'choice') return choiceField(field, values, set);
-    if (type === 'lines') {
+    if (type === 'lines' || type === 'bands') {
       const input = el('textarea', {
         class: 'input grades-input',
         rows: 6,
@@ -145,10 +145,10 @@ export function createKindFields(i18n, draft, pick, onChange) {
       return el('label', { class: 'field grow' }, el('span', null, i18n.t(`field_${name}`)), input);
     }
     if (type === 'axes') return axesField(values[name]);
-    if (type === 'money') {
+    if (type === 'money' || type === 'word') {
       const input = el('input', {
         class: 'input input-money num',
-        inputmode: 'decimal',
+        inputmode: type === 'money' ? 'decimal' : 'text',
         autocomplete: 'off',
         dir: 'ltr',
         'data-field': name,

@@ -8,6 +8,7 @@ import { icon } from '../shared/icons.js';
 import { markElement } from '../shared/mark.js';
 import { inDigits } from '../shared/numbers.js';
 import { nearby } from '../shared/page_keys.js';
+import { callWalls } from '../shared/remote.js';
 import { fetchWith, unveiled } from '../shared/shown_key.js';
 import { createBegun } from './begun.js';
 import { headOf, newHead, withFirst } from './head_draft.js';
@@ -57,6 +58,7 @@ export function openLobby({ root, key, i18n, theme }) {
     const answer = await request({ method: 'POST', body: agenda, headers: { 'Content-Type': 'application/json' } });
     if (!answer) return draw();
     begunHead().forget();
+    callWalls(addressOf('stage', answer.code, answer.keys.stage));
     location.assign(addressOf('desk', answer.code, answer.keys.facilitator));
   }
 

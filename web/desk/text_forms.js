@@ -1,10 +1,11 @@
 // Two smaller forms: a slide or an analysis, and the spelling of what is already there, in every language of the workshop.
 
-import { el, setAttr, setText } from '../shared/dom.js';
+import { el, setAttr, setShown, setText } from '../shared/dom.js';
 import { LANGS, LANGUAGES, direction } from '../shared/i18n.js';
 import { randomId } from '../shared/random_id.js';
 import { createBegun } from './begun.js';
 import { openDialog } from './dialog.js';
+import { reworded } from './draft.js';
 import { FIELDS } from './preview.js';
 import { currentItem, hasBallots } from './ui.js';
 
@@ -14,7 +15,7 @@ import { currentItem, hasBallots } from './ui.js';
 /** @typedef {import('../shared/wire.js').Line} Line */
 /** @typedef {import('../shared/wire.js').T} T */
 
-/** A new slide, or the words of a slide or an analysis. @param {Desk} desk @param {Item} [item] */
+/** A slide or an analysis, new or to be changed. @param {Desk} desk @param {Item} [item] */
 export function openSlideForm(desk, item) {
   const { i18n } = desk;
   const words = (/** @type {T | undefined} */ text) => i18n.pick(text).text;
@@ -22,6 +23,7 @@ export function openSlideForm(desk, item) {
   const begun = createBegun(['slide', desk.state.workshop?.code, item?.id].join('.'), {
     title: words(item?.title),
     note: words(item?.note),
+    swot: item?.kind === 'swot',
     lines: Object.fromEntries(
       FIELDS.map((field) => [field, (item?.lines?.[field] ?? []).map((line) => words(line.text)).join('\n')]),
     ),
@@ -46,38 +48,41 @@ export function openSlideForm(desk, item) {
   });
   note.value = draft.note;
   const wrong = el('p', { class: 'wrong', role: 'alert' });
-  const fields =
-    item?.kind === 'swot'
-      ? FIELDS.map((field) => ({
-          field,
-          input: el('textarea', {
-            class: 'input',
-            id: `swot-${field}`,
-            dir: 'auto',
-            rows: 4,
-            placeholder: ' ',
-            'data-field': field,
-          }),
-        }))
-      : [];
+  const fields = FIELDS.map((field) => ({
+    field,
+    input: el('textarea', {
+      class: 'input',
+      id: `swot-${field}`,
+      dir: 'auto',
+      rows: 4,
+      placeholder: ' ',
+      'data-field': field,
+    }),
+  }));
   for (const { field, input } of fields) input.value = draft.lines[field];
+  const board = el(
+    'div',
+    { class: 'board-form', hidden: !draft.swot },
+    ...fields.map(({ field, input }) =>
+      el('div', { class: 'field' }, el('label', { for: input.id }, i18n.t(field)), input),
+    ),
+  );
+  const swot = el('input', {
+    type: 'checkbox',
+    checked: draft.swot,
+    'data-act': 'toggle-swot',
+    onchange: () => setShown(board, swot.checked),
+  });
   const { dialog, close } = openDialog(i18n, {
     name: 'slide',
-    wide: fields.length > 0,
+    wide: item?.kind !== 'slide',
     title: i18n.t(item ? 'edit_slide' : 'new_slide'),
     foot: wrong,
     body: [
       el('div', { class: 'field' }, el('label', { for: title.id }, i18n.t('slide_title')), title),
       el('div', { class: 'field' }, el('label', { for: note.id }, i18n.t('slide_note')), note),
-      fields.length > 0
-        ? el(
-            'div',
-            { class: 'board-form' },
-            ...fields.map(({ field, input }) =>
-              el('div', { class: 'field' }, el('label', { for: input.id }, i18n.t(field)), input),
-            ),
-          )
-        : null,
+      item ? null : el('label', { class: 'check' }, swot, el('span', null, i18n.t('kind_swot'))),
+      board,
     ],
     answers: [{ act: 'save', label: i18n.t('save'), tone: 'act', run: submit }],
   });
@@ -85,6 +90,7 @@ export function openSlideForm(desk, item) {
     begun.keep({
       title: title.value,
       note: note.value,
+      swot: swot.checked,
       lines: { ...draft.lines, ...Object.fromEntries(fields.map(({ field, input }) => [field, input.value])) },
     }),
   );
@@ -100,14 +106,12 @@ export function openSlideForm(desk, item) {
   }
 
   async function send() {
-    /** The old text with all its languages where the words are still the same. @param {string} now @param {T | undefined} old */
-    const kept = (now, old) => (old !== undefined && now.trim() === words(old).trim() ? old : now.trim());
     const what = {
       id,
-      kind: item?.kind ?? 'slide',
-      title: kept(title.value, item?.title),
-      ...(note.value.trim() ? { note: kept(note.value, item?.note) } : {}),
-      ...(fields.length > 0
+      kind: swot.checked ? 'swot' : 'slide',
+      title: reworded(item?.title, title.value, words),
+      ...(note.value.trim() ? { note: reworded(item?.note, note.value, words) } : {}),
+      ...(swot.checked
         ? {
             lines: Object.fromEntries(
               fields.map(({ field, input }) => [

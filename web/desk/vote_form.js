@@ -4,6 +4,7 @@
 import { el, setAttr, setShown, setText } from '../shared/dom.js';
 import { randomId } from '../shared/random_id.js';
 import { itemsInOrder } from '../shared/store.js';
+import { createAboutFields } from './about_fields.js';
 import { createBegun } from './begun.js';
 import { hasCosts, hasOptions, kindOf } from './catalogue.js';
 import { linesIn } from './cells.js';
@@ -105,6 +106,7 @@ export function openVoteForm(desk, old, after) {
     update,
   );
   const kinds = createKindFields(i18n, draft, pick, update);
+  const about = createAboutFields(i18n, draft, itemsInOrder(desk.state), update);
   const sketch = createSketch(i18n, (text, keep) => {
     draft.kept = keep ? [...draft.kept, text] : draft.kept.filter((each) => each !== text);
     update();
@@ -172,6 +174,7 @@ export function openVoteForm(desk, old, after) {
           decides,
           secrecy.root,
           el('div', { class: 'field-switches' }, live, shuffle, countdown, closes),
+          about.root,
         ),
         sketch.root,
       ),
@@ -271,6 +274,7 @@ export function openVoteForm(desk, old, after) {
     sketch.update(draft, kind, draft.question.trim(), pasted.lines, /** @type {any} */ (what).params);
     const { options = [], params } = /** @type {any} */ (what),
       { seats = 1 } = params;
+    about.update(options);
     const adopts = options.length > 0 && seats > 0 && kind.fields.some(({ name }) => name === 'seats');
     setText(adopted, adopts && isDeciding(draft, item) ? i18n.t('adopted_of', { n: seats, of: options.length }) : '');
     setText(wrong, tried && mistakes.length > 0 ? wrongWords(i18n, method, mistakes[0]) : '');

@@ -10,6 +10,18 @@ const ANSWER_MS = 250;
 /** @param {string} code of the workshop @returns {BroadcastChannel|null} null in a browser of before 2022 */
 const lineOf = (code) => (typeof BroadcastChannel === 'undefined' ? null : new BroadcastChannel(`sawt.${code}`));
 
+const WALLS = 'walls'; // in place of a code: the line that the walls of all workshops hear
+
+/** Tells the walls that are open in this browser of a new workshop. @param {string} address of its wall */
+export const callWalls = (address) => lineOf(WALLS)?.postMessage(address);
+
+/** For the wall's window. @param {() => boolean} isFree whether no room needs it where it is */
+export function followCalls(isFree) {
+  lineOf(WALLS)?.addEventListener('message', ({ data }) => {
+    if (isFree()) location.assign(data);
+  });
+}
+
 /** For the desk. @param {string} code @param {(press: Press, seen: Seen) => string} obey gives what the person should hear, or "" */
 export function answerPresses(code, obey) {
   const line = lineOf(code);

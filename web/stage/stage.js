@@ -29,7 +29,7 @@ import { isCards } from '../shared/stacks.js';
 import { createStore, stageItem } from '../shared/store.js';
 import { createBlackout } from '../shared/blackout.js';
 import { randomId } from '../shared/random_id.js';
-import { createRemote } from '../shared/remote.js';
+import { createRemote, followCalls } from '../shared/remote.js';
 import { NOTHING_SEEN, createTeller } from '../shared/seen.js';
 import { ACT, CHANGE, PLAN, ROOM, WELCOME } from '../shared/wire.js';
 import { paced } from './pace.js';
@@ -219,6 +219,8 @@ if (!is_picture) {
   watchKeys(() => prefs.now.letters, act);
   watchPointer(document.documentElement);
   watchSize(() => socket?.hello());
+  // Whoever prepares tomorrow's workshop in a break must not take the wall from today's.
+  followCalls(() => store.state.room.connected === 0);
   keepAwake();
 }
 /** The place has changed. */

@@ -280,3 +280,24 @@ test('options keep what they came from, and those from another vote get an id', 
     { id: 'o3', text: 'Fair' },
   ]);
 });
+
+test('a note keeps its languages until it is reworded, and what is said of an option can be taken back', () => {
+  const old = { ...item, note: { ar: 'ملاحظة', en: 'Note' } },
+    saved = (changes) => voteOf({ ...draftOf(old, pick), ...changes }, old.id, old, pick).what;
+  assert.deepEqual(
+    [saved({}).note, saved({ note: 'New' }).note, saved({ note: '' }).note],
+    [old.note, 'New', undefined],
+  );
+  const [lab] = saved({ about: [{ text: 'Laboratory', detail: '', answers: ['w1'] }] }).options;
+  assert.deepEqual(lab, { id: 'lab', text: item.options[0].text, answers: ['w1'] });
+});
+
+test('tables keep their currency and their bands of cost through the form, and can get others', () => {
+  const old = { ...item, method: 'sheets', params: { money: 'ILS', costs: [500, 9000] } },
+    draft = draftOf(old, pick),
+    saved = () => voteOf(draft, old.id, old, pick);
+  assert.deepEqual(saved().what.params, old.params);
+  draft.rules.sheets.costs = '20k\n1.5M';
+  assert.deepEqual(saved().what.params.costs, [20000, 1500000]);
+  for (draft.rules.sheets.costs of ['9\n3', 'much']) assert.equal(saved().wrong[0].key, 'wrong_bands');
+});
