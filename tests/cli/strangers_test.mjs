@@ -80,8 +80,10 @@ test('a title is no formula over a chart, nor behind blanks in a table', async (
 test('without the long code or a key nothing is told or taken, whatever the desk changes, and after a restart', async () => {
   await desk.act('agenda', { what: { settings: { digits: 'arab' } } });
   await assert.rejects(desk.act('agenda', { what: { settings: { long_code: false } } }), /long_code/);
+  const { code, keys } = running;
   await running.kill();
   await running.restart();
+  running.knows({ code, keys }); // the server has a second workshop by now, whose code may come first
   const told = ['results?', 'checkpoint?', 'proof?entry=1&', 'consistency?from=1&'].map((what) => `${at}/${what}`);
   for (const path of [...told, `/plan/${running.code}?lang=en&`]) {
     for (const wrong of ['', 'long=', long.slice(0, -1)]) assert.equal(await statusOf(path + wrong), 403, path + wrong);
