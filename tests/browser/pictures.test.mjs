@@ -100,6 +100,9 @@ async function looksAt(stage, method, lang, round, ids) {
   await stage.showsCounts(counts);
   await atRest(stage);
   assert.deepEqual(await outside(stage), [], `${method} ${lang}: all is on the wall`);
+  // A number or a Latin word in an Arabic name once counted as more lines, and brought the smallest type.
+  const type = await stage.page.eval(() => document.querySelector('.rows')?.style.getPropertyValue('--type'));
+  if (ids) assert.ok(Number(type) >= 3, `${method} ${lang}: four options have type of ${type}`);
   const rows = await stage.page.eval(() =>
     [...document.querySelectorAll('.twin-table tbody tr')].map((row) =>
       [...row.children].every((cell) => cell.textContent !== 'undefined' && !cell.textContent.includes('NaN')),
@@ -416,10 +419,11 @@ inEachEngine(
               hidden(row, row.closest('.picture-place')),
             ).length,
             check: hidden(document.querySelector('.fact[data-fact="check"]'), document.querySelector('.facts')),
+            first: hidden(document.querySelector('.fact'), document.querySelector('.facts')),
             rail: rail.offsetHeight > innerHeight / 5,
           };
         });
-        assert.deepEqual(cut, { rows: 0, check: false, rail: false }, item.id);
+        assert.deepEqual(cut, { rows: 0, check: false, first: false, rail: false }, item.id);
       }
     });
   },

@@ -37,3 +37,9 @@ export const unit = () => Math.min(innerHeight, innerWidth * 0.75) / 100;
 export function holds(place, content) {
   return content.offsetHeight <= place.clientHeight + 1 && content.scrollWidth <= place.clientWidth + 1;
 }
+
+/** How many lines a text takes. It has a box for each change of direction too: an Arabic line with a number in it has three. @param {Element} text */
+export function linesIn(text) {
+  const boxes = [...text.getClientRects()];
+  return boxes.filter(({ top, height }, at) => at === 0 || top - boxes[at - 1].top > height / 3).length;
+}

@@ -1,7 +1,7 @@
 // Rows of a picture in the largest type that fits, on one page if they can be read, and else on several.
 
 import { setAttr, setVar } from '../shared/dom.js';
-import { firstThatFits, holds } from './fit.js';
+import { firstThatFits, holds, linesIn } from './fit.js';
 
 const SMALLEST = 2.6;
 const FULL = 4; // a twenty-fifth of the height: what an option should have
@@ -81,5 +81,5 @@ export function fitRows({ view, pager, place, list, count, least = LEAST, draw }
 
 /** How many lines the longest name takes. @param {HTMLElement} list */
 function linesOf(list) {
-  return Math.max(0, ...[...list.querySelectorAll('.row-label')].map((label) => label.getClientRects().length));
+  return Math.max(0, ...[...list.querySelectorAll('.row-label')].map(linesIn));
 }

@@ -3,7 +3,7 @@
 import { el, keyed, setAttr, setShown, setText, setVar, setWords } from '../shared/dom.js';
 import { inDigits } from '../shared/numbers.js';
 import { projectsOf, questionsOf } from '../shared/projects.js';
-import { firstThatFits, holds } from './fit.js';
+import { firstThatFits, holds, linesIn } from './fit.js';
 import { createHeading } from './heading.js';
 
 /** @typedef {import('./stage.js').Wall} Wall */
@@ -127,4 +127,4 @@ export function createTablesView(wall) {
 }
 
 /** A theme of more than two lines is read by nobody in passing. @param {Element} theme */
-const isShort = (theme) => theme.getClientRects().length <= 2;
+const isShort = (theme) => linesIn(theme) <= 2;
