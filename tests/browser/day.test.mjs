@@ -89,8 +89,21 @@ inEachEngine(
       await other.sees('it goes on at the third question', () =>
         document.querySelector('.pips [data-now]')?.matches(':nth-child(3)'),
       );
-      hall[0].cast('tables', { table: '2', sheets: [{ what: 'دورات مسائية', by: '2027-03' }] });
-      await hall[0].settled();
+      // Its owner moves to the second table and writes there, with a day for it.
+      for (let left = 5; left > 0; left--) await other.presses('next');
+      for (const action of ['stop', 'move']) await other.presses(action);
+      await other.sees('the buttons have rested', () => !document.querySelector('.resting'));
+      await other.click('[data-option="2"]');
+      await other.presses('write');
+      await other.page.type('main textarea', 'دورات مسائية');
+      for (let left = 4; left > 0; left--) await other.presses('next');
+      await other.page.eval(() =>
+        Object.assign(document.querySelector('[type="date"]'), { value: '2027-03-01' }).dispatchEvent(
+          new Event('input'),
+        ),
+      );
+      await other.presses('next');
+      await stage.sees('two answers are in', () => document.querySelector('[data-table="2"]')?.dataset.answers === '2');
       const tables = await stage.page.eval(() =>
         [...document.querySelectorAll('.tile')].map(({ dataset }) => dataset.table),
       );

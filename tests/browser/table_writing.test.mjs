@@ -4,7 +4,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { until } from './engines/index.mjs';
 import { settle, violations } from './room/axe.mjs';
+import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
 
@@ -12,7 +14,7 @@ const agenda = {
   sawt: 1,
   sample: true,
   title: { ar: 'يوم التخطيط', en: 'Strategy day' },
-  languages: ['ar', 'en'],
+  languages: ['ar', 'en', 'fr', 'es'],
   items: [
     {
       id: 'tables',
@@ -28,8 +30,8 @@ const agenda = {
 };
 
 /** Sits down at table 3 and writes for it. */
-async function writer(t, place, running) {
-  const phone = await Phone.open(await place.context(t), running, { lang: 'en' });
+async function writer(t, place, running, port = running.port) {
+  const phone = await Phone.open(await place.context(t), running, { lang: 'en', port });
   await phone.sees('the phone asks for the table', () => !!document.querySelector('[data-option="3"]'));
   await phone.click('[data-option="3"]');
   await phone.sees('the number of the table', () => document.querySelector('[data-table]').textContent === '3');
@@ -83,3 +85,75 @@ inEachEngine('a table that writes', (place) => {
     await has(running, { lead: other === one ? 'The university' : 'The union', what: 'A small centre' });
   });
 });
+
+inEachEngine(
+  'a table whose phones come and go',
+  (place) => {
+    // The other's text once stood only at its own question, which whoever wrote without a link had left long before.
+    test('one writes on without a link, one is gone in mid-sentence, and a third ends the sheet by keys in each language', async (t) => {
+      const running = await server(t, agenda),
+        link = await Link.open({ port: running.port });
+      t.after(() => link.close());
+      await (await facilitator(t, running)).act('open', { item: 'tables' });
+      const one = await writer(t, place, running),
+        two = await writer(t, place, running, link.port);
+      const answers = async (phone, name, text) => {
+        await asks(phone, name);
+        await phone.page.type(`[data-field="${name}"]`, text);
+        await phone.presses('next');
+      };
+      await asks(two, 'what');
+      link.cut();
+      await answers(one, 'what', 'A centre');
+      await answers(one, 'lead', 'The union');
+      await has(running, { lead: 'The union', what: 'A centre' });
+      await one.page.close();
+      await answers(two, 'what', 'A studio');
+      await two.presses('next');
+      await answers(two, 'with', 'The school');
+      link.mend();
+      await two.sees('both texts, three questions later', () =>
+        /A studio[^]*A centre/.test(document.querySelector('.writing .notice:not([hidden])')?.innerText),
+      );
+      await two.click('[data-action="take-other"]');
+      await two.page.type('[data-field="step"]', 'Ask for');
+      const sheet = { lead: 'The union', step: 'Ask for', what: 'A centre', with: 'The school' };
+      await has(running, sheet);
+      await two.page.close();
+
+      const third = await Phone.open(await place.context(t), running);
+      let heard = '';
+      third.page.raw.on('websocket', (socket) => socket.on('framereceived', ({ payload }) => (heard += payload)));
+      const enters = async (selector, lang) => {
+        await third.sees(
+          selector,
+          (where) => !!document.querySelector(where)?.offsetParent && !document.querySelector('.resting'),
+          selector,
+        );
+        if (lang) {
+          await third.setsLanguage(lang);
+          await settle(third.page);
+          assert.deepEqual(await violations(third.page), [], `${lang}: ${selector}`);
+        }
+        await third.tabTo(selector);
+        await third.page.press('Enter');
+      };
+      await enters('[data-option="3"]', 'fr');
+      heard = '';
+      await third.page.reload();
+      await until('it is welcome again', () => heard.includes('welcome'));
+      assert.ok(!heard.includes('A centre'), 'who only sits there is sent no sheet');
+      await enters('[data-action="write"]', 'es');
+      await enters('.write-by button', 'ar');
+      const by = await third.sees(
+        'a month is chosen',
+        () => document.querySelector('.write-by [aria-pressed="true"]')?.dataset.value,
+      );
+      await enters('[data-action="next"]');
+      await enters('[data-field="sign"]');
+      await enters('[data-action="stop"]', 'en');
+      await has(running, { by, ...sheet });
+    });
+  },
+  ['chromium'],
+);

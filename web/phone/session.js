@@ -50,7 +50,8 @@ export function openSession(code, page, kindOf) {
       ...who(by),
       group: wanted ?? undefined,
       name: storage.get('name') ?? undefined,
-      table: storage.get('table') ?? undefined,
+      // Who names a table is sent its sheets, which a phone that never wrote has no use for.
+      table: ((storage.get('writes') || storage.get('sheets')) && storage.get('table')) || undefined,
       lang: page.lang(),
     };
   }

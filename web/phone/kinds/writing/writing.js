@@ -26,12 +26,14 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
     place = el('div', { class: 'later' });
   const button = (/** @type {string} */ action, /** @type {() => void} */ act, look = '') =>
     el('button', { class: `button ${look}`, type: 'button', 'data-action': action, onclick: act });
-  const other_label = el('p', { class: 'small' }),
+  const own_label = el('p', { class: 'small' }),
+    own_text = el('p', { class: 'lead', dir: 'auto' }),
+    other_label = el('p', { class: 'small' }),
     other_text = el('p', { class: 'lead', dir: 'auto' }),
     take = button('take-other', () => settle(true)),
     leave = button('leave-other', () => settle(false)),
     both = el('div', { class: 'both' }, take, leave),
-    other = el('div', { class: 'notice stack' }, other_label, other_text, both);
+    other = el('div', { class: 'notice stack' }, own_label, own_text, other_label, other_text, both);
   const list = el('ol'),
     projects = el('div', { class: 'stack' }),
     state = el('p', { class: 'small soft', 'data-left': '' }),
@@ -77,9 +79,32 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
     refresh();
   }
 
+  /** Where somebody else wrote too: here, or else anywhere, since whoever was without a link has gone on by the time it is known. */
+  function met() {
+    const all = keeper.sheets.flatMap((_, project) => questions.map((__, step) => [project, step]));
+    return [at(), ...all].find(([project, step]) => keeper.other(project, questions[step])) ?? at();
+  }
+
+  /** The other's text, under this phone's own. @param {Item} item */
+  function showOther(item) {
+    const [project, step] = met(),
+      name = questions[step],
+      beside = keeper.other(project, name),
+      own = keeper.projects[project]?.[name];
+    setShown(other, !!beside);
+    if (!beside) return;
+    for (const part of [own_label, own_text]) setShown(part, `${project} ${name}` !== field_key);
+    setText(own_label, i18n.t(`write_${name}`));
+    setText(own_text, own ? said(i18n, item, name, own) : i18n.t('write_open'));
+    setText(other_label, i18n.t('write_other'));
+    setText(other_text, said(i18n, item, name, beside));
+    setText(take, i18n.t('write_take'));
+    setText(leave, i18n.t('write_leave'));
+  }
+
   /** @param {boolean} takes */
   function settle(takes) {
-    const [project, step] = at();
+    const [project, step] = met();
     keeper.settle(project, questions[step], takes);
     refresh();
   }
@@ -145,8 +170,7 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
         session.greet();
       }
       const [project, step] = at(),
-        name = questions[step],
-        beside = keeper.other(project, name);
+        name = questions[step];
       setText(title, name ? i18n.t(`write_${name}`) : i18n.t('write_sheet', { n: project + 1 }));
       setText(note, i18n.t('write_named'));
       setShown(note, name === 'lead');
@@ -156,11 +180,7 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
         field_key = `${project} ${name}`;
       }
       field?.update(keeper.sheets[project]?.[name] ?? '', title.textContent ?? '');
-      setShown(other, !!beside);
-      setText(other_label, i18n.t('write_other'));
-      setText(other_text, beside ? said(i18n, item, name, beside) : '');
-      setText(take, i18n.t('write_take'));
-      setText(leave, i18n.t('write_leave'));
+      showOther(item);
       for (const part of [list, projects, done]) setShown(part, !name);
       if (!name) showSheet(item, project);
       keyed(
