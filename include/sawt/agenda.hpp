@@ -84,13 +84,24 @@ struct settings {
     bool group_required = true;     // where there are groups
 };
 
+// The picture of whoever invited.
+struct host_logo {
+    std::string png;          // the bytes of the file; "" where there is none
+    std::uint32_t width = 0;  // in pixels
+    std::uint32_t height = 0;
+
+    bool empty() const { return png.empty(); }
+    std::string address() const;  // "data:image/png;base64,…", as in an agenda and on a page
+};
+
 // What papers that go out open and end with: who invited, where it was held, and who signs.
 struct letterhead {
     local_text host;  // may be empty, as the place
     local_text place;
     std::vector<local_text> signs;
+    host_logo logo;
 
-    bool empty() const { return host.empty() && place.empty() && signs.empty(); }
+    bool empty() const { return host.empty() && place.empty() && signs.empty() && logo.empty(); }
 };
 
 struct agenda {
@@ -120,7 +131,9 @@ inline constexpr std::size_t sources_max = 200;  // texts and options that all o
 inline constexpr std::size_t groups_max = 40;
 inline constexpr std::size_t signs_max = 6;  // who signs: so many have room beside each other
 inline constexpr std::size_t text_bytes_max = 4000;
-inline constexpr std::size_t name_bytes_max = 320;  // of a voter: 80 characters of up to four bytes
+inline constexpr std::size_t name_bytes_max = 320;        // of a voter: 80 characters of up to four bytes
+inline constexpr std::size_t logo_bytes_max = 32 * 1024;  // in base64 it leaves a third of a message to the rest
+inline constexpr std::uint32_t logo_pixels_max = 2000;    // each way: a small file can unpack to a huge picture
 
 std::variant<agenda, agenda_problem> read_agenda(const nlohmann::json& file);
 

@@ -103,6 +103,7 @@ void add_letterhead(json& view, const letterhead& paper) {
     if (!paper.host.empty()) told["host"] = to_json(paper.host);
     if (!paper.place.empty()) told["place"] = to_json(paper.place);
     for (const local_text& who : paper.signs) told["signs"].push_back(to_json(who));
+    if (!paper.logo.empty()) told["logo"] = paper.logo.address();
 }
 
 }  // namespace

@@ -31,6 +31,9 @@ public:
         std::string_view style = "";
         bool strong = false;
         bool missing = false;  // shaded, so that it is found
+        bool stays_with_next = false;
+        bool begins_page = false;
+        std::string_view runs_before = "";
     };
 
     std::string paragraph(const std::string& written, const look& as) const {
@@ -39,10 +42,12 @@ public:
         const bool rtl = is_sentence ? is_rtl_ : runs_right_to_left(text);
         std::string xml = "<w:p><w:pPr>";
         if (!as.style.empty()) xml += "<w:pStyle w:val=\"" + std::string(as.style) + "\"/>";
+        if (as.stays_with_next) xml += "<w:keepNext/>";
+        if (as.begins_page) xml += "<w:pageBreakBefore/>";
         if (rtl) xml += "<w:bidi/>";
         // A text of the other direction stays on the side where its column begins.
         if (rtl != is_rtl_) xml += "<w:jc w:val=\"end\"/>";
-        xml += "</w:pPr><w:r><w:rPr>";
+        xml.append("</w:pPr>").append(as.runs_before).append("<w:r><w:rPr>");
         if (as.strong) xml += "<w:b/><w:bCs/>";
         if (as.missing) xml += "<w:color w:val=\"8A3F00\"/><w:shd w:val=\"clear\" w:color=\"auto\" w:fill=\"FDF0D9\"/>";
         if (rtl) xml += "<w:rtl/><w:cs/>";
@@ -131,14 +136,20 @@ std::vector<std::pair<std::string, std::string>> document_parts(const voice& in,
     for (const std::string& text : {of.sample, of.warning})
         if (!text.empty()) body += write.paragraph(text, {.strong = true, .missing = true});
     for (const strategy_part& part : of.parts) {
-        body += write.paragraph(part.title, {.style = "Heading1"});
-        for (const std::string& text : part.paragraphs) body += write.paragraph(text, {});
+        // The cover with the objectives is a page that can be handed on alone.
+        const bool follows_cover = &part == of.parts.data() + 1 && !of.parts.front().table.rows.empty();
+        body += write.paragraph(part.title, {.style = "Heading1", .begins_page = follows_cover});
+        for (const std::string& text : part.paragraphs)
+            body += write.paragraph(text, {.stays_with_next = !part.table.rows.empty()});
         body += write.table(part.table);
         for (const std::string& point : part.points) body += write.paragraph(point, {.style = "ListBullet"});
     }
     body += write.paragraph("", {}) + write.signatures(of.signatures) + write.paragraph(of.proof, {.style = "Small"});
+    const std::string logo = logo_run(of.logo);
     return framed_document({std::string(in.language()), rtl, without_directions(of.title),
-        write.paragraph(of.host, {.style = of.host.empty() ? "Small" : "Header", .strong = true}), std::move(body)});
+        write.paragraph(of.host,
+            {.style = of.host.empty() && logo.empty() ? "Small" : "Header", .strong = true, .runs_before = logo}),
+        std::move(body), of.logo.png});
 }
 
 }  // namespace sawt::exporting

@@ -2,6 +2,7 @@
 
 #include "server/export/html.hpp"
 
+#include <algorithm>
 #include <array>
 #include <string_view>
 
@@ -41,6 +42,7 @@ std::string content_types() {
     std::string xml = std::string(xml_head) + "<Types xmlns=\"" + std::string(package) +
         "content-types\"><Default Extension=\"rels\" ContentType=\"application/vnd.openxmlformats-package.relationships+xml\"/>"
         "<Default Extension=\"xml\" ContentType=\"application/xml\"/>"
+        "<Default Extension=\"png\" ContentType=\"image/png\"/>"
         "<Override PartName=\"/docProps/core.xml\" ContentType=\"application/vnd.openxmlformats-package.core-properties+xml\"/>" +
         word("document.xml", "document.main");
     for (const part_kind& one : beside) xml += word(one.name, one.is);
@@ -119,11 +121,30 @@ std::string properties(const document_text& of) {
 
 }  // namespace
 
+std::string logo_run(const host_logo& logo) {
+    if (logo.empty()) return {};
+    // 14 mm high, or less where it would be wider than 70; the format counts 36,000 to a millimetre.
+    const std::uint32_t pixel = std::min(14 * 36'000 / logo.height, 70 * 36'000 / logo.width);
+    const std::string size =
+        " cx=\"" + std::to_string(logo.width * pixel) + "\" cy=\"" + std::to_string(logo.height * pixel) + "\"/>";
+    const std::string drawing = "\"http://schemas.openxmlformats.org/drawingml/2006/";
+    return "<w:r><w:drawing><wp:inline distT=\"0\" distB=\"0\" distL=\"0\" distR=\"0\" xmlns:wp=" + drawing +
+        "wordprocessingDrawing\" xmlns:a=" + drawing + "main\" xmlns:pic=" + drawing + "picture\" xmlns:r=\"" +
+        std::string(office) + "\"><wp:extent" + size +
+        "<wp:docPr id=\"1\" name=\"logo\"/><a:graphic><a:graphicData uri=" + drawing +
+        "picture\"><pic:pic><pic:nvPicPr><pic:cNvPr id=\"1\" name=\"logo\"/><pic:cNvPicPr/></pic:nvPicPr>"
+        "<pic:blipFill><a:blip r:embed=\"rId1\"/><a:stretch><a:fillRect/></a:stretch></pic:blipFill>"
+        "<pic:spPr><a:xfrm><a:off x=\"0\" y=\"0\"/><a:ext" +
+        size +
+        "</a:xfrm><a:prstGeom prst=\"rect\"><a:avLst/></a:prstGeom></pic:spPr></pic:pic></a:graphicData></a:graphic>"
+        "</wp:inline></w:drawing></w:r><w:r><w:t xml:space=\"preserve\">  </w:t></w:r>";
+}
+
 std::vector<std::pair<std::string, std::string>> framed_document(const document_text& of) {
     std::vector<std::pair<std::string, std::string>> to_beside;
     for (const part_kind& one : beside)
         to_beside.emplace_back(std::string(office) + "/" + std::string(one.is), std::string(one.name));
-    return {{"[Content_Types].xml", content_types()},
+    std::vector<std::pair<std::string, std::string>> parts{{"[Content_Types].xml", content_types()},
         {"_rels/.rels",
             relations({{std::string(office) + "/officeDocument", "word/document.xml"},
                 {std::string(package) + "relationships/metadata/core-properties", "docProps/core.xml"}})},
@@ -132,6 +153,12 @@ std::vector<std::pair<std::string, std::string>> framed_document(const document_
         {"word/styles.xml", styles(of.language)}, {"word/numbering.xml", xml_part("numbering", bullets)},
         {"word/header1.xml", xml_part("hdr", of.letterhead)}, {"word/footer1.xml", xml_part("ftr", page_numbers(of))},
         {"word/_rels/document.xml.rels", relations(to_beside)}};
+    if (!of.logo_png.empty()) {
+        parts.emplace_back("word/media/logo.png", of.logo_png);
+        parts.emplace_back(
+            "word/_rels/header1.xml.rels", relations({{std::string(office) + "/image", "media/logo.png"}}));
+    }
+    return parts;
 }
 
 }  // namespace sawt::exporting

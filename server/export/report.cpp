@@ -26,7 +26,7 @@ report whole_page(const voice& in, std::string_view title, std::string_view styl
     std::string_view body) {
     report made;
     made.policy = "default-src 'none'; style-src 'sha256-" + to_base64(sha256(style)) + "'; font-src " +
-        std::string(fonts_from) + "; base-uri 'none'; form-action 'none'";
+        std::string(fonts_from) + "; img-src data:; base-uri 'none'; form-action 'none'";
     made.html = "<!DOCTYPE html>\n<html lang=\"" + escaped(in.language()) + "\" dir=\"" +
         (in.is_right_to_left() ? "rtl" : "ltr") +
         "\">\n<head>\n<meta charset=\"utf-8\">\n<meta http-equiv=\"Content-Security-Policy\" content=\"" +

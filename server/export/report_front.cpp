@@ -81,11 +81,17 @@ std::string signatures(const voice& in, const letterhead& paper) {
 
 }  // namespace
 
+std::string host_html(const std::string& name, const host_logo& logo) {
+    if (name.empty() && logo.empty()) return {};
+    return "<p class=\"host\">" + (logo.empty() ? "" : "<img alt=\"\" height=\"60\" src=\"" + logo.address() + "\">") +
+        bdi(name) + "</p>";
+}
+
 std::string front_page(const voice& in, const minutes& told) {
     std::string html = "<header class=\"front\"><div class=\"letterhead\">" +
-        (told.plan.paper.host.empty() ? "" : "<p class=\"host\">" + bdi(in.text(told.plan.paper.host)) + "</p>") +
-        "</div><p class=\"kind\">" + escaped(in(words::report)) + "</p><h1>" + bdi(in.text(told.plan.title)) +
-        "</h1><p class=\"held\">" + held(in, told) + "</p>";
+        host_html(in.text(told.plan.paper.host), told.plan.paper.logo) + "</div><p class=\"kind\">" +
+        escaped(in(words::report)) + "</p><h1>" + bdi(in.text(told.plan.title)) + "</h1><p class=\"held\">" +
+        held(in, told) + "</p>";
     if (told.plan.sample) html += "<p class=\"sample\">" + escaped(in(words::sample)) + "</p>";
     if (told.ends_early)
         html +=

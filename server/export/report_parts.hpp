@@ -17,6 +17,9 @@ extern const std::string_view report_style;
 // The page that could be the only one: who met, what was adopted, what stays open, and where to sign.
 std::string front_page(const voice& in, const minutes& told);
 
+// Logo and name of whoever invited; "" where there is neither.
+std::string host_html(const std::string& name, const host_logo& logo);
+
 // A page that loads nothing but fonts from there, with the policy that says so.
 report whole_page(const voice& in, std::string_view title, std::string_view style, std::string_view fonts_from,
     std::string_view body);

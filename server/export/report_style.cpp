@@ -19,7 +19,8 @@ small,.soft{color:var(--soft);font-size:.86em;font-weight:400}
 section{margin-block-start:26px}
 s{text-decoration-thickness:2px}
 .ltr{unicode-bidi:isolate;white-space:nowrap}
-.host{font-size:15px;font-weight:700}
+.host{display:flex;align-items:center;gap:12px;font-size:15px;font-weight:700}
+.host img{max-width:50%;object-fit:contain}
 .kind{font-size:13px;font-weight:700;color:var(--act)}
 .letterhead{height:84px}
 .held{font-size:16px;margin-block-start:2px}

@@ -104,8 +104,8 @@ strategy_part objective(
         part.table.rows.push_back({{each.id, ""},
             {each.what.empty() ? std::string(in(words::plan_to_fill)) : each.what, joined(beneath, " · "),
                 each.what.empty()},
-            cell_or(in, each.lead, words::plan_nobody), {each.with, ""}, cell_or(in, each.step, words::plan_to_fill),
-            cell_or(in, due_text(in, each.by), words::plan_to_fill),
+            cell_or(in, each.lead, words::plan_nobody), cell_or(in, each.with, words::plan_nobody),
+            cell_or(in, each.step, words::plan_to_fill), cell_or(in, due_text(in, each.by), words::plan_to_fill),
             cell_or(in, each.cost ? cost_text(in, *each.cost, plan.money) : "", words::plan_to_fill),
             cell_or(in, each.sign, words::plan_to_fill), {each.votes > 0 ? in.number(each.votes) : "", ""}});
     }
@@ -169,6 +169,7 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
     const strategy_plan& plan = told.plan;
     strategy all;
     all.host = in.text(told.paper.host);
+    all.logo = told.paper.logo;
     all.kind = in(words::plan_title);
     all.title = in.text(told.title);
     all.held = in.text(told.paper.place);

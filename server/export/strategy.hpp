@@ -36,6 +36,7 @@ struct strategy_part {
 
 struct strategy {
     std::string host;  // who invited; "" where nobody said it
+    host_logo logo;
     std::string kind;  // what it is, above the title
     std::string title;
     std::string held;     // where, and when, as people write it

@@ -55,8 +55,7 @@ std::string strategy_html(const strategy& of) {
 }
 
 report strategy_page(const voice& in, const strategy& of, std::string_view font_faces) {
-    std::string body = "<header>";
-    if (!of.host.empty()) body += "<p class=\"host\">" + bdi(of.host) + "</p>";
+    std::string body = "<header>" + host_html(of.host, of.logo);
     body += "<p class=\"kind\">" + escaped(of.kind) + "</p><h1>" + bdi(of.title) + "</h1><p class=\"held\">" +
         bdi(of.held) + "</p>";
     if (!of.sample.empty()) body += "<p class=\"sample\">" + escaped(of.sample) + "</p>";

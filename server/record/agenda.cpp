@@ -234,8 +234,9 @@ settings read_settings(const node& from) {
 }
 
 letterhead read_letterhead(const node& from) {
-    from.is_object_of({"host", "place", "signs"});
-    letterhead paper{text_or_empty(from.maybe("host")), text_or_empty(from.maybe("place")), {}};
+    from.is_object_of({"host", "place", "signs", "logo"});
+    letterhead paper{text_or_empty(from.maybe("host")), text_or_empty(from.maybe("place")), {}, {}};
+    if (const auto logo = from.maybe("logo")) paper.logo = read_logo(*logo);
     if (const auto signs = from.maybe("signs"))
         for (std::size_t i = 0; i < signs->is_list(signs_max).value.size(); ++i)
             paper.signs.push_back(text(signs->element(i)));

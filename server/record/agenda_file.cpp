@@ -1,6 +1,17 @@
 #include "agenda_file.hpp"
 
 #include <sawt/languages.hpp>
+#include <sawt/merkle.hpp>
+
+namespace sawt {
+
+constexpr std::string_view logo_scheme = "data:image/png;base64,";
+
+std::string host_logo::address() const {
+    return std::string(logo_scheme) + to_base64({reinterpret_cast<const std::uint8_t*>(png.data()), png.size()});
+}
+
+}  // namespace sawt
 
 namespace sawt::agenda_file {
 
@@ -34,5 +45,26 @@ local_text text(const node& from) {
 }
 
 local_text text_or_empty(const std::optional<node>& from) { return from ? text(*from) : local_text{}; }
+
+host_logo read_logo(const node& from) {
+    // Each PNG begins so, and goes on with its width and its height in four bytes each.
+    constexpr std::string_view head("\x89PNG\r\n\x1a\n\0\0\0\rIHDR", 16);
+    host_logo logo;
+    if (const auto* address = from.value.get_ptr<const std::string*>(); address && address->starts_with(logo_scheme))
+        if (const auto bytes = from_base64(std::string_view(*address).substr(logo_scheme.size())))
+            logo.png.assign(bytes->begin(), bytes->end());
+    if (!logo.png.starts_with(head) || logo.png.size() < head.size() + 8)
+        refuse(from.path, "must be a PNG picture, written as \"" + std::string(logo_scheme) + "…\"");
+    if (logo.png.size() > logo_bytes_max)
+        refuse(
+            from.path, "is larger than " + std::to_string(logo_bytes_max) + " bytes; the desk makes any picture fit");
+    for (std::size_t at = head.size(); at < head.size() + 4; ++at) {
+        logo.width = logo.width << 8 | static_cast<std::uint8_t>(logo.png[at]);
+        logo.height = logo.height << 8 | static_cast<std::uint8_t>(logo.png[at + 4]);
+    }
+    if (std::min(logo.width, logo.height) == 0 || std::max(logo.width, logo.height) > logo_pixels_max)
+        refuse(from.path, "must be 1 to " + std::to_string(logo_pixels_max) + " pixels wide and high");
+    return logo;
+}
 
 }  // namespace sawt::agenda_file

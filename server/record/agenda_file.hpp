@@ -86,4 +86,7 @@ std::string one_text(const node& from);
 local_text text(const node& from);
 local_text text_or_empty(const std::optional<node>& from);
 
+// A PNG file as a data address. Only its head is read: nothing here unpacks a picture.
+host_logo read_logo(const node& from);
+
 }  // namespace sawt::agenda_file

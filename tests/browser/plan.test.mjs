@@ -7,9 +7,10 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { hostile, StrategyDay } from '../plan/strategy_day.mjs';
+import { unzipped } from '../plan/word_file.mjs';
 import { top } from './engines/index.mjs';
 import { settle, violations } from './room/axe.mjs';
-import { Stage } from './room/people.mjs';
+import { Desk, Stage } from './room/people.mjs';
 import { few, inEachEngine } from './room/suite.mjs';
 
 const folder = join(top, 'build/screenshots');
@@ -75,6 +76,35 @@ inEachEngine(
       const phone = await (await place.context(t, { touch: true })).page();
       await phone.open(`http://127.0.0.1:${day.running.port}/plan/${day.running.code}?lang=ar`);
       await looks(phone, 'phone');
+    });
+
+    test('has the logo that was chosen at the desk, however large its file', async (t) => {
+      const day = await StrategyDay.open(t),
+        desk = await Desk.open(await place.context(t), day.running);
+      const saves = async (change) => {
+        await desk.click('[data-act="workshop"]');
+        await desk.click('.head-fields summary');
+        await change();
+        await desk.click('[data-dialog="workshop"] [data-act="save"]');
+        await desk.sees('the form is gone', () => !document.querySelector('[data-dialog="workshop"][open]'));
+        return unzipped(await day.file('plan.docx')).has('word/media/logo.png');
+      };
+      const chooses = async () => {
+        await desk.page.upload('[data-field="logo"]', [join(top, 'LICENSE')]);
+        await desk.sees('that it is no picture', () => document.querySelector('.logo-field .wrong').textContent);
+        await desk.page.upload('[data-field="logo"]', [join(top, 'web/pictures/desk.png')]);
+        await desk.sees('the logo', () => document.querySelector('.logo-field img').naturalWidth > 0);
+        await desk.tabTo('[data-act="logo-remove"]');
+        await settle(desk.page);
+        await desk.page.screenshot(join(folder, 'plan-logo.png'));
+        assert.deepEqual(await violations(desk.page), []);
+      };
+      assert.equal(await saves(chooses), true);
+      await day.desk.act('show', { view: 'plan' });
+      const phone = await (await place.context(t, { touch: true })).page();
+      await phone.open(`http://127.0.0.1:${day.running.port}/plan/${day.running.code}?lang=ar`);
+      assert.ok(await phone.eval(() => document.querySelector('.host img').naturalWidth > 0));
+      assert.equal(await saves(() => desk.click('[data-act="logo-remove"]')), false);
     });
   },
   few('chromium'),

@@ -23,6 +23,7 @@ import { westernDigits } from '../shared/numbers.js';
  * @property {string} [host] who invites, as papers say it
  * @property {string} [place]
  * @property {string} [signs] who signs, one a line
+ * @property {string} [logo] a PNG as a data address
  */
 /** @typedef {{at: string, key: string}} Wrong */
 
@@ -54,6 +55,7 @@ export function headDraft(head, pick) {
     host: pick(head.letterhead?.host),
     place: pick(head.letterhead?.place),
     signs: (head.letterhead?.signs ?? []).map(pick).join('\n'),
+    logo: head.letterhead?.logo ?? '',
   };
 }
 
@@ -103,13 +105,14 @@ export function renamed(old, now, pick) {
 }
 
 /** What is empty is left out. @param {HeadDraft} draft @param {Letterhead} old @param {(text: T | undefined) => import('../shared/dom.js').Words} pick @returns {Letterhead} */
-function letterheadOf({ host = '', place = '', signs = '' }, old, pick) {
+function letterheadOf({ host = '', place = '', signs = '', logo = '' }, old, pick) {
   const all = signs
     .split('\n')
     .filter((line) => line.trim() !== '')
     .map((line) => old.signs?.find((one) => pick(one).text === line) ?? line.trim());
   return {
     ...(host.trim() ? { host: renamed(old.host, host, pick) } : {}),
+    ...(logo ? { logo } : {}),
     ...(place.trim() ? { place: renamed(old.place, place, pick) } : {}),
     ...(all.length > 0 ? { signs: all } : {}),
   };

@@ -5,6 +5,7 @@ import { el, setAttr, setShown } from '../shared/dom.js';
 import { LANGS, LANGUAGES } from '../shared/i18n.js';
 import { createGroupRows } from './group_rows.js';
 import { withFirst } from './head_draft.js';
+import { createLogoField } from './logo_field.js';
 
 /** @typedef {import('./head_draft.js').HeadDraft} HeadDraft */
 
@@ -112,6 +113,7 @@ export function createHeadFields(i18n, draft, isChosen, onChange) {
       { class: 'rule-more' },
       el('summary', null, i18n.t('letterhead')),
       ...createLetterheadFields(i18n, draft, changed),
+      createLogoField(i18n, draft, changed),
     ),
     el(
       'details',

@@ -119,7 +119,7 @@ export const BYE = 'bye';
  * @property {boolean} [corner] false: the way in does not stand beside the views
  */
 /** @typedef {{id:string, name:T, weight?:Wire}} Group */
-/** @typedef {{host?:T, place?:T, signs?:T[]}} Letterhead what papers that go out open and end with */
+/** @typedef {{host?:T, place?:T, signs?:T[], logo?:string}} Letterhead what papers that go out open and end with */
 /**
  * @typedef {object} Workshop
  * @property {string} code
