@@ -164,7 +164,7 @@ void room_host::visit(
 
 void room_host::results(bool with_key, std::function<void(const told_results&)> done) {
     at_home([with_key, done = std::move(done)](room_host& self) {
-        if (with_key) return done({self.room_.results(true)});
+        if (with_key) return self.tell_results(done, 2);
         const auto now = std::chrono::steady_clock::now();
         if (std::exchange(self.onlookers_act_, self.room_.last_act()) != self.room_.last_act() ||
             now >= self.onlookers_until_) {
@@ -173,6 +173,16 @@ void room_host::results(bool with_key, std::function<void(const told_results&)> 
             self.onlookers_until_ = now + std::chrono::milliseconds(500);
         }
         done(self.onlookers_);
+    });
+}
+
+// A heavy round is counted elsewhere. Who has a key waits for the count that is under way, and for the one after it,
+// which has all ballots from before the question.
+void room_host::tell_results(const std::function<void(const told_results&)>& done, int counts_to_wait) {
+    std::string text = room_.results(true);
+    if (counts_under_way_ == 0 || counts_to_wait == 0 || stopping_) return done({std::move(text)});
+    asio::post(counting_, [self = shared_from_this(), done, counts_to_wait] {
+        self->at_home([done, counts_to_wait](room_host& home) { home.tell_results(done, counts_to_wait - 1); });
     });
 }
 
@@ -263,14 +273,17 @@ void room_host::broadcast(core::role to, const std::string& subject, room::frame
 }
 
 void room_host::count(room::count_key of, std::shared_ptr<const round_votes> votes) {
+    ++counts_under_way_;
     asio::post(counting_, [self = shared_from_this(), of = std::move(of), votes = std::move(votes)]() mutable {
         self->in_room(
             [&] {
                 const std::int64_t began = self->stopwatch_us();
                 auto result = sawt::count(*votes);
                 const std::int64_t took = self->stopwatch_us() - began;
-                self->at_home([of = std::move(of), result = std::move(result), took](
-                                  room_host& home) { home.room_.counted(of, result, took); });
+                self->at_home([of = std::move(of), result = std::move(result), took](room_host& home) {
+                    --home.counts_under_way_;
+                    home.room_.counted(of, result, took);
+                });
             },
             at_work::aside);
     });

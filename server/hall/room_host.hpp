@@ -142,6 +142,7 @@ private:
     void speak();
     void submit();
     void answered(boost::system::result<std::vector<log::placed>> places);
+    void tell_results(const std::function<void(const told_results&)>& done, int counts_to_wait);
     void pass_on(heard one, std::int64_t now);
     void hold_hellos(std::vector<heard>& all);
     void note_look(bool is_fresh);
@@ -176,6 +177,7 @@ private:
     std::uint64_t visits_ = 0;
     entry_number rush_told_ = 0;
     plan_pages plans_;
+    std::size_t counts_under_way_ = 0;
     told_results onlookers_;
     entry_number onlookers_act_ = 0;
     std::chrono::steady_clock::time_point onlookers_until_{};

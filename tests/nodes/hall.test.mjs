@@ -120,6 +120,15 @@ describe('three nodes', () => {
     });
   });
 
+  test('give whoever has a key the whole result of a round that is counted aside, also one that has just started', async (t) => {
+    await workshop({ options: Array.from({ length: 190 }, (_, i) => ({ id: `o${i}`, text: `Option ${i}` })) });
+    await (await deskAt(t, nodes[0])).act('open', 'one');
+    for (const node of nodes) await (await voterAt(t, node)).cast('one', { choice: 'o7' });
+    await nodes[2].end();
+    (await nodes[2].start()).ready.workshops = [nodes[0].workshop];
+    assert.equal((await round(nodes[2])).result.scores.o7, 3);
+  });
+
   test('give onlookers one text that a proxy may keep, and none that was hidden again', async (t) => {
     await workshop({ results: 'live' });
     const desk = await deskAt(t, nodes[0]),
