@@ -30,7 +30,8 @@ export function wordsOf(stacks) {
     term,
     text,
     count,
-    size: 1 + (Math.round(root(count) * STEPS) / STEPS) * (LARGEST - 1),
+    // Seven against six is no giant beside a dwarf.
+    size: 1 + (Math.round(root(count) * STEPS) / STEPS) * (Math.min(LARGEST, most / least) - 1),
   }));
 }
 

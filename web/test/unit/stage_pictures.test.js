@@ -212,6 +212,7 @@ test('words stand by count, equal counts have one size, and the size grows with 
   assert.equal(words[1].size, words[2].size);
   assert.ok(words[0].size > words[1].size && words[1].size > words[3].size);
   assert.equal(words[3].size, 1);
+  assert.ok(wordsOf([7, 6].map((count) => ({ count })))[0].size < 1.2, 'nearly as often is nearly as large');
   assert.deepEqual(
     wordsOf(stacksOf(result, [['water', 'eau']])).map(({ text, count }) => [text, count]),
     [
