@@ -179,7 +179,7 @@ describe('an operator', () => {
       );
       return ['-e', 'stderr', '-c', `${site}.whole`];
     },
-    haproxy: (folder, site) => ['-db', '-f', site],
+    haproxy: (folder, site) => ['-db', '-n', '100', '-f', site],
   };
   for (const [balancer, wordsFor] of Object.entries(balancers))
     test(`puts ${balancer} before two nodes, and phones come in while one is away`, async (t) => {
@@ -198,7 +198,6 @@ describe('an operator', () => {
           .replace('*:443', `127.0.0.1:${port}`)
           .replaceAll('/etc/ssl/private', path)
           .replaceAll('/var/cache', path)
-          .replace(/maxconn \d+/, 'maxconn 100')
           .replace(/^ *(user|group) .*/gm, ''),
       );
       const env = { PATH: `${inTree('build/balancers/usr/sbin')}:/usr/sbin:${process.env.PATH}` },
