@@ -94,7 +94,7 @@ void room_host::speak() {
     if (!batch_.empty() && !writing_) submit();
     for (std::uint32_t core = 0; core < cores_.size(); ++core)
         if (!sayings_[core].empty())
-            at_core(core, [this, core, all = std::exchange(sayings_[core], {})](audience& there) mutable {
+            at_core(core, [this, core, all = taken_from(sayings_[core])](audience& there) mutable {
                 behind_[core].store(there.behind(), std::memory_order_relaxed);
                 there.hear(std::move(all));
             });
@@ -123,15 +123,15 @@ void room_host::leave(room::member_id who) {
     hear(who, std::nullopt);
 }
 
-void room_host::say(room::member_id who, core::message says) { hear(who, std::move(says)); }
+void room_host::say(room::member_id who, core::message&& says) { hear(who, std::move(says)); }
 
-void room_host::hear(room::member_id who, std::optional<core::message> says) {
+void room_host::hear(room::member_id who, std::optional<core::message>&& says) {
     std::vector<heard>& all = heard_[who.core];
-    all.push_back({who, std::move(says)});
+    all.emplace_back(who, std::move(says));
     if (all.size() > 1) return;  // they go together, when the core's sockets have been read
     asio::post(*cores_[who.core], [self = shared_from_this(), core = who.core] {
         asio::dispatch(*self->cores_[self->home_],
-            [self, said = std::exchange(self->heard_[core], {})]() mutable { self->listen(std::move(said)); });
+            [self, said = taken_from(self->heard_[core])]() mutable { self->listen(std::move(said)); });
     });
 }
 
@@ -145,7 +145,7 @@ void room_host::listen(std::vector<heard> all) {
     });
 }
 
-void room_host::pass_on(heard one, std::int64_t now) {
+void room_host::pass_on(heard&& one, std::int64_t now) {
     const at_work turn(code_);  // many small turns are no endless one
     if (!one.says)
         room_.leave(one.who);

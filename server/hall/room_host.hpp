@@ -79,7 +79,7 @@ public:
     // On the session's core. What it says is heard after all that it said before.
     std::uint64_t enter(std::uint32_t core, session& who);
     void leave(room::member_id who);
-    void say(room::member_id who, core::message says);
+    void say(room::member_id who, core::message&& says);
 
     // A cast by HTTP; `done` gets the one answer, on the home core.
     void visit(std::string token, core::posted_cast says, core::language in, std::function<void(std::string)> done);
@@ -129,6 +129,7 @@ private:
     void dismiss(room::member_id who, std::string_view reason, core::language in) override;
 
     struct heard {
+        heard(room::member_id from, std::optional<core::message>&& said) : who(from), says(std::move(said)) {}
         room::member_id who;
         std::optional<core::message> says;  // nothing: it has left
     };
@@ -137,13 +138,13 @@ private:
     void break_off(std::string_view fault) noexcept;
     template <class Work> void at_home(Work work);
     template <class Work> void at_core(std::uint32_t core, Work work);
-    void hear(room::member_id who, std::optional<core::message> says);
+    void hear(room::member_id who, std::optional<core::message>&& says);
     void listen(std::vector<heard> all);
     void speak();
     void submit();
     void answered(boost::system::result<std::vector<log::placed>> places);
     void tell_results(const std::function<void(const told_results&)>& done, int counts_to_wait);
-    void pass_on(heard one, std::int64_t now);
+    void pass_on(heard&& one, std::int64_t now);
     void hold_hellos(std::vector<heard>& all);
     void note_look(bool is_fresh);
     void watch_log();

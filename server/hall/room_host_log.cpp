@@ -15,7 +15,7 @@ void room_host::append(log::proposal what) { batch_.push_back(std::move(what)); 
 void room_host::submit() {
     writing_ = true;
     writer_.submit(
-        std::exchange(batch_, {}), [self = shared_from_this()](boost::system::result<std::vector<log::placed>> places) {
+        taken_from(batch_), [self = shared_from_this()](boost::system::result<std::vector<log::placed>> places) {
             self->at_home([places = std::move(places)](room_host& home) mutable { home.answered(std::move(places)); });
         });
 }

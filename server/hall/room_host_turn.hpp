@@ -8,6 +8,14 @@
 
 namespace sawt::hall {
 
+// What a turn has gathered. The next one is mostly as large, and growing to that would move all of it twice.
+template <class One> std::vector<One> taken_from(std::vector<One>& gathered) {
+    std::vector<One> all;
+    all.reserve(std::min<std::size_t>(gathered.size() + gathered.size() / 2, 2048));
+    all.swap(gathered);
+    return all;
+}
+
 // All that a room does, on whatever thread, it does in here.
 template <class Work> void room_host::in_room(Work work, std::chrono::seconds patience) noexcept {
     if (has_stopped()) return;

@@ -140,7 +140,7 @@ void room::counted(const count_key& of, const round_result& result, std::int64_t
     const bool moved_on = counts_.take(of, result, took_us);
     for (std::string& old : common_welcomes_) old.clear();
     tell_tally(of.item, of.round, false);
-    if (moved_on) has_moved(of.item, of.round);
+    if (moved_on) moved_.emplace(of.item, of.round);
 }
 
 }  // namespace sawt::room

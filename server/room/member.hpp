@@ -21,7 +21,6 @@ struct key_hash {
     std::size_t operator()(const member_id& of) const noexcept {
         return static_cast<std::size_t>(of.number ^ std::uint64_t{of.core} << 40);
     }
-    std::size_t operator()(const once_digest& of) const noexcept { return static_cast<std::size_t>(of.low); }
     std::size_t operator()(const core::pseudonym& of) const noexcept {
         std::size_t first;
         std::memcpy(&first, of.data(), sizeof first);

@@ -161,13 +161,9 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     if (did.done == deed::lock || did.done == deed::unlock) turn_lock(now_ms);
     if (did.is_new) arrivals_.join(place.at.number, now_ms);
     if (!did.counted_item.empty()) {
-        if (const auto who = state_.participants().find(core::to_text(what.caster)); who != state_.participants().end())
-            arrivals_.cast(place.at.number, who->second.came);
-        has_moved(did.counted_item, did.counted_round);
+        if (has_moved(did.counted_item, did.counted_round)) last_ballots_[newest_moved_] = now_ms;
         note_replaced(before, did, {place.at.number, place.time});
-        tell_other_phones(what, did, place.at.leaf);
-        last_ballots_[{did.counted_item, did.counted_round}] = now_ms;
-        if (did.counted_item == watched_.first) mark_voted(what.caster);
+        note_ballot(what, did, place.at);
     }
     room_moved_ = room_moved_ || did.joined || !did.counted_item.empty();
     for (const act& one : late) propose(std::make_shared<const keyed_event>(one), {}, whole_minute(now_ms / 1000));
@@ -175,11 +171,13 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     answer_all(what, did.refused ? place_or_refusal(*std::move(did.refused)) : place_or_refusal(place.at));
 }
 
-// Ballots come by the thousand between two ticks, nearly all of them to the round of the one before.
-void room::has_moved(const std::string& item, round_number round) {
-    if (newest_moved_.first == item && newest_moved_.second == round) return;
+// Ballots come by the thousand between two ticks, nearly all of them to the round of the one before. True for the
+// first.
+bool room::has_moved(const std::string& item, round_number round) {
+    if (newest_moved_.first == item && newest_moved_.second == round) return false;
     newest_moved_ = {item, round};
     moved_.insert(newest_moved_);
+    return true;
 }
 
 void room::tell_change(const applied& did, std::int64_t now_ms) {
@@ -254,7 +252,7 @@ void room::close_ended(std::int64_t now_ms) {
         if (!it->ends || !it->close_at_zero || now_ms < *it->ends * 1000) continue;
         auto decided = core::decide_countdown(state_, *it);
         if (!std::holds_alternative<event>(decided)) continue;
-        if (flights_.contains(once_of(std::get<event>(decided)))) continue;
+        if (flights_.find(once_of(std::get<event>(decided))) != nullptr) continue;
         propose(std::make_shared<const keyed_event>(with_heads(std::get<event>(std::move(decided)))), {},
             whole_minute(now_ms / 1000));
     }

@@ -9,6 +9,7 @@
 #include "server/log/event_log.hpp"
 #include "server/room/arrivals.hpp"
 #include "server/room/counts.hpp"
+#include "server/room/keyed_queue.hpp"
 #include "server/room/log_watch.hpp"
 #include "server/room/member.hpp"
 #include "server/room/other_nodes.hpp"
@@ -174,6 +175,7 @@ private:
     struct present {
         std::vector<member_id> sockets;
         std::uint32_t group = 0;  // as of a member
+        std::uint32_t came = 0;   // the entry that they joined at, once a ballot has asked for it
         bool missing = false;     // can vote in the round that is watched, and has not
     };
 
@@ -183,7 +185,7 @@ private:
     struct flight {
         std::shared_ptr<const keyed_event> what;
         std::optional<member_id> by{};               // whose message it is
-        std::uint64_t turn = 0;                      // in the order of proposing; 0: it is another node's
+        bool is_own = false;                         // of this node
         std::vector<waiter> repeated{};              // the same message, come again meanwhile
         core::pseudonym caster{};                    // of a ballot: who joined as that
         std::shared_ptr<const keyed_event> asked{};  // what was asked, where that is sealed in the log
@@ -224,10 +226,11 @@ private:
     act without_newcomers(const item_state& it, const vote_round& round, entry_number since);
     void apply(const flight& what, const log::placed& place, std::int64_t now_ms);
     const std::string& common_welcome(core::role to);
-    void has_moved(const std::string& item, round_number round);
+    bool has_moved(const std::string& item, round_number round);
     entry_number standing_before(const event& what) const;
+    void note_ballot(const flight& cast, const applied& did, const log::place& at);
     void note_replaced(entry_number ballot, const applied& did, const later_ballot& by);
-    void tell_other_phones(const flight& cast, const applied& did, const hash& leaf);
+    void tell_other_phones(const present& here, const flight& cast, const applied& did, const hash& leaf);
     void tell_change(const applied& did, std::int64_t now_ms);
     void tell_tally(const std::string& item, round_number round, bool view_changed);
     void tell_room(std::int64_t now_ms, bool at_once);
@@ -292,12 +295,12 @@ private:
     std::pair<std::string, round_number> watched_;  // the current round of the item on the stage
     std::map<std::pair<std::string, round_number>, std::int64_t> last_ballots_;  // when the newest one of a round came
 
-    std::unordered_map<entry_number, later_ballot> replaced_;  // by the entry of the ballot that counts no more
+    // At the entry of a ballot that counts no more: the entry in its place, and its minute since 1970. Else zeros.
+    std::deque<std::pair<std::uint32_t, std::uint32_t>> replaced_;
 
     std::map<std::string, std::uint32_t, std::less<>> votes_;  // numbers of items, by their ids
 
-    std::unordered_map<once_digest, flight, key_hash> flights_;
-    std::uint64_t turns_ = 0;
+    keyed_queue<flight> flights_;
     std::size_t acts_in_flight_ = 0;
     std::unordered_multiset<std::string> joining_;  // participants
     std::unordered_set<std::string> unjoined_;      // whose joining the log could not take

@@ -34,6 +34,7 @@ bool room::is_outside(const core::pseudonym& participant) const {
 
 // Those who look on are told so, or join now.
 void room::turn_lock(std::int64_t now_ms) {
+    for (auto& [participant, here] : connected_) here.came = 0;  // who is put outside comes anew
     for (auto& [id, who] : members_) {
         if (who.as != role::voter || who.visiting || state_.participants().contains(core::to_text(who.participant)))
             continue;

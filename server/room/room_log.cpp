@@ -3,6 +3,7 @@
 #include "server/room/room.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <stdexcept>
 #include <utility>
 
@@ -10,9 +11,10 @@ namespace sawt::room {
 
 namespace {
 
-// An event that may repeat is known by being the very one that was proposed.
+// An event that may repeat is known by being the very one that was proposed; its address is spread as a digest is.
 once_digest flight_key(const keyed_event& of) {
-    return of.once().empty() ? once_digest{0, reinterpret_cast<std::uintptr_t>(&of)} : of.once();
+    const std::uint64_t address = reinterpret_cast<std::uintptr_t>(&of);
+    return of.once().empty() ? once_digest{0, std::rotr(address * 0x9e3779b97f4a7c15, 32)} : of.once();
 }
 
 }  // namespace
@@ -30,7 +32,7 @@ void room::follow(std::span<const log::placed> entries, std::int64_t now_ms) {
             throw std::logic_error("entry " + std::to_string(state_.last() + 1) + " of the log has not come");
         flight landed = land(next.what);
         if (next.at.number > state_.last()) {
-            if (landed.turn == 0) find_caster(landed);
+            if (!landed.is_own) find_caster(landed);
             apply(landed, next, now_ms);
         } else {
             const auto known = state_.answered(next.what->once());
@@ -44,9 +46,8 @@ void room::follow(std::span<const log::placed> entries, std::int64_t now_ms) {
 void room::not_saved(std::int64_t now_ms) {
     log_.answered();
     log_.failed(now_ms);
-    std::map<std::uint64_t, std::shared_ptr<const keyed_event>> in_turn;
-    for (const auto& [key, one] : flights_) in_turn.emplace(one.turn, one.what);
-    for (const auto& [turn, what] : in_turn) {
+    while (!flights_.empty()) {
+        const auto what = flights_.front().what;
         if (const auto* came = std::get_if<participant_joined>(&what->what())) unjoined_.insert(came->participant);
         answer_all(land(what), refusal{reason::not_saving, "", {}});
     }
@@ -86,16 +87,16 @@ room::flight& room::propose(std::shared_ptr<const keyed_event> what, std::option
     }
     if (std::holds_alternative<ballot_opened>(what->what())) ++acts_in_flight_;  // what comes next wants the result
     if (const auto* came = std::get_if<participant_joined>(&what->what())) joining_.insert(came->participant);
-    flight& waiting = flights_.emplace(flight_key(*what), flight{what, by, ++turns_}).first->second;
+    flight& waiting = flights_.add(flight_key(*what), {what, by, true});
     out_.append({state_.code(), at, std::move(what)});
     return waiting;
 }
 
 // Who waits for this event, and does so no longer. Nobody, where it is another node's.
 room::flight room::land(const std::shared_ptr<const keyed_event>& what) {
-    auto found = flights_.extract(flight_key(*what));
-    if (found.empty()) return {what};
-    const event& own = found.mapped().what->what();
+    auto found = flights_.take(flight_key(*what));
+    if (!found) return {what};
+    const event& own = found->what->what();
     if (const auto* one = std::get_if<ballot_opened>(&own)) {
         --acts_in_flight_;
         if (const auto round = openings_.find({one->item, one->round}); round != openings_.end())
@@ -106,7 +107,7 @@ room::flight room::land(const std::shared_ptr<const keyed_event>& what) {
         --acts_in_flight_;
         if (done->what == deed::lock) locking_ = false;
     }
-    return std::move(found.mapped());
+    return *std::move(found);
 }
 
 bool room::is_joining(const core::pseudonym& participant) const {
@@ -121,9 +122,9 @@ bool room::answer_if_known(member_id who, const std::shared_ptr<const keyed_even
             answer(who, asked->what(), log::place{known->entry, known->leaf});
         return true;
     }
-    const auto flying = flights_.find(asked->once());
-    if (flying == flights_.end()) return false;
-    std::vector<waiter>& all = flying->second.repeated;
+    flight* const flying = flights_.find(asked->once());
+    if (flying == nullptr) return false;
+    std::vector<waiter>& all = flying->repeated;
     if (log_.is_paused())
         refuse(who, asked->what(), {reason::not_saving, "", {}});
     else if (members_.at(who).waiting > waiting_max)

@@ -17,6 +17,7 @@ import { deskAt, guest, Node, startNodes, stopNodes } from './nodes.mjs';
 const agenda = readFileSync(new URL('../load/agendas/small_tally.json', import.meta.url), 'utf8');
 const words = ['--messages-per-10s', '1000000'];
 const seconds = 2;
+process.setMaxListeners(0); // one for each scratch folder
 const cells = [
   [0, 1],
   [1, 1],
@@ -48,7 +49,7 @@ async function tallyLater(t, here, there) {
     (text) => seen.has(JSON.parse(text).entry) || seen.set(JSON.parse(text).entry, performance.now()),
   );
   for (let i = 0; i < 11; i++) {
-    await pause(Math.random() * 50);
+    await pause(100 + Math.random() * 50); // a desk gets ten tallies a second
     const { entry } = await phone.cast('vote', { points: { a: 1 } }),
       told = performance.now();
     await desk.hears('tally', (one) => one.entry === entry);

@@ -91,7 +91,8 @@ std::variant<std::shared_ptr<const counting_rule>, rule_problem> make_rule(const
 std::span<const std::string_view> counting_methods() { return names; }
 
 const method_traits* traits_of(std::string_view name) {
-    const method* found = find_method(name);
+    thread_local const method* found = nullptr;  // a ballot asks several times on its way, and the next for the same
+    if (found == nullptr || found->traits.name != name) found = find_method(name);
     return found == nullptr ? nullptr : &found->traits;
 }
 
