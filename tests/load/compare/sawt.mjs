@@ -38,6 +38,7 @@ export async function sawt(folder, { bytes, serve = {} }) {
     ...understood(serve),
   ]);
   const { line } = await ready(server);
+  await fetch(`http://${JSON.parse(line).listen}/api/number`); // answered once its key pair is made, which no phone should be charged with
   writeFileSync(file, line);
   return { ...server, ready: file };
 }
