@@ -158,6 +158,11 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     // The state is told to everyone before the one who caused it gets the receipt, so a page never has the receipt of a
     // change it has not seen.
     if (did.done || did.opened) tell_change(did, now_ms);
+    // The round that has changed may be neither the current one, nor the one that stands, nor on the stage.
+    if (const auto* last = std::get_if<ballot_opened>(&place.what->what()); last != nullptr && did.opened)
+        moved_.emplace(last->item, last->round);
+    if ((did.done == deed::annul || did.done == deed::restore || did.done == deed::exclude) && done->round)
+        moved_.emplace(done->item, *done->round);
     if (did.done == deed::lock || did.done == deed::unlock) turn_lock(now_ms);
     if (did.is_new) arrivals_.join(place.at.number, now_ms);
     if (!did.counted_item.empty()) {
