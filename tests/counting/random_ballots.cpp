@@ -1,5 +1,7 @@
 #include "tests/counting/random_ballots.hpp"
 
+#include <sawt/counting.hpp>
+
 #include <algorithm>
 #include <numeric>
 
