@@ -28,8 +28,9 @@ const relays =
 
 const votes =
   (threads) =>
-  async (folder, { bytes, serve = {} }) => {
+  async (folder, { bytes, build, serve = {} }) => {
     const server = await sawt(folder, {
+      build,
       bytes,
       serve: { ...(threads && { '--threads': threads }), '--phone-tallies': 10, ...serve },
     });

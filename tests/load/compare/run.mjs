@@ -3,7 +3,7 @@
 // ./dev bench installs and builds all that this needs. A whole run writes tests/load/RESULTS.md; any other only prints what it found.
 // All that sawt-load told of each measurement is in build/bench.json.
 
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 
@@ -105,5 +105,9 @@ const text = page({
   command: `./dev bench ${process.argv.slice(2).join(' ')}`.trim(),
 });
 console.log(`\n${text}`);
-if (asked.whole && asked.share === 1) writeFileSync(top('tests/load/RESULTS.md'), text);
+if (asked.whole && asked.share === 1) {
+  const results = top('tests/load/RESULTS.md'),
+    of_other_runs = /\n# [^]*/.exec(readFileSync(results, 'utf8'))?.[0] ?? '';
+  writeFileSync(results, text + of_other_runs);
+}
 process.exit(failed > 0 ? 1 : 0);

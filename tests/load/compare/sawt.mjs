@@ -23,12 +23,12 @@ const agendas = { 300: 'small_tally', 1500: 'large_tally' };
 
 /**
  * @param {string} folder empty, for its data
- * @param {{bytes: 300|1500, serve?: Record<string, string|number>}} wanted `bytes`: about the length of a tally; `serve`: what else it is told, such as {"--threads": 2}
+ * @param {{bytes: 300|1500, build?: string, serve?: Record<string, string|number>}} wanted `bytes`: about the length of a tally; `serve`: what else it is told, such as {"--threads": 2}
  */
-export async function sawt(folder, { bytes, serve = {} }) {
+export async function sawt(folder, { bytes, build = program, serve = {} }) {
   const file = join(folder, 'ready.json'),
     agenda = fileURLToPath(new URL(`../agendas/${agendas[bytes]}.json`, import.meta.url));
-  const server = start(program, [
+  const server = start(build, [
     'serve',
     agenda,
     '--listen',
