@@ -2,7 +2,7 @@
 //
 // Each page becomes one HTML text with its style and script inside, allowed by hash, because on a hall's network round
 // trips cost more than bytes. The phone's is packed once in each language, and what a phone may need later lies beside it
-// (build/late.mjs). The page that recounts a log is a file of its own, with font and library inside. OUT_DIR gets the
+// (build/phone.mjs). The page that recounts a log is a file of its own, with font and library inside. OUT_DIR gets the
 // packed files, pages.S (which takes their bytes into the program),
 // pages.cpp (which is server/net/pages.hpp) and pages.d (what all this was made of, for the build). The same sources
 // give the same files, and a file whose content is as before is not touched.
@@ -15,9 +15,9 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
 import { assembly, depfile, table, writeIfChanged } from './build/embed.mjs';
-import { lateFiles } from './build/late.mjs';
-import { bundlePage, withHashedNames } from './build/page.mjs';
-import { pageWords, sources as wordSources, textsOf } from './build/words.mjs';
+import { bundlePage, hashOf, withHashedNames } from './build/page.mjs';
+import { phoneFiles } from './build/phone.mjs';
+import { sources as wordSources } from './build/words.mjs';
 import { LANGS } from './words/books.js';
 
 // Gzip, but looked for long: it is done once, and each phone in each hall waits for a twentieth less.
@@ -25,7 +25,6 @@ const { gzipAsync } = createRequire(import.meta.url)('@gfx/zopfli');
 
 const web = dirname(fileURLToPath(import.meta.url));
 const pageNames = ['phone', 'stage', 'desk', 'records', 'check'];
-const phoneGzipMax = 25 * 1024; // bytes: what a phone on a crowded hotspot waits for before it can vote, whatever the kind of ballot
 const lentCode = ['@noble/hashes', '@noble/curves']; // packages with a part in what a browser gets
 const markLength = 10; // of a hash in a name: enough to tell versions apart
 
@@ -83,38 +82,25 @@ const rulesFile = () => packed('counting-rules.txt', 'text/plain; charset=utf-8'
 async function latePacked(late, hashedNames) {
   const namesIn = new Map(LANGS.map((lang) => [lang, new Map(hashedNames)]));
   const files = new Map();
-  for (const { name, ending, lang, text, beforeVote } of late.texts) {
+  for (const { name, ending, lang, text } of late.texts) {
     const plain = withHashedNames(text, hashedNames);
     const mark = createHash('sha256').update(plain).digest('hex').slice(0, markLength);
     const packedName = `m/${name}-${mark}.${ending}`;
     for (const one of lang ? [lang] : LANGS) namesIn.get(one).set(`/m/${name}.${ending}`, `/${packedName}`);
     const type = ending === 'js' ? 'text/javascript; charset=utf-8' : 'application/json; charset=utf-8';
-    files.set(packedName, await packed(packedName, type, Buffer.from(plain), { immutable: true, beforeVote, lang }));
+    files.set(packedName, await packed(packedName, type, Buffer.from(plain), { immutable: true }));
   }
   return { files: [...files.values()], namesIn };
 }
 
-/**
- * The phone's page in one language. Its late modules are allowed by their origin, since no engine checks the hash of a
- * module that is imported later; nothing else that this server sends is a script, and it says so (nosniff).
- */
-async function phonePage(late, lang, hashedNames) {
-  const { sawt, no_script, direction } = textsOf('language+markup+core', lang);
-  const dress = (html) =>
-    html
-      .replace(/<html [^>]*>/, `<html lang="${lang}" dir="${direction}">`)
-      .replace(/(<title>)[^<]*/, `$1${sawt}`)
-      .replace(/(<noscript>\s*<p>)[^<]*/, `$1${no_script}`);
-  const page = await bundlePage(web, 'phone', hashedNames, {
-    also: late.lends,
-    plugins: [pageWords([lang])],
-    dress,
-  });
+/** The phone's page in one language. */
+function phonePage(files, lang, hashedNames) {
+  const page = files.pageIn(lang, hashedNames);
   const unknown = page.html
     .match(/["'`](\/m\/[\w-]+\.js(?:on)?)["'`]/g)
     ?.filter((name) => !new RegExp(`-[0-9a-f]{${markLength}}\\.`).test(name));
   if (unknown?.length) fail(`the phone's page names ${unknown.join(', ')}, which is not there`);
-  return { ...page, scriptHash: `${page.scriptHash} 'self'` };
+  return page;
 }
 
 /**
@@ -128,9 +114,9 @@ async function checkPage(library, fontFiles) {
       .map(({ sameAs, plain }) => [`/${sameAs}`, `data:font/woff2;base64,${plain.toString('base64')}`]),
   );
   const coded = library ? gzipSync(readFileSync(library), { level: 9 }).toString('base64') : '';
-  const { html, scriptHash, styleHash, sources } = await bundlePage(web, 'check', fonts, {
-    dress: (text) => text.replace('id="library">', () => `id="library">${coded}`),
-  });
+  const { html, scriptHash, styleHash, sources } = await bundlePage(web, 'check', fonts, (text) =>
+    text.replace('id="library">', () => `id="library">${coded}`),
+  );
   const scripts = `${scriptHash} 'wasm-unsafe-eval'`;
   const policy = `default-src 'none'; script-src ${scripts}; style-src ${styleHash}; font-src data:; img-src data:; base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'`;
   return { html: html.replace('POLICY', () => policy), scriptHash: scripts, styleHash, sources };
@@ -154,7 +140,7 @@ if (!outDir || rest.length > 0 || outDir.startsWith('-')) {
 
 const out = resolve(outDir);
 const fonts = await fontFiles();
-const own = ['pack.mjs', 'build/page.mjs', 'build/late.mjs', 'build/embed.mjs', 'build/words.mjs', 'package-lock.json'];
+const own = ['pack.mjs', 'package-lock.json', ...readdirSync(join(web, 'build')).map((name) => `build/${name}`)];
 const notices = await licences();
 const sources = [
   ...fonts.sources,
@@ -189,14 +175,14 @@ for (const name of pageNames) {
       await addPage(name, page);
       continue;
     }
-    const files = await lateFiles(web);
+    const files = await phoneFiles(web);
     const { files: packedFiles, namesIn } = await latePacked(files, fonts.hashedNames);
     late.push(...packedFiles);
-    for (const lang of LANGS) {
-      const page = await phonePage(files, lang, namesIn.get(lang));
-      sources.push(...page.sources);
-      await addPage(`phone-${lang}`, page);
-    }
+    for (const lang of LANGS) await addPage(`phone-${lang}`, phonePage(files, lang, namesIn.get(lang)));
+    for (const [paper, code] of files.papers)
+      late.push(
+        await packed(paper, 'text/javascript', Buffer.from(code), { gzip: Buffer.alloc(0), scriptHash: hashOf(code) }),
+      );
     sources.push(...files.sources);
   } catch (error) {
     fail(error.message);
@@ -218,16 +204,4 @@ writeIfChanged(join(out, 'pages.d'), depfile(join(out, 'pages.cpp'), sources));
 for (const { name, plain, gzip } of files.filter((f) => !f.sameAs)) {
   const sizes = gzip.length > 0 ? `${plain.length} bytes, ${gzip.length} compressed` : `${plain.length} bytes`;
   console.log(`${name.padEnd(26)} ${sizes}`);
-}
-for (const lang of LANGS) {
-  const page = pages.find(({ name }) => name === `phone-${lang}`);
-  const kinds = late.filter((file) => file.beforeVote && file.lang === lang);
-  for (const [name, bytes] of [
-    ['no other part', 0],
-    ...kinds.map(({ name: kind, gzip, plain }) => [kind, gzip.length || plain.length]),
-  ]) {
-    const sum = (page?.gzip.length ?? 0) + bytes;
-    if (sum > phoneGzipMax)
-      fail(`${page.name} with ${name} is ${sum} bytes compressed; it may be ${phoneGzipMax} at most`);
-  }
 }

@@ -170,12 +170,12 @@ std::string newest_ballot(
     return one + "}";
 }
 
-std::string common_welcome(const workshop& of, role who, const result_finder& results) {
+std::string common_welcome(const workshop& of, role who, const result_finder& results, std::optional<language> in) {
     std::string tallies = "[";
     for (const auto& [it, round] : tallies_for(of, who))
         tallies.append(tallies.size() == 1 ? "" : ",").append(tally_view(of, *it, *round, who, results));
     std::string common = "{";
-    add_json(common, "workshop", workshop_view(of, who).dump());
+    add_json(common, "workshop", in_language(workshop_view(of, who), in).dump());
     add_json(common, "tallies", tallies + "]");
     if (who != role::voter && of.stage().view == stage_view::plan)
         add_json(common, "plan", to_json(plan_of(of), false).dump());
@@ -193,6 +193,8 @@ std::string welcome_frame(
     if (who.as == role::voter) {
         add_json(text, "you", you_view(of, who));
         add_json(text, "mine", mine_view(of, who));
+        if (!who.also.empty()) add_json(text, "also", "[" + who.also + "]");
+        if (!who.tag.empty()) add_id(text, "tag", who.tag);
     }
     add_json(text, "room", room_view(of, here, who.as));
     if (!who.join.empty()) add_json(text, "join", who.join);
@@ -205,6 +207,10 @@ std::string change_frame(const workshop& of, const applied& did, role who, std::
     for (const std::string& id : did.items)
         if (const item_state* it = of.find(id); it != nullptr && sees_item(who, *it))
             items.push_back(item_view(of, *it, who));
+    // Options are most of an item, and phones have had them since it was opened.
+    const bool ends = did.opened || did.done == deed::close || did.done == deed::reveal || did.done == deed::hide;
+    if (who == role::voter && ends && !items.empty() && items[0].value("status", "") == "closed")
+        items[0].erase("options");
     json change{{"type", "change"}, {"entry", of.last()}, {"now", now_ms},
         {"do", did.done ? to_text(*did.done) : "opened"}, {"items", std::move(items)}, {"order", order_view(of, who)},
         {"stage", stage_view_of(of, who)}};
@@ -226,6 +232,12 @@ std::string plan_frame(const workshop& of) {
 }
 
 std::string room_frame(const workshop& of, const presence& here, role who) { return room_view(of, here, who); }
+
+std::string beat_frame(std::string_view room, std::int64_t now_ms) {
+    std::string text(room.empty() ? R"({"type":"beat")" : room.substr(0, room.size() - 1));
+    add_number(text, "now", now_ms);
+    return text + "}";
+}
 
 std::string arrivals_frame(std::string_view item, round_number round, const std::vector<arrival>& moments) {
     std::string all = "[";

@@ -57,6 +57,8 @@ struct guest {
     bool is_outside = false;                                   // the door was locked before they joined
     bool on_tablet = false;                                    // that goes round
     std::map<std::string, std::string, std::less<>> voter_of;  // item -> the voter's pseudonym there
+    std::string also;  // views of the items that were asked for, with commas between them
+    std::string tag;   // for who comes without a socket: of the results in it
     std::string_view join;
     std::string_view pages;
 };
@@ -68,7 +70,7 @@ std::string newest_ballot(
 
 // What all of a role are welcomed with alike: the workshop and its tallies, as one object. It is the larger part by
 // far, and stays as it is while nothing moves.
-std::string common_welcome(const workshop& of, role who, const result_finder& results);
+std::string common_welcome(const workshop& of, role who, const result_finder& results, std::optional<language> in = {});
 std::string welcome_frame(
     const workshop& of, const guest& who, const presence& here, std::int64_t now_ms, std::string_view common);
 std::string change_frame(
@@ -77,6 +79,9 @@ std::string tally_frame(
     const workshop& of, const item_state& it, const vote_round& round, role who, const result_finder& results);
 std::string plan_frame(const workshop& of);
 std::string room_frame(const workshop& of, const presence& here, role who);
+
+// `room` with the time that it is told at; where `room` is empty, the time alone. Either is a sign of life.
+std::string beat_frame(std::string_view room, std::int64_t now_ms);
 
 // How many joined at this moment or later, and how many ballots of a round are theirs.
 struct arrival {

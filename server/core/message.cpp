@@ -61,6 +61,14 @@ std::vector<std::string> texts_of(const json& from, const char* name) {
     return list.get<std::vector<std::string>>();
 }
 
+std::vector<std::string> items_of(const json& from, const char* name) {
+    constexpr std::size_t most = 200;
+    auto ids = texts_of(from, name);
+    if (ids.size() > most || !std::ranges::all_of(ids, is_id))
+        throw wrong{std::string(name) + " must be the ids of at most " + std::to_string(most) + " items"};
+    return ids;
+}
+
 std::string canonical_of(const json& from, const char* name) {
     const auto found = from.find(name);
     if (found == from.end() || !found->is_object()) throw wrong{std::string(name) + " must be an object"};
@@ -111,6 +119,8 @@ hello read_hello(const json& from) {
     h.name = maybe_name(from);
     if (from.contains("table") && !from["table"].is_null()) h.table = id_of(from, "table");
     if (const auto lang = maybe_text(from, "lang")) h.lang = wanted_language(*lang);
+    if (from.contains("also")) h.wants.also = items_of(from, "also");
+    if (from.contains("since")) h.wants.since = whole_of(from, "since");
     if (from.contains("screen")) h.screen = read_screen(from["screen"]);
     return h;
 }
@@ -181,6 +191,7 @@ message read_of_type(const std::string& type, const json& from) {
     if (type == "act") return read_act(from);
     if (type == "address") return address_choice{text_of(from, "host")};
     if (type == "arrivals") return arrivals_request{id_of(from, "item"), whole_of(from, "round")};
+    if (type == "rest") return rest{};
     if (type == "ping") {
         const auto t = from.find("t");
         return ping{t != from.end() && t->is_number() ? t->dump() : "0"};
@@ -258,6 +269,22 @@ std::variant<posted_cast, bad_message> read_posted_cast(std::string_view text) {
         return posted_cast{read_cast(*from), maybe_text(*from, "group"), maybe_name(*from)};
     } catch (const wrong& why) {
         return bad_message{id_if_any(*from), why.problem, false};
+    }
+}
+
+std::variant<posted_hello, bad_message> read_posted_hello(std::string_view text) {
+    const auto from = parse_json(text);
+    if (!from || !from->is_object()) return bad_message{{}, "not a JSON object", true};
+    try {
+        posted_hello said{read_hello(*from)};
+        if (said.what.as != role::voter) throw wrong{"role must be voter: the other pages need a WebSocket"};
+        if (from->contains("tag")) {
+            said.tag = id_of(*from, "tag");
+            said.entry = whole_of(*from, "entry");
+        }
+        return said;
+    } catch (const wrong& why) {
+        return bad_message{{}, why.problem, false};
     }
 }
 

@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 namespace sawt::core {
 
@@ -24,6 +25,12 @@ struct screen_size {
     std::uint32_t height = 0;
 };
 
+// What a voter wants to be told of beside what is open or on the wall.
+struct wishes {
+    std::vector<std::string> also;      // items
+    std::optional<entry_number> since;  // and those in which a ballot of this voter is newer than this entry
+};
+
 struct hello {
     role as = role::voter;
     std::string token;  // of a voter; "" asks for a new one
@@ -36,6 +43,7 @@ struct hello {
     std::optional<std::string> name;   // of a voter, without spaces around it
     std::optional<std::string> table;  // where a voter sits
     std::optional<language> lang;
+    wishes wants;
     std::optional<screen_size> screen;  // of a stage that the room sees; the desk's picture of it gives none
     bool late = false;                  // came when only the places were left that are kept for who is known
     bool last = false;                  // and of those only the ones for keys
@@ -67,6 +75,9 @@ struct ping {
     std::string t;  // JSON text of the member, sent back as it came
 };
 
+// Nobody sees the page: it is told nothing of the room until its next hello.
+struct rest {};
+
 // A message that cannot be taken: `id` when it had one, so that it can be answered.
 struct bad_message {
     std::string id;
@@ -74,7 +85,7 @@ struct bad_message {
     bool fatal = false;  // not a JSON object with a type: the socket is closed
 };
 
-using message = std::variant<hello, cast, act_request, address_choice, arrivals_request, ping, bad_message>;
+using message = std::variant<hello, cast, act_request, address_choice, arrivals_request, ping, rest, bad_message>;
 
 message read_message(std::string_view text);
 
@@ -86,5 +97,14 @@ struct posted_cast {
 };
 
 std::variant<posted_cast, bad_message> read_posted_cast(std::string_view text);
+
+// The body of POST …/hello: a voter's hello, and the `entry` and `tag` of the welcome that this phone has already.
+struct posted_hello {
+    hello what;
+    entry_number entry = 0;
+    std::string tag{};  // "" for none: it is answered at once
+};
+
+std::variant<posted_hello, bad_message> read_posted_hello(std::string_view text);
 
 }  // namespace sawt::core

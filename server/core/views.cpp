@@ -106,7 +106,39 @@ void add_letterhead(json& view, const letterhead& paper) {
     if (!paper.logo.empty()) told["logo"] = paper.logo.address();
 }
 
+void keep_one(json& text, language in) {
+    if (!text.is_object()) return;
+    auto found = text.find(facts_of(in).code);
+    for (const language_facts& other : languages())
+        if (found == text.end()) found = text.find(other.code);
+    if (found != text.end()) text = json::object({{found.key(), *found}});
+}
+
+// By the names of members, since elsewhere "ar" may be the id of an option.
+void keep_one_in_all(json& view, language in) {
+    if (view.is_array()) {
+        for (json& one : view) keep_one_in_all(one, in);
+        return;
+    }
+    for (const char* text : {"title", "note", "text", "detail", "name"})
+        if (view.contains(text)) keep_one(view[text], in);
+    for (const char* list : {"groups", "items", "options", "lines"})
+        if (view.contains(list))
+            for (json& one : view[list]) keep_one_in_all(one, in);
+}
+
 }  // namespace
+
+json in_language(json view, std::optional<language> in) {
+    if (in) keep_one_in_all(view, *in);
+    return view;
+}
+
+bool is_in_welcome(const workshop& of, role who, const item_state& it) {
+    if (!sees_item(who, it)) return false;
+    return who != role::voter || of.stage().item == it.plan.id ||
+        (!it.rounds.empty() && it.now().status == item_status::open);
+}
 
 std::string with_members(const json& object, std::initializer_list<std::pair<const char*, std::string_view>> more) {
     std::string text = object.dump();
@@ -224,7 +256,7 @@ json head_view(const workshop& of, role who) {
 json workshop_view(const workshop& of, role who) {
     json items = json::array();
     for (const auto& it : of.items())
-        if (sees_item(who, *it)) items.push_back(item_view(of, *it, who));
+        if (is_in_welcome(of, who, *it)) items.push_back(item_view(of, *it, who));
     json view = head_view(of, who);
     view["items"] = std::move(items);
     view["stage"] = stage_view_of(of, who);
@@ -252,7 +284,7 @@ std::string tally_view(
 std::vector<std::pair<const item_state*, const vote_round*>> tallies_for(const workshop& of, role who) {
     std::vector<std::pair<const item_state*, const vote_round*>> all;
     for (const auto& it : of.items()) {
-        if (!sees_item(who, *it)) continue;
+        if (!is_in_welcome(of, who, *it)) continue;
         for (const vote_round& round : it->rounds) {
             const bool on_stage = of.stage().item == it->plan.id && of.stage().round == round.number;
             // Beside the current round the one before it: that comparison is why people vote again. And the one that

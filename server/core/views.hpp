@@ -21,12 +21,18 @@ bool sees_all(role who);
 bool sees_item(role who, const item_state& it);
 bool sees_results(role who, const item_state& it, const vote_round& round);
 
+// Whether a newcomer is told of it unasked: a voter only of what is open or on the wall, however long the day was.
+bool is_in_welcome(const workshop& of, role who, const item_state& it);
+
 // The workshop itself, without items and stage.
 nlohmann::json head_view(const workshop& of, role who);
 
 nlohmann::json workshop_view(const workshop& of, role who);
 nlohmann::json item_view(const workshop& of, const item_state& it, role who);
 nlohmann::json stage_view_of(const workshop& of, role who);
+
+// The view of a workshop or of an item with each text in this language alone, or in the first one that it has.
+nlohmann::json in_language(nlohmann::json view, std::optional<language> in);
 
 // An object's text with more members, each of them JSON text already; those that are empty are left out.
 std::string with_members(

@@ -2,6 +2,7 @@
 
 #include "server/core/frames.hpp"
 #include "server/core/views.hpp"
+#include "server/hall/api_requests.hpp"
 #include "server/hall/downloads.hpp"
 #include "server/hall/session.hpp"
 #include "server/net/static_site.hpp"
@@ -25,16 +26,6 @@ constexpr std::string_view number_path = "/api/number";
 constexpr std::string_view socket_path = "/ws/";
 constexpr std::string_view plan_path = "/plan/";
 
-language language_of(const net::request& asked) { return wanted_language(asked.accept_language); }
-
-net::response error(unsigned status, std::string_view reason, const net::request& asked, std::string_view detail = {}) {
-    net::response r;
-    r.status = status;
-    r.body = core::error_body(reason, language_of(asked), detail);
-    if (status == 401) r.headers.emplace_back("WWW-Authenticate", "Bearer");
-    return r;
-}
-
 json keys_json(const core::workshop_keys& keys) {
     return {{"facilitator", keys.facilitator}, {"stage", keys.stage}, {"organiser", keys.organiser}};
 }
@@ -44,17 +35,6 @@ net::response plain(std::string text) {
     r.type = "text/plain; charset=utf-8";
     r.body = std::move(text);
     return r;
-}
-
-// A member of a query as it stands there: those that are asked for here need no escapes.
-std::optional<std::string_view> text_in(std::string_view query, std::string_view name) {
-    while (!query.empty()) {
-        const auto end = std::min(query.find('&'), query.size());
-        const auto one = query.substr(0, end);
-        query.remove_prefix(std::min(end + 1, query.size()));
-        if (one.substr(0, one.find('=')) == name) return one.substr(std::min(name.size() + 1, one.size()));
-    }
-    return std::nullopt;
 }
 
 // The number of an entry or a round in a query; 0, which none has, where it is none.
@@ -83,14 +63,6 @@ std::string_view download_language(const net::request& asked, download_format wh
     if (!named && what == download_format::csv) return {};
     return facts_of(named.value_or(language_of(asked))).code;
 }
-
-bool lacks_long_code(const net::request& asked, const room_host& host) {
-    const auto who = host.identities();
-    const std::string& wanted = who->keys().long_code;
-    return !wanted.empty() && !core::same_key(text_in(asked.query, "long").value_or(""), wanted);
-}
-
-bool reads(const net::request& asked) { return asked.method == "GET" || asked.method == "HEAD"; }
 
 }  // namespace
 
@@ -128,6 +100,7 @@ net::response api::with_keys(const net::request& asked, std::string body, unsign
 }
 
 void api::serve(net::request asked, std::function<void(net::response)> done) {
+    if (serve_first_page(asked, done)) return;
     net::response page;
     if (net::serve_page(asked, page)) return done(std::move(page));
     if (asked.path == number_path && reads(asked)) {
@@ -205,6 +178,8 @@ void api::serve_workshop(
         return done(error(403, "wrong-long-code", asked));
     if (what == "cast")
         return asked.method == "POST" ? cast(asked, *host, done) : done(error(405, "wrong-method", asked));
+    if (what == "hello")
+        return asked.method == "POST" ? hello(asked, *host, done) : done(error(405, "wrong-method", asked));
     if (what == "keys")
         return asked.method == "POST" ? change_keys(asked, *host, done) : done(error(405, "wrong-method", asked));
     if (what != "results" && what != "checkpoint" && what != "proof" && what != "consistency" && kind == nullptr)
@@ -238,33 +213,6 @@ void api::change_keys(const net::request& asked, room_host& host, const answer& 
     });
 }
 
-// The token, or as phones send it where there is no https.
-std::string api::voter_in(const net::request& asked, const room_host& host) {
-    const auto who = host.identities();
-    secret_token shown{{}, asked.bearer, {}};
-    if (asked.bearer.size() > 100) {
-        auto told = letters_.open(asked.bearer, asked.body);
-        if (!told || !numbers_.is_good(told->number, now_ms()) || !numbers_.use(told->number, now_ms())) return {};
-        shown = *std::move(told);
-    }
-    std::string token = who->token_of(shown.token, core::same_key(shown.tablet_key, core::tablet_key(who->keys())));
-    return who->is_token(token) ? token : std::string{};
-}
-
-void api::cast(const net::request& asked, room_host& host, const answer& done) {
-    std::string token = voter_in(asked, host);
-    if (token.empty()) return done(error(401, "wrong-token", asked));
-    auto says = core::read_posted_cast(asked.body);
-    if (const auto* wrong = std::get_if<core::bad_message>(&says))
-        return done(error(400, "bad-message", asked, wrong->problem));
-    host.visit(
-        std::move(token), std::get<core::posted_cast>(std::move(says)), language_of(asked), [done](std::string text) {
-            net::response r;
-            r.body = std::move(text);
-            done(std::move(r));
-        });
-}
-
 // The strategy for everybody, without a key: it was on the wall.
 void api::plan(const net::request& asked, const answer& done) {
     const std::string code = asked.path.substr(plan_path.size());
@@ -275,8 +223,7 @@ void api::plan(const net::request& asked, const answer& done) {
     if (host == nullptr || host->has_stopped()) return done(error(503, "workshop-stopped", asked));
     if (!reads(asked)) return done(error(405, "wrong-method", asked));
     if (lacks_long_code(asked, *host)) return done(error(403, "wrong-long-code", asked));
-    const auto named = find_language(text_in(asked.query, "lang").value_or(""));
-    host->plan_page(named.value_or(language_of(asked)), [asked, done](std::optional<exporting::report> page) {
+    host->plan_page(page_language(asked), [asked, done](std::optional<exporting::report> page) {
         if (!page) return done(error(404, "not-shown", asked));
         net::response r;
         r.type = "text/html; charset=utf-8";

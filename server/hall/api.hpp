@@ -48,9 +48,10 @@ private:
     void serve_workshop(
         const net::request& asked, const std::string& code, const std::string& what, const answer& done);
     void found(const net::request& asked, const answer& done);
-    // The voter who asks; "" where it is none.
-    std::string voter_in(const net::request& asked, const room_host& host);
 
+    bool serve_first_page(const net::request& asked, const answer& done);
+    std::optional<secret_token> voter_in(const net::request& asked);
+    void hello(const net::request& asked, room_host& host, const answer& done);
     void change_keys(const net::request& asked, room_host& host, const answer& done);
     void cast(const net::request& asked, room_host& host, const answer& done);
     void plan(const net::request& asked, const answer& done);

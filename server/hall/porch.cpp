@@ -83,11 +83,11 @@ void porch::serve(net::request asked, std::function<void(net::response)> answer)
     after_a_look(rooms_->writer(), *cores_[turn_++ % cores_.size()],
         [this, is_plan, asked = std::move(asked), answer = std::move(answer)](bool is_fresh) mutable {
             const auto host = rooms_->find(digits_in(asked.path));
-            const bool is_cast = host != nullptr && asked.path.ends_with("/cast");
-            if (is_cast) host->has_looked(is_fresh);  // its room says whether it takes ballots
+            const bool is_voter = host != nullptr && (asked.path.ends_with("/cast") || asked.path.ends_with("/hello"));
+            if (is_voter) host->has_looked(is_fresh);  // its room says whether it takes ballots
             const bool looks_on =
                 host != nullptr && asked.bearer.empty() && (is_plan || asked.path.ends_with("/results"));
-            if (!is_fresh && !is_cast && !looks_on) return answer(later(asked));
+            if (!is_fresh && !is_voter && !looks_on) return answer(later(asked));
             inside_->serve(std::move(asked), std::move(answer));
         });
 }

@@ -162,6 +162,20 @@ void room_host::visit(
     });
 }
 
+void room_host::poll(core::posted_hello says, std::function<void(std::string)> done) {
+    at_home([says = std::move(says), done = std::move(done)](room_host& self) mutable {
+        const room::member_id visitor{no_core, ++self.visits_};
+        self.visitors_.emplace(visitor.number, std::move(done));
+        if (self.stopping_) return self.dismiss(visitor, "stopping", says.what.lang.value_or(language{}));
+        self.watch_log();
+        self.room_.poll(visitor, std::move(says), now_ms());
+    });
+}
+
+void room_host::first_page(language in, std::function<void(const net::page&)> done) {
+    at_home([in, done = std::move(done)](room_host& self) { done(self.pages_.page(self.room_, in)); });
+}
+
 void room_host::results(bool with_key, std::function<void(const told_results&)> done) {
     at_home([with_key, done = std::move(done)](room_host& self) {
         if (with_key) return self.tell_results(done, 2);
@@ -250,9 +264,9 @@ void room_host::note_label() {
     label_ = {plan().title, plan().sample};
 }
 
-void room_host::welcome(room::member_id to, core::role as, room::frame text) {
+void room_host::welcome(room::member_id to, core::role as, std::string text) {
     sayings_[to.core].push_back(
-        {.what = saying::kind::welcome, .to = as, .number = to.number, .text = *text, .shared = nullptr});
+        {.what = saying::kind::welcome, .to = as, .number = to.number, .text = std::move(text), .shared = nullptr});
 }
 
 void room_host::reply(room::member_id to, std::string text) {
@@ -297,6 +311,7 @@ std::int64_t room_host::stopwatch_us() {
 }
 
 void room_host::dismiss(room::member_id who, std::string_view reason, core::language in) {
+    if (who.core == no_core) return reply(who, bye_for(reason, in));
     sayings_[who.core].push_back({.what = saying::kind::dismiss,
         .in = in,
         .number = who.number,
@@ -341,6 +356,7 @@ void room_host::tick() {
 void room_host::stop() {
     at_home([](room_host& self) {
         self.stopping_ = true;
+        self.room_.end_polls();
         self.timer_.cancel();
         if (self.shared_ != nullptr) self.shared_->tell_present(self.code_, "");
         if (!self.writing_) return self.say_goodbye();

@@ -8,6 +8,7 @@
 #include "server/hall/at_work.hpp"
 #include "server/hall/audience.hpp"
 #include "server/hall/figures.hpp"
+#include "server/hall/first_pages.hpp"
 #include "server/hall/plan_pages.hpp"
 #include "server/log/log_writer.hpp"
 #include "server/room/room.hpp"
@@ -84,6 +85,12 @@ public:
     // A cast by HTTP; `done` gets the one answer, on the home core.
     void visit(std::string token, core::posted_cast says, core::language in, std::function<void(std::string)> done);
 
+    // A hello by HTTP; `done` gets a welcome, `room` or a bye, on the home core.
+    void poll(core::posted_hello says, std::function<void(std::string)> done);
+
+    // The phone's page with what is open now; `done` is called on the home core.
+    void first_page(language in, std::function<void(const net::page&)> done);
+
     // The results as they are then; `done` is called on the home core. All who have no key get the same text, which is
     // made anew after an act, and else twice a second at most.
     struct told_results {
@@ -119,7 +126,7 @@ public:
 private:
     void append(log::proposal what) override;
     void keep_key(const core::round_id& of, const std::optional<core::sealing_key>& key) override;
-    void welcome(room::member_id to, core::role as, room::frame text) override;
+    void welcome(room::member_id to, core::role as, std::string text) override;
     void reply(room::member_id to, std::string text) override;
     room::random_bytes random() override;
     void broadcast(core::role to, const std::string& subject, room::frame text) override;
@@ -178,6 +185,7 @@ private:
     std::uint64_t visits_ = 0;
     entry_number rush_told_ = 0;
     plan_pages plans_;
+    first_pages pages_;
     std::size_t counts_under_way_ = 0;
     told_results onlookers_;
     entry_number onlookers_act_ = 0;

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 namespace sawt::hall {
 
@@ -42,6 +43,10 @@ goodbye goodbye_for(std::string_view reason) {
     const auto* const found = std::find_if(
         std::begin(goodbyes), std::end(goodbyes), [&](const goodbye& one) { return one.reason == reason; });
     return found == std::end(goodbyes) ? goodbye{"bad-message", 4400, false} : *found;
+}
+
+std::string bye_for(std::string_view reason, core::language in) {
+    return core::bye_frame(reason, goodbye_for(reason).comes_back ? std::optional(retry_ms()) : std::nullopt, in);
 }
 
 session::session(net::websocket& socket, std::shared_ptr<room_host> in, std::uint32_t core, const terms& on)
@@ -86,6 +91,8 @@ void session::on_text(std::string_view text) {
         greeted_ = true;
     }
     if (!greeted_) return say_bye("bad-message");
+    if (std::holds_alternative<core::rest>(says) && hears_ != nullptr && socket_.is_open())
+        return std::exchange(hears_, nullptr)->remove(socket_);
     if (std::holds_alternative<core::hello>(says)) socket_.hold();  // what answers it is large: one at a time
     in_->say({core_, number_}, std::move(says));
 }
@@ -119,7 +126,7 @@ void session::on_look(net::moment now) {
 void session::say_bye(std::string_view reason, core::language in) {
     if (!socket_.is_open()) return;
     const goodbye last = goodbye_for(reason);
-    socket_.send(core::bye_frame(reason, last.comes_back ? std::optional(retry_ms()) : std::nullopt, in));
+    socket_.send(bye_for(reason, in));
     if (reason == "full")
         socket_.send_away(last.code, last.reason);
     else

@@ -24,6 +24,7 @@ struct goodbye {
 };
 
 goodbye goodbye_for(std::string_view reason);
+std::string bye_for(std::string_view reason, core::language in);
 
 class session final : public net::conversation {
 public:
@@ -43,7 +44,10 @@ public:
         socket_.send(text);
         socket_.go_on();
     }
-    void listen_to(net::fan_out& all) { all.add(socket_); }
+    void listen_to(net::fan_out& all) {
+        all.add(socket_);
+        hears_ = &all;
+    }
     void say_bye(std::string_view reason, core::language in);
     void say_bye(std::string_view reason) { say_bye(reason, lang_); }
 
@@ -60,6 +64,7 @@ private:
     std::shared_ptr<room_host> in_;
     std::uint64_t number_ = 0;
     const letter_box* asks_;
+    net::fan_out* hears_ = nullptr;
     std::string asked_;         // the number that was sent
     net::moment window_began_;  // of counting messages; before the first hello, when it came
     std::uint32_t core_;

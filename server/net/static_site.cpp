@@ -136,4 +136,10 @@ response answer_page(std::string_view name, const request& asked) {
     return answer_with(name == "phone" ? *phone_page(asked) : *find_page(name), asked);
 }
 
+response answer_made_page(const page& made, const request& asked) {
+    response answer = answer_with(made, asked);
+    answer.body = std::exchange(answer.fixed, {});
+    return answer;
+}
+
 }  // namespace sawt::net

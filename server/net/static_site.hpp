@@ -3,6 +3,7 @@
 #pragma once
 
 #include "server/net/http.hpp"
+#include "server/net/pages.hpp"
 
 #include <cstdint>
 
@@ -21,6 +22,9 @@ std::string page_policy(std::string_view script_hash, std::string_view style_has
 
 // The page of this name (pages.hpp; "phone" in the reader's language) as `asked` takes it.
 response answer_page(std::string_view name, const request& asked);
+
+// The same for one that was made a moment ago, and may be gone before it is sent.
+response answer_made_page(const page& made, const request& asked);
 
 // If-None-Match against an ETag, compared weakly (RFC 9110, 13.1.2).
 bool etag_matches(std::string_view if_none_match, std::string_view etag);

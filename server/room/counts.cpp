@@ -138,7 +138,7 @@ std::string room::results(bool with_key) {
 
 void room::counted(const count_key& of, const round_result& result, std::int64_t took_us) {
     const bool moved_on = counts_.take(of, result, took_us);
-    for (std::string& old : common_welcomes_) old.clear();
+    welcomes_.after_count();
     tell_tally(of.item, of.round, false);
     if (moved_on) moved_.emplace(of.item, of.round);
 }

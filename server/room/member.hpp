@@ -42,6 +42,24 @@ struct member {
     bool on_tablet = false;  // that goes round
     bool proves = false;     // its key, and is told keys in a way that only it can read
     bool visiting = false;   // came by HTTP: no socket, one answer
+    bool polls = false;      // has no socket either, but is here, and waits for news
+    bool has_lang = false;
+
+    // A voter who has named a language is told texts in that one alone.
+    std::optional<core::language> wording() const {
+        return as == core::role::voter && has_lang ? std::optional(lang) : std::nullopt;
+    }
+};
+
+// The request of a member who polls.
+struct held_poll {
+    core::wishes wants;
+    std::string tag;  // and entry, of the welcome that the phone has
+    entry_number entry = 0;
+    std::int64_t since_ms = 0;          // it came, or was answered
+    entry_number last = 0;              // of the log, when it came
+    std::int64_t looked_ms = since_ms;  // for news other than acts
+    bool is_answered = false;
 };
 
 }  // namespace sawt::room

@@ -25,6 +25,13 @@ core::receipt question_of(const event& asked) {
     return {};
 }
 
+// From one `room` to the next for phones. In a full hall somebody comes or goes at every moment, which is worth
+// nobody's data plan.
+std::int64_t phone_room_ms(std::uint64_t connected, bool is_calm) {
+    return std::clamp<std::int64_t>(
+        static_cast<std::int64_t>(connected) * 300, room::room_ms, is_calm ? 30'000 : room::heartbeat_ms);
+}
+
 }  // namespace
 
 room::room(core::identity who_is_who, room_port& out, std::uint32_t messages_in_10_s)
@@ -47,13 +54,12 @@ void room::say(member_id from, core::message says, std::int64_t now_ms) {
     if (const auto* wish = std::get_if<core::address_choice>(&says)) return choose_way(from, who, wish->host);
     if (const auto* wish = std::get_if<core::arrivals_request>(&says)) return tell_arrivals(from, who, *wish);
     if (const auto* beat = std::get_if<core::ping>(&says)) return out_.reply(from, core::pong_frame(*beat, now_ms));
+    if (std::holds_alternative<core::rest>(says)) return;  // the affair of its socket: who rests is still here
     const auto& wrong = std::get<core::bad_message>(says);
     if (!wrong.fatal)
         return out_.reply(
             from, core::refused_frame(wrong.id, "", refusal{reason::bad_message, "", wrong.problem}, who.lang));
-    const core::language lang = who.lang;
-    leave(from);
-    out_.dismiss(from, "bad-message", lang);
+    send_away(from, "bad-message", who.lang);
 }
 
 void room::visit(
@@ -147,13 +153,12 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     if (regroups && did.done) regroup(groups);
     if (did.done == deed::open || did.done == deed::lock || did.done == deed::agenda) counts_.cut_anew();
 
-    if (did.done || did.opened || !did.counted_item.empty()) {
-        for (std::string& old : common_welcomes_) old.clear();
-    } else if (did.joined) {
-        // Phones that come by the thousand make no use of how many have joined; the others' pages show it.
-        for (const role to : all_roles)
-            if (to != role::voter) common_welcomes_[static_cast<std::size_t>(to)].clear();
-    }
+    if (did.done || did.opened)
+        welcomes_.after_act();
+    else if (!did.counted_item.empty())
+        welcomes_.after_count();
+    else if (did.joined)
+        welcomes_.after_join();
 
     // The state is told to everyone before the one who caused it gets the receipt, so a page never has the receipt of a
     // change it has not seen.
@@ -202,6 +207,7 @@ void room::tell_change(const applied& did, std::int64_t now_ms) {
     const item_state* on = state_.find(stage.item);
     if (on != nullptr && on->round(stage.round) != nullptr) tell_tally(stage.item, stage.round, true);
     tell_plan();
+    rooms_told_[static_cast<std::size_t>(role::voter)].next_ms = 0;  // it may be about another vote now
     room_moved_ = true;
 }
 
@@ -210,9 +216,10 @@ void room::tell_tally(const std::string& item, round_number number, bool view_ch
     const vote_round* round = it == nullptr ? nullptr : it->round(number);
     if (round == nullptr) return;
     // Also while nobody without a key may look: a step cannot be made up for later.
-    if (core::sees_results(role::facilitator, *it, *round)) counts_.find_in_steps(*it, *round);
+    const auto step = core::sees_results(role::facilitator, *it, *round) ? counts_.find_in_steps(*it, *round) : nullptr;
+    const bool has_stepped = std::exchange(steps_told_[{item, number}], step) != step;
     for (const role to : all_roles) {
-        if (to == role::voter && !view_changed && !core::sees_results(to, *it, *round))
+        if (to == role::voter && !view_changed && !(has_stepped && core::sees_results(to, *it, *round)))
             continue;  // it would say nothing new
         if (!it->shown && (to == role::voter || to == role::stage)) continue;
         out_.broadcast(to, subject_of(item, number),
@@ -237,16 +244,25 @@ void room::tell_room(std::int64_t now_ms, bool at_once) {
     here_.last_ballot_ms = last == last_ballots_.end() ? 0 : last->second;
     room_moved_ = false;
     const core::presence everybody = others_.beside(here_, watched_);
+    const bool is_calm = std::ranges::none_of(
+        state_.items(), [](const auto& it) { return !it->rounds.empty() && it->now().status == item_status::open; });
     for (const role to : all_roles) {
         told_room& told = rooms_told_[static_cast<std::size_t>(to)];
+        const bool is_phone = to == role::voter;
+        const std::int64_t next_beat_ms = now_ms + (is_phone && is_calm ? calm_heartbeat_ms : heartbeat_ms);
+        const bool is_due = now_ms >= told.beat_ms || told.beat_ms > next_beat_ms;
         std::string text = core::room_frame(state_, everybody, to);
-        const std::int64_t since = now_ms - told.at_ms;
-        if (!at_once && since >= 0 && since < heartbeat_ms && (since < room_ms || text == told.text)) {
-            room_moved_ = room_moved_ || text != told.text;
+        const std::int64_t gap = is_phone ? phone_room_ms(everybody.connected, is_calm) : room_ms;
+        const bool is_news = text != told.text && (now_ms >= told.next_ms || told.next_ms > now_ms + 2 * gap);
+        if (at_once || is_news || (is_due && !is_phone)) {
+            told = {std::move(text), now_ms + gap, next_beat_ms};
+            out_.broadcast(to, "room", std::make_shared<const std::string>(core::beat_frame(told.text, now_ms)));
             continue;
         }
-        told = {text, now_ms};
-        out_.broadcast(to, "room", std::make_shared<const std::string>(std::move(text)));
+        room_moved_ = room_moved_ || text != told.text;
+        if (!is_due) continue;
+        told.beat_ms = next_beat_ms;
+        out_.broadcast(to, "beat", std::make_shared<const std::string>(core::beat_frame({}, now_ms)));
     }
     tell_plan();
     room_looked_ms_ = now_ms;
@@ -276,9 +292,9 @@ void room::tick(std::int64_t now_ms) {
     newest_moved_ = {};
     for (const auto& [item, round] : std::exchange(moved_, {})) tell_tally(item, round, false);
     const std::int64_t since = now_ms - room_looked_ms_;
-    const bool is_time =
-        std::ranges::any_of(rooms_told_, [&](const told_room& one) { return now_ms - one.at_ms >= heartbeat_ms; });
+    const bool is_time = std::ranges::any_of(rooms_told_, [&](const told_room& one) { return now_ms >= one.beat_ms; });
     if (is_time || since < 0 || (room_moved_ && since >= room_ms)) tell_room(now_ms, false);
+    answer_polls(now_ms);
 }
 
 }  // namespace sawt::room

@@ -14,6 +14,7 @@
 #include "server/room/member.hpp"
 #include "server/room/other_nodes.hpp"
 #include "server/room/pace.hpp"
+#include "server/room/welcomes.hpp"
 
 #include <array>
 #include <deque>
@@ -44,7 +45,7 @@ public:
     virtual void keep_key(const core::round_id& of, const std::optional<core::sealing_key>& key) = 0;
 
     // Delivers the welcome and, from then on, everything broadcast to that role.
-    virtual void welcome(member_id to, core::role as, frame text) = 0;
+    virtual void welcome(member_id to, core::role as, std::string text) = 0;
 
     // To one client alone, in order, never dropped.
     virtual void reply(member_id to, std::string text) = 0;
@@ -81,7 +82,8 @@ public:
     static constexpr int tick_ms = 100;                // how often it is to be ticked,
     static constexpr int moved_tick_ms = 10;           // and where has_news(): a tally is as fresh as the last of these
     static constexpr int room_ms = 1000;               // `room` at most once a second
-    static constexpr int heartbeat_ms = 2000;          // and at least every two
+    static constexpr int heartbeat_ms = 2000;          // a sign of life at least every two,
+    static constexpr int calm_heartbeat_ms = 6000;     // to phones while no vote is open every six
     static constexpr std::size_t waiting_max = 64;     // unanswered messages of one client
     static constexpr std::size_t deferred_max = 1000;  // acts that wait for those before them
     static constexpr int full_ms = 10'000;             // so long a full house is told after it was noticed last
@@ -114,6 +116,11 @@ public:
     // A cast by HTTP: one message of a voter with no socket; its one answer goes to reply(from, …).
     void visit(member_id from, const std::string& token, const core::posted_cast& says, core::language in,
         std::int64_t now_ms);
+
+    // A hello by HTTP. Its one answer goes to reply(from, …) or dismiss(from, …): a welcome, as soon as it would say
+    // something new, or else `room` after a while.
+    void poll(member_id from, core::posted_hello says, std::int64_t now_ms);
+    void end_polls();
 
     // The next entries of the log, whoever wrote them: each is folded, and whoever waits for it is answered. One that
     // was folded before only answers. Throws std::logic_error at a gap.
@@ -201,7 +208,13 @@ private:
         std::optional<std::pair<flight, log::place>> closed_by;  // answered when there is a result
     };
 
-    void welcome(member_id id, member& who, std::int64_t now_ms);
+    member* admit(member_id from, const core::hello& says, std::int64_t now_ms);
+    void send_away(member_id who, std::string_view reason, core::language in);
+    core::guest voter_as_guest(member& who, const core::wishes& wants);
+    std::string welcome_of(const member& who, const core::guest& guest, std::int64_t now_ms);
+    void welcome(member_id id, member& who, const core::wishes& wants, std::int64_t now_ms);
+    void answer_if_due(member_id id, held_poll& asked, std::int64_t now_ms);
+    void answer_polls(std::int64_t now_ms);
     way_in way() const;
     std::string pages_for(const member& desk, const way_in& in);
     void tell_way();
@@ -225,7 +238,6 @@ private:
     void leave_out_own(std::int64_t now_ms);
     act without_newcomers(const item_state& it, const vote_round& round, entry_number since);
     void apply(const flight& what, const log::placed& place, std::int64_t now_ms);
-    const std::string& common_welcome(core::role to);
     bool has_moved(const std::string& item, round_number round);
     entry_number standing_before(const event& what) const;
     void note_ballot(const flight& cast, const applied& did, const log::place& at);
@@ -339,18 +351,20 @@ private:
     };
     std::map<std::pair<std::string, round_number>, door> doors_;
 
-    std::array<std::string, core::role_count> common_welcomes_;  // by role, "" where something has moved since
+    welcomes welcomes_{state_, find_results_};
+    std::map<member_id, held_poll> polls_;
+    std::map<core::round_id, std::shared_ptr<const core::shown_result>> steps_told_;  // to phones, last
 
     std::pair<std::string, round_number> newest_moved_;  // since the last tick; it is in the set below
     std::set<std::pair<std::string, round_number>> moved_;
     bool room_moved_ = false;
     entry_number planned_ = 0;  // the entry that the plan was told at last
 
-    // What each role was told of the room, and when: who has heard the same already is told again only when it is time
-    // for a sign of life. So a phone at a table that writes for an hour costs nobody's data plan anything.
+    // What each role was told of the room, when it may be told again, and when its next sign of life is due.
     struct told_room {
         std::string text;
-        std::int64_t at_ms = 0;
+        std::int64_t next_ms = 0;
+        std::int64_t beat_ms = 0;
     };
     std::array<told_room, core::role_count> rooms_told_;
     std::int64_t room_looked_ms_ = 0;

@@ -15,6 +15,7 @@ applied room::replay(const entry& what, const hash& leaf) {
     const entry_number before = standing_before(what.what);
     applied did = state_.apply(what, leaf);
     if (did.is_new) arrivals_.recall(what.number, what.at * 1000);
+    if (did.done || did.opened) last_act_ = what.number;
     note_opening(did);
     note_replaced(before, did, {what.number, what.at});
     return did;
@@ -39,7 +40,7 @@ void room::turn_lock(std::int64_t now_ms) {
         if (who.as != role::voter || who.visiting || state_.participants().contains(core::to_text(who.participant)))
             continue;
         join_if_new(who, now_ms);
-        welcome(id, who, now_ms);
+        if (!who.polls) welcome(id, who, {}, now_ms);
     }
     watch(true);
     tell_room(now_ms, true);

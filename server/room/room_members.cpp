@@ -11,11 +11,26 @@ namespace sawt::room {
 using core::role;
 
 void room::hello(member_id from, const core::hello& says, std::int64_t now_ms) {
+    member* const who = admit(from, says, now_ms);
+    if (who == nullptr) return;
+    welcome(from, *who, says.wants, now_ms);
+    rooms_told_[static_cast<std::size_t>(says.as)].text.clear();  // not all of them have heard the same now
+    join_if_new(*who, now_ms);
+    if (says.as == role::voter) keep_newest(who->participant, says.late);
+}
+
+void room::send_away(member_id who, std::string_view reason, core::language in) {
+    leave(who);
+    out_.dismiss(who, reason, in);
+}
+
+// Null for who is sent away.
+member* room::admit(member_id from, const core::hello& says, std::int64_t now_ms) {
     const auto found = members_.find(from);
     const core::language lang = says.lang.value_or(found == members_.end() ? core::language{} : found->second.lang);
     const auto turn_away = [&](std::string_view reason) {
-        leave(from);
-        out_.dismiss(from, reason, lang);
+        send_away(from, reason, lang);
+        return nullptr;
     };
     // A later hello on the same socket brings another group or language, never another role.
     if (found != members_.end() && says.as != found->second.as) return turn_away("bad-message");
@@ -34,7 +49,12 @@ void room::hello(member_id from, const core::hello& says, std::int64_t now_ms) {
     fresh.as = says.as;
     fresh.lang = lang;
     fresh.proves = !says.proof.empty() || says.secretly;
-    if (found != members_.end()) fresh.waiting = found->second.waiting;
+    fresh.has_lang = says.lang.has_value();
+    if (found != members_.end()) {
+        fresh.waiting = found->second.waiting;
+        fresh.proves |= found->second.proves;
+        fresh.has_lang |= found->second.has_lang;
+    }
     if (says.as == role::voter) {
         // It is the same voter, whether or not it repeats the token.
         const std::string token = !shown.empty() ? shown
@@ -64,10 +84,8 @@ void room::hello(member_id from, const core::hello& says, std::int64_t now_ms) {
     member& place = members_[from];
     place = std::move(fresh);
     count_in(from, place);
-    welcome(from, place, now_ms);
-    join_if_new(place, now_ms);
-    if (says.as == role::voter) keep_newest(place.participant, says.late);
     room_moved_ = true;
+    return &place;
 }
 
 // What the log knows of this voter.
@@ -113,34 +131,6 @@ event room::ballot_by(member& who, core::cast asked) {
     return core::ballot_of(state_, std::move(actor), std::move(asked));
 }
 
-void room::welcome(member_id id, member& who, std::int64_t now_ms) {
-    const way_in in = way();
-    core::guest guest;
-    std::string pages;
-    guest.as = who.as;
-    if (who.as == role::voter) {
-        guest.participant = core::to_text(who.participant);
-        const std::string token = who.token.text();
-        if (!who.proves) guest.token = token;
-        guest.group = group_of(who);
-        if (who.name != nullptr) guest.name = *who.name;
-        guest.is_outside = is_outside(who);
-        guest.on_tablet = who.on_tablet;
-        for (const auto& it : state_.items())
-            if (it->shown && !it->rounds.empty())
-                guest.voter_of[it->plan.id] = is_by_tables(it->plan)
-                    ? voter_in(who, it->plan)
-                    : core::to_text(who_is_who_.voter_on(it->plan, token));
-    } else {
-        guest.join = in.join;
-        if (who.as == role::facilitator) pages = pages_for(who, in);
-        guest.pages = pages;
-    }
-    out_.welcome(id, who.as,
-        std::make_shared<const std::string>(
-            core::welcome_frame(state_, guest, others_.beside(here_, watched_), now_ms, common_welcome(who.as))));
-}
-
 way_in room::way() const {
     const auto chosen =
         std::find_if(ways_.begin(), ways_.end(), [this](const way_in& one) { return one.host == chosen_host_; });
@@ -178,13 +168,6 @@ void room::tell_way() {
         if (who.as == role::facilitator) out_.reply(id, core::join_frame(in.join, pages_for(who, in)));
 }
 
-// Thousands come back at once when a network does.
-const std::string& room::common_welcome(core::role to) {
-    std::string& text = common_welcomes_[static_cast<std::size_t>(to)];
-    if (text.empty()) text = core::common_welcome(state_, to, find_results_);
-    return text;
-}
-
 // Taking part is recorded once a voter's group is known (or the workshop has none), apart from any ballot.
 void room::join_if_new(const member& who, std::int64_t now_ms) {
     if (who.as != role::voter || is_outside(who)) return;
@@ -207,6 +190,7 @@ void room::leave(member_id who) {
     const auto found = members_.find(who);
     if (found == members_.end()) return;
     count_out(who, found->second);
+    if (found->second.polls) polls_.erase(who);
     members_.erase(found);
     if (walls_.erase(who) > 0) tell_walls();
     room_moved_ = true;
@@ -217,10 +201,7 @@ void room::take_keys(const core::page_keys& fresh) {
     std::vector<std::pair<member_id, core::language>> old;
     for (const auto& [id, who] : members_)
         if (who.as != role::voter || (who.on_tablet && !who.visiting)) old.emplace_back(id, who.lang);
-    for (const auto& [id, lang] : old) {
-        leave(id);
-        out_.dismiss(id, "key-changed", lang);
-    }
+    for (const auto& [id, lang] : old) send_away(id, "key-changed", lang);
 }
 
 void room::tell_walls() {
@@ -233,10 +214,14 @@ void room::count_in(member_id id, member& who) {
     const item_state* on = watch();
     present& here = connected_[who.participant];
     here.sockets.push_back(id);
-    if (here.sockets.size() > 1) return;
-    note_caster(who, true);
+    if (here.sockets.size() == 1) {
+        note_caster(who, true);
+        ++here_.connected;
+    } else {  // the newest hello says which group it is
+        set_missing(here, false);
+        --here_.by_group[group_id(here.group)];
+    }
     here.group = who.group;
-    ++here_.connected;
     ++here_.by_group[group_id(here.group)];
     set_missing(here, can_vote(who.participant, here.group) && (on == nullptr || !has_voted(who, *on)));
 }

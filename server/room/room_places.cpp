@@ -31,12 +31,8 @@ bool room::has_ever_voted(const std::string& token) const {
 // The oldest sockets of a voter give way, since those are the ones that a phone has lost without a word.
 void room::keep_newest(const core::pseudonym& participant, bool is_late) {
     const std::vector<member_id>& sockets = connected_.at(participant).sockets;
-    while (sockets.size() > (is_late ? late_tabs_max : tabs_max)) {
-        const member_id oldest = sockets.front();
-        const core::language lang = members_.at(oldest).lang;
-        leave(oldest);
-        out_.dismiss(oldest, "full", lang);
-    }
+    while (sockets.size() > (is_late ? late_tabs_max : tabs_max))
+        send_away(sockets.front(), "full", members_.at(sockets.front()).lang);
 }
 
 }  // namespace sawt::room

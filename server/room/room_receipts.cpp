@@ -48,7 +48,7 @@ void room::tell_other_phones(const present& here, const flight& cast, const appl
     if (it == nullptr || is_by_tables(it->plan)) return;
     const auto* said = std::get_if<ballot_cast>(&cast.question());
     for (const member_id id : here.sockets) {
-        if (id == cast.by) continue;
+        if (id == cast.by || members_.at(id).polls) continue;  // whose next welcome says it
         const std::string newest =
             core::newest_ballot(state_, did.counted_item, voter_in(members_.at(id), it->plan), said);
         if (!newest.empty()) out_.reply(id, core::changed_ballot_frame(did.counted_item, leaf, newest));

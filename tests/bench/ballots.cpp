@@ -64,10 +64,10 @@ public:
         if (!writing_) submit();
     }
     void keep_key(const core::round_id&, const std::optional<core::sealing_key>&) override {}  // no vote here is secret
-    void welcome(member_id to, core::role, room::frame text) override {
-        bytes_out_ += text->size();
+    void welcome(member_id to, core::role, std::string text) override {
+        bytes_out_ += text.size();
         if (auto& token = tokens_[to.number]; token[0] == 0 && to.number != 0)
-            text->copy(token.data(), token.size(), text->find("\"token\":\"") + 9);
+            text.copy(token.data(), token.size(), text.find("\"token\":\"") + 9);
     }
     void reply(member_id to, std::string text) override {
         bytes_out_ += text.size();

@@ -1,4 +1,4 @@
-// What the phone's page fetches after itself: what it weighs together with the page, that it is there before it is needed, and
+// The first ballot, which comes with the phone's page, and what that fetches after itself: that it is there before it is needed, and
 // what happens where the network loses it. And a workshop that asks for no group.
 
 import assert from 'node:assert/strict';
@@ -7,41 +7,73 @@ import { test } from 'node:test';
 import { until } from './engines/index.mjs';
 import { agenda } from './room/agenda.mjs';
 import { kinds, kindsAgenda } from './room/kinds.mjs';
+import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
 
-const phoneBytesMax = 25 * 1024; // compressed, before a vote can be cast
+const firstFlight = 10 * 1448; // bytes, with the head of the answer (RFC 6928)
 
 const ballotsIn = async (running) =>
   recount(await running.log('jsonl')).entries.filter(({ type }) => type === 'ballot');
 
-inEachEngine('the controls of a kind', (place) => {
-  test('weigh no more than 25 KB together with the page, whatever the kind', async (t) => {
-    const running = await server(t, kindsAgenda());
-    const byWire = await facilitator(t, running);
-    const seen = new Set();
-    for (const { method, part } of kinds.filter((kind) => !seen.has(kind.part) && seen.add(kind.part))) {
-      const witness = await Witness.open(running.port);
-      t.after(() => witness.close());
-      await byWire.act('open', { item: method });
-      const phone = await Phone.open(await place.context(t), running, { port: witness.port, group: 'tanneries' });
-      await phone.seesPaper();
-      const [page, ...later] = witness.answers.filter(
-        ({ path }) => !path.startsWith('/fonts/') && path !== '/favicon.ico',
-      );
-      const needed = part ? later.slice(0, 1) : [];
-      if (part)
-        assert.match(needed[0].path, new RegExp(`^/m/${part}-[0-9a-f]+\\.js$`), 'what the open vote needs comes first');
-      for (const { encoding, status } of [page, ...needed]) assert.deepEqual([encoding, status], ['gzip', 200]);
-      const sum = [page, ...needed].reduce((all, { bytes }) => all + bytes, 0);
-      assert.ok(page.bytes > 10_000 && sum <= phoneBytesMax, `${part ?? 'nothing else'}: ${sum} bytes`);
-      assert.deepEqual(witness.stopped, [], 'the policy had nothing to stop');
-    }
-    assert.equal(seen.size, 8, 'every module was met');
-  });
+inEachEngine(
+  'the first ballot',
+  (place) => {
+    test('of each kind is filled in with the first flight of TCP alone, and goes out when the rest has come', async (t) => {
+      const running = await server(t, kindsAgenda());
+      const byWire = await facilitator(t, running);
+      const seen = new Set();
+      for (const { method, ballot } of kinds) {
+        const form = byWire.welcome.workshop.items.find(({ id }) => id === method).form.ballot;
+        if (seen.has(form) || !seen.add(form)) continue;
+        await byWire.act('open', { item: method });
+        const link = await Link.open({ port: running.port }),
+          phone = new Phone(await (await place.context(t)).page());
+        t.after(() => link.close());
+        link.allowance = firstFlight;
+        await phone.page.raw.goto(running.address('phone', { port: link.port }), { waitUntil: 'commit' });
+        await phone.click('[data-group="tanneries"]');
+        await phone.seesPaper();
+        await phone.marks(ballot);
+        await phone.send();
+        assert.equal(await phone.page.eval(() => document.body.dataset.link), undefined, 'the rest has not come');
+        link.flow();
+        await phone.seesState('counted');
+        const last = (await ballotsIn(running)).at(-1);
+        assert.deepEqual([last.item, last.group, phone.page.errors], [method, 'tanneries', []]);
+        await phone.page.close();
+      }
+      assert.equal(seen.size, 10, 'every form was met');
+    });
+  },
+  ['chromium'],
+);
 
+test('the page holds nobody, no text ends its data, and it is fetched once in a vote', async (t) => {
+  const plan = agenda();
+  plan.items[1].title = '</script><!-- $& /plain?';
+  const running = await server(t, plan),
+    byWire = await facilitator(t, running),
+    page = (headers) => fetch(`http://127.0.0.1:${running.port}/${running.code}`, { headers }),
+    stateIn = async (answer) => JSON.parse(/id="now">(.*?)<\/script>/.exec(await answer.text())[1]);
+  assert.deepEqual((await stateIn(await page())).items, [], 'nothing of what was not shown');
+  await byWire.act('open', { item: 'one' });
+  const first = await page(),
+    has = { 'if-none-match': first.headers.get('etag') };
+  assert.equal((await stateIn(first)).items[0].title, plan.items[1].title);
+  assert.equal(recount(await running.log('jsonl')).entries.length, 2, 'nobody has joined by fetching it');
+  await byWire.act('countdown', { item: 'one', seconds: 0 });
+  assert.equal((await page(has)).status, 304);
+  await byWire.act('close', { item: 'one' });
+  assert.equal((await page(has)).status, 200);
+
+  const guarded = await server(t, { ...plan, settings: { long_code: true } });
+  assert.match(await guarded.get(`/${guarded.code}`), /id="now"><\/script>/, 'six digits do not do for a long code');
+});
+
+inEachEngine('the controls of a kind', (place) => {
   test("are there before the vote is opened, and the vote goes on without the network's help", async (t) => {
     const running = await server(t, kindsAgenda());
     const byWire = await facilitator(t, running);
@@ -75,8 +107,8 @@ inEachEngine('the controls of a kind', (place) => {
     const witness = await Witness.open(running.port);
     t.after(() => witness.close());
     witness.loses = (path) => path.startsWith('/m/');
-    await byWire.act('open', { item: 'score' });
     const phone = await Phone.open(await place.context(t), running, { port: witness.port, group: 'tanneries' });
+    await byWire.act('open', { item: 'score' });
     await phone.seesVote('تصويت: score');
     await phone.sees('the phone says that loading goes on, and offers another way', () => {
       const again = document.querySelector('main [data-action="reload"]');

@@ -137,10 +137,18 @@ private:
             if (chance_.one_in(3)) hello["name"] = "N";
             if (chance_.one_in(3)) hello["table"] = "1";
             if (const auto known = tokens_.find(client); known != tokens_.end()) hello["token"] = known->second;
+            if (hello.contains("token") && chance_.one_in(2)) return poll(std::move(hello));
         }
         const member_id who = socket_of(client);
         here_.insert(who);
         hall_.say(who, core::read_message(hello.dump()), now_);
+    }
+
+    void poll(json hello) {
+        hello["also"] = json::array({some_item()});
+        hello["since"] = chance_.below(40);
+        if (!chance_.one_in(3)) hello.update({{"entry", hall_.state().last()}, {"tag", "other"}});
+        hall_.poll({1, turns * ++made_}, std::get<core::posted_hello>(core::read_posted_hello(hello.dump())), now_);
     }
 
     void say(member_id who, json message) {
@@ -290,7 +298,7 @@ private:
 
     void append(log::proposal what) override { proposed_.push_back(std::move(what)); }
     void keep_key(const core::round_id& of, const std::optional<core::sealing_key>&) override { keys_.push_back(of); }
-    void welcome(member_id to, core::role, room::frame text) override { hear(to, *text); }
+    void welcome(member_id to, core::role, std::string text) override { hear(to, text); }
     void reply(member_id to, std::string text) override { hear(to, text); }
     void broadcast(core::role, const std::string&, room::frame text) override {
         const json said = json::parse(*text, nullptr, false);

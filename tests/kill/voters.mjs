@@ -76,13 +76,14 @@ export class Voter extends Person {
       type: 'hello',
       role: 'voter',
       lang: 'en',
+      also: agenda.items.map(({ id }) => id),
       ...(this.token ? { token: this.token } : { group: this.chance.of(agenda.groups).id }),
     };
   }
 
-  welcomed({ you, workshop, mine }) {
+  welcomed({ you, workshop, mine, also = [] }) {
     this.token = you.token;
-    this.see(workshop.items);
+    this.see([...also, ...workshop.items]);
     this.#holds(mine);
     this.askAgain();
     this.soon(() => this.next());

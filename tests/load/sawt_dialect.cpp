@@ -79,7 +79,7 @@ public:
             what.what = kind::tally;
             what.to_all = true;
             what.stamp = number_after(from_outer(message, R"("entry":)"), R"("entry":)");
-        } else if (type == "room") {
+        } else if (type == "room" || type == "beat") {
             what.to_all = true;
         } else if (type == "refused") {
             what.what = kind::refused;

@@ -180,6 +180,7 @@ export class Voter {
       return;
     }
     this.#group = you.group;
+    this.#items.clear(); // what has closed meanwhile is not told
     for (const item of workshop.items) this.#see(item);
     // Whatever had no answer goes again under its old id: the server knows whether it has it.
     for (const [key, vote] of this.#rounds) if (vote.id && !vote.receipt) this.#cast(key);
@@ -197,7 +198,7 @@ export class Voter {
   #vote(key, mood) {
     const [itemId, round] = key.split('/');
     const item = this.#items.get(itemId);
-    if (item.status !== 'open' || item.round !== Number(round)) return;
+    if (item?.status !== 'open' || item.round !== Number(round)) return;
     const ballot = this.#is('abstains', itemId) ? {} : ballotOf(this.#name, this.#group, item, mood);
     if (ballot === null) return;
     if (item.secrecy === 'named' && !this.#givesName) {

@@ -87,6 +87,29 @@ describe('three nodes', () => {
     );
   });
 
+  test('a phone without a socket asks another node each time, and misses nothing', async (t) => {
+    await workshop();
+    const desk = await deskAt(t, nodes[0]),
+      hello = async ({ ready, workshop: { code } }, { entry, tag } = {}) => {
+        const answer = await fetch(`http://${ready.listen}/api/workshops/${code}/hello`, {
+          method: 'POST',
+          headers: { authorization: `Bearer ${'ab'.repeat(16)}` },
+          body: JSON.stringify({ role: 'voter', entry, tag }),
+        });
+        return answer.json();
+      };
+    let welcome = await hello(nodes[1]);
+    for (const [node, deed, status] of [
+      [2, 'open', 'open'],
+      [1, 'close', 'closed'],
+    ]) {
+      const held = hello(nodes[node], welcome);
+      await desk.act(deed, 'one');
+      welcome = await held;
+      assert.equal(welcome.workshop.items[0].status, status);
+    }
+  });
+
   test('add up who is here, and a countdown closes a secret vote once, whose ballots are opened once', async (t) => {
     await workshop({ secrecy: 'secret' });
     const desk = await deskAt(t, nodes[0]);

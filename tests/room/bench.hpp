@@ -73,9 +73,9 @@ struct bench : room::room_port {
         keys_asked.emplace_back(of, key);
     }
     void append(log::proposal what) override { proposed.push_back(std::move(what)); }
-    void welcome(member_id to, core::role as, room::frame text) override {
+    void welcome(member_id to, core::role as, std::string text) override {
         clients[to].as = as;
-        clients[to].got.push_back(json::parse(*text));
+        clients[to].got.push_back(json::parse(text));
     }
     void reply(member_id to, std::string text) override { clients[to].got.push_back(json::parse(text)); }
     void broadcast(core::role to, const std::string&, room::frame text) override {

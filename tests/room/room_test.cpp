@@ -116,20 +116,20 @@ TEST_CASE("phones get no tally before the reveal; each tick brings one at most")
         b.pass(100);
     }
     CHECK(b.got(desk, "tally").size() == 10);
-    CHECK(b.got(phones[1], "tally").size() == 10);
+    CHECK(b.got(phones[1], "tally").empty());  // one voter who changes makes no step
     b.acts(desk, "hide-1-1", R"("do":"hide","item":"priorities")");
     b.flush();
     CHECK_FALSE(b.last(phones[1], "tally").contains("result"));
 }
 
-TEST_CASE("something is said at least every two seconds, and the room at most once a second") {
+TEST_CASE("a desk hears something at least every two seconds, and the room at most once a second") {
     bench b;
-    const member_id phone = b.voter();
+    const member_id desk = b.facilitator();
     b.flush();
     b.pass(2000);
     b.forget();
     b.pass(10000);
-    const std::size_t quiet = b.got(phone, "room").size();
+    const std::size_t quiet = b.got(desk, "room").size();
     CHECK(quiet >= 5);
     CHECK(quiet <= 6);
     b.forget();
@@ -138,9 +138,9 @@ TEST_CASE("something is said at least every two seconds, and the room at most on
         b.flush();
         b.pass(100);
     }
-    CHECK(b.got(phone, "room").size() <= 5);
+    CHECK(b.got(desk, "room").size() <= 5);
     b.pass(1000);
-    CHECK(b.last(phone, "room")["connected"] == 51);
+    CHECK(b.last(desk, "room")["connected"] == 50);
 }
 
 TEST_CASE("a countdown closes the item by itself, once") {

@@ -51,7 +51,7 @@ TEST_CASE("a phone that only sits at a table is sent no sheet, and little else, 
         b.pass(1000);
         if (turn % 20 > 0) continue;
         CHECK(b.last(wall, "tally")["result"]["sheets"].size() == std::min(turn + 1, newest.size()));
-        for (const json& one : b.clients[sits].got) CHECK(one["type"] == "room");
+        for (const json& one : b.clients[sits].got) CHECK((one["type"] == "room" || one["type"] == "beat"));
         b.forget();
     }
     CHECK(b.phone_bytes > 0);

@@ -84,7 +84,7 @@ private:
     void keep_key(const core::round_id& of, const std::optional<core::sealing_key>& key) override {
         errands_.emplace_back(of, key);
     }
-    void welcome(room::member_id, core::role, room::frame) override {}
+    void welcome(room::member_id, core::role, std::string) override {}
     void reply(room::member_id to, std::string text) override { in_.hear(to.number, text); }
     void broadcast(core::role to, const std::string& subject, room::frame text) override {
         if (to == core::role::facilitator) at_desks[subject] = std::move(text);

@@ -27,7 +27,7 @@ function importsOf(web, files, keyword) {
  * Bundles what a few lines name into one text of one kind.
  * @param {string} web @param {string} contents @param {"css"|"js"} loader @param {string} page goes into messages @param {esbuild.Plugin[]} [plugins]
  */
-export async function bundle(web, contents, loader, page, plugins = []) {
+export async function bundle(web, contents, loader, page, plugins = [], format = 'esm') {
   // The policy of older phones' browsers knows nothing newer than ES2020, and neither do the pages.
   const built = await esbuild
     .build({
@@ -38,7 +38,7 @@ export async function bundle(web, contents, loader, page, plugins = []) {
       write: false,
       outdir: 'out',
       metafile: true,
-      format: 'esm',
+      format,
       target: 'es2020',
       charset: 'utf8',
       legalComments: 'inline', // whose code it is goes with the code
@@ -68,7 +68,7 @@ function withIcon(text, web) {
   });
 }
 
-const hashOf = (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
+export const hashOf = (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 
 export function withHashedNames(text, hashedNames) {
   let changed = text;
@@ -76,25 +76,30 @@ export function withHashedNames(text, hashedNames) {
   return changed;
 }
 
-/** What the policy would refuse at the visitor's, said at build time instead. */
-function checkMarkup(html, page) {
-  const wrong = html.match(/<[a-z][^>]*\s(style|on[a-z]+)\s*=/i);
+/** Without comments and indentation. What the policy would refuse at the visitor's is said at build time instead. */
+export function markupOf(source, page) {
+  const wrong = source.match(/<[a-z][^>]*\s(style|on[a-z]+)\s*=/i);
   if (wrong) throw new Error(`web/${page}/index.html: the content security policy refuses the attribute ${wrong[1]}`);
+  return source
+    .replace(/<!--[\s\S]*?-->/g, '')
+    .replace(/^[ \t]+/gm, '')
+    .replace(/\n{2,}/g, '\n');
+}
+
+/** A script or a style sheet that can stand in its element. */
+export function inside(text, page) {
+  if (/<\/(script|style)|<!--/i.test(text))
+    throw new Error(`web/${page} holds what would end a script or style element`);
+  return text;
 }
 
 /**
  * @param {string} web the folder web/
  * @param {string} page "phone"
  * @param {Map<string, string>} hashedNames addresses to be replaced by ones that may be kept for ever
- * @param {{also?: string, plugins?: esbuild.Plugin[], dress?: (html: string) => string}} [variant] more lines of script, how
- *   files are read, and the last word on the markup
+ * @param {(html: string) => string} [dress] has the last word on the markup
  */
-export async function bundlePage(
-  web,
-  page,
-  hashedNames,
-  { also = '', plugins = [pageWords()], dress = (html) => html } = {},
-) {
+export async function bundlePage(web, page, hashedNames, dress = (html) => html) {
   const index = join(web, page, 'index.html');
   const source = readFileSync(index, 'utf8');
   const links = [...source.matchAll(stylesheetTag)].map((found) => found[0]);
@@ -119,24 +124,17 @@ export async function bundlePage(
       web,
       scripts.map((tag) => local(attribute(tag, 'src'))),
       'import',
-    ) + also,
+    ),
     'js',
     page,
-    plugins,
+    [pageWords()],
   );
   const style = withHashedNames(css.text, hashedNames);
   const code = withHashedNames(js.text, hashedNames);
-  if (/<\/style/i.test(style)) throw new Error(`web/${page}: a style sheet holds the end of a style element`);
-  if (/<\/script|<!--/i.test(code)) throw new Error(`web/${page}: a script holds what would end a script element`);
-
-  const markup = source
-    .replace(/<!--[\s\S]*?-->/g, '')
-    .replace(/^[ \t]+/gm, '')
-    .replace(/\n{2,}/g, '\n');
-  checkMarkup(markup, page);
+  const markup = markupOf(source, page);
   let html = withHashedNames(dress(withIcon(markup, web)), hashedNames)
-    .replace(links[0], () => `<style>${style}</style>`)
-    .replace(scripts[0], () => `<script type="module">${code}</script>`);
+    .replace(links[0], () => `<style>${inside(style, page)}</style>`)
+    .replace(scripts[0], () => `<script type="module">${inside(code, page)}</script>`);
   for (const link of links.slice(1)) html = html.replace(`${link}\n`, '');
 
   return {

@@ -21,15 +21,19 @@ export const textsOf = (sections, lang) =>
 
 /**
  * @param {readonly string[]} [langs] whose texts the page gets @param {Set<string>} [asked] learns which sections it asks for
+ * @param {(key: string) => boolean} [takes] which of their texts
  * @returns {import('esbuild').Plugin}
  */
-export function pageWords(langs = LANGS, asked = new Set()) {
+export function pageWords(langs = LANGS, asked = new Set(), takes = () => true) {
   const contents = (/** @type {string} */ sections) => {
-    // Every page names every language; the phone fetches the texts of another one when it is asked for.
-    if (sections === 'language')
-      return LANGS.map((lang) => [lang, { ...textsOf(sections, lang), texts: `/m/words-${lang}.json` }]);
+    // Every page names every language, and the phone knows where the texts of each are.
+    if (sections === 'language' || sections === 'addresses')
+      return LANGS.map((lang) => [lang, textsOf(sections, lang)]);
     for (const section of sections.split('+')) asked.add(section);
-    return langs.map((lang) => [lang, textsOf(sections, lang)]);
+    return langs.map((lang) => [
+      lang,
+      Object.fromEntries(Object.entries(textsOf(sections, lang)).filter(([key]) => takes(key))),
+    ]);
   };
   return {
     name: 'words',

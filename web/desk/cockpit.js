@@ -61,7 +61,7 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
       store.dispatch(message);
       if (message.type === WELCOME) welcome();
       if (message.type === PONG && typeof message.t === 'number')
-        delays = [...delays.slice(-4), Date.now() - message.t];
+        delays = [...delays.slice(-4), Math.round(performance.now() - message.t)];
       if (message.type === ARRIVALS) arrived(message.moments);
       acts.receive(message);
     },
@@ -118,7 +118,7 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
     acts.resend();
     i18n.setDigits(store.state.workshop?.digits ?? 'latn');
     if (hasNewKeys()) desk.dialogs.addresses(); // for whoever needs a page now
-    socket.send({ type: PING, t: Date.now() });
+    socket.send({ type: PING, t: performance.now() });
   }
 
   function build() {
@@ -175,7 +175,7 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
     if (ui.armed && socket.now() >= ui.armed.until) ui = { ...ui, armed: null };
     if (item?.ends !== undefined || ui.armed || notices.busy || acts.size > 0) store.schedule();
   }, TICK_MS);
-  setInterval(() => socket.send({ type: PING, t: Date.now() }), PING_EVERY_MS);
+  setInterval(() => socket.send({ type: PING, t: performance.now() }), PING_EVERY_MS);
   const obey = listenToKeys(desk);
   answerPresses(code, obey);
   keepAwake();

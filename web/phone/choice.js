@@ -2,8 +2,7 @@
 // The browser's own radio buttons and tick boxes carry state, keyboard and names.
 
 import { el, svg } from '../shared/dom.js';
-import { badgeElement } from './parts.js';
-import { createRows, textElements } from './paper.js';
+import { badgeElement, createRows, linesOf, textElements } from './paper.js';
 
 /** @typedef {import('./kinds.js').Item} Item */
 /** @typedef {import('./kinds.js').Ballot} Ballot */
@@ -27,14 +26,6 @@ export function choose(item, ballot, option) {
 
 /** @param {Ballot} ballot */
 const chosen = ({ choice: one, approve = one ? [one] : [] }) => approve;
-
-/** The options a ballot names, with their numbers. @param {import('./kinds.js').I18n} i18n @param {Item} item @param {(id: string) => string|boolean|undefined} mark false leaves an option out */
-export function linesOf(i18n, item, mark) {
-  return (item.options ?? []).flatMap(({ id, text }, i) => {
-    const said = mark(id);
-    return said || said === '' ? [{ id, number: i + 1, text: i18n.pick(text), mark: said === true ? '' : said }] : [];
-  });
-}
 
 /** @type {import('./kinds.js').Kind} */
 export const choice = {
@@ -113,3 +104,5 @@ export function choicePaper(i18n, item, hand, more) {
     },
   );
 }
+
+export const kindOf = () => choice;

@@ -3,11 +3,12 @@
 // rest will count as.
 
 import { el, keyed, setAttr, setClass, setShown, setText, setVar } from '../shared/dom.js';
-import { signElement } from './parts.js';
-import { reasonText } from './slip.js';
 
 const PIPS = 12; // so many points are drawn as dots; more as a bar
-const RETRY_MS = 10000;
+
+/** @param {string} action */
+export const buttonElement = (action, look = '') =>
+  el('button', { class: `button ${look}`, type: 'button', 'data-action': action });
 
 /** @param {import('../shared/i18n.js').I18n} i18n */
 export function createDock(i18n) {
@@ -19,44 +20,26 @@ export function createDock(i18n) {
   const left_line = el('div', { class: 'left' }, left_text, pips, act, meter);
   let helped = () => {};
   const hint_line = el('p', { class: 'hint' });
-  const refused = el('p', { class: 'refusal', 'data-refusal': '' }),
-    refused_text = el('span');
-  refused.append(signElement('refused'), refused_text);
-  const button = (/** @type {string} */ action, /** @type {string} */ look = '') =>
-    el('button', { class: `button ${look}`, type: 'button', 'data-action': action });
-  const next = button('next', 'button-act'),
-    send = button('send', 'button-act'),
-    abstain = button('abstain'),
-    keep = button('keep', 'button-quiet'),
-    change = button('change'),
-    retry = button('retry');
-  const until_close = el('p', { class: 'small soft until' }),
-    both = el('div', { class: 'both' }, next, send, abstain);
-  const root = el(
-    'div',
-    { class: 'dock' },
-    el('div', { class: 'dock-inner' }, refused, hint_line, left_line, both, keep, until_close, retry, change),
-  );
+  const next = buttonElement('next', 'button-act'),
+    send = buttonElement('send'),
+    abstain = buttonElement('abstain');
+  const both = el('div', { class: 'both' }, next, send, abstain),
+    inner = el('div', { class: 'dock-inner' }, hint_line, left_line, both);
   return {
-    root,
+    root: el('div', { class: 'dock' }, inner),
+    inner,
     next,
     send,
     abstain,
-    keep,
-    change,
-    retry,
     left: left_text,
     /**
-     * @param {import('./kinds.js').Left|null} left @param {import('./voting.js').Standing} standing
-     * @param {{sent: boolean, waited: number, hint: string, strong: boolean, growing: boolean, ahead: import('./kinds.js').Ahead|null, touch: import('./kinds.js').Hand['touch']}} how hint: what stands over the buttons; strong: it answers a touch
+     * @param {import('./kinds.js').Left|null|undefined} left @param {import('./kinds.js').Ahead|null|undefined} ahead @param {import('./kinds.js').Hand['touch']} touch
+     * @param {{sent?: boolean, hint?: string, strong?: boolean, verb?: string}} how hint: what stands over the buttons; strong: it answers a touch; verb: the key of the words for sending
      */
-    update(left, standing, { sent, waited, hint, strong, growing, ahead, touch }) {
-      const earlier = !!(standing.mine || standing.pending),
-        all = left?.all ?? 0,
+    update(left, ahead, touch, { sent, hint = '', strong = false, verb = 'send' }) {
+      const all = left?.all ?? 0,
         given = left?.given ?? 0,
         bar = left?.bar || all > PIPS;
-      setShown(refused, standing.name === 'refused');
-      setText(refused_text, `${i18n.t('refused')} ${reasonText(i18n, standing.refusal)}`);
       setShown(hint_line, !sent && !!hint);
       setClass(hint_line, 'hint-strong', strong);
       setText(hint_line, hint);
@@ -82,16 +65,8 @@ export function createDock(i18n) {
       setText(next, ahead?.text ?? '');
       setClass(send, 'button-act', !ahead);
       setClass(send, 'button-quiet', !!ahead);
-      setText(send, ahead?.early || i18n.t(earlier && !growing ? 'send_change' : 'send'));
+      setText(send, ahead?.early || i18n.t(verb));
       setText(abstain, i18n.t('abstain'));
-      setShown(keep, !sent && earlier && !growing);
-      setText(keep, i18n.t('keep'));
-      setShown(change, sent);
-      setText(change, i18n.t('change'));
-      setShown(until_close, sent);
-      setText(until_close, i18n.t('until_close'));
-      setShown(retry, standing.name === 'kept' && waited >= RETRY_MS);
-      setText(retry, i18n.t('try_again'));
     },
   };
 }

@@ -11,25 +11,17 @@ export const long_code = query.get('long') ? `&long=${query.get('long')}` : '';
 /** Languages and the like, the same for all workshops. */
 export const settings = openStorage('sawt.');
 
-const tabletOfAddress = () => new URLSearchParams(location.hash.slice(1)).get('tablet') ?? '';
+export const tabletOfAddress = () => new URLSearchParams(location.hash.slice(1)).get('tablet') ?? '';
 
 /** The key of a tablet that goes round: it votes for one person after the other. */
 export const tablet = tabletOfAddress();
-addEventListener('hashchange', () => tabletOfAddress() !== tablet && location.reload());
 
 /** @param {string} code what belongs to one workshop; whoever has the tablet is not whose phone it is */
-export function workshopStorage(code) {
-  return openStorage(`sawt.${code}.${tablet && 'tablet.'}`);
-}
+export const namespaceOf = (code) => `sawt.${code}.${tablet && 'tablet.'}`;
 
 /** @returns {string|null} the six digits of the address */
 export function codeOfAddress() {
   return /^\/(\d{6})\/?$/.exec(location.pathname)?.[1] ?? null;
-}
-
-/** The address of a workshop, or of the page that asks for a code. @param {string|null} code */
-export function addressOf(code) {
-  return `/${code ?? ''}${location.search}${tablet && `#tablet=${tablet}`}`;
 }
 
 /** The language that the page came in: the browser's nearest, as the server found. */

@@ -43,5 +43,5 @@ export const partOf = (form = '') => (form in HERE ? '' : form === 'dots' ? 'poi
 /** @param {import('./late.js').Late} late @returns {(item: Item) => Kind|null} null until it is there */
 export const kindsOf = (late) => (item) => {
   const form = item.form?.ballot ?? '';
-  return HERE[form] ?? late.get(partOf(form))?.kindOf(item) ?? null;
+  return HERE[form] ?? (late.get(partOf(form)) ?? late.get(form))?.kindOf(item) ?? null;
 };

@@ -3,7 +3,8 @@
 // the phone. They are fetched one after the other, most urgent first, as soon as the agenda shows that they will be needed:
 // bad Wi-Fi then costs a wait between votes and not in one. A failure is tried again until it works.
 
-import { LANGUAGES } from '../shared/i18n.js';
+import { words as languages } from '#words/addresses';
+import { pauseAfter } from '../shared/retry.js';
 
 /** The packing puts the addresses here that may be kept for ever. @type {Record<string, string>} */
 const ADDRESSES = {
@@ -25,14 +26,13 @@ const ADDRESSES = {
   writing: '/m/writing.js',
 };
 const LIMIT_MS = 10000; // a request that hangs is tried again beside it
-const PAUSE_MAX_MS = 8000;
 
 /** @typedef {ReturnType<typeof createLate>} Late */
 /** @typedef {{late: Late, session: () => import('./session.js').Session|null}} Page what a module's own `arrive` is given, once: the workshop may be another one later */
 
 /** One attempt. A module that failed is remembered as failed under its address, so a later attempt has another query. @param {string} name @param {number} tries */
 function load(name, tries) {
-  const address = (ADDRESSES[name] ?? LANGUAGES[name].texts) + (tries ? `?${tries}` : '');
+  const address = (ADDRESSES[name] ?? languages[name].texts) + (tries ? `?${tries}` : '');
   return address.includes('.json') ? fetch(address).then((answer) => answer.json()) : import(address);
 }
 
@@ -43,6 +43,7 @@ function load(name, tries) {
 export function createLate(arrived, changed, fetchOne = load, later = setTimeout) {
   /** @type {Map<string, any>} */
   const there = new Map();
+  const stand_ins = /** @type {Record<string, any>} */ ({});
   let wanted = /** @type {string[]} */ ([]),
     working = false,
     tries = 0,
@@ -69,7 +70,7 @@ export function createLate(arrived, changed, fetchOne = load, later = setTimeout
       if (tries)
         await new Promise((done) => {
           goOn = () => done(0);
-          later(goOn, Math.min(PAUSE_MAX_MS, 250 * 2 ** tries));
+          later(goOn, pauseAfter(tries));
         });
     }
     working = false;
@@ -77,7 +78,9 @@ export function createLate(arrived, changed, fetchOne = load, later = setTimeout
 
   return {
     /** @param {string} name @returns {any} null until it is there */
-    get: (name) => there.get(name) ?? null,
+    get: (name) => there.get(name) ?? stand_ins[name] ?? null,
+    /** What came with the page does until the whole module is there. */
+    stand_ins,
     /** @param {string[]} names most urgent first; what was wanted before and is not named comes last */
     want(names) {
       wanted = [...new Set([...names, ...wanted])];
@@ -90,10 +93,4 @@ export function createLate(arrived, changed, fetchOne = load, later = setTimeout
       return tries > 1;
     },
   };
-}
-
-/** A module's style sheet, added by script, which the page's policy leaves to the page. @param {string} css */
-export function addStyle(css) {
-  const sheet = document.styleSheets[0];
-  if (css) sheet.insertRule(`@media all{${css}}`, sheet.cssRules.length);
 }

@@ -50,3 +50,13 @@ export const createReceiptsView = viewIn(
   'receipts',
   (part) => (context) => part.createReceipts(context, context.session),
 ); // mine, and their proofs
+
+// The six digits of the workshop, for those who did not scan the picture.
+/** @param {Pick<import('./phone.js').Context, 'i18n'|'late'|'setLang'> & {enter: (code: string) => void}} context */
+export const createCodeView = (context) =>
+  createLater(
+    context,
+    'code',
+    (part) => part.createCodeForm(context),
+    (wait) => el('section', { class: 'view', 'data-view': 'join' }, wait),
+  );

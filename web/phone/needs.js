@@ -1,12 +1,10 @@
 // Which late parts this phone will need, most urgent first: what it or the wall shows now, what is open, what the rest of the agenda asks
 // for, and the results.
 
+import { isPlain } from './ballot-view.js';
 import { partOf } from './kinds.js';
 
 /** @typedef {import('../shared/wire.js').Item} Item */
-
-/** A vote that is neither secret nor by name needs no words about it. @param {Item|undefined} item */
-export const isPlain = (item) => !['secret', 'named'].includes(item?.secrecy ?? '');
 
 /** @param {import('../shared/store.js').State} state @param {Item|null} shown @returns {string[]} */
 export function wantedParts({ workshop, items, order, stage }, shown) {
@@ -17,4 +15,14 @@ export function wantedParts({ workshop, items, order, stage }, shown) {
     item?.kind === 'swot' ? 'swot' : partOf(item?.form?.ballot),
   ]);
   return [...new Set([...parts, ...(workshop?.ballots ?? []).map(partOf), 'results'])].filter(Boolean);
+}
+
+/**
+ * The earlier items that the page needs: where a table wrote, those that the phone has receipts of, and those that options grew from.
+ * @param {import('./session.js').Session} session @param {boolean} receipts @param {boolean} sources
+ */
+export function neededItems({ state, voting, storage }, receipts, sources) {
+  const keys = Object.keys({ ...storage.get('sheets'), ...(receipts && voting.receipts()) }),
+    options = sources ? Object.values(state.items).flatMap((item) => item.options ?? []) : [];
+  return [...keys.map((key) => key.split('/')[0]), ...options.flatMap(({ from = [] }) => from.map(({ item }) => item))];
 }

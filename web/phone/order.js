@@ -4,6 +4,12 @@
 /** @typedef {import('../shared/wire.js').Item} Item */
 /** @typedef {import('../shared/wire.js').Option} Option */
 
+/** What makes this phone's order its own; it is known before the server is. @param {import('../shared/storage.js').Storage} storage @returns {string} */
+export function seedOf(storage) {
+  if (!storage.get('seed')) storage.set('seed', `${Math.random()}`);
+  return storage.get('seed');
+}
+
 /** @param {Item} item @param {string} voter @returns {{option: Option, number: number}[]} */
 export function shownOptions(item, voter) {
   const listed = (item.options ?? []).map((option, i) => ({ option, number: i + 1 }));

@@ -1,17 +1,18 @@
 // Ballots on their way. One per item and round is kept in the phone's storage with an id made once, and sent again with
-// that id until the server says "counted" or "not counted": over the socket while there is one, by a plain request where
-// the network breaks sockets. However often it is sent, it is one ballot.
+// that id until the server says "counted" or "not counted": over the socket, and by a plain request as well where that is not there or does
+// not answer. However often it is sent, it is one ballot. A change of mind waits for the answer to what went before, which
+// could else arrive after it by the other way, and count in its place.
 
+import { pauseAfter } from '../shared/retry.js';
 import { CAST, RECEIPT, REFUSED } from '../shared/wire.js';
 import { hexOf } from './sealed.js';
 
 const KEY = 'outbox';
-const REPEAT_MS = 3000; // unanswered so long on an open socket: send again
-const POST_MS = 4000; // no socket for so long: try the plain request
+const POST_MS = 1500; // unanswered so long: by the other way too
 
 /** @typedef {import('../shared/wire.js').Ballot} Ballot */
 /** @typedef {import('../shared/wire.js').Message} Message */
-/** @typedef {{id:string, item:string, round:number, ballot:Ballot, at:number, waits?:string}} Pending `waits`: the server's reason to ask for patience */
+/** @typedef {{id:string, item:string, round:number, ballot:Ballot, at:number, waits?:string, after?:Pending}} Pending `waits`: the server's reason to ask for patience; `after`: what goes first */
 /**
  * @typedef {object} Ways
  * @property {import('../shared/storage.js').Storage} storage
@@ -31,89 +32,82 @@ export function createOutbox({
   now = () => Date.now(),
   fill = (bytes) => crypto.getRandomValues(bytes),
 }) {
-  /** When each was last sent in this visit. @type {Map<string, number>} */
+  /** When each was last sent in this visit, how long it is waited for, and how often it was in vain. @type {Map<string, {at: number, wait: number, tries: number, pending: Pending}>} */
   const sent = new Map();
-  let posting = false;
 
   /** @returns {Record<string, Pending>} */
   const all = () => storage.get(KEY) ?? {};
   /** @param {Record<string, Pending>} pending */
   const save = (pending) => (Object.keys(pending).length ? storage.set(KEY, pending) : storage.remove(KEY));
-  /** @param {string} id */
-  const find = (id) => Object.values(all()).find((pending) => pending.id === id);
-  /** @param {Pending} pending @returns {Message} */
-  const message = ({ id, item, round, ballot }) => ({ type: CAST, id, item, round, ballot });
-
-  const newId = () => hexOf(fill(new Uint8Array(16)));
+  const due = () => Object.values(all()).map((pending) => pending.after ?? pending);
 
   /** @param {string} item @param {number} round @returns {Pending|null} */
-  function waiting(item, round) {
-    return all()[`${item}/${round}`] ?? null;
-  }
+  const waiting = (item, round) => all()[`${item}/${round}`] ?? null;
 
-  /** @param {Message} answer */
-  function settle(answer) {
-    const pending = find(answer.id);
-    if (!pending) return;
+  /** What this tab has sent: another one may have had its answer first, and has its own paper to keep. @param {Message|null} answer */
+  function settle(answer, pending = sent.get(answer?.id)?.pending) {
+    if (!pending || !answer) return;
     const key = `${pending.item}/${pending.round}`,
       rest = all();
-    if (answer.type === REFUSED && answer.retry) {
-      save({ ...rest, [key]: { ...pending, waits: answer.reason } });
-      return;
-    }
-    delete rest[key];
+    if (answer.type === REFUSED && answer.retry)
+      return void (rest[key] && save({ ...rest, [key]: { ...rest[key], waits: answer.reason } }));
+    if (rest[key]?.after?.id === pending.id) delete rest[key].after;
+    else if (rest[key]?.id === pending.id) delete rest[key];
     save(rest);
     sent.delete(pending.id);
     onAnswer(pending, answer);
+    flush();
   }
 
-  /** @param {Pending} pending */
-  async function postOne(pending) {
-    posting = true;
-    const answer = await post(message(pending)).catch(() => null);
-    posting = false;
-    if (answer) settle(answer);
+  /** Sends what is due. Called often; does nothing most of the time. */
+  function flush() {
+    for (const pending of due()) {
+      const { id, item, round, ballot } = pending,
+        { at = 0, wait = 0, tries = 0 } = sent.get(id) ?? {},
+        message = { type: CAST, id, item, round, ballot };
+      if (Math.abs(now() - at) < wait) continue;
+      sent.set(id, { at: now(), wait: Math.max(POST_MS, pauseAfter(tries + 2)), tries: tries + 1, pending });
+      // A socket on which the server asks for patience is sound.
+      if (!send(message) || (tries > 0 && !waiting(item, round)?.waits)) void post(message).then(settle);
+    }
+  }
+
+  function hurry() {
+    sent.clear();
+    flush();
   }
 
   return {
     waiting,
     /** Keeps a ballot and sends it. The same ballot again, e.g. by a second tap, stays the same one. @param {string} item @param {number} round @param {Ballot} ballot */
     cast(item, round, ballot) {
-      const before = waiting(item, round);
-      if (before && JSON.stringify(before.ballot) === JSON.stringify(ballot)) return;
-      const pending = { id: newId(), item, round, ballot, at: now() };
-      save({ ...all(), [`${item}/${round}`]: pending });
-      if (send(message(pending))) sent.set(pending.id, now());
+      const before = waiting(item, round) ?? undefined;
+      if (JSON.stringify(before?.ballot) === JSON.stringify(ballot)) return;
+      const id = hexOf(fill(new Uint8Array(16)));
+      save({ ...all(), [`${item}/${round}`]: { id, item, round, ballot, at: now(), after: before?.after ?? before } });
+      flush();
     },
     /** A fresh connection: what the server already has is settled, all the rest goes out again. @param {Record<string, import('../shared/wire.js').Mine>} mine */
     connected(mine) {
       sent.clear();
-      for (const pending of Object.values(all())) {
-        const counted = mine[pending.item];
-        if (counted?.id === pending.id) settle({ type: RECEIPT, ...counted, item: pending.item });
-      }
-      this.flush(0);
+      for (const [item, counted] of Object.entries(mine))
+        settle(
+          { type: RECEIPT, ...counted, item },
+          due().find(({ id }) => id === counted.id),
+        );
+      flush();
     },
-    /** Sends what is due. Called often; does nothing most of the time. @param {number} lost_ms how long there has been no connection */
-    flush(lost_ms) {
-      for (const pending of Object.values(all())) {
-        if (now() - (sent.get(pending.id) ?? -Infinity) < REPEAT_MS) continue;
-        if (lost_ms === 0 && send(message(pending))) sent.set(pending.id, now());
-        else if (lost_ms >= POST_MS && !posting) {
-          sent.set(pending.id, now());
-          void postOne(pending);
-        }
-      }
-    },
+    flush,
     /** A person asks for it: everything at once, on whichever way is there. */
-    hurry(/** @type {number} */ lost_ms) {
-      sent.clear();
-      this.flush(lost_ms && POST_MS);
-    },
+    hurry,
     /** @param {Message} answer a receipt or a refusal */
     answer: settle,
+    items: () => due().map(({ item }) => item),
+    get busy() {
+      return sent.size > 0;
+    },
     get empty() {
-      return Object.keys(all()).length === 0;
+      return due().length === 0;
     },
   };
 }

@@ -3,7 +3,6 @@
 
 import { el, keyed, setClass, setShown, setText, setWords } from '../shared/dom.js';
 import { shownOptions } from './order.js';
-import { badgeElement } from './parts.js';
 
 /** @typedef {import('./kinds.js').I18n} I18n */
 /** @typedef {import('./kinds.js').Item} Item */
@@ -61,4 +60,34 @@ export function showText(i18n, node, { option, number }) {
   setWords(name, i18n.pick(option.text));
   setWords(detail, i18n.pick(option.detail));
   setShown(detail, !!option.detail);
+}
+
+/** A badge with the number that the option has on the wall. */
+export function badgeElement() {
+  return el('span', { class: 'badge num' });
+}
+
+/** The question as heading, with its note. @param {I18n} i18n */
+export function createQuestion(i18n) {
+  const title = el('h1', { tabindex: -1 }),
+    note = el('p', { class: 'soft note' });
+  const root = el('div', { class: 'question' }, title, note);
+  return {
+    root,
+    focus: () => title.focus({ preventScroll: true }),
+    /** @param {Item} item */
+    update(item) {
+      setWords(title, i18n.pick(item.title));
+      setWords(note, i18n.pick(item.note));
+      setShown(note, !!item.note);
+    },
+  };
+}
+
+/** The options a ballot names, with their numbers. @param {import('./kinds.js').I18n} i18n @param {Item} item @param {(id: string) => string|boolean|undefined} mark false leaves an option out */
+export function linesOf(i18n, item, mark) {
+  return (item.options ?? []).flatMap(({ id, text }, i) => {
+    const said = mark(id);
+    return said || said === '' ? [{ id, number: i + 1, text: i18n.pick(text), mark: said === true ? '' : said }] : [];
+  });
 }

@@ -1,7 +1,6 @@
-// Small pieces that several views are made of: the signs of the three states, a question with its note, the number badge,
-// the line with the time that is left, and a group of buttons of which one is chosen.
+// Small pieces that several views are made of: the signs of the three states, the line with the time that is left, and codes.
 
-import { el, keyed, setAttr, setShown, setText, setWords, svg } from '../shared/dom.js';
+import { el, setAttr, setShown, setText, svg } from '../shared/dom.js';
 
 /** @typedef {import('../shared/i18n.js').I18n} I18n */
 /** @typedef {import('../shared/wire.js').Item} Item */
@@ -30,37 +29,9 @@ export function setSign(sign, name) {
   setAttr(/** @type {Element} */ (sign.lastElementChild), 'd', SIGNS[name]);
 }
 
-/** A badge with the number that the option has on the wall. */
-export function badgeElement() {
-  return el('span', { class: 'badge num' });
-}
-
-/** The question as heading, with its note. @param {I18n} i18n */
-export function createQuestion(i18n) {
-  const title = el('h1', { tabindex: -1 }),
-    note = el('p', { class: 'soft note' });
-  const root = el('div', { class: 'question' }, title, note);
-  return {
-    root,
-    focus: () => title.focus({ preventScroll: true }),
-    /** @param {Item} item */
-    update(item) {
-      setWords(title, i18n.pick(item.title));
-      setWords(note, i18n.pick(item.note));
-      setShown(note, !!item.note);
-    },
-  };
-}
-
 /** Where the vote stands: open or closed, which round, how much time. @param {I18n} i18n */
 export function createMeta(i18n) {
-  const sign = svg(
-    'svg',
-    { class: 'meta-dot', viewBox: '0 0 8 8', 'aria-hidden': 'true' },
-    svg('circle', { cx: 4, cy: 4, r: 4 }),
-  );
-  const word = el('span'),
-    status = el('span', { class: 'chip' }, sign, word);
+  const status = el('span', { class: 'chip' });
   const round = el('span', { class: 'chip' });
   const time = el('span', { class: 'chip time num', role: 'timer', 'data-time': '' });
   const root = el('div', { class: 'meta' }, status, round, time);
@@ -68,7 +39,7 @@ export function createMeta(i18n) {
     root,
     /** @param {Item} item @param {number} shown_round @param {string} text @param {number} now the server's time */
     update(item, shown_round, text, now) {
-      setText(word, text);
+      setText(status, text);
       setAttr(status, 'class', item.status === 'open' && shown_round === item.round ? 'chip chip-counted' : 'chip');
       setText(round, i18n.t('round', { n: shown_round }));
       setShown(round, item.round > 1);
@@ -82,32 +53,6 @@ export function createMeta(i18n) {
           : i18n.t('left_time', { time: left > 60_000 ? i18n.clock(left) : i18n.duration(left) }),
       );
       setAttr(time, 'data-soon', left < 15_000);
-    },
-  };
-}
-
-/**
- * Buttons of which one is chosen: languages, open votes, everyone or my group.
- * @param {string} name what they choose, as a data attribute @param {(value: string) => void} onChoose
- */
-export function createSegments(name, onChoose) {
-  const root = el('div', { class: 'segments', role: 'group' });
-  return {
-    root,
-    /** @param {{value: string, words: import('../shared/dom.js').Words}[]} choices @param {string} chosen @param {string} label */
-    update(choices, chosen, label) {
-      setAttr(root, 'aria-label', label);
-      keyed(
-        root,
-        choices,
-        ({ value }) => value,
-        ({ value }) =>
-          el('button', { class: 'segment', type: 'button', [`data-${name}`]: value, onclick: () => onChoose(value) }),
-        (button, { value, words }) => {
-          setWords(button, words);
-          setAttr(button, 'aria-pressed', String(value === chosen));
-        },
-      );
     },
   };
 }

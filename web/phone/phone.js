@@ -1,7 +1,8 @@
-// The phone's page: one question a screen. It chooses the view from what it knows of the workshop, keeps the header, the
+// The second half of the phone's page (first.js is the first): one question a screen. It chooses the view from what it knows of the workshop, keeps the header, the
 // line about the connection and the one spoken status in step, and hands touches to the session.
 //
 // For tests, stable marks in the page:
+//   data-link     connecting | socket | requests | none     on body: how the server is heard
 //   data-view     join | group | waiting | slide | swot | vote | closed | results | receipts   (one at a time, in main)
 //   data-paper    coming | there    on the view vote: the module of its kind of ballot
 //   data-state    draft | kept | counted | refused          on the views vote, closed and results
@@ -13,20 +14,28 @@
 //   data-time  the time that is left;  data-here  how many are connected;  data-voted  how many have voted;  data-line  the line about the connection
 
 import { words } from '#words/core+phone';
-import { el, setAttr, setShown, setText, setWords } from '../shared/dom.js';
-import { LANGS, LANGUAGES, createI18n } from '../shared/i18n.js';
+import { el, setAttr, setShown, setText } from '../shared/dom.js';
+import { LANGS, LANGUAGES } from '../shared/i18n.js';
 import { markElement } from '../shared/mark.js';
-import { loadFont } from './font.js';
-import { addressOf, chosenLang, codeOfAddress, page_lang, settings, tablet } from './identity.js';
-import { createCodeView, createGroupView } from './join-view.js';
-import { kindsOf } from './kinds.js';
-import { addStyle, createLate } from './late.js';
-import { createClosedView, createReceiptsView, createResultsView, createSoonView, createTableView } from './later.js';
-import { wantedParts } from './needs.js';
-import { openSession } from './session.js';
-import { createSegments } from './parts.js';
-import { reasonText } from './slip.js';
 import { empty } from '../shared/store.js';
+import { first } from './first.js';
+import { loadFont } from './font.js';
+import { createGroupView, createSegments, groupIn } from './group-view.js';
+import { chosenLang, codeOfAddress, page_lang, settings, tablet, tabletOfAddress } from './identity.js';
+import { kindsOf } from './kinds.js';
+import { createLate } from './late.js';
+import {
+  createClosedView,
+  createCodeView,
+  createReceiptsView,
+  createResultsView,
+  createSoonView,
+  createTableView,
+} from './later.js';
+import { neededItems, wantedParts } from './needs.js';
+import { dress, i18n, inVerbsOf, place, say, showHead } from './page.js';
+import { openSession, voterStorage } from './session.js';
+import { reasonText } from './slip.js';
 import { choices, viewOf } from './view.js';
 import { createVoteView } from './vote-view.js';
 import { createSlideView, createSwotView, createWaitView } from './wait-view.js';
@@ -44,21 +53,20 @@ const VIEWS = {
   failed: createWaitView,
   waiting: createWaitView,
   receipts: createReceiptsView,
-  group: createGroupView,
+  group: (context) => takenOver(first.group, context) ?? createGroupView(context),
   slide: createSlideView,
   swot: createSwotView,
   soon: createSoonView,
   vote: (context, voting, item) =>
-    (item.form?.ballot === 'sheets' ? createTableView : createVoteView)(context, voting, item),
+    item.form?.ballot === 'sheets'
+      ? createTableView(context, voting)
+      : createVoteView(context, voting, item, takenOver(first.ballot, context)),
   closed: createClosedView,
   results: createResultsView,
 };
 
-const place = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const main = place('main'),
-  line = place('line'),
-  status = place('status');
-const i18n = createI18n(words);
+  line = place('line');
 const late = createLate(arrived, () => show()),
   kindOf = kindsOf(late);
 
@@ -67,15 +75,19 @@ let unknown = ''; // a code that turned out to be nobody's
 let wish = /** @type {{group: boolean, item: string|null}} */ ({ group: false, item: null });
 let mounted = /** @type {Mounted|null} */ (null),
   mounted_key = '';
-let spoken = '',
-  next_lang = chosenLang(),
+let entering = /** @type {string|null} */ (null), // a workshop whose storage is being read
+  came = /** @type {object} */ ({ workshop: first.workshop, begun: /** @type {any} */ (self).begun });
+let next_lang = chosenLang(),
   held = next_lang !== null && next_lang !== page_lang;
 
 const head = createHead(),
   tabs = createSegments('item', toItem),
   between = el('div', { class: 'between', role: 'status' }),
   receipts_link = el('a', { class: 'button button-quiet', href: RECEIPTS, 'data-action': 'receipts' });
-i18n.setLang(page_lang);
+i18n.add(words);
+Object.assign(late.stand_ins, first.parts);
+setAttr(document.body, 'data-link', 'connecting');
+addEventListener('hashchange', () => tabletOfAddress() !== tablet && location.reload());
 if (held) {
   late.want([String(next_lang)]);
   setTimeout(() => {
@@ -89,24 +101,42 @@ addEventListener('popstate', () => {
   show();
 });
 setInterval(() => {
-  if (session?.state.items) show();
+  if (session && !document.hidden) show();
 }, 1000); // clocks
 enter(codeOfAddress(), 'none');
+
+/** The address of a workshop, or of the page that asks for a code. @param {string|null} code */
+function addressOf(code) {
+  return `/${code ?? ''}${location.search}${tablet && `#tablet=${tablet}`}`;
+}
+
+/** A view that the first half has left standing goes on, with its focus and what was typed. @template {{root: HTMLElement}} V @param {V|undefined} view @param {Context} context */
+function takenOver(view, context) {
+  if (mounted || context.session.heard || !view?.root.isConnected) return undefined;
+  Object.assign(first.context, context);
+  queueMicrotask(() => first.pressed?.click());
+  return view;
+}
 
 /**
  * Goes to a workshop, or to the page that asks for one.
  * @param {string|null} code @param {'push'|'replace'|'none'} [step] in the history: one that "back" undoes, none, or already made
  */
-function enter(code, step = 'push') {
-  if (session && session.code === code) return;
-  const left = session;
-  session = null;
+async function enter(code, step = 'push') {
+  if (code && code === (entering ?? session?.code)) return;
+  const left = session,
+    with_page = came;
+  [session, entering, came] = [null, code, {}];
   left?.close();
   wish = { group: false, item: null };
   if (step !== 'none') history[`${step}State`](null, '', addressOf(code));
   if (code) {
     unknown = '';
-    session = openSession(code, { show, lang: () => i18n.lang, answered }, kindOf);
+    const storage = await voterStorage(code);
+    if (entering !== code) return;
+    entering = null;
+    session = openSession(code, storage, { show, lang: () => i18n.lang, answered, kindOf, ...with_page });
+    mounted_key = '';
   }
   show();
 }
@@ -126,30 +156,20 @@ function speak(lang) {
   held = false;
   i18n.setLang(lang);
   session?.greet();
+  show();
 }
 
 /** A late part: the words of a language, or a module with words and styles of its own. @param {string} name @param {any} part */
 function arrived(name, part) {
   const lang = LANGS.find((one) => one === name);
-  i18n.add(lang ? { [lang]: part } : part.words);
+  dress(lang ? { words: { [lang]: part } } : part);
   if (lang && lang === next_lang) speak(lang);
-  if (part.css) addStyle(part.css);
   part.arrive?.({ late, session: () => session });
 }
 
-/** One polite voice, for those who listen. @param {string} text */
-function say(text) {
-  spoken = text;
-  setText(status, text);
-}
-
-/** The words for an item: its kind of ballot may have verbs of its own. @param {string|undefined} id @returns {typeof i18n} */
+/** @param {string|undefined} id of an item */
 function wordsFor(id = '') {
-  const say_it = (/** @type {string} */ key, /** @type {any[]} */ ...more) => {
-    const item = session?.state.items[id];
-    return i18n.t((item && kindOf(item)?.verbs?.[key]) ?? key, ...more);
-  };
-  return Object.create(i18n, { t: { value: say_it } });
+  return inVerbsOf(() => session?.state.items[id] && kindOf(session.state.items[id]));
 }
 
 /** @param {import('./outbox.js').Pending} pending @param {import('../shared/wire.js').Message} answer */
@@ -171,8 +191,9 @@ function answered({ item, ballot }, answer) {
 }
 
 function show() {
-  if (held) return;
+  if (held || entering) return;
   if (!session) {
+    setAttr(document.body, 'data-link', 'none');
     late.want(['code']);
     return mount(
       'join',
@@ -193,16 +214,19 @@ function show() {
   const wished = viewOf(tablet && !turns ? empty : state, { ...wish, no_group: session.storage.get('no_group') }),
     view = turns ? turns.turnOf(wished, session) : wished,
     { item } = view;
-  const { voting, group } = session;
+  const { voting, heard } = session;
   const has_receipts = !tablet && Object.keys({ ...state.mine, ...voting.receipts() }).length > 0;
-  if (state.welcomed) late.want([...wantedParts(state, item), ...(has_receipts ? ['receipts'] : [])]);
+  // The welcome goes first on a slow link, unless the paper is missing.
+  if (heard || (item && !kindOf(item))) late.want([...wantedParts(state, item), ...(has_receipts ? ['receipts'] : [])]);
   const clock = { now: session.now(), local: Date.now() },
     failed = connection.phase === 'ended',
     context = contextFor(session, item?.id);
   const paper =
     view.name === 'vote' && item && voting.standing(item, view.round, state.mine[item.id]).name !== 'counted';
   if (paper && location.hash === RECEIPTS) history.replaceState(null, '', addressOf(session.code)); // a vote comes first, and nobody is taken away from what was sent
-  const receipts = state.welcomed && location.hash === RECEIPTS;
+  const receipts = heard && location.hash === RECEIPTS;
+  session.need(neededItems(session, location.hash === RECEIPTS || !!tablet, !!late.get('thread')));
+  setAttr(document.body, 'data-link', failed ? 'none' : (session.by ?? 'connecting'));
   setText(receipts_link, i18n.t('receipts'));
   setShown(receipts_link, has_receipts && !paper && !receipts);
   const several = tablet || failed || receipts || view.name === 'group' ? [] : choices(state);
@@ -223,12 +247,12 @@ function show() {
         failed,
         why: connection.text,
         slow: failed || connection.lost_ms >= LOST_MS,
-        group,
+        heard,
       }),
     state,
   );
   late.get('receipts')?.watch(main, context, state, item?.id);
-  if (state.welcomed) loadFont(i18n.dir);
+  if (heard) loadFont(i18n.dir);
 }
 
 /** What the views may ask of the page. @param {import('./session.js').Session} open @param {string|undefined} shown the item */
@@ -242,7 +266,6 @@ function contextFor(open, shown) {
     session: open,
     setLang,
     setGroup,
-    noGroup,
     changeGroup,
     refresh: show,
     durable: open.storage.durable,
@@ -252,9 +275,10 @@ function contextFor(open, shown) {
     },
     reload: () => location.reload(),
     again: () => {
-      open.close();
       session = null;
       enter(open.code, 'none');
+      open.close();
+      main.replaceChildren();
     },
     otherCode: () => enter(null),
   };
@@ -268,14 +292,17 @@ function mount(key, create, update, state) {
   const fresh = key !== mounted_key || !mounted;
   if (fresh) {
     const had_focus = !!mounted && (main.contains(document.activeElement) || document.activeElement === document.body);
-    const next = create(),
-      first = !mounted;
+    const next = create();
     mounted = next;
     mounted_key = key;
     update(next);
-    main.replaceChildren(...(state ? [tabs.root, between, next.root, receipts_link] : [next.root])); // an address where one types a code has none
-    scrollTo(0, 0);
-    if (!first && had_focus) next.root.querySelector('h1')?.focus({ preventScroll: true });
+    if (!next.root.isConnected) {
+      main.replaceChildren(next.root);
+      scrollTo(0, 0);
+    }
+    if (state) main.prepend(tabs.root, between); // an address where one types a code has none
+    if (state) main.append(receipts_link);
+    if (had_focus) next.root.querySelector('h1')?.focus({ preventScroll: true });
     announce(next.root);
   } else if (mounted) update(mounted);
   head.update(state);
@@ -288,7 +315,7 @@ function announce(root) {
     view = root.dataset.view;
   if (view === 'vote') say(i18n.t('now_open', { title }));
   else if (view === 'closed') say(i18n.t('now_closed', { title }));
-  else if (spoken) say('');
+  else say('');
 }
 
 /** The line about the connection, after three seconds and not before. */
@@ -317,16 +344,11 @@ function showLine() {
   );
 }
 
-/** @param {string} id */
+/** @param {string|null} id none, where the workshop does not ask for one */
 function setGroup(id) {
   wish.group = false;
-  session?.setGroup(id);
-}
-
-/** Where the workshop does not ask for one. */
-function noGroup() {
-  wish.group = false;
-  session?.storage.set('no_group', true);
+  session?.storage.set(id ? 'group' : 'no_group', id ?? true);
+  if (id) session?.greet();
   show();
 }
 
@@ -341,11 +363,8 @@ function toItem(id) {
   show();
 }
 
-/** The header: which workshop, which group, and the language at any time. */
+/** What the header has beside its words: the mark, and the language at any time. */
 function createHead() {
-  const title = el('bdi', { class: 'head-title' }),
-    sample = el('span', { class: 'chip head-sample' }),
-    group = el('bdi', { class: 'head-group small soft' });
   const language = el(
     'select',
     { 'data-action': 'lang', onchange: () => setLang(/** @type {any} */ (language.value)) },
@@ -353,28 +372,19 @@ function createHead() {
   );
   const short = el('span', { 'aria-hidden': 'true' }),
     chooser = el('label', { class: 'head-lang' }, short, language);
-  place('head').append(
-    markElement(),
-    el('div', { class: 'head-text' }, title, el('span', { class: 'head-line' }, sample, group)),
-    chooser,
-  );
+  place('head').prepend(markElement());
+  place('head').append(chooser);
   return {
     /** @param {import('../shared/store.js').State|null} state */
     update(state) {
-      const workshop = state?.workshop,
-        mine = workshop?.groups.find(({ id }) => id === state?.you?.group);
-      const name = workshop ? i18n.pick(workshop.title) : { text: i18n.t('sawt'), lang: i18n.lang, dir: i18n.dir };
-      setWords(title, name);
-      setText(sample, i18n.t('sample'));
-      setShown(sample, !!workshop?.sample);
-      setWords(group, i18n.pick(mine?.name));
-      setShown(group, !!mine);
+      const workshop = state?.workshop ?? null;
+      showHead(workshop, session && groupIn(workshop, session.storage));
       setAttr(language, 'aria-label', i18n.t('language'));
       const lang = next_lang ?? i18n.lang;
       if (language.value !== lang) language.value = lang;
       setText(short, i18n.t('language_short'));
       setShown(chooser, !main.querySelector('[data-lang]')); // where the languages stand large, once is enough
-      const page_title = workshop ? `${name.text} · ${i18n.t('sawt')}` : i18n.t('sawt');
+      const page_title = workshop ? `${i18n.pick(workshop.title).text} · ${i18n.t('sawt')}` : i18n.t('sawt');
       if (document.title !== page_title) document.title = page_title;
     },
   };

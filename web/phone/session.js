@@ -1,12 +1,17 @@
 // One workshop on this phone: the connection, what it tells, the outbox and the votes being made. It answers the server's
 // byes for the page, and has no view of its own: it calls back when there is something new to show.
 
-import { connect, socketUrl } from '../shared/socket.js';
+import { BEAT_MS, socketUrl } from '../shared/socket.js';
 import { createStore } from '../shared/store.js';
 import { HELLO, RECEIPT, REFUSED, WELCOME } from '../shared/wire.js';
-import { long_code, tablet, workshopStorage } from './identity.js';
+import { groupIn } from './group-view.js';
+import { long_code, namespaceOf, tablet } from './identity.js';
+import { openKept } from './kept.js';
+import { openLink } from './link.js';
 import { createOutbox } from './outbox.js';
+import { createRequests, in_the_open } from './requests.js';
 import { hexOf, sealed } from './sealed.js';
+import { openVotes } from './view.js';
 import { createVoting } from './voting.js';
 
 /** @typedef {import('../shared/wire.js').Message} Message */
@@ -16,130 +21,130 @@ import { createVoting } from './voting.js';
  * @property {() => void} show something changed
  * @property {() => string} lang
  * @property {(pending: import('./outbox.js').Pending, answer: Message) => void} answered
+ * @property {(item: import('../shared/wire.js').Item) => import('./kinds.js').Kind|null} kindOf
+ * @property {any} [workshop] as it came with the page, and
+ * @property {any} [begun] the socket that its head opened
  */
 
-/** Without https; a browser that lacks such large numbers speaks in the open there. */
-const in_the_open = location.protocol === 'http:' && typeof BigInt === 'function';
+const CALM_BEAT_MS = 6000; // from one sign of life to the next while no vote is open
+const OVERTAKING_MS = 10000; // so long a welcome that is older than a receipt may still be on its way
 
-/** @param {string} code @param {Page} page @param {(item: import('../shared/wire.js').Item) => import('./kinds.js').Kind|null} kindOf */
-export function openSession(code, page, kindOf) {
-  const storage = workshopStorage(code);
-  const store = createStore(page.show);
+const newToken = () => hexOf(crypto.getRandomValues(new Uint8Array(16)));
+
+/** The phone makes its token, so that it need not be told, and has it on the disk before anybody hears of it. @param {string} code */
+export async function voterStorage(code) {
+  const storage = await openKept(namespaceOf(code));
+  if (!storage.get('token')) storage.set('token', newToken());
+  await storage.writing;
+  return storage;
+}
+
+/** @param {string} code @param {import('./kept.js').Kept} storage @param {Page} page */
+export function openSession(code, storage, page) {
+  const store = createStore(page.show),
+    token = () => storage.get('token');
   let connection = /** @type {import('../shared/socket.js').State} */ ({ phase: 'connecting', lost_ms: 0 });
-  let group = /** @type {string|null} */ (null); // chosen, not yet confirmed
-  let timer = 0,
-    made = ''; // a token that no welcome has answered yet
+  let heard = false, // a welcome, and not only what came with the page
+    renewed = false,
+    shown_token = '';
+  let needed = /** @type {string[]} */ ([]),
+    asked = /** @type {string[]} */ ([]),
+    asks = false;
+  const fresh = /** @type {Set<Message>} */ (new Set()); // receipts
 
-  const outbox = createOutbox({ storage, send: (message) => socket.send(message), post, onAnswer: settled });
-  const voting = createVoting(storage, outbox, kindOf);
-  const socket = connect({
-    url: socketUrl(code) + (in_the_open ? '?number' : '?') + long_code,
-    hello,
-    onMessage: receive,
-    onState: changed,
-    retryAfter: forgetToken,
+  const post = createRequests(code, token, page.lang);
+  const outbox = createOutbox({
+    storage,
+    send: (message) => link.send(message),
+    post(message) {
+      link.ask();
+      return post({ ...message, ...person() });
+    },
+    onAnswer: settled,
   });
+  const voting = createVoting(storage, outbox, page.kindOf);
+  const link = openLink(
+    {
+      url: socketUrl(code) + (in_the_open ? '?number' : '?') + long_code,
+      begun: page.begun,
+      hello: (by, again) => (in_the_open && !by ? null : { ...hello(), ...proof(by, again) }),
+      beat: () => (openVotes(store.state).length ? BEAT_MS : CALM_BEAT_MS),
+      onMessage: receive,
+      onState(state) {
+        connection = state;
+        page.show();
+      },
+      retryAfter: renewToken,
+    },
+    (has, stop) => post({ ...hello(), ...has }, stop),
+  );
+  if (page.workshop) store.dispatch({ type: WELCOME, entry: 0, workshop: page.workshop, mine: voting.recall({}, []) });
 
-  /** The name, for votes by name, goes each time: the same one again changes nothing. @param {import('./sealed.js').Seal|null} by */
-  function hello(by) {
-    if (in_the_open && !by) return null;
-    const wanted = group ?? (storage.get('token') ? null : storage.get('group'));
+  /** They go each time: the same again changes nothing. */
+  function person() {
+    return { group: storage.get('group') ?? undefined, name: storage.get('name') ?? undefined };
+  }
+
+  function hello() {
+    asked = [...new Set([...needed, ...voting.unsettled(), ...(storage.get('foreign') ?? [])])].slice(0, 200);
     return {
       type: HELLO,
       role: 'voter',
-      ...who(by),
-      group: wanted ?? undefined,
-      name: storage.get('name') ?? undefined,
+      ...person(),
       // Who names a table is sent its sheets, which a phone that never wrote has no use for.
       table: ((storage.get('writes') || storage.get('sheets')) && storage.get('table')) || undefined,
       lang: page.lang(),
+      also: asked,
+      since: Math.max(0, ...Object.values(voting.receipts()).map(({ entry }) => entry)),
     };
   }
 
-  /** The phone makes its token, so that it need not be told. @param {import('./sealed.js').Seal|null} by @param {string} [body] @returns {{sealed?: string, token?: string, key?: string}} */
-  function who(by, body) {
-    const token = storage.get('token') ?? (made ||= hexOf(crypto.getRandomValues(new Uint8Array(16))));
-    return by ? { sealed: sealed(by, `${token} ${tablet}`, body) } : { token, key: tablet || undefined };
+  /** A socket knows its voter after the first time. @param {import('./sealed.js').Seal|null} by @param {boolean} again */
+  function proof(by, again) {
+    if (again && shown_token === token()) return {};
+    shown_token = token();
+    return by ? { sealed: sealed(by, `${token()} ${tablet}`) } : { token: token(), key: tablet || undefined };
   }
 
-  /** A token that this server does not know is dropped; the voter comes in anew. @param {string} reason */
-  function forgetToken(reason) {
-    if ((reason !== 'wrong-token' && reason !== 'wrong-key') || !storage.get('token')) return false;
-    storage.remove('token');
-    return true;
+  /** In place of a token that this server does not know, once. @param {string} reason */
+  function renewToken(reason) {
+    if (reason !== 'wrong-token' || renewed) return false;
+    storage.set('token', newToken());
+    return (renewed = true);
   }
 
   /** @param {Message} message */
   function receive(message) {
-    // A receipt with a ballot is of one that came from another phone of the same voter.
-    if (message.type === REFUSED || (message.type === RECEIPT && !message.ballot)) return outbox.answer(message);
-    if (message.type === WELCOME) voting.recall(message.mine ?? {});
-    store.dispatch(message);
-    if (message.type !== WELCOME) return;
-    if (!storage.get('token')) storage.set('token', made);
-    if (message.you.group) storage.set('group', message.you.group);
-    if (message.you.group) storage.remove('no_group');
-    group = null;
-    outbox.connected(message.mine ?? {});
+    if (message.type === REFUSED || message.type === RECEIPT) outbox.answer(message);
+    // A receipt with a ballot is of one that came another way, or from another phone of the same voter.
+    if (message.type !== WELCOME) return void ((message.type !== RECEIPT || message.ballot) && store.dispatch(message));
+    const { workshop, you, also = [] } = message,
+      told = [...workshop.items, ...also].map(({ id }) => id);
+    [heard, asks] = [true, false];
+    store.dispatch({ ...message, mine: voting.recall(message.mine, [...told, ...asked]) });
+    for (const receipt of fresh) if (receipt.entry > message.entry) store.dispatch(receipt);
+    if (!groupIn(workshop, storage)) storage.set('group', you.group);
+    storage.set('inside', !you.outside);
+    outbox.connected(message.mine);
   }
 
   /** @param {import('./outbox.js').Pending} pending @param {Message} answer */
   function settled(pending, answer) {
+    const whole = { ...answer, item: pending.item, round: pending.round, ballot: pending.ballot };
     voting.answered(pending, answer);
-    store.dispatch({ ...answer, item: pending.item, round: pending.round, ballot: pending.ballot });
-    page.answered(pending, answer);
+    store.dispatch(whole);
+    fresh.add(whole);
+    setTimeout(() => fresh.delete(whole), OVERTAKING_MS);
+    if (!outbox.waiting(pending.item, pending.round)) page.answered(pending, answer);
     page.show();
   }
 
-  /** The way round a network that breaks sockets. @param {Message} message @returns {Promise<Message|null>} */
-  async function post(message) {
-    if (!storage.get('token')) return null;
-    const stop = new AbortController(),
-      limit = setTimeout(() => stop.abort(), 8000);
-    try {
-      const body = JSON.stringify({
-        ...message,
-        group: storage.get('group') ?? undefined,
-        name: storage.get('name') ?? undefined,
-      });
-      // Only a seal has room for the tablet's key, without which its token is another voter's.
-      const { token, sealed: secret } = who(
-        in_the_open || tablet ? await (await fetch('/api/number')).json() : null,
-        body,
-      );
-      const answer = await fetch(`/api/workshops/${code}/cast${long_code && location.search}`, {
-        method: 'POST',
-        headers: {
-          Authorization: `Bearer ${secret ?? token}`,
-          'Content-Type': 'application/json',
-          'Accept-Language': page.lang(),
-        },
-        body,
-        cache: 'no-store',
-        signal: stop.signal,
-      });
-      return answer.ok ? await answer.json() : null;
-    } finally {
-      clearTimeout(limit);
-    }
-  }
-
-  /** @param {import('../shared/socket.js').State} state */
-  function changed(state) {
-    connection = state;
+  const timer = setInterval(() => {
+    if (outbox.empty || (document.hidden && !outbox.busy)) return; // what another tab has cast is that one's to send
+    outbox.flush();
     page.show();
-  }
-
-  // Another tab of the same person sent something: ask what the server has now.
-  const onStorage = (/** @type {StorageEvent} */ event) => {
-    if (event.key?.endsWith(`${code}.outbox`) && !event.newValue) socket.hello();
-  };
-  addEventListener('storage', onStorage);
-  timer = window.setInterval(() => {
-    if (outbox.empty) return;
-    outbox.flush(connection.lost_ms);
-    page.show();
-  }, 500);
+  }, 250);
+  addEventListener('pointerdown', link.ask); // who sees another question on the wall touches the phone
 
   return {
     code,
@@ -147,33 +152,43 @@ export function openSession(code, page, kindOf) {
     voting,
     outbox,
     storage,
+    /** The group that was touched holds at once. @returns {import('../shared/store.js').State} */
     get state() {
-      return store.state;
+      const { state } = store;
+      return { ...state, you: /** @type {any} */ ({ ...state.you, group: groupIn(state.workshop, storage)?.id }) };
     },
     get connection() {
       return connection;
     },
-    get group() {
-      return group;
+    get heard() {
+      return heard;
     },
-    now: () => socket.now(),
-    /** @param {string} id */
-    setGroup(id) {
-      group = id;
-      storage.set('group', id);
-      socket.hello();
-      page.show();
+    /** How the server is heard, once it knows this voter as the phone does. */
+    get by() {
+      return heard && store.state.you?.group === storage.get('group') ? link.by : null;
     },
-    /** Says again who this is: in which language the server should refuse, under which name a vote by name is cast. */
-    greet: () => socket.hello(),
+    /** Items that are needed are on their way. */
+    get asks() {
+      return asks && connection.phase === 'open';
+    },
+    now: link.now,
+    /** A welcome has only what is open or on the wall. @param {string[]} items others that the page needs now */
+    need(items) {
+      needed = items;
+      if (items.every((id) => store.state.items[id] || asked.includes(id)) || asks) return;
+      asks = true;
+      link.hello();
+    },
+    /** Says again who this is: of which group, in which language, under which name a vote by name is cast. */
+    greet: link.hello,
     hurry() {
-      socket.wake();
-      outbox.hurry(connection.lost_ms);
+      link.wake();
+      outbox.hurry();
     },
     close() {
       clearInterval(timer);
-      removeEventListener('storage', onStorage);
-      socket.close();
+      removeEventListener('pointerdown', link.ask);
+      link.close();
     },
   };
 }

@@ -2,7 +2,8 @@
 // (red, with the reason). It stands where the ballot paper stood, and stays after the vote has closed.
 
 import { el, keyed, setAttr, setShown, setText, setWords } from '../shared/dom.js';
-import { badgeElement, createCode, setSign, signElement } from './parts.js';
+import { badgeElement } from './paper.js';
+import { createCode, setSign, signElement } from './parts.js';
 
 /** @typedef {import('../shared/i18n.js').I18n} I18n */
 /** @typedef {import('../shared/wire.js').Item} Item */

@@ -1,7 +1,8 @@
 // My votes while they are made: a draft for each item and round, kept in storage until the server has answered, and what
 // became of what I sent. It decides which of the four states the phone shows: draft, kept, counted or refused.
 
-const DRAFTS = 'drafts';
+import { DRAFTS, createDrafts, keyOf } from './drafts.js';
+
 const RECEIPTS = 'receipts'; // what they were answered with, likewise
 const SENT = 'sent'; // ballots that were counted, by item and round: a later round may show the earlier answer
 
@@ -34,7 +35,7 @@ export function same(a, b) {
 
 /**
  * @param {import('../shared/storage.js').Storage} storage
- * @param {Pick<ReturnType<typeof import('./outbox.js').createOutbox>, 'waiting'|'cast'>} outbox
+ * @param {Pick<ReturnType<typeof import('./outbox.js').createOutbox>, 'waiting'|'cast'|'items'>} outbox
  * @param {(item: Item) => import('./kinds.js').Kind|null} kindOf
  */
 export function createVoting(storage, outbox, kindOf) {
@@ -43,8 +44,7 @@ export function createVoting(storage, outbox, kindOf) {
   /** @type {Map<string, Message>} */
   const refusals = new Map();
 
-  /** @param {{id: string}} item @param {number} round */
-  const keyOf = ({ id }, round) => `${id}/${round}`;
+  const { fitting, draftOf, touch } = createDrafts(storage, kindOf);
 
   /** @param {string} shelf @param {string} key @param {Ballot|Receipt|null} what */
   function keep(shelf, key, what) {
@@ -55,14 +55,8 @@ export function createVoting(storage, outbox, kindOf) {
     storage.set(shelf, all);
   }
 
-  /** A ballot is left as it is until the module of its kind is there. @param {Item} item @param {Ballot|null|undefined} ballot */
-  const fitting = (item, ballot) => kindOf(item)?.fitting(item, ballot) ?? ballot ?? {};
-
   /** A ballot as it is sent. @param {Item} item @param {Ballot|null|undefined} ballot */
   const finished = (item, ballot) => kindOf(item)?.finished?.(fitting(item, ballot)) ?? fitting(item, ballot);
-
-  /** @param {Item} item @returns {Ballot} */
-  const draftOf = (item) => fitting(item, storage.get(DRAFTS)?.[keyOf(item, item.round)]);
 
   return {
     /** @param {Item} item @param {number} round @param {Mine|undefined} counted @returns {Standing} */
@@ -81,24 +75,42 @@ export function createVoting(storage, outbox, kindOf) {
     former: (item, round) => storage.get(SENT)?.[keyOf(item, round)] ?? null,
     /** All that was counted, by item and round. @returns {Record<string, Ballot>} */
     sent: () => storage.get(SENT) ?? {},
-    /** Of a secret vote the server does not say what my ballot was, so it is what I sent, unless another came since. @param {Record<string, Mine>} mine */
-    recall(mine) {
-      for (const [item, one] of Object.entries(mine)) {
-        const key = `${item}/${one.round}`,
-          own = storage.get(RECEIPTS)?.[key];
-        one.id ??= '';
-        one.ballot ??= (own?.entry === one.entry && storage.get(SENT)?.[key]) || {};
+    /**
+     * My ballots as a welcome tells them, with what only this phone knows: those of the items that it is silent on, and what a secret
+     * one said, unless another came since.
+     * @param {Record<string, Mine>} mine @param {string[]} told the items that it speaks of
+     */
+    recall(mine, told) {
+      const all = /** @type {Record<string, Mine>} */ ({}),
+        receipts = this.receipts(),
+        sent = this.sent();
+      for (const [key, { id = '', entry, code }] of Object.entries(receipts)) {
+        const [item, round] = key.split('/');
+        if (!told.includes(item)) all[item] = { round: Number(round), id, entry, code, ballot: sent[key] ?? {} };
       }
+      for (const [item, one] of Object.entries(mine)) {
+        const key = `${item}/${one.round}`;
+        all[item] = {
+          ...one,
+          id: one.id ?? '',
+          ballot: one.ballot ?? ((receipts[key]?.entry === one.entry && sent[key]) || {}),
+        };
+      }
+      return all;
     },
+    /** The items in which something is on its way, or was chosen and not sent. */
+    unsettled: () => [
+      ...outbox.items(),
+      ...Object.entries(storage.get(DRAFTS) ?? {})
+        .filter(([key, draft]) => !same(draft, storage.get(SENT)?.[key]))
+        .map(([key]) => key.split('/')[0]),
+    ],
     /** What my ballots were answered with, by item and round. @returns {Record<string, Receipt>} */
     receipts: () => storage.get(RECEIPTS) ?? {},
     /** @param {Item} item @param {(ballot: Ballot, item: Item) => import('./kinds.js').Touched} change @returns what became of the touch */
     touch(item, change) {
-      const touched = change(draftOf(item), item);
-      if (!touched.limit) {
-        refusals.delete(keyOf(item, item.round));
-        keep(DRAFTS, keyOf(item, item.round), touched.ballot);
-      }
+      const touched = touch(item, change);
+      if (!touched.limit) refusals.delete(keyOf(item, item.round));
       return touched;
     },
     /** @param {Item} item @param {boolean} [grows] the voter goes on with it @returns what is missing, if it could not be sent */

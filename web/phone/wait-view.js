@@ -3,7 +3,7 @@
 import { el, setAttr, setShown, setText, setWords } from '../shared/dom.js';
 import { markElement } from '../shared/mark.js';
 import { createLater } from './later.js';
-import { createQuestion } from './parts.js';
+import { createQuestion } from './paper.js';
 
 /** @typedef {import('../shared/i18n.js').I18n} I18n */
 /** @typedef {import('../shared/store.js').State} State */
@@ -26,9 +26,8 @@ function createAlive(i18n, changeGroup) {
     /** @param {State} state */
     update(state) {
       const found = state.workshop?.groups.find(({ id }) => id === state.you?.group);
-      setShown(here, state.welcomed);
       setText(here, i18n.t('here', { n: state.room.connected }));
-      setShown(mine, !!state.workshop?.groups.length && state.welcomed);
+      setShown(mine, !!state.workshop?.groups.length);
       setText(label, i18n.t('my_group'));
       setWords(group, found ? i18n.pick(found.name) : { text: i18n.t('no_group'), lang: '', dir: 'auto' });
       setText(change, i18n.t('change_group'));
@@ -55,11 +54,12 @@ export function createWaitView({ i18n, changeGroup, reload, otherCode }) {
   );
   return {
     root,
-    /** @param {State} state @param {unknown} _ @param {unknown} __ @param {{failed: boolean, why?: string, slow: boolean}} connection */
-    update(state, _, __, { failed, why, slow }) {
+    /** @param {State} state @param {unknown} _ @param {unknown} __ @param {{failed: boolean, why?: string, slow: boolean, heard: boolean}} connection */
+    update(state, _, __, { failed, why, slow, heard }) {
       setAttr(mark, 'data-alive', !failed);
-      setText(title, i18n.t(failed ? 'failed' : state.welcomed ? 'wait_title' : 'connecting'));
-      setText(text, failed ? (why ?? '') : state.welcomed ? i18n.t('wait_text') : slow ? i18n.t('link_lost') : '');
+      setText(title, i18n.t(failed ? 'failed' : heard ? 'wait_title' : 'connecting'));
+      setText(text, failed ? (why ?? '') : heard ? i18n.t('wait_text') : slow ? i18n.t('link_lost') : '');
+      setShown(alive.root, heard);
       alive.update(state);
       for (const button of [again, other]) setShown(button, failed);
       setText(again, i18n.t('reload'));

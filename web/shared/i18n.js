@@ -10,7 +10,7 @@ import { decimal, inDigits, percent, written } from './numbers.js';
 /** @typedef {import('./wire.js').Wire} Wire */
 /** @typedef {import('./dom.js').Words} Words */
 /** @typedef {{zero?:string, one?:string, two?:string, few?:string, many?:string, other:string}} Plural chosen by the argument `n`; `zero` is for none at all, in any language */
-/** @typedef {{name: string, direction: 'ltr'|'rtl', digits: Digits, thousands: string, point: string, percent: string, texts: string}} Language how it calls itself, how it is written, and where a phone finds its texts */
+/** @typedef {{name: string, direction: 'ltr'|'rtl', digits: Digits, thousands: string, point: string, percent: string}} Language how it calls itself, and how it is written */
 /** @typedef {Record<string, string|Plural>} Dictionary */
 /** @typedef {Record<Lang, Dictionary>} Dictionaries */
 /** @typedef {Partial<Dictionaries>} Book words that may be there in some languages only */
@@ -45,7 +45,8 @@ export function createI18n(...words) {
   let workshop_digits = 'latn';
   /** @type {Set<() => void>} */
   const listeners = new Set();
-  const rules = Object.fromEntries(LANGS.map((known) => [known, new Intl.PluralRules(known)]));
+  /** @type {Record<string, Intl.PluralRules>} */
+  const rules = {};
   // Arabic-Indic digits belong to Arabic text; other languages keep Western ones whatever the workshop says.
   const digits = () => (LANGUAGES[lang].digits === workshop_digits ? workshop_digits : 'latn');
   const tell = () => listeners.forEach((listener) => listener());
@@ -63,7 +64,9 @@ export function createI18n(...words) {
     const form =
       typeof entry === 'string'
         ? entry
-        : ((args.n === 0 ? entry.zero : undefined) ?? entry[rules[lang].select(Number(args.n))] ?? entry.other);
+        : ((args.n === 0 ? entry.zero : undefined) ??
+          entry[(rules[lang] ??= new Intl.PluralRules(lang)).select(Number(args.n))] ??
+          entry.other);
     return form.replace(/\{(\w+)(?::(\w+))?\}/g, (_, name, phrase) => {
       const value = args[name];
       if (phrase) return t(phrase, { n: value });

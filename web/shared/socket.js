@@ -1,14 +1,17 @@
-// One connection to the server that keeps itself alive: it says hello, notices silence, comes back with growing random
-// pauses or at once when the phone wakes up, and honours the server's byes. It reports its state and hands messages on;
-// it queues nothing, because what must not be lost has a place of its own (the phone's outbox).
+// One connection to the server that keeps itself alive. A link that has gone quiet, or has slept, is doubted: it is asked, a fresh one is
+// opened beside it, and whichever answers first stays. It reports its state and hands messages on; it queues nothing, because what
+// must not be lost has a place of its own (the phone's outbox).
+//
+// Times are those of a clock that nobody sets. How old a message is, is told by the server's time in it: a browser that wakes up hands
+// over what came before its sleep as if it were new.
 
-import { BYE, NUMBER, PING, PONG, SUBPROTOCOL, WELCOME } from './wire.js';
+import { SELDOM_MS, pauseAfter } from './retry.js';
+import { BYE, NUMBER, PING, PONG, REST, SUBPROTOCOL, WELCOME } from './wire.js';
 
-export const QUIET_MS = 2000; // nothing heard for so long: ask
-export const SILENCE_MS = 6000; // still nothing: the link is dead, whatever the browser believes
+export const BEAT_MS = 2000; // the server gives a sign of life so often
+const GRACE_MS = 1000; // for a sign of life, and then for the answer to a ping
+const DOUBT_MS = 3000; // still nothing: the link is dead, whatever the browser believes
 const OPENING_MS = 8000; // from the first packet to the welcome, on a bad link
-const FIRST_PAUSE_MS = 250;
-const LONGEST_PAUSE_MS = 8000;
 const STEADY_MS = 5000; // a connection that held so long starts the pauses anew
 const TICK_MS = 500;
 
@@ -23,18 +26,25 @@ const FINAL = /^(wrong|key|unknown|workshop|too-big|bad)/; // reasons of byes th
  * @property {(url: string, protocol: string) => WebSocket} open
  * @property {(run: () => void, ms: number) => any} setTimeout
  * @property {(timer: any) => void} clearTimeout
- * @property {() => number} now
+ * @property {() => number} now only grows, and may stand still while the device sleeps
+ * @property {() => number} date goes on then, and may be set
+ * @property {() => boolean} hidden
  * @property {() => number} random
- * @property {(wake: () => void) => void} onWake calls back when the page comes to life or the network returns
+ * @property {(wake: () => void) => void} onWake calls back when the page is shown or hidden, or the network returns
  */
 /**
  * @typedef {object} Options
  * @property {string} url
- * @property {(asked: any) => Message|null} hello the first message, made anew for each connection; null waits for what a socket with `?number` begins with
+ * @property {(asked: any, again: boolean) => Message|null} hello made anew each time; null waits for what a socket with `?number` begins with
  * @property {(message: Message) => void} onMessage each message, byes and pongs included
- * @property {(state: State) => void} onState on each change, and every half second while there is no connection
+ * @property {(state: State) => void} onState on each change, and every half second while the link is in doubt or lost
  * @property {(reason: string) => boolean} [retryAfter] may turn a bye that ends everything into one more try
+ * @property {() => number} [beat] milliseconds from one sign of life to the next, as things stand
+ * @property {() => boolean} [spared] the page has another way just now, so a socket is tried seldom
+ * @property {boolean} [rests] nothing is heard or tried while nobody sees the page
+ * @property {WebSocket & {said: string[]}} [begun] opened before this script came, with what it has heard
  */
+/** @typedef {{socket: WebSocket, since: number, asked: Message|null, greeted: boolean}} Line */
 /** @typedef {ReturnType<typeof connect>} Socket */
 
 /** The address of the workshop's WebSocket beside this page. @param {string} code */
@@ -43,74 +53,69 @@ export function socketUrl(code, place = location) {
 }
 
 /** @returns {Env} */
-function browserEnv() {
+export function browserEnv() {
   return {
     open: (url, protocol) => new WebSocket(url, protocol),
     setTimeout: (run, ms) => setTimeout(run, ms),
     clearTimeout: (timer) => clearTimeout(timer),
-    now: () => Date.now(),
+    now: () => performance.now(),
+    date: () => Date.now(),
+    hidden: () => document.visibilityState === 'hidden',
     random: () => Math.random(),
     onWake(wake) {
       addEventListener('online', wake);
-      addEventListener('pageshow', wake);
-      document.addEventListener('visibilitychange', () => {
-        if (document.visibilityState === 'visible') wake();
-      });
+      addEventListener('pageshow', ({ persisted }) => persisted && wake());
+      document.addEventListener('visibilitychange', wake);
     },
   };
 }
 
 /** @param {Options} options @param {Env} [env] */
-export function connect({ url, hello, onMessage, onState, retryAfter = () => false }, env = browserEnv()) {
-  /** @type {WebSocket|null} */
-  let socket = null;
+export function connect(options, env = browserEnv()) {
+  const { url, hello, onMessage, onState, retryAfter = () => false, beat = () => BEAT_MS, spared, begun } = options;
+  let current = /** @type {Line|null} */ (null), // has been welcomed
+    trial = /** @type {Line|null} */ (null); // has not; one at a time, since a browser lets a second one wait for the first
   /** @type {State['phase']} */
   let phase = 'connecting';
   let ended = /** @type {{reason:string, text?:string}|null} */ (null);
-  let failures = 0;
-  let opened_at = 0,
-    heard_at = 0,
-    asked_at = 0,
-    welcomed_at = 0,
-    lost_at = env.now();
+  let failures = 0,
+    resting = false;
+  let heard_at = 0,
+    ticked = env.date(),
+    doubted_at = /** @type {number|null} */ (env.now()); // null while all is well
   let pause = /** @type {any} */ (null),
     tick = /** @type {any} */ (null);
   let retry_ms = /** @type {number|null} */ (null);
   let excused = false; // the page took care of what the bye complained about
-  let offset = /** @type {number|null} */ (null),
-    asked = /** @type {Message|null} */ (null);
+  let offset = env.date() - env.now(); // to the server's time
 
-  const report = () => onState({ phase, lost_ms: phase === 'open' ? 0 : env.now() - lost_at, ...ended });
+  const doubtMs = () => (doubted_at === null ? 0 : env.now() - doubted_at);
+  const overdueMs = () => env.now() - heard_at - beat();
+  const unseen = () => !!options.rests && env.hidden();
+  const report = () => onState({ phase, lost_ms: phase === 'open' ? 0 : doubtMs(), ...ended });
 
   function open() {
-    env.clearTimeout(pause);
-    pause = null;
-    let fresh;
+    callOff();
     try {
-      fresh = env.open(url, SUBPROTOCOL);
+      adopt(env.open(url, SUBPROTOCOL));
     } catch {
-      return again();
+      again();
     }
-    socket = fresh;
-    opened_at = heard_at = asked_at = env.now();
-    welcomed_at = 0;
-    asked = null;
-    fresh.onopen = () => {
-      heard_at = env.now();
-      greet();
-    };
-    fresh.onmessage = (event) => {
-      if (socket === fresh) receive(event.data);
-    };
-    fresh.onclose = (event) => {
-      if (socket === fresh) lose(event.code);
-    };
-    fresh.onerror = () => {}; // a close follows
   }
 
-  /** @param {string} data */
-  function receive(data) {
-    heard_at = env.now();
+  /** @param {WebSocket} socket @param {string[]} [said] */
+  function adopt(socket, said = []) {
+    const line = (trial = { socket, since: env.now(), asked: null, greeted: false });
+    const counts = () => line === trial || line === current;
+    socket.onopen = () => greet(line);
+    socket.onmessage = ({ data }) => counts() && receive(line, data);
+    socket.onclose = ({ code }) => counts() && lose(line, code);
+    greet(line);
+    for (const data of said) receive(line, data);
+  }
+
+  /** @param {Line} line @param {string} data */
+  function receive(line, data) {
     let message;
     try {
       message = JSON.parse(data);
@@ -118,131 +123,168 @@ export function connect({ url, hello, onMessage, onState, retryAfter = () => fal
       return;
     }
     if (!message || typeof message.type !== 'string') return;
-    if (typeof message.now === 'number') learnClock(message);
-    if (message.type === NUMBER) {
-      asked = message;
-      greet();
-    } else if (message.type === BYE) leave(message);
-    else if (message.type === WELCOME) {
-      welcomed_at ||= heard_at;
-      phase = 'open';
+    const wins = message.type === WELCOME && line === trial,
+      answers = message.type === PONG && doubted_at !== null && message.t === Math.round(doubted_at);
+    if (typeof message.now === 'number') learnClock(message.now, wins ? 0 : answers ? doubtMs() : Infinity);
+    if (wins) {
+      drop(current);
+      [current, trial, phase] = [line, null, 'open'];
+    }
+    if (wins || answers) {
+      doubted_at = null;
+      callOff();
       report();
     }
-    onMessage(message);
-  }
-
-  /** The server's clock, from the message that travelled fastest. @param {Message} message */
-  function learnClock({ type, now, t }) {
-    if (type === WELCOME && !welcomed_at) offset = null;
-    const guess = now - heard_at + (type === PONG && typeof t === 'number' ? Math.max(0, heard_at - t) / 2 : 0);
-    if (offset === null || guess > offset) offset = guess;
-  }
-
-  /** @param {Message} bye */
-  function leave({ reason, retry_ms: wait, text }) {
-    if (FINAL.test(reason)) {
-      excused = retryAfter(reason);
-      if (!excused) return end(reason, text);
+    if (message.type === NUMBER) {
+      line.asked = message;
+      greet(line);
     }
-    retry_ms = typeof wait === 'number' ? wait : null;
+    hand(message);
+    if (message.type === WELCOME && unseen()) rest();
+  }
+
+  /** The server's clock, from the message that travelled fastest. @param {number} now in it @param {number} took_ms at most */
+  function learnClock(now, took_ms) {
+    const least = now - env.now();
+    offset = Math.min(Math.max(offset, least), least + took_ms);
+    heard_at = now - offset;
+  }
+
+  /** @param {Message} message */
+  function hand(message) {
+    const { type, reason, retry_ms: wait, text } = message;
+    if (type === BYE) {
+      retry_ms = typeof wait === 'number' ? wait : null;
+      if (FINAL.test(reason) && !(excused = retryAfter(reason))) end(reason, text);
+    }
+    onMessage(message);
   }
 
   /** @param {string} reason @param {string} [text] */
   function end(reason, text) {
     ended = { reason, text };
     phase = 'ended';
-    drop();
-    env.clearTimeout(pause);
+    drop(current);
+    callOff();
     env.clearTimeout(tick);
     report();
   }
 
-  function drop() {
-    const old = socket;
-    socket = null; // from here on nothing of the old one counts
-    try {
-      old?.close();
-    } catch {
-      /* it was not open */
-    }
+  /** From here on nothing of it counts. @param {Line|null} line */
+  function drop(line) {
+    if (line === current) current = null;
+    if (line === trial) trial = null;
+    line?.socket.close();
   }
 
-  /** @param {number} [code] */
-  function lose(code = 0) {
+  function callOff() {
+    drop(trial);
+    env.clearTimeout(pause);
+    pause = null;
+  }
+
+  /** @param {Line} line @param {number} [code] */
+  function lose(line, code = 0) {
     const reason = FINAL_CODES[code];
-    drop();
-    if (phase === 'open') {
+    if (line === current) {
       phase = 'lost';
-      lost_at = env.now();
-      if (welcomed_at && env.now() - welcomed_at >= STEADY_MS) failures = 0;
+      doubted_at ??= env.now();
+      if (env.now() - line.since >= STEADY_MS) failures = 0;
     }
+    drop(line);
     if (reason && !excused && !retryAfter(reason)) return end(reason);
     excused = false;
-    again();
+    if (!trial) again();
     report();
   }
 
-  /** The next try: when the server asked for it, or after a random part of a growing pause. */
+  /** The next try: when the server asked for it, or after the usual pause. */
   function again() {
-    const longest = Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS * 2 ** failures++);
-    const wait = retry_ms === null ? env.random() * longest : retry_ms * (1 + env.random() / 2);
-    retry_ms = null;
+    const usual = pauseAfter(failures++, spared?.() ? SELDOM_MS : undefined, env.random());
     env.clearTimeout(pause);
-    pause = env.setTimeout(open, wait);
+    pause = env.setTimeout(() => unseen() || open(), retry_ms === null ? usual : retry_ms * (1 + env.random() / 2));
+    retry_ms = null;
   }
 
   function watch() {
     tick = env.setTimeout(watch, TICK_MS);
-    if (phase !== 'open') report();
-    if (!socket) return;
-    const now = env.now(),
-      silent = now - heard_at;
-    if (welcomed_at ? silent >= SILENCE_MS : now - opened_at >= OPENING_MS) lose();
-    else if (welcomed_at && silent >= QUIET_MS && now - asked_at >= QUIET_MS) ask();
+    const slept = env.date() - ticked >= DOUBT_MS && !env.hidden(); // a hidden page gets few ticks
+    ticked = env.date();
+    if (unseen()) return;
+    if (slept) wake();
+    if (trial && env.now() - trial.since >= OPENING_MS) lose(trial);
+    if (doubted_at !== null) report();
+    if (!current) return;
+    if (doubtMs() >= DOUBT_MS) lose(current);
+    else if (doubtMs() >= GRACE_MS && !trial && !pause) open();
+    else if (overdueMs() >= GRACE_MS) doubt();
   }
 
-  function ask() {
-    asked_at = env.now();
-    transmit({ type: PING, t: asked_at });
+  function doubt() {
+    if (doubted_at !== null) return;
+    doubted_at = env.now();
+    transmit(current, { type: PING, t: Math.round(doubted_at) });
   }
 
-  /** The page came to life: a link that slept is not trusted, and no pause is waited for. */
+  function rest() {
+    resting = true;
+    transmit(current, { type: REST });
+  }
+
+  /** Whatever was open before is not trusted, and no pause is waited for. */
   function wake() {
     if (phase === 'ended') return;
-    if (!socket) open();
-    else if (env.now() - heard_at >= SILENCE_MS) {
-      lose();
-      open();
-    } else if (welcomed_at && env.now() - heard_at >= TICK_MS) ask();
+    if (env.hidden()) return void (unseen() && rest());
+    ticked = env.date();
+    if (current || resting) doubted_at = null;
+    if (resting) greet(current);
+    resting = false;
+    doubt();
+    if (!trial || env.now() - trial.since >= GRACE_MS) open();
   }
 
-  function greet() {
-    const said = hello(asked);
-    return !!said && transmit(said);
+  /** @param {Line|null} line */
+  function greet(line) {
+    const said = line?.socket.readyState === 1 && hello(line.asked, line.greeted);
+    if (said) line.greeted = transmit(line, said);
   }
 
-  /** @param {Message} message */
-  function transmit(message) {
-    if (!socket || socket.readyState !== 1) return false;
-    socket.send(JSON.stringify(message));
+  /** @param {Line|null} line @param {Message} message */
+  function transmit(line, message) {
+    if (line?.socket.readyState !== 1) return false;
+    line.socket.send(JSON.stringify(message));
     return true;
   }
 
   env.onWake(wake);
-  open();
   tick = env.setTimeout(watch, TICK_MS);
+  // What it has heard is handed on when the caller has this connection.
+  if (begun) queueMicrotask(() => (ended ? begun.close() : begun.readyState < 2 ? adopt(begun, begun.said) : open()));
+  else open();
 
   return {
     /** @param {Message} message @returns {boolean} whether it left; nothing is kept for later */
-    send: (message) => phase === 'open' && transmit(message),
+    send: (message) => transmit(current, message),
     /** Says hello again, after a change of group or language. */
-    hello: () => phase === 'open' && greet(),
+    hello: () => [current, trial].forEach(greet),
+    /** What came by another way. A welcome there has won against a socket that is still in doubt. @param {Message} message */
+    hear(message) {
+      if (typeof message.now === 'number') learnClock(message.now, GRACE_MS);
+      if (message.type === WELCOME && current) lose(current);
+      hand(message);
+    },
+    /** An answer is late, or somebody wonders: the link is asked, unless it has just been heard. */
+    ask: () => void (env.now() - heard_at >= BEAT_MS && doubt()),
     wake,
     close: () => end('closed'),
     /** The server's time, as well as it is known. */
-    now: () => env.now() + (offset ?? 0),
+    now: () => Math.round(env.now() + offset),
     get phase() {
       return phase;
+    },
+    /** Whether another way is worth trying. */
+    get fails() {
+      return !ended && doubted_at !== null && ((!current && failures > 1) || doubtMs() >= 2 * GRACE_MS);
     },
   };
 }

@@ -59,8 +59,9 @@ export function reduce(state, message) {
 }
 
 /** @param {Message} message @returns {State} */
-function welcome({ entry, workshop, you, mine, tallies, room, join, pages }) {
-  const { items, stage, ...rest } = workshop;
+function welcome({ entry, workshop, you, mine, tallies, room, join, pages, also = [] }) {
+  const { items: present, stage, ...rest } = workshop,
+    items = [...also, ...present];
   return {
     welcomed: true,
     entry,
@@ -83,7 +84,11 @@ function welcome({ entry, workshop, you, mine, tallies, room, join, pages }) {
 function change(state, { entry, items = [], order, stage, workshop }) {
   if (!state.welcomed || entry < state.entry) return state;
   const known = { ...state.items };
-  for (const item of items) known[item.id] = item;
+  for (const item of items) {
+    // Phones are not told the options again when a vote ends.
+    if (item.options || !item.form) known[item.id] = item;
+    else if (known[item.id]) known[item.id] = { ...item, options: known[item.id].options };
+  }
   const kept = order ?? [...new Set([...state.order, ...items.map((/** @type {Item} */ item) => item.id)])];
   const still = kept.filter((/** @type {string} */ id) => known[id]);
   return {

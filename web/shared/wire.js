@@ -10,6 +10,7 @@ export const ACT = 'act';
 export const ADDRESS = 'address';
 export const ARRIVALS = 'arrivals'; // also the name of its answer
 export const PING = 'ping';
+export const REST = 'rest';
 
 // From the server.
 export const NUMBER = 'number';

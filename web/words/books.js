@@ -120,9 +120,12 @@ if (faults.length > 0) throw new Error(faults.join('\n'));
 
 /**
  * What a module gets that imports `#words/core+stage`: the texts of these sections, by language; a later section's where two have one key.
+ * `addresses` is no section, but where a phone fetches all texts of a language.
  * @param {string} sections @param {readonly string[]} [langs] @returns {Record<string, Record<string, string | Forms>>}
  */
 export function wordsOf(sections, langs = LANGS) {
+  if (sections === 'addresses')
+    return Object.fromEntries(langs.map((lang) => [lang, { texts: `/m/words-${lang}.json` }]));
   const names = sections.split('+');
   const first = /** @type {Book} */ (books.get(LANGS[0]));
   for (const name of names) if (!(name in first)) throw new Error(`the books of words have no section "${name}"`);

@@ -37,7 +37,7 @@ function freePort() {
 }
 
 /** A process and all that it starts. Without the group, display, driver and web process would stay behind. */
-function startGroup(command, args, options) {
+export function startGroup(command, args, options) {
   const child = spawn(command, args, { detached: true, ...options });
   const stop = () => {
     try {
@@ -173,7 +173,7 @@ class Session {
   }
 }
 
-function miniBrowser() {
+export function miniBrowser() {
   for (const folder of readdirSync('/usr/lib')) {
     const path = join('/usr/lib', folder, 'webkit2gtk-4.1');
     try {

@@ -4,7 +4,8 @@
 
 import net from 'node:net';
 
-const segmentBytes = 1400; // about what one packet carries, so that a slow rate is smooth
+const segmentBytes = 1448; // what one packet carries, so that a slow rate is smooth
+const closeFrame = 0x88; // its first byte (RFC 6455)
 
 /** One direction, shared by all connections like the air of a hall. */
 class Lane {
@@ -17,8 +18,9 @@ class Lane {
     const now = Date.now();
     this.#free = Math.max(this.#free, now) + (bytes.length / this.link.bytesPerSecond) * 1000;
     const deliver = () => {
-      if (this.link.stalled.has(this.direction)) this.link.waiting.push(deliver);
-      else if (!to.destroyed) to.write(bytes);
+      if (this.link.stalled.has(this.direction)) return void this.link.waiting.push(deliver);
+      if (this.direction === 'down') this.link.bytesCame += bytes.length;
+      if (!to.destroyed) to.write(bytes);
     };
     setTimeout(deliver, this.#free - now + this.link.delayMs);
   }
@@ -29,6 +31,11 @@ export class Link {
   waiting = []; // deliveries that a stall holds up, in their order
   connections = 0;
   bytesDown = 0;
+  bytesCame = 0; // of those, to the phone
+  allowance = Infinity; // bytes that a connection brings to the phone; the rest waits for `flow`
+  /** What the phone did since `forget`, in its order. @type {('opens'|'closes')[]} */
+  story = [];
+  #forgotten = new Set();
   #sockets = new Set();
   #refusing = false;
 
@@ -52,9 +59,18 @@ export class Link {
     const carry = (lane, to) => (bytes) => {
       for (let at = 0; at < bytes.length; at += segmentBytes) lane.carry(bytes.subarray(at, at + segmentBytes), to);
     };
-    phone.on('data', carry(this.#up, server));
-    server.on('data', (bytes) => (this.bytesDown += bytes.length));
-    server.on('data', carry(this.#down, phone));
+    this.story.push('opens');
+    phone.on('data', (bytes) => {
+      if (!this.#forgotten.has(phone)) carry(this.#up, server)(bytes);
+      else if (bytes[0] === closeFrame) this.story.push('closes');
+    });
+    server.on('data', (bytes) => {
+      if (this.#forgotten.has(server)) return;
+      this.bytesDown += bytes.length;
+      const free = Math.max(0, this.allowance - server.bytesRead + bytes.length);
+      carry(this.#down, phone)(bytes.subarray(0, free));
+      if (free < bytes.length) this.waiting.push(() => carry(this.#down, phone)(bytes.subarray(free)));
+    });
     for (const [one, other] of [
       [phone, server],
       [server, phone],
@@ -64,6 +80,7 @@ export class Link {
       one.on('error', () => {}); // "close" follows
       one.on('close', () => {
         this.#sockets.delete(one);
+        if (this.#forgotten.has(one)) return;
         // What is under way still arrives, unless the link is stalled: then not even an end comes through.
         const end = () => (this.stalled.size > 0 ? this.waiting.push(end) : other.destroy());
         setTimeout(end, this.delayMs + 50);
@@ -76,7 +93,14 @@ export class Link {
     for (const direction of directions.length > 0 ? directions : ['up', 'down']) this.stalled.add(direction);
   }
 
+  /** As a router does that has lost its table: what is open stays so and carries nothing, and new connections work. */
+  forget() {
+    this.#forgotten = new Set(this.#sockets);
+    this.story = [];
+  }
+
   flow() {
+    this.allowance = Infinity;
     this.stalled.clear();
     for (const deliver of this.waiting.splice(0)) deliver();
   }

@@ -7,9 +7,16 @@ export class Phone extends Person {
   static async open(context, server, { group, ...at } = {}) {
     const phone = new Phone(await context.page());
     await phone.page.open(server.address('phone', at));
-    if (group) await phone.joins(group);
+    await (group ? phone.joins(group) : phone.isKnown());
     return phone;
   }
+
+  /** A ballot is there before the server has heard of the phone. */
+  isKnown = () =>
+    this.sees('the server has answered', () => (document.body.dataset.link ?? 'connecting') !== 'connecting');
+
+  /** @param {'socket'|'requests'} way */
+  hearsBy = (way) => this.sees(`the phone hears by ${way}`, (wanted) => document.body.dataset.link === wanted, way);
 
   /** A thumb first scrolls what it wants from under the foot that sticks; a driver takes that for in view. */
   click = async (selector) => {
@@ -27,6 +34,7 @@ export class Phone extends Person {
     await this.sees('the phone asks for the group', () => !!document.querySelector('[data-view="group"]'));
     await this.click(`[data-group="${group}"]`);
     await this.sees('the phone leaves the choice of the group', () => !document.querySelector('[data-view="group"]'));
+    await this.isKnown();
   }
 
   async setsLanguage(lang) {

@@ -15,9 +15,10 @@ export class Server {
   #said = [];
 
   /** @param {object | null} agenda null: a server without a workshop @param {string[]} [args] more arguments of `sawt serve` */
-  static async start(agenda, args = []) {
-    if (!existsSync(program)) throw new Error(`${program} is not built: ./dev build release`);
+  static async start(agenda, args = [], build = program) {
+    if (!existsSync(build)) throw new Error(`${build} is not built: ./dev build release`);
     const server = new Server();
+    server.build = build;
     server.folder = mkdtempSync(join(tmpdir(), 'sawt-browser-'));
     server.args = agenda ? [join(server.folder, 'agenda.json'), ...args] : args;
     if (agenda) writeFileSync(server.args[0], JSON.stringify(agenda));
@@ -29,7 +30,7 @@ export class Server {
 
   async #run(port) {
     const words = ['serve', '--data', join(this.folder, 'data'), '--listen', `127.0.0.1:${port}`, ...this.args];
-    this.child = spawn(program, words, { stdio: ['ignore', 'pipe', 'pipe'] });
+    this.child = spawn(this.build, words, { stdio: ['ignore', 'pipe', 'pipe'] });
     this.ended = new Promise((done) => this.child.once('exit', (code, signal) => done({ code, signal })));
     createInterface(this.child.stderr).on('line', (line) => this.#said.push(line));
     const ready = new Promise((done) => {

@@ -23,6 +23,10 @@ export class Witness {
   loses = () => false;
   /** What a page is told instead of what the server answered. @type {((path: string, text: string) => string)|null} */
   lies = null;
+  /** Which answers are lied about. */
+  liesAbout = (path) => path.startsWith('/api/');
+  /** Addresses that the proxy answers by itself, with a script. @type {Record<string, () => string|Promise<string>>} */
+  own = {};
   #phones = new Set();
 
   /** @param {number} port of the server */
@@ -39,8 +43,12 @@ export class Witness {
   #pass(asked, answer) {
     if (asked.url === reportPath) return this.#note(asked, answer);
     const { method, url: path } = asked;
+    if (this.own[path]) {
+      answer.setHeader('Content-Type', 'text/javascript; charset=utf-8').setHeader('Cache-Control', 'no-store');
+      return void Promise.resolve(this.own[path]()).then((text) => answer.end(text));
+    }
     if (this.loses(path)) return void asked.socket.destroy();
-    const lies = path.startsWith('/api/') && method === 'GET' ? this.lies : null;
+    const lies = this.liesAbout(path) && method === 'GET' ? this.lies : null;
     const onward = http.request(
       {
         host: '127.0.0.1',
@@ -91,13 +99,15 @@ export class Witness {
     });
   }
 
-  /** As a hall's proxy does that knows no WebSockets: those that are open break, and no new one comes about. */
-  breakSockets() {
-    this.broken = true;
+  /** As a hall's proxy does that knows no WebSockets: those that are open break, and no new one comes about. @param {'refused'|'swallowed'} how */
+  breakSockets(how = 'refused') {
+    this.broken = how;
     for (const socket of this.#phones) socket.destroy();
   }
 
   #upgrade(asked, phone, head) {
+    phone.on('error', () => {});
+    if (this.broken === 'swallowed') return void this.#phones.add(phone);
     if (this.broken)
       return void phone.end('HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\nConnection: close\r\n\r\n');
     this.sockets += 1;
@@ -119,6 +129,7 @@ export class Witness {
   }
 
   close() {
+    this.breakSockets();
     this.server.closeAllConnections();
     this.server.close();
   }

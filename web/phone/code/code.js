@@ -3,7 +3,7 @@
 
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { westernDigits } from '../../shared/numbers.js';
-import { createLanguages } from '../join-view.js';
+import { createLanguages } from '../group-view.js';
 
 export { words } from '#words/phone/code';
 

@@ -55,7 +55,9 @@ export function createChanged(ask) {
    * @param {Element} main @param {import('../phone.js').Context} context @param {State} state @param {string|undefined} shown the item
    */
   return function watch(main, { i18n, session, say, refresh }, state, shown) {
-    const item = [shown ?? '', ...state.order].find((id) => isForeign(session, state, id)) ?? '',
+    const all = [shown ?? '', ...state.order].filter((id) => isForeign(session, state, id));
+    if (session.heard) session.storage.set('foreign', all.length ? all : null); // each welcome shall tell of them, however long ago
+    const [item = ''] = all,
       found = isForeign(session, state, item),
       view = main.querySelector('[data-view]');
     if (!found || !view || view.getAttribute('data-view') === 'receipts') return notice.remove();

@@ -246,7 +246,7 @@ export function createReceipts({ i18n, say, refresh }, session) {
 
   /** One after the other: what one look learns, the next compares with. */
   async function check() {
-    if (working) return;
+    if (working || session.asks) return;
     working = true;
     refresh();
     for (let next; (next = all().find(({ id }) => !outcomes.has(id)));) {
@@ -270,7 +270,7 @@ export function createReceipts({ i18n, say, refresh }, session) {
       const receipts = all();
       if (turns !== turnsOf(state)) {
         turns = turnsOf(state);
-        session.greet(); // the welcome says which of mine stand now
+        if (!session.asks) session.greet(); // the welcome says which of mine stand now
       }
       setText(title, i18n.t('receipts'));
       setText(text, i18n.t('proof_text'));
@@ -295,7 +295,7 @@ export function createReceipts({ i18n, say, refresh }, session) {
       setShown(trust, !!learnt);
       for (const part of [wall, again]) setShown(part, receipts.length > 0);
       setText(again, i18n.t('proof_again'));
-      setAttr(again, 'disabled', working);
+      setAttr(again, 'disabled', working || session.asks);
       setText(back, i18n.t('proof_back'));
       if (!working && receipts.some(({ id }) => !outcomes.has(id))) queueMicrotask(check);
     },

@@ -1,7 +1,8 @@
 // After the vote: closed, with what I voted and whether it counted.
 
 import { el, setAttr, setText } from '../../shared/dom.js';
-import { checkOf, createCode, createMeta, createQuestion } from '../parts.js';
+import { createQuestion } from '../paper.js';
+import { checkOf, createCode, createMeta } from '../parts.js';
 import { createOwn } from './own.js';
 
 /** @typedef {import('../../shared/store.js').State} State */

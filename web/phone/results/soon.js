@@ -1,11 +1,12 @@
 // A question that will open soon, for reading ahead.
 
 import { el, keyed, setText, setWords } from '../../shared/dom.js';
-import { shownOptions } from '../order.js';
-import { badgeElement, createMeta, createQuestion } from '../parts.js';
+import { seedOf, shownOptions } from '../order.js';
+import { badgeElement, createQuestion } from '../paper.js';
+import { createMeta } from '../parts.js';
 
 /** @param {import('../phone.js').Context} context */
-export function createSoonView({ i18n }) {
+export function createSoonView({ i18n, session }) {
   const meta = createMeta(i18n),
     question = createQuestion(i18n),
     list = el('ol', { class: 'preview' });
@@ -19,7 +20,7 @@ export function createSoonView({ i18n }) {
       question.update(item);
       keyed(
         list,
-        shownOptions(item, state.you?.voter ?? ''),
+        shownOptions(item, seedOf(session.storage)),
         ({ option }) => option.id,
         () => el('li', null, badgeElement(), el('bdi')),
         (row, { option, number }) => {

@@ -3,7 +3,8 @@
 import { asItStands } from '../../shared/annulled.js';
 import { el, setAttr } from '../../shared/dom.js';
 import { isCards } from '../../shared/stacks.js';
-import { createMeta, createQuestion } from '../parts.js';
+import { createQuestion } from '../paper.js';
+import { createMeta } from '../parts.js';
 import { createOwn } from './own.js';
 import { createResults } from './results.js';
 

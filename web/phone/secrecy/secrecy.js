@@ -18,9 +18,9 @@ export const faceOf = ({ secrecy }, name, editing) =>
   secrecy !== 'named' ? 'none' : name && !editing ? 'given' : 'form';
 
 /** @param {Pick<import('../phone.js').Context, 'i18n'|'say'|'session'|'refresh'>} context @param {() => void} given what the vote does then */
-export function createSecrecy({ i18n, say, session, refresh }, given) {
-  const { storage } = session,
-    name = () => storage.get('name') ?? '';
+export function createSecrecy(context, given) {
+  const { i18n, say } = context,
+    name = () => context.session.storage.get('name') ?? '';
   let editing = false,
     short = false;
   const line = el('p', { class: 'secrecy-line' });
@@ -58,12 +58,12 @@ export function createSecrecy({ i18n, say, session, refresh }, given) {
     short = !text;
     editing = editing && short;
     if (text) {
-      storage.set('name', text);
-      session.greet();
+      context.session.storage.set('name', text);
+      context.session.greet();
       given(); // the field has gone, so the keyboard starts again at the question
       say(i18n.t('name_is', { name: text }));
     } else {
-      refresh();
+      context.refresh();
       input.focus();
     }
   }
@@ -71,7 +71,7 @@ export function createSecrecy({ i18n, say, session, refresh }, given) {
   function edit() {
     editing = true;
     input.value = name();
-    refresh();
+    context.refresh();
     input.focus();
   }
 

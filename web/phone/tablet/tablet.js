@@ -36,12 +36,7 @@ export function turnOf(view, session) {
 
 /** Everything of this person goes, and the next one comes in by a connection of their own. @param {Context} context */
 function forget({ session, again }) {
-  const own = `sawt.${session.code}.tablet.`;
-  try {
-    for (const key of Object.keys(localStorage)) if (key.startsWith(own)) localStorage.removeItem(key);
-  } catch {
-    /* a browser that keeps nothing has nothing to forget */
-  }
+  session.storage.clear();
   layPaper([]);
   again();
 }

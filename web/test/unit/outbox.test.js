@@ -74,30 +74,35 @@ test('a second tap on the same ballot is the same ballot', () => {
   );
 });
 
-test('a change of mind before the answer replaces it under a new id, and the old answer settles nothing', () => {
+test('a change of mind waits for the answer to what went before, so that it cannot be overtaken', () => {
   const { w, outbox } = world();
-  outbox.cast('a', 1, { choice: 'x' });
-  outbox.cast('a', 1, { choice: 'y' });
-  assert.notEqual(w.sent[0].id, w.sent[1].id);
+  for (const choice of ['x', 'y', 'z']) outbox.cast('a', 1, { choice });
+  w.now += 1500;
+  outbox.flush();
+  assert.deepEqual(
+    [...w.sent, ...w.posted].map(({ ballot }) => ballot.choice),
+    ['x', 'x', 'x'],
+  );
   outbox.answer(receipt(w.sent[0].id));
-  assert.equal(outbox.waiting('a', 1)?.ballot.choice, 'y');
-  outbox.answer(receipt(w.sent[1].id));
+  assert.equal(outbox.waiting('a', 1)?.ballot.choice, 'z');
+  outbox.answer(receipt(w.sent[2].id));
   assert.deepEqual(
     w.answers.map(({ pending }) => pending.ballot.choice),
-    ['y'],
+    ['x', 'z'],
   );
 });
 
-test('unanswered, it is sent again with the same id after three seconds, not before', () => {
+test('unanswered for a second and a half, it goes by a plain request too, with the same id, and then ever more seldom', () => {
   const { w, outbox } = world();
   outbox.cast('a', 1, { choice: 'x' });
-  w.now += 2900;
-  outbox.flush(0);
-  assert.equal(w.sent.length, 1);
-  w.now += 200;
-  outbox.flush(0);
-  assert.equal(w.sent.length, 2);
-  assert.equal(w.sent[0].id, w.sent[1].id);
+  w.now += 1400;
+  outbox.flush();
+  assert.equal(w.posted.length, 0);
+  w.now += 100;
+  outbox.flush();
+  assert.equal(w.posted[0].id, w.sent[0].id);
+  for (let i = 0; i < 60; i++, w.now += 1000) outbox.flush();
+  assert.ok(w.posted.length < 18);
 });
 
 test('without a network it waits, survives a reload with its id, and goes out on return', () => {
@@ -132,30 +137,39 @@ test('a refusal that asks for patience keeps the ballot and its id; a final one 
   assert.equal(outbox.waiting('a', 1)?.waits, 'not-saving');
   assert.equal(w.answers.length, 0);
   w.now += 3100;
-  outbox.flush(0);
+  outbox.flush();
   assert.equal(w.sent[1].id, id);
   outbox.answer({ type: 'refused', id, reason: 'closed', retry: false });
   assert.equal(outbox.empty, true);
   assert.equal(w.answers[0].answer.reason, 'closed');
 });
 
-test('where sockets cannot be had it goes by a plain request, one at a time, and a failed one is tried again', async () => {
+test('where sockets cannot be had it goes by a plain request at once, and a failed one is tried again', async () => {
   const { w, outbox } = world();
   w.open = false;
   outbox.cast('a', 1, { choice: 'x' });
-  outbox.flush(3000);
-  assert.equal(w.posted.length, 0);
-  outbox.flush(4500);
-  outbox.flush(4600);
+  outbox.flush();
   assert.equal(w.posted.length, 1);
   await new Promise(setImmediate);
   assert.equal(outbox.empty, false);
   w.now += 3100;
   w.reply = receipt(w.posted[0].id);
-  outbox.flush(8000);
+  outbox.flush();
   await new Promise(setImmediate);
   assert.equal(w.posted[1].id, w.posted[0].id);
   assert.equal(outbox.empty, true);
+});
+
+test('of two tabs each takes the answer to what it has sent, whichever hears it first', () => {
+  const a = world(),
+    b = world(a.disk);
+  a.outbox.cast('a', 1, { choice: 'x' });
+  const answer = receipt(a.w.sent[0].id);
+  b.outbox.answer(answer);
+  assert.deepEqual([b.w.answers.length, a.outbox.empty], [0, false]);
+  b.outbox.flush();
+  for (const tab of [b, a]) tab.outbox.answer(answer);
+  assert.deepEqual([a.w.answers.length, b.w.answers.length, a.outbox.empty], [1, 1, true]);
 });
 
 test('rounds of one item are kept apart', () => {

@@ -72,7 +72,7 @@ test('a failure is tried again after growing pauses under another address, and t
     [0, 1, 2, 3, 4, 5, 6],
     'each attempt has a query of its own',
   );
-  assert.deepEqual(pauses, [500, 1000, 2000, 4000, 8000, 8000]);
+  [500, 1000, 2000, 4000, 8000, 8000].forEach((most, i) => assert.ok(pauses[i] >= most / 2 && pauses[i] <= most));
   assert.equal(late.troubled, true);
   asked[6].answer({});
   await turn();

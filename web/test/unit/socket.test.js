@@ -2,103 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { connect, socketUrl } from '../../shared/socket.js';
-
-/** A browser whose time moves only when told. */
-function world({ random = 0.5 } = {}) {
-  let now = 1_000_000,
-    next = 1;
-  const timers = new Map(),
-    sockets = [],
-    states = [],
-    messages = [];
-  let wake = () => {};
-  const env = {
-    open(url, protocol) {
-      const socket = {
-        url,
-        protocol,
-        readyState: 0,
-        sent: [],
-        closed: false,
-        send(text) {
-          this.sent.push(JSON.parse(text));
-        },
-        close() {
-          this.closed = true;
-          this.readyState = 3;
-        },
-      };
-      sockets.push(socket);
-      return /** @type {any} */ (socket);
-    },
-    setTimeout(run, ms) {
-      timers.set(next, { at: now + ms, run });
-      return next++;
-    },
-    clearTimeout(id) {
-      timers.delete(id);
-    },
-    now: () => now,
-    random: () => random,
-    onWake: (run) => {
-      wake = run;
-    },
-  };
-  const start = (more = {}) =>
-    connect(
-      {
-        url: 'ws://h/ws/482913',
-        hello: () => ({ type: 'hello', role: 'voter' }),
-        onMessage: (m) => messages.push(m),
-        onState: (s) => states.push(s),
-        ...more,
-      },
-      env,
-    );
-  return {
-    start,
-    sockets,
-    states,
-    messages,
-    get last() {
-      return sockets[sockets.length - 1];
-    },
-    get now() {
-      return now;
-    },
-    wake: () => wake(),
-    sleep(ms) {
-      now += ms;
-    }, // time passes, timers do not run: a phone with its screen off
-    run(ms) {
-      const end = now + ms;
-      for (;;) {
-        const due = [...timers].filter(([, { at }]) => at <= end).sort((a, b) => a[1].at - b[1].at)[0];
-        if (!due) break;
-        timers.delete(due[0]);
-        now = Math.max(now, due[1].at);
-        due[1].run();
-      }
-      now = end;
-    },
-    accept() {
-      const socket = this.last;
-      socket.readyState = 1;
-      socket.onopen();
-      this.say({ type: 'welcome', now });
-      return socket;
-    },
-    say(message) {
-      this.last.onmessage({ data: JSON.stringify(message) });
-    },
-    drop(code = 1006) {
-      const socket = this.last;
-      socket.readyState = 3;
-      socket.onclose({ code });
-    },
-  };
-}
+import { socketUrl } from '../../shared/socket.js';
+import { world } from './network.js';
 
 test('hello goes first, the welcome opens, and nothing is sent before it', () => {
   const w = world(),
@@ -115,24 +20,33 @@ test('hello goes first, the welcome opens, and nothing is sent before it', () =>
   assert.deepEqual(w.states.at(-1), { phase: 'open', lost_ms: 0 });
 });
 
-test('two seconds of quiet: a ping; six of silence: the link is given up and tried again', () => {
-  const w = world(),
-    socket = w.start();
-  w.accept();
-  w.run(1900);
-  assert.equal(w.last.sent.length, 1);
-  w.run(600);
-  assert.equal(w.last.sent[1].type, 'ping');
-  w.say({ type: 'pong', t: w.last.sent[1].t, now: w.now });
-  w.run(5400);
-  assert.equal(w.sockets.length, 1);
-  assert.equal(socket.phase, 'open');
-  w.run(1200);
-  assert.equal(w.sockets[0].closed, true);
-  assert.equal(
-    w.states.some(({ phase }) => phase === 'lost'),
-    true,
-  );
+test('a sign of life that is missed: a ping; no answer: a fresh attempt beside it; then the link is given up', () => {
+  for (const beat of [2000, 6000]) {
+    const w = world(),
+      socket = w.start({ beat: () => beat }),
+      old = w.accept();
+    w.run(beat + 900);
+    assert.equal(old.sent.length, 1);
+    w.run(100);
+    w.say({ type: 'pong', t: old.sent[1].t, now: w.now });
+    w.run(beat + 1900);
+    assert.equal(w.sockets.length, 1);
+    w.run(100);
+    assert.deepEqual([w.sockets.length, old.closed, socket.phase], [2, false, 'open']);
+    w.run(2000);
+    assert.deepEqual([w.sockets.length, old.closed, socket.phase], [2, true, 'lost']);
+  }
+});
+
+test('messages that come ever later are no sign of life', () => {
+  const w = world();
+  w.start();
+  const old = w.accept(),
+    then = w.now;
+  for (let i = 0; i < 5; i++) {
+    w.run(1000);
+    w.say({ type: 'beat', now: then + i }, old);
+  }
   assert.equal(w.sockets.length, 2);
 });
 
@@ -142,7 +56,7 @@ test('a server that speaks every two seconds is never pinged', () => {
   w.accept();
   for (let i = 0; i < 30; i++) {
     w.run(1500);
-    w.say({ type: 'room' });
+    w.say({ type: 'room', now: w.now });
   }
   assert.deepEqual(
     w.last.sent.map(({ type }) => type),
@@ -150,7 +64,7 @@ test('a server that speaks every two seconds is never pinged', () => {
   );
 });
 
-test('the pauses grow to eight seconds, are random in full, and start anew after a steady connection', () => {
+test('the pauses grow to eight seconds, are spread, and start anew after a steady connection', () => {
   const pauses = [];
   const w = world({ random: 0.999 });
   w.start();
@@ -165,7 +79,7 @@ test('the pauses grow to eight seconds, are random in full, and start anew after
   w.accept();
   for (let i = 0; i < 6; i++) {
     w.run(1000);
-    w.say({ type: 'room' });
+    w.say({ type: 'room', now: w.now });
   }
   const count = w.sockets.length;
   w.drop();
@@ -174,7 +88,7 @@ test('the pauses grow to eight seconds, are random in full, and start anew after
   const lucky = world({ random: 0 });
   lucky.start();
   lucky.drop();
-  lucky.run(1);
+  lucky.run(125);
   assert.equal(lucky.sockets.length, 2);
 });
 
@@ -256,7 +170,9 @@ test('a phone that wakes up does not trust a link that slept, and does not wait'
   w.sleep(600_000);
   w.wake();
   assert.equal(w.sockets.length, 2);
-  assert.equal(w.sockets[0].closed, true);
+  assert.equal(w.sockets[0].closed, false);
+  w.accept();
+  assert.equal(w.sockets[0].closed, true, 'the first welcome wins');
   for (let i = 0; i < 6; i++) {
     w.drop();
     w.run(8000);
@@ -267,14 +183,46 @@ test('a phone that wakes up does not trust a link that slept, and does not wait'
   assert.equal(w.sockets.length, count + 1);
 });
 
-test('a short sleep asks instead of starting over', () => {
+test('sleep is noticed without an event, whichever clock stood still, and what was received before it proves nothing', () => {
+  for (const sleep of ['sleep', 'setClock']) {
+    const w = world();
+    w.start();
+    const old = w.accept(),
+      then = w.now;
+    w[sleep](66_000);
+    w.say({ type: 'beat', now: then + 2000 }, old);
+    w.run(500);
+    w.say({ type: 'beat', now: then + 4000 }, old);
+    assert.deepEqual([w.sockets.length, w.last.closed], [2, false], sleep);
+  }
+});
+
+test('a link that answers first stays', () => {
   const w = world();
   w.start();
-  w.accept();
-  w.sleep(3000);
+  const old = w.accept();
   w.wake();
-  assert.equal(w.sockets.length, 1);
-  assert.equal(w.last.sent.at(-1).type, 'ping');
+  w.say({ type: 'pong', t: old.sent.at(-1).t, now: w.now }, old);
+  assert.deepEqual([old.closed, w.last.closed], [false, true]);
+});
+
+test('a new network takes the place of an attempt that hangs', () => {
+  const w = world();
+  w.start();
+  w.run(1500);
+  w.wake();
+  assert.deepEqual([w.sockets.length, w.sockets[0].closed], [2, true]);
+});
+
+test('a page that rests says and tries nothing until it is seen', () => {
+  const w = world();
+  w.start({ rests: true });
+  const old = w.accept();
+  w.hide(true);
+  w.run(600_000);
+  assert.deepEqual([w.sockets.length, old.sent.map(({ type }) => type)], [1, ['hello', 'rest']]);
+  w.hide(false);
+  assert.equal(old.sent[2].type, 'hello');
 });
 
 test('an opening that gets stuck is given up', () => {
@@ -291,6 +239,7 @@ test('what an abandoned socket still says counts for nothing', () => {
   const old = w.accept();
   w.sleep(10_000);
   w.wake();
+  w.accept();
   const heard = w.messages.length;
   old.onmessage({ data: JSON.stringify({ type: 'room' }) });
   old.onclose({ code: 1006 });
@@ -308,6 +257,7 @@ test("the server's clock is learnt from the fastest message", () => {
   w.say({ type: 'change', now: w.now + 5000 - 20 });
   assert.equal(socket.now() - w.now, 4980);
   w.say({ type: 'change', now: w.now + 5000 - 900 });
+  w.setClock(-34 * 60_000);
   assert.equal(socket.now() - w.now, 4980);
 });
 

@@ -3,7 +3,8 @@
 
 import { el, setText } from '../../../shared/dom.js';
 import { fixed, rational, sum, toNumber } from '../../../shared/numbers.js';
-import { choice, choicePaper, linesOf } from '../../choice.js';
+import { linesOf } from '../../paper.js';
+import { choice, choicePaper } from '../../choice.js';
 
 export { words } from '#words/phone/budget';
 

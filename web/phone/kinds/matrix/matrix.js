@@ -3,9 +3,7 @@
 
 import { el, keyed, setAttr, setShown, setText, setWords, svg } from '../../../shared/dom.js';
 import { shownOptions } from '../../order.js';
-import { showText, textElements } from '../../paper.js';
-import { badgeElement } from '../../parts.js';
-import { linesOf } from '../../choice.js';
+import { badgeElement, linesOf, showText, textElements } from '../../paper.js';
 import { cellsOf, createScale } from '../scale.js';
 import { axesOf, done, fitting, put, startAt } from './places.js';
 

@@ -2,8 +2,7 @@
 // a voter may stop at any time and what was said counts. Which pairs come is balanced (duel.js).
 
 import { el, setAttr, setShown, setText } from '../../../shared/dom.js';
-import { showText, textElements } from '../../paper.js';
-import { badgeElement } from '../../parts.js';
+import { badgeElement, showText, textElements } from '../../paper.js';
 import { lastCall } from '../last_call.js';
 import { fittingPairs, judged, nextPair, pairCount, pairsOf } from './duel.js';
 

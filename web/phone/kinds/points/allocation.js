@@ -3,9 +3,8 @@
 
 import { el, setAttr } from '../../../shared/dom.js';
 import { westernDigits } from '../../../shared/numbers.js';
-import { linesOf } from '../../choice.js';
+import { createRows, linesOf, rowElement } from '../../paper.js';
 import { createStepper, fittingPoints, pointsOf, showStepper, withPoints } from './dots.js';
-import { createRows, rowElement } from '../../paper.js';
 
 /** @typedef {import('../../kinds.js').Item} Item */
 /** @typedef {import('../../kinds.js').Ballot} Ballot */

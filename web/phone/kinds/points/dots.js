@@ -1,8 +1,7 @@
 // Points, given one by one: a button less and a button more beside each option, and what is left at the thumb.
 
 import { el, setAttr, setText, svg } from '../../../shared/dom.js';
-import { linesOf } from '../../choice.js';
-import { createRows, rowElement } from '../../paper.js';
+import { createRows, linesOf, rowElement } from '../../paper.js';
 
 /** @typedef {import('../../kinds.js').Item} Item */
 /** @typedef {import('../../kinds.js').Ballot} Ballot */
@@ -112,3 +111,5 @@ export const dots = {
     );
   },
 };
+
+export const kindOf = () => dots;

@@ -2,9 +2,8 @@
 // what is left. Where the rule allows it, votes go below zero, against an option, at the same price.
 
 import { el, setShown, setText } from '../../../shared/dom.js';
-import { linesOf } from '../../choice.js';
+import { createRows, linesOf, rowElement } from '../../paper.js';
 import { createStepper, fittingPoints, pointsOf, showStepper, withPoints } from './dots.js';
-import { createRows, rowElement } from '../../paper.js';
 
 /** @typedef {import('../../kinds.js').Item} Item */
 /** @typedef {import('../../kinds.js').Ballot} Ballot */

@@ -3,8 +3,7 @@
 
 import { el, keyed, setAttr, setShown, setText, setWords, svg } from '../../../shared/dom.js';
 import { shownOptions } from '../../order.js';
-import { textElements, showText } from '../../paper.js';
-import { badgeElement } from '../../parts.js';
+import { badgeElement, showText, textElements } from '../../paper.js';
 import { dragging } from './drag.js';
 import { limit, listed, move, place, remove } from './order.js';
 

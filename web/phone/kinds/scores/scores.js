@@ -2,9 +2,8 @@
 // put again each option shows what I said before, and what the room said where that was revealed.
 
 import { el, setAttr, setShown, setText } from '../../../shared/dom.js';
-import { linesOf } from '../../choice.js';
+import { createRows, linesOf, rowElement } from '../../paper.js';
 import { shownOptions } from '../../order.js';
-import { createRows, rowElement } from '../../paper.js';
 import { cellsOf, createScale } from '../scale.js';
 
 export { words } from '#words/phone/kinds+phone/scores';

@@ -3,7 +3,8 @@
 
 import { el, keyed, setAttr, setClass, setShown, setText, setVar, setWords } from '../../../shared/dom.js';
 import { createLater } from '../../later.js';
-import { badgeElement, createMeta } from '../../parts.js';
+import { badgeElement } from '../../paper.js';
+import { createMeta } from '../../parts.js';
 import { createKeeper, lookAtAll } from './keeping.js';
 import { tableName } from './tables.js';
 import { verbs } from './verbs.js';

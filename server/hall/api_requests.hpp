@@ -1,0 +1,45 @@
+// What the sources of the api read from a request, and how they refuse one.
+#pragma once
+
+#include "server/core/frames.hpp"
+#include "server/hall/room_host.hpp"
+#include "server/net/http.hpp"
+
+namespace sawt::hall {
+
+inline language language_of(const net::request& asked) { return wanted_language(asked.accept_language); }
+
+inline net::response error(
+    unsigned status, std::string_view reason, const net::request& asked, std::string_view detail = {}) {
+    net::response r;
+    r.status = status;
+    r.body = core::error_body(reason, language_of(asked), detail);
+    if (status == 401) r.headers.emplace_back("WWW-Authenticate", "Bearer");
+    return r;
+}
+
+// A member of a query as it stands there: those that are asked for here need no escapes.
+inline std::optional<std::string_view> text_in(std::string_view query, std::string_view name) {
+    while (!query.empty()) {
+        const auto end = std::min(query.find('&'), query.size());
+        const auto one = query.substr(0, end);
+        query.remove_prefix(std::min(end + 1, query.size()));
+        if (one.substr(0, one.find('=')) == name) return one.substr(std::min(name.size() + 1, one.size()));
+    }
+    return std::nullopt;
+}
+
+inline bool lacks_long_code(const net::request& asked, const room_host& host) {
+    const auto who = host.identities();
+    const std::string& wanted = who->keys().long_code;
+    return !wanted.empty() && !core::same_key(text_in(asked.query, "long").value_or(""), wanted);
+}
+
+inline bool reads(const net::request& asked) { return asked.method == "GET" || asked.method == "HEAD"; }
+
+// Of a page: "?lang=ar", else what the browser likes best.
+inline language page_language(const net::request& asked) {
+    return find_language(text_in(asked.query, "lang").value_or("")).value_or(language_of(asked));
+}
+
+}  // namespace sawt::hall

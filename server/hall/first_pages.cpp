@@ -1,0 +1,90 @@
+#include "server/hall/first_pages.hpp"
+
+#include <boost/algorithm/string/replace.hpp>
+#include <nlohmann/json.hpp>
+
+#include <stdexcept>
+
+#define ZLIB_CONST
+#include <zlib.h>
+
+namespace sawt::hall {
+
+namespace {
+
+using nlohmann::json;
+
+// As web/phone/index.html has them.
+constexpr std::string_view state_mark = R"(<script type="application/json" id="now">)";
+constexpr std::string_view script_end = "</script>";
+
+// The vote on the wall, else the first that is open; null for none.
+const item_state* first_vote(const workshop& of) {
+    const item_state* found = nullptr;
+    for (const auto& it : of.items()) {
+        const bool is_open = it->shown && !it->rounds.empty() && it->now().status == item_status::open;
+        if (is_open && (found == nullptr || it->plan.id == of.stage().item)) found = it.get();
+    }
+    return found;
+}
+
+// Without what ballots change, so that whoever comes back during the vote has this page already; and without the
+// countdown, which needs the server's clock.
+json first_state(const workshop& of, language in) {
+    json view = core::head_view(of, core::role::voter);
+    view["items"] = json::array();
+    if (const item_state* vote = first_vote(of)) {
+        view["items"].push_back(core::item_view(of, *vote, core::role::voter));
+        for (const char* moving : {"rounds", "ends"}) view["items"][0].erase(moving);
+    }
+    if (of.is_locked()) view["locked"] = true;
+    return core::in_language(std::move(view), in);
+}
+
+// A block ends after `first` bytes, so that those are coded by their own frequencies.
+std::string gzipped(std::string_view text, std::size_t first) {
+    constexpr int window_with_gzip_head = 15 + 16;
+    z_stream packer{};
+    if (deflateInit2(&packer, Z_BEST_COMPRESSION, Z_DEFLATED, window_with_gzip_head, 6, Z_DEFAULT_STRATEGY) != Z_OK)
+        throw std::bad_alloc();
+    std::string packed(deflateBound(&packer, text.size()) + 64, '\0');
+    packer.next_out = reinterpret_cast<Bytef*>(packed.data());
+    packer.avail_out = static_cast<uInt>(packed.size());
+    packer.next_in = reinterpret_cast<const Bytef*>(text.data());
+    packer.avail_in = static_cast<uInt>(first);
+    deflate(&packer, Z_SYNC_FLUSH);
+    packer.avail_in += static_cast<uInt>(text.size() - first);
+    const int ended = deflate(&packer, Z_FINISH);
+    packed.resize(packer.total_out);
+    deflateEnd(&packer);
+    if (ended != Z_STREAM_END) throw std::runtime_error("the phone's page could not be compressed");
+    return packed;
+}
+
+}  // namespace
+
+net::page first_pages::page(const room::room& of, language in) {
+    const std::string lang(facts_of(in).code);
+    const net::page& bare = *net::find_page("phone-" + lang);
+    kept& last = by_language_[in];
+    if (std::exchange(last.act, of.last_act()) != of.last_act()) {
+        const json state = first_state(of.state(), in);
+        std::string inside = boost::replace_all_copy(state.dump(), "<", "\\u003c");  // no text ends the element
+        last.scripts = bare.script_hash;
+        for (const json& vote : state["items"])
+            for (const std::string& name : {vote.value("/form/ballot"_json_pointer, ""), vote.value("secrecy", "")})
+                if (const net::page* part = net::find_page("first/" + name + "-" + lang)) {
+                    inside.append(script_end).append("<script>").append(part->plain);
+                    last.scripts.append(" ").append(part->script_hash);
+                }
+        const std::string& long_code = of.identities().keys().long_code;
+        last.plain = boost::replace_all_copy(std::string(bare.plain), "/plain?",
+            "/plain/" + of.state().code() + (long_code.empty() ? "?" : "?long=" + long_code + "&amp;"));
+        last.plain.insert(last.plain.find(state_mark) + state_mark.size(), inside);
+        const std::string etag = "W/\"" + to_hex(sha256(last.plain)).substr(0, 16) + '"';
+        if (std::exchange(last.etag, etag) != etag) last.gzip = gzipped(last.plain, last.plain.rfind("<style>"));
+    }
+    return {bare.name, bare.type, last.plain, last.gzip, last.etag, last.scripts, bare.style_hash};
+}
+
+}  // namespace sawt::hall

@@ -1,0 +1,70 @@
+// Phones on a network that breaks WebSockets: each asks with an ordinary request, which is held until there is news
+// (long polling, RFC 6202). A request says all that its answer depends on, so the next one may go to any node.
+#include "server/room/room.hpp"
+
+#include <algorithm>
+
+namespace sawt::room {
+
+namespace {
+constexpr int poll_ms = 20'000;      // proxies give up on an answer after 30 s
+constexpr int look_ms = 3'000;       // results that move are news, but not worth a request each
+constexpr int counter_ms = 6'000;    // and how many have voted even less
+constexpr int next_poll_ms = 3'000;  // so long a phone counts as here between an answer and its next request;
+constexpr int next_node_ms = 200;    // where that may go to another node, it is counted twice for as long
+}  // namespace
+
+void room::poll(member_id from, core::posted_hello says, std::int64_t now_ms) {
+    member* const who = admit(from, says.what, now_ms);
+    if (who == nullptr) return;
+    if (!posts_.take(who->participant, now_ms)) return send_away(from, "too-many-messages", who->lang);
+    who->polls = true;
+    for (const member_id before : std::vector(connected_.at(who->participant).sockets))
+        if (const auto found = polls_.find(before); found != polls_.end() && found->second.is_answered) leave(before);
+    join_if_new(*who, now_ms);
+    keep_newest(who->participant, says.what.late);
+    held_poll& asked =
+        polls_[from] = {std::move(says.what.wants), std::move(says.tag), says.entry, now_ms, state_.last()};
+    answer_if_due(from, asked, now_ms);
+}
+
+void room::answer_if_due(member_id id, held_poll& asked, std::int64_t now_ms) {
+    const std::int64_t waited = now_ms - asked.since_ms;
+    const bool is_urgent = asked.tag.empty() || asked.entry < last_act_;
+    if (!is_urgent && now_ms - asked.looked_ms < look_ms && waited < poll_ms) return;
+    asked.looked_ms = now_ms;
+    member& who = members_.at(id);
+    core::guest guest = voter_as_guest(who, asked.wants);
+    guest.tag = welcomes_.tag() + (here_.saving ? "" : "-");
+    const bool has_voted_since = std::ranges::any_of(guest.voter_of, [&](const auto& one) {
+        const auto kept = state_.find(one.first)->now().by_voter().find(one.second);
+        return kept && kept->entry > asked.entry;
+    });
+    const bool is_behind = asked.entry > state_.last();  // a node that is cut off takes no phone back in time
+    if (!is_behind && (is_urgent || has_voted_since || guest.tag != asked.tag)) {
+        out_.reply(id, welcome_of(who, guest, now_ms));
+    } else if (is_behind || waited >= (asked.last == state_.last() ? poll_ms : counter_ms)) {
+        out_.reply(id, core::beat_frame(core::room_frame(state_, others_.beside(here_, watched_), who.as), now_ms));
+    } else {
+        return;
+    }
+    asked.is_answered = true;
+    asked.since_ms = now_ms;
+}
+
+void room::answer_polls(std::int64_t now_ms) {
+    std::vector<member_id> gone;
+    for (auto& [id, asked] : polls_) {
+        if (!asked.is_answered)
+            answer_if_due(id, asked, now_ms);
+        else if (now_ms - asked.since_ms >= (log_.is_shared() ? next_node_ms : next_poll_ms))
+            gone.push_back(id);
+    }
+    for (const member_id id : gone) leave(id);
+}
+
+void room::end_polls() {
+    while (!polls_.empty()) send_away(polls_.begin()->first, "stopping", members_.at(polls_.begin()->first).lang);
+}
+
+}  // namespace sawt::room

@@ -1,0 +1,42 @@
+// What many are welcomed with alike, made once and kept until something moves: thousands come back at once when a
+// network does. Pure; one owner.
+#pragma once
+
+#include "server/core/frames.hpp"
+
+#include <map>
+#include <optional>
+#include <string>
+
+namespace sawt::room {
+
+class welcomes {
+public:
+    using wording = std::optional<core::language>;  // nothing: all languages
+
+    welcomes(const workshop& of, const core::result_finder& results) : of_(of), results_(results) {}
+
+    const std::string& common(core::role to, wording in);
+
+    // Another one whenever a result that voters see is.
+    const std::string& tag();
+
+    // An item that is neither open nor on the wall, for a voter who asks for it.
+    const std::string& earlier(const item_state& it, wording in);
+
+    void after_act();
+    void after_count() {
+        if (!common_.empty()) common_.clear();
+        tag_.clear();
+    }
+    void after_join();
+
+private:
+    const workshop& of_;
+    const core::result_finder& results_;
+    std::map<std::pair<core::role, wording>, std::string> common_;
+    std::string tag_;
+    std::map<std::pair<std::string, wording>, std::string> earlier_;
+};
+
+}  // namespace sawt::room

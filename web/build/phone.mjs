@@ -1,0 +1,177 @@
+// The phone's page and its parts, once in each language; who chooses another one gets all its words. Reads, writes nothing.
+//
+//   the page     one HTML text in two halves: first.js, which shows a ballot, and phone.js
+//   papers       one for each form of ballot; the server puts that of the open vote before the first half
+//   late parts   modules at addresses that may be kept for ever: kinds of ballots, results, receipts
+
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { join, relative } from 'node:path';
+
+import { transform } from 'esbuild';
+
+import { LANGS, books } from '../words/books.js';
+import { borrowing, lendingLines, lentName } from './lending.mjs';
+import { bundle, hashOf, inside, markupOf, withHashedNames } from './page.mjs';
+import { pageWords, textsOf } from './words.mjs';
+
+const page = 'phone';
+// Of these the page uses a little and the results all, so lending would make every page heavier: they bring a copy.
+const copied = [join('shared', 'numbers.js')];
+
+/** By the form of a ballot, or the secrecy of a vote: the file, its style sheet, and its own words. What tables write waits for the page. */
+const papers = {
+  choice: ['choice.js', 'choice.css'],
+  approval: ['choice.js', 'choice.css'],
+  dots: ['kinds/points/dots.js', 'kinds/points/dots.css', 'phone/points'],
+  secret: ['secrecy/secrecy.js', 'secrecy/secrecy.css', 'phone/secrecy'],
+  named: ['secrecy/secrecy.js', 'secrecy/secrecy.css', 'phone/secrecy'],
+  ...Object.fromEntries(
+    ['budget', 'matrix', 'pairs', 'points', 'ranking', 'scores', 'texts'].map((form) => [
+      form,
+      [`kinds/${form}/${form}.js`, `kinds/${form}/${form}.css`, `phone/kinds+phone/${form}`],
+    ]),
+  ),
+};
+
+/** The modules of kinds, one folder each, and those that no vote needs: name and first file. */
+function entriesOf(web) {
+  const kinds = join(web, page, 'kinds');
+  const folders = existsSync(kinds)
+    ? readdirSync(kinds, { withFileTypes: true })
+        .filter((one) => one.isDirectory())
+        .map(({ name }) => join(kinds, name))
+    : [];
+  const others = ['code', 'receipts', 'results', 'secrecy', 'swot', 'tablet', 'thread']
+    .map((name) => join(web, page, name))
+    .filter((folder) => existsSync(folder));
+  return [...folders.sort(), ...others].map((folder) => {
+    const name = folder.split('/').at(-1);
+    return { name, script: join(folder, `${name}.js`), sheet: join(folder, `${name}.css`) };
+  });
+}
+
+const text = (web, file) => JSON.stringify(`./${relative(web, file)}`);
+
+/** A phone that changes its language gets all texts in one file, where a key has one text. @param {Set<string>} sections */
+function checkKeys(sections) {
+  const [[, book]] = books;
+  const known = new Map();
+  for (const section of sections)
+    for (const [key, text] of Object.entries(book[section])) {
+      const { other = section, words = text } = known.get(key) ?? {};
+      if (JSON.stringify(words) !== JSON.stringify(text))
+        throw new Error(`the phone has two texts "${key}", in "${other}" and in "${section}"`);
+      known.set(key, { other: section, words: text });
+    }
+}
+
+/** Whether code says the text of a key: as it stands, or put together, as `take_${unit}` says take_point. @param {string} code */
+function saidIn(code) {
+  const starts = [...code.matchAll(/`(\w+_)\$\{/g)].map(([, start]) => start);
+  return (key) => code.includes(`"${key}"`) || code.includes(`:${key}}`) || starts.some((one) => key.startsWith(one));
+}
+
+/** index.html with its files inside. @param {Record<string, string>} files by the names that it has for them */
+function pageOf(source, files, lang, hashedNames) {
+  const { sawt, no_script, direction } = textsOf('language+markup+core', lang),
+    hashes = { script: [], style: [] };
+  const html = markupOf(source, page)
+    .replace(/<html [^>]*>/, `<html lang="${lang}" dir="${direction}">`)
+    .replace(/(<title>)[^<]*/, `$1${sawt}`)
+    .replace(/[^>]*(<\/a>)/, `${no_script}$1`)
+    .replace(/\?lang=\w+/g, `?lang=${lang}`)
+    .replace(/<script src="(.+?)"><\/script>|<link rel="stylesheet" href="(.+?)">/g, (_, script, sheet) => {
+      const tag = script ? 'script' : 'style',
+        content = inside(withHashedNames(files[script ?? sheet], hashedNames), page);
+      hashes[tag].push(hashOf(content));
+      return `<${tag}>${content}</${tag}>`;
+    });
+  // Late modules are allowed by their origin, since no engine checks the hash of a module that is imported later; nothing else that
+  // this server sends is a script, and it says so (nosniff).
+  return { html, scriptHash: `${hashes.script.join(' ')} 'self'`, styleHash: hashes.style.join(' ') };
+}
+
+/**
+ * @param {string} web the folder web/
+ * @returns `texts` are asked for as /m/NAME.ENDING by the page in `lang`, or in every language without it; `pageIn` takes the
+ *   addresses that they got
+ */
+export async function phoneFiles(web) {
+  const at = (name) => join(web, page, name),
+    sources = [at('index.html')],
+    sections = new Set(),
+    lent = new Map();
+  const made = async (contents, loader, ...more) => {
+    const built = await bundle(web, contents, loader, page, ...more);
+    sources.push(...built.sources);
+    return built;
+  };
+  const styleOf = async (sheet) => (existsSync(sheet) ? (await made(`@import ${text(web, sheet)};`, 'css')).text : '');
+
+  /** A script that comes after the files `before`. A first pass finds what it borrows, and which texts it says. */
+  async function part(contents, before, format = 'iife') {
+    const own = new Map(),
+      found = await made(contents, 'js', [borrowing(before, own), pageWords(LANGS, sections)]);
+    for (const [file, names] of own) lent.set(file, new Set([...(lent.get(file) ?? []), ...names]));
+    return {
+      files: new Set([...before, ...found.sources.filter((file) => !copied.includes(relative(web, file)))]),
+      says: saidIn(found.text),
+      async in(lang, takes, more = '') {
+        const plugins = [borrowing(before, own, places), pageWords([lang], sections, takes)];
+        return (await made(contents + more, 'js', plugins, format)).text;
+      },
+    };
+  }
+
+  const first = await part(`import ${text(web, at('first.js'))};`, new Set()),
+    second = await part(`import ${text(web, at('phone.js'))};`, first.files),
+    modules = new Map(),
+    early = new Map();
+  for (const { name, script, sheet } of entriesOf(web)) {
+    const contents = `export * from ${text(web, script)}; export const css = ${JSON.stringify(await styleOf(sheet))};`;
+    modules.set(name, await part(contents, second.files, 'esm'));
+  }
+  for (const [name, [script, sheet, own = 'phone']] of Object.entries(papers)) {
+    const [as, gives] = script.startsWith('secrecy') ? ['secrecy', 'createSecrecy'] : [name, 'kindOf'];
+    const contents = `import { ${gives} } from ${text(web, at(script))}; import { words } from '#words/core+phone+${own}';
+      give({ ${gives}, words, css: ${JSON.stringify(await styleOf(at(sheet)))} });`;
+    early.set(name, { as, ...(await part(contents, first.files, 'esm')) });
+  }
+  checkKeys(sections);
+  const all = [...lent].flatMap(([file, names]) => [...names].map((name) => ({ file, name }))),
+    lends = [true, false].map((early_on) => all.filter(({ file }) => first.files.has(file) === early_on)),
+    places = lends.flat().map(({ file, name }) => lentName(file, name));
+
+  const texts = [],
+    papersOf = new Map(),
+    files = new Map();
+  const common = {
+    'head.js': await oldScript(at('head.js')),
+    'first.css': await styleOf(at('first.css')),
+    'phone.css': await styleOf(at('phone.css')),
+  };
+  for (const lang of LANGS) {
+    for (const [name, one] of modules) texts.push({ name, ending: 'js', lang, text: await one.in(lang) });
+    const words = JSON.stringify(textsOf([...sections].join('+'), lang));
+    texts.push({ name: `words-${lang}`, ending: 'json', lang: '', text: words });
+    for (const [name, one] of early) {
+      const code = await one.in(
+        lang,
+        (key) => one.says(key) && !(first.says(key) && key in textsOf('core+phone', lang)),
+      );
+      papersOf.set(`first/${name}-${lang}`, inside(`parts.${one.as}=give=>{${code}}`, page));
+    }
+    files.set(lang, {
+      ...common,
+      'first.js': await first.in(lang, first.says, lendingLines(lends[0])),
+      'phone.js': await second.in(lang, (key) => !first.says(key), lendingLines(lends[1])),
+    });
+  }
+  const pageIn = (lang, names) => pageOf(readFileSync(at('index.html'), 'utf8'), files.get(lang), lang, names);
+  return { sources: [...sources, at('head.js')], texts, papers: papersOf, pageIn };
+}
+
+/** Made small, and refused unless a browser of 2010 can read it. */
+async function oldScript(file) {
+  return (await transform(readFileSync(file, 'utf8'), { minify: true, target: 'es5', format: 'iife' })).code.trim();
+}

@@ -1,0 +1,97 @@
+// A ballot as far as it needs no network: the question, the rule in words, the paper, and the dock at the thumb. It may stand before the
+// rest of the page has come, which then adds sending and the slip to it (vote-view.js); so `context` is read anew at each use.
+
+import { el, setAttr, setShown, setText } from '../shared/dom.js';
+import { createDock } from './dock.js';
+import { seedOf } from './order.js';
+import { createQuestion } from './paper.js';
+
+/** @typedef {import('../shared/wire.js').Item} Item */
+/** @typedef {import('../shared/wire.js').Ballot} Ballot */
+
+/** A vote that is neither secret nor by name needs no words about it. @param {Item|undefined} item */
+export const isPlain = (item) => !['secret', 'named'].includes(item?.secrecy ?? '');
+
+/** @param {import('./phone.js').Context} context @param {Item} item */
+export function createBallotView(context, item) {
+  const { i18n, say } = context;
+  let hint = '',
+    paper = /** @type {import('./kinds.js').Paper|undefined} */ (undefined),
+    secrecy = /** @type {import('./phone.js').Mounted|undefined} */ (undefined);
+  const meta = el('div', { class: 'meta' }, el('span', { class: 'chip chip-counted' }, i18n.t('open'))),
+    question = createQuestion(i18n),
+    rule = el('p', { class: 'rule' }),
+    place = el('div', { class: 'stack' }),
+    dock = createDock(i18n);
+  const root = el(
+    'section',
+    { class: 'view view-vote', 'data-view': 'vote', 'data-state': 'draft' },
+    meta,
+    question.root,
+    rule,
+    place,
+    dock.root,
+  );
+  dock.next.onclick = () => paper?.ahead?.()?.go();
+
+  /** Why nothing happened; nothing takes that away. @param {import('./kinds.js').Saying} [saying] */
+  function answer(saying) {
+    hint = saying ? i18n.t(...saying) : '';
+    context.refresh();
+    if (hint) say(hint);
+  }
+
+  /** @type {import('./kinds.js').Hand['touch']} */
+  function touch(change) {
+    const { limit, said } = context.session.voting.touch(view.item, change);
+    answer(limit);
+    if (limit) return false;
+    say(said ?? dock.left.textContent ?? '');
+    view.touched();
+    return true;
+  }
+
+  /** The keyboard starts again at the question. */
+  function anew() {
+    answer();
+    question.focus();
+  }
+
+  const view = {
+    root,
+    meta,
+    place,
+    dock,
+    item,
+    answer,
+    anew,
+    touched() {},
+    /** @param {Ballot} draft @param {import('./kinds.js').Former} former @param {Parameters<typeof dock.update>[3]} how */
+    update(draft, former, how) {
+      const now = view.item;
+      // The paper waits for what is to be known before the first choice.
+      if (!secrecy && !isPlain(now)) {
+        secrecy = context.late.get('secrecy')?.createSecrecy(context, anew);
+        if (secrecy) rule.before(secrecy.root);
+      }
+      secrecy?.update(now);
+      const kind = secrecy || isPlain(now) ? context.kindOf(now) : null;
+      if (kind && !paper) {
+        paper = kind.createPaper(i18n, now, { touch, say });
+        place.replaceChildren(paper.root);
+      }
+      setAttr(root, 'data-paper', kind ? 'there' : 'coming');
+      question.update(now);
+      setText(rule, kind?.rule(i18n, now) ?? '');
+      for (const part of [rule, place]) setShown(part, !how.sent);
+      if (!how.sent) paper?.update(now, draft, seedOf(context.session.storage), former);
+      dock.update(
+        kind?.left(i18n, now, draft),
+        how.sent ? null : paper?.ahead?.(),
+        touch,
+        hint ? { ...how, hint, strong: true } : how,
+      );
+    },
+  };
+  return view;
+}

@@ -1,0 +1,15 @@
+// The first lines of the page, in a form that any browser reads. One that is too old for the rest goes to the plain form at once; all
+// others open the socket while the page is still coming.
+/* eslint-disable no-var */
+
+var page = /** @type {any} */ (self);
+page.parts = {};
+if (!page.BigInt || !document.replaceChildren) location.replace('/plain' + location.pathname + location.search);
+else if (/^.\d{6}$/.test(location.pathname)) {
+  var query = (location.protocol === 'http:' ? '?number&' : '?') + location.search.slice(1);
+  page.begun = new WebSocket('ws' + location.origin.slice(4) + '/ws' + location.pathname + query, 'sawt.1');
+  page.begun.said = [];
+  page.begun.onmessage = function (/** @type {MessageEvent} */ event) {
+    this.said.push(event.data);
+  };
+}

@@ -1,0 +1,43 @@
+// What both halves of the phone's page stand on: its words, its header, and its one spoken status.
+
+import { words } from '#words/core+phone';
+import { el, setShown, setText, setWords } from '../shared/dom.js';
+import { createI18n } from '../shared/i18n.js';
+import { page_lang } from './identity.js';
+
+export const place = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
+
+export const i18n = createI18n(words);
+i18n.setLang(page_lang);
+
+/** One polite voice, for those who listen. @param {string} text */
+export const say = (text) => setText(place('status'), text);
+
+/** The words for an item: its kind of ballot may have verbs of its own. @param {() => import('./kinds.js').Kind|null|undefined} kind @returns {typeof i18n} */
+export const inVerbsOf = (kind) =>
+  Object.create(i18n, {
+    t: {
+      value: (/** @type {string} */ key, /** @type {any[]} */ ...more) => i18n.t(kind()?.verbs?.[key] ?? key, ...more),
+    },
+  });
+
+/** A part's words and its style sheet; that is added by script, which the page's policy leaves to the page. @param {{words?: any, css?: string}} part */
+export function dress({ words: more = {}, css }) {
+  const sheet = document.styleSheets[document.styleSheets.length - 1];
+  i18n.add(more);
+  if (css) sheet.insertRule(`@media all{${css}}`, sheet.cssRules.length);
+}
+
+const title = el('bdi', { class: 'head-title' }),
+  sample = el('span', { class: 'chip head-sample' }),
+  group = el('bdi', { class: 'head-group small soft' });
+place('head').append(el('div', { class: 'head-text' }, title, el('span', { class: 'head-line' }, sample, group)));
+
+/** Which workshop, and which group. @param {import('../shared/store.js').State['workshop']|undefined} workshop @param {{name: import('../shared/wire.js').T}|null|undefined} mine */
+export function showHead(workshop, mine) {
+  setWords(title, i18n.pick(workshop?.title ?? i18n.t('sawt')));
+  setText(sample, i18n.t('sample'));
+  setShown(sample, !!workshop?.sample);
+  setWords(group, i18n.pick(mine?.name));
+  setShown(group, !!mine);
+}
