@@ -11,6 +11,7 @@
 import { words } from '#words/core+result+sheet+pages+records+check';
 import { createI18n, nearestLang } from '../shared/i18n.js';
 import { openStorage } from '../shared/storage.js';
+import { nameTab } from '../shared/tab.js';
 import { createTheme } from '../shared/theme.js';
 import { Unreadable, examine } from './examine.js';
 import { bytesOf, openLibrary } from './library.js';
@@ -116,7 +117,7 @@ async function start() {
 }
 
 function draw() {
-  document.title = i18n.t('check_page');
+  nameTab(i18n.t('check_page'));
   document.body.dataset.view = desk.view;
   if (!page) {
     page = createPage({

@@ -6,6 +6,7 @@ import { connectWith } from '../shared/key_socket.js';
 import { hasNewKeys, takeExpectedKey } from '../shared/page_keys.js';
 import { answerPresses } from '../shared/remote.js';
 import { createStore } from '../shared/store.js';
+import { nameTab } from '../shared/tab.js';
 import { ADDRESS, ARRIVALS, PING, PONG, WELCOME } from '../shared/wire.js';
 import { primary } from './actions.js';
 import { createActs } from './acts.js';
@@ -147,7 +148,7 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
     if (!store.state.welcomed) return drawWaiting(root, i18n, ui.link.lost_ms);
     if (language !== i18n.lang + i18n.digits || parts.length === 0) build();
     follow();
-    document.title = `${i18n.pick(store.state.workshop?.title).text} · ${i18n.t('desk')}`;
+    nameTab(`${i18n.pick(store.state.workshop?.title).text} · ${i18n.t('desk')}`);
     setAttr(document.body, 'data-view', 'cockpit');
     setAttr(document.body, 'data-show', ui.pane);
     setAttr(document.body, 'data-entry', store.state.entry);

@@ -3,11 +3,12 @@
 import { languageSelect } from '../shared/controls.js';
 import { el, setAttr } from '../shared/dom.js';
 import { markElement } from '../shared/mark.js';
+import { nameTab } from '../shared/tab.js';
 
 /** @param {HTMLElement} root @param {import('../shared/i18n.js').I18n} i18n @param {{reason?: string, text?: string}} link */
 export function drawEnded(root, i18n, { reason = '', text }) {
   setAttr(document.body, 'data-view', 'ended');
-  document.title = i18n.t('desk');
+  nameTab(i18n.t('desk'));
   const known = ['wrong-key', 'unknown-workshop'].includes(reason);
   root.replaceChildren(
     el(

@@ -39,7 +39,7 @@ export function createLive(desk) {
     ideas = createIdeas(desk),
     covers = createCovers(desk);
   const remarks = el('ul', { class: 'remarks' }),
-    code = el('p', { class: 'check-code' }),
+    code = el('p', { class: 'check-code' }, el('span'), ' ', el('bdi', { class: 'code' })),
     untold = el('p', { class: 'sealed', 'data-part': 'untold' }),
     annulled = createAnnulledNote(i18n),
     hidden = el('p', { class: 'soft small' }, i18n.t('hidden_here')),
@@ -135,7 +135,8 @@ export function createLive(desk) {
       },
     );
     const check = facts?.check ?? (round === item.round ? item.check : undefined);
-    code.replaceChildren(...(check ? [`${i18n.t('check')} `, el('bdi', { class: 'code' }, check)] : []));
+    setText(code.children[0], i18n.t('check'));
+    setText(code.children[1], check ?? '');
     setShown(code, check !== undefined);
   }
 

@@ -10,6 +10,7 @@ import { inDigits } from '../shared/numbers.js';
 import { nearby } from '../shared/page_keys.js';
 import { callWalls } from '../shared/remote.js';
 import { fetchWith, unveiled } from '../shared/shown_key.js';
+import { nameTab } from '../shared/tab.js';
 import { createBegun } from './begun.js';
 import { headOf, newHead, withFirst } from './head_draft.js';
 import { createHeadFields, createTitleField } from './head_fields.js';
@@ -66,7 +67,7 @@ export function openLobby({ root, key, i18n, theme }) {
 
   function draw() {
     setAttr(document.body, 'data-view', 'lobby');
-    document.title = i18n.t('lobby');
+    nameTab(i18n.t('lobby'));
     const begun = begunHead(),
       { draft } = begun;
     if (!draft.chosen) draft.languages = withFirst(i18n.lang, draft.languages);

@@ -257,7 +257,7 @@ export function openVoteForm(desk, old, after) {
     reading.update(pasted);
     if (discards) setShown(discards, draft.question.trim() !== '' || draft.text.trim() !== '');
     setText(list_label, i18n.t(hasCosts(kind) ? 'list_costs' : 'list'));
-    setAttr(list, 'placeholder', i18n.t(hasCosts(kind) ? 'list_costs_hint' : 'list_hint'));
+    setText(list, i18n.t(hasCosts(kind) ? 'list_costs_hint' : 'list_hint'));
     setShown(list_field, hasOptions(kind));
     setShown(shuffle, hasOptions(kind));
     setShown(closes, draft.seconds > 0);

@@ -7,6 +7,7 @@ import { markElement } from '../shared/mark.js';
 import { inDigits } from '../shared/numbers.js';
 import { isSealed } from '../shared/secrecy.js';
 import { itemsInOrder } from '../shared/store.js';
+import { nameTab } from '../shared/tab.js';
 import { createRoundCard } from './round_card.js';
 import { createVerdict } from './verdict.js';
 
@@ -223,7 +224,7 @@ function secrecy(i18n) {
 export function drawAlone(root, i18n, link) {
   const ended = link.phase === 'ended';
   setAttr(document.body, 'data-view', ended ? 'ended' : 'connecting');
-  document.title = i18n.t('records');
+  nameTab(i18n.t('records'));
   const known =
     ended && ['wrong-key', 'unknown-workshop'].includes(link.reason ?? '')
       ? `ended_${(link.reason ?? '').replace('-', '_')}`

@@ -15,6 +15,7 @@ import { connectWith } from '../shared/key_socket.js';
 import { keyOfPage } from '../shared/page_keys.js';
 import { openStorage } from '../shared/storage.js';
 import { createStore } from '../shared/store.js';
+import { nameTab } from '../shared/tab.js';
 import { createTheme } from '../shared/theme.js';
 import { WELCOME } from '../shared/wire.js';
 import { createChecker } from './checker.js';
@@ -70,6 +71,6 @@ function draw() {
     root.replaceChildren(page.root);
   }
   setAttr(document.body, 'data-view', 'records');
-  document.title = `${i18n.pick(state.workshop?.title).text} · ${i18n.t('records')}`;
+  nameTab(`${i18n.pick(state.workshop?.title).text} · ${i18n.t('records')}`);
   page.update(state, link);
 }

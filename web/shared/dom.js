@@ -56,10 +56,20 @@ export function setAttr(node, name, value) {
   }
 }
 
-/** @param {Node} node @param {string|number} value */
+/** @type {WeakMap<Node, string>} */
+const written = new WeakMap();
+
+/**
+ * Compares with what was written last, and not with what stands there: that may be the browser's translation of it. So nothing else
+ * may fill such a node. The text of a field is its placeholder.
+ * @param {Node} node @param {string|number} value
+ */
 export function setText(node, value) {
   const text = String(value);
-  if (node.textContent !== text) node.textContent = text;
+  if (written.get(node) === text) return;
+  written.set(node, text);
+  if ('placeholder' in node) node.placeholder = text;
+  else node.textContent = text;
 }
 
 /** @param {Element} node @param {string} name @param {boolean} on */

@@ -41,6 +41,7 @@ export function nearestLang(wanted, otherwise = LANGS[0]) {
 export function createI18n(...words) {
   /** @type {Lang} */
   let lang = LANGS[0];
+  let marked = '';
   /** @type {Digits} */
   let workshop_digits = 'latn';
   /** @type {Set<() => void>} */
@@ -122,8 +123,9 @@ export function createI18n(...words) {
     setLang(wanted) {
       const changed = wanted !== lang;
       lang = wanted;
-      document.documentElement.lang = lang;
-      document.documentElement.dir = direction(lang);
+      // Once for a language: a browser that translates the page writes its own there.
+      if (marked !== lang) Object.assign(document.documentElement, { lang, dir: direction(lang) });
+      marked = lang;
       if (changed) tell();
     },
     /** @param {Digits} wanted as the workshop says */

@@ -1,6 +1,7 @@
 // The six digits of the workshop, typed by those who did not scan the picture: in whatever numerals, and entered as soon as
 // the last one is there.
 
+import { rewrite } from '../../shared/caret.js';
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { createLanguages } from '../group-view.js';
@@ -47,10 +48,12 @@ export function createCodeForm({ i18n, setLang, enter }) {
   let short = false,
     wrong = '';
 
-  input.addEventListener('input', () => {
+  input.addEventListener('input', (event) => {
     const digits = codeDigits(input.value);
-    const shown = grouped(digits);
-    if (input.value !== shown) input.value = shown;
+    const ahead = codeDigits(input.value.slice(0, input.selectionEnd ?? undefined));
+    // The space cannot be taken away: Delete steps over it, as Backspace does.
+    const over = ahead.length === 3 && /** @type {InputEvent} */ (event).inputType === 'deleteContentForward';
+    rewrite(input, grouped(digits), grouped(ahead).length + Number(over));
     short = false;
     wrong = '';
     update();

@@ -1,6 +1,7 @@
 // Words and short texts: a field for each, in whatever script, that grows with what is written. The next field comes when the last
 // one is filled, up to as many as the rule allows; a text is kept with every letter typed.
 
+import { rewrite } from '../../../shared/caret.js';
 import { el, keyed, setAttr, setShown, setText, setWords } from '../../../shared/dom.js';
 import { isCards } from '../../../shared/stacks.js';
 import { lastCall } from '../last_call.js';
@@ -74,11 +75,11 @@ const texts = {
               count = /** @type {Element} */ (row.lastElementChild),
               text = written[at] ?? '',
               left = lengthOf(item) - signsIn(text).length;
-            if (input.value !== text) input.value = text;
+            rewrite(input, text);
             setAttr(row, 'data-text', text); // as high as this is the field
             setAttr(input, 'dir', text ? 'auto' : null); // an empty field would lean to the left
             setAttr(input, 'aria-label', i18n.t('word_n', { n: at + 1 }));
-            setAttr(input, 'placeholder', i18n.t('word_n', { n: at + 1 }));
+            setText(input, i18n.t('word_n', { n: at + 1 }));
             setText(count, i18n.t('letters_left', { n: left }));
             setShown(count, left < COUNT_FROM);
           },

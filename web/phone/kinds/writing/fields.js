@@ -1,5 +1,6 @@
 // What a question is answered with: a large field, a month or a day, or a band of costs.
 
+import { rewrite } from '../../../shared/caret.js';
 import { costText, dateText } from '../../../shared/answers.js';
 import { el, keyed, setAttr, setText } from '../../../shared/dom.js';
 import { costOf } from '../../../shared/projects.js';
@@ -42,7 +43,7 @@ export function createField(i18n, item, name, { now, type, next }) {
     focus: () => root.focus({ preventScroll: true }),
     /** @param {string} text @param {string} label */
     update(text, label) {
-      if (root.value !== text) root.value = text;
+      rewrite(root, text);
       setAttr(root, 'dir', text ? 'auto' : null); // an empty field would lean to the left
       setAttr(root, 'aria-label', label);
     },
