@@ -15,6 +15,7 @@ import { createTurnout } from './turnout.js';
 const TALL = 2 / 3; // of its width
 const GAP = 0.2;
 const WIDEST = 15; // in hundredths of the wall's height
+const WAVES = 6; // more than so many land several at once: each start and each end of a landing has the wall painted anew
 const MOST = 600; // beyond, nobody sees one more; the number tells it
 /** The place is parted for so many, so that it is parted anew seldom and the envelopes stay where they came. */
 const ROOM = [12, 20, 30, 42, 60, 80, 110, 150, 200, 260, 330, 450, MOST];
@@ -83,7 +84,7 @@ export function createEnvelopesView(wall) {
   /** @param {number} count */
   function draw(count) {
     const fresh = drawn < 0 ? 0 : count - drawn,
-      step = LANDING_MS / Math.max(fresh, 6);
+      together = Math.max(1, fresh / WAVES);
     keyed(
       list,
       Array.from({ length: count }, (_, index) => index),
@@ -91,7 +92,7 @@ export function createEnvelopesView(wall) {
       (index) => {
         const node = createEnvelope();
         setAttr(node, 'data-landing', drawn >= 0 && !isStill());
-        setVar(node, '--late', `${Math.round((index - drawn) * step)}ms`);
+        setVar(node, '--late', `${Math.round((Math.floor((index - drawn) / together) * LANDING_MS) / WAVES)}ms`);
         return node;
       },
     );

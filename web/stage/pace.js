@@ -1,21 +1,36 @@
-// Draws at most ten times a second, the newest state each time: the first change at once, what follows in step.
+// Draws at most ten times a second, the newest state each time: the first change at once, what follows in step. New numbers need a
+// layout, and bars that glide need none: so a weak laptop takes new numbers more seldom, and keeps its time for the gliding.
 
 const STEP_MS = 100;
+const LONGEST_MS = 400; // within `--calm` and `--reveal` of tokens.css, so that no bar comes to rest between two drawings
+const REST = 16; // a step is so many times as long as a drawing took: four frames of sixty go to drawing
+const HURRY_MS = 500; // the tally that belongs to an act comes a moment after it
 
-/**
- * @param {{now: () => number, setTimeout: (run: () => void, ms: number) => unknown, frame: (run: () => void) => unknown}} env
- * @returns {(run: () => void) => void} one run is outstanding at most; the caller sees to that
- */
+/** @param {{now: () => number, setTimeout: (run: () => void, ms: number) => unknown, frame: (run: () => void) => unknown}} env */
 export function paced(env) {
-  let last = -Infinity;
-  return (run) => {
-    const draw = () =>
+  let last = -Infinity,
+    hurried = -Infinity,
+    took = 0;
+
+  /** One run is outstanding at most; the caller sees to that. @param {() => void} run */
+  function soon(run) {
+    const rest = env.now() < hurried + HURRY_MS ? 0 : Math.min(LONGEST_MS, took * REST),
+      wait = last + Math.max(STEP_MS, rest) - env.now();
+    if (wait > 0) env.setTimeout(() => soon(run), Math.min(Math.ceil(wait), STEP_MS));
+    else
       env.frame(() => {
         last = env.now();
         run();
+        // A timer runs once the browser has laid out and painted this frame.
+        env.setTimeout(() => (took = env.now() - last), 0);
       });
-    const wait = last + STEP_MS - env.now();
-    if (wait <= 0) draw();
-    else env.setTimeout(draw, wait);
+  }
+
+  return {
+    soon,
+    /** Something has come that is more than new numbers, and somebody waits to see it. */
+    hurry() {
+      hurried = env.now();
+    },
   };
 }

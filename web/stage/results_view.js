@@ -83,9 +83,10 @@ export function createResultsView(wall) {
       setText(base, baseText(i18n, item, tally.result));
       explained.update(tally.explained, shown === 'explained', refit || turned);
       twin.update(
-        cards ? [] : tablesOf(i18n, item, tally.sheet, told.adopted, tally.result?.spellings),
+        () => (cards ? [] : tablesOf(i18n, item, tally.sheet, told.adopted, tally.result?.spellings)),
         shown === 'table',
         refit || turned,
+        !final,
       );
       if (shown === 'picture') picture?.update(told, refit || turned, before);
       if (shown === 'working') working?.update(told, refit || turned, before);

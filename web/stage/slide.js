@@ -5,6 +5,9 @@
 /** Whether nothing moves on this page. */
 export const isStill = () => window.parent !== window || matchMedia('(prefers-reduced-motion: reduce)').matches;
 
+/** @type {WeakMap<Element, Animation>} */
+const slides = new WeakMap();
+
 /**
  * @param {HTMLElement} list before its order changes
  * @returns {() => void} to be called once the new order is drawn
@@ -14,15 +17,20 @@ export function slide(list) {
   const placeOf = (/** @type {Element} */ row) => row.getBoundingClientRect();
   const before = new Map([...list.children].map((row) => [row, placeOf(row)]));
   return () => {
-    for (const [row, was] of before) {
-      const is = placeOf(row),
-        [x, y] = [was.left - is.left, was.top - is.top];
+    // Two slides of one row would have to be mixed by the page's own thread, at every frame.
+    for (const row of before.keys()) slides.get(row)?.cancel();
+    // All are measured before the first one moves: else each costs a pass over the styles.
+    for (const { row, was, is } of [...before].map(([row, was]) => ({ row, was, is: placeOf(row) }))) {
+      const [x, y] = [was.left - is.left, was.top - is.top];
       // What was or is on another page has no way to go.
       if ((x !== 0 || y !== 0) && Math.min(was.width, is.width) > 1)
-        row.animate([{ transform: `translate(${x}px, ${y}px)` }, { transform: 'none' }], {
-          duration: 420,
-          easing: 'cubic-bezier(0.2, 0.7, 0.2, 1)',
-        });
+        slides.set(
+          row,
+          row.animate([{ transform: `translate(${x}px, ${y}px)` }, { transform: 'none' }], {
+            duration: 420,
+            easing: 'cubic-bezier(0.2, 0.7, 0.2, 1)',
+          }),
+        );
     }
   };
 }

@@ -31,7 +31,8 @@ import { createBlackout } from '../shared/blackout.js';
 import { randomId } from '../shared/random_id.js';
 import { createRemote, followCalls } from '../shared/remote.js';
 import { NOTHING_SEEN, createTeller } from '../shared/seen.js';
-import { ACT, CHANGE, PLAN, ROOM, WELCOME } from '../shared/wire.js';
+import { nameTab } from '../shared/tab.js';
+import { ACT, CHANGE, PLAN, ROOM, TALLY, WELCOME } from '../shared/wire.js';
 import { paced } from './pace.js';
 import { Pager } from './pager.js';
 import { openPrefs } from './prefs.js';
@@ -96,14 +97,12 @@ const blackout = createBlackout(),
   tellDesk = createTeller();
 const askDesk = code && !is_picture ? createRemote(code) : async () => null;
 
-const store = createStore(
-  show,
-  paced({
-    now: () => performance.now(),
-    setTimeout: (run, ms) => setTimeout(run, ms),
-    frame: (run) => requestAnimationFrame(run),
-  }),
-);
+const pace = paced({
+  now: () => performance.now(),
+  setTimeout: (run, ms) => setTimeout(run, ms),
+  frame: (run) => requestAnimationFrame(run),
+});
+const store = createStore(show, pace.soon);
 
 function show() {
   const { workshop, stage } = store.state;
@@ -113,7 +112,7 @@ function show() {
     i18n.setDigits(workshop.digits ?? 'latn');
     i18n.setLang(stage.lang ?? workshop.languages[0] ?? LANGS[0]);
   }
-  document.title = workshop ? `${i18n.pick(workshop.title).text} · ${i18n.t('sawt')}` : i18n.t('page_title');
+  nameTab(workshop ? `${i18n.pick(workshop.title).text} · ${i18n.t('sawt')}` : i18n.t('page_title'));
   page.show(store.state, link);
   help.update();
   const scene = store.state.welcomed ? sceneOf(store.state) : null;
@@ -202,6 +201,7 @@ function start() {
       // Only walls are told the plan, so it is no part of what every page knows.
       if (message.type === WELCOME || message.type === PLAN) plan = message.plan ?? null;
       if (message.type === PLAN) store.schedule();
+      if (message.type !== TALLY && message.type !== ROOM) pace.hurry();
       store.dispatch(message);
     },
     onState(state) {
@@ -228,6 +228,10 @@ function refit() {
   page.refit();
   show();
 }
+// Another language may run the other way: no mark glides in from where its mirror image stood.
+i18n.subscribe(() => {
+  for (const each of document.getAnimations?.() ?? []) each.finish();
+});
 addEventListener('resize', refit);
 document.fonts?.ready.then(refit);
 document.fonts?.addEventListener?.('loadingdone', refit);

@@ -8,6 +8,7 @@ import { pagesOf } from './scale.js';
 /** @typedef {import('../shared/sheet.js').Table} Table */
 /** @typedef {{at: number, lines: Table['lines'], columns: number[], size: number}} Page of the table `at` */
 
+const UNSEEN_MS = 2000; // about as long as one line takes to be read out
 const SMALLEST = 2.6;
 const SIZES = [4.2, 3.8, 3.4, 3, 2.8, SMALLEST];
 const ROWS = [15, 12, 10, 8, 6, 4];
@@ -113,10 +114,27 @@ export function createTwin({ pager, i18n }) {
     return pagesFor(candidate);
   }
 
+  /** The newest tables that are not written yet. */
+  let waiting = /** @type {(() => Table[])|null} */ (null);
+
+  /** Tables that nobody sees cost more than the picture, and nobody hears ten numbers a second. @param {() => Table[]} make */
+  function drawLater(make) {
+    if (!waiting)
+      setTimeout(() => {
+        const tables = waiting?.();
+        waiting = null;
+        if (tables) draw(tables, tables.map(everything));
+      }, UNSEEN_MS);
+    waiting = make;
+  }
+
   return {
     root: place,
-    /** @param {Table[]} tables @param {boolean} visible @param {boolean} refit */
-    update(tables, visible, refit) {
+    /** @param {() => Table[]} make @param {boolean} visible @param {boolean} refit @param {boolean} live votes are coming in */
+    update(make, visible, refit, live) {
+      if (live && !visible && !refit) return drawLater(make);
+      waiting = null;
+      const tables = make();
       setClass(place, 'visually-hidden', !visible);
       if (!visible) return draw(tables, tables.map(everything));
       if (refit || pages.length === 0) pages = tables.flatMap((_, at) => fitted(tables, at));

@@ -111,7 +111,7 @@ export function createOutcome({ i18n, pager }, view, of) {
         before: before ? i18n.t('round', { n: before.round }) : undefined,
       },
     );
-    if (settle) requestAnimationFrame(settle);
+    if (settle) queueMicrotask(settle); // after all fitting, and before the new order is painted
   }
 
   return {

@@ -2,7 +2,6 @@
 // line is where half of the room is better and half is worse, so what stands on it is the majority grade.
 
 import { el, keyed, setAttr, setShown, setText, setVar } from '../../shared/dom.js';
-import { setSpan } from './rows.js';
 import { classesOf, partsOf } from './spread.js';
 
 /** @typedef {import('./told.js').Told} Told */
@@ -76,7 +75,7 @@ export function createStacks() {
             () => el('span', { class: 'part' }),
             (node, { from, to, at }) => {
               setShown(node, to > from);
-              setSpan(node, from, to - from);
+              setVar(node, '--from', from.toFixed(3));
               tint(node, at);
             },
           ),

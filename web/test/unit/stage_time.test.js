@@ -52,33 +52,36 @@ test('a wall that is opened later has the page that all others have', () => {
   assert.deepEqual([first.page, late.page], [2, 2]);
 });
 
+/** When a wall draws that always has news. @param {number} cost_ms of a drawing @param {number} [act_ms] when an act comes */
+function drawings(cost_ms, act_ms) {
+  let now = 0;
+  const timers = /** @type {{at: number, run: () => void}[]} */ ([]),
+    drawn = /** @type {number[]} */ ([]);
+  const after = (/** @type {() => void} */ run, /** @type {number} */ ms) => timers.push({ at: now + ms, run });
+  const pace = paced({ now: () => now, setTimeout: after, frame: (run) => run() });
+  if (act_ms) after(pace.hurry, act_ms);
+  const draw = () => {
+    drawn.push(now);
+    now += cost_ms;
+    after(() => pace.soon(draw), 0);
+  };
+  pace.soon(draw);
+  while (drawn.length < 4) {
+    const [next] = timers.sort((a, b) => a.at - b.at).splice(0, 1);
+    now = Math.max(now, next.at);
+    next.run();
+  }
+  return drawn;
+}
+
 test('the wall is drawn at most ten times a second, the first change at once', () => {
-  let now = 1000;
-  /** @type {number[]} */
-  const waits = [];
-  let drawn = 0;
-  const soon = paced({
-    now: () => now,
-    setTimeout: (run, ms) => {
-      waits.push(ms);
-      run();
-    },
-    frame: (run) => run(),
-  });
-  soon(() => {
-    drawn += 1;
-  });
-  assert.deepEqual([drawn, waits], [1, []]);
-  now += 30;
-  soon(() => {
-    drawn += 1;
-  });
-  assert.deepEqual(waits, [70]);
-  now += 500;
-  soon(() => {
-    drawn += 1;
-  });
-  assert.equal(waits.length, 1);
+  assert.deepEqual(drawings(2), [0, 100, 200, 300]);
+});
+
+test('a weak laptop takes new numbers more seldom, but an act as soon as any other', () => {
+  assert.deepEqual(drawings(15), [0, 240, 480, 720]);
+  assert.deepEqual(drawings(80), [0, 400, 800, 1200]);
+  assert.deepEqual(drawings(80, 150), [0, 200, 300, 400]);
 });
 
 test('the first candidate that fits is taken, and a block that cannot fit costs one try', () => {

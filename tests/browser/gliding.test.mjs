@@ -1,0 +1,85 @@
+// What new numbers cost the wall, in counts and not in time: a few layouts when they come, and none while the picture glides to them.
+// tests/load/wall.mjs measures the frames.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { Stage } from './room/people.mjs';
+import { crowdOf, meterOf, rushAgenda, seesVoted } from './room/rush.mjs';
+import { facilitator, inEachEngine, server } from './room/suite.mjs';
+
+const PICTURES = [
+  ['dots'],
+  ['agreement'],
+  ['delphi'],
+  ['concordance'],
+  ['pb_greedy'],
+  ['priority_matrix', 'working'],
+  ['irv', 'working'],
+];
+const LAYOUTS = 10; // the tally, the room's counter, rows that are measured to slide, the unseen tables; a fitting takes dozens
+const STEPS = 20;
+
+/** In the page: takes all that moves through so many frames, as a fast machine would, and to its end. @returns how many things moved */
+function glide(steps) {
+  const moving = document.getAnimations();
+  for (let step = 0; step < steps; step++) {
+    for (const each of moving) each.currentTime = (each.effect.getComputedTiming().endTime * step) / steps;
+    document.body.getBoundingClientRect();
+  }
+  for (const each of moving) each.finish();
+  return moving.length;
+}
+
+/** In the page: what has an animation and a transition of one property, which Chromium then moves by the page's own thread. */
+function movedTwice() {
+  const rules = [...document.styleSheets[0].cssRules];
+  return [...document.querySelectorAll('#wall *')]
+    .filter((node) => {
+      const { animationName, transitionProperty } = getComputedStyle(node);
+      const frames = rules.find(({ name }) => name === animationName)?.cssRules ?? [];
+      return [...frames].some(({ style }) => [...style].some((name) => transitionProperty.includes(name)));
+    })
+    .map(({ className }) => className);
+}
+
+inEachEngine(
+  'live results on the wall',
+  (place) => {
+    test('take a few layouts for a tally and none to glide, and the unseen tables follow', async (t) => {
+      const agenda = rushAgenda();
+      const running = await server(t, agenda);
+      const byWire = await facilitator(t, running);
+      const crowd = await crowdOf(running, agenda, 3);
+      t.after(crowd.leave);
+      const stage = await Stage.open(await place.context(t), running);
+      const meter = await meterOf(stage.page);
+      const tables = () => stage.page.eval(() => document.querySelector('.twin').textContent);
+      await stage.shows({ view: 'join' });
+      await stage.page.eval(() => Promise.allSettled([...document.fonts].map((font) => font.load())).then(() => {}));
+      await stage.page.protocol.send('Animation.setPlaybackRate', { playbackRate: 0 });
+
+      for (const [method, face = 'picture'] of PICTURES)
+        await t.test(`${method}, ${face}`, async () => {
+          const item = agenda.items.find(({ id }) => id === method);
+          await byWire.act('open', { item: method });
+          await byWire.act('show', { face, page: 1 });
+          await crowd.votes(item, 0, 1);
+          await seesVoted(stage, item, 1);
+          await stage.sees(face, (wanted) => document.querySelector('.results').dataset.face === wanted, face);
+          const before = await tables();
+          const { LayoutCount } = await meter(async () => {
+            await crowd.votes(item, 1, 2);
+            await seesVoted(stage, item, 2);
+            assert.ok((await stage.page.eval(glide, STEPS)) > 1, 'more moves than the meter of the turnout');
+          });
+          assert.ok(LayoutCount <= LAYOUTS, `${LayoutCount} layouts`);
+          assert.deepEqual(await stage.page.eval(movedTwice), []);
+          if (method === 'dots')
+            await stage.sees('newer tables', (old) => document.querySelector('.twin').textContent !== old, before);
+          await byWire.act('close', { item: method });
+        });
+    });
+  },
+  ['chromium'],
+);
