@@ -18,6 +18,7 @@ import { el, setAttr, setShown, setText } from '../shared/dom.js';
 import { LANGS, LANGUAGES } from '../shared/i18n.js';
 import { markElement } from '../shared/mark.js';
 import { empty } from '../shared/store.js';
+import { nameTab } from '../shared/tab.js';
 import { first } from './first.js';
 import { loadFont } from './font.js';
 import { createGroupView, createSegments, groupIn } from './group-view.js';
@@ -384,8 +385,7 @@ function createHead() {
       if (language.value !== lang) language.value = lang;
       setText(short, i18n.t('language_short'));
       setShown(chooser, !main.querySelector('[data-lang]')); // where the languages stand large, once is enough
-      const page_title = workshop ? `${i18n.pick(workshop.title).text} · ${i18n.t('sawt')}` : i18n.t('sawt');
-      if (document.title !== page_title) document.title = page_title;
+      nameTab(workshop ? `${i18n.pick(workshop.title).text} · ${i18n.t('sawt')}` : i18n.t('sawt'));
     },
   };
 }
