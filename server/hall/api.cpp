@@ -7,6 +7,7 @@
 #include "server/hall/session.hpp"
 #include "server/net/static_site.hpp"
 #include "server/net/typed_address.hpp"
+#include "server/plain/errand.hpp"
 
 #include <nlohmann/json.hpp>
 #include <spdlog/spdlog.h>
@@ -111,6 +112,7 @@ void api::serve(net::request asked, std::function<void(net::response)> done) {
                      .dump();
         return done(std::move(r));
     }
+    if (plain_form::has_address(asked.path)) return serve_plain(asked, done);
     if (asked.path == "/metrics") return metrics(asked, done);
     if (asked.path.starts_with(plan_path)) return plan(asked, done);
     if (asked.path == workshops_path) return serve_workshops(asked, done);

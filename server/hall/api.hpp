@@ -54,6 +54,7 @@ private:
     void hello(const net::request& asked, room_host& host, const answer& done);
     void change_keys(const net::request& asked, room_host& host, const answer& done);
     void cast(const net::request& asked, room_host& host, const answer& done);
+    void serve_plain(const net::request& asked, const answer& done);
     void plan(const net::request& asked, const answer& done);
     void results(const net::request& asked, room_host& host, const answer& done);
     void checkpoint(room_host& host, const answer& done);

@@ -3,6 +3,7 @@
 #include "server/hall/lookout.hpp"
 #include "server/net/static_site.hpp"
 #include "server/net/websocket.hpp"
+#include "server/plain/errand.hpp"
 
 namespace sawt::hall {
 
@@ -17,6 +18,7 @@ net::response word(unsigned status, std::string text) {
 }
 
 net::response later(const net::request& asked) {
+    if (plain_form::has_address(asked.path)) return plain_form::turned_away(asked, 503, "not-saving");
     net::response r;
     r.status = 503;
     r.headers.emplace_back("Retry-After", "2");
@@ -78,12 +80,14 @@ void porch::serve(net::request asked, std::function<void(net::response)> answer)
         return answer(net::serve_page(asked, page) ? std::move(page) : later(asked));
     }
     const bool is_plan = asked.path.starts_with("/plan/");
-    if (rooms_->log().shared() == nullptr || !(is_plan || asked.path.starts_with("/api/workshops")))
+    const bool is_plain = !plain_form::code_in(asked.path).empty();
+    if (rooms_->log().shared() == nullptr || !(is_plan || is_plain || asked.path.starts_with("/api/workshops")))
         return inside_->serve(std::move(asked), std::move(answer));
     after_a_look(rooms_->writer(), *cores_[turn_++ % cores_.size()],
-        [this, is_plan, asked = std::move(asked), answer = std::move(answer)](bool is_fresh) mutable {
+        [this, is_plan, is_plain, asked = std::move(asked), answer = std::move(answer)](bool is_fresh) mutable {
             const auto host = rooms_->find(digits_in(asked.path));
-            const bool is_voter = host != nullptr && (asked.path.ends_with("/cast") || asked.path.ends_with("/hello"));
+            const bool is_voter =
+                host != nullptr && (is_plain || asked.path.ends_with("/cast") || asked.path.ends_with("/hello"));
             if (is_voter) host->has_looked(is_fresh);  // its room says whether it takes ballots
             const bool looks_on =
                 host != nullptr && asked.bearer.empty() && (is_plan || asked.path.ends_with("/results"));

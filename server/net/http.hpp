@@ -27,6 +27,7 @@ struct request {
     std::string bearer;              // Authorization: Bearer …
     std::string accept_language;
     std::string if_none_match;
+    std::string cookies;  // "a=1; b=2"
     bool accepts_gzip = false;
     bool accepts_html = false;  // a person will read the answer
     bool secure = false;        // came over TLS

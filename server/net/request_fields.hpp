@@ -29,6 +29,7 @@ inline void read_fields(const request_fields& head, request& into) {
     into.method = view(head.method_string());
     into.bearer = bearer_of(view(head[http_field::authorization]));
     into.if_none_match = view(head[http_field::if_none_match]);
+    into.cookies = view(head[http_field::cookie]);
     into.accepts_gzip = names_gzip(view(head[http_field::accept_encoding]));
     into.accepts_html = names_html(view(head[http_field::accept]));
 }

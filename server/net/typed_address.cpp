@@ -78,6 +78,18 @@ std::optional<std::string> meant_address(std::string_view path) {
     return meant == path ? std::nullopt : std::optional(std::move(meant));
 }
 
+std::string with_latin_digits(std::string_view text) {
+    std::string latin;
+    while (!text.empty()) {
+        const std::string_view before = text;
+        if (const auto digit = digit_of(take_point(text)))
+            latin += *digit;
+        else
+            latin += before.substr(0, before.size() - text.size());
+    }
+    return latin;
+}
+
 bool serve_lost(const request& asked, response& answer) {
     if (asked.method != "GET" && asked.method != "HEAD") return false;
     if (asked.path.starts_with("/api/") || asked.path.starts_with("/ws/")) return false;

@@ -14,6 +14,9 @@ namespace sawt::net {
 // phone's page puts into its field for the code. Nothing for all else, and for a path that is right as it is.
 std::optional<std::string> meant_address(std::string_view path);
 
+// The same text with 0 to 9 for the digits of any numerals.
+std::string with_latin_digits(std::string_view text);
+
 // Asked last, for what neither a page nor a route has. False for programs: they want to hear that there is nothing.
 bool serve_lost(const request& asked, response& answer);
 

@@ -62,7 +62,7 @@ find_program(NODE node REQUIRED)
 set(SAWT_WORDS ${PROJECT_BINARY_DIR}/words)
 set(SAWT_WORDS ${SAWT_WORDS} PARENT_SCOPE)
 file(GLOB books CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/words/*.js*)
-set(tables explanations.cpp languages.inc refusals.cpp report_texts.cpp report_words.hpp sentences.inc transport.cpp)
+set(tables explanations.cpp languages.inc plain_words.hpp refusals.cpp report_texts.cpp report_words.hpp sentences.inc transport.cpp)
 list(TRANSFORM tables PREPEND ${SAWT_WORDS}/)
 add_custom_command(OUTPUT ${SAWT_WORDS}/made BYPRODUCTS ${tables}
   COMMAND ${NODE} ${PROJECT_SOURCE_DIR}/web/build/tables.mjs ${SAWT_WORDS}

@@ -10,6 +10,7 @@ import { until } from '../browser/engines/until.mjs';
 import { Caller } from '../faults/caller.mjs';
 import { entriesOf, Ledger } from '../kill/ledger.mjs';
 import { agenda, get } from '../kill/program.mjs';
+import { Visitor } from '../plain/visitor.mjs';
 import { Databases, tool } from './databases.mjs';
 import { deskAt, startNodes, stopNodes, voterAt } from './nodes.mjs';
 
@@ -59,6 +60,26 @@ describe('three nodes', () => {
       has = (text) => dump.includes(text) || dump.includes(Buffer.from(text).toString('hex'));
     assert.equal(has(agenda.title), true);
     assert.deepEqual(Object.values(nodes[0].workshop.keys).filter(has), []);
+  });
+
+  test('serve the plain form in turns', async (t) => {
+    await workshop();
+    await (await deskAt(t, nodes[0])).act('open', 'one');
+    const visitor = new Visitor();
+    let turn = 0;
+    Object.defineProperty(visitor, 'port', { get: () => nodes[++turn % 3].ready.listen.split(':')[1] });
+    let paper = await (await visitor.open(`/plain/${nodes[0].workshop.code}`)).send();
+    if (paper.view === 'group') paper = await paper.send({ group: agenda.groups[0].id });
+    const codes = [];
+    for (const choice of 'aabaa') codes.push((await paper.send({ choice })).code('receipt'));
+    assert.deepEqual(
+      codes.map((code) => codes.indexOf(code)),
+      [0, 0, 2, 3, 3],
+    );
+    assert.deepEqual(
+      (await entries(nodes[1])).flatMap(({ ballot }) => ballot?.choice ?? []),
+      [...'aba'],
+    );
   });
 
   test('first look, then answer: a new workshop, the newest ballot and its proof are at every node', async (t) => {

@@ -249,6 +249,21 @@ std::optional<word> find_word(std::string_view name) {
   ).replace('\n\n', '\n\n#include <algorithm>\n\n');
 }
 
+/** What server/plain/wording.hpp takes in: all that a phone says, by name. Only what is named there comes into the program. */
+function plainWords() {
+  const of_phone = Object.keys(books.get(LANGS[0]) ?? {}).filter((name) => name.startsWith('phone'));
+  const texts = wordsOf(['core', 'costs', ...of_phone, 'plain'].join('+'));
+  for (const lang of LANGS) texts[lang].language_name = String(books.get(lang)?.language.name);
+  const rows = Object.keys(texts[LANGS[0]]).map((key) => {
+    const all = LANGS.map((lang) => {
+      const text = texts[lang][key];
+      return list(typeof text === 'string' ? [quoted(text)] : formsOf(text, lang));
+    });
+    return `inline constexpr plural_forms ${key}${RESERVED.includes(key) ? '_' : ''}[]${list(all)};\n`;
+  });
+  return `// Made by web/build/tables.mjs from the books of words.\n#pragma once\n\nnamespace sawt::plain_form::words {\n\n${rows.join('')}\n}  // namespace sawt::plain_form::words\n`;
+}
+
 const [out] = process.argv.slice(2);
 if (!out) {
   console.error('usage: node web/build/tables.mjs OUT_DIR');
@@ -263,6 +278,7 @@ for (const [name, content] of Object.entries({
   'explanations.cpp': explanations(),
   'refusals.cpp': answers('server/core/refusal_text.hpp', 'sawt::core', 'refusals'),
   'transport.cpp': answers('server/net/http_error.hpp', 'sawt::net', 'transport'),
+  'plain_words.hpp': plainWords(),
   'report_words.hpp': reportNames(),
   'report_texts.cpp': reportTexts(),
 }))

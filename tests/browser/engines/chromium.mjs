@@ -64,8 +64,9 @@ class Context {
 
 class Browser {
   engine = 'chromium';
-  constructor(browser) {
+  constructor(browser, scripts) {
     this.raw = browser;
+    this.scripts = scripts;
   }
 
   /** @param {{dark?: boolean, touch?: boolean}} [look] */
@@ -74,6 +75,7 @@ class Browser {
       await this.raw.newContext({
         locale: 'ar',
         colorScheme: dark ? 'dark' : 'light',
+        javaScriptEnabled: this.scripts,
         hasTouch: touch,
         isMobile: touch,
         acceptDownloads: true,
@@ -85,7 +87,7 @@ class Browser {
   close = () => this.raw.close();
 }
 
-export async function launch() {
+export async function launch({ scripts = true } = {}) {
   const asRoot = process.getuid() === 0 ? ['--no-sandbox'] : [];
   return new Browser(
     await chromium.launch({
@@ -93,5 +95,6 @@ export async function launch() {
       // There is no graphics card here: drawing by the processor at once is quicker than by way of an imitation of one.
       args: [...asRoot, '--disable-gpu', '--disable-dev-shm-usage', `--host-resolver-rules=MAP ${lanName} 127.0.0.1`],
     }),
+    scripts,
   );
 }

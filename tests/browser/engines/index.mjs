@@ -14,10 +14,10 @@ const launchers = {
 
 export const engines = (process.env.SAWT_ENGINES ?? Object.keys(launchers).join(',')).split(',');
 
-/** @param {string} engine */
-export async function launch(engine) {
+/** @param {string} engine @param {{scripts?: boolean}} [how] false: switched off, as in the browser's settings */
+export async function launch(engine, how) {
   if (!launchers[engine]) throw new Error(`there is no engine ${engine}: ${Object.keys(launchers).join(', ')}`);
-  return (await launchers[engine]()).launch();
+  return (await launchers[engine]()).launch(how);
 }
 
 export const axeSource = () => need('axe-core').source;

@@ -188,8 +188,8 @@ export function miniBrowser() {
 class Browser {
   engine = 'webkit';
   #sessions = new Set();
-  constructor(display, screen, folder) {
-    Object.assign(this, { display, screen, folder });
+  constructor(display, screen, folder, scripts) {
+    Object.assign(this, { display, screen, folder, scripts });
   }
 
   async context() {
@@ -204,7 +204,7 @@ class Browser {
     const base = `http://127.0.0.1:${port}`;
     await until('WebKitWebDriver answers', async () => (await fetch(`${base}/status`)).ok);
     const root = new Session(base, driver);
-    const browserOptions = { binary: miniBrowser(), args: ['--automation'] };
+    const browserOptions = { binary: miniBrowser(), args: ['--automation', `--enable-javascript=${this.scripts}`] };
     const { sessionId } = await root.call('POST', '/session', {
       capabilities: { alwaysMatch: { browserName: 'MiniBrowser', 'webkitgtk:browserOptions': browserOptions } },
     });
@@ -220,7 +220,7 @@ class Browser {
   }
 }
 
-export async function launch() {
+export async function launch({ scripts = true } = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'sawt-webkit-'));
   writeFileSync(join(folder, 'hosts'), `127.0.0.1 localhost ${lanName}\n::1 localhost\n`);
   // Xvfb itself picks a free display and writes its number to descriptor 3.
@@ -234,5 +234,5 @@ export async function launch() {
     screen.child.stdio[3].on('data', (bytes) => (text += bytes).endsWith('\n') && done(text.trim()));
   });
   screen.child.removeAllListeners('exit');
-  return new Browser(`:${number}`, screen, folder);
+  return new Browser(`:${number}`, screen, folder, scripts);
 }

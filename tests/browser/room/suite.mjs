@@ -13,8 +13,9 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.e
  * @param {string} subject "a phone that loses the link"
  * @param {(place: {engine: string, browser: any, context: (t: any, look?: object) => Promise<any>}) => void} body holds the tests
  * @param {string[]} [only] these engines alone, for what only they can measure
+ * @param {object} [how] the browser is launched
  */
-export function inEachEngine(subject, body, only = engines) {
+export function inEachEngine(subject, body, only = engines, how) {
   for (const engine of engines.filter((name) => only.includes(name))) {
     describe(`${subject} (${engine})`, () => {
       const place = {
@@ -27,7 +28,7 @@ export function inEachEngine(subject, body, only = engines) {
         },
       };
       before(async () => {
-        place.browser = await launch(engine);
+        place.browser = await launch(engine, how);
       });
       after(async () => {
         await place.browser?.close();

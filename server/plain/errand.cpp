@@ -1,0 +1,194 @@
+#include "server/plain/errand.hpp"
+
+#include "server/core/identity.hpp"
+#include "server/plain/pages.hpp"
+#include "server/plain/paper.hpp"
+
+#include <sawt/merkle.hpp>
+
+namespace sawt::plain_form {
+
+namespace {
+
+constexpr int returns_max = 8;                 // chosen: to the same choice on one paper
+constexpr std::size_t field_bytes_max = 2048;  // twice what any rule takes
+constexpr std::size_t fields_max = 1024;       // chosen: five for each option of the longest list
+
+class errand : public std::enable_shared_from_this<errand> {
+public:
+    errand(net::request asked, std::string chance, way_to_room room, std::function<void(net::response)> done)
+        : asked_(std::move(asked)),
+          chance_(std::move(chance)),
+          room_(std::move(room)),
+          done_(std::move(done)),
+          here_(asked_),
+          cookies_(read_fields(asked_.cookies, ';')),
+          token_(field(cookies_, "voter")) {
+        if (token_.size() != 32 || token_.find_first_not_of("0123456789abcdef") != token_.npos) token_.clear();
+    }
+
+    void begin() {
+        if (asked_.method != "POST") return token_.empty() || !cookies_.contains("joined") ? invite() : greet();
+        // No new cookie here: another site's form comes without the old one, and would put a stranger in its place.
+        if (token_.empty()) return forbid("cookies", words::no_cookies);
+        if (asked_.body.size() > form_bytes_max) return done_(turned_away(asked_, 413, "too-big"));
+        entered_ = read_fields(asked_.body);
+        if (!core::same_key(field(entered_, "key"), key())) return forbid("foreign", words::foreign_form);
+        if (entered_.size() > fields_max) return done_(turned_away(asked_, 413, "too-big"));
+        for (const auto& [name, value] : entered_)
+            if (value.size() > field_bytes_max) return done_(turned_away(asked_, 413, "too-long"));
+        if (entered_.contains("round")) return greet();
+        // The group goes with each hello, since the next page may be asked for before the log has it.
+        const std::string group = field(entered_, "group");
+        const bool chooses = is_id(group) || group == no_group;
+        done_(with_cookie(see_other(here_.to()), chooses ? "group" : "joined", chooses ? group : "1"));
+    }
+
+private:
+    // Old browsers know neither SameSite nor Origin. But no other site can read a page, and only pages hold this.
+    std::string key() const { return to_hex(sha256("form\n" + token_)).substr(0, 32); }
+
+    const json& vote() const { return pages_->item(field(here_.query, "item")); }
+    std::int64_t round() const { return typed_number(field(entered_, "round")).value_or(0); }
+
+    // Lax, for a strict cookie is not sent by who comes from the camera or a chat. It lasts thirty days.
+    net::response with_cookie(net::response r, const std::string& name, const std::string& value) const {
+        const bool is_secure = asked_.secure || asked_.public_origin.starts_with("https://");
+        r.headers.emplace_back("Set-Cookie",
+            name + "=" + value + "; Path=" + here_.path + "; Max-Age=2592000; HttpOnly; SameSite=Lax" +
+                (is_secure ? "; Secure" : ""));
+        return r;
+    }
+
+    // The room hears of nobody before a button is pressed and the cookie has come back.
+    void invite() {
+        if (token_.empty()) token_ = chance_;
+        const wording say(here_.in);
+        const page shown{"front",
+            element("h1", {}, say.text(to_json(room_.title))) + paragraph("soft", say(words::front_text)) +
+                form_to(here_.to(), hidden("key", key()) + button("button act", "do", "join", say(words::code_go)))};
+        done_(with_cookie(answer_with(shown, here_), "voter", token_));
+    }
+
+    void forbid(std::string_view view, saying why) {
+        const wording say(here_.in);
+        done_(answer_with(
+            {view, paragraph("refused", say(why)) + link("button", here_.to(), say(words::try_again)), 403}, here_));
+    }
+
+    // Frames are heard in the room's own turn, where whatever is thrown would stop the workshop.
+    way_to_room::hearer then(void (errand::*step)(json)) {
+        return [self = shared_from_this(), step](const std::string& text) {
+            try {
+                json frame = json::parse(text);
+                const std::string reason = text_at(frame, "reason");
+                if (text_at(frame, "type") == "bye")
+                    return self->done_(turned_away(self->asked_, reason == "too-many-messages" ? 429 : 503, reason));
+                (*self.*step)(std::move(frame));
+            } catch (const json::exception& fault) {
+                self->room_.note_fault(fault.what());
+                self->done_(turned_away(self->asked_, 500, "server-error"));
+            }
+        };
+    }
+
+    void greet() {
+        core::posted_hello says;
+        says.what.token = token_;
+        says.what.secretly = true;
+        says.what.lang = here_.in;
+        says.what.late = asked_.late;
+        says.what.last = asked_.last;
+        if (const std::string group = field(cookies_, "group"); is_id(group)) says.what.group = group;
+        if (const std::string table = field(here_.query, "table"); is_id(table)) says.what.table = table;
+        if (const std::string id = field(here_.query, "item"); is_id(id)) says.what.wants.also.push_back(id);
+        if (field(here_.query, "show") == "receipts") says.what.wants.since = 0;
+        room_.hello(std::move(says), then(&errand::welcomed));
+    }
+
+    void welcomed(json welcome) {
+        pages_.emplace(std::move(welcome), here_, key(), chance_);
+        if (asked_.method != "POST") return show(pages_->wanted(field(cookies_, "group") == no_group));
+        const wording& say = pages_->say();
+        const std::string form = form_of(vote());
+        if (form.empty()) return refuse(say.refusal("unknown-item"));
+        entered_["table"] = field(here_.query, "table");
+        read_paper read = field(entered_, "do") == "abstain" ? read_paper{json::object()} : ballot_in(vote(), entered_);
+        if (!read.fault.empty()) return refuse(say.refusal(read.fault));
+        if (read.ballot.is_null())
+            return refuse(
+                say(verb(vote(), form == "texts" || form == "sheets" ? words::need_word : words::need_choice)));
+        if (text_at(vote(), "secrecy") == "named" && !entered_.contains("name"))
+            return refuse(say.refusal("name-needed"));
+        ballot_ = std::move(read.ballot);
+        send();
+    }
+
+    // The id is made of the paper and of what is on it: sent twice it is one ballot, and with another choice another.
+    // No server keeps the paper's serial, so nobody finds a secret ballot by trying which one fits its id.
+    void send() {
+        json says{{"item", at(vote(), "id")}, {"round", round()}, {"ballot", ballot_}};
+        if (text_at(vote(), "secrecy") == "named") says["name"] = field(entered_, "name");
+        if (const json& group = at(pages_->you(), "group"); !group.is_null()) says["group"] = group;
+        const std::string turn = returns_ < returns_max ? std::to_string(returns_) : chance_;
+        says["id"] = to_hex(sha256(says.dump() + turn + "\n" + field(entered_, "serial"))).substr(0, 24);
+        auto read = core::read_posted_cast(says.dump());
+        if (std::holds_alternative<core::bad_message>(read)) return refuse(pages_->say().refusal("bad-message"));
+        room_.cast(token_, std::get<core::posted_cast>(std::move(read)), here_.in, then(&errand::answered));
+    }
+
+    void answered(json frame) {
+        if (text_at(frame, "type") != "receipt") return refused(frame);
+        // A, back, B, back, A: this is the receipt of the first A, and B stands. So it goes again under its next id.
+        const std::string id = text_at(vote(), "id");
+        const std::int64_t stands = whole_at(at(pages_->you(), "entries"), id + "/" + std::to_string(round()));
+        if (whole_at(frame, "entry") < stands && returns_++ < returns_max) return send();
+        if (text_at(vote(), "secrecy") != "secret" || round() != whole_at(vote(), "round"))
+            return done_(see_other(here_.to({{"item", id}})));
+        // No welcome tells a secret ballot, and it belongs in no address or cookie: only this answer can show it.
+        frame["ballot"] = ballot_;
+        show(pages_->receipt(vote(), frame));
+    }
+
+    void refused(const json& frame) {
+        const wording& say = pages_->say();
+        // It may be in the log all the same, so the paper keeps its serial.
+        if (at(frame, "retry") == true)
+            return show(pages_->not_taken(vote(), entered_, paragraph("refused", say(words::send_again))), 422);
+        if (text_at(frame, "reason") != "overtaken") return refuse(escaped(text_at(frame, "text")));
+        entered_ = joined(std::move(entered_), fields_of(vote(), at(frame, "mine")));
+        refuse(escaped(text_at(frame, "text")) + " " + say(words::table_check));
+    }
+
+    // On a new paper, since an id that the log has refused is refused for ever.
+    void refuse(const std::string& why) {
+        entered_.erase("serial");
+        show(pages_->not_taken(
+                 vote(), entered_, paragraph("refused", pages_->say()(verb(vote(), words::refused)) + " " + why)),
+            422);
+    }
+
+    void show(page shown, unsigned status = 200) {
+        shown.status = status;
+        done_(answer_with(shown, here_, pages_->workshop()));
+    }
+
+    net::request asked_;
+    std::string chance_;
+    way_to_room room_;
+    std::function<void(net::response)> done_;
+    address here_;
+    fields cookies_, entered_;
+    std::string token_;
+    std::optional<pages> pages_;
+    json ballot_;
+    int returns_ = 0;
+};
+
+}  // namespace
+
+void run_errand(net::request asked, std::string chance, way_to_room room, std::function<void(net::response)> done) {
+    std::make_shared<errand>(std::move(asked), std::move(chance), std::move(room), std::move(done))->begin();
+}
+
+}  // namespace sawt::plain_form

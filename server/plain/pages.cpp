@@ -1,0 +1,201 @@
+#include "server/plain/pages.hpp"
+
+#include "server/plain/paper.hpp"
+
+#include <algorithm>
+
+namespace sawt::plain_form {
+
+namespace {
+
+bool is_open(const json& vote) { return text_at(vote, "status") == "open"; }
+bool is_closed(const json& vote) { return text_at(vote, "status") == "closed"; }
+
+std::string code_card(std::string_view kind, const std::string& label, const std::string& code) {
+    if (code.empty()) return {};
+    return paragraph("card",
+        element("small", {}, label) +
+            element("b", {{"class", "code"}, {"dir", "ltr"}, {"data-code", kind}}, escaped(code)));
+}
+
+}  // namespace
+
+pages::pages(json welcome, address here, std::string key, std::string serial)
+    : welcome_(std::move(welcome)),
+      here_(std::move(here)),
+      key_(std::move(key)),
+      serial_(std::move(serial)),
+      say_(here_.in, text_at(workshop(), "digits") == "arab") {}
+
+const json& pages::item(const std::string& id) const {
+    const json& present = with_id(at(workshop(), "items"), id);
+    return present.is_null() ? with_id(at(welcome_, "also"), id) : present;
+}
+
+page pages::wanted(bool goes_without_group) const {
+    const std::string show = field(here_.query, "show");
+    if (show == "receipts") return receipts();
+    if (is_outside()) return waiting();
+    const bool lacks_group =
+        at(you(), "group").is_null() && (!goes_without_group || at(workshop(), "group_required") == true);
+    if (!at(workshop(), "groups").empty() && (lacks_group || show == "group")) return groups();
+    const json& vote = due();
+    if (!is_open(vote) && !is_closed(vote)) return waiting();
+    if (is_open(vote) && form_of(vote) == "sheets" && table_in(vote).is_null()) return tables(vote);
+    // Most at a table do not write, and their page goes on by itself.
+    if (is_open(vote) && (show == "paper" || (mine_in(vote).is_null() && form_of(vote) != "sheets"))) {
+        fields entered = fields_of(vote, mine_in(vote));
+        entered["name"] = text_at(you(), "name");
+        return paper(vote, entered, {});
+    }
+    return receipt(vote, mine_in(vote));
+}
+
+// A vote that waits for this voter comes before the receipt that was shown last, and the wall's before others.
+const json& pages::due() const {
+    if (const json& named = item(field(here_.query, "item")); !named.is_null()) return named;
+    const auto waits = [&](const json& vote) { return is_open(vote) && mine_in(vote).is_null(); };
+    if (waits(on_wall())) return on_wall();
+    for (const json& vote : at(workshop(), "items"))
+        if (waits(vote)) return vote;
+    const json& last = item(field(here_.query, "last"));
+    return is_open(last) ? last : on_wall();
+}
+
+page pages::groups() const {
+    std::string buttons = hidden("key", key_);
+    for (const json& group : at(workshop(), "groups"))
+        buttons += button(at(group, "id") == at(you(), "group") ? "button act" : "button", "group",
+            text_at(group, "id"), say_.text(at(group, "name")));
+    if (at(workshop(), "group_required") != true && at(you(), "group").is_null())
+        buttons += button("button soft", "group", no_group, say_(words::group_none));
+    return {"group",
+        element("h1", {}, say_(words::group_title)) + paragraph("soft", say_(words::group_hint)) +
+            form_to(here_.to(), buttons)};
+}
+
+page pages::waiting() const {
+    if (is_outside()) return framed("outside", element("h1", {}, say_(words::refused_door_locked)), nullptr, true);
+    const std::string html = on_wall().is_null() ? element("h1", {}, say_(words::wait_title)) : heading(on_wall());
+    return framed("wait", html + paragraph("card", field(here_.query, "still").empty() ? say_(words::wait_text) : ""),
+        nullptr, true);
+}
+
+page pages::tables(const json& vote) const {
+    std::string html = heading(vote) + element("h2", {}, say_(words::table_ask));
+    for (const json& table : at(vote, "options"))
+        html += link("card", here_.to({{"item", text_at(vote, "id")}, {"table", text_at(table, "id")}}),
+            option_name(say_, vote, table));
+    page shown = framed("tables", html, vote, true);
+    shown.next_s = 30;  // time to find one's own in a long list
+    return shown;
+}
+
+page pages::paper(const json& vote, const fields& entered, const std::string& notice) const {
+    const std::string id = text_at(vote, "id"), secrecy = text_at(vote, "secrecy"), own = here_.to({{"item", id}});
+    const bool changes = !mine_in(vote).is_null();
+    const auto said = [&](saying usual) { return say_(verb(vote, usual)); };
+    std::string form = hidden("key", key_) + hidden("round", at(vote, "round").dump()) +
+        hidden("serial", entered.contains("serial") ? field(entered, "serial") : serial_);
+    if (secrecy == "secret") form += paragraph("card", said(words::secrecy_secret));
+    if (secrecy == "named")
+        form += paragraph("card", said(words::secrecy_named)) +
+            element("label", {{"class", "ask"}},
+                say_(words::name_label) +
+                    tag("input",
+                        {{"type", "text"}, {"name", "name"}, {"value", field(entered, "name")}, {"maxlength", "80"}}));
+    if (changes) form += paragraph("kept", said(words::changing));
+    form += paragraph("rule", rule_of(say_, vote)) + paper_of(say_, vote, entered, key_, whole_at(welcome_, "now"));
+    form += button("button act", "do", "send", said(changes ? words::send_change : words::send));
+    if (form_of(vote) != "sheets") form += button("button", "do", "abstain", said(words::abstain));
+    return framed("paper",
+        notice + heading(vote) + form_to(own, form) + (changes ? link("button soft", own, said(words::keep)) : ""),
+        vote, false);
+}
+
+page pages::receipt(const json& vote, const json& mine) const {
+    const std::string id = text_at(vote, "id");
+    std::string html = heading(vote) + fate(vote, mine);
+    if (is_open(vote)) {
+        html += link("button", here_.to({{"item", id}, {"show", "paper"}}), say_(verb(vote, words::change)));
+        html += form_of(vote) == "sheets"
+            ? link("button soft", here_.to({{"item", id}, {"table", ""}}), say_(words::table_move))
+            : paragraph("soft", say_(verb(vote, words::until_close)));
+    }
+    page shown = framed(is_open(vote) ? "receipt" : "closed", html, vote, true);
+    if (!field(here_.query, "item").empty()) shown.next_s = 15;  // it has just been sent or asked for: time to read it
+    return shown;
+}
+
+page pages::not_taken(const json& vote, const fields& entered, const std::string& notice) const {
+    if (is_open(vote)) return paper(vote, entered, notice);
+    if (form_of(vote).empty()) return framed("refused", notice, vote, false);
+    const json ballot = ballot_in(vote, entered).ballot;
+    return framed("refused",
+        notice + (ballot.is_null() ? "" : slip_of(say_, vote, ballot)) + heading(vote) + fate(vote, mine_in(vote)),
+        vote, false);
+}
+
+page pages::receipts() const {
+    std::map<std::int64_t, std::string, std::greater<>> newest_first;
+    for (const auto& [id, mine] : at(welcome_, "mine").items())
+        newest_first[whole_at(mine, "entry")] =
+            element("h2", {}, say_.text(at(item(id), "title"))) + fate(item(id), mine);
+    std::string html = element("h1", {}, say_(words::receipts));
+    for (const auto& [entry, one] : newest_first) html += one;
+    if (newest_first.empty()) html += paragraph("soft", say_(words::proof_none));
+    return framed("receipts", html, nullptr, false);
+}
+
+page pages::framed(std::string_view view, const std::string& html, const json& vote, bool moves_on) const {
+    page shown{
+        view, paragraph("kept", at(at(welcome_, "room"), "saving") == false ? say_(words::not_saving) : "") + html};
+    std::string others;
+    for (const json& other : at(workshop(), "items"))
+        if (is_open(other) && &other != &vote && !is_outside())
+            others += link("button", here_.to({{"item", text_at(other, "id")}}),
+                say_.text(at(other, "title")) +
+                    (mine_in(other).is_null() ? "" : element("small", {}, say_(verb(other, words::counted)))));
+    if (!others.empty()) shown.html += element("h2", {}, say_(words::open_votes)) + others;
+    if (moves_on)
+        shown.next = here_.to({{"last", text_at(vote, "id")}});
+    else
+        shown.foot = link("", here_.to(), say_(words::to_now));
+    if (view != "receipts") shown.foot += link("", here_.to({{"show", "receipts"}}), say_(words::receipts));
+    if (const json& all = at(workshop(), "groups"); !all.empty() && !is_outside()) {
+        const json& group = with_id(all, text_at(you(), "group"));
+        shown.foot += link("", here_.to({{"show", "group"}}),
+            say_(words::my_group) + " · " + (group.is_null() ? say_(words::no_group) : say_.text(at(group, "name"))));
+    }
+    return shown;
+}
+
+std::string pages::heading(const json& vote) const {
+    std::string status;
+    if (vote.contains("status"))
+        status = say_(verb(vote, is_open(vote) ? words::open : is_closed(vote) ? words::closed : words::soon));
+    if (whole_at(vote, "round") > 1) status += " · " + say_.counted(words::round, whole_at(vote, "round"));
+    return paragraph(is_open(vote) ? "pill open" : "pill", status) + element("h1", {}, say_.text(at(vote, "title"))) +
+        paragraph("soft", say_.text(at(vote, "note"))) +
+        paragraph("card", form_of(vote) == "sheets" ? option_name(say_, vote, table_in(vote)) : "");
+}
+
+std::string pages::fate(const json& vote, const json& mine) const {
+    const std::string check = code_card("check", say_(words::check), text_at(vote, "check"));
+    if (mine.is_null()) return paragraph("soft", is_closed(vote) ? say_(verb(vote, words::closed_none)) : "") + check;
+    const json &ballot = at(mine, "ballot"), &left_out = at(you(), "left_out"), &rounds = at(vote, "rounds");
+    const json round = text_at(vote, "id") + "/" + at(vote, "round").dump();
+    std::string html;
+    if (!rounds.empty() && rounds.back().contains("void"))
+        html = paragraph("refused", say_(words::fate_void));
+    else if (std::count(left_out.begin(), left_out.end(), round) > 0)
+        html = paragraph("refused", say_(words::fate_left_out));
+    else
+        html =
+            paragraph("counted", say_(verb(vote, ballot == json::object() ? words::counted_abstain : words::counted)));
+    if (!ballot.is_null()) html += slip_of(say_, vote, ballot);
+    if (text_at(vote, "secrecy") == "secret") html += paragraph("soft", say_(words::secret_once));
+    return html + code_card("receipt", say_(words::receipt), text_at(mine, "code")) + check;
+}
+
+}  // namespace sawt::plain_form

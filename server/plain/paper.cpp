@@ -1,0 +1,200 @@
+#include "server/plain/paper.hpp"
+
+#include <sawt/merkle.hpp>
+#include <sawt/text.hpp>
+
+#include <algorithm>
+#include <chrono>
+
+namespace sawt::plain_form {
+
+namespace {
+
+constexpr std::int64_t buttons_max = 11;  // 0 to 10; a longer scale is typed
+constexpr std::size_t pairs_enough = 28;  // chosen: all pairs of eight options
+
+struct drawing {
+    const wording& say;
+    const json& vote;
+    const json& rule;
+    const fields& entered;
+
+    std::vector<const json*> options(bool shuffled, const std::string& voter) const {
+        std::multimap<hash, const json*> by_lot;
+        for (const json& option : at(vote, "options"))
+            by_lot.emplace(
+                shuffled ? sha256(voter + "/" + text_at(vote, "id") + "/" + text_at(option, "id")) : hash{}, &option);
+        std::vector<const json*> all;
+        for (const auto& [lot, option] : by_lot) all.push_back(option);
+        return all;
+    }
+
+    std::string tick(const char* type, const std::string& name, const std::string& value) const {
+        return tag("input",
+            {{"type", type}, {"name", name}, {"value", value}, {"checked", "", field(entered, name) == value}});
+    }
+
+    std::string tick_row(
+        const char* type, const std::string& name, const std::string& value, const std::string& label) const {
+        return element(
+            "label", {{"class", "tick"}}, tick(type, name, value) + element("span", {{"class", "card"}}, label));
+    }
+
+    std::string cell(const std::string& name, const std::string& value, const std::string& label) const {
+        return element("label", {{"class", "cell"}}, tick("radio", name, value) + " " + label);
+    }
+
+    // Not of the type `number`, which throws away digits that it does not know. That of telephones brings up the keys
+    // with digits on the oldest phones, but has no minus.
+    std::string number_row(const std::string& name, const std::string& label, bool has_minus) const {
+        const auto number = typed_number(field(entered, name));
+        const std::string input = tag("input",
+            {{"type", has_minus ? "text" : "tel"}, {"name", name},
+                {"value", number ? say.number(*number) : field(entered, name)}, {"dir", "ltr"},
+                {"autocomplete", "off"}});
+        return element("label", {{"class", "card row"}}, label + element("span", {{"class", "given"}}, input));
+    }
+
+    std::string scale(const std::string& name, std::int64_t least, std::int64_t most) const {
+        const bool is_graded = rule.contains("grades");
+        if (!is_graded && most - least >= buttons_max)
+            return number_row(name,
+                say(words::from_to, {{"min", score_name(say, vote, least)}, {"max", score_name(say, vote, most)}}),
+                least < 0);
+        std::string html;
+        for (std::int64_t step = 0; step <= most - least; ++step) {
+            const std::int64_t score = is_graded ? most - step : least + step;
+            html += cell(name, std::to_string(score), score_name(say, vote, score));
+        }
+        const bool is_worst_unsaid = is_graded && text_at(rule, "missing") != "normalise";
+        return is_worst_unsaid ? html : html + cell(name, "", say(words::no_opinion));
+    }
+
+    static std::string set(const std::string& legend, const std::string& inside) {
+        return element("fieldset", {}, element("legend", {}, legend) + inside);
+    }
+
+    static std::string card(const std::string& legend, const std::string& inside) {
+        return element("div", {{"class", "card"}}, set(legend, inside));
+    }
+
+    std::string axes(const std::string& name) const {
+        std::string html;
+        for (int number = 0; const json& axis : at(rule, "axes")) {
+            std::string legend = axis_name(say, axis);
+            for (const auto& [end, value] : {std::pair{"low", "min"}, std::pair{"high", "max"}})
+                if (axis.contains(end))
+                    legend += " (" + score_name(say, vote, whole_at(axis, value)) + " " + say.text(at(axis, end)) + ")";
+            html += set(element("small", {}, legend),
+                scale(name + ":" + std::to_string(number++), whole_at(axis, "min"), whole_at(axis, "max")));
+        }
+        return html;
+    }
+
+    std::string row(const json& option) const {
+        const std::string form = form_of(vote), id = text_at(option, "id"), name = "o:" + id;
+        const std::string label = option_name(say, vote, option);
+        const auto grades = static_cast<std::int64_t>(at(rule, "grades").size());
+        if (form == "choice") return tick_row("radio", "choice", id, label);
+        if (form == "approval" || form == "budget") return tick_row("checkbox", name, "on", label);
+        if (form == "matrix") return card(label, axes(name));
+        if (form == "scores")
+            return card(label, scale(name, whole_at(rule, "min"), grades > 0 ? grades - 1 : whole_at(rule, "max", 10)));
+        return number_row(name, label, at(rule, "negative") == true);
+    }
+
+    // In a circle each meets its neighbour, then the next but one, and so on: all are compared equally often.
+    std::string pairs(const std::vector<const json*>& circle) const {
+        std::string html;
+        const std::size_t all = circle.size();
+        for (std::size_t apart = 1; 2 * apart <= all && (apart - 1) * all < pairs_enough; ++apart)
+            for (std::size_t i = 0; i < (2 * apart == all ? apart : all); ++i) {
+                const json *a = circle[i], *b = circle[(i + apart) % all];
+                const std::string name = "p:" + text_at(*a, "id") + ":" + text_at(*b, "id");
+                std::string both;
+                for (const json* one : {a, b})
+                    both += tick_row("radio", name, text_at(*one, "id"), option_name(say, vote, *one));
+                html += card(say(words::which_first),
+                    both + cell(name, "=", say(words::tie_pair)) + cell(name, "", say(words::skip_pair)));
+            }
+        return html;
+    }
+
+    std::string line(const std::string& name, const char* letters_max) const {
+        const std::string value = field(entered, name);
+        return tag("input",
+            {{"type", "text"}, {"name", name}, {"value", value}, {"maxlength", letters_max},
+                {"dir", "auto", !value.empty()}, {"autocomplete", "off"}});
+    }
+
+    std::string texts() const {
+        std::string html;
+        for (std::int64_t n = 0; n < std::min(whole_at(rule, "max_words", texts_max), texts_max); ++n)
+            html += element("label", {{"class", "ask"}},
+                say.counted(verb(vote, words::word_n), n + 1) +
+                    line("w:" + std::to_string(n), text_at(vote, "as") == "cards" ? "120" : "80"));
+        return html;
+    }
+
+    // The bands of cost, or the next twelve months; and a day that another phone of the table has chosen.
+    std::string list(const std::string& name, std::string_view question, std::int64_t now_ms) const {
+        using namespace std::chrono;
+        const year_month_day today(floor<days>(sys_seconds(seconds(now_ms / 1000))));
+        std::vector<std::string> all{""};
+        if (question == "cost")
+            for (std::size_t band = 0; band <= at(rule, "costs").size(); ++band)
+                all.emplace_back(1, static_cast<char>('a' + band));
+        else
+            for (int ahead = 0; ahead < 12; ++ahead) {
+                const sys_seconds first = sys_days(today.year() / today.month() / 1 + months(ahead));
+                all.push_back(to_iso(first.time_since_epoch().count()).substr(0, 7));
+            }
+        const std::string chosen = field(entered, name);
+        if (std::ranges::count(all, chosen) == 0) all.push_back(chosen);
+        std::string html;
+        for (const std::string& one : all)
+            html += element("option", {{"value", one}, {"selected", "", one == chosen}},
+                one.empty() ? say(words::write_open) : answer_name(say, vote, question, one));
+        return element("select", {{"name", name}}, html);
+    }
+
+    std::string answer(const std::string& name, std::string_view question, std::int64_t now_ms) const {
+        std::string html = question == "by" || question == "cost" ? list(name, question, now_ms) : line(name, "120");
+        if (question == "lead") html += element("small", {}, say(words::write_named));
+        if (const std::string other = field(entered, "other:" + name); !other.empty())
+            html += element(
+                "small", {{"class", "kept"}}, say(words::write_other) + " " + answer_name(say, vote, question, other));
+        return html;
+    }
+
+    std::string sheets(std::int64_t now_ms) const {
+        std::string html = hidden("after", field(entered, "after"));
+        for (std::int64_t sheet = 0; sheet < whole_at(rule, "each", sheets_max); ++sheet) {
+            std::string asked;
+            for (const auto& [question, label] : questions) {
+                if (std::string_view(question) == "cost" && !rule.contains("costs")) continue;
+                const std::string name = sheet_field(sheet, question);
+                asked += element("label", {{"class", "ask"}}, say(label) + answer(name, question, now_ms)) +
+                    hidden("was:" + name, field(entered, "was:" + name));
+            }
+            html += card(say.counted(words::write_sheet, sheet + 1), asked);
+        }
+        return html;
+    }
+};
+
+}  // namespace
+
+std::string paper_of(
+    const wording& say, const json& vote, const fields& entered, const std::string& voter, std::int64_t now_ms) {
+    const drawing draw{say, vote, at(vote, "params"), entered};
+    const std::string form = form_of(vote);
+    if (form == "texts") return draw.texts();
+    if (form == "sheets") return draw.sheets(now_ms);
+    if (form == "pairs") return draw.pairs(draw.options(true, voter));
+    std::string html;
+    for (const json* option : draw.options(at(vote, "shuffle") == true, voter)) html += draw.row(*option);
+    return html;
+}
+
+}  // namespace sawt::plain_form

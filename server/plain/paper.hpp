@@ -1,0 +1,54 @@
+// The paper of each form of ballot in a browser's own inputs: drawn (paper.cpp), read (ballot.cpp) and told back
+// (slip.cpp). `vote` is an item as a welcome has it. Whether a ballot keeps its rule is for the room to say. Pure.
+//
+// The fields: `choice`; `o:OPTION` for a mark, points, a place or a score; `o:OPTION:AXIS`, the axis by its number;
+// `p:OPTION:OPTION` with the winner or "="; `w:NUMBER` for a text. A table has `table`, `after` and `s:SHEET:QUESTION`,
+// and under `was:s:…` what stood there when the paper was drawn.
+#pragma once
+
+#include "server/plain/fields.hpp"
+#include "server/plain/wording.hpp"
+
+namespace sawt::plain_form {
+
+inline constexpr std::int64_t texts_max = 20, sheets_max = 3;  // as the rules have them
+inline constexpr std::pair<const char*, saying> questions[]{{"what", words::write_what}, {"lead", words::write_lead},
+    {"with", words::write_with}, {"step", words::write_step}, {"by", words::write_by}, {"cost", words::write_cost},
+    {"sign", words::write_sign}};
+
+inline std::string form_of(const json& vote) { return text_at(at(vote, "form"), "ballot"); }
+inline std::string sheet_field(std::int64_t sheet, const std::string& question) {
+    return "s:" + std::to_string(sheet) + ":" + question;
+}
+
+// `voter` gives this paper its own order, where the vote asks for one. It is nothing that the log has: the pairs of a
+// ballot would tell whose it is.
+std::string paper_of(
+    const wording& say, const json& vote, const fields& entered, const std::string& voter, std::int64_t now_ms);
+
+struct read_paper {
+    json ballot;               // null where nothing was entered
+    std::string_view fault{};  // the reason of a refusal, where the fields make no ballot
+};
+read_paper ballot_in(const json& vote, const fields& entered);
+
+// The paper as it was filled in for the ballot that stands: `mine` of a welcome.
+fields fields_of(const json& vote, const json& mine);
+
+// Goes on from a newer ballot of the table. What only one of the two changed is kept; where both did, this paper's text
+// stands, and the other under `other:s:…`.
+fields joined(fields entered, const fields& newest);
+
+std::string rule_of(const wording& say, const json& vote);
+std::string slip_of(const wording& say, const json& vote, const json& ballot);
+
+// What is said in place of `usual` where people write ideas or tables write projects, and nobody votes.
+saying verb(const json& vote, saying usual);
+
+// One of the vote's options with the number it has on the wall.
+std::string option_name(const wording& say, const json& vote, const json& option);
+std::string axis_name(const wording& say, const json& axis);
+std::string score_name(const wording& say, const json& vote, std::int64_t score);
+std::string answer_name(const wording& say, const json& vote, std::string_view question, const std::string& answer);
+
+}  // namespace sawt::plain_form

@@ -1,0 +1,184 @@
+// A vote in words: its rule, and what a ballot says.
+#include "server/plain/paper.hpp"
+
+#include "server/export/voice.hpp"
+
+namespace sawt::plain_form {
+
+namespace {
+
+bool asks_agreement(const json& vote) { return text_at(at(vote, "form"), "unit") == "agreement"; }
+
+std::string rule_of_scores(const wording& say, const json& vote) {
+    const json& rule = at(vote, "params");
+    if (!rule.contains("grades"))
+        return say(asks_agreement(vote) ? words::rule_agreement : words::rule_score,
+            {{"min", say.number(whole_at(rule, "min"))}, {"max", say.number(whole_at(rule, "max", 10))}});
+    return say(words::rule_grades) + " " +
+        say(text_at(rule, "missing") == "normalise" ? words::rule_grades_open : words::rule_grades_worst,
+            {{"grade", score_name(say, vote, 0)}});
+}
+
+std::string slip_line(const std::string& what, const std::string& given = {}) {
+    return element("li", {{"class", "row"}}, what + (given.empty() ? "" : element("b", {{"class", "given"}}, given)));
+}
+
+std::string given_to(const wording& say, const json& vote, const json& value) {
+    if (value.is_number()) return score_name(say, vote, value.get<std::int64_t>());
+    std::string html;
+    for (const json& axis : at(at(vote, "params"), "axes"))
+        if (const json& on_axis = at(value, text_at(axis, "id")); on_axis.is_number())
+            html += axis_name(say, axis) + " " + given_to(say, vote, on_axis) + "<br>";
+    return html;
+}
+
+}  // namespace
+
+std::string rule_of(const wording& say, const json& vote) {
+    const json& rule = at(vote, "params");
+    const std::string form = form_of(vote);
+    const auto all = static_cast<std::int64_t>(at(vote, "options").size());
+    const auto with = [&](saying what, const char* name) { return say.counted(what, whole_at(rule, name)) + " "; };
+    const auto below = [&](const char* name, std::int64_t limit) { return whole_at(rule, name, limit) < limit; };
+    if (form == "choice") return say(words::rule_plurality);
+    if (form == "approval")
+        return with(below("max", all) ? words::rule_approval : words::rule_any, "max") +
+            (whole_at(rule, "min") > 1 ? with(words::rule_least, "min") : "");
+    if (form == "budget") return say(words::rule_budget, {{"budget", say.amount(at(rule, "budget"))}});
+    if (form == "dots")
+        return with(words::rule_dots, "dots") +
+            (below("cap", whole_at(rule, "dots")) ? with(words::rule_cap, "cap") : "") +
+            (at(rule, "use_all") == true ? say(words::rule_all) : "");
+    if (form == "points" && rule.contains("credits"))
+        return with(words::rule_quadratic, "credits") +
+            (at(rule, "negative") == true ? say(words::rule_against) + " " + say(words::rule_minus) : "");
+    if (form == "points")
+        return with(at(rule, "exact") == false ? words::rule_allocation_most : words::rule_allocation, "total");
+    if (form == "ranking")
+        return say.counted(words::rule_places, 1) + " " +
+            (below("max_ranked", all) ? with(words::rule_ranked, "max_ranked") : "") +
+            say(text_at(rule, "unranked") == "ignore" ? words::rule_unranked_ignored : words::rule_unranked);
+    if (form == "scores") return rule_of_scores(say, vote);
+    if (form == "matrix") return say(words::rule_matrix);
+    if (form == "pairs") return say(words::rule_each_pair);
+    if (form == "texts")
+        return with(
+            verb(vote, below("max_words", texts_max + 1) ? words::rule_words : words::rule_words_any), "max_words");
+    return {};  // a table's questions speak for themselves
+}
+
+std::string slip_of(const wording& say, const json& vote, const json& ballot) {
+    if (ballot.empty()) return paragraph("card", say(verb(vote, words::abstained)));
+    std::string lines;
+    const json& options = at(vote, "options");
+    const auto named = [&](const json& id) { return option_name(say, vote, with_id(options, id.get<std::string>())); };
+    const fields marked = fields_of(vote, {{"ballot", ballot}});
+    std::map<std::string, std::int64_t> wins;
+    for (const json& pair : at(ballot, "pairs")) ++wins[text_at(pair, "winner")];
+    for (const json& option : options) {
+        const std::string id = text_at(option, "id"), name = option_name(say, vote, option);
+        if (field(marked, "choice") == id || field(marked, "o:" + id) == "on") lines += slip_line(name);
+        for (const char* numbers : {"points", "scores"})
+            if (const json& value = at(at(ballot, numbers), id); !value.is_null())
+                lines += slip_line(name, given_to(say, vote, value));
+        if (wins.contains(id)) lines += slip_line(name, say.counted(words::preferred, wins[id]));
+    }
+    for (const json& pair : at(ballot, "pairs"))
+        if (const json& tie = at(pair, "tie"); tie.is_array())
+            lines += slip_line(named(tie.at(0)) + named(tie.at(1)), say(words::tie_pair));
+    for (std::int64_t place = 1; const json& equals : at(ballot, "ranking")) {
+        for (const json& id : equals) lines += slip_line(named(id), say.counted(words::my_place, place));
+        ++place;
+    }
+    for (const json& text : at(ballot, "words")) lines += slip_line(say.text(text));
+    for (std::int64_t sheet = 0; const json& answers : at(ballot, "sheets")) {
+        std::string html = element("b", {}, say.counted(words::write_sheet, ++sheet));
+        for (const auto& [name, question] : questions)
+            if (answers.contains(name))
+                html += element("small", {}, say(question)) + answer_name(say, vote, name, text_at(answers, name));
+        if (!answers.empty()) lines += slip_line(html);
+    }
+    return element("ul", {{"class", "card slip"}}, lines);
+}
+
+saying verb(const json& vote, saying usual) {
+    struct instead {
+        saying usual, of_ideas, of_tables{};
+    };
+    static constexpr instead all[]{
+        {words::open, words::ideas_open, words::tables_open},
+        {words::closed, words::ideas_closed, words::tables_closed},
+        {words::soon, words::ideas_soon, words::tables_soon},
+        {words::send, words::ideas_send, words::table_send},
+        {words::change, words::ideas_change, words::table_write},
+        {words::counted, words::ideas_counted, words::tables_in},
+        {words::refused, words::ideas_refused, words::tables_refused},
+        {words::closed_none, words::ideas_closed_none, words::tables_closed_none},
+        {words::need_word, words::ideas_need, words::need_answer},
+        {words::abstain, words::ideas_abstain},
+        {words::abstained, words::ideas_none_slip},
+        {words::counted_abstain, words::ideas_none},
+        {words::keep, words::ideas_keep, words::write_back},
+        {words::changing, words::ideas_changing, words::ideas_changing},
+        {words::until_close, words::ideas_until},
+        {words::rule_words, words::ideas_rule},
+        {words::rule_words_any, words::ideas_rule_any},
+        {words::word_n, words::ideas_n},
+        {words::secrecy_secret, words::ideas_secret},
+        {words::secrecy_named, words::ideas_named},
+    };
+    for (const instead& one : all) {
+        if (one.usual.data() != usual.data()) continue;
+        if (text_at(vote, "as") == "cards") return one.of_ideas;
+        if (form_of(vote) == "sheets" && !one.of_tables.empty()) return one.of_tables;
+    }
+    return usual;
+}
+
+std::string option_name(const wording& say, const json& vote, const json& option) {
+    if (option.is_null()) return {};
+    std::string text = say.text(at(option, "text"));
+    const std::string id = text_at(option, "id");
+    if (option.contains("detail")) text += element("small", {}, say.text(at(option, "detail")));
+    if (form_of(vote) == "budget")
+        text +=
+            element("small", {}, say(words::price, {{"cost", say.amount(at(at(at(vote, "params"), "costs"), id))}}));
+    const std::int64_t place = &option - &at(vote, "options").front() + 1;
+    const std::int64_t number =
+        form_of(vote) == "sheets" ? typed_number(id).value_or(place) : place;  // a table's is its id
+    return element(
+        "span", {{"class", "name"}}, element("span", {{"class", "number"}}, say.number(number)) + " " + text);
+}
+
+std::string axis_name(const wording& say, const json& axis) {
+    return say.text(at(axis, axis.contains("name") ? "name" : "id"));
+}
+
+std::string score_name(const wording& say, const json& vote, std::int64_t score) {
+    static constexpr saying agreeing[]{words::agree_0, words::agree_1, words::agree_2, words::agree_3, words::agree_4};
+    const json &rule = at(vote, "params"), &grades = at(rule, "grades");
+    if (static_cast<std::size_t>(score) < grades.size()) return say.text(grades.at(static_cast<std::size_t>(score)));
+    const std::string number = element("span", {{"dir", "ltr"}}, say.number(score));
+    const std::int64_t step = score - whole_at(rule, "min"), last = whole_at(rule, "max") - whole_at(rule, "min");
+    const bool has_word = asks_agreement(vote) && step >= 0 && step <= last && (last == 4 || step == 0 || step == last);
+    return has_word ? number + " " + say(agreeing[step == last ? 4 : step]) : number;
+}
+
+std::string answer_name(const wording& say, const json& vote, std::string_view question, const std::string& answer) {
+    const json& bounds = at(at(vote, "params"), "costs");
+    if (question == "cost" && answer.size() == 1 && !bounds.empty()) {
+        const auto band = static_cast<std::size_t>(answer[0] - 'a');
+        const std::string cost = say.amount(bounds.at(std::min(band, bounds.size() - 1)));
+        return say(band < bounds.size() ? words::cost_upto : words::cost_above,
+            {{"cost", cost + " " + escaped(text_at(at(vote, "params"), "money"))}});
+    }
+    if (question == "by" && answer.size() == 7) {
+        const auto year = typed_number(answer.substr(0, 4)), month = typed_number(answer.substr(5));
+        if (year && month >= 1 && month <= 12)
+            return escaped(exporting::dates_of(say.in()).months[static_cast<std::size_t>(*month - 1)]) + " " +
+                say.number(*year);
+    }
+    return escaped(exporting::without_directions(answer));
+}
+
+}  // namespace sawt::plain_form

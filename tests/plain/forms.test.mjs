@@ -1,0 +1,209 @@
+// The plain form against the log: what is entered on a page is what is counted, and nothing else is.
+
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { test } from 'node:test';
+
+import { until } from '../browser/engines/until.mjs';
+import { agenda } from '../browser/room/agenda.mjs';
+import { kinds, kindsAgenda, optionIds } from '../browser/room/kinds.mjs';
+import { facilitator, server } from '../browser/room/suite.mjs';
+import { join, Visitor } from './visitor.mjs';
+
+const hostile = `"'><img src=x onerror=alert(1)> &amp; 100%+ح`;
+const poisoned = (whole) => JSON.parse(JSON.stringify(whole), (key, text) => (key === 'en' ? text + hostile : text));
+const indic = (number) => String(number).replace(/\d/g, (digit) => '٠١٢٣٤٥٦٧٨٩'[digit]);
+const withVote = (more) => ({ ...agenda(), items: [{ ...agenda().items[1], ...more }] });
+const refreshed = (page) => page.visitor.open(page.next);
+
+async function hall(t, whole, ...open) {
+  const running = await server(t, poisoned(whole)),
+    desk = await facilitator(t, running);
+  for (const item of open) await desk.act('open', { item });
+  const entries = async (has) =>
+    (await running.log('jsonl'))
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line))
+      .filter((entry) => has in entry);
+  return { running, desk, entries, last: async () => (await entries('ballot')).at(-1) };
+}
+
+/** What a hand enters for a ballot. */
+function fieldsFor({ choice, approve = [], points = {}, ranking = [], scores = {}, words = [] }, { axes }) {
+  return Object.fromEntries([
+    ...(choice ? [['choice', choice]] : []),
+    ...approve.map((id) => [`o:${id}`, 'on']),
+    ...Object.entries(points).map(([id, n]) => [`o:${id}`, indic(n)]),
+    ...ranking.map((id, at) => [`o:${id}`, ` ${indic(at + 1)}`]),
+    ...Object.entries(scores).flatMap(
+      ([id, n]) => axes?.map((axis, at) => [`o:${id}:${at}`, n[axis.id]]) ?? [[`o:${id}`, n]],
+    ),
+    ...words.map((text, at) => [`w:${at}`, text]),
+  ]);
+}
+
+test('the ballot of every method goes through its paper into the log, and comes back onto it', async (t) => {
+  const { running, desk, last } = await hall(t, kindsAgenda({ shuffle: true }));
+  for (const { method, params, ballot } of structuredClone(kinds)) {
+    const waiting = await join(running);
+    await desk.act('open', { item: method });
+    const paper = await refreshed(waiting);
+    assert.match(paper.html, /class="rule">\w/, method);
+    assert.match((await paper.send()).text, /not counted.* first, or press/, method);
+    ballot.words?.push(hostile);
+    ballot.approve?.sort();
+    let fields = fieldsFor(ballot, params);
+    if (ballot.pairs) {
+      const names = Object.keys(paper.entered)
+          .filter((name) => name.startsWith('p:'))
+          .sort(),
+        two = names.map((name) => name.split(':').slice(1));
+      assert.equal(new Set(two.map((pair) => String([...pair].sort()))).size, 6);
+      fields = { [names[0]]: two[0][1], [names[1]]: '=' };
+      ballot.pairs = [{ winner: two[0][1], loser: two[0][0] }, { tie: two[1] }];
+    }
+    const receipt = await paper.send(fields),
+      first = await last();
+    assert.deepEqual([first.item, first.group, first.ballot], [method, 'tanneries', ballot]);
+    assert.match(receipt.html, /Your vote is counted.*<li.*&lt;img.*<\/li>/, method);
+    await (await receipt.follow('show=paper')).send();
+    const second = await last();
+    assert.deepEqual([second.entry, second.voter, second.ballot], [first.entry + 1, first.voter, ballot]);
+    assert.match((await paper.send({ ...fields, do: 'abstain' })).text, /You abstained/);
+    assert.deepEqual((await last()).ballot, {});
+    await desk.act('close', { item: method });
+  }
+});
+
+test('each voter has an order of their own, in which options keep their numbers', async (t) => {
+  const { running } = await hall(t, withVote({ shuffle: true }), 'one');
+  const orderOn = ({ html }) =>
+    [...html.matchAll(/name="choice" value="(\w+)".*?"number">(\d)/g)].map(([, id, n]) => n + id);
+  const orders = new Set();
+  for (let voter = 0; voter < 8; voter++) {
+    const paper = await join(running);
+    assert.deepEqual(
+      orderOn(paper).sort(),
+      optionIds.map((id, at) => at + 1 + id),
+    );
+    assert.deepEqual(orderOn(await paper.follow('lang=ar')), orderOn(paper));
+    orders.add(String(orderOn(paper)));
+  }
+  assert.ok(orders.size > 1);
+});
+
+test('a refusal says why and keeps what was entered', async (t) => {
+  const { running, desk, entries, last } = await hall(t, kindsAgenda(), 'borda', 'priority_matrix', 'words', 'dots');
+  const dots = await join(running),
+    ranks = await dots.follow('item=borda'),
+    words = await dots.follow('item=words');
+  for (const [paper, fields, why] of [
+    [dots, { 'o:lab': '4', 'o:design': '1' }, /More dots on one option/],
+    [dots, { 'o:lab': '3', 'o:design': '3' }, /More was chosen/],
+    [dots, { 'o:lab': hostile }, /Only whole numbers/],
+    [dots, { 'o:lab': '9'.repeat(18) }, /Only whole numbers/],
+    [ranks, { 'o:lab': '1', 'o:design': '1' }, /may not share a rank/],
+    [words, { 'w:1': 'x'.repeat(2000) }, /longer than allowed/],
+  ]) {
+    const again = await paper.send(fields);
+    assert.match(again.text, why);
+    assert.deepEqual(again.entered, { ...again.entered, ...fields });
+  }
+  for (const fields of [{ 'o:gone': 1 }, { round: -1 }, { round: 2 }, { [`o:${hostile}`]: 1 }])
+    assert.equal((await dots.forge({ 'o:lab': 1, ...fields })).status, 422);
+  assert.equal((await (await dots.follow('item=priority')).forge({ 'o:lab:-7': 1 })).status, 422);
+  assert.equal((await dots.forge({ 'o:lab': 'x'.repeat(200_000) })).status, 413);
+  assert.deepEqual(await entries('ballot'), []);
+  await words.forge({}, '&&=&%&w:0=a%00%ff%zz%4&');
+  assert.deepEqual((await last()).ballot, { words: ['a \uFFFD%zz%4'] });
+
+  await desk.act('close', { item: 'words' });
+  assert.match((await words.send({ 'w:0': 'my late thought' })).text, /closed before.*my late thought/);
+  await desk.act('lock');
+  assert.match((await join(running)).text, /The door is locked/);
+
+  const limit = (bytes) => execFileSync('prlimit', [`--pid=${running.child.pid}`, `--fsize=${bytes}:`]);
+  limit(1);
+  const unsaved = await dots.send({ 'o:lab': '2' });
+  assert.match(unsaved.text, /send it again in a moment/);
+  assert.match((await unsaved.follow('item=borda')).text, /The log cannot be saved/);
+  limit('unlimited');
+  await until('the same paper is taken', async () => (await unsaved.send()).view === 'receipt');
+  assert.deepEqual(
+    (await entries('ballot')).slice(1).map(({ ballot }) => ballot),
+    [{ points: { lab: 2 } }],
+  );
+});
+
+for (const secrecy of ['pseudonymous', 'secret', 'named'])
+  test(`sent twice is one ballot, and after going back the last choice counts (${secrecy})`, async (t) => {
+    const { running, desk, entries, last } = await hall(t, withVote({ secrecy }), 'one');
+    const paper = await join(running),
+      name = secrecy === 'named' && { name: hostile };
+    assert.equal(/Secret vote|Named vote/.test(paper.text), secrecy !== 'pseudonymous');
+    if (name) assert.match((await paper.send({ choice: 'lab' })).text, /write your name/);
+    let receipt;
+    for (const choice of ['design', 'export', 'design']) {
+      const send = () => paper.send({ choice, ...name }),
+        both = await Promise.all([send(), send()]);
+      receipt = await send();
+      assert.match(receipt.text, new RegExp(`is counted \\d ${choice}`, 'i'));
+      for (const one of both) assert.equal(one.code('receipt'), receipt.code('receipt'));
+    }
+    await desk.act('close', { item: 'one' });
+    assert.equal((await entries('voter')).length, 3);
+    assert.deepEqual((await last()).ballot, { choice: 'design' });
+    if (name) assert.equal((await entries('name'))[0].name, hostile);
+    const closed = await refreshed(receipt),
+      { check } = (await running.results()).items[0].rounds[0];
+    await desk.act('show', { view: 'join' });
+    for (const page of [closed, await closed.follow('show=receipts')])
+      assert.deepEqual([page.code('check'), page.code('receipt')], [check, receipt.code('receipt')]);
+  });
+
+test('what two at one table write at once is joined', async (t) => {
+  const options = ['1', '2'].map((id) => ({ id, text: hostile })),
+    params = { each: 2, costs: [100, 500], money: '<img>' };
+  const { running, last } = await hall(t, withVote({ method: 'sheets', options, params }), 'one');
+  const sitsDown = async () => (await (await join(running)).follow('table=2')).follow('show=paper'),
+    [one, other] = [await sitsDown(), await sitsDown()],
+    by = one.controls.findLast(({ name }) => name === 's:0:by').value;
+  assert.match((await one.send({ 's:0:what': hostile, 's:0:by': by, 's:0:cost': 'c' })).text, /more than 500/);
+  const both = await other.send({ 's:0:what': 'A lab', 's:1:step': 'Ask' });
+  assert.ok(both.text.includes(`at your table wrote: ${hostile}`));
+  await both.send();
+  const { table, sheets } = (await last()).ballot;
+  assert.deepEqual([table, sheets], ['2', [{ what: 'A lab', by, cost: 'c' }, { step: 'Ask' }]]);
+});
+
+test('a preview, a browser without cookies and another site make no voter and no ballot', async (t) => {
+  const { running, entries, last } = await hall(t, agenda({ groupRequired: false }), 'one');
+  const preview = new Visitor(running.port);
+  await preview.open(`/plain/${running.code}`);
+  const front = await preview.open(`/plain/${running.code}?lang=en`);
+  assert.match(front.headers.get('set-cookie'), /^voter=[\da-f]{32};.* HttpOnly; SameSite=Lax/);
+  assert.match(front.headers.get('content-security-policy'), /default-src 'none'.*form-action 'self'/);
+  assert.equal(front.headers.get('cache-control'), 'no-store');
+  preview.cookies.clear();
+  assert.match((await front.send()).text, /keeps no cookies/);
+  assert.equal(preview.cookies.size, 0);
+  const paper = await join(running, '.');
+  await paper.send({ choice: 'lab' });
+  for (const key of ['', front.entered.key]) assert.equal((await paper.forge({ choice: 'export', key })).status, 403);
+  assert.deepEqual((await last()).ballot, { choice: 'lab' });
+  assert.equal((await entries('participant')).length, 1);
+});
+
+test('the code is typed in any numerals; a long one is asked for, and guessing is slowed', async (t) => {
+  const { running, desk } = await hall(t, { ...agenda(), settings: { long_code: true } }, 'one');
+  const visitor = new Visitor(running.port),
+    asks = await visitor.open('/plain/?lang=en');
+  assert.match((await asks.send({ code: hostile })).text, /has six digits/);
+  assert.match((await asks.send({ code: indic(running.code).replace(/.../, '$& ') })).text, /digits are not enough/);
+  let page = await visitor.open(`/plain/${running.code}${new URL(desk.welcome.join.url).search}`);
+  for (const fields of [{}, { group: 'designers' }, { choice: 'lab' }]) page = await page.send(fields);
+  assert.equal((await refreshed(page)).view, 'receipt');
+  const guesses = await Promise.all(Array.from({ length: 150 }, (_, n) => asks.send({ code: 100_000 + n })));
+  assert.ok([404, 429].every((wanted) => guesses.some(({ status }) => status === wanted)));
+});
