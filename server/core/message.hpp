@@ -102,7 +102,8 @@ std::variant<posted_cast, bad_message> read_posted_cast(std::string_view text);
 struct posted_hello {
     hello what;
     entry_number entry = 0;
-    std::string tag{};  // "" for none: it is answered at once
+    std::string tag{};   // "" for none: it is answered at once
+    bool stays = false;  // a plain form: nothing more is heard of it while its paper is filled in
 };
 
 std::variant<posted_hello, bad_message> read_posted_hello(std::string_view text);

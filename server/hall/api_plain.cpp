@@ -30,6 +30,7 @@ void api::serve_plain(const net::request& asked, const answer& done) {
     plain_form::way_to_room way;
     way.title = host->named().title;
     way.hello = [weak](core::posted_hello says, auto hear) {
+        says.stays = true;
         if (const auto there = weak.lock()) there->poll(std::move(says), std::move(hear));
     };
     way.cast = [weak](const std::string& token, core::posted_cast says, language in, auto hear) {

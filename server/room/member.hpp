@@ -58,6 +58,7 @@ struct held_poll {
     entry_number entry = 0;
     std::int64_t since_ms = 0;          // it came, or was answered
     entry_number last = 0;              // of the log, when it came
+    std::int64_t stay_ms = 0;           // so long it counts as here after its answer
     std::int64_t looked_ms = since_ms;  // for news other than acts
     bool is_answered = false;
 };

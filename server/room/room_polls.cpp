@@ -11,6 +11,7 @@ constexpr int poll_ms = 20'000;      // proxies give up on an answer after 30 s
 constexpr int look_ms = 3'000;       // results that move are news, but not worth a request each
 constexpr int counter_ms = 6'000;    // and how many have voted even less
 constexpr int next_poll_ms = 3'000;  // so long a phone counts as here between an answer and its next request;
+constexpr int paper_ms = 120'000;    // a plain form, whose next one may be the ballot;
 constexpr int next_node_ms = 200;    // where that may go to another node, it is counted twice for as long
 }  // namespace
 
@@ -25,6 +26,7 @@ void room::poll(member_id from, core::posted_hello says, std::int64_t now_ms) {
     keep_newest(who->participant, says.what.late);
     held_poll& asked =
         polls_[from] = {std::move(says.what.wants), std::move(says.tag), says.entry, now_ms, state_.last()};
+    asked.stay_ms = log_.is_shared() ? next_node_ms : says.stays ? paper_ms : next_poll_ms;
     answer_if_due(from, asked, now_ms);
 }
 
@@ -57,7 +59,7 @@ void room::answer_polls(std::int64_t now_ms) {
     for (auto& [id, asked] : polls_) {
         if (!asked.is_answered)
             answer_if_due(id, asked, now_ms);
-        else if (now_ms - asked.since_ms >= (log_.is_shared() ? next_node_ms : next_poll_ms))
+        else if (now_ms - asked.since_ms >= asked.stay_ms)
             gone.push_back(id);
     }
     for (const member_id id : gone) leave(id);

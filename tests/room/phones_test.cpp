@@ -187,3 +187,14 @@ TEST_CASE("a voter is counted in the group of the newest hello, though an older 
     CHECK(told["groups"][1]["connected"] == 1);
     CHECK(told["here"] == 1);
 }
+
+TEST_CASE("who fills in a plain form is waited for") {
+    day_bench b;
+    b.does("open", 1);
+    auto says = std::get<core::posted_hello>(core::read_posted_hello(b.hello_with({})));
+    says.stays = true;
+    b.hall.poll({1, 99}, says, b.now);
+    b.flush();
+    b.pass(60'000);
+    CHECK(b.last(b.desk, "room")["here"] == 1);
+}
