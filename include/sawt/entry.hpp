@@ -3,6 +3,7 @@
 #pragma once
 
 #include <sawt/merkle.hpp>
+#include <sawt/prefetch.hpp>
 #include <sawt/text.hpp>
 
 #include <map>
@@ -206,12 +207,12 @@ public:
     // as long as all that is done with it.
     void come() const {
         for (std::size_t at = 0; at < sizeof(ballot_cast); at += 64)
-            __builtin_prefetch(reinterpret_cast<const char*>(&what_) + at);
-        __builtin_prefetch(&once_);
+            prefetch(reinterpret_cast<const char*>(&what_) + at);
+        prefetch(&once_);
     }
     void come_nearer() const {
         if (const auto* cast = std::get_if<ballot_cast>(&what_))
-            for (const std::string* text : {&cast->id, &cast->voter, &cast->ballot}) __builtin_prefetch(text->data());
+            for (const std::string* text : {&cast->id, &cast->voter, &cast->ballot}) prefetch(text->data());
     }
 
 private:

@@ -4,6 +4,8 @@
 // time.
 #pragma once
 
+#include <sawt/prefetch.hpp>
+
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -25,7 +27,7 @@ public:
 
     // Somebody will look for this hash in a moment. A large table is seldom near the processor.
     void expect(std::uint64_t wanted) const {
-        if (!slots_.empty()) __builtin_prefetch(&slots_[home(wanted)]);
+        if (!slots_.empty()) prefetch(&slots_[home(wanted)]);
     }
 
     // A record that is not there yet, at a place below 2^40 - 1. `hash_of(place)` is asked for those that are, when the

@@ -80,15 +80,15 @@ void change(workshop_keys& keys, const page_keys& fresh) {
 }  // namespace
 
 std::string to_base64url(std::string_view bytes) {
-    std::string text;
-    text.reserve((bytes.size() * 4 + 2) / 3);
+    std::string text((bytes.size() * 4 + 2) / 3, ' ');
+    char* to = text.data();
     std::uint32_t bits = 0;
     int have = 0;
     for (const char c : bytes) {
         bits = bits << 8 | static_cast<unsigned char>(c);
-        for (have += 8; have >= 6; have -= 6) text.push_back(alphabet[bits >> (have - 6) & 63]);
+        for (have += 8; have >= 6; have -= 6) *to++ = alphabet[bits >> (have - 6) & 63];
     }
-    if (have > 0) text.push_back(alphabet[bits << (6 - have) & 63]);
+    if (have > 0) *to = alphabet[bits << (6 - have) & 63];
     return text;
 }
 

@@ -188,7 +188,7 @@ message read_of_type(const std::string& type, const json& from) {
     throw wrong{"unknown type"};
 }
 
-// The two messages that come by the thousand, in the form that JSON.stringify gives them, are read without building a
+// The three messages that come by the thousand, in the form that JSON.stringify gives them, are read without building a
 // value. What is anything but plain is left to the readers above: only they say that a message is wrong.
 constexpr std::size_t plain_bytes_max = json_limits{}.bytes_max;
 
@@ -225,11 +225,35 @@ std::optional<cast> read_plain_cast(plain_json from) {
     return c;
 }
 
+// Of a voter.
+std::optional<hello> read_plain_hello(plain_json from) {
+    std::optional<std::string_view> token, sealed, group, lang;
+    while (from.take(",")) {
+        auto* const into = from.take(R"("token":)") ? &token
+            : from.take(R"("sealed":)")             ? &sealed
+            : from.take(R"("group":)")              ? &group
+            : from.take(R"("lang":)")               ? &lang
+                                                    : nullptr;
+        if (into == nullptr || into->has_value()) return std::nullopt;
+        *into = from.text();
+        if (!into->has_value()) return std::nullopt;
+    }
+    if (!from.take("}") || !from.at_end()) return std::nullopt;
+    hello h;
+    h.token = token.value_or("");
+    h.sealed = sealed.value_or("");
+    if (group) h.group.emplace(*group);
+    if (lang) h.lang = wanted_language(*lang);
+    return h;
+}
+
 std::optional<message> read_plain(std::string_view text) {
     plain_json from(text);
     if (text.size() > plain_bytes_max) return std::nullopt;
     if (from.take(R"({"type":"cast")")) {
         if (auto c = read_plain_cast(from)) return *std::move(c);
+    } else if (from.take(R"({"type":"hello","role":"voter")")) {
+        if (auto h = read_plain_hello(from)) return *std::move(h);
     } else if (from.take(R"({"type":"ping","t":)")) {
         if (const auto t = from.whole(); t && from.take("}") && from.at_end()) return ping{std::to_string(*t)};
     }

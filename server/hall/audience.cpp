@@ -50,7 +50,7 @@ void audience::hear(std::vector<saying> all) {
         if (one.what == saying::kind::dismiss)
             who->say_bye(one.text, one.in);
         else
-            who->say(one.text);
+            who->say(std::string(std::move(one.text)));  // let go at once: the next welcome takes its room
     }
 }
 

@@ -120,14 +120,18 @@ std::uint64_t room_host::enter(std::uint32_t core, session& who) {
 void room_host::leave(room::member_id who) {
     sessions_.fetch_sub(1, std::memory_order_relaxed);
     audiences_[who.core].leave(who.number);
-    hear(who, std::nullopt);
+    hear({who});
 }
 
-void room_host::say(room::member_id who, core::message&& says) { hear(who, std::move(says)); }
+void room_host::say(room::member_id who, core::message&& says) {
+    if (auto* ballot = std::get_if<core::cast>(&says)) return hear({who, std::move(*ballot)});
+    hear({who, std::nullopt, std::make_unique<core::message>(std::move(says))});
+}
 
-void room_host::hear(room::member_id who, std::optional<core::message>&& says) {
+void room_host::hear(heard&& one) {
+    const room::member_id who = one.who;
     std::vector<heard>& all = heard_[who.core];
-    all.emplace_back(who, std::move(says));
+    all.push_back(std::move(one));
     if (all.size() > 1) return;  // they go together, when the core's sockets have been read
     asio::post(*cores_[who.core], [self = shared_from_this(), core = who.core] {
         asio::dispatch(*self->cores_[self->home_],
@@ -147,10 +151,11 @@ void room_host::listen(std::vector<heard> all) {
 
 void room_host::pass_on(heard&& one, std::int64_t now) {
     const at_work turn(code_);  // many small turns are no endless one
-    if (!one.says)
-        room_.leave(one.who);
-    else if (!stopping_)
-        room_.say(one.who, std::move(*one.says), now);
+    const auto says = std::move(one.says);
+    if (!one.ballot && says == nullptr) return room_.leave(one.who);
+    if (stopping_) return;
+    if (one.ballot) return room_.say(one.who, *std::move(one.ballot), now);
+    room_.say(one.who, std::move(*says), now);
 }
 
 void room_host::visit(

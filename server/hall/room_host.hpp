@@ -128,17 +128,18 @@ private:
     std::size_t behind() override;
     void dismiss(room::member_id who, std::string_view reason, core::language in) override;
 
+    // A turn gathers thousands of them, nearly all ballots; any other message is seven times as large, and lies apart.
     struct heard {
-        heard(room::member_id from, std::optional<core::message>&& said) : who(from), says(std::move(said)) {}
         room::member_id who;
-        std::optional<core::message> says;  // nothing: it has left
+        std::optional<core::cast> ballot{};
+        std::unique_ptr<core::message> says{};  // neither: it has left
     };
 
     template <class Work> void in_room(Work work, std::chrono::seconds patience = at_work::on_a_core) noexcept;
     void break_off(std::string_view fault) noexcept;
     template <class Work> void at_home(Work work);
     template <class Work> void at_core(std::uint32_t core, Work work);
-    void hear(room::member_id who, std::optional<core::message>&& says);
+    void hear(heard&& one);
     void listen(std::vector<heard> all);
     void speak();
     void submit();

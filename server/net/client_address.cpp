@@ -25,13 +25,10 @@ client_address from_ipv4(const void* four) {
 
 }  // namespace
 
-client_address address_of(int descriptor) {
-    sockaddr_storage peer{};
-    socklen_t size = sizeof peer;
+client_address address_of(const sockaddr& peer) {
     client_address made{};
-    if (::getpeername(descriptor, reinterpret_cast<sockaddr*>(&peer), &size) != 0) return made;
-    if (peer.ss_family == AF_INET) return from_ipv4(&reinterpret_cast<const sockaddr_in&>(peer).sin_addr);
-    if (peer.ss_family == AF_INET6)
+    if (peer.sa_family == AF_INET) return from_ipv4(&reinterpret_cast<const sockaddr_in&>(peer).sin_addr);
+    if (peer.sa_family == AF_INET6)
         std::copy_n(reinterpret_cast<const sockaddr_in6&>(peer).sin6_addr.s6_addr, made.size(), made.begin());
     return made;
 }

@@ -9,6 +9,8 @@
 #include <string_view>
 #include <unordered_map>
 
+struct sockaddr;
+
 namespace sawt::net {
 
 // As IPv6 has it; an IPv4 address is ::ffff:192.168.1.7.
@@ -20,7 +22,7 @@ struct address_hash {
     }
 };
 
-client_address address_of(int descriptor);           // of the other end; all zeros where there is none
+client_address address_of(const sockaddr& peer);     // as accept() tells it
 client_address read_address(std::string_view text);  // all zeros where it is none
 std::string to_text(const client_address& of);       // "192.168.1.7"
 bool is_private(const client_address& of);           // this machine, or a network that nobody reaches from outside

@@ -262,7 +262,8 @@ std::string upgrade_answer(std::string_view key, bool with_protocol) {
     const std::string salted = std::string(key) + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
     std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
     unsigned size = 0;
-    EVP_Digest(salted.data(), salted.size(), digest.data(), &size, EVP_sha1(), nullptr);
+    static const EVP_MD* const sha1 = EVP_MD_fetch(nullptr, "SHA1", nullptr);  // else it is looked up each time
+    EVP_Digest(salted.data(), salted.size(), digest.data(), &size, sha1, nullptr);
     std::array<unsigned char, 32> accepted{};  // 20 bytes are 28 characters, and EVP ends them with a zero
     const int length = EVP_EncodeBlock(accepted.data(), digest.data(), static_cast<int>(size));
     std::string answer =

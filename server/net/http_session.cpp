@@ -48,7 +48,6 @@ public:
         : watched(std::move(home)), stream_(std::move(socket), context...), seat_(std::move(seat)) {}
 
     void start() {
-        send_at_once(socket().native_handle());
         if constexpr (is_tls<Stream>) {
             enter(stage::handshake, seconds(this->home().limits().head_timeout_s));
             stream_.async_handshake(asio::ssl::stream_base::server, [self = this->shared_from_this()](error_code ec) {

@@ -1,6 +1,7 @@
 #include "server/net/listener.hpp"
 
 #include "server/net/http_session.hpp"
+#include "server/net/socket_options.hpp"
 
 #include <boost/asio/ip/v6_only.hpp>
 #include <boost/asio/post.hpp>
@@ -15,6 +16,7 @@ using reuse_port = asio::detail::socket_option::boolean<SOL_SOCKET, SO_REUSEPORT
 namespace {
 constexpr int backlog = 4096;  // a hall that scans one QR picture; the kernel lowers it to its own limit
 constexpr auto out_of_sockets = std::chrono::milliseconds(100);  // chosen: until descriptors may have come back
+constexpr int accepts_at_once = 16;  // chosen: they share the turns of the core, and then all else has its own
 }  // namespace
 
 listener::listener(std::shared_ptr<core> home)
@@ -27,6 +29,10 @@ error_code listener::listen(const tcp::endpoint& at, bool shared_port) {
     if (ok()) acceptor_.set_option(asio::socket_base::reuse_address(true), ec);
     if (ok() && at.address().is_v6()) acceptor_.set_option(asio::ip::v6_only(false), ec);
     if (ok() && shared_port) acceptor_.set_option(reuse_port(true), ec);
+    if (ok()) acceptor_.non_blocking(true, ec);
+    // Else Asio passes over a connection that was given up, and blocks until the next one comes.
+    if (ok()) acceptor_.set_option(asio::socket_base::enable_connection_aborted(true), ec);
+    if (ok()) send_at_once(acceptor_.native_handle());  // which its connections inherit
     if (ok()) acceptor_.bind(at, ec);
     if (ok()) acceptor_.listen(backlog, ec);
     if (!ok()) {
@@ -53,18 +59,22 @@ void listener::stop() {
 
 void listener::accept() {
     if (!acceptor_.is_open()) return;
-    acceptor_.async_accept([self = shared_from_this()](error_code ec, plain_stream socket) {
-        if (!self->acceptor_.is_open()) return;
-        if (ec) {
-            // Out of descriptors or memory: the connection stays in the kernel's queue, and asking again at once would
-            // only spin.
-            if (ec != asio::error::connection_aborted) return self->pause();
-            return self->accept();
-        }
-        place seat(self->home_->shared(), address_of(socket.native_handle()));
-        if (!seat.far_over()) serve_connection(self->home_, std::move(socket), std::move(seat));
-        self->accept();
-    });
+    for (int taken = 0; taken < accepts_at_once; ++taken) {
+        plain_stream socket(home_->context());
+        tcp::endpoint peer;
+        error_code ec;
+        acceptor_.accept(socket, peer, ec);
+        if (ec == asio::error::would_block)
+            return acceptor_.async_wait(
+                asio::socket_base::wait_read, [self = shared_from_this()](error_code) { self->accept(); });
+        if (ec == asio::error::connection_aborted) continue;
+        // Out of descriptors or memory: the connection stays in the kernel's queue, and asking again at once would
+        // only spin.
+        if (ec) return pause();
+        place seat(home_->shared(), address_of(*peer.data()));
+        if (!seat.far_over()) serve_connection(home_, std::move(socket), std::move(seat));
+    }
+    start();
 }
 
 void listener::pause() {

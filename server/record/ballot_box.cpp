@@ -33,7 +33,7 @@ ballot_box ballot_box::clone() const {
 
 std::string_view ballot_box::objection_to(const reading& ballot, std::string_view group, const rational& weight) const {
     if (ballot.is == standing::invalid) return ballot.reason;
-    if (weight < 0) return reasons::negative_weight;
+    if (weight.sign() < 0) return reasons::negative_weight;
     if (weighting_.how == group_weighting::mode::share && !weighting_.weights.contains(group))
         return reasons::no_group_weight;
     return {};

@@ -301,6 +301,8 @@ json act_json(const act& a) {
     return line;
 }
 
+std::string text_in_line(const std::string& of) { return is_id(of) ? '"' + of + '"' : canonical(json(of)).value(); }
+
 struct line_of {
     std::string& into;
     entry_number number;
@@ -321,11 +323,12 @@ struct line_of {
     }
     void operator()(const act& a) const { finish(act_json(a)); }
     void operator()(const participant_joined& j) const {
-        json line{{"type", "join"}, {"participant", j.participant}};
-        if (!j.group.empty()) line["group"] = j.group;
-        if (!j.name.empty()) line["name"] = j.name;
-        if (j.on_tablet) line["channel"] = "tablet";
-        finish(std::move(line));
+        append_time(into, at);  // by hand, as a ballot: a hall joins all at once
+        into.append(j.on_tablet ? R"(,"channel":"tablet","entry":)" : R"(,"entry":)");
+        append_number(into, number);
+        if (!j.group.empty()) into.append(R"(,"group":)").append(text_in_line(j.group));
+        if (!j.name.empty()) into.append(R"(,"name":)").append(text_in_line(j.name));
+        into.append(R"(,"participant":)").append(text_in_line(j.participant)).append(R"(,"type":"join"})");
     }
     void operator()(const workshop_made& w) const {
         finish(json{{"type", "workshop"}, {"code", w.code}, {"agenda", json::parse(w.agenda)}});

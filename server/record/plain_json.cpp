@@ -67,7 +67,7 @@ bool plain_json::value(std::string& into, int depth) {
         default:
             if (!whole()) return false;
     }
-    into.append(begin, at_);
+    into.append(begin, static_cast<std::size_t>(at_ - begin));
     return true;
 }
 
@@ -89,9 +89,12 @@ bool plain_json::list(std::string& into, int depth) {
 // Members are written as they come, and put in order afterwards where a client did not: their names are ASCII, so the
 // order of bytes is that of UTF-16.
 bool plain_json::object(std::string& into, int depth) {
+    // Of plain numbers alone, so that room for all of them is not filled with zeros for each object.
     struct member {
-        std::string_view name;
+        const char* name_at;
+        std::size_t name_bytes;
         std::size_t from, to;  // in `into`, with the comma after it
+        std::string_view name() const { return {name_at, name_bytes}; }
     };
     std::array<member, members_max> members;
     std::size_t count = 0;
@@ -108,19 +111,20 @@ bool plain_json::object(std::string& into, int depth) {
         const std::size_t from = into.size();
         const auto name = text();
         if (!name || count == members_max || !take(":")) return false;
-        into.append(1, '"').append(*name).append("\":");
+        into.append(name->data() - 1, name->size() + 3);  // with its quotation marks and the colon
         if (!value(into, depth + 1)) return false;
         into += ',';
-        in_order = in_order && (count == 0 || members[count - 1].name < *name);
-        members[count++] = {*name, from, into.size()};
+        in_order = in_order && (count == 0 || members[count - 1].name() < *name);
+        members[count++] = {name->data(), name->size(), from, into.size()};
     } while (take(","));
     if (!take("}")) return false;
 
     if (!in_order) {
         const auto end = members.begin() + static_cast<std::ptrdiff_t>(count);
-        std::sort(members.begin(), end, [](const member& left, const member& right) { return left.name < right.name; });
+        std::sort(
+            members.begin(), end, [](const member& left, const member& right) { return left.name() < right.name(); });
         if (std::adjacent_find(members.begin(), end,
-                [](const member& left, const member& right) { return left.name == right.name; }) != end)
+                [](const member& left, const member& right) { return left.name() == right.name(); }) != end)
             return false;
         const std::string as_came = into.substr(first);
         into.resize(first);

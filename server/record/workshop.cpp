@@ -82,8 +82,9 @@ const vote_round* item_state::standing() const {
 }
 
 const item_state* workshop::find(std::string_view item) const {
-    const auto found = std::find_if(items_.begin(), items_.end(), [&](const auto& it) { return it->plan.id == item; });
-    return found == items_.end() ? nullptr : found->get();
+    for (const auto& it : items_)
+        if (it->plan.id == item) return it.get();
+    return nullptr;
 }
 
 item_state* workshop::to_change(std::string_view item) {

@@ -20,7 +20,7 @@ void room::hello(member_id from, const core::hello& says, std::int64_t now_ms) {
     // A later hello on the same socket brings another group or language, never another role.
     if (found != members_.end() && says.as != found->second.as) return turn_away("bad-message");
     const core::shown_key key{says.key, core::asked_of(says.number, says.as, state_.code()), says.proof};
-    const bool is_tablet = says.as == role::voter && key.is(core::tablet_key(who_is_who_.keys()));
+    const bool is_tablet = says.as == role::voter && !key.is_none() && key.is(core::tablet_key(who_is_who_.keys()));
     if (says.as == role::voter ? !key.is_none() && !is_tablet : !who_is_who_.opens(says.as, key))
         return turn_away("wrong-key");
     const std::string shown = who_is_who_.token_of(says.token, is_tablet);
