@@ -229,6 +229,7 @@ public:
         std::string name;   // "" where none was given
         entry_number came = 0;
         bool on_tablet = false;
+        std::uint32_t chose_minute = 0;  // that group, since 1970
     };
     const std::unordered_map<std::string, participant>& participants() const { return participants_; }
     std::uint64_t voters() const { return participants_.size(); }
@@ -280,7 +281,7 @@ private:
 
     applied apply(entry_number number, utc_seconds at, const event& what, const once_digest& once, const hash& leaf);
     void take(const workshop_made& made, applied& into);
-    void take(const participant_joined& came, entry_number at, applied& into);
+    void take(const participant_joined& came, const moment& at, applied& into);
     void take(const ballot_cast& cast, entry_number at, applied& into);
     void take(const ballot_sealed& cast, entry_number at, applied& into);
     void take(const ballot_opened& one, entry_number at, applied& into);
@@ -290,9 +291,9 @@ private:
     void take_close(item_state& it, const act& done, utc_seconds at);
     void take_amend(item_state& it, const act& done, const moment& at);
     attendance joined(const vote_round& round) const;
-    void settle_groups(std::uint64_t heads_for_one = 1);
+    void settle_groups(std::uint64_t heads_for_one = 1, std::optional<utc_seconds> chosen_before = {});
     void take_show(const act& done);
-    void take_lock(const act& done);
+    void take_lock(const act& done, utc_seconds at);
     void take_exclusion(item_state& it, const act& done);
     void prepare_opening(vote_round& round);
     void exclude_sealed(vote_round& round, const act& done);

@@ -173,7 +173,7 @@ applied workshop::apply(
         return did;
     }
     if (const auto* cast = std::get_if<ballot_cast>(&what)) take(*cast, number, did);
-    if (const auto* came = std::get_if<participant_joined>(&what)) take(*came, number, did);
+    if (const auto* came = std::get_if<participant_joined>(&what)) take(*came, {number, at}, did);
     if (const auto* cast = std::get_if<ballot_sealed>(&what)) take(*cast, number, did);
     if (const auto* one = std::get_if<ballot_opened>(&what)) take(*one, number, did);
     if (const auto* done = std::get_if<act>(&what)) take(*done, {number, at}, did);
@@ -220,13 +220,14 @@ std::optional<refusal> workshop::objection_to(const participant_joined& came) co
     return std::nullopt;
 }
 
-void workshop::take(const participant_joined& came, entry_number at, applied& into) {
+void workshop::take(const participant_joined& came, const moment& at, applied& into) {
     const auto [place, fresh] = participants_.try_emplace(came.participant);
     place->second.on_tablet = came.on_tablet;
     if (fresh)
-        place->second.came = at;
+        place->second.came = at.number;
     else
         --by_group_[place->second.group];
+    if (fresh || place->second.group != came.group) place->second.chose_minute = static_cast<std::uint32_t>(at.at / 60);
     place->second.group = came.group;
     if (is_name(came.name)) place->second.name = came.name;  // whoever chooses another group keeps the name
     ++by_group_[came.group];

@@ -20,10 +20,13 @@ void workshop::put_on_stage(stage_view view, item_state& it, round_number round)
     it.shown = true;
 }
 
-void workshop::settle_groups(std::uint64_t heads_for_one) {
+void workshop::settle_groups(std::uint64_t heads_for_one, std::optional<utc_seconds> chosen_before) {
     std::vector<std::string> groups = group_ids();
     groups.emplace_back();  // those of no group
     auto people = by_group_;
+    if (chosen_before)
+        for (const auto& [pseudonym, one] : participants_)
+            if (utc_seconds{one.chose_minute} * 60 >= *chosen_before) --people[one.group];
     for (auto& [group, heads] : people) heads /= heads_for_one;
     order_.settle(groups, people);
 }
@@ -108,7 +111,7 @@ void workshop::take_show(const act& done) {
 }
 
 // Whoever joined since is as if they had never come, and the door stays shut for them too.
-void workshop::take_lock(const act& done) {
+void workshop::take_lock(const act& done, utc_seconds at) {
     locked_ = done.what == deed::lock;
     if (locked_ && done.since)
         std::erase_if(participants_, [&](const auto& one) {
@@ -116,8 +119,9 @@ void workshop::take_lock(const act& done) {
             --by_group_[one.second.group];
             return true;
         });
-    // All are there now, says whoever locks it.
-    if (locked_) settle_groups();
+    // All are there now, says whoever locks it. But a door is also locked because of those who have just come: they
+    // lift no group that was found small. The log knows whole minutes, so the one before is too new as well.
+    if (locked_) settle_groups(1, order_.is_open() ? std::nullopt : std::optional(at - 60));
 }
 
 void workshop::take_exclusion(item_state& it, const act& done) {
@@ -229,7 +233,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
         }
         case deed::thaw: stage_.frozen = false; break;
         case deed::lock:
-        case deed::unlock: take_lock(done); break;
+        case deed::unlock: take_lock(done, at.at); break;
         case deed::exclude: take_exclusion(*it, done); break;
         case deed::cover:
         case deed::uncover:

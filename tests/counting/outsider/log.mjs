@@ -35,10 +35,10 @@ class Workshop {
   }
 
   /** How many are in each group now; those that stand apart already stay as they are. */
-  settle(part = 1) {
+  settle(part = 1, before = Infinity) {
     const apart = this.gathered.filter(([, people]) => people >= this.limit());
     const peopleOf = (id) =>
-      Math.floor([...this.participants.values()].filter(({ group }) => group === id).length * part);
+      Math.floor([...this.participants.values()].filter(({ group, chose }) => group === id && chose < before).length * part);
     const fresh = [...this.groups.map(({ id }) => id), '']
       .filter((id) => !apart.some(([group]) => group === id))
       .map((id) => [id, peopleOf(id)])
@@ -47,11 +47,11 @@ class Workshop {
   }
 
   /** Nobody joins any more; with `since`, those who came at that entry or later are gone. */
-  lock({ since }) {
+  lock({ since, at }) {
     this.locked = true;
     for (const [id, { came, tablet }] of this.participants)
       if (since !== undefined && came >= since && !tablet) this.participants.delete(id);
-    this.settle();
+    this.settle(1, this.gathered.some(([, people]) => people >= this.limit()) ? Date.parse(at) - 60000 : Infinity);
   }
 
   fresh(plan) {
@@ -100,7 +100,7 @@ class Workshop {
     return this.groups.length === 0 || this.settings.group_required === false;
   }
 
-  join({ participant, group, name, channel, entry }) {
+  join({ participant, group, name, channel, entry, at }) {
     const before = this.participants.get(participant),
       tablet = channel === 'tablet';
     if (!this.groupFits(group) || (this.locked && !before && !tablet)) return;
@@ -109,6 +109,7 @@ class Workshop {
       group: group ?? '',
       name: name?.trim() ? name : before?.name,
       came,
+      chose: before?.group === (group ?? '') ? before.chose : Date.parse(at),
       tablet,
     });
   }
@@ -142,9 +143,9 @@ class Workshop {
     it.ballots.push({ ...(ballot ?? { weight: -1 }), voter: `${code} ${n}`, code });
   }
 
-  act({ type, item, round, option, text, what, after, voters, count: raised, sealed, since }) {
+  act({ type, item, round, option, text, what, after, voters, count: raised, sealed, since, at }) {
     if (type === 'agenda') return this.change(what);
-    if (type === 'lock') return this.lock({ since });
+    if (type === 'lock') return this.lock({ since, at });
     if (type === 'unlock') return void (this.locked = false);
     const it = this.find(item);
     const now = it?.rounds.at(-1);
