@@ -224,13 +224,12 @@ void api::change_keys(const net::request& asked, room_host& host, const answer& 
     auto fresh = exchange_.read(asked.body);
     if (!fresh) return done(error(400, "bad-message", asked));
     rooms_.in_background(host.code(), [this, asked, done, now, code = host.code(), fresh = *std::move(fresh)] {
-        // Who asked with the old key a moment after the desk must not have the last word.
-        if (rooms_.find(code)->identities()->keys().facilitator != now->keys().facilitator)
-            return done(error(401, "wrong-key", asked));
-        if (const auto why = rooms_.change_keys(code, fresh)) {
+        const auto changed = rooms_.change_keys(code, now->keys().facilitator, fresh);
+        if (const auto* why = std::get_if<problem>(&changed)) {
             spdlog::error("{}", why->text);
             return done(error(503, "not-saving", asked));
         }
+        if (!std::get<bool>(changed)) return done(error(401, "wrong-key", asked));
         spdlog::info("the keys of workshop {} were changed at its desk", code);
         net::response r;
         r.body = "{}";

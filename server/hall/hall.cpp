@@ -230,16 +230,22 @@ std::optional<hall::founding> hall::try_to_found(
     return std::get<std::shared_ptr<room_host>>(std::move(opened));
 }
 
-std::optional<problem> hall::change_keys(const std::string& code, const core::page_keys& fresh) {
+std::variant<bool, problem> hall::change_keys(
+    const std::string& code, const std::string& old, const core::page_keys& fresh) {
+    bool is_first = false;
     boost::system::result<void> changed = make_error_code(boost::system::errc::operation_canceled);
     writer_.run([&] {
-        changed =
-            log_.change_secrets(code, [&](const std::string& stored) { return core::with_page_keys(stored, fresh); });
+        changed = log_.change_secrets(code, [&](const std::string& stored) {
+            const auto keys = core::read_keys(stored);
+            is_first = keys && keys->facilitator == old;
+            return is_first ? core::with_page_keys(stored, fresh) : stored;
+        });
     });
     if (!changed)
         return problem{log::sentence("the new keys of workshop " + code + " cannot be saved", changed.error())};
+    if (!is_first) return false;
     if (log_.shared() == nullptr) take_keys(*find(code), fresh);  // else they have come as news, as at every node
-    return std::nullopt;
+    return true;
 }
 
 void hall::take_keys(room_host& host, const core::page_keys& fresh) {

@@ -67,8 +67,10 @@ public:
     std::variant<std::shared_ptr<room_host>, problem> take_edit(
         const std::string& code, const std::string& agenda_text);
 
-    // Other keys for the pages of a workshop, durable when it returns. Blocks for the disk.
-    std::optional<problem> change_keys(const std::string& code, const core::page_keys& fresh);
+    // Other keys for the pages of a workshop, durable when it returns. Blocks for the disk. False where the
+    // facilitator's is not `old` any more: who asks a moment after the desk, at any node, has not the last word.
+    std::variant<bool, problem> change_keys(
+        const std::string& code, const std::string& old, const core::page_keys& fresh);
 
     std::shared_ptr<room_host> find(const std::string& code) const;
     std::vector<std::shared_ptr<room_host>> all() const;  // in the order of their codes

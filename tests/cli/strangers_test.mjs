@@ -11,6 +11,7 @@ import { Server } from '../browser/room/server.mjs';
 import { bytes } from '../browser/room/taken_home.mjs';
 import { agenda } from '../kill/program.mjs';
 import { unzipped } from '../plan/word_file.mjs';
+import { raceForKeys } from './key_race.mjs';
 
 let running, desk, at, long;
 before(async () => {
@@ -93,4 +94,8 @@ test('without the long code or a key nothing is told or taken, whatever the desk
   for (const path of told) assert.equal(await statusOf(path, running.keys.organiser), 200, path);
   assert.equal(await statusOf(`${at}/cast`, token, ballot('a')), 403);
   assert.ok(!(await running.log('jsonl')).includes(long.slice('long='.length)));
+});
+
+test('of several who change the keys at once one has the new ones', async () => {
+  await raceForKeys(Array(8).fill({ listen: `127.0.0.1:${running.port}` }), running);
 });

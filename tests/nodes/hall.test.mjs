@@ -7,6 +7,7 @@ import { after, before, describe, test } from 'node:test';
 import { promisify } from 'node:util';
 
 import { until } from '../browser/engines/until.mjs';
+import { raceForKeys } from '../cli/key_race.mjs';
 import { Caller } from '../faults/caller.mjs';
 import { entriesOf, Ledger } from '../kill/ledger.mjs';
 import { agenda, get } from '../kill/program.mjs';
@@ -104,6 +105,16 @@ describe('three nodes', () => {
     }
     const types = (await entries(nodes[2])).map(({ type }) => type);
     assert.deepEqual(types.slice(types.indexOf('close')), ['close', 'opened', 'opened', 'opened', 'opened']);
+  });
+
+  test('change the keys once, whoever asks at all of them, and send away every desk that had the old ones', async (t) => {
+    await workshop();
+    const desks = await Promise.all(nodes.map((node) => deskAt(t, node))),
+      servers = [...nodes, ...nodes].map(({ ready }) => ready),
+      { keys } = nodes[0].workshop;
+    keys.facilitator = await raceForKeys(servers, nodes[0].workshop);
+    for (const desk of desks) await desk.hears('bye', ({ reason }) => reason === 'key-changed');
+    for (const node of nodes) await deskAt(t, node);
   });
 
   test('leave out the latecomers of all of them', async (t) => {
