@@ -18,7 +18,6 @@ constexpr auto goodbye_time = seconds(2);  // chosen: for our last words, and ag
 constexpr int reads_at_once = 16;          // who talks without end lets others in between
 constexpr std::size_t unsent_bytes_max =
     4 * 1024 * 1024;                                   // of one client's own messages; one large welcome may be more
-constexpr std::size_t pongs_up_to_bytes = 64 * 1024;   // who sends pings and reads nothing is answered no more
 constexpr std::size_t sent_bytes_max = 64 * 1024;      // kept of what went out, before it is cut off
 constexpr std::size_t unread_answers_max = 16 * 1024;  // in bytes; who has more waiting is not heard
 constexpr int idle_frames_max = 100;                   // a second; a browser sends a pong for each ping of ours
@@ -115,8 +114,7 @@ void websocket::take(std::span<char> bytes) {
             case arrival::kind::ping:
             case arrival::kind::pong:
                 if (++idle_frames_ > idle_frames_max) return end_of(close_code::against_policy);
-                if (next.what == arrival::kind::ping && (unsent_ == nullptr || unsent_->bytes() < pongs_up_to_bytes))
-                    add(opcode::pong, next.payload);
+                if (next.what == arrival::kind::ping) add(opcode::pong, next.payload);
                 break;
             case arrival::kind::close:
                 peer_has_left_ = true;

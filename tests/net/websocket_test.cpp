@@ -304,6 +304,22 @@ TEST_CASE("who pings without end is sent away") {
     CHECK(running.site().seen().bad == std::vector<int>{1008});
 }
 
+TEST_CASE("no pongs pile up for who reads nothing: pings wait unread, however slowly they come") {
+    running_server running;
+    raw_client deaf(running.port(), 4096), other(running.port());
+    ws_client ws(deaf, "/ws/huge");
+    std::string few;
+    for (int i = 0; i < 50; ++i) few += masked(ping, "p");
+    deaf.send(few + masked(text, "end"));
+    ws_client later(other, "/ws/echo");
+    later.send("after them");
+    REQUIRE(later.next()->payload == "after them");
+    CHECK(running.site().seen().heard == 1);
+    REQUIRE(ws.next()->opcode == text);
+    for (int i = 0; i < 50; ++i) REQUIRE(ws.next()->opcode == pong);
+    CHECK(ws.next()->payload == "end");
+}
+
 TEST_CASE("a silent client is asked, and closed when it does not answer") {
     net::http_limits limits;
     limits.socket_silence_s = 2;
