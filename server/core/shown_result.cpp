@@ -80,13 +80,44 @@ json with_best_terms(json result, const terms_limit& most) {
 }
 
 // Of a long list phones get what they draw. How it came about goes first, then the spread of each option's ratings.
-std::string without_working(json result, std::size_t lines_bytes) {
+json without_working(json result, std::size_t lines_bytes) {
     result = without_matrices(std::move(result));
     result.erase("rounds");
     result["decision"].erase("ties");
     if (result.dump().size() + lines_bytes > on_phones.bytes)
         for (const char* spread : {"stats", "agreement", "measures"}) result.erase(spread);
-    return result.dump();
+    return result;
+}
+
+// The beginnings of what tables wrote, and most of what each project is.
+void shorten_projects(json& projects, std::size_t bytes) {
+    for (json& project : projects)
+        for (const auto& [question, answer] : project.items()) {
+            auto& text = answer.get_ref<std::string&>();
+            std::size_t end = question == "what" ? 4 * bytes : bytes;
+            if (text.size() <= end) continue;
+            while ((text[end] & 0xC0) == 0x80) --end;  // inside a letter
+            text.resize(end);
+            text += "…";
+        }
+}
+
+// The least that is told of a result. Scores are told of all options or of none, since one that is missing would be
+// drawn as 0; of the lines the last ones give way.
+void make_brief(shown_result& shown, json result, json lines) {
+    constexpr std::size_t month_bytes = 8;  // the longest answer that is no text
+    shown.brief = result.dump();
+    const auto fits = [&] { return shown.brief.size() + shown.lines.size() <= told_bytes_max; };
+    for (std::size_t bytes = 256; result.contains("sheets") && !fits() && bytes >= month_bytes; bytes /= 2) {
+        shorten_projects(result["sheets"], bytes);
+        shown.brief = result.dump();
+    }
+    while (!fits() && lines.contains("lines") && !lines["lines"].empty()) {
+        auto& all = lines["lines"].get_ref<json::array_t&>();
+        all.resize(all.size() * 3 / 4);
+        shown.lines = lines.dump();
+    }
+    shown.is_too_long = !fits();
 }
 
 // How groups agree with each other names them, so groups that are shown with others for their smallness have no part in
@@ -151,12 +182,14 @@ shown_result show(
     if (!counted.groups.empty() && counted.total.terms.empty())
         for (const group_figure& figure : group_figures(it.plan, result)) told["figures"].push_back(to_json(figure));
     shown.sheet = told.dump();
-    if (const json lines = to_json(drawn, it.plan, false); !lines.empty()) shown.lines = lines.dump();
+    json lines = to_json(drawn, it.plan, false);
+    if (!lines.empty()) shown.lines = lines.dump();
     shown.result = result.dump();
-    if (is_written && shown.result.size() > on_phones.bytes)
-        shown.brief = with_best_terms(std::move(result), on_phones).dump();
-    else if (shown.result.size() + shown.lines.size() > on_phones.bytes)
-        shown.brief = without_working(std::move(result), shown.lines.size());
+    if (shown.result.size() + shown.lines.size() > on_phones.bytes)
+        make_brief(shown,
+            is_written ? with_best_terms(std::move(result), on_phones)
+                       : without_working(std::move(result), shown.lines.size()),
+            std::move(lines));
     if (const json why = to_json(explain(of.plan(), it.plan, counted)); !why.empty()) shown.explained = why.dump();
     if (counted.groups.empty()) return shown;
     json groups = json::array();

@@ -13,13 +13,17 @@ namespace sawt::core {
 // Each is JSON text, ready to stand in a message.
 struct shown_result {
     std::uint64_t ballots = 0;
-    std::string result;     // R of the protocol
-    std::string brief;      // the same as phones get it, where it is more than a hall's air can carry; else ""
-    std::string groups;     // [G, …], or "" where the workshop has no groups
-    std::string explained;  // or "" where there is nothing to say
-    std::string sheet;      // the lines of options and the tables behind them
-    std::string lines;      // the same without tables, or "" where the scores say it all
+    std::string result;        // R of the protocol
+    std::string brief;         // the same as phones get it, where it is more than a hall's air can carry; else ""
+    std::string groups;        // [G, …], or "" where the workshop has no groups
+    std::string explained;     // or "" where there is nothing to say
+    std::string sheet;         // the lines of options and the tables behind them
+    std::string lines;         // the same without tables, or "" where the scores say it all
+    bool is_too_long = false;  // for any tally that is bounded, however it is cut
 };
+
+// What a result and all that is told of it may take in a tally: 32 KB with all else that one says.
+inline constexpr std::size_t told_bytes_max = 31 * 1024;
 
 // A message has room for so much of what people wrote, a document for all.
 enum class extent : std::uint8_t { message, document };

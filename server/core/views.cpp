@@ -75,12 +75,22 @@ json sources_view(const workshop& of, const option& one, role who) {
 std::string with_result(
     const json& object, const std::shared_ptr<const shown_result>& shown, role who, bool with_groups = true) {
     if (shown == nullptr) return object.dump();
+    if (who == role::voter && shown->is_too_long) return object.dump();
     if (who == role::voter)
         return with_members(
             object, {{"result", shown->brief.empty() ? shown->result : shown->brief}, {"sheet", shown->lines}});
     return with_members(object,
         {{"result", shown->result}, {"sheet", shown->sheet}, {"groups", with_groups ? shown->groups : std::string{}},
             {"explained", shown->explained}});
+}
+
+// The tally of an open round goes out ten times a second, so wall and desk get no more than phones may. The groups
+// wait for the close first, then tables and sentences, then all that phones do without.
+std::string within_bounds(json tally, const std::shared_ptr<const shown_result>& shown, role who) {
+    const std::size_t of_room = shown->result.size() + shown->sheet.size() + shown->explained.size();
+    if (of_room + shown->groups.size() <= told_bytes_max) return with_result(tally, shown, who);
+    tally["short"] = true;
+    return with_result(tally, shown, of_room <= told_bytes_max ? who : role::voter, false);
 }
 
 // The forms of the ballots that will be asked for. Phones are told before the items are shown, so that they have what
@@ -246,6 +256,8 @@ std::string tally_view(
     // Results that were counted a moment ago come with the ballots they were counted from; how many have voted by now
     // is news for phones all the same.
     if (shown != nullptr && who != role::voter) view["ballots"] = shown->ballots;
+    if (shown != nullptr && who != role::voter && round.status != item_status::closed)
+        return within_bounds(std::move(view), shown, who);
     return with_result(view, shown, who);
 }
 

@@ -104,7 +104,7 @@ export function createLive(desk) {
     setAttr(root, 'data-many', (item.options ?? []).length > 12);
     decision.update(item, ui.hidden || !hasVerdict(item, tally) ? null : tally);
     // What is told by tables shows its options as bare rows until there is something to tell.
-    const told = shown && !by_group && !isBars(item);
+    const told = shown && !by_group && !isBars(item) && !(tally?.short && !tally.sheet?.tables);
     setShown(bars.root, !by_group && !told && (item.options ?? []).length > 0);
     setShown(outcome.root, told);
     if (told) outcome.update(item, tally, final);
@@ -119,8 +119,8 @@ export function createLive(desk) {
         caption: `${i18n.pick(item.title).text}: ${i18n.t('by_group')}`,
         shown,
       });
-    setText(untold, i18n.t('untold', { more: result?.untold ?? 0 }));
-    setShown(untold, shown && !!result?.untold);
+    setText(untold, result?.untold ? i18n.t('untold', { more: result.untold }) : i18n.t('short_tally'));
+    setShown(untold, (shown && !!result?.untold) || (status === 'open' && !!tally?.short));
     ideas.update(item, tally, !ui.hidden);
     covers.update(item, tally, !ui.hidden);
     why.update(shown && !by_group ? tally?.explained : null);

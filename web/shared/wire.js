@@ -175,6 +175,7 @@ export const BYE = 'bye';
 /**
  * @typedef {object} Tally
  * @property {'tally'} [type]
+ * @property {boolean} [short] parts of a long result wait for the close
  * @property {string} item
  * @property {number} round
  * @property {number} entry

@@ -67,7 +67,7 @@ export function createResultsView(wall) {
       const cards = isCards(item); // real text, and nothing in them was decided or counted out
       const has = {
         picture: true,
-        table: !cards,
+        table: !cards && !(tally.short && !tally.sheet?.tables),
         working: working !== null,
         explained: !cards && tally.explained !== undefined,
       };
