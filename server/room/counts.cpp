@@ -62,10 +62,13 @@ std::shared_ptr<const core::shown_result> counts::find_in_steps(const item_state
     }
     if (frozen != nullptr || newest == nullptr) return of.told.shown;
     const std::uint64_t least = of_.plan().rules.group_limit;
+    if (least > 1 && round.status == item_status::waiting) return newest;  // zeros, which are no step
+    // Each step of a weighted vote would be one more equation, and its one ballot of another weight plain to see.
+    const bool has_steps = it.plan.weighting.weights.empty();
     // A slow count from before the close may lack just one ballot, so the last one is waited for.
-    if (least <= 1 || round.status == item_status::waiting || of.as_of.closed)
+    if (least <= 1 || of.as_of.closed)
         of.told = of.next = {newest, of.counted};
-    else if (newest->ballots >= (of.next.shown == nullptr ? 0 : of.next.shown->ballots) + least)
+    else if (has_steps && newest->ballots >= (of.next.shown == nullptr ? 0 : of.next.shown->ballots) + least)
         of.told = std::exchange(of.next, {without_groups(*newest), of.counted});
     return of.told.shown;
 }

@@ -246,3 +246,23 @@ TEST_CASE("newcomers of a minute lift no group when the door is locked") {
     CHECK_FALSE(stand_apart_after(59));
     CHECK(stand_apart_after(60));
 }
+
+// Five ballots that weigh 5 1/2 have one designer among them, and the half stands at what she chose.
+TEST_CASE("a weighted vote has no steps, each of which would be another equation") {
+    json agenda = json::parse(test::plan);
+    agenda["groups"][0]["weight"] = "3/2";
+    agenda["items"][1]["results"] = "live";
+    bench b(agenda.dump());
+    b.open();
+    const member_id phone = b.voter();
+    for (int i = 0; i < 20; ++i) {
+        b.casts(b.voter(i % 5 == 0 ? "designers" : "tanneries"), "ballot-1", R"({"points":{"a":1}})");
+        b.flush();
+        b.pass(100);
+    }
+    for (const json& tally : b.got(phone, "tally")) CHECK_FALSE(tally.contains("result"));
+    CHECK_FALSE(json::parse(b.hall.results(false))["items"][0]["rounds"][0].contains("result"));
+    b.acts(b.facilitator(), "close-1-", R"("do":"close","item":"priorities")");
+    b.flush();
+    CHECK(b.last(phone, "tally")["result"]["scores"]["a"] == 22);
+}
