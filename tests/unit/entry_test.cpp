@@ -39,7 +39,8 @@ TEST_CASE("a ballot's line is canonical JSON, though it is written by hand") {
 
 TEST_CASE("every kind of entry comes back from its line as it was, byte for byte") {
     std::vector<entry> all{ballot_entry(), {1, 1795507200, workshop_made{"482913", R"({"sawt":1,"title":"ورشة"})"}},
-        {2, 1795507200, participant_joined{"p-1", "tanneries"}}, {3, 1795507200, participant_joined{"p-2", ""}},
+        {2, 1795507200, participant_joined{"p-1", "tanneries"}},
+        {3, 1795507200, participant_joined{"p-2", "", "", true}},
         {4, 1795507200, participant_joined{"p-3", "tanneries", "ليلى \"س\""}}};
     all.push_back({5, 1795507200, ballot_sealed{"cXzuh2wGikXhDTT1QpZ9pA", "priorities", 1, "v-1", "tablet", "AAAA"}});
     all.push_back({6, 1795507200, ballot_opened{"priorities", 2, 17, "7K2M-94QD", R"({"points":{"brand":2}})"}});
