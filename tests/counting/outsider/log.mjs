@@ -38,7 +38,9 @@ class Workshop {
   settle(part = 1, before = Infinity) {
     const apart = this.gathered.filter(([, people]) => people >= this.limit());
     const peopleOf = (id) =>
-      Math.floor([...this.participants.values()].filter(({ group, chose }) => group === id && chose < before).length * part);
+      Math.floor(
+        [...this.participants.values()].filter(({ group, chose }) => group === id && chose < before).length * part,
+      );
     const fresh = [...this.groups.map(({ id }) => id), '']
       .filter((id) => !apart.some(([group]) => group === id))
       .map((id) => [id, peopleOf(id)])
