@@ -32,8 +32,8 @@ enum class extent : std::uint8_t { message, document };
 shown_result show(const workshop& of, const item_state& it, const vote_round& round, const round_result& counted,
     extent to = extent::message);
 
-// Which result of a round is asked for: the newest; that of the freeze; or, for whoever has no key, one that moves in
-// steps in which no single ballot can be followed.
+// Which result of a round is asked for: the newest; that of the freeze; or, for the hall and whoever has no key, one
+// that moves in steps in which no single ballot can be followed.
 enum class picture : std::uint8_t { newest, frozen, in_steps };
 
 // Where views get the results of a round from. Null: there is none yet.

@@ -84,6 +84,13 @@ std::string with_result(
             {"explained", shown->explained}});
 }
 
+// The hall sees who taps, so its wall moves as its phones do. Not where people write: a text is one person's in any
+// step, and is written to be read.
+bool moves_in_steps(const workshop& of, const item& vote, role who) {
+    if (who != role::stage) return who == role::voter;
+    return of.plan().rules.group_limit > 1 && !vote.options.empty() && !is_by_tables(vote);
+}
+
 // The tally of an open round goes out ten times a second, so wall and desk get no more than phones may. The groups
 // wait for the close first, then tables and sentences, then all that phones do without.
 std::string within_bounds(json tally, const std::shared_ptr<const shown_result>& shown, role who) {
@@ -249,13 +256,15 @@ std::string tally_view(
     if (!sees_results(who, it, round)) return view.dump();
     const bool frozen = of.frozen() != nullptr && of.stage().item == it.plan.id && of.stage().round == round.number;
     if (frozen) view["since"] = round.ballots_told() - of.frozen()->box.cast().ballots;
+    const bool in_steps = moves_in_steps(of, it.plan, who);
     const auto shown = results(it, round,
-        who == role::voter             ? picture::in_steps
+        in_steps                       ? picture::in_steps
             : frozen && !sees_all(who) ? picture::frozen
                                        : picture::newest);
     // Results that were counted a moment ago come with the ballots they were counted from; how many have voted by now
     // is news for phones all the same.
-    if (shown != nullptr && who != role::voter) view["ballots"] = shown->ballots;
+    if (shown != nullptr && !in_steps) view["ballots"] = shown->ballots;
+    if (frozen && in_steps && who == role::stage) view["ballots"] = of.frozen()->box.cast().ballots;
     if (shown != nullptr && who != role::voter && round.status != item_status::closed)
         return within_bounds(std::move(view), shown, who);
     return with_result(view, shown, who);

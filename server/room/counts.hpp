@@ -36,9 +36,9 @@ public:
     // Null while nothing has been counted yet.
     std::shared_ptr<const core::shown_result> find(const item_state& it, const vote_round& round, bool frozen);
 
-    // For whoever has no key. While people vote it moves in steps of as many ballots as a group needs to be told on its
-    // own, and stays a step behind: neither two of these results nor the last one and the final one differ by less.
-    // Null until there are two steps, and until the close where groups have weights.
+    // For the wall, and whoever has no key. While people vote it moves in steps of as many ballots as a group needs to
+    // be told on its own, and stays a step behind: neither two of these results nor the last one and the final one
+    // differ by less. Null until there are two steps, and until the close where groups have weights.
     std::shared_ptr<const core::shown_result> find_in_steps(const item_state& it, const vote_round& round);
 
     // The same for onlookers, who make nobody count: as it was last worked out, unless that was before this entry.

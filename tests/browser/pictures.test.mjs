@@ -161,6 +161,7 @@ inEachEngine(
       const agenda = JSON.parse(readFileSync(join(top, 'server/agendas/hebron-sample.json'), 'utf8'));
       const priorities = agenda.items.find(({ id }) => id === 'priorities');
       assert.ok(priorities.options.length >= 10);
+      agenda.settings.group_limit = 1; // so that each ballot moves the wall
       const running = await server(t, agenda);
       const byWire = await facilitator(t, running);
       const people = await voters(

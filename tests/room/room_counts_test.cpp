@@ -73,7 +73,9 @@ TEST_CASE(
 
 TEST_CASE(
     "a picture that was frozen is counted elsewhere too, and a count that comes too late for its item harms nobody") {
-    bench b;
+    json agenda = json::parse(test::plan);
+    agenda["settings"]["group_limit"] = 1;
+    bench b(agenda.dump());
     b.open();
     const member_id desk = b.facilitator();
     const member_id stage = b.joins(R"({"type":"hello","role":"stage","key":"stage-key"})");
@@ -101,7 +103,7 @@ TEST_CASE(
 }
 
 // A stranger asked for the results again and again, and had every single ballot with its moment.
-TEST_CASE("whoever has no key gets live results in steps in which no single ballot can be followed") {
+TEST_CASE("the wall and whoever has no key get live results in steps in which no single ballot can be followed") {
     bench b;
     const member_id desk = b.facilitator();
     std::vector<member_id> phones;
@@ -109,11 +111,14 @@ TEST_CASE("whoever has no key gets live results in steps in which no single ball
     b.acts(desk, "open-1-1", R"("do":"open","item":"priorities")");
     b.acts(desk, "reveal-1", R"("do":"reveal","item":"priorities")");
     b.flush();
+    const member_id wall = b.joins(R"({"type":"hello","role":"stage","key":"stage-key"})");
     std::vector<int> told{0};
     const auto look = [&] {
         const json round = json::parse(b.hall.results(false))["items"][0]["rounds"][0];
         const json tally = b.last(phones[0], "tally");
         CHECK(tally.contains("result") == round.contains("result"));
+        CHECK(b.last(wall, "tally")["result"] == tally.value("result", json()));
+        CHECK(b.last(wall, "tally")["ballots"] == tally["ballots"]);
         if (!round.contains("result")) return;
         const int score = round["result"]["scores"]["a"];
         CHECK(tally["result"]["scores"]["a"] == score);
@@ -131,6 +136,11 @@ TEST_CASE("whoever has no key gets live results in steps in which no single ball
         b.casts(phones[0], "again-1-" + std::to_string(i), R"({"points":{"a":1}})");
         b.flush();
         b.pass(100);
+        look();
+    }
+    for (const std::string deed : {"freeze", "thaw"}) {
+        b.acts(desk, deed + "-1-1", R"("do":")" + deed + '"');
+        b.flush();
         look();
     }
     CHECK(told.size() > 2);

@@ -71,9 +71,14 @@ export function createBallotView(wall) {
       setShown(turnout.root, scene.status !== 'waiting');
       turnout.update(scene, state, came);
       setAttr(root, 'data-status', scene.status);
+      const awaits_step = scene.status === 'open' && scene.item?.revealed && (scene.tally?.ballots ?? 0) > 0;
       setText(
         standing,
-        scene.status === 'closed' ? i18n.t('closed_hidden') : ruleParts(i18n, scene.item ?? {}).join(' · '),
+        scene.status === 'closed'
+          ? i18n.t('closed_hidden')
+          : awaits_step
+            ? i18n.t('in_steps')
+            : ruleParts(i18n, scene.item ?? {}).join(' · '),
       );
       setShown(standing, standing.textContent !== '');
       setShown(check, scene.check !== null);
