@@ -19,8 +19,9 @@ namespace asio = boost::asio;
 namespace {
 
 constexpr std::size_t read_bytes = 64 * 1024;  // one buffer for all sockets of a core
-constexpr std::size_t events_at_once = 256;
-constexpr int sweeps_at_once = 4;      // then everything else of the core has its turn
+constexpr std::size_t events_at_once = 64;
+constexpr int sweeps_at_once = 16;     // then everything else of the core has its turn
+constexpr int held_at_once = 64;       // or sooner: large answers are made and sent by few, and use the same memory
 constexpr unsigned looks_a_round = 4;  // each look sees a quarter of the sockets
 constexpr std::size_t spares_max = 1024;
 constexpr std::size_t spare_bytes_max = 2 * 1024;
@@ -70,11 +71,14 @@ void socket_loop::await() {
 
 void socket_loop::sweep() {
     std::array<epoll_event, events_at_once> events;
-    for (int sweeps = 0; sweeps < sweeps_at_once; ++sweeps) {
+    for (int sweeps = 0, held = 0; sweeps < sweeps_at_once && held < held_at_once; ++sweeps) {
         const int ready = ::epoll_wait(set_.native_handle(), events.data(), events.size(), 0);
-        for (int i = 0; i < ready; ++i)
-            static_cast<websocket*>(events[static_cast<std::size_t>(i)].data.ptr)
-                ->on_ready(events[static_cast<std::size_t>(i)].events);
+        for (int i = 0; i < ready; ++i) {
+            const epoll_event& news = events[static_cast<std::size_t>(i)];
+            websocket& one = *static_cast<websocket*>(news.data.ptr);
+            one.on_ready(news.events);
+            held += one.held_;
+        }
         if (ready < static_cast<int>(events_at_once)) return;
     }
 }
