@@ -18,9 +18,18 @@ export async function raceForKeys(servers, { code, keys }) {
     return answer.status === 503 ? statusOf({ listen }, what, key, body) : answer.status;
   }
   const told = await Promise.all(servers.map((one, i) => statusOf(one, 'keys', keys.facilitator, wishes[i].body)));
-  assert.deepEqual([...told].sort(), [200, ...servers.slice(1).map(() => 401)]);
-  const tried = [...wishes.map(({ key }) => key), keys.facilitator, keys.organiser];
+  const tried = [...wishes.map(({ key }) => key), keys.facilitator, keys.organiser],
+    opensAt = (one) => Promise.all(tried.map((key) => statusOf(one, 'results', key))),
+    winner = (await opensAt(servers[0])).indexOf(200);
+  // The winner too hears 401, where its first answer was that nobody could tell.
+  assert.deepEqual(
+    told.filter((_, i) => i !== winner),
+    Array(servers.length - 1).fill(401),
+  );
   for (const one of new Set(servers))
-    assert.deepEqual(await Promise.all(tried.map((key) => statusOf(one, 'results', key))), [...told, 401, 401]);
-  return wishes[told.indexOf(200)].key;
+    assert.deepEqual(
+      await opensAt(one),
+      tried.map((_, i) => (i === winner ? 200 : 401)),
+    );
+  return wishes[winner].key;
 }
