@@ -6,7 +6,7 @@ import { test } from 'node:test';
 
 import { agenda } from './room/agenda.mjs';
 import { Desk, Stage } from './room/people.mjs';
-import { facilitator, few, inEachEngine, server } from './room/suite.mjs';
+import { facilitator, few, inEachEngine, server, voters } from './room/suite.mjs';
 
 /** More options than a wall holds at once. */
 const long = () => {
@@ -69,6 +69,26 @@ inEachEngine(
       await late.page.reload();
       await second.page.reload();
       await agree();
+    });
+
+    test('says why a live result waits, and the desk that a long one comes whole at the close', async (t) => {
+      const options = Array.from({ length: 200 }, (_, at) => ({ id: `o${at}`, text: `Project number ${at + 1}` })),
+        item = { id: 'one', kind: 'vote', title: 'Projects', method: 'score', params: { min: 1, max: 5 }, options },
+        whole = { ...agenda(), settings: { group_limit: 2 }, items: [{ ...item, results: 'live' }] },
+        running = await server(t, whole),
+        context = await place.context(t),
+        stage = await Stage.open(context, running),
+        desk = await Desk.open(context, running),
+        byWire = await facilitator(t, running),
+        [voter] = await voters(t, running, [whole.groups[0].id]);
+      await stage.setsLanguage('en');
+      await byWire.act('open', { item: 'one' });
+      voter.cast('one', { scores: Object.fromEntries(options.map(({ id }, at) => [id, 1 + (at % 5)])) });
+      await voter.settled();
+      await stage.sees('it waits', () => /no single vote/.test(document.querySelector('.standing')?.textContent));
+      await desk.sees('it is short', () => !!document.querySelector('[data-part=untold]:not([hidden])'));
+      await byWire.act('close', { item: 'one' });
+      await desk.sees('it is whole', () => !!document.querySelector('[data-part=untold][hidden]'));
     });
 
     test('has the same next step at its own window as the desk has', async (t) => {

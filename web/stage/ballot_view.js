@@ -71,6 +71,7 @@ export function createBallotView(wall) {
       setShown(turnout.root, scene.status !== 'waiting');
       turnout.update(scene, state, came);
       setAttr(root, 'data-status', scene.status);
+      const said = standing.textContent;
       const awaits_step = scene.status === 'open' && scene.item?.revealed && (scene.tally?.ballots ?? 0) > 0;
       setText(
         standing,
@@ -84,7 +85,7 @@ export function createBallotView(wall) {
       setShown(check, scene.check !== null);
       setText(check_label, i18n.t('check'));
       setText(check_code, scene.check ?? '');
-      if (!refit) return draw(options);
+      if (!refit && said === standing.textContent) return draw(options);
       firstThatFits(
         candidatesFor(options.length),
         ({ per, size, columns, dense }) => {
