@@ -248,8 +248,8 @@ json workshop_view(const workshop& of, role who) {
     return view;
 }
 
-std::string tally_view(
-    const workshop& of, const item_state& it, const vote_round& round, role who, const result_finder& results) {
+std::string tally_view(const workshop& of, const item_state& it, const vote_round& round, role who,
+    const result_finder& results, extent to) {
     json view{{"type", "tally"}, {"item", it.plan.id}, {"round", round.number}, {"entry", of.last()},
         {"ballots", round.ballots_told()}, {"voters", of.could_vote(it, round).all}};
     if (who != role::voter) tell_channels(round, view);
@@ -265,7 +265,7 @@ std::string tally_view(
     // is news for phones all the same.
     if (shown != nullptr && !in_steps) view["ballots"] = shown->ballots;
     if (frozen && in_steps && who == role::stage) view["ballots"] = of.frozen()->box.cast().ballots;
-    if (shown != nullptr && who != role::voter && round.status != item_status::closed)
+    if (shown != nullptr && who != role::voter && round.status != item_status::closed && to == extent::message)
         return within_bounds(std::move(view), shown, who);
     return with_result(view, shown, who);
 }

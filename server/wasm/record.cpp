@@ -156,8 +156,8 @@ SAWT_PAGE("tally") const char* tally_of(const char* item, std::size_t size, std:
     const workshop& state = now->check.state();
     const item_state* it = state.find({item, size});
     const vote_round* round = it == nullptr ? nullptr : it->round(number);
-    answer = round == nullptr
-        ? "null"
-        : core::tally_view(state, *it, *round, core::role::organiser, core::counting_at_once(state));
+    answer = round == nullptr ? "null"
+                              : core::tally_view(state, *it, *round, core::role::organiser,
+                                    core::counting_at_once(state), core::extent::document);
     return answer.c_str();
 }
