@@ -75,12 +75,29 @@ json sources_view(const workshop& of, const option& one, role who) {
 std::string with_result(
     const json& object, const std::shared_ptr<const shown_result>& shown, role who, bool with_groups = true) {
     if (shown == nullptr) return object.dump();
+    if (who == role::voter && shown->is_too_long) return object.dump();
     if (who == role::voter)
         return with_members(
             object, {{"result", shown->brief.empty() ? shown->result : shown->brief}, {"sheet", shown->lines}});
     return with_members(object,
         {{"result", shown->result}, {"sheet", shown->sheet}, {"groups", with_groups ? shown->groups : std::string{}},
             {"explained", shown->explained}});
+}
+
+// The hall sees who taps, so its wall moves as its phones do. Not where people write: a text is one person's in any
+// step, and is written to be read.
+bool moves_in_steps(const workshop& of, const item& vote, role who) {
+    if (who != role::stage) return who == role::voter;
+    return of.plan().rules.group_limit > 1 && !vote.options.empty() && !is_by_tables(vote);
+}
+
+// The tally of an open round goes out ten times a second, so wall and desk get no more than phones may. The groups
+// wait for the close first, then tables and sentences, then all that phones do without.
+std::string within_bounds(json tally, const std::shared_ptr<const shown_result>& shown, role who) {
+    const std::size_t of_room = shown->result.size() + shown->sheet.size() + shown->explained.size();
+    if (of_room + shown->groups.size() <= told_bytes_max) return with_result(tally, shown, who);
+    tally["short"] = true;
+    return with_result(tally, shown, of_room <= told_bytes_max ? who : role::voter, false);
 }
 
 // The forms of the ballots that will be asked for. Phones are told before the items are shown, so that they have what
@@ -263,21 +280,25 @@ json workshop_view(const workshop& of, role who) {
     return view;
 }
 
-std::string tally_view(
-    const workshop& of, const item_state& it, const vote_round& round, role who, const result_finder& results) {
+std::string tally_view(const workshop& of, const item_state& it, const vote_round& round, role who,
+    const result_finder& results, extent to) {
     json view{{"type", "tally"}, {"item", it.plan.id}, {"round", round.number}, {"entry", of.last()},
         {"ballots", round.ballots_told()}, {"voters", of.could_vote(it, round).all}};
     if (who != role::voter) tell_channels(round, view);
     if (!sees_results(who, it, round)) return view.dump();
     const bool frozen = of.frozen() != nullptr && of.stage().item == it.plan.id && of.stage().round == round.number;
     if (frozen) view["since"] = round.ballots_told() - of.frozen()->box.cast().ballots;
+    const bool in_steps = moves_in_steps(of, it.plan, who);
     const auto shown = results(it, round,
-        who == role::voter             ? picture::in_steps
+        in_steps                       ? picture::in_steps
             : frozen && !sees_all(who) ? picture::frozen
                                        : picture::newest);
     // Results that were counted a moment ago come with the ballots they were counted from; how many have voted by now
     // is news for phones all the same.
-    if (shown != nullptr && who != role::voter) view["ballots"] = shown->ballots;
+    if (shown != nullptr && !in_steps) view["ballots"] = shown->ballots;
+    if (frozen && in_steps && who == role::stage) view["ballots"] = of.frozen()->box.cast().ballots;
+    if (shown != nullptr && who != role::voter && round.status != item_status::closed && to == extent::message)
+        return within_bounds(std::move(view), shown, who);
     return with_result(view, shown, who);
 }
 

@@ -73,7 +73,9 @@ TEST_CASE(
 
 TEST_CASE(
     "a picture that was frozen is counted elsewhere too, and a count that comes too late for its item harms nobody") {
-    bench b;
+    json agenda = json::parse(test::plan);
+    agenda["settings"]["group_limit"] = 1;
+    bench b(agenda.dump());
     b.open();
     const member_id desk = b.facilitator();
     const member_id stage = b.joins(R"({"type":"hello","role":"stage","key":"stage-key"})");
@@ -101,7 +103,7 @@ TEST_CASE(
 }
 
 // A stranger asked for the results again and again, and had every single ballot with its moment.
-TEST_CASE("whoever has no key gets live results in steps in which no single ballot can be followed") {
+TEST_CASE("the wall and whoever has no key get live results in steps in which no single ballot can be followed") {
     bench b;
     const member_id desk = b.facilitator();
     std::vector<member_id> phones;
@@ -109,11 +111,14 @@ TEST_CASE("whoever has no key gets live results in steps in which no single ball
     b.acts(desk, "open-1-1", R"("do":"open","item":"priorities")");
     b.acts(desk, "reveal-1", R"("do":"reveal","item":"priorities")");
     b.flush();
+    const member_id wall = b.joins(R"({"type":"hello","role":"stage","key":"stage-key"})");
     std::vector<int> told{0};
     const auto look = [&] {
         const json round = json::parse(b.hall.results(false))["items"][0]["rounds"][0];
         const json tally = b.last(phones[0], "tally");
         CHECK(tally.contains("result") == round.contains("result"));
+        CHECK(b.last(wall, "tally")["result"] == tally.value("result", json()));
+        CHECK(b.last(wall, "tally")["ballots"] == tally["ballots"]);
         if (!round.contains("result")) return;
         const int score = round["result"]["scores"]["a"];
         CHECK(tally["result"]["scores"]["a"] == score);
@@ -131,6 +136,11 @@ TEST_CASE("whoever has no key gets live results in steps in which no single ball
         b.casts(phones[0], "again-1-" + std::to_string(i), R"({"points":{"a":1}})");
         b.flush();
         b.pass(100);
+        look();
+    }
+    for (const std::string deed : {"freeze", "thaw"}) {
+        b.acts(desk, deed + "-1-1", R"("do":")" + deed + '"');
+        b.flush();
         look();
     }
     CHECK(told.size() > 2);
@@ -218,4 +228,51 @@ TEST_CASE("who comes after a slow count is in its numbers as in those of a recou
     CHECK(groups[1]["voters"] == 6);
     const json recount = json::parse(core::results_view(b.hall.state(), true, core::counting_at_once(b.hall.state())));
     CHECK(groups == recount["items"][0]["rounds"][0]["groups"]);
+}
+
+// A stranger brought four designers to the only one; the desk saw them come, locked the door, and so made them count.
+TEST_CASE("newcomers of a minute lift no group when the door is locked") {
+    bench b;
+    std::vector<member_id> phones{b.voter("designers")};
+    for (int i = 0; i < 12; ++i) phones.push_back(b.voter());
+    b.open();
+    b.now += 10 * 60'000 + 59'000;
+    SECTION("who have just come") {
+        for (int i = 0; i < 4; ++i) phones.push_back(b.voter("designers"));
+    }
+    SECTION("who have just left another group") {
+        for (int i = 1; i <= 4; ++i) b.says(phones[i], R"({"type":"hello","role":"voter","group":"designers"})");
+    }
+    for (const member_id phone : phones) b.casts(phone, "ballot-1", R"({"points":{"a":1}})");
+    const auto stand_apart_after = [&](int seconds) {
+        b.now += seconds * 1000;
+        for (const std::string deed : {"lock", "unlock"}) {
+            b.acts(b.facilitator(), deed + std::to_string(b.now), R"("do":")" + deed + '"');
+            b.flush();
+        }
+        return json::parse(b.hall.results(true))["items"][0]["rounds"][0].contains("groups");
+    };
+    CHECK_FALSE(stand_apart_after(0));
+    CHECK_FALSE(stand_apart_after(59));
+    CHECK(stand_apart_after(60));
+}
+
+// Five ballots that weigh 5 1/2 have one designer among them, and the half stands at what she chose.
+TEST_CASE("a weighted vote has no steps, each of which would be another equation") {
+    json agenda = json::parse(test::plan);
+    agenda["groups"][0]["weight"] = "3/2";
+    agenda["items"][1]["results"] = "live";
+    bench b(agenda.dump());
+    b.open();
+    const member_id phone = b.voter();
+    for (int i = 0; i < 20; ++i) {
+        b.casts(b.voter(i % 5 == 0 ? "designers" : "tanneries"), "ballot-1", R"({"points":{"a":1}})");
+        b.flush();
+        b.pass(100);
+    }
+    for (const json& tally : b.got(phone, "tally")) CHECK_FALSE(tally.contains("result"));
+    CHECK_FALSE(json::parse(b.hall.results(false))["items"][0]["rounds"][0].contains("result"));
+    b.acts(b.facilitator(), "close-1-", R"("do":"close","item":"priorities")");
+    b.flush();
+    CHECK(b.last(phone, "tally")["result"]["scores"]["a"] == 22);
 }
