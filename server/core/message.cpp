@@ -239,7 +239,13 @@ std::optional<cast> read_plain_cast(plain_json from) {
 // Of a voter.
 std::optional<hello> read_plain_hello(plain_json from) {
     std::optional<std::string_view> token, sealed, group, lang;
+    hello h;
     while (from.take(",")) {
+        if (!h.wants.since && from.take(R"("also":[],"since":)")) {  // as nearly every phone says it
+            h.wants.since = from.whole();
+            if (!h.wants.since || *h.wants.since > 0xffffffffu) return std::nullopt;
+            continue;
+        }
         auto* const into = from.take(R"("token":)") ? &token
             : from.take(R"("sealed":)")             ? &sealed
             : from.take(R"("group":)")              ? &group
@@ -250,7 +256,6 @@ std::optional<hello> read_plain_hello(plain_json from) {
         if (!into->has_value()) return std::nullopt;
     }
     if (!from.take("}") || !from.at_end()) return std::nullopt;
-    hello h;
     h.token = token.value_or("");
     h.sealed = sealed.value_or("");
     if (group) h.group.emplace(*group);

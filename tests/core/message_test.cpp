@@ -71,7 +71,8 @@ TEST_CASE("a message is read as the same whether it is plain or not") {
         R"({"type":"cast","id":"12345678","item":"p","round":1,"ballot":{"a":{"a":{"a":{"a":{"a":{"a":{"a":{"a":1}}}}}}}}})",
         R"({"type":"cast","id":"12345678","item":"p","round":1,"ballot":{"a":123456789012345,"b":9007199254740991,"c":1e3,"d":-0,"e":2.0}})",
         R"({"type":"ping","t":1795507200000})", R"({"type":"ping","t":0})", R"({"type":"ping","t":-1.5})",
-        R"({"type":"ping"})", R"({"type":"hello","role":"voter","token":"t","sealed":"s","group":"g","lang":"fr"})",
+        R"({"type":"ping"})",
+        R"({"type":"hello","role":"voter","token":"t","sealed":"s","group":"g","lang":"fr","also":[],"since":12})",
         R"({"type":"hello","role":"voter","group":"g","group":"h"})"};
     const auto told = [](const message& read) -> std::string {
         if (const auto* c = std::get_if<cast>(&read))
@@ -79,7 +80,7 @@ TEST_CASE("a message is read as the same whether it is plain or not") {
         if (const auto* p = std::get_if<ping>(&read)) return "ping " + p->t;
         if (const auto* h = std::get_if<hello>(&read))
             return std::string(to_text(h->as)) + " " + h->token + " " + h->sealed + " " + h->group.value_or("none") +
-                (h->lang == wanted_language("fr") ? " French" : "");
+                std::to_string(h->wants.since.value_or(7)) + (h->lang == wanted_language("fr") ? " French" : "");
         if (const auto* wrong = std::get_if<bad_message>(&read))
             return "bad " + wrong->id + " " + wrong->problem + (wrong->fatal ? " fatal" : "");
         return "another";
