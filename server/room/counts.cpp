@@ -106,8 +106,21 @@ void counts::count_here(known& of, const item_state& it, const vote_round& round
 }
 
 void counts::cut_anew() {
-    for (auto& [key, of] : known_)
-        if (!key.frozen) of.as_of.casts = std::numeric_limits<std::uint64_t>::max();
+    for (auto& [key, of] : known_) {
+        if (key.frozen) continue;
+        of.as_of.casts = std::numeric_limits<std::uint64_t>::max();
+        if (of.asked) of.asked->casts = of.as_of.casts;
+    }
+}
+
+void counts::forget(const std::string& item) {
+    for (auto& [key, of] : known_) {
+        if (key.item != item) continue;
+        known fresh;
+        fresh.is_outdated = of.asked.has_value();
+        fresh.asked = std::move(of.asked);
+        of = std::move(fresh);
+    }
 }
 
 bool counts::take(const count_key& key, const round_result& result, std::int64_t took_us) {
@@ -117,6 +130,10 @@ bool counts::take(const count_key& key, const round_result& result, std::int64_t
     if (round == nullptr) {  // removed or replaced meanwhile
         known_.erase(key);
         return false;
+    }
+    if (std::exchange(of.is_outdated, false)) {
+        of.asked.reset();
+        return true;
     }
     const moment counted = std::exchange(of.asked, std::nullopt).value_or(moment{}), is = now(*round, key.frozen);
     of.slow = took_us > slow_us / 2;  // not to and fro at the limit

@@ -51,6 +51,9 @@ public:
     // Groups stand together in another way from now on: what is kept was cut in the old one.
     void cut_anew();
 
+    // Another vote has this id now, with other options perhaps: nothing that was or is being counted is of it.
+    void forget(const std::string& item);
+
     // What count() of the port came to. True when the round has moved since: it wants another count at the next tick.
     bool take(const count_key& of, const round_result& result, std::int64_t took_us);
 
@@ -70,6 +73,7 @@ private:
     };
 
     struct known {
+        bool is_outdated = false;  // the count that is under way
         std::shared_ptr<const core::shown_result> shown;
         std::shared_ptr<const round_result> counted;  // what is shown, kept where counting is slow
         moment as_of;

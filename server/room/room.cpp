@@ -151,7 +151,10 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
         if (done->since) left_out_since_[round] = *done->since;
     }
     if (regroups && did.done) regroup(groups);
-    if (did.done == deed::open || did.done == deed::lock || did.done == deed::agenda) counts_.cut_anew();
+    if (did.done == deed::open || did.done == deed::lock || did.done == deed::agenda || did.done == deed::exclude)
+        counts_.cut_anew();
+    if (did.done == deed::add || did.done == deed::replace || did.done == deed::agenda)
+        for (const std::string& item : did.items) counts_.forget(item);
 
     if (did.done || did.opened)
         welcomes_.after_act();

@@ -276,3 +276,22 @@ TEST_CASE("a weighted vote has no steps, each of which would be another equation
     b.flush();
     CHECK(b.last(phone, "tally")["result"]["scores"]["a"] == 22);
 }
+
+TEST_CASE("a slow count is not shown as that of another vote that has taken its id") {
+    for (const bool is_under_way : {false, true}) {
+        bench b;
+        b.count_takes_us = 100'000;
+        const member_id desk = b.facilitator();
+        if (is_under_way) b.acts(desk, "lock-1-1", R"("do":"lock")");
+        b.flush();
+        b.facilitator();
+        REQUIRE(b.elsewhere.empty() != is_under_way);
+        b.acts(desk, "replace-1",
+            R"("do":"replace","item":"priorities","what":{"kind":"vote","title":"T",)"
+            R"("method":"plurality","options":[{"id":"x","text":"X"},{"id":"y","text":"Y"},{"id":"z","text":"Z"}]})");
+        b.flush();
+        b.count_all();
+        b.pass(200);
+        CHECK(b.last(desk, "tally")["result"]["scores"] == json{{"x", 0}, {"y", 0}, {"z", 0}});
+    }
+}
