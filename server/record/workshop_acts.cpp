@@ -179,12 +179,12 @@ void workshop::take_item(const act& done, applied& into) {
     if (done.what == deed::replace) {
         item_state& it = *to_change(done.item);
         const bool shown = it.shown;
-        const auto rounds = it.rounds.size();
         it = std::move(*fresh_state(std::move(plan)));
         it.shown = shown;
         it.settled = settled_.contains(it.plan.id);
-        if (stage_.item == done.item) stage_.round = it.rounds.empty() ? 0 : 1;
-        if (rounds > 1) stage_.frozen = false;
+        if (stage_.item != done.item) return;
+        stage_.round = it.rounds.empty() ? 0 : 1;
+        stage_.frozen = false;  // that picture was of other options
         return;
     }
     auto place = items_.end();

@@ -295,3 +295,15 @@ TEST_CASE("a slow count is not shown as that of another vote that has taken its 
         CHECK(b.last(desk, "tally")["result"]["scores"] == json{{"x", 0}, {"y", 0}, {"z", 0}});
     }
 }
+
+TEST_CASE("a frozen picture ends with the vote that it is of") {
+    bench b;
+    const member_id desk = b.facilitator();
+    b.acts(desk, "show-1-1", R"("do":"show","item":"priorities")");
+    b.acts(desk, "freeze-1", R"("do":"freeze")");
+    b.flush();
+    REQUIRE(b.hall.state().frozen() != nullptr);
+    b.acts(desk, "replace-1", R"("do":"replace","item":"priorities","what":{"kind":"slide","title":"T"})");
+    b.flush();
+    CHECK(b.hall.state().frozen() == nullptr);
+}
