@@ -21,7 +21,7 @@ namespace {
 constexpr std::size_t read_bytes = 64 * 1024;  // one buffer for all sockets of a core
 constexpr std::size_t events_at_once = 64;
 constexpr int sweeps_at_once = 16;     // then everything else of the core has its turn
-constexpr int held_at_once = 64;       // or sooner: large answers are made and sent by few, and use the same memory
+constexpr int held_at_once = 192;      // or sooner: large answers are made and sent by few, and use the same memory
 constexpr unsigned looks_a_round = 4;  // each look sees a quarter of the sockets
 constexpr std::size_t spares_max = 1024;
 constexpr std::size_t spare_bytes_max = 2 * 1024;
