@@ -23,6 +23,7 @@ async function figuresOf(build) {
     { ballots } = await run({ ...voting, build });
   return {
     'µs a delivery': server.cpu_us_per_frame,
+    'µs a tally': server.cpu_us_per_delivery, // with the signs of life between them
     'receipts a second': ballots.receipts_per_s,
     'connects a second': coming.connects_per_s,
     'µs a greeting': server.cpu_us_per_greeting,
