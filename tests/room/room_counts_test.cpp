@@ -118,7 +118,7 @@ TEST_CASE("the wall and whoever has no key get live results in steps in which no
         const json tally = b.last(phones[0], "tally");
         CHECK(tally.contains("result") == round.contains("result"));
         CHECK(b.last(wall, "tally")["result"] == tally.value("result", json()));
-        CHECK(b.last(wall, "tally")["ballots"] == tally["ballots"]);
+        CHECK(b.last(wall, "tally")["ballots"] == b.last(desk, "tally")["ballots"]);
         if (!round.contains("result")) return;
         const int score = round["result"]["scores"]["a"];
         CHECK(tally["result"]["scores"]["a"] == score);
