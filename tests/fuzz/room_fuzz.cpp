@@ -96,6 +96,9 @@ json some_vote(dice& chance, const std::string& id) {
     return vote;
 }
 
+// What is no UTF-8 ends a socket before any room hears of it.
+std::string text_of(const json& said) { return said.dump(-1, ' ', false, json::error_handler_t::replace); }
+
 class game final : public room::room_port {
 public:
     explicit game(dice& chance) : chance_(chance) {
@@ -152,7 +155,7 @@ private:
     }
 
     void say(member_id who, json message) {
-        const std::string text = message.dump();
+        const std::string text = text_of(message);
         const core::message read = core::read_message(text);
         if (message.contains("id") && here_.contains(who)) asked_[message["id"]] = who;
         hall_.say(who, read, now_);
@@ -222,7 +225,7 @@ private:
         const auto token = tokens_.find(client);
         if (!chance_.one_in(8) || token == tokens_.end()) return say(socket_of(client), std::move(said));
         said.erase("type");
-        const auto posted = core::read_posted_cast(said.dump());
+        const auto posted = core::read_posted_cast(text_of(said));
         if (const auto* says = std::get_if<core::posted_cast>(&posted))
             hall_.visit({1, turns * ++made_}, token->second, *says, {}, now_);
     }
