@@ -157,6 +157,16 @@ json group_view(const workshop& of, const item_state& it, const attendance& coul
     return view;
 }
 
+json groups_view(
+    const workshop& of, const item_state& it, const vote_round& round, const std::vector<group_outcome>& groups) {
+    const attendance could = of.could_vote(it, round);
+    const terms_limit of_each =
+        round.status == item_status::open ? terms_limit{.bytes = groups_bytes_while_open / groups.size()} : on_phones;
+    json all = json::array();
+    for (const group_outcome& group : groups) all.push_back(group_view(of, it, could, group, of_each));
+    return all;
+}
+
 }  // namespace
 
 shown_result show(
@@ -191,13 +201,9 @@ shown_result show(
                        : without_working(std::move(result), shown.lines.size()),
             std::move(lines));
     if (const json why = to_json(explain(of.plan(), it.plan, counted)); !why.empty()) shown.explained = why.dump();
-    if (counted.groups.empty()) return shown;
-    json groups = json::array();
-    const attendance could = of.could_vote(it, round);
-    const terms_limit of_each =
-        is_live ? terms_limit{.bytes = groups_bytes_while_open / counted.groups.size()} : on_phones;
-    for (const group_outcome& group : counted.groups) groups.push_back(group_view(of, it, could, group, of_each));
-    shown.groups = groups.dump();
+    if (!counted.groups.empty()) shown.groups = groups_view(of, it, round, counted.groups).dump();
+    if (round.status == item_status::closed && shown.bytes() > told_bytes_max)
+        shown.tag = to_hex(sha256(shown.result + shown.sheet + shown.groups + shown.explained)).substr(0, 24);
     return shown;
 }
 

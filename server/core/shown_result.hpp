@@ -19,7 +19,11 @@ struct shown_result {
     std::string explained;     // or "" where there is nothing to say
     std::string sheet;         // the lines of options and the tables behind them
     std::string lines;         // the same without tables, or "" where the scores say it all
-    bool is_too_long = false;  // for any tally that is bounded, however it is cut
+    bool is_too_long = false;  // for any tally, however it is cut
+    std::string tag;           // of a closed round that no tally has room for: it changes when any of the above does
+
+    std::size_t bytes_without_groups() const { return result.size() + sheet.size() + explained.size(); }
+    std::size_t bytes() const { return bytes_without_groups() + groups.size(); }
 };
 
 // What a result and all that is told of it may take in a tally: 32 KB with all else that one says.

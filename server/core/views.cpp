@@ -91,13 +91,13 @@ bool moves_in_steps(const workshop& of, const item& vote, role who) {
     return of.plan().rules.group_limit > 1 && !vote.options.empty() && !is_by_tables(vote);
 }
 
-// The tally of an open round goes out ten times a second, so wall and desk get no more than phones may. The groups
-// wait for the close first, then tables and sentences, then all that phones do without.
+// A tally goes out ten times a second, or with each act, and everything else on its socket waits behind it; so wall and
+// desk get no more than phones may. The groups give way first, then tables and sentences, then all that phones do
+// without.
 std::string within_bounds(json tally, const std::shared_ptr<const shown_result>& shown, role who) {
-    const std::size_t of_room = shown->result.size() + shown->sheet.size() + shown->explained.size();
-    if (of_room + shown->groups.size() <= told_bytes_max) return with_result(tally, shown, who);
+    if (shown->bytes() <= told_bytes_max) return with_result(tally, shown, who);
     tally["short"] = true;
-    return with_result(tally, shown, of_room <= told_bytes_max ? who : role::voter, false);
+    return with_result(tally, shown, shown->bytes_without_groups() <= told_bytes_max ? who : role::voter, false);
 }
 
 // The forms of the ballots that will be asked for. Phones are told before the items are shown, so that they have what
@@ -297,9 +297,9 @@ std::string tally_view(const workshop& of, const item_state& it, const vote_roun
     // is news for phones all the same.
     if (shown != nullptr && !in_steps) view["ballots"] = shown->ballots;
     if (frozen && in_steps && who == role::stage) view["ballots"] = of.frozen()->box.cast().ballots;
-    if (shown != nullptr && who != role::voter && round.status != item_status::closed && to == extent::message)
-        return within_bounds(std::move(view), shown, who);
-    return with_result(view, shown, who);
+    if (shown == nullptr || who == role::voter) return with_result(view, shown, who);
+    if (!shown->tag.empty()) view["whole"] = shown->tag;
+    return to == extent::message ? within_bounds(std::move(view), shown, who) : with_result(view, shown, who);
 }
 
 std::vector<std::pair<const item_state*, const vote_round*>> tallies_for(const workshop& of, role who) {

@@ -42,6 +42,7 @@ std::string with_members(
 nlohmann::json order_view(const workshop& of, role who);
 
 // The newest state of one round, as a `tally` message. A frozen stage holds back what came since from stage and voters.
+// As a message it has at most 32 KB; as a document it is whole.
 std::string tally_view(const workshop& of, const item_state& it, const vote_round& round, role who,
     const result_finder& results, extent to = extent::message);
 

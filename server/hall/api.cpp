@@ -47,12 +47,18 @@ std::optional<entry_number> number_in(std::string_view query, std::string_view n
     return failed == std::errc{} && stopped == text->data() + text->size() ? number : 0;
 }
 
-// What is done with a proof, or where there is none.
-auto proven(const net::request& asked, const std::function<void(net::response)>& done) {
-    return [asked, done](std::optional<std::string> proof) {
-        if (!proof) return done(error(404, "unknown-entry", asked));
+core::round_id round_in(std::string_view query) {
+    const auto round = std::min<entry_number>(number_in(query, "round").value_or(1), 0xffffffffu);
+    return {std::string(text_in(query, "item").value_or("")), static_cast<round_number>(round)};
+}
+
+// Answers with what the room has found, or says what it does not know.
+auto if_found(const net::request& asked, const std::function<void(net::response)>& done,
+    const char* otherwise = "unknown-entry") {
+    return [asked, done, otherwise](std::optional<std::string> found) {
+        if (!found) return done(error(404, otherwise, asked));
         net::response r;
-        r.body = *std::move(proof);
+        r.body = *std::move(found);
         done(std::move(r));
     };
 }
@@ -175,7 +181,8 @@ void api::serve_workshop(
     // Its log is as it was, and can be taken home.
     if (host == nullptr || (host->has_stopped() && kind == nullptr)) return done(error(503, "workshop-stopped", asked));
     // A key does in place of the long code. A ticket is good once, so it is left to those that look at it themselves.
-    const bool asks_key = kind != nullptr || what == "keys" || (what == "results" && !asked.bearer.empty());
+    const bool asks_key =
+        kind != nullptr || what == "keys" || what == "round" || (what == "results" && !asked.bearer.empty());
     if (!asks_key && lacks_long_code(asked, *host) && !opens(asked, *host))
         return done(error(403, "wrong-long-code", asked));
     if (what == "cast")
@@ -184,10 +191,12 @@ void api::serve_workshop(
         return asked.method == "POST" ? hello(asked, *host, done) : done(error(405, "wrong-method", asked));
     if (what == "keys")
         return asked.method == "POST" ? change_keys(asked, *host, done) : done(error(405, "wrong-method", asked));
-    if (what != "results" && what != "checkpoint" && what != "proof" && what != "consistency" && kind == nullptr)
+    if (what != "results" && what != "round" && what != "checkpoint" && what != "proof" && what != "consistency" &&
+        kind == nullptr)
         return done(error(404, "not-found", asked));
     if (!reads(asked)) return done(error(405, "wrong-method", asked));
     if (what == "results") return results(asked, *host, done);
+    if (what == "round") return whole_round(asked, *host, done);
     if (what == "checkpoint") return checkpoint(*host, done);
     if (what == "proof") return prove(asked, *host, done);
     if (what == "consistency") return prove_growth(asked, *host, done);
@@ -251,6 +260,14 @@ void api::results(const net::request& asked, room_host& host, const answer& done
     });
 }
 
+// A wall may have the desk's key, so it says that it is a wall.
+void api::whole_round(const net::request& asked, room_host& host, const answer& done) {
+    const auto as = text_in(asked.query, "role") == "stage" ? core::role::stage : core::role::organiser;
+    if (!shows(asked, [&](const core::shown_key& key) { return host.identities()->opens(as, key); }))
+        return done(error(401, "wrong-key", asked));
+    host.whole_round(round_in(asked.query), as, if_found(asked, done, "unknown-item"));
+}
+
 // All three tell hashes alone, which say nothing of what was voted; so they ask for no key. A secret ballot is told to
 // whoever has its code: its voter.
 void api::checkpoint(room_host& host, const answer& done) {
@@ -258,16 +275,13 @@ void api::checkpoint(room_host& host, const answer& done) {
 }
 
 void api::prove(const net::request& asked, room_host& host, const answer& done) {
-    if (const auto code = text_in(asked.query, "code")) {
-        const auto round = std::min<entry_number>(number_in(asked.query, "round").value_or(1), 0xffffffffu);
-        const std::string item(text_in(asked.query, "item").value_or(""));
-        return host.prove_opened({item, static_cast<round_number>(round)}, std::string(*code), proven(asked, done));
-    }
-    host.prove(number_in(asked.query, "entry").value_or(0), proven(asked, done));
+    if (const auto code = text_in(asked.query, "code"))
+        return host.prove_opened(round_in(asked.query), std::string(*code), if_found(asked, done));
+    host.prove(number_in(asked.query, "entry").value_or(0), if_found(asked, done));
 }
 
 void api::prove_growth(const net::request& asked, room_host& host, const answer& done) {
-    host.prove_growth(number_in(asked.query, "from").value_or(0), number_in(asked.query, "to"), proven(asked, done));
+    host.prove_growth(number_in(asked.query, "from").value_or(0), number_in(asked.query, "to"), if_found(asked, done));
 }
 
 void api::download(const net::request& asked, room_host& host, const download_kind& kind, const answer& done) {

@@ -57,6 +57,7 @@ private:
     void serve_plain(const net::request& asked, const answer& done);
     void plan(const net::request& asked, const answer& done);
     void results(const net::request& asked, room_host& host, const answer& done);
+    void whole_round(const net::request& asked, room_host& host, const answer& done);
     void checkpoint(room_host& host, const answer& done);
     void prove(const net::request& asked, room_host& host, const answer& done);
     void prove_growth(const net::request& asked, room_host& host, const answer& done);

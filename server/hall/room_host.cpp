@@ -205,6 +205,11 @@ void room_host::tell_results(const std::function<void(const told_results&)>& don
     });
 }
 
+void room_host::whole_round(core::round_id of, core::role as, std::function<void(std::optional<std::string>)> done) {
+    at_home(
+        [of = std::move(of), as, done = std::move(done)](room_host& self) { done(self.room_.whole_round(of, as)); });
+}
+
 void room_host::plan_page(language in, std::function<void(std::optional<exporting::report>)> done) {
     at_home([in, done = std::move(done)](room_host& self) { done(self.plans_.page(self.room_.state(), in)); });
 }

@@ -98,6 +98,7 @@ public:
         std::string tag{};  // an ETag; "" for whoever has a key
     };
     void results(bool with_key, std::function<void(const told_results&)> done);
+    void whole_round(core::round_id of, core::role as, std::function<void(std::optional<std::string>)> done);
 
     // What other nodes have done; `stored` are the secrets among it. And how a look has ended (lookout.hpp).
     void take_news(log::news news, std::optional<core::workshop_keys> stored);

@@ -156,6 +156,13 @@ std::string room::results(bool with_key) {
         });
 }
 
+std::optional<std::string> room::whole_round(const core::round_id& of, core::role as) {
+    const item_state* it = state_.find(of.first);
+    const vote_round* round = it == nullptr || !core::sees_item(as, *it) ? nullptr : it->round(of.second);
+    if (round == nullptr) return std::nullopt;
+    return core::tally_view(state_, *it, *round, as, find_results_, core::extent::document);
+}
+
 void room::counted(const count_key& of, const round_result& result, std::int64_t took_us) {
     const bool moved_on = counts_.take(of, result, took_us);
     welcomes_.after_count();

@@ -150,6 +150,9 @@ public:
     // The answer of GET …/results. Without a key it is made of what was counted anyway.
     std::string results(bool with_key);
 
+    // The answer of GET …/round: all that this role may see of one round. Nothing where it knows of no such round.
+    std::optional<std::string> whole_round(const core::round_id& of, core::role as);
+
     // The entry of the last act that took effect: what was worked out before it may tell what must no longer be told.
     entry_number last_act() const { return last_act_; }
 

@@ -21,15 +21,25 @@ json long_list(const std::string& method, int options, std::size_t id_letters) {
     return plan;
 }
 
-std::string tally_text(const tests::running& w, core::role who) {
+std::string tally_text(const tests::running& w, core::role who, core::extent to = core::extent::message) {
     const item_state& it = *w.state.find("priorities");
-    return core::tally_view(w.state, it, it.now(), who, core::counting_at_once(w.state));
+    return core::tally_view(w.state, it, it.now(), who, core::counting_at_once(w.state), to);
+}
+
+json whole_of_closed(const tests::running& w) {
+    for (const auto who : {core::role::voter, core::role::stage, core::role::facilitator})
+        CHECK(tally_text(w, who).size() <= 32 * 1024);
+    json told = json::parse(tally_text(w, core::role::stage));
+    json whole = json::parse(tally_text(w, core::role::stage, core::extent::document));
+    CHECK(told.contains("whole") == (told != whole));
+    CHECK(told["whole"] == whole["whole"]);
+    return whole;
 }
 
 }  // namespace
 
 // The desk was once sent 67 KB ten times a second.
-TEST_CASE("no tally of a long list is larger than 32 KB, but the final one for wall and desk") {
+TEST_CASE("no tally of a long list is larger than 32 KB") {
     const std::string method = GENERATE("approval", "score", "majority_judgment", "priority_matrix", "borda");
     const std::size_t id_letters = GENERATE(0, 61);
     CAPTURE(method, id_letters);
@@ -45,8 +55,7 @@ TEST_CASE("no tally of a long list is larger than 32 KB, but the final one for w
         if (id_letters == 0) CHECK(json::parse(tally)["result"]["scores"].size() == options_max);
     }
     w.acts(deed::close, "priorities");
-    CHECK(tally_text(w, core::role::voter).size() <= 32 * 1024);
-    CHECK(json::parse(tally_text(w, core::role::facilitator))["groups"].size() == 3);
+    CHECK(whole_of_closed(w)["groups"].size() == 3);
 }
 
 TEST_CASE("of forty tables that write all they may, a tally has the beginnings") {
@@ -69,6 +78,5 @@ TEST_CASE("of forty tables that write all they may, a tally has the beginnings")
     CHECK(last["what"].get<std::string>().ends_with("ص…"));
     w.acts(deed::close, "priorities");
     w.acts(deed::reveal, "priorities");
-    CHECK(tally_text(w, core::role::voter).size() <= 32 * 1024);
-    CHECK(json::parse(tally_text(w, core::role::stage))["result"]["sheets"]["40-3"] == project);
+    CHECK(whole_of_closed(w)["result"]["sheets"]["40-3"] == project);
 }

@@ -50,7 +50,8 @@ const SOURCES_MAX = 200;
 
 /** @param {State} state @param {Item} item @param {number} round @returns {{outcomes: Outcome[], places: number}} the first ones first; `places`: for how many the tied ones stand */
 export function outcomesOf(state, item, round) {
-  const result = tallyOf(state, item.id, round)?.result,
+  const tally = tallyOf(state, item.id, round),
+    result = tally?.short ? undefined : tally?.result, // what was cut must not become a ballot
     record = roundOf(item, round);
   if (!result || record?.status !== 'closed' || record.void !== undefined) return { outcomes: [], places: 0 };
   if (item.form?.ballot === 'sheets') return { outcomes: projectsOf(result), places: 0 };

@@ -119,8 +119,16 @@ export function createLive(desk) {
         caption: `${i18n.pick(item.title).text}: ${i18n.t('by_group')}`,
         shown,
       });
-    setText(untold, result?.untold ? i18n.t('untold', { more: result.untold }) : i18n.t('short_tally'));
-    setShown(untold, (shown && !!result?.untold) || (status === 'open' && !!tally?.short));
+    const coming = final && !!tally?.short;
+    setText(
+      untold,
+      coming
+        ? i18n.t('whole_coming')
+        : result?.untold
+          ? i18n.t('untold', { more: result.untold })
+          : i18n.t('short_tally'),
+    );
+    setShown(untold, (shown && !!result?.untold) || (status !== 'waiting' && !!tally?.short));
     ideas.update(item, tally, !ui.hidden);
     covers.update(item, tally, !ui.hidden);
     why.update(shown && !by_group ? tally?.explained : null);

@@ -176,7 +176,8 @@ export const BYE = 'bye';
 /**
  * @typedef {object} Tally
  * @property {'tally'} [type]
- * @property {boolean} [short] parts of a long result wait for the close
+ * @property {boolean} [short] parts of a long result are left out
+ * @property {string} [whole] the tag of all of it, which can be fetched once the round is closed
  * @property {string} item
  * @property {number} round
  * @property {number} entry
