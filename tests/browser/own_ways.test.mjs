@@ -55,6 +55,8 @@ function translate() {
     for (const { target } of changes) {
       const text = target.placeholder ?? target.firstChild?.data;
       if (text && isBack(target, text)) window.undone.push(text);
+      // What has said something else meanwhile, as a counter does, may rightly say the same again.
+      else if (text !== `«${originals.get(target)}»`) originals.delete(target);
     }
   }).observe(document, { subtree: true, childList: true, attributeFilter: ['placeholder'] });
 }

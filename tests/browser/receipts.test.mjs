@@ -243,6 +243,7 @@ inEachEngine('receipts', (place) => {
 
     // The log grows, the phone sees it, and then is shown the log of before: rightly signed, and too short.
     await desk.act('close', { item: 'one' });
+    await phone.checkCode(); // which moves the button
     witness.lies = null;
     assert.deepEqual(await phone.checksAgain(), [[entry, 'found']]);
     witness.lies = (path, text) => (path.includes('/proof?') ? old : text);

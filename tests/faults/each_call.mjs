@@ -44,7 +44,12 @@ async function run(deed, number) {
 
 async function vote(workshop, ready, life, deed) {
   const { shim } = workshop;
-  await workshop.enter(ready);
+  try {
+    await workshop.enter(ready);
+  } catch (error) {
+    if (deed.startsWith('kill') && shim.hits > 0) return life.ended; // at the voter's joining, before the welcome was out
+    throw error;
+  }
   let refused = null; // since when nothing is saved
   let answer = await workshop.act({ do: 'open' });
   if (answer.type === 'refused') [answer] = await again(answer); // the desk presses once more

@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
+import { until } from '../browser/engines/until.mjs';
 import { get, Life, ran, scratchFolder } from '../kill/program.mjs';
 
 const WebSocket = createRequire(new URL('../../web/package.json', import.meta.url))('ws');
@@ -174,13 +175,13 @@ test('a log that has a fault in it harms its downloads and its next start, and n
   assert.equal((await casts(voter, 'fault later')).type, 'receipt');
   const log = await get(ready, `/api/workshops/${faulty.code}/log.csv`, faulty.keys.organiser);
   assert.equal(log.status, 500);
-  assert.match(life.said, /a download of workshop \d+ could not be made/);
+  await until('the terminal says so', () => /a download of workshop \d+ could not be made/.test(life.said));
   assert.equal((await casts(voter, 'leather')).type, 'receipt', 'the room goes on');
   await stops(life);
 
   const again = await starts();
   assert.equal(again.ready.workshops.length, 1);
-  assert.match(again.life.said, new RegExp(`workshop ${faulty.code} is left out`));
+  await until('the terminal says so', () => again.life.said.includes(`workshop ${faulty.code} is left out`));
   await client(again.ready, faulty, { role: 'voter' }).hears(isStopped);
   await stops(again.life);
 });

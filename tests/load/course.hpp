@@ -13,7 +13,8 @@ enum class step {
     greet,    // the first words, until the server has welcomed each phone
     ready,    // some stop reading; from here on everything is counted
     measure,  // what was asked for, until the main thread ends it
-    finish,   // nothing new; until what is under way has arrived
+    settle,   // nothing new; until each ballot has its answer, so that the newest tally is known to all threads
+    finish,   // until that has arrived
     cut,      // all vote and lose their connection at once; until all are back and have their receipts
     leave,
 };

@@ -74,7 +74,7 @@ void crowd::enter(step next) {
         stall();
     }
     if (next == step::measure) plan();
-    if (next == step::finish) {
+    if (next == step::settle) {
         paces_.clear();
         churn_ = {};
         for (phone& one : phones_) one.votes_on = false;
@@ -90,6 +90,7 @@ bool crowd::is_through() const {
     switch (step_) {
         case step::connect: return upgraded_ == phones_.size();
         case step::greet: return there_ == phones_.size();
+        case step::settle: return ballots.unanswered() == 0;
         case step::finish:
         case step::cut:
             return there_ == phones_.size() && ballots.unanswered() == 0 &&

@@ -56,6 +56,7 @@ course_times take_through(course& all, const options& asked) {
     all.begin(step::measure);
     std::this_thread::sleep_for(std::chrono::duration<double>(asked.seconds));
     wait_until_through(all, asked.threads, asked.once_within_s + longest_finish_s);
+    next(step::settle, longest_finish_s);
     times.all_arrived = next(step::finish, longest_finish_s);
     times.finished_us = now_us();
     times.after = usage_of(asked.server_pids);

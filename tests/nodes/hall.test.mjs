@@ -72,7 +72,8 @@ describe('three nodes', () => {
     let paper = await (await visitor.open(`/plain/${nodes[0].workshop.code}`)).send();
     if (paper.view === 'group') paper = await paper.send({ group: agenda.groups[0].id });
     const codes = [];
-    for (const choice of 'aabaa') codes.push((await paper.send({ choice })).code('receipt'));
+    for (const choice of 'aabaa')
+      codes.push(await until('a receipt', async () => (await paper.send({ choice })).code('receipt')));
     assert.deepEqual(
       codes.map((code) => codes.indexOf(code)),
       [0, 0, 2, 3, 3],
