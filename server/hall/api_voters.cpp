@@ -9,7 +9,7 @@
 namespace sawt::hall {
 
 namespace {
-bool is_sealed(const net::request& asked) { return asked.bearer.size() > 100; }
+bool is_sealed(const net::request& asked) { return asked.bearer.size() > 256; }
 }  // namespace
 
 // Whoever may not know of the workshop gets the bare page, which finds out why and says it.
@@ -27,8 +27,8 @@ bool api::serve_first_page(const net::request& asked, const answer& done) {
 
 // The token, or as phones send it where there is no https.
 std::optional<secret_token> api::voter_in(const net::request& asked) {
-    if (!is_sealed(asked)) return secret_token{{}, asked.bearer, {}};
-    auto told = letters_.open(asked.bearer, asked.body);
+    if (!is_sealed(asked)) return token_in(asked.bearer);
+    auto told = letters_.open(asked.bearer, asked.path + "\n" + asked.body);
     if (!told || !numbers_.is_good(told->number, now_ms()) || !numbers_.use(told->number, now_ms())) return {};
     return told;
 }

@@ -11,7 +11,7 @@ import { Desk, Phone, Records, Stage } from './room/people.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
 
-const phoneBytesMax = 29 * 1024; // compressed, both halves with the vote and its paper; the first half has a test of its own
+const phoneBytesMax = 32 * 1024; // compressed, both halves with the vote and its paper; the first half has a test of its own
 
 /** Runs in a page: the width of a text in the page's own font. */
 function widths(...texts) {
@@ -120,7 +120,7 @@ inEachEngine('every page', (place) => {
 inEachEngine(
   "the phone's page",
   (place) => {
-    test('comes in one answer of 29 KB at most, and nothing else is needed for a vote', async (t) => {
+    test('comes in one answer of 32 KB at most, and nothing else is needed for a vote', async (t) => {
       const running = await server(t, agenda());
       const byWire = await facilitator(t, running);
       await byWire.act('open', { item: 'one' });

@@ -50,10 +50,24 @@ test('the ticket of a request is good for its own body alone', async () => {
   assert.equal(await statusOf('/api/workshops', ticket, body), 201);
 });
 
-test('a sealed token is good for its own ballot alone, once', async () => {
-  const bearer = sealed(await freshNumber(), `${token} `, ballot('a')),
-    posts = (body) => statusOf(`${at}/cast?${long}`, bearer, body);
-  assert.deepEqual([await posts(ballot('b')), await posts(ballot('a')), await posts(ballot('a'))], [401, 200, 401]);
+test('a sealed token is good for its own ballot alone, once, and whoever tries it otherwise does not use it up', async () => {
+  const seal = async () => sealed(await freshNumber(), token, `${at}/cast\n${ballot('a')}`),
+    [bearer, another] = [await seal(), await seal()],
+    posts = (body, shown = bearer) => statusOf(`${at}/cast?${long}`, shown, body);
+  for (const body of [ballot('b'), '']) assert.equal(await posts(body), 401);
+  for (const [place, part] of bearer.split('~').entries())
+    for (const forged of [another.split('~')[place], '', `0${part}`, 'f'.repeat(512)])
+      assert.equal(await posts(ballot('a'), bearer.replace(part, forged)), 401);
+  assert.deepEqual([await posts(ballot('a')), await posts(ballot('a'))], [200, 401]);
+});
+
+test('the tablet needs no seal where there is https, since each node has another', async () => {
+  const key = /#\w+=(.+)/.exec(desk.welcome.pages.tablet.url)[1],
+    fromTablet = async () => (await running.log('jsonl')).includes('"channel":"tablet"');
+  await statusOf(`${at}/cast?${long}`, `${'1'.repeat(32)}~guessed`, ballot('a'));
+  assert.equal(await fromTablet(), false);
+  await statusOf(`${at}/cast?${long}`, `${'2'.repeat(32)}~${key}`, ballot('a'));
+  assert.equal(await fromTablet(), true);
 });
 
 test('who guesses behind a proxy is not another one for a line of their own in the head', async () => {

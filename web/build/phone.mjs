@@ -15,8 +15,9 @@ import { bundle, hashOf, inside, markupOf, withHashedNames } from './page.mjs';
 import { pageWords, textsOf } from './words.mjs';
 
 const page = 'phone';
-// Of these the page uses a little and the results all, so lending would make every page heavier: they bring a copy.
-const copied = [join('shared', 'numbers.js')];
+// Of numbers.js the page uses a little and the results all, so lending would make every page heavier: they bring a copy.
+// So do those that use a package, whose files take more than names from each other.
+const isCopied = (file) => file.endsWith(join('shared', 'numbers.js')) || file.includes('node_modules');
 
 /** By the form of a ballot, or the secrecy of a vote: the file, its style sheet, and its own words. What tables write waits for the page. */
 const papers = {
@@ -114,7 +115,7 @@ export async function phoneFiles(web) {
       found = await made(contents, 'js', [borrowing(before, own), pageWords(LANGS, sections)]);
     for (const [file, names] of own) lent.set(file, new Set([...(lent.get(file) ?? []), ...names]));
     return {
-      files: new Set([...before, ...found.sources.filter((file) => !copied.includes(relative(web, file)))]),
+      files: new Set([...before, ...found.sources.filter((file) => !isCopied(file))]),
       says: saidIn(found.text),
       async in(lang, takes, more = '') {
         const plugins = [borrowing(before, own, places), pageWords([lang], sections, takes)];

@@ -18,17 +18,17 @@ export function createRequests(code, token, lang) {
   return async function post(message, stop = new AbortController()) {
     const limit = setTimeout(() => stop.abort(), LIMIT_MS + (message.tag ? HELD_MS : 0)),
       { signal } = stop,
-      voter = token(), // now: the tablet may be in other hands when the number has come
+      path = `/api/workshops/${code}/${message.type}`,
+      voter = `${token()}~${tablet}`, // now: the tablet may be in other hands when the number has come
       body = JSON.stringify(message);
     let by = message.tag ? spare : null;
     spare = null;
     try {
-      // Only a seal has room for the tablet's key, without which its token is another voter's.
-      if (in_the_open || tablet) by ??= await (await fetch('/api/number', { signal, cache: 'no-store' })).json();
-      const answer = await fetch(`/api/workshops/${code}/${message.type}${long_code.replace('&', '?')}`, {
+      if (in_the_open) by ??= await (await fetch('/api/number', { signal, cache: 'no-store' })).json();
+      const answer = await fetch(path + long_code.replace('&', '?'), {
         method: 'POST',
         headers: {
-          Authorization: `Bearer ${by ? sealed(by, `${voter} ${tablet}`, body) : voter}`,
+          Authorization: `Bearer ${by ? sealed(by, voter, `${path}\n${body}`) : voter}`,
           'Content-Type': 'application/json',
           'Accept-Language': lang(),
         },

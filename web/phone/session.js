@@ -103,7 +103,7 @@ export function openSession(code, storage, page) {
   function proof(by, again) {
     if (again && shown_token === token()) return {};
     shown_token = token();
-    return by ? { sealed: sealed(by, `${token()} ${tablet}`) } : { token: token(), key: tablet || undefined };
+    return by ? { sealed: sealed(by, `${token()}~${tablet}`) } : { token: token(), key: tablet || undefined };
   }
 
   /** In place of a token that this server does not know, once. @param {string} reason */
