@@ -185,6 +185,8 @@ void api::serve_workshop(
         kind != nullptr || what == "keys" || what == "round" || (what == "results" && !asked.bearer.empty());
     if (!asks_key && lacks_long_code(asked, *host) && !opens(asked, *host))
         return done(error(403, "wrong-long-code", asked));
+    if ((what == "cast" || what == "hello") && is_one_too_many(asked, *host))
+        return done(error(429, "too-many-messages", asked));
     if (what == "cast")
         return asked.method == "POST" ? cast(asked, *host, done) : done(error(405, "wrong-method", asked));
     if (what == "hello")

@@ -69,6 +69,9 @@ private:
     hall& rooms_;
     turns downloads_{
         [this](const std::string& code, turns::work what) { rooms_.in_background(code, std::move(what)); }};
+    static constexpr std::size_t papers_max = 1024;  // chosen: a hall of plain forms that all ask at once
+    turns papers_{
+        [this](const std::string& code, turns::work what) { rooms_.draw_page(code, std::move(what)); }, papers_max};
     code_guard guard_;
     std::string admin_key_;
     core::once_numbers numbers_;

@@ -24,18 +24,28 @@ void api::serve_plain(const net::request& asked, const answer& done) {
     if (!is_known) return turn_away(404, "unknown-workshop");
     if (host == nullptr || host->has_stopped()) return turn_away(503, "workshop-stopped");
     if (lacks_long_code(asked, *host)) return turn_away(403, "wrong-long-code");
+    if (is_one_too_many(asked, *host)) return turn_away(429, "too-many-messages");
+
+    // The paper of a long list takes fifty times as long as its welcome, for which no receipt may wait.
+    const auto beside_room = [this, code](plain_form::way_to_room::hearer hear) {
+        return [this, code, hear = std::move(hear)](std::string frame) {
+            if (!papers_.take(code, [hear, frame = std::move(frame)] { hear(frame); }))
+                hear(core::bye_frame("too-many-messages", std::nullopt, {}));
+        };
+    };
 
     // The host keeps whoever waits for its answer, who therefore must not keep the host.
     const std::weak_ptr<room_host> weak = host;
     plain_form::way_to_room way;
     way.title = host->named().title;
-    way.hello = [weak](core::posted_hello says, auto hear) {
+    way.hello = [weak, beside_room](core::posted_hello says, auto hear) {
         says.stays = true;
-        if (const auto there = weak.lock()) there->poll(std::move(says), std::move(hear));
+        if (const auto there = weak.lock()) there->poll(std::move(says), beside_room(std::move(hear)));
     };
-    way.cast = [weak](const std::string& token, core::posted_cast says, language in, auto hear) {
+    way.cast = [weak, beside_room](const std::string& token, core::posted_cast says, language in, auto hear) {
         if (const auto there = weak.lock())
-            there->visit(there->identities()->token_of(token, false), std::move(says), in, std::move(hear));
+            there->visit(
+                there->identities()->token_of(token, false), std::move(says), in, beside_room(std::move(hear)));
     };
     way.note_fault = [code](std::string_view what) { spdlog::error("plain form of {}: {}", code, what); };
     plain_form::run_errand(asked, to_hex(random_16()), std::move(way), done);

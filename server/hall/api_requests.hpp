@@ -35,6 +35,11 @@ inline bool lacks_long_code(const net::request& asked, const room_host& host) {
     return !wanted.empty() && !core::same_key(text_in(asked.query, "long").value_or(""), wanted);
 }
 
+// Anybody can make up tokens, so a connection has the limit of a socket whichever it shows.
+inline bool is_one_too_many(const net::request& asked, const room_host& host) {
+    return asked.window != nullptr && !asked.window->take(host.limits().messages_in_10_s_max);
+}
+
 inline bool reads(const net::request& asked) { return asked.method == "GET" || asked.method == "HEAD"; }
 
 // Of a page: "?lang=ar", else what the browser likes best.

@@ -47,6 +47,19 @@ std::variant<nlohmann::json, agenda_problem> read_file(const std::string& agenda
     return *std::move(file);
 }
 
+void work_aside(
+    boost::asio::thread_pool& on, const std::string& workshop, const char* makes, std::function<void()> work) {
+    boost::asio::post(on, [workshop, makes, work = std::move(work)] {
+        const at_work here(workshop, at_work::aside);
+        try {
+            work();
+        } catch (const std::exception& fault) {
+            spdlog::error("{}{} could not be made, since there is a fault in the program ({}); all else goes on", makes,
+                workshop, fault.what());
+        }
+    });
+}
+
 }  // namespace
 
 hall::hall(std::vector<boost::asio::io_context*> cores, log::event_log& log, hall_settings settings)
@@ -56,6 +69,7 @@ hall::hall(std::vector<boost::asio::io_context*> cores, log::event_log& log, hal
       settings_(std::move(settings)) {}
 
 hall::~hall() {
+    drawing_.join();
     background_.join();
     counting_.join();
     writer_.stop();
@@ -305,15 +319,11 @@ void hall::note_full(const net::site::crowd& found) {
 }
 
 void hall::in_background(const std::string& workshop, std::function<void()> work) {
-    boost::asio::post(background_, [workshop, work = std::move(work)] {
-        const at_work here(workshop, at_work::aside);
-        try {
-            work();
-        } catch (const std::exception& fault) {
-            spdlog::error("{} could not be made, since there is a fault in the program ({}); all else goes on",
-                workshop.empty() ? "a workshop" : "a download of workshop " + workshop, fault.what());
-        }
-    });
+    work_aside(background_, workshop, workshop.empty() ? "a workshop" : "a download of workshop ", std::move(work));
+}
+
+void hall::draw_page(const std::string& workshop, std::function<void()> work) {
+    work_aside(drawing_, workshop, "a page of workshop ", std::move(work));
 }
 
 std::optional<problem> hall::tell_trouble() {

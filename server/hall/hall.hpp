@@ -89,6 +89,9 @@ public:
     // For work that blocks (downloads, founding): one thread beside the cores. `workshop` is the one it is for, or "".
     // A fault in it is told at the terminal, and ends that work alone.
     void in_background(const std::string& workshop, std::function<void()> work);
+
+    // The same on another thread, for pages that voters wait for: no download is before them.
+    void draw_page(const std::string& workshop, std::function<void()> work);
     log::event_log& log() { return log_; }
 
     log::log_writer& writer() { return writer_; }
@@ -122,6 +125,7 @@ private:
     hall_settings settings_;  // its entrances are guarded by lock_
     boost::asio::thread_pool background_{1};
     boost::asio::thread_pool counting_{1};
+    boost::asio::thread_pool drawing_{1};
     std::atomic<std::int64_t> full_told_s_ = 0;
     std::string trouble_;  // that was told last
     mutable std::mutex lock_;

@@ -14,7 +14,6 @@ namespace {
 
 constexpr int hello_within_s = 10;
 constexpr int late_hello_within_s = 3;  // where places are few
-constexpr int window_s = 10;
 
 constexpr goodbye goodbyes[] = {
     {"stopping", 1001, true},
@@ -53,7 +52,6 @@ session::session(net::websocket& socket, std::shared_ptr<room_host> in, std::uin
     : socket_(socket),
       in_(std::move(in)),
       asks_(on.asks),
-      window_began_(std::chrono::steady_clock::now()),
       core_(core),
       lang_(on.lang),
       late_(on.late),
@@ -69,17 +67,8 @@ session::session(net::websocket& socket, std::shared_ptr<room_host> in, std::uin
     socket_.send(core::number_frame(asked_, asks_->modulus()));
 }
 
-bool session::too_many() {
-    const auto now = std::chrono::steady_clock::now();
-    if (now - window_began_ > std::chrono::seconds(window_s)) {
-        window_began_ = now;
-        window_messages_ = 0;
-    }
-    return ++window_messages_ > in_->limits().messages_in_10_s_max;
-}
-
 void session::on_text(std::string_view text) {
-    if (too_many()) return say_bye("too-many-messages");
+    if (!window_.take(in_->limits().messages_in_10_s_max)) return say_bye("too-many-messages");
     core::message says = core::read_message(text);
     if (auto* greeting = std::get_if<core::hello>(&says)) {
         lang_ = greeting->lang.value_or(lang_);
@@ -120,7 +109,7 @@ void session::on_behind() {
 
 void session::on_look(net::moment now) {
     const auto within = std::chrono::seconds(late_ ? late_hello_within_s : hello_within_s);
-    if (!greeted_ && now - window_began_ >= within) say_bye("hello-late");
+    if (!greeted_ && now - window_.began >= within) say_bye("hello-late");
 }
 
 void session::say_bye(std::string_view reason, core::language in) {

@@ -5,6 +5,7 @@
 #include "server/core/message.hpp"
 #include "server/hall/letter_box.hpp"
 #include "server/net/fan_out.hpp"
+#include "server/net/message_window.hpp"
 #include "server/net/websocket.hpp"
 
 #include <cstdint>
@@ -57,7 +58,6 @@ private:
     void on_behind() override;
     void on_look(net::moment now) override;
     void on_closed() override;
-    bool too_many();
     bool unseal(core::hello& says) const;
 
     net::websocket& socket_;
@@ -65,10 +65,9 @@ private:
     std::uint64_t number_ = 0;
     const letter_box* asks_;
     net::fan_out* hears_ = nullptr;
-    std::string asked_;         // the number that was sent
-    net::moment window_began_;  // of counting messages; before the first hello, when it came
+    std::string asked_;           // the number that was sent
+    net::message_window window_;  // before the first hello it has begun when the socket came
     std::uint32_t core_;
-    std::uint32_t window_messages_ = 0;
     core::language lang_{};
     bool greeted_ = false;
     bool late_ = false;

@@ -5,7 +5,7 @@ namespace sawt::hall {
 bool turns::take(const std::string& workshop, work what) {
     const std::lock_guard guard(lock_);
     const auto [line, is_first] = waiting_.try_emplace(workshop);
-    if (line->second.size() == waiting_max) return false;
+    if (line->second.size() == most_) return false;
     if (is_first)
         begin(workshop, std::move(what));
     else

@@ -17,7 +17,7 @@ public:
 
     static constexpr std::size_t waiting_max = 32;  // chosen: each file in each language, and some more
 
-    explicit turns(runner run) : run_(std::move(run)) {}
+    explicit turns(runner run, std::size_t most = waiting_max) : run_(std::move(run)), most_(most) {}
 
     // False: this workshop has too much waiting, and it will not be done.
     bool take(const std::string& workshop, work what);
@@ -27,6 +27,7 @@ private:
     void go_on(const std::string& workshop);
 
     runner run_;
+    std::size_t most_;  // that wait, of one workshop
     std::mutex lock_;
     std::map<std::string, std::deque<work>> waiting_;  // of those that have one under way; guarded by lock_
 };

@@ -4,6 +4,7 @@
 
 #include "server/net/body_file.hpp"
 #include "server/net/client_address.hpp"
+#include "server/net/message_window.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -34,6 +35,7 @@ struct request {
     bool late = false;          // came when only the places were left that are kept for those who are known
     bool last = false;          // and of those only the ones for keys
     client_address from{};
+    message_window* window = nullptr;  // of its connection, during site::serve; null for a proxy's, which many share
     std::string body;
 };
 

@@ -106,7 +106,6 @@ private:
     }
 
     // ---- reading
-    // -------------------------------------------------------------------------------------------------------------------
 
     void await_request() {
         if (stopping() && !first_) return linger();
@@ -191,7 +190,6 @@ private:
     }
 
     // ---- the head
-    // ------------------------------------------------------------------------------------------------------------------
 
     // False when the request has been answered, or taken over, without its body.
     bool on_head() {
@@ -268,11 +266,11 @@ private:
     }
 
     // ---- answering
-    // -----------------------------------------------------------------------------------------------------------------
 
     void serve() {
         if (auto known = answer_internet_check(asked_.path)) return write(*std::move(known));
         asked_.body = std::move(parser_->get().body());
+        if (asked_.from == seat_.from()) asked_.window = &window_;
         stage_ = stage::answering;
         deadline_ = moment::max();
         const auto self = this->shared_from_this();
@@ -328,7 +326,6 @@ private:
     }
 
     // ---- the end
-    // -------------------------------------------------------------------------------------------------------------------
 
     // Closing with unread bytes would reset the connection, and the peer might lose our last answer. So our side ends
     // first, and what still comes is thrown away for a moment.
@@ -371,6 +368,7 @@ private:
     std::uint64_t acknowledged_ = 0;
     boost::beast::flat_buffer in_;
     std::optional<parser> parser_;
+    message_window window_;
     request asked_;
     response answer_;
     std::string head_out_;

@@ -12,7 +12,6 @@ namespace {
 
 constexpr int returns_max = 8;                 // chosen: to the same choice on one paper
 constexpr std::size_t field_bytes_max = 2048;  // twice what any rule takes
-constexpr std::size_t fields_max = 1024;       // chosen: five for each option of the longest list
 
 class errand : public std::enable_shared_from_this<errand> {
 public:
@@ -31,10 +30,9 @@ public:
         if (asked_.method != "POST") return token_.empty() || !cookies_.contains("joined") ? invite() : greet();
         // No new cookie here: another site's form comes without the old one, and would put a stranger in its place.
         if (token_.empty()) return forbid("cookies", words::no_cookies);
-        if (asked_.body.size() > form_bytes_max) return done_(turned_away(asked_, 413, "too-big"));
+        if (is_too_big(asked_.body)) return done_(turned_away(asked_, 413, "too-big"));
         entered_ = read_fields(asked_.body);
         if (!core::same_key(field(entered_, "key"), key())) return forbid("foreign", words::foreign_form);
-        if (entered_.size() > fields_max) return done_(turned_away(asked_, 413, "too-big"));
         for (const auto& [name, value] : entered_)
             if (value.size() > field_bytes_max) return done_(turned_away(asked_, 413, "too-long"));
         if (entered_.contains("round")) return greet();
@@ -76,7 +74,7 @@ private:
             {view, paragraph("refused", say(why)) + link("button", here_.to(), say(words::try_again)), 403}, here_));
     }
 
-    // Frames are heard in the room's own turn, where whatever is thrown would stop the workshop.
+    // A frame that is not as expected still ends in a page.
     way_to_room::hearer then(void (errand::*step)(json)) {
         return [self = shared_from_this(), step](const std::string& text) {
             try {

@@ -31,6 +31,12 @@ std::string decoded(std::string_view text) {
 
 }  // namespace
 
+bool is_too_big(std::string_view form) {
+    constexpr std::size_t bytes_max = 128 * 1024;  // chosen: twice a table's paper, with three signs for each byte
+    constexpr std::ptrdiff_t fields_max = 2048;    // chosen: ten for each option of the longest list
+    return form.size() > bytes_max || std::ranges::count(form, '&') >= fields_max;
+}
+
 fields read_fields(std::string_view encoded, char between) {
     fields all;
     while (!encoded.empty()) {

@@ -11,8 +11,8 @@ namespace sawt::plain_form {
 
 using fields = std::map<std::string, std::string>;
 
-// Chosen: twice the longest paper, a table's, with three signs for each byte.
-inline constexpr std::size_t form_bytes_max = 128 * 1024;
+// More bytes or more fields than any paper has. Asked before a form is read.
+bool is_too_big(std::string_view form);
 
 // Whatever bytes came, each name and value is one line of UTF-8 without blanks around it. Empty ones are left out.
 fields read_fields(std::string_view encoded, char between = '&');

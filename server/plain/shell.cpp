@@ -80,7 +80,8 @@ net::response turned_away(const net::request& asked, unsigned status, std::strin
     page shown{"away",
         paragraph(passes ? "kept" : "refused", reason == "not-saving" ? say(words::not_saving) : say.refusal(reason)),
         status};
-    if (passes && asked.method == "POST" && asked.body.size() <= form_bytes_max) {
+    // Who guesses codes has had no paper.
+    if (passes && asked.method == "POST" && reason != "too-many-codes" && !is_too_big(asked.body)) {
         std::string kept;
         for (const auto& [name, value] : read_fields(asked.body)) kept += hidden(name, value);
         shown.html = paragraph("kept", say(words::send_again)) +

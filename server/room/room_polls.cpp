@@ -13,6 +13,9 @@ constexpr int counter_ms = 6'000;    // and how many have voted even less
 constexpr int next_poll_ms = 3'000;  // so long a phone counts as here between an answer and its next request;
 constexpr int paper_ms = 120'000;    // a plain form, whose next one may be the ballot;
 constexpr int next_node_ms = 200;    // where that may go to another node, it is counted twice for as long
+
+// Chosen. A plain form between two requests holds no place that would bound how many there are.
+constexpr std::size_t staying_max = 4096;
 }  // namespace
 
 void room::poll(member_id from, core::posted_hello says, std::int64_t now_ms) {
@@ -27,6 +30,7 @@ void room::poll(member_id from, core::posted_hello says, std::int64_t now_ms) {
     held_poll& asked =
         polls_[from] = {std::move(says.what.wants), std::move(says.tag), says.entry, now_ms, state_.last()};
     asked.stay_ms = log_.is_shared() ? next_node_ms : says.stays ? paper_ms : next_poll_ms;
+    if (is_outside(*who) || (says.stays && polls_.size() > staying_max)) asked.stay_ms = 0;
     answer_if_due(from, asked, now_ms);
 }
 

@@ -1,7 +1,7 @@
 // What a stranger can do with the running program: one who has overheard the head of a request, and one who tries codes.
 
 import assert from 'node:assert/strict';
-import { get } from 'node:http';
+import { Agent, get, request } from 'node:http';
 import { after, before, test } from 'node:test';
 
 import { sealed } from '../../web/phone/sealed.js';
@@ -82,6 +82,35 @@ test('who guesses behind a proxy is not another one for a line of their own in t
   while (tried < 250 && (await guess(`198.51.100.${tried}`, '203.0.113.7')) === 404) tried += 1;
   assert.ok(tried >= 60 && tried < 250, `${tried} codes`);
   assert.equal(await guess('203.0.113.7', '203.0.113.8'), 404);
+});
+
+test('a connection has the limit of a socket however many voters it makes up, unless it is that of a proxy', async (t) => {
+  const few = await Server.start(agenda, ['--messages-per-10s', '20', '--public-url', 'http://vote.example.org']);
+  t.after(() => few.stop());
+  async function isStopped(path, body, more) {
+    const agent = new Agent({ keepAlive: true, maxSockets: 1 });
+    const asks = (voter) =>
+      new Promise((done, failed) => {
+        const headers = { authorization: `Bearer ${voter}`, cookie: `voter=${voter}; joined=1`, ...more };
+        request({ host: '127.0.0.1', port: few.port, path, method: body ? 'POST' : 'GET', headers, agent }, (answer) =>
+          done(answer.resume().statusCode),
+        )
+          .on('error', failed)
+          .end(body);
+      });
+    const all = await Promise.all(Array.from({ length: 45 }, () => asks(newId().padEnd(32, '0'))));
+    agent.destroy();
+    assert.deepEqual(all.slice(0, 20), Array(20).fill(200), path);
+    return all.includes(429);
+  }
+  for (const [path, body] of [
+    [`/api/workshops/${few.code}/cast`, ballot('a')],
+    [`/api/workshops/${few.code}/hello`, '{"type":"hello","role":"voter"}'],
+    [`/plain/${few.code}`],
+  ]) {
+    assert.equal(await isStopped(path, body), true, path);
+    assert.equal(await isStopped(path, body, { 'X-Forwarded-For': '203.0.113.9' }), false, path);
+  }
 });
 
 test('a title is no formula over a chart, nor behind blanks in a table', async () => {

@@ -114,6 +114,7 @@ test('a refusal says why and keeps what was entered', async (t) => {
     assert.equal((await dots.forge({ 'o:lab': 1, ...fields })).status, 422);
   assert.equal((await (await dots.follow('item=priority')).forge({ 'o:lab:-7': 1 })).status, 422);
   assert.equal((await dots.forge({ 'o:lab': 'x'.repeat(200_000) })).status, 413);
+  assert.equal((await dots.forge({ ...Array(3000).fill('') })).status, 413);
   assert.deepEqual(await entries('ballot'), []);
   await words.forge({}, '&&=&%&w:0=a%00%ff%zz%4&');
   assert.deepEqual((await last()).ballot, { words: ['a \uFFFD%zz%4'] });

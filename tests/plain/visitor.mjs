@@ -65,7 +65,7 @@ export class Visitor {
       method: body ? 'POST' : 'GET',
       body,
       redirect: 'manual',
-      headers: { cookie: [...this.cookies.values()].join('; ') },
+      headers: { cookie: [...this.cookies.values()].join('; '), connection: 'close' }, // else all visitors share one, and its limit
     });
     const html = await answer.text(),
       cookie = answer.headers.get('set-cookie')?.split(';')[0];

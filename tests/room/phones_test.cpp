@@ -198,3 +198,29 @@ TEST_CASE("who fills in a plain form is waited for") {
     b.pass(60'000);
     CHECK(b.last(b.desk, "room")["here"] == 1);
 }
+
+// One connection made 60,000 of them behind a locked door, and all came in when it was unlocked.
+TEST_CASE("plain forms that have had their answer neither pile up nor wait at the door") {
+    bench b;
+    const member_id desk = b.facilitator();
+    const auto ask = [&](int people) {
+        for (int i = 0; i < people; ++i) {
+            core::posted_hello says;
+            says.what.token = to_hex(sha256(std::to_string(++b.made))).substr(0, 32);
+            says.stays = true;
+            b.hall.poll({1, b.made}, std::move(says), b.now);
+            b.clients.erase({1, b.made});
+        }
+        b.flush();
+        b.pass(3000);
+        return b.last(desk, "room")["connected"].get<int>();
+    };
+    b.acts(desk, "lock-1-1", R"("do":"lock")");
+    b.flush();
+    CHECK(ask(10) == 0);
+    b.acts(desk, "unlock-1", R"("do":"unlock")");
+    b.flush();
+    CHECK(b.hall.state().voters() == 0);
+    CHECK(ask(10) == 10);
+    CHECK(ask(4200) == 4096);
+}
