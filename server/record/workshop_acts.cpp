@@ -20,6 +20,20 @@ void workshop::put_on_stage(stage_view view, item_state& it, round_number round)
     it.shown = true;
 }
 
+namespace {
+
+// Those who chose their group from then on are too new to lift it; nothing where everybody counts. While a hall is
+// still coming in, all of it is new. The log knows whole minutes, so the one before is too new as well.
+std::optional<utc_seconds> too_new_since(const workshop& of, utc_seconds now) {
+    const utc_seconds since = now - 60;
+    const auto newcomers = std::count_if(of.participants().begin(), of.participants().end(),
+        [&](const auto& one) { return utc_seconds{one.second.chose_minute} * 60 >= since; });
+    const bool is_coming_in = of.order().is_open() && 4 * static_cast<std::uint64_t>(newcomers) > of.voters();
+    return is_coming_in ? std::nullopt : std::optional(since);
+}
+
+}  // namespace
+
 void workshop::settle_groups(std::uint64_t heads_for_one, std::optional<utc_seconds> chosen_before) {
     std::vector<std::string> groups = group_ids();
     groups.emplace_back();  // those of no group
@@ -34,7 +48,7 @@ void workshop::settle_groups(std::uint64_t heads_for_one, std::optional<utc_seco
 void workshop::take_open(item_state& it, const act& done, const moment& at) {
     vote_round& round = it.now();
     // Who comes while people vote does not count for it.
-    if (order_.is_open() && !groups_in(it.plan).empty()) settle_groups();
+    if (order_.is_open() && !groups_in(it.plan).empty()) settle_groups(1, too_new_since(*this, at.at));
     if (round.status == item_status::waiting && done.sealed) {
         round.is_sealed = true;
         round.shifts.reset();  // nobody can tell whose answer it was in the round before
@@ -119,9 +133,8 @@ void workshop::take_lock(const act& done, utc_seconds at) {
             --by_group_[one.second.group];
             return true;
         });
-    // All are there now, says whoever locks it. But a door is also locked because of those who have just come: they
-    // lift no group that was found small. The log knows whole minutes, so the one before is too new as well.
-    if (locked_) settle_groups(1, order_.is_open() ? std::nullopt : std::optional(at - 60));
+    // All are there now, says whoever locks it. But a door is also locked because of those who have just come.
+    if (locked_) settle_groups(1, too_new_since(*this, at));
 }
 
 void workshop::take_exclusion(item_state& it, const act& done) {

@@ -41,6 +41,7 @@ std::shared_ptr<const core::shown_result> counts::find(const item_state& it, con
         }
         if (of.asked) return of.shown;
         of.asked = std::move(is);
+        of.late_asked = of.late.now();
         out_.count(key, frozen ? of_.frozen() : of_.votes_of(it, round));
     } else if (of.shown == nullptr || of.entry != of_.last()) {
         count_here(of, it, round, frozen);
@@ -65,12 +66,20 @@ std::shared_ptr<const core::shown_result> counts::find_in_steps(const item_state
     if (least > 1 && round.status == item_status::waiting) return newest;  // zeros, which are no step
     // Each step of a weighted vote would be one more equation, and its one ballot of another weight plain to see.
     const bool has_steps = it.plan.weighting.weights.empty();
+    const std::uint64_t full_at =
+        (of.next.shown == nullptr ? 0 : of.next.shown->ballots) + least + of.late_shown.idle_since(of.next.late);
     // A slow count from before the close may lack just one ballot, so the last one is waited for.
     if (least <= 1 || of.as_of.closed)
-        of.told = of.next = {newest, of.counted};
-    else if (has_steps && newest->ballots >= (of.next.shown == nullptr ? 0 : of.next.shown->ballots) + least)
-        of.told = std::exchange(of.next, {without_groups(*newest), of.counted});
+        of.told = of.next = {newest, of.counted, of.late_shown};
+    else if (has_steps && newest->ballots >= full_at)
+        of.told = std::exchange(of.next, {without_groups(*newest), of.counted, of.late_shown});
     return of.told.shown;
+}
+
+void counts::note_ballot(const applied& did, entry_number came, bool is_first, std::int64_t now_ms) {
+    if (of_.plan().rules.group_limit <= 1) return;
+    const vote_round& round = *of_.find(did.counted_item)->round(did.counted_round);
+    known_[{did.counted_item, round.number, false}].late.note(of_, round, came, is_first, now_ms);
 }
 
 std::shared_ptr<const core::shown_result> counts::find_told(
@@ -101,6 +110,7 @@ void counts::show(
 void counts::count_here(known& of, const item_state& it, const vote_round& round, bool frozen) {
     const std::int64_t began = out_.stopwatch_us();
     of.as_of = now(round, frozen);
+    of.late_shown = of.late.now();
     show(of, it, round, std::make_shared<const round_result>(frozen ? count(*of.as_of.frozen) : of_.count(it, round)));
     of.slow = out_.stopwatch_us() - began > slow_us;
 }
@@ -141,6 +151,7 @@ bool counts::take(const count_key& key, const round_result& result, std::int64_t
     if (of.shown == nullptr || of.as_of != is) {
         show(of, *it, *round, std::make_shared<const round_result>(result));
         of.as_of = counted;
+        of.late_shown = of.late_asked;
         if (counted != is) of.entry = 0;  // else what is quick would pass for the newest
     }
     return !key.frozen && of.as_of != is;

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "server/core/shown_result.hpp"
+#include "server/room/latecomers.hpp"
 
 #include <compare>
 #include <map>
@@ -41,7 +42,10 @@ public:
     // differ by less. Null until there are two steps, and until the close where groups have weights.
     std::shared_ptr<const core::shown_result> find_in_steps(const item_state& it, const vote_round& round);
 
-    // The same for onlookers, who make nobody count: as it was last worked out, unless that was before this entry.
+    // What the steps have to know of each counted ballot (latecomers.hpp).
+    void note_ballot(const applied& did, entry_number came, bool is_first, std::int64_t now_ms);
+
+    // The steps for onlookers, who make nobody count: as it was last worked out, unless that was before this entry.
     std::shared_ptr<const core::shown_result> find_told(
         const item_state& it, const vote_round& round, entry_number since);
 
@@ -70,6 +74,7 @@ private:
     struct step {
         std::shared_ptr<const core::shown_result> shown;
         std::shared_ptr<const round_result> counted;
+        latecomers::state late{};
     };
 
     struct known {
@@ -80,6 +85,8 @@ private:
         entry_number entry = 0;  // that it was made at, 0 where ballots are missing
         bool slow = false;
         std::optional<moment> asked;  // a count of that is under way
+        latecomers late;
+        latecomers::state late_shown, late_asked;  // at those two moments
         step told, next;
         decltype(item::covered) covered;  // the words that were, when these two were made
         entry_number stepped = 0;         // when they were last looked after

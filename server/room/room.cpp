@@ -176,7 +176,10 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     if (!did.counted_item.empty()) {
         if (has_moved(did.counted_item, did.counted_round)) last_ballots_[newest_moved_] = now_ms;
         note_replaced(before, did, {place.at.number, place.time});
-        note_ballot(what, did, place.at);
+        const entry_number came = note_ballot(what, did, place.at);
+        if (const auto* cast =
+                std::get_if<ballot_cast>(&place.what->what()))  // who is handed the tablet is in the hall
+            counts_.note_ballot(did, cast->channel == "tablet" ? 0 : came, before == 0, now_ms);
     }
     room_moved_ = room_moved_ || did.joined || !did.counted_item.empty();
     for (const act& one : late) propose(std::make_shared<const keyed_event>(one), {}, whole_minute(now_ms / 1000));

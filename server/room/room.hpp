@@ -243,7 +243,7 @@ private:
     void apply(const flight& what, const log::placed& place, std::int64_t now_ms);
     bool has_moved(const std::string& item, round_number round);
     entry_number standing_before(const event& what) const;
-    void note_ballot(const flight& cast, const applied& did, const log::place& at);
+    entry_number note_ballot(const flight& cast, const applied& did, const log::place& at);
     void note_replaced(entry_number ballot, const applied& did, const later_ballot& by);
     void tell_other_phones(const present& here, const flight& cast, const applied& did, const hash& leaf);
     void tell_change(const applied& did, std::int64_t now_ms);

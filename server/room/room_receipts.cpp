@@ -28,7 +28,8 @@ std::optional<room::later_ballot> room::replaced(entry_number ballot) const {
 }
 
 // What a counted ballot means for its voter: when they came, that they are not missing, and their other phones.
-void room::note_ballot(const flight& cast, const applied& did, const log::place& at) {
+// Gives the first of these, 0 where this node cannot tell.
+entry_number room::note_ballot(const flight& cast, const applied& did, const log::place& at) {
     const auto found = connected_.find(cast.caster);
     present away;
     present& here = found == connected_.end() ? away : found->second;
@@ -39,6 +40,7 @@ void room::note_ballot(const flight& cast, const applied& did, const log::place&
     if (here.missing && did.counted_item == watched_.first) set_missing(here, false);
     if (std::ranges::any_of(here.sockets, [&](member_id id) { return id != cast.by; }))
         tell_other_phones(here, cast, did, at.leaf);
+    return here.came;
 }
 
 // Whoever has a voter's token can vote in that name; so a phone never goes on showing a ballot that counts no more. A

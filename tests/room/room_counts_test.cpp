@@ -230,33 +230,6 @@ TEST_CASE("who comes after a slow count is in its numbers as in those of a recou
     CHECK(groups == recount["items"][0]["rounds"][0]["groups"]);
 }
 
-// A stranger brought four designers to the only one; the desk saw them come, locked the door, and so made them count.
-TEST_CASE("newcomers of a minute lift no group when the door is locked") {
-    bench b;
-    std::vector<member_id> phones{b.voter("designers")};
-    for (int i = 0; i < 12; ++i) phones.push_back(b.voter());
-    b.open();
-    b.now += 10 * 60'000 + 59'000;
-    SECTION("who have just come") {
-        for (int i = 0; i < 4; ++i) phones.push_back(b.voter("designers"));
-    }
-    SECTION("who have just left another group") {
-        for (int i = 1; i <= 4; ++i) b.says(phones[i], R"({"type":"hello","role":"voter","group":"designers"})");
-    }
-    for (const member_id phone : phones) b.casts(phone, "ballot-1", R"({"points":{"a":1}})");
-    const auto stand_apart_after = [&](int seconds) {
-        b.now += seconds * 1000;
-        for (const std::string deed : {"lock", "unlock"}) {
-            b.acts(b.facilitator(), deed + std::to_string(b.now), R"("do":")" + deed + '"');
-            b.flush();
-        }
-        return json::parse(b.hall.results(true))["items"][0]["rounds"][0].contains("groups");
-    };
-    CHECK_FALSE(stand_apart_after(0));
-    CHECK_FALSE(stand_apart_after(59));
-    CHECK(stand_apart_after(60));
-}
-
 // Five ballots that weigh 5 1/2 have one designer among them, and the half stands at what she chose.
 TEST_CASE("a weighted vote has no steps, each of which would be another equation") {
     json agenda = json::parse(test::plan);

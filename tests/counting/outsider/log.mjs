@@ -53,7 +53,15 @@ class Workshop {
     this.locked = true;
     for (const [id, { came, tablet }] of this.participants)
       if (since !== undefined && came >= since && !tablet) this.participants.delete(id);
-    this.settle(1, this.gathered.some(([, people]) => people >= this.limit()) ? Date.parse(at) - 60000 : Infinity);
+    this.settle(1, this.newSince(at));
+  }
+
+  /** Who chose a group at this time or later is not counted in it. */
+  newSince(at) {
+    const since = Date.parse(at) - 60000;
+    if (this.gathered.some(([, people]) => people >= this.limit())) return since;
+    const newcomers = [...this.participants.values()].filter(({ chose }) => chose >= since);
+    return newcomers.length > this.participants.size / 4 ? Infinity : since;
   }
 
   fresh(plan) {
@@ -166,7 +174,7 @@ class Workshop {
       if (type === 'replace' && (what.id !== item || this.isSettled(what))) return;
       this.items.splice(this.items.indexOf(it), 1, ...(type === 'replace' ? [this.fresh(what)] : []));
     } else if (now) {
-      this.actOnVote({ type, it, now, round, option, text, voters, sealed });
+      this.actOnVote({ type, it, now, round, option, text, voters, sealed, at });
       if (type === 'hands') this.raise(it, now, option, raised);
     }
   }
@@ -193,14 +201,14 @@ class Workshop {
     return this.secrecy.has(id) && this.secrecy.get(id) !== secrecy;
   }
 
-  actOnVote({ type, it, now, round, option, text, voters, sealed }) {
+  actOnVote({ type, it, now, round, option, text, voters, sealed, at }) {
     const meant = it.rounds[(round ?? it.rounds.length) - 1];
     const namesGroups = this.groups.length > 0 && it.plan.secrecy !== 'secret' && it.plan.method !== 'sheets';
     const isUnsettled = () => namesGroups && this.gathered.every(([, people]) => people < this.limit());
     if (type === 'open') {
       const isOver = it.plan.secrecy === 'secret' && now.status === 'closed';
       if (meant !== now || now.isVoid || isOver || (sealed && it.plan.secrecy !== 'secret')) return;
-      if (isUnsettled()) this.settle();
+      if (isUnsettled()) this.settle(1, this.newSince(at));
       if (sealed && now.status === 'waiting') now.sealed = [];
       now.status = 'open';
       delete now.voters;
