@@ -3,6 +3,7 @@
 
 import { channelWords } from '../shared/channels.js';
 import { el, setAttr, setShown, setText, setWords } from '../shared/dom.js';
+import { isByTables } from '../shared/projects.js';
 import { ruleParts } from '../shared/rules.js';
 import { badgeText, secrecyOf } from '../shared/secrecy.js';
 import { itemsInOrder } from '../shared/store.js';
@@ -14,6 +15,7 @@ import { createCountdown } from './countdown.js';
 import { createHands } from './hands.js';
 import { createLive } from './live.js';
 import { createPreview } from './preview.js';
+import { rareWeights } from './rare_weights.js';
 import { turnoutOf, turnoutWords } from './turnout.js';
 import { currentItem, isCarrying, viewedRound } from './ui.js';
 import { createWall } from './wall.js';
@@ -35,6 +37,7 @@ export function createNow(desk) {
     left = el('span', { class: 'chip chip-time num' }),
     secrecy = el('span', { class: 'chip chip-secrecy' });
   const title = el('h2', { class: 'question' });
+  const weights = el('p', { class: 'sealed', 'data-part': 'weights' });
   const words = el('div', { class: 'wording' });
   const main = el('div', { class: 'acts-main' }),
     more = el('div', { class: 'acts-more' });
@@ -68,6 +71,7 @@ export function createNow(desk) {
     turnout,
     channels,
     acts,
+    weights,
     carry.root,
     words,
     empty,
@@ -82,7 +86,7 @@ export function createNow(desk) {
   function update() {
     const { state } = desk;
     const item = currentItem(state, desk.ui);
-    for (const part of [head, turnout, channels, acts, words]) setShown(part, item !== null);
+    for (const part of [head, turnout, channels, acts, weights, words]) setShown(part, item !== null);
     setShown(empty, item === null);
     setAttr(root, 'data-item-now', item?.id ?? null);
     for (const part of [wall, carry, countdown, hands, live, preview]) part.update();
@@ -96,6 +100,7 @@ export function createNow(desk) {
     }
     drawAway(item);
     drawHead(item);
+    drawWeights(item);
     const first = primary(desk, item),
       of_wording = wording(desk, item);
     setButtons(main, [first ?? toRecords(desk)]);
@@ -107,6 +112,14 @@ export function createNow(desk) {
     setText(turnout, voted ? turnoutWords(i18n, item, voted) : i18n.t('people_connected', { n: state.room.connected }));
     setText(channels, channelWords(i18n, voted?.channels));
     setShown(channels, voted?.channels !== undefined);
+  }
+
+  /** @param {Item} item */
+  function drawWeights(item) {
+    const is_told = item.secrecy === 'named' || isByTables(item) || (item.status === 'closed' && item.revealed),
+      rare = item.kind !== 'vote' || is_told ? [] : rareWeights(desk.state, item);
+    setShown(weights, rare.length > 0);
+    setText(weights, i18n.t('rare_weights', { groups: rare.map(({ name }) => i18n.pick(name).text).join(' · ') }));
   }
 
   /** One looks at another item than the room does. @param {Item} item */
