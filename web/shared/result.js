@@ -24,3 +24,6 @@ export function orderOf(item, result, sorted) {
   const scores = scoresOf(item, result);
   return places.sort((a, b) => compare(scores[b], scores[a]) || a - b);
 }
+
+/** Whether a result is of fewer ballots than have come, as one that moves in steps is. @param {import('./wire.js').Tally} tally */
+export const lags = ({ ballots, result }) => result !== undefined && result.turnout.ballots < ballots;

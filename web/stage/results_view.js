@@ -2,6 +2,7 @@
 // it; once it is closed the facts of the final result stand at the side.
 
 import { el, setAttr, setShown, setText } from '../shared/dom.js';
+import { lags } from '../shared/result.js';
 import { isCards } from '../shared/stacks.js';
 import { tablesOf } from '../shared/sheet.js';
 import { createExplained } from './explained.js';
@@ -80,7 +81,7 @@ export function createResultsView(wall) {
       if (refit || turned) setAttr(root, 'data-dense', false); // what was fitted stays as it was fitted
       setShown(place, shown === 'picture');
       setShown(working_place, shown === 'working');
-      setText(base, baseText(i18n, item, tally.result));
+      setText(base, baseText(i18n, item, tally.result) + (!final && lags(tally) ? ` · ${i18n.t('lags')}` : ''));
       explained.update(tally.explained, shown === 'explained', refit || turned);
       twin.update(
         () => (cards ? [] : tablesOf(i18n, item, tally.sheet, told.adopted, tally.result?.spellings)),

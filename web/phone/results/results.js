@@ -5,6 +5,7 @@ import { asItStands, createAnnulledNote } from '../../shared/annulled.js';
 import { createDecision, hasVerdict } from '../../shared/decision.js';
 import { el, setShown, setText } from '../../shared/dom.js';
 import { toNumber } from '../../shared/numbers.js';
+import { lags } from '../../shared/result.js';
 import { tallyOf } from '../../shared/store.js';
 import { checkOf, createCode } from '../parts.js';
 import { figureFor } from './figures.js';
@@ -84,7 +85,8 @@ function marksOf(i18n, item, mine, kindOf) {
 }
 
 /** How many took part, and what shares are shares of where it is not these. @param {I18n} i18n @param {Item} item @param {import('../../shared/wire.js').Tally} tally @param {boolean} final */
-function baseText(i18n, { form }, { ballots, voters, result }, final) {
+function baseText(i18n, { form }, tally, final) {
+  const { ballots, voters, result } = tally;
   const { base, turnout } = /** @type {import('../../shared/wire.js').Result} */ (result),
     people = { voted: ballots, voters };
   const took_part = turnout.empty
@@ -97,6 +99,7 @@ function baseText(i18n, { form }, { ballots, voters, result }, final) {
   return [
     final && took_part, // until then the room's turnout says it
     form?.shares && base.of !== 'voters' && i18n.t('base_dots', { n: toNumber(base.value) }),
+    !final && lags(tally) && i18n.t('lags'),
   ]
     .filter(Boolean)
     .join(' · ');

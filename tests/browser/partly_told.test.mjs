@@ -1,0 +1,88 @@
+// Results of which a page has only a part, because they are long or move in steps: it says so, and has all of them in the end.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { books } from '../../web/words/books.js';
+import { kindsAgenda } from './room/kinds.mjs';
+import { Desk, Phone, Stage } from './room/people.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
+
+const said = books.get('ar');
+const reads = (person, text, wanted = true) =>
+  person.sees(`"${text}": ${wanted}`, ([words, is]) => document.body.innerText.includes(words) === is, [text, wanted]);
+
+inEachEngine(
+  'a result that is partly told',
+  (place) => {
+    test('of 300 ideas comes whole to wall and desk, once, also over a link that fails, and to nobody else', async (t) => {
+      const ideas = {
+        id: 'ideas',
+        kind: 'vote',
+        as: 'cards',
+        title: 'ما الذي ينقص؟',
+        method: 'words',
+        params: { max_words: 3 },
+      };
+      const running = await server(t, {
+          sawt: 1,
+          sample: true,
+          title: 'يوم التخطيط',
+          languages: ['ar'],
+          items: [ideas],
+        }),
+        byWire = await facilitator(t, running),
+        round = (query, key) =>
+          running.get(`/api/workshops/${running.code}/round?item=ideas&${query}`, key).then(JSON.parse);
+      await assert.rejects(round('role=stage', running.keys.stage), / 404 /);
+      await byWire.act('open', { item: 'ideas' });
+      const crowd = await voters(t, running, Array(100).fill(null));
+      crowd.forEach((voter, at) =>
+        voter.cast('ideas', { words: [0, 1, 2].map((n) => `فكرة للتجربة عن الجلود والأحذية ${3 * at + n}`) }),
+      );
+      await Promise.all(crowd.map((voter) => voter.settled()));
+
+      const context = await place.context(t),
+        [stage, desk] = [await Stage.open(context, running), await Desk.open(context, running)];
+      let fetched = 0;
+      stage.page.raw.on('request', (request) => (fetched += request.url().includes('/round?')));
+      await desk.page.raw.route('**/round?*', (route) => route.abort());
+      await byWire.act('close', { item: 'ideas' });
+      await reads(desk, said.desk.whole_coming);
+      await desk.page.raw.unroute('**/round?*');
+      await desk.sees('nothing is left out', () => document.querySelector('[data-part="untold"]').hidden);
+
+      for (const key of [undefined, running.keys.stage]) await assert.rejects(round('', key), / 401 /);
+      assert.equal((await round('role=stage', running.keys.facilitator)).result, undefined);
+      await byWire.act('reveal', { item: 'ideas' });
+      const hasAll = () => stage.sees('a card for each idea', () => document.querySelectorAll('.card').length === 300);
+      await hasAll();
+      await byWire.act('show', { view: 'black' });
+      await stage.shows({ view: 'black' });
+      await byWire.act('show', { view: 'item' });
+      await hasAll();
+      assert.equal(fetched, 1);
+      assert.ok(byWire.line.heard.every((message) => Buffer.byteLength(JSON.stringify(message)) <= 32 * 1024));
+    });
+
+    test('of a live vote is said to lag on wall and phone, until the close', async (t) => {
+      const running = await server(t, { ...kindsAgenda({ results: 'live' }), settings: { group_limit: 5 } }),
+        byWire = await facilitator(t, running),
+        stage = await Stage.open(await place.context(t), running),
+        phone = await Phone.open(await place.context(t), running, { group: 'tanneries' });
+      await byWire.act('open', { item: 'plurality' });
+      await phone.seesPaper();
+      await phone.marks({ choice: 'lab' });
+      await phone.presses('send');
+      for (const ballots of [6, 11]) {
+        for (const voter of await voters(t, running, Array(5).fill('tanneries')))
+          voter.cast('plurality', { choice: 'lab' });
+        await byWire.line.hear('a step', (message) => message.type === 'tally' && message.ballots === ballots);
+      }
+      for (const reader of [stage, phone]) await reads(reader, said.result.lags);
+      await byWire.act('close', { item: 'plurality' });
+      for (const reader of [stage, phone]) await reads(reader, said.result.lags, false);
+    });
+  },
+  ['chromium'],
+);
