@@ -41,7 +41,7 @@ std::shared_ptr<const core::shown_result> counts::find(const item_state& it, con
         }
         if (of.asked) return of.shown;
         of.asked = std::move(is);
-        of.late_asked = of.late.now();
+        of.late_asked = of.late.ballots();
         out_.count(key, frozen ? of_.frozen() : of_.votes_of(it, round));
     } else if (of.shown == nullptr || of.entry != of_.last()) {
         count_here(of, it, round, frozen);
@@ -66,20 +66,39 @@ std::shared_ptr<const core::shown_result> counts::find_in_steps(const item_state
     if (least > 1 && round.status == item_status::waiting) return newest;  // zeros, which are no step
     // Each step of a weighted vote would be one more equation, and its one ballot of another weight plain to see.
     const bool has_steps = it.plan.weighting.weights.empty();
-    const std::uint64_t full_at =
-        (of.next.shown == nullptr ? 0 : of.next.shown->ballots) + least + of.late_shown.idle_since(of.next.late);
     // A slow count from before the close may lack just one ballot, so the last one is waited for.
     if (least <= 1 || of.as_of.closed)
         of.told = of.next = {newest, of.counted, of.late_shown};
-    else if (has_steps && newest->ballots >= full_at)
-        of.told = std::exchange(of.next, {without_groups(*newest), of.counted, of.late_shown});
+    else if (has_steps)
+        step_if_full(of);
     return of.told.shown;
 }
 
-void counts::note_ballot(const applied& did, entry_number came, bool is_first, std::int64_t now_ms) {
+void counts::step_if_full(known& of) {
+    const std::uint64_t full = (of.next.shown == nullptr ? 0 : of.next.shown->ballots) + of_.plan().rules.group_limit;
+    if (of.shown->ballots < full) return;
+    of.step_waits = of.shown->ballots < full + of.late_shown - of.next.late && now_ms_ < of.late_step_ms;
+    if (of.step_waits) return;
+    of.told = std::exchange(of.next, {without_groups(*of.shown), of.counted, of.late_shown});
+    of.late_step_ms = now_ms_ + latecomers::step_ms;
+}
+
+void counts::note_voter(const applied& did, entry_number came, std::int64_t now_ms) {
     if (of_.plan().rules.group_limit <= 1) return;
-    const vote_round& round = *of_.find(did.counted_item)->round(did.counted_round);
-    known_[{did.counted_item, round.number, false}].late.note(of_, round, came, is_first, now_ms);
+    now_ms_ = now_ms;
+    known& of = known_[{did.counted_item, did.counted_round, false}];
+    if (of.late_step_ms == 0) of.late_step_ms = now_ms + latecomers::step_ms;
+    of.late.note(of_, *of_.find(did.counted_item)->round(did.counted_round), came);
+}
+
+std::vector<count_key> counts::steps_due(std::int64_t now_ms) {
+    now_ms_ = now_ms;
+    std::vector<count_key> due;
+    for (auto& [key, of] : known_) {
+        of.late_step_ms = std::min(of.late_step_ms, now_ms + latecomers::step_ms);  // the clock may have been set back
+        if (now_ms >= of.late_step_ms && std::exchange(of.step_waits, false)) due.push_back(key);
+    }
+    return due;
 }
 
 std::shared_ptr<const core::shown_result> counts::find_told(
@@ -110,7 +129,7 @@ void counts::show(
 void counts::count_here(known& of, const item_state& it, const vote_round& round, bool frozen) {
     const std::int64_t began = out_.stopwatch_us();
     of.as_of = now(round, frozen);
-    of.late_shown = of.late.now();
+    of.late_shown = of.late.ballots();
     show(of, it, round, std::make_shared<const round_result>(frozen ? count(*of.as_of.frozen) : of_.count(it, round)));
     of.slow = out_.stopwatch_us() - began > slow_us;
 }

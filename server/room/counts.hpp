@@ -12,6 +12,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace sawt::room {
 
@@ -42,8 +43,11 @@ public:
     // differ by less. Null until there are two steps, and until the close where groups have weights.
     std::shared_ptr<const core::shown_result> find_in_steps(const item_state& it, const vote_round& round);
 
-    // What the steps have to know of each counted ballot (latecomers.hpp).
-    void note_ballot(const applied& did, entry_number came, bool is_first, std::int64_t now_ms);
+    // A voter's first ballot in a round was counted. They joined at the entry `came`; 0 for who is no latecomer.
+    void note_voter(const applied& did, entry_number came, std::int64_t now_ms);
+
+    // The rounds whose step has waited long enough now (latecomers.hpp).
+    std::vector<count_key> steps_due(std::int64_t now_ms);
 
     // The steps for onlookers, who make nobody count: as it was last worked out, unless that was before this entry.
     std::shared_ptr<const core::shown_result> find_told(
@@ -74,7 +78,7 @@ private:
     struct step {
         std::shared_ptr<const core::shown_result> shown;
         std::shared_ptr<const round_result> counted;
-        latecomers::state late{};
+        std::uint64_t late = 0;  // of its ballots
     };
 
     struct known {
@@ -86,7 +90,9 @@ private:
         bool slow = false;
         std::optional<moment> asked;  // a count of that is under way
         latecomers late;
-        latecomers::state late_shown, late_asked;  // at those two moments
+        std::uint64_t late_shown = 0, late_asked = 0;  // their ballots at those two moments
+        std::int64_t late_step_ms = 0;                 // from then on they fill a step
+        bool step_waits = false;
         step told, next;
         decltype(item::covered) covered;  // the words that were, when these two were made
         entry_number stepped = 0;         // when they were last looked after
@@ -96,10 +102,12 @@ private:
     bool is_heavy(const item_state& it, const vote_round& round) const;
     void show(known& of, const item_state& it, const vote_round& round, std::shared_ptr<const round_result> counted);
     void count_here(known& of, const item_state& it, const vote_round& round, bool frozen);
+    void step_if_full(known& of);
 
     const workshop& of_;
     room_port& out_;
     std::map<count_key, known> known_;
+    std::int64_t now_ms_ = 0;
 };
 
 }  // namespace sawt::room

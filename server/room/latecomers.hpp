@@ -1,51 +1,46 @@
-// Who votes in a round without having been there at its opening. Anybody can invent voters, put four of them around
-// each real ballot, and subtract them from the step that they have filled. So while the hall votes, latecomers are in
-// every number but fill no step. Pure: time comes in.
+// The ballots of a round that are of people who came after the hall had gathered for it. Anybody can invent voters, put
+// four of them around each real ballot, and subtract them from the step that they have filled. But latecomers are also
+// real, and may be most of the room. So a step that needs their ballots is not refused: it waits, and has all that the
+// hall casts meanwhile. Pure.
 #pragma once
 
 #include <sawt/workshop.hpp>
 
 #include <algorithm>
-#include <optional>
+#include <limits>
 
 namespace sawt::room {
 
 class latecomers {
 public:
-    static constexpr std::int64_t quiet_ms = 60'000;  // without a ballot of the hall: it has voted
+    static constexpr std::int64_t step_ms = 10'000;  // chosen: such a step comes no sooner after the one before
 
-    // A counted ballot of somebody who joined at the entry `came`; 0 for who is no latecomer in any case.
-    void note(const workshop& of, const vote_round& round, entry_number came, bool is_first, std::int64_t now_ms) {
-        const bool is_late = came > round.opened && had_hall(of, round);
-        if (is_late && is_first) ++now_.late;
-        if (!is_late) hall_until_ms_ = now_ms + quiet_ms;
-        now_.hall_votes = now_ms < hall_until_ms_;
+    // The first ballot of somebody who joined at the entry `came`.
+    void note(const workshop& of, const vote_round& round, entry_number came) {
+        if (gathered_at_ == 0) gathered_at_ = gathered_at(of, round);
+        if (came > gathered_at_) ++ballots_;
     }
 
-    // As of the last ballot.
-    struct state {
-        std::uint64_t late = 0;  // ballots
-        bool hall_votes = false;
-
-        // So many of the ballots since then fill no step.
-        std::uint64_t idle_since(const state& then) const { return hall_votes ? late - then.late : 0; }
-    };
-    state now() const { return now_; }
+    std::uint64_t ballots() const { return ballots_; }
 
 private:
-    // Fewer than two steps would never move the wall by themselves: then the hall is those who come.
-    bool had_hall(const workshop& of, const vote_round& round) {
-        if (!had_hall_) {
-            const auto there = std::ranges::count_if(
-                of.participants(), [&](const auto& one) { return one.second.came < round.opened; });
-            had_hall_ = static_cast<std::uint64_t>(there) >= 2 * of.plan().rules.group_limit;
+    // The hall are those who were there a minute before the opening; where they make no two steps, those at the
+    // opening; and else whoever comes.
+    static entry_number gathered_at(const workshop& of, const vote_round& round) {
+        std::uint64_t early = 0, in_time = 0;
+        entry_number last_early = 0;
+        for (const auto& [pseudonym, one] : of.participants()) {
+            if (one.came < round.opened) ++in_time;
+            if (utc_seconds{one.chose_minute} * 60 >= round.opened_at - 60) continue;
+            ++early;
+            last_early = std::max(last_early, one.came);
         }
-        return *had_hall_;
+        const std::uint64_t hall = 2 * of.plan().rules.group_limit;
+        return early >= hall ? last_early : in_time >= hall ? round.opened : std::numeric_limits<entry_number>::max();
     }
 
-    std::optional<bool> had_hall_;
-    std::int64_t hall_until_ms_ = 0;
-    state now_;
+    entry_number gathered_at_ = 0;
+    std::uint64_t ballots_ = 0;
 };
 
 }  // namespace sawt::room

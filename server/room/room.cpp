@@ -177,9 +177,9 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
         if (has_moved(did.counted_item, did.counted_round)) last_ballots_[newest_moved_] = now_ms;
         note_replaced(before, did, {place.at.number, place.time});
         const entry_number came = note_ballot(what, did, place.at);
-        if (const auto* cast =
-                std::get_if<ballot_cast>(&place.what->what()))  // who is handed the tablet is in the hall
-            counts_.note_ballot(did, cast->channel == "tablet" ? 0 : came, before == 0, now_ms);
+        // Whoever is handed the tablet is in the hall.
+        if (const auto* cast = std::get_if<ballot_cast>(&place.what->what()); cast != nullptr && before == 0)
+            counts_.note_voter(did, cast->channel == "tablet" ? 0 : came, now_ms);
     }
     room_moved_ = room_moved_ || did.joined || !did.counted_item.empty();
     for (const act& one : late) propose(std::make_shared<const keyed_event>(one), {}, whole_minute(now_ms / 1000));
@@ -296,6 +296,7 @@ void room::tick(std::int64_t now_ms) {
         leave_out_own(now_ms);
     }
     newest_moved_ = {};
+    for (const count_key& due : counts_.steps_due(now_ms)) moved_.emplace(due.item, due.round);
     for (const auto& [item, round] : std::exchange(moved_, {})) tell_tally(item, round, false);
     const std::int64_t since = now_ms - room_looked_ms_;
     const bool is_time = std::ranges::any_of(rooms_told_, [&](const told_room& one) { return now_ms >= one.beat_ms; });

@@ -10,11 +10,14 @@ using test::bench;
 namespace {
 
 struct live_vote : bench {
-    std::vector<member_id> there;
+    std::vector<member_id> there, just_before;
     std::vector<int> told{0};  // what a stranger has read of option a, one after the other
 
-    explicit live_vote(int people) {
+    explicit live_vote(int people, int in_last_minute = 0) {
         for (int i = 0; i < people; ++i) there.push_back(voter());
+        flush();
+        if (in_last_minute > 0) now += 120'000;
+        for (int i = 0; i < in_last_minute; ++i) just_before.push_back(voter());
         flush();
         open();
         acts(facilitator(), "reveal-1", R"("do":"reveal","item":"priorities")");
@@ -25,7 +28,11 @@ struct live_vote : bench {
         casts(who, "ballot-1", json{{"points", {{option, 1}}}}.dump());
         flush();
         count_all();
-        pass(100);
+        waits(100);
+    }
+
+    void waits(int ms) {
+        pass(ms);
         const int score = json::parse(hall.results(false)).value("/items/0/rounds/0/result/scores/a"_json_pointer, 0);
         if (score != told.back()) told.push_back(score);
     }
@@ -34,23 +41,29 @@ struct live_vote : bench {
 }  // namespace
 
 TEST_CASE("who puts invented voters around each real ballot reads none of them from the steps") {
-    live_vote b(21);
+    live_vote b(21, GENERATE(0, 84));
     b.count_takes_us = GENERATE(std::int64_t{1}, room::counts::slow_us + 1);
+    std::size_t invented = 0;
     for (const member_id person : b.there) {
-        for (int i = 0; i < 4; ++i) b.votes(b.voter(), "b");
+        for (int i = 0; i < 4; ++i) b.votes(b.just_before.empty() ? b.voter() : b.just_before[invented++], "b");
         b.votes(person, "a");
     }
-    for (int i = 0; i < 10; ++i) b.votes(b.voter(), "b");
     CHECK(b.told == std::vector{0, 5, 10, 15});
 }
 
-TEST_CASE("latecomers move the wall where hardly anybody was there before them, or when those have voted") {
-    const int people = GENERATE(3, 12);
-    live_vote b(people);
-    for (const member_id person : b.there) b.votes(person, "a");
-    if (people == 12) b.now += room::latecomers::quiet_ms;
-    for (int i = people; i < 30; ++i) b.votes(b.voter(), "a");
-    CHECK(b.told == std::vector{0, 5, 10, 15, 20, 25});
+TEST_CASE("latecomers move the wall at once where hardly anybody was there before them") {
+    live_vote b(3);
+    for (int i = 0; i < 20; ++i) b.votes(b.voter(), "a");
+    CHECK(b.told == std::vector{0, 5, 10, 15});
+}
+
+TEST_CASE("a step of latecomers comes when its time is over, also where no ballot follows") {
+    live_vote b(12);
+    for (int steps = 0; steps < 3; ++steps) {
+        for (int i = 0; i < 20; ++i) b.votes(b.voter(), "a");
+        b.waits(room::latecomers::step_ms);
+    }
+    CHECK(b.told == std::vector{0, 20, 40});
 }
 
 TEST_CASE("newcomers of a minute lift no group of a hall that has gathered, at the first vote or the first lock") {
