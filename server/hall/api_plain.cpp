@@ -29,8 +29,11 @@ void api::serve_plain(const net::request& asked, const answer& done) {
     // The paper of a long list takes fifty times as long as its welcome, for which no receipt may wait.
     const auto beside_room = [this, code](plain_form::way_to_room::hearer hear) {
         return [this, code, hear = std::move(hear)](std::string frame) {
-            if (!papers_.take(code, [hear, frame = std::move(frame)] { hear(frame); }))
-                hear(core::bye_frame("too-many-messages", std::nullopt, {}));
+            const auto draw = [this, hear, frame = std::move(frame)] {
+                hear(rooms_.is_ending() ? core::bye_frame("stopping", std::nullopt, {}) : frame);
+            };
+            if (rooms_.is_ending()) return draw();
+            if (!papers_.take(code, draw)) hear(core::bye_frame("too-many-messages", std::nullopt, {}));
         };
     };
 

@@ -353,6 +353,8 @@ void hall::stop(int within_s) {
     };
     while (!gone() && std::chrono::steady_clock::now() < until)
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
+    is_ending_ = true;
+    drawing_.join();
     background_.join();
     counting_.join();
     writer_.stop();

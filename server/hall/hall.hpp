@@ -92,6 +92,9 @@ public:
 
     // The same on another thread, for pages that voters wait for: no download is before them.
     void draw_page(const std::string& workshop, std::function<void()> work);
+
+    // Only the threads beside the cores are still waited for: nothing long is to be begun there.
+    bool is_ending() const { return is_ending_; }
     log::event_log& log() { return log_; }
 
     log::log_writer& writer() { return writer_; }
@@ -126,6 +129,7 @@ private:
     boost::asio::thread_pool background_{1};
     boost::asio::thread_pool counting_{1};
     boost::asio::thread_pool drawing_{1};
+    std::atomic<bool> is_ending_ = false;
     std::atomic<std::int64_t> full_told_s_ = 0;
     std::string trouble_;  // that was told last
     mutable std::mutex lock_;
