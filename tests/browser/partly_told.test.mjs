@@ -44,17 +44,26 @@ inEachEngine(
 
       const context = await place.context(t),
         [stage, desk] = [await Stage.open(context, running), await Desk.open(context, running)];
-      let fetched = 0;
-      stage.page.raw.on('request', (request) => (fetched += request.url().includes('/round?')));
+      let fetched = 0,
+        letThrough;
+      const gate = new Promise((open) => (letThrough = open));
+      await stage.page.raw.route('**/round?*', async (route) => {
+        fetched += 1;
+        await gate;
+        await route.continue();
+      });
       await desk.page.raw.route('**/round?*', (route) => route.abort());
       await byWire.act('close', { item: 'ideas' });
-      await reads(desk, said.desk.whole_coming);
+      await reads(desk, said.pages.whole_coming);
       await desk.page.raw.unroute('**/round?*');
       await desk.sees('nothing is left out', () => document.querySelector('[data-part="untold"]').hidden);
 
       for (const key of [undefined, running.keys.stage]) await assert.rejects(round('', key), / 401 /);
       assert.equal((await round('role=stage', running.keys.facilitator)).result, undefined);
       await byWire.act('reveal', { item: 'ideas' });
+      await byWire.act('freeze');
+      await stage.sees('a part is frozen', () => !!document.querySelector('#wall[data-frozen] .card'));
+      letThrough();
       const hasAll = () => stage.sees('a card for each idea', () => document.querySelectorAll('.card').length === 300);
       await hasAll();
       await byWire.act('show', { view: 'black' });

@@ -5,7 +5,7 @@ import { isVoid } from '../shared/annulled.js';
 import { standingRound } from '../shared/result.js';
 import { isSealed } from '../shared/secrecy.js';
 import { itemsInOrder } from '../shared/store.js';
-import { ballotOf, carriesNext, needsCosts, outcomesOf } from './carry.js';
+import { ballotOf, carriesNext, isCut, needsCosts, outcomesOf } from './carry.js';
 import { takesHands } from './hands.js';
 import { missingWords, turnoutOf } from './turnout.js';
 import { nextStep } from './steps.js';
@@ -98,6 +98,7 @@ function taking(desk, carry) {
     detail: needsCosts(state, carry) ? i18n.t('carry_costs') : i18n.pick(/** @type {any} */ (what.title)).text,
     busy: desk.pending('replace') || desk.pending('add'),
     run: desk.commands.takeCarry,
+    ...(isCut(state, carry) && { busy: true, detail: i18n.t('whole_coming') }),
   };
 }
 

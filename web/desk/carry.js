@@ -50,8 +50,7 @@ const SOURCES_MAX = 200;
 
 /** @param {State} state @param {Item} item @param {number} round @returns {{outcomes: Outcome[], places: number}} the first ones first; `places`: for how many the tied ones stand */
 export function outcomesOf(state, item, round) {
-  const tally = tallyOf(state, item.id, round),
-    result = tally?.short ? undefined : tally?.result, // what was cut must not become a ballot
+  const result = tallyOf(state, item.id, round)?.result,
     record = roundOf(item, round);
   if (!result || record?.status !== 'closed' || record.void !== undefined) return { outcomes: [], places: 0 };
   if (item.form?.ballot === 'sheets') return { outcomes: projectsOf(result), places: 0 };
@@ -130,6 +129,9 @@ export const waitsWords = (i18n, state, item) =>
     ? i18n.t('waits_for', { title: i18n.pick(state.items[item.carries ?? '']?.title).text })
     : '';
 
+/** Whether the rest of a long result is still on its way. What is cut must not become a ballot. @param {State} state @param {{item: string, round: number}} of */
+export const isCut = (state, { item, round }) => tallyOf(state, item, round)?.short === true;
+
 /** Whether the next step after a vote is to carry on: something was decided or is to be asked, and no ballot has it yet. @param {State} state @param {Item} item */
 export function isToCarry(state, item) {
   if (item.kind !== 'vote' || item.status !== 'closed') return false;
@@ -138,6 +140,7 @@ export function isToCarry(state, item) {
   const is_done = votes.some(({ options = [] }) =>
     options.some(({ from = [] }) => from.some((source) => source.item === item.id && source.round === round)),
   );
+  if (!is_done && isCut(state, { item: item.id, round })) return true;
   const { outcomes } = is_done ? { outcomes: [] } : outcomesOf(state, item, round);
   const waiting = votes.some(({ carries, status }) => carries === item.id && status === 'waiting');
   return outcomes.filter(({ is }) => is !== 'out').length >= 2 || (waiting && outcomes.length > 0);

@@ -8,7 +8,7 @@ import { isSealed } from '../shared/secrecy.js';
 import { randomId } from '../shared/random_id.js';
 import { itemsInOrder } from '../shared/store.js';
 import { createBegun } from './begun.js';
-import { ballotOf, beginCarry, carriesNext, isWaitingForOptions, needsCosts } from './carry.js';
+import { ballotOf, beginCarry, carriesNext, isWaitingForOptions, isCut, needsCosts } from './carry.js';
 import { neighbour, nextStep, turned } from './steps.js';
 import { ARMED_MS, canSort, currentItem, hasPlan, isArmed, isCarrying, outcomeKey, viewedRound } from './ui.js';
 
@@ -125,7 +125,7 @@ export function createCommands(desk, dialogs) {
   /** Puts it on the ballot and the ballot on the stage, where it waits to be opened. */
   async function takeCarry() {
     const { carry: asked } = desk.ui;
-    if (!asked || desk.pending('replace') || desk.pending('add')) return;
+    if (!asked || isCut(desk.state, asked) || desk.pending('replace') || desk.pending('add')) return;
     const { what, wrong } = ballotOf(desk.state, asked, `vote-${randomId().slice(0, 8)}`, desk.i18n.pick),
       id = String(what.id);
     if (wrong.length > 0) return desk.change({ carry: { ...asked, meant: true, tried: asked.tried + 1 } });

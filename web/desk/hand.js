@@ -31,6 +31,8 @@ export function createHand(desk, item, round, looked, onChange) {
   let with_it = /** @type {string[]} */ ([]);
   /** Rows that were joined to this hand, the newest last. @type {string[]} */
   let joined = [];
+  /** The last one that was not cut: with each idea that is taken down a long one is short for a moment. */
+  let whole = /** @type {import('../shared/wire.js').Result|undefined} */ (undefined);
   const before = /** @type {string[]} */ ([]);
 
   const stack = () => stackWith(stacks, held);
@@ -40,7 +42,13 @@ export function createHand(desk, item, round, looked, onChange) {
   function read() {
     const known = desk.state.items[item],
       record = known && roundOf(known, round),
-      result = tallyOf(desk.state, item, round)?.result;
+      tally = tallyOf(desk.state, item, round);
+    if (!tally?.short) {
+      if (!whole && held !== null) looked.delete(held);
+      if (!whole) order = null; // what was begun with a part is dealt anew
+      whole = tally?.result;
+    }
+    const result = whole ?? tally?.result;
     if (!result || record?.status !== 'closed') return false;
     sent = sent.filter(({ entry }) => entry === undefined || entry > desk.state.entry);
     stacks = stacksOf(

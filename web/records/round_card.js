@@ -102,7 +102,7 @@ export function createRoundCard(i18n) {
                     .join(' · ')
                 : '–',
             ],
-            ['abstained', i18n.t('abstained_term'), sealed ? '–' : i18n.number(result?.turnout.empty ?? 0)],
+            ['abstained', i18n.t('abstained_term'), sealed || !result ? '–' : i18n.number(result.turnout.empty)],
             [
               'check',
               i18n.t('check'),
@@ -111,8 +111,9 @@ export function createRoundCard(i18n) {
           ],
     );
     const counted = (result?.turnout.counted ?? 0) > 0;
-    setText(none, i18n.t(sealed ? 'secret_waits' : 'no_ballots'));
-    setShown(none, !counted && state_of !== 'waiting');
+    const coming = state_of === 'closed' && !!tally?.short;
+    setText(none, i18n.t(sealed ? 'secret_waits' : coming ? 'whole_coming' : 'no_ballots'));
+    setShown(none, coming || (!counted && state_of !== 'waiting'));
     decision.update(item, tally);
     setShown(outcome.root, counted);
     if (counted) outcome.update(item, tally, state_of === 'closed');

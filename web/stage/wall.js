@@ -95,6 +95,8 @@ export function createWall(wall, places) {
       scene.qr,
       groups,
       verdict,
+      !scene.tally?.short,
+      !scene.before?.short,
       places.rail.hidden,
       refits,
     ];

@@ -260,3 +260,9 @@ test('what tables wrote goes on as projects, by what each says it does', () => {
     { text: 'Three quotes', from: from('tables', '1-2') },
   ]);
 });
+
+test('a result that is still on its way is not passed over', () => {
+  const { item, tally } = ideas({});
+  assert.equal(isToCarry(stateOf({ item, tally }, priorities), item), false);
+  assert.equal(isToCarry(stateOf({ item, tally: Object.assign(tally, { short: true }) }, priorities), item), true);
+});

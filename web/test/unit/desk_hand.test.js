@@ -6,8 +6,8 @@ import { afterAct } from '../../desk/sorting.js';
 // Sample ideas. A server that does as it is told, when it is let.
 const TEXTS = ['test lab', 'laboratory for tests', 'young people', 'training of the young', 'a fair'];
 
-function room() {
-  let texts = TEXTS;
+function room(short = false) {
+  let texts = short ? TEXTS.slice(0, 2) : TEXTS;
   /** @type {{act: any, answer: (done: boolean) => Promise<void>}[]} */
   const asked = [];
   let stacks = /** @type {string[][]} */ ([]),
@@ -17,6 +17,10 @@ function room() {
     /** @param {string} text is taken off the wall */
     cover(text) {
       texts = texts.filter((each) => each !== text);
+    },
+    /** @param {string[]} told */
+    tell(told) {
+      [texts, short] = [told, told !== TEXTS];
     },
     /** What another desk does. @param {any} act */
     other(act) {
@@ -29,7 +33,10 @@ function room() {
           entry,
           items: { ideas: { id: 'ideas', round: 1, rounds: [{ round: 1, status: 'closed', ballots: 5, stacks }] } },
           tallies: {
-            'ideas/1': { result: { scores: Object.fromEntries(texts.map((text) => [text, 1])), ranking: [texts] } },
+            'ideas/1': {
+              short,
+              result: { scores: Object.fromEntries(texts.map((text) => [text, 1])), ranking: [texts] },
+            },
           },
         };
       },
@@ -156,4 +163,15 @@ test('at the end the hand is empty, and takes any stack again', () => {
   assert.deepEqual(inHand(hand), ['test lab']);
   hand.back();
   assert.equal(hand.now.held, 'a fair', 'the last one before');
+});
+
+test('all ideas are dealt, though the result was short at first and is so again', () => {
+  const { it, hand } = room(true),
+    dealt = [];
+  for (const told of [TEXTS, TEXTS.slice(0, 1)]) {
+    it.tell(told);
+    hand.read();
+  }
+  for (; hand.now.held !== null; hand.next()) dealt.push(hand.now.held);
+  assert.deepEqual(dealt.sort(), [...TEXTS].sort());
 });
