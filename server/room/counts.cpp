@@ -167,7 +167,8 @@ bool counts::take(const count_key& key, const round_result& result, std::int64_t
     const moment counted = std::exchange(of.asked, std::nullopt).value_or(moment{}), is = now(*round, key.frozen);
     of.slow = took_us > slow_us / 2;  // not to and fro at the limit
     // Someone who could not wait may have counted what came meanwhile: that is newer.
-    if (of.shown == nullptr || of.as_of != is) {
+    // And no verdict is drawn from ballots that were copied before the close.
+    if ((of.shown == nullptr || of.as_of != is) && (counted.closed || !is.closed)) {
         show(of, *it, *round, std::make_shared<const round_result>(result));
         of.as_of = counted;
         of.late_shown = of.late_asked;

@@ -328,6 +328,7 @@ inEachEngine(
           marked: document.querySelectorAll('.row[data-lead]').length,
           line: document.querySelector('.need-name')?.textContent ?? '',
         }));
+      const decides = () => stage.sees('the last count has come', () => document.querySelector('.verdict').textContent);
       const vote = async (choices, round) => {
         choices.forEach((choice, i) => people[i].cast('plurality', { choice }, { round }));
         await Promise.all(people.map((voter) => voter.settled()));
@@ -338,6 +339,7 @@ inEachEngine(
       assert.deepEqual(await says(), { status: 'Voting is open', verdict: '', marked: 0, line: '3 needed' });
       await byWire.act('close', { item: 'plurality' });
       await stage.shows({ view: 'closed' });
+      await decides();
       assert.deepEqual(await says(), {
         status: 'Final result',
         verdict: 'No decision: 3 needed, the best had 2 of 5',
@@ -351,6 +353,7 @@ inEachEngine(
       await byWire.act('reveal', { item: 'plurality' }).catch(() => {}); // live results are shown already
       await stage.shows({ view: 'closed', round: '2' });
       await stage.showsCounts({ lab: 4, design: 0, training: 0, export: 1 });
+      await decides();
       assert.deepEqual(await says(), {
         status: 'Final result',
         verdict: 'Adopted: Testing laboratory (ISO 17025) for leather',

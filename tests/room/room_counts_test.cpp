@@ -176,6 +176,24 @@ TEST_CASE("no step tells one ballot by its group, nor by a count that was late f
     CHECK(anybody_reads()["groups"].size() == 2);
 }
 
+TEST_CASE("a count that was overtaken by a ballot and the close gives no verdict") {
+    bench b;
+    b.open();
+    const member_id desk = b.facilitator(), voter = b.voter();
+    b.count_takes_us = room::counts::slow_us + 1;
+    for (const char* option : {"a", "a", "b"}) {
+        b.casts(voter, "cast-" + std::to_string(b.now), json{{"points", {{option, 1}}}}.dump());
+        b.flush();
+        b.pass(100);
+    }
+    b.acts(desk, "close-1-", R"("do":"close","item":"priorities")");
+    b.flush();
+    for (int i = 0; i < 2; ++i) b.count_all();
+    for (json tally : b.got(desk, "tally"))
+        CHECK(tally["sheet"]["says"].empty() == (tally["result"]["scores"]["b"] != 1));
+    CHECK(b.last(desk, "tally")["result"]["scores"]["b"] == 1);
+}
+
 TEST_CASE("a word that is taken down leaves the step that phones have, and the next one") {
     bench b(
         R"({"items":[{"id":"priorities","kind":"vote","method":"words","results":"live","title":"T"}],"languages":["en"],"sawt":1,"title":"W"})");

@@ -5,6 +5,7 @@
 import { createAnnulledNote } from '../shared/annulled.js';
 import { el, setAttr, setShown, setText, setWords } from '../shared/dom.js';
 import { badgeText, secrecyOf } from '../shared/secrecy.js';
+import { lags } from '../shared/result.js';
 import { toneOf, verdictParts } from '../shared/sheet.js';
 import { isByTables } from '../shared/projects.js';
 import { hasVerdict } from '../shared/decision.js';
@@ -16,14 +17,14 @@ import { secondOf } from './texts.js';
 /** @typedef {import('../shared/i18n.js').I18n} I18n */
 
 /** Whether people can still vote, or what they see is final: in words, for the back row. @param {I18n} i18n @param {Scene} scene @returns {{text: string, is: string}} */
-export function statusOf(i18n, { item, status, view, stands, earlier, round }) {
+export function statusOf(i18n, { item, status, view, stands, earlier, round, tally }) {
   if (isByTables(item)) return { text: i18n.t(`tables_${status}`), is: status };
   // Who writes an idea does not vote, and no idea is final.
   if (isCards(item) && !earlier) return { text: i18n.t(`status_${status}`), is: status };
   if (status === 'open') return { text: i18n.t('open'), is: 'open' };
   if (status === 'waiting') return { text: i18n.t('not_open'), is: 'waiting' };
   if (view === 'hidden') return { text: i18n.t('closed'), is: 'closed' };
-  if (stands) return { text: i18n.t('final'), is: 'final' };
+  if (stands && !(tally && lags(tally))) return { text: i18n.t('final'), is: 'final' };
   return { text: earlier ? i18n.t('earlier_round', { n: round ?? 0 }) : i18n.t('closed'), is: 'closed' };
 }
 

@@ -77,6 +77,7 @@ test('whether a vote is open or final stands in words', () => {
   const says = (more = {}) => statusOf(i18n, scene(more)).text;
   assert.equal(says({ status: 'open' }), 'Voting is open');
   assert.equal(says(), 'Final result');
+  assert.equal(says({ tally: { ...tally(), ballots: 88 } }), 'Voting is closed', 'the last count takes its time');
   assert.equal(says({ view: 'hidden' }), 'Voting is closed');
   assert.equal(says({ status: 'waiting' }), 'Voting is not open yet');
   assert.equal(bare(says({ stands: false, earlier: true })), 'Earlier result: round 1');
