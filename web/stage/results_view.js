@@ -36,12 +36,13 @@ export function createResultsView(wall) {
     working_place = el('div', { class: 'picture-place' });
   const base = el('p', { class: 'base' });
   const page = el('p', { class: 'page num' });
+  const foot = el('footer', { class: 'results-foot base-line' }, base, page);
   const root = el(
     'article',
     { class: 'results' },
     heading.root,
     el('div', { class: 'faces' }, place, working_place, explained.root, twin.root),
-    el('footer', { class: 'results-foot base-line' }, base, page),
+    foot,
   );
   let picture = /** @type {import('./pictures/index.js').Picture|null} */ (null),
     working = /** @type {import('./pictures/index.js').Picture|null} */ (null),
@@ -82,6 +83,7 @@ export function createResultsView(wall) {
       setShown(place, shown === 'picture');
       setShown(working_place, shown === 'working');
       setText(base, baseText(i18n, item, tally.result) + (!final && lags(tally) ? ` · ${i18n.t('lags')}` : ''));
+      const foot_px = refit || turned ? foot.offsetHeight : null;
       explained.update(tally.explained, shown === 'explained', refit || turned);
       twin.update(
         () => (cards ? [] : tablesOf(i18n, item, tally.sheet, told.adopted, tally.result?.spellings)),
@@ -94,6 +96,8 @@ export function createResultsView(wall) {
       if (shown === 'explained') pager.set(1);
       setShown(page, pager.pages > 1);
       setText(page, i18n.t(pager.story ? 'step' : 'page', { page: pager.page + 1, pages: pager.pages }));
+      // Beside a long sentence the number of the page takes a line of its own, which the picture no longer has.
+      if (foot_px !== null && foot.offsetHeight > foot_px + 2) this.update(scene, state, true);
     },
   };
 }
