@@ -20,7 +20,7 @@ import { choice } from './choice.js';
  * @property {(text: string) => void} say
  */
 /** @typedef {{text: string, early: string, go: () => void}} Ahead the next step of a ballot that has several, and what sending it now would mean for the rest */
-/** @typedef {{root: HTMLElement, update: (item: Item, ballot: Ballot, voter: string, former: Former) => void, ahead?: () => Ahead|null}} Paper `ahead` as of the last update; null where nothing is left to answer */
+/** @typedef {{root: HTMLElement, update: (item: Item, ballot: Ballot, seed: string, former: Former) => void, ahead?: () => Ahead|null}} Paper `ahead` as of the last update; null where nothing is left to answer */
 /**
  * @typedef {object} Kind
  * @property {(item: Item, ballot: Ballot|null|undefined) => Ballot} fitting a ballot kept from before, without what the item no longer offers

@@ -10,11 +10,11 @@ export function seedOf(storage) {
   return storage.get('seed');
 }
 
-/** @param {Item} item @param {string} voter @returns {{option: Option, number: number}[]} */
-export function shownOptions(item, voter) {
+/** @param {Item} item @param {string} seed @returns {{option: Option, number: number}[]} */
+export function shownOptions(item, seed) {
   const listed = (item.options ?? []).map((option, i) => ({ option, number: i + 1 }));
   if (!item.shuffle) return listed;
-  const random = generator(`${voter}/${item.id}`);
+  const random = generator(`${seed}/${item.id}`);
   for (let i = listed.length - 1; i > 0; i--) {
     const j = Math.floor(random() * (i + 1));
     [listed[i], listed[j]] = [listed[j], listed[i]];

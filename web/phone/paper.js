@@ -19,11 +19,11 @@ export function createRows(i18n, tag, create, show) {
     list = el(tag, { class: 'options' });
   return {
     root: el('fieldset', { class: 'paper' }, legend, list),
-    update(item, ballot, voter, former) {
+    update(item, ballot, seed, former) {
       setWords(legend, i18n.pick(item.title));
       keyed(
         list,
-        shownOptions(item, voter),
+        shownOptions(item, seed),
         ({ option }) => option.id,
         ({ option }) => create(option.id),
         (node, row) => {

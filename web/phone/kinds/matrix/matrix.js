@@ -79,9 +79,9 @@ function createPaper(i18n, first, hand) {
 
   return {
     root,
-    update(item, ballot, voter, former) {
-      last = () => this.update(item, ballot, voter, former);
-      rows = shownOptions(item, voter);
+    update(item, ballot, seed, former) {
+      last = () => this.update(item, ballot, seed, former);
+      rows = shownOptions(item, seed);
       if (at < 0)
         at = startAt(
           item,

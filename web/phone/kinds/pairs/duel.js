@@ -39,8 +39,8 @@ function scatter(text) {
   return (hash ^ (hash >>> 13)) >>> 0;
 }
 
-/** @param {Item} item @param {Ballot} ballot @param {string} voter @returns {string[]|null} null: all have met */
-export function nextPair(item, ballot, voter) {
+/** @param {Item} item @param {Ballot} ballot @param {string} seed @returns {string[]|null} null: all have met */
+export function nextPair(item, ballot, seed) {
   const ids = (item.options ?? []).map(({ id }) => id),
     met = new Set(pairsOf(ballot).map((pair) => keyOf(both(pair)))),
     count = new Map();
@@ -58,11 +58,11 @@ export function nextPair(item, ballot, voter) {
         times(two[0]) + times(two[1]),
         Math.max(times(two[0]), times(two[1])),
         two.filter((id) => last.has(id)).length,
-        scatter(`${voter}/${item.id}/${keyOf(two)}`),
+        scatter(`${seed}/${item.id}/${keyOf(two)}`),
       ];
       const at = rank.findIndex((value, k) => value !== least[k]);
       if (!best || (at >= 0 && rank[at] < least[at])) [best, least] = [two, rank];
     }
   }
-  return best && scatter(`${voter}/${keyOf(best)}/side`) % 2 ? best.slice().reverse() : best;
+  return best && scatter(`${seed}/${keyOf(best)}/side`) % 2 ? best.slice().reverse() : best;
 }

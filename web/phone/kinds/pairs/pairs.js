@@ -89,8 +89,8 @@ function createPaper(i18n, _, hand) {
 
   return {
     root,
-    update(item, ballot, voter) {
-      const pair = nextPair(item, ballot, voter),
+    update(item, ballot, seed) {
+      const pair = nextPair(item, ballot, seed),
         fresh = String(pair) !== String(now);
       numbers = new Map((item.options ?? []).map((option, i) => [option.id, { option, number: i + 1 }]));
       now = pair;

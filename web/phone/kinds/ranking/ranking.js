@@ -171,10 +171,10 @@ function createPaper(i18n, first, hand) {
 
   return {
     root,
-    update(now, ballot, voter) {
+    update(now, ballot, seed) {
       item = now;
       const ids = listed(item, ballot),
-        shown = shownOptions(item, voter),
+        shown = shownOptions(item, seed),
         rows = ids.map((id) => /** @type {Row} */ (shown.find(({ option }) => option.id === id)));
       setWords(legend, i18n.pick(item.title));
       setAttr(order, 'aria-label', i18n.t('my_order'));

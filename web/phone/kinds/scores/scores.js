@@ -150,14 +150,14 @@ const scores = {
     );
     return {
       root,
-      update(item, ballot, voter, former) {
+      update(item, ballot, seed, former) {
         earlier = isRepeated(item) ? former.ballot : null;
         setShown(again, !!earlier && !Object.keys(ballot.scores ?? {}).length);
         setText(again, i18n.t('former_again'));
         setAttr(root, 'data-former', !!earlier);
-        rows.update(item, ballot, voter, former);
+        rows.update(item, ballot, seed, former);
         begun = Object.keys(ballot.scores ?? {}).length > 0;
-        open = shownOptions(item, voter)
+        open = shownOptions(item, seed)
           .map(({ option }) => option)
           .filter(({ id }) => ballot.scores?.[id] === undefined);
       },
