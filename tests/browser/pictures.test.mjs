@@ -12,6 +12,7 @@ import { groups } from './room/agenda.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { kinds, kindsAgenda, optionIds } from './room/kinds.mjs';
 import { Stage } from './room/people.mjs';
+import { atRest, face, outside, press } from './room/pictures.mjs';
 import { facilitator, few, inEachEngine, server, voters } from './room/suite.mjs';
 
 const folder = join(top, 'build/screenshots');
@@ -42,58 +43,6 @@ async function room(t) {
   const { items } = await running.results();
   return { running, byWire, results: new Map(items.map(({ id, rounds }) => [id, rounds.at(-1)])) };
 }
-
-/** A key as the board sends it, whatever its layout makes of it. */
-const press = (stage, key, code = key) =>
-  stage.page.eval(
-    (init) =>
-      void document.body.dispatchEvent(new KeyboardEvent('keydown', { ...init, bubbles: true, cancelable: true })),
-    { key, code },
-  );
-
-const atRest = (stage) =>
-  stage.sees(
-    'the picture is at rest',
-    () =>
-      document.fonts.status === 'loaded' &&
-      document
-        .getAnimations()
-        .every(
-          ({ playState, effect }) => playState !== 'running' || effect?.getComputedTiming().iterations === Infinity,
-        ),
-  );
-
-const face = (stage, wanted) =>
-  stage.sees(
-    `the stage shows the ${wanted}`,
-    (name) => document.querySelector('.results')?.dataset.face === name,
-    wanted,
-  );
-
-/** Names of what stands outside the wall's safe part, or is cut off by it. */
-const outside = (stage) =>
-  stage.page.eval(() => {
-    const places = [...document.querySelectorAll('.picture-rows, .twin:not(.visually-hidden), .explained')].filter(
-      (place) => place.clientHeight > 0,
-    );
-    const cut = places.filter((place) =>
-      [...place.children].some(
-        (child) => child.offsetHeight > place.clientHeight + 2 || child.offsetWidth > place.clientWidth + 2,
-      ),
-    );
-    const scene = document.getElementById('scene').getBoundingClientRect();
-    const out = [
-      ...document.querySelectorAll(
-        '#scene .row, #scene .plane, #scene td, #scene .cloud-word, #scene .fund, #scene .faces',
-      ),
-    ]
-      .filter((each) => !each.closest('.visually-hidden, [hidden]'))
-      .filter((each) => {
-        const { left, right, bottom, width } = each.getBoundingClientRect();
-        return width > 0 && (left < scene.left - 2 || right > scene.right + 2 || bottom > scene.bottom + 2);
-      });
-    return [...cut, ...out].map(({ className }) => className);
-  });
 
 async function looksAt(stage, method, lang, round, ids) {
   const counts = countsOf(round, ids, method);

@@ -1,0 +1,79 @@
+# shellcheck shell=bash disable=SC2154 # ./dev has the lists of packages
+# The commands of ./dev that take longer than a change can wait: fuzzing, kills, faults, power cuts, many nodes, benchmarks.
+
+peer_packages=(nginx libnginx-mod-nchan nats-server) # unpacked for ./dev bench, never installed
+
+# fuzz_target NAME CORPUS SECONDS [OPTION ...]
+fuzz_target() {
+    local corpus=build/fuzz/corpus/$2
+    mkdir -p "$corpus"
+    cp -t "$corpus" "tests/fuzz/corpus/$2"/*
+    title "Fuzzing $2 for $3 s; what fails is left in build/fuzz"
+    "build/fuzz/tests/fuzz/$1" -fork="$(nproc)" -max_len=4096 -timeout=60 -rss_limit_mb=2048 -max_total_time="$3" \
+        -artifact_prefix=build/fuzz/ "${@:4}" "$corpus"
+}
+
+fuzz() {
+    local seconds=${1:-3600} only=${2:-}
+    [[ $seconds =~ ^[0-9]+$ ]] || fail "for how long? ./dev fuzz 600"
+    [[ $only =~ ^(count|sockets|rooms)?$ ]] || fail "there is no target $only: count, sockets or rooms"
+    install_missing "${build_packages[@]}" clang
+    ! is_debian || install_missing "libclang-rt-$(clang -dumpversion | cut -d . -f 1)-dev" # the fuzzer of that clang
+    cmake --preset fuzz
+    cmake --build build/fuzz --target count_fuzz socket_fuzz room_fuzz
+    if [ "${only:-count}" = count ]; then
+        mkdir -p build/fuzz/corpus/count
+        find tests/counting/cases -type f -size -5k -exec cp -t build/fuzz/corpus/count {} +
+        fuzz_target count_fuzz count "$seconds" -dict=tests/fuzz/case.dict
+    fi
+    [ "${only:-sockets}" != sockets ] || fuzz_target socket_fuzz sockets "$seconds"
+    [ "${only:-rooms}" != rooms ] || fuzz_target room_fuzz rooms "$seconds"
+}
+
+# What is acknowledged is never lost: the program as people run it, in three kinds of trouble. The suite has a short run of the first two. Each
+# ends by itself after some hours at most, prints its figures in the last line, and takes its scratch folders away.
+kill_run() {
+    build release sawt
+    title "Killing the program while a room votes"
+    exec node tests/kill/kill_run.mjs "${1:-10000}" "${2:-$RANDOM}" "${3:-14400}"
+}
+
+faults() {
+    build release sawt fault_shim
+    title "Failing each write and sync in turn"
+    node tests/faults/each_call.mjs 1 7200
+    title "Troubles that last"
+    node tests/faults/troubles.mjs
+}
+
+power() {
+    [ "$(id -u)" -eq 0 ] || fail "cutting the power needs root, for a file system of its own: sudo ./dev power"
+    install_missing e2fsprogs mount
+    build release sawt fault_shim cut_power
+    title "Cutting the power while a room votes"
+    node tests/faults/full_disk.mjs
+    exec node tests/faults/power.mjs "${1:-200}" "${2:-$RANDOM}" "${3:-14400}"
+}
+
+nodes() {
+    install_missing postgresql
+    build release sawt sawt-load
+    [ "${1:-}" != bench ] || exec node tests/nodes/bench.mjs
+    exec node tests/nodes/fault_run.mjs "${1:-500}" "${2:-$RANDOM}"
+}
+
+# The servers that Sawt is compared with.
+unpack_peers() {
+    # It stays empty, but nchan ends without it whatever its settings say.
+    [ -d /var/lib/nginx/body ] || as_root install -d /var/lib/nginx/body
+    is_debian || fail "the comparison takes nginx, nchan and nats-server from Debian's packages, and this is another system"
+    unpack build/peers "${peer_packages[@]}"
+}
+
+bench() {
+    install_missing "${build_packages[@]}"
+    unpack_peers
+    npm_packages build tests/load/compare
+    SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt sawt-load raw-server # the check page takes no part
+    exec node tests/load/compare/run.mjs "$@"
+}
