@@ -12,7 +12,7 @@ import { groups } from './room/agenda.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { kinds, kindsAgenda, optionIds } from './room/kinds.mjs';
 import { Stage } from './room/people.mjs';
-import { atRest, face, outside, press } from './room/pictures.mjs';
+import { face, outside, press } from './room/pictures.mjs';
 import { facilitator, few, inEachEngine, server, voters } from './room/suite.mjs';
 
 const folder = join(top, 'build/screenshots');
@@ -47,7 +47,7 @@ async function room(t) {
 async function looksAt(stage, method, lang, round, ids) {
   const counts = countsOf(round, ids, method);
   await stage.showsCounts(counts);
-  await atRest(stage);
+  await settle(stage.page);
   assert.deepEqual(await outside(stage), [], `${method} ${lang}: all is on the wall`);
   // A number or a Latin word in an Arabic name once counted as more lines, and brought the smallest type.
   const type = await stage.page.eval(() => document.querySelector('.rows')?.style.getPropertyValue('--type'));
@@ -142,7 +142,7 @@ inEachEngine(
           await stage.setsLanguage(lang);
           for (const points of [3, 2]) {
             await stage.showsCounts(await cast(points));
-            await atRest(stage);
+            await settle(stage.page);
             assert.deepEqual(await outside(stage), [], `${shape} ${lang}: all is on the wall`);
             assert.ok(
               await stage.page.eval(() => document.querySelector('.results .page').hidden),

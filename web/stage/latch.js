@@ -14,7 +14,7 @@ export function hold(before, tally, frozen) {
   if (!frozen || tally === null) return { held: tally, since: 0 };
   const { held } = before;
   const same = held !== null && held.item === tally.item && held.round === tally.round;
-  // A reveal or a hide during the freeze is an act of the facilitator, not movement: it is followed. Nor is the rest of a long result.
+  // A reveal or a hide during the freeze is an act of the facilitator, not movement: it is followed. So is the rest of a long result.
   const keep =
     same &&
     !(held.short && held.whole) &&

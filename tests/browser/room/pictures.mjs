@@ -8,18 +8,6 @@ export const press = (stage, key, code = key) =>
     { key, code },
   );
 
-export const atRest = (stage) =>
-  stage.sees(
-    'the picture is at rest',
-    () =>
-      document.fonts.status === 'loaded' &&
-      document
-        .getAnimations()
-        .every(
-          ({ playState, effect }) => playState !== 'running' || effect?.getComputedTiming().iterations === Infinity,
-        ),
-  );
-
 export const face = (stage, wanted) =>
   stage.sees(
     `the stage shows the ${wanted}`,
