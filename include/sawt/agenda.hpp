@@ -70,6 +70,10 @@ struct item {
     // What voters wrote and the facilitator took away from everybody's eyes, by its term, and why. It is counted, and
     // told nowhere but in the log.
     std::map<std::string, local_text, std::less<>> covered;
+
+    // Participants see an open vote's result move in steps of this many ballots; 1 shows every ballot. If absent, the
+    // step is the workshop's group_limit, and a weighted vote shows nothing until it closes.
+    std::optional<std::uint32_t> batch;
 };
 
 struct stakeholder_group {
@@ -113,6 +117,7 @@ struct agenda {
     settings rules;
     letterhead paper;
     std::vector<item> items;
+    std::string rehearsal_of;  // the code of the workshop that this one is a practice copy of; implies `sample`
 
     bool has_group(std::string_view id) const;
 };
@@ -122,6 +127,7 @@ struct agenda_problem {
     std::string path;
     std::string problem;
     bool is_too_long = false;  // as in rule_problem
+    bool is_unknown_field = false;
 };
 
 // Bounds of one agenda; a larger one is refused with the path of what is too much.
@@ -164,6 +170,10 @@ std::variant<item, agenda_problem> read_item(const nlohmann::json& file, const s
 
 // The parameters a vote is counted by, defaults too, with the weights that its groups carry.
 nlohmann::json parameters_in_force(const item& vote);
+
+// In the form that an agenda file has.
+nlohmann::json to_json(const letterhead& paper);
+nlohmann::json to_json(const stakeholder_group& group);
 
 // Reads a T; `path` is used for the problem.
 std::variant<local_text, agenda_problem> read_text(const nlohmann::json& value, const std::string& path);

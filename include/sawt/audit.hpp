@@ -92,6 +92,14 @@ struct audit_report {
     audit_count repeats;  // the same ballot or act once more: counted once
     std::map<std::string, audit_count, std::less<>>
         refused;  // by type and reason: "ballot closed", "ballot invalid-ballot over-cap", "open not-a-vote"
+
+    // The log has content that only a newer version of Sawt can replay. The verdict is then never `sound`, and the
+    // audit's state is incomplete and must not be shown. Absent if the log is altered.
+    struct newer_content {
+        entry_number entry = 0;  // the first such entry
+        std::string text;        // what it has, in English: "log version 3"
+    };
+    std::optional<newer_content> newer;
 };
 
 class audit {
@@ -146,6 +154,7 @@ private:
     entry_number after_end_ = 0;  // the first place whose line came after the end had begun
 
     std::optional<audit_fault> broken_;  // the first line that cannot be folded; nothing is folded from there on
+    bool broken_is_newer_ = false;       // then the line is no fault: counts_.newer describes it
     merkle_tree broken_tree_;            // then, of all lines
 
     // The list of leaves, as far as it hangs together.

@@ -19,6 +19,7 @@ namespace sawt {
 struct workshop_made {
     std::string code;
     std::string agenda;
+    std::uint32_t format = 1;  // the log version that the agenda needs (log_format.hpp)
 };
 
 // A voter came in, or chose another stakeholder group. `participant` is a pseudonym that no ballot carries.
@@ -89,7 +90,10 @@ enum class deed : std::uint8_t {
     uncover,
     merge,
     part,
-    hands
+    hands,
+    format,
+    archive,
+    unarchive
 };
 
 std::string_view to_text(deed what);
@@ -148,6 +152,7 @@ struct act {
     std::vector<std::string> texts;        // merge, part: as voters wrote them
     std::optional<std::uint32_t> count;    // hands
     bool sealed = false;                   // open: the ballots of this round come sealed
+    std::uint32_t version = 0;             // format
 };
 
 using event = std::variant<workshop_made, participant_joined, ballot_cast, act, ballot_sealed, ballot_opened>;
@@ -167,6 +172,7 @@ void append_line(std::string& into, entry_number number, utc_seconds at, const e
 
 struct entry_problem {
     std::string problem;
+    bool is_newer = false;  // it declares a log version, or has a type, that this library does not know
 };
 
 std::variant<entry, entry_problem> read_entry(std::string_view line);

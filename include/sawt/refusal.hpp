@@ -26,6 +26,7 @@ enum class reason : std::uint8_t {
     too_busy,
     door_locked,
     overtaken,
+    archived,
 };
 
 // "unknown-item", "not-a-vote", …

@@ -238,6 +238,15 @@ public:
     // The door is locked: nobody joins who has not.
     bool is_locked() const { return locked_; }
 
+    // An archived workshop refuses every event but `unarchive`.
+    bool is_archived() const { return archived_; }
+
+    // The newest log version that was declared (log_format.hpp).
+    std::uint32_t log_format() const { return log_format_; }
+
+    // The time of entry 1.
+    utc_seconds created_at() const { return created_at_; }
+
     // Who can vote in a round: of a closed one as it was at the close, of all others those who have joined by now.
     // Where the item says how many are entitled, they are `all`.
     attendance could_vote(const item_state& of, const vote_round& round) const;
@@ -280,7 +289,7 @@ private:
     };
 
     applied apply(entry_number number, utc_seconds at, const event& what, const once_digest& once, const hash& leaf);
-    void take(const workshop_made& made, applied& into);
+    void take(const workshop_made& made, utc_seconds at);
     void take(const participant_joined& came, const moment& at, applied& into);
     void take(const ballot_cast& cast, entry_number at, applied& into);
     void take(const ballot_sealed& cast, entry_number at, applied& into);
@@ -317,6 +326,7 @@ private:
     std::optional<refusal> objection_to(const ballot_opened& one) const;
     std::optional<refusal> objection_to_voter(const ballot_cast& cast, const item_state& it) const;
     std::optional<refusal> objection_to(const act& done) const;
+    std::optional<refusal> objection_to_archiving() const;
     std::optional<refusal> objection_to_agenda(const act& done) const;
     std::optional<refusal> objection_to_groups(const agenda& wanted) const;
     std::optional<refusal> objection_to_items(const agenda& wanted) const;
@@ -335,6 +345,9 @@ private:
     std::map<std::string, std::uint64_t, std::less<>> by_group_;
     group_order order_;
     bool locked_ = false;
+    bool archived_ = false;
+    std::uint32_t log_format_ = 1;
+    utc_seconds created_at_ = 0;
     std::map<std::string, secrecy, std::less<>>
         settled_;  // by the ids of votes that were open, also of those taken away: phones may still hold their ballots
 

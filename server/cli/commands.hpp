@@ -46,8 +46,9 @@ int count(const std::vector<std::string>& case_files);
 struct export_options : log_options {
     std::string code;
     std::string format = "jsonl";
-    std::string language;  // of the report and the sheets; "" for the first of the workshop's
-    std::string to;        // "" for standard output
+    std::string as = "template";  // of an agenda
+    std::string language;         // of the report and the sheets; "" for the first of the workshop's
+    std::string to;               // "" for standard output
 };
 
 int write_export(const export_options& with);

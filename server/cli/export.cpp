@@ -45,7 +45,7 @@ bool copy(const net::body_file& from, std::ostream& to) {
 // People read texts there, and nobody reads the others.
 bool is_for_people(hall::download_format format) {
     return format == hall::download_format::jsonl || format == hall::download_format::csv ||
-        format == hall::download_format::report;
+        format == hall::download_format::report || format == hall::download_format::agenda;
 }
 
 }  // namespace
@@ -76,13 +76,17 @@ int write_export(const export_options& with) {
         if (const auto* why = std::get_if<key_problem>(&found)) return fail(1, why->text);
         signer = std::get<std::optional<note_signer>>(std::move(found));
     }
-    auto made = hall::make_download(
-        from, with.code, format, {with.language, signer ? &*signer : nullptr, [](entry_number upto) {
-                                      fail(0,
-                                          "a secret vote is open, so this ends at entry " + std::to_string(upto) +
-                                              ", before its opening; export again once it is closed");
-                                  }});
-    if (!made) return fail(1, log::sentence("the " + with.format + " cannot be made", made.error()));
+    auto made = hall::make_download(from, with.code, format,
+        {with.language, signer ? &*signer : nullptr,
+            [](entry_number upto) {
+                fail(0,
+                    "a secret vote is open, so this ends at entry " + std::to_string(upto) +
+                        ", before its opening; export again once it is closed");
+            },
+            agenda_copy_named(with.as).value()});
+    if (!made)
+        return fail(made.error() == log::needs_newer_version() ? 2 : 1,
+            log::sentence("the " + with.format + " cannot be made", made.error()));
     const std::uint64_t size = made->size();
     const net::body_file content(made->release(), size);
     if (with.to.empty())

@@ -145,8 +145,13 @@ int main(int argc, char** argv) {
     exporting->add_option("CODE", exported.code, "The workshop's six digits")->required();
     exporting
         ->add_option("--format", exported.format,
-            "jsonl, csv, xlsx, report (HTML), plan (the strategy, for Word) or hand-over (all in one ZIP archive)")
-        ->check(CLI::IsMember({"jsonl", "csv", "xlsx", "report", "plan", "hand-over"}))
+            "jsonl, csv, xlsx, report (HTML), plan (the strategy, for Word), hand-over (all in one ZIP archive) or agenda")
+        ->check(CLI::IsMember({"jsonl", "csv", "xlsx", "report", "plan", "hand-over", "agenda"}))
+        ->capture_default_str();
+    exporting
+        ->add_option("--as", exported.as,
+            "For an agenda: template removes options that came from participants, repeat keeps them")
+        ->check(CLI::IsMember({"template", "repeat"}))
         ->capture_default_str();
     exporting
         ->add_option(

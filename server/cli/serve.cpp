@@ -231,7 +231,8 @@ int serve(const serve_options& with) {
 
     hall::hall rooms(cores, kept,
         {ways.now(), {with.wifi_name, *password}, std::get<key_seed>(log_key),
-            {with.messages_in_10_s, with.phone_tallies}, left_out_in(with.data)});
+            {with.messages_in_10_s, with.phone_tallies}, left_out_in(with.data),
+            with.log == "memory" ? "" : with.data});
     std::promise<void> stop_asked;
     asio::signal_set signals(*cores.front()), hangup(*cores.front());
 

@@ -5,6 +5,7 @@
 
 #include "server/log/advice.hpp"
 #include "server/log/data_folder.hpp"
+#include "server/log/deleted_codes.hpp"
 
 #include <sawt/checkpoint.hpp>
 #include <sawt/log_seal.hpp>
@@ -124,6 +125,7 @@ int take_out(const take_out_options& with) {
         return fail(1, log::sentence(with.to + " cannot be made", {file.error(), boost::system::generic_category()}));
     if (const auto why = write_whole_log(from, with.code, std::get<std::optional<key_seed>>(key), file))
         return fail(1, log::sentence("the log cannot be written to " + with.to + ", so nothing was taken out", why));
+    if (const auto why = log::add_deleted_code(with.data, with.code)) return fail(1, why->text);
     if (const auto why = from.take_out(with.code))
         return fail(1, log::sentence("workshop " + with.code + " cannot be taken out; its log is in " + with.to, why));
     try_again(with.data, with.code);

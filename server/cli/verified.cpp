@@ -121,6 +121,12 @@ void print_verdict(std::ostream& to, const std::string& file, const audit_report
         if (found.is_resaved) to << resaved;
         return;
     }
+    if (found.newer) {
+        to << "This log needs a newer version of Sawt: entry " << found.newer->entry << " has "
+           << one_line(found.newer->text)
+           << ".\n  No votes were recounted. Install a newer version and verify it again.\n";
+        return;
+    }
     if (found.is == audit_report::verdict::sound) {
         to << "SOUND up to " << moment(found, found.proven) << ".\n"
            << "  Whether voting went on after that, this file cannot tell.\n";
@@ -177,7 +183,9 @@ std::string verdict_json(const audit_report& found, const workshop& state) {
         out["fault"]["entry"] = fault.entry == 0 ? json(nullptr) : json(fault.entry);
         out["fault"]["line"] = fault.line == 0 ? json(nullptr) : json(fault.line);
     }
-    if (found.is == audit_report::verdict::altered || state.code().empty()) return out.dump();
+    if (found.newer)
+        out["needs_newer_version"] = {{"entry", found.newer->entry}, {"text", one_line(found.newer->text)}};
+    if (found.is == audit_report::verdict::altered || found.newer || state.code().empty()) return out.dump();
     json refused = json::object();
     for (const auto& [why, count] : found.refused) refused[why] = count_json(count);
     out["counts"] = {{"joins", found.joins}, {"acts", found.acts}, {"ballots", found.ballots},

@@ -86,7 +86,7 @@ int verify(const verify_options& with) {
         std::cout << quoted_json(verdict_json(found, check.state())) << '\n';
     } else {
         print_verdict(std::cout, with.log == "-" ? "standard input" : with.log, found, knows);
-        if (found.is != audit_report::verdict::altered && !check.state().code().empty())
+        if (found.is != audit_report::verdict::altered && !found.newer && !check.state().code().empty())
             print_recount(std::cout, found, check.state());
     }
     if (!std::cout.flush()) return fail(2, "standard output cannot be written");

@@ -215,7 +215,8 @@ std::string change_frame(const workshop& of, const applied& did, role who, std::
         {"do", did.done ? to_text(*did.done) : "opened"}, {"items", std::move(items)}, {"order", order_view(of, who)},
         {"stage", stage_view_of(of, who)}};
     if (who == role::stage) change["shown"] = shown_ms;
-    if (did.done == deed::agenda) change["workshop"] = head_view(of, who);
+    const bool is_archiving = did.done == deed::archive || did.done == deed::unarchive;
+    if (did.done == deed::agenda || is_archiving) change["workshop"] = head_view(of, who);
     return change.dump();
 }
 

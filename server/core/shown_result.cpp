@@ -209,6 +209,7 @@ shown_result show(
 
 result_finder counting_at_once(const workshop& of) {
     return [&of](const item_state& it, const vote_round& round, picture which) {
+        if (which == picture::next_step) return std::shared_ptr<const shown_result>();
         const bool holds = of.frozen() != nullptr && of.stage().item == it.plan.id && of.stage().round == round.number;
         const bool is_frozen = which == picture::frozen || (which == picture::in_steps && holds);
         return std::make_shared<const shown_result>(

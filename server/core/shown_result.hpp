@@ -37,8 +37,14 @@ shown_result show(const workshop& of, const item_state& it, const vote_round& ro
     extent to = extent::message);
 
 // Which result of a round is asked for: the newest; that of the freeze; or, for the hall and whoever has no key, one
-// that moves in steps in which no single ballot can be followed.
-enum class picture : std::uint8_t { newest, frozen, in_steps };
+// that moves in steps in which no single ballot can be followed. `next_step` gives only `ballots`: how many there must
+// be for `in_steps` to change, or null if more ballots would not change it.
+enum class picture : std::uint8_t { newest, frozen, in_steps, next_step };
+
+// The number of ballots in one step of `in_steps`.
+inline std::uint64_t batch_size(const workshop& of, const item& vote) {
+    return vote.batch ? *vote.batch : of.plan().rules.group_limit;
+}
 
 // Where views get the results of a round from. Null: there is none yet.
 using result_finder =

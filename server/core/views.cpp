@@ -88,7 +88,7 @@ std::string with_result(
 // step, and is written to be read.
 bool moves_in_steps(const workshop& of, const item& vote, role who) {
     if (who != role::stage) return who == role::voter;
-    return of.plan().rules.group_limit > 1 && !vote.options.empty() && !is_by_tables(vote);
+    return batch_size(of, vote) > 1 && !vote.options.empty() && !is_by_tables(vote);
 }
 
 // A tally goes out ten times a second, or with each act, and everything else on its socket waits behind it; so wall and
@@ -111,16 +111,6 @@ json ballots_of(const workshop& of) {
         if (std::find(forms.begin(), forms.end(), form) == forms.end()) forms.push_back(form);
     }
     return forms;
-}
-
-// Those who prepare the workshop change it; on phones and wall nobody reads it.
-void add_letterhead(json& view, const letterhead& paper) {
-    if (paper.empty()) return;
-    json& told = view["letterhead"] = json::object();
-    if (!paper.host.empty()) told["host"] = to_json(paper.host);
-    if (!paper.place.empty()) told["place"] = to_json(paper.place);
-    for (const local_text& who : paper.signs) told["signs"].push_back(to_json(who));
-    if (!paper.logo.empty()) told["logo"] = paper.logo.address();
 }
 
 void keep_one(json& text, language in) {
@@ -210,6 +200,7 @@ json item_view(const workshop& of, const item_state& it, role who) {
     if (it.settled) view["settled"] = true;
     view["shuffle"] = plan.shuffle;
     view["results"] = plan.live_results ? "live" : "hidden";
+    if (plan.batch) view["batch"] = *plan.batch;
     if (plan.seconds) view["seconds"] = *plan.seconds;
     view["status"] = to_text(it.now().status);
     view["round"] = it.now().number;
@@ -259,14 +250,14 @@ json order_view(const workshop& of, role who) {
 json head_view(const workshop& of, role who) {
     const agenda& plan = of.plan();
     json groups = json::array();
-    for (const stakeholder_group& group : plan.groups) {
-        groups.push_back({{"id", group.id}, {"name", to_json(group.name)}});
-        if (group.weight) groups.back()["weight"] = sawt::to_text(*group.weight);
-    }
+    for (const stakeholder_group& group : plan.groups) groups.push_back(to_json(group));
     json view{{"code", of.code()}, {"title", to_json(plan.title)}, {"sample", plan.sample},
         {"languages", plan.languages}, {"groups", std::move(groups)}, {"group_required", plan.rules.group_required},
         {"group_limit", plan.rules.group_limit}, {"ballots", ballots_of(of)}, {"digits", plan.rules.digits}};
-    if (sees_all(who)) add_letterhead(view, plan.paper);
+    if (!plan.rehearsal_of.empty()) view["rehearsal"] = true;
+    if (!plan.rehearsal_of.empty() && who == role::facilitator) view["rehearsal_of"] = plan.rehearsal_of;
+    if (of.is_archived()) view["archived"] = true;
+    if (sees_all(who) && !plan.paper.empty()) view["letterhead"] = to_json(plan.paper);
     return view;
 }
 
@@ -297,6 +288,10 @@ std::string tally_view(const workshop& of, const item_state& it, const vote_roun
     // is news for phones all the same.
     if (shown != nullptr && !in_steps) view["ballots"] = shown->ballots;
     if (frozen && in_steps && who == role::stage) view["ballots"] = of.frozen()->box.cast().ballots;
+    // Without `batch`, phones get a tally only at each step, so a count sent between steps would go stale.
+    if (in_steps && !frozen && (who == role::stage || it.plan.batch || shown == nullptr))
+        if (const auto next = results(it, round, picture::next_step); next && next->ballots > round.ballots_told())
+            view["needs"] = next->ballots - round.ballots_told();
     if (shown == nullptr || who == role::voter) return with_result(view, shown, who);
     if (!shown->tag.empty()) view["whole"] = shown->tag;
     return to == extent::message ? within_bounds(std::move(view), shown, who) : with_result(view, shown, who);
@@ -330,7 +325,9 @@ std::string results_view(const workshop& of, bool with_key, const result_finder&
             const auto shown = results(*it, round, with_key ? picture::newest : picture::in_steps);
             // The wall tells the hall how its groups voted; nobody outside needs what the weights of groups are a key
             // to.
-            const bool with_groups = with_key || it->plan.weighting.weights.empty();
+            // Nor groups that change with each ballot, which would show the group of each voter.
+            const bool groups_move = round.status == item_status::open && of.plan().rules.group_limit > 1;
+            const bool with_groups = with_key || (it->plan.weighting.weights.empty() && !groups_move);
             rounds.append(rounds.empty() ? "[" : ",").append(with_result(view, shown, who, with_groups));
         }
         if (rounds.empty()) continue;

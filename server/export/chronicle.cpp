@@ -13,7 +13,10 @@ constexpr std::uint16_t is_done = 0, is_repeated = 1, first_reason = 2;
 bool chronicle::add(std::string_view line, const hash& leaf) {
     const auto read = read_entry(line);
     const auto* what = std::get_if<entry>(&read);
-    if (what == nullptr) return false;
+    if (what == nullptr) {
+        needs_newer_version_ = std::get<entry_problem>(read).is_newer;
+        return false;
+    }
     remember(*what, state_.apply(*what, leaf));
     return true;
 }

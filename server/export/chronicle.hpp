@@ -32,6 +32,7 @@ class chronicle {
 public:
     // The lines of one workshop's log in order, each with its leaf. False when a line is not an entry.
     bool add(std::string_view line, const hash& leaf);
+    bool needs_newer_version() const { return needs_newer_version_; }  // that is why add() was false
 
     const workshop& state() const { return state_; }
     utc_seconds began() const { return began_; }
@@ -74,6 +75,7 @@ private:
     std::map<std::pair<std::string, round_number>, refusals, std::less<>> refused_ballots_;
     std::map<entry_number, std::string> names_;
     bool ends_early_ = false;
+    bool needs_newer_version_ = false;
 };
 
 }  // namespace sawt::exporting

@@ -138,6 +138,9 @@ std::string_view deed_name(const voice& in, deed what) {
         case deed::merge: return in(words::did_merge);
         case deed::part: return in(words::did_part);
         case deed::hands: return in(words::did_hands);
+        case deed::archive: return in(words::did_archive);
+        case deed::unarchive: return in(words::did_unarchive);
+        case deed::format: break;  // never a step of the report
     }
     return to_text(what);
 }

@@ -3,7 +3,7 @@ add_library(sawt_hall STATIC api.cpp at_work.cpp audience.cpp downloads.cpp figu
 find_path(QRCODEGEN_INCLUDE qrcodegen.hpp PATH_SUFFIXES qrcodegencpp qrcodegen REQUIRED)
 find_library(QRCODEGEN_LIBRARY qrcodegencpp REQUIRED)
 target_include_directories(sawt_hall SYSTEM PRIVATE ${QRCODEGEN_INCLUDE})
-target_sources(sawt_hall PRIVATE api_voters.cpp first_pages.cpp lookout.cpp porch.cpp room_host_log.cpp api_plain.cpp)
+target_sources(sawt_hall PRIVATE api_voters.cpp first_pages.cpp lookout.cpp porch.cpp room_host_log.cpp api_plain.cpp api_lifecycle.cpp workshop_copy.cpp)
 find_package(ZLIB REQUIRED)
 pkg_check_modules(XLSXWRITER REQUIRED IMPORTED_TARGET xlsxwriter)
 pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET prometheus-cpp-core)

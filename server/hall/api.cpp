@@ -151,24 +151,31 @@ void api::serve_workshops(const net::request& asked, const answer& done) {
     for (const auto& host : rooms_.all()) {
         const room_host::label named = host->named();
         list.push_back({{"code", host->code()}, {"title", to_json(named.title)}, {"sample", named.sample},
+            {"archived", named.archived}, {"created", named.created_at * 1000},
             {"keys", keys_json(host->identities()->keys())}});
+        if (!named.rehearsal_of.empty()) list.back()["rehearsal_of"] = named.rehearsal_of;
     }
     done(with_keys(asked, json{{"workshops", std::move(list)}}.dump(), 200));
 }
 
 void api::found(const net::request& asked, const answer& done) {
     rooms_.in_background("", [this, asked, done] {
-        const auto made = rooms_.found(asked.body, false);
-        if (const auto* why = std::get_if<agenda_problem>(&made))
-            return done(error(400, "bad-agenda", asked, why->path + " " + why->problem));
-        if (const auto* why = std::get_if<problem>(&made)) {
-            spdlog::error("{}", why->text);
-            return done(error(503, "not-saving", asked));
-        }
-        const auto& host = std::get<std::shared_ptr<room_host>>(made);
-        const json told{{"code", host->code()}, {"keys", keys_json(host->identities()->keys())}};
-        done(with_keys(asked, told.dump(), 201));
+        if (const auto body = parse_json(asked.body, agenda_limits); body && is_copy_request(*body))
+            return duplicate(asked, *body, done);
+        answer_created(asked, rooms_.found(asked.body, false), done);
     });
+}
+
+void api::answer_created(const net::request& asked, const hall::founding& made, const answer& done) {
+    if (const auto* why = std::get_if<agenda_problem>(&made))
+        return done(error(400, "bad-agenda", asked, why->path + " " + why->problem));
+    if (const auto* why = std::get_if<problem>(&made)) {
+        spdlog::error("{}", why->text);
+        return done(error(503, "not-saving", asked));
+    }
+    const auto& host = std::get<std::shared_ptr<room_host>>(made);
+    const json told{{"code", host->code()}, {"keys", keys_json(host->identities()->keys())}};
+    done(with_keys(asked, told.dump(), 201));
 }
 
 void api::serve_workshop(
@@ -177,6 +184,10 @@ void api::serve_workshop(
     const bool is_known = host != nullptr || rooms_.is_left_out(code);
     if (!may_ask(asked, code, is_known)) return slow_down(asked, done);
     if (!is_known) return done(error(404, "unknown-workshop", asked));
+    if (host != nullptr && what == "delete") return delete_workshop(asked, host, done);
+    if (host != nullptr && what == "agenda.json" && asked.method == "POST") return replace_agenda(asked, *host, done);
+    if (host != nullptr && (what == "archive" || what == "unarchive"))
+        return set_archived(asked, *host, what == "archive", done);
     const download_kind* kind = download_at(what);
     // Its log is as it was, and can be taken home.
     if (host == nullptr || (host->has_stopped() && kind == nullptr)) return done(error(503, "workshop-stopped", asked));
@@ -288,9 +299,13 @@ void api::prove_growth(const net::request& asked, room_host& host, const answer&
 
 void api::download(const net::request& asked, room_host& host, const download_kind& kind, const answer& done) {
     if (!opens(asked, host)) return done(error(401, "wrong-key", asked));
-    auto make = [this, asked, code = host.code(), signer = host.signer(), kind, done] {
+    const auto as = kind.format == download_format::agenda
+        ? agenda_copy_named(text_in(asked.query, "as").value_or("template"))
+        : agenda_copy::as_template;
+    if (!as) return done(error(400, "bad-message", asked, R"(as must be "template" or "repeat")"));
+    auto make = [this, asked, code = host.code(), signer = host.signer(), kind, as = *as, done] {
         auto made = make_download(
-            rooms_.log(), code, kind.format, {std::string(download_language(asked, kind.format)), &signer, {}});
+            rooms_.log(), code, kind.format, {std::string(download_language(asked, kind.format)), &signer, {}, as});
         if (!made) {
             spdlog::error("download of {}: {}", code, made.error().message());
             return done(error(500, "server-error", asked));

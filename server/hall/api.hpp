@@ -48,6 +48,12 @@ private:
     void serve_workshop(
         const net::request& asked, const std::string& code, const std::string& what, const answer& done);
     void found(const net::request& asked, const answer& done);
+    void answer_created(const net::request& asked, const hall::founding& made, const answer& done);
+    void duplicate(const net::request& asked, const nlohmann::json& body, const answer& done);
+    void replace_agenda(const net::request& asked, room_host& host, const answer& done);
+    void set_archived(const net::request& asked, room_host& host, bool archived, const answer& done);
+    bool is_facilitator(const net::request& asked, const room_host& host);
+    void delete_workshop(const net::request& asked, const std::shared_ptr<room_host>& host, const answer& done);
 
     bool serve_first_page(const net::request& asked, const answer& done);
     std::optional<secret_token> voter_in(const net::request& asked);

@@ -8,9 +8,12 @@
 #include "server/hall/proofs.hpp"
 #include "server/hall/workbook.hpp"
 #include "server/hall/zip_archive.hpp"
+#include "server/log/advice.hpp"
 #include "server/net/pages.hpp"
 
 #include <sawt/log_seal.hpp>
+
+#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <array>
@@ -31,6 +34,7 @@ constexpr std::array kinds{
     download_kind{download_format::plan, "plan", "plan.docx", "-plan.docx",
         "application/vnd.openxmlformats-officedocument.wordprocessingml.document"},
     download_kind{download_format::hand_over, "hand-over", "hand-over.zip", ".zip", "application/zip"},
+    download_kind{download_format::agenda, "agenda", "agenda.json", "-agenda.json", "application/json; charset=utf-8"},
 };
 
 boost::system::error_code damaged() { return make_error_code(boost::system::errc::illegal_byte_sequence); }
@@ -41,6 +45,7 @@ boost::system::error_code fold(
     const auto read =
         from.follow(code, 1, most, [&](log::stored_entry&& one) { sound = sound && into.add(one.line, one.leaf); });
     if (!read) return read.error();
+    if (into.needs_newer_version()) return log::needs_newer_version();
     return sound ? boost::system::error_code() : damaged();
 }
 
@@ -175,7 +180,9 @@ const download_kind* download_named(std::string_view name) {
 boost::system::result<scratch_file> make_download(
     const log::event_log& from, const std::string& code, download_format format, const download_terms& on) {
     exporting::chronicle folded;
-    if (const auto failed = fold_public(from, code, folded)) return failed;
+    // An agenda holds no ballots, so an open secret vote need not hold back later edits.
+    const bool is_agenda = format == download_format::agenda;
+    if (const auto failed = is_agenda ? fold(from, code, all, folded) : fold_public(from, code, folded)) return failed;
     if (folded.ends_early() && on.held_back) on.held_back(folded.state().last());
     if (format == download_format::xlsx) return make_workbook(from, folded, exporting::minutes_of(folded), on.language);
     if (format == download_format::plan) return make_document(exporting::minutes_of(folded), on.language);
@@ -188,7 +195,8 @@ boost::system::result<scratch_file> make_download(
     } else if (format == download_format::csv) {
         failed = write_csv(from, folded, exporting::minutes_of(folded), on.language, *file);
     } else {
-        file->write(report_html(exporting::minutes_of(folded), on.language));
+        file->write(is_agenda ? agenda_json(folded.state(), on.as).dump(2) + "\n"
+                              : report_html(exporting::minutes_of(folded), on.language));
         failed = file->finish();
     }
     if (failed) return failed;

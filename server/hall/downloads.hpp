@@ -5,6 +5,7 @@
 #include "server/hall/scratch_file.hpp"
 #include "server/log/event_log.hpp"
 
+#include <sawt/agenda_json.hpp>
 #include <sawt/signed_note.hpp>
 
 #include <boost/system/result.hpp>
@@ -18,7 +19,7 @@ namespace sawt::hall {
 
 // `hand_over` is one archive with all the others, of one and the same moment, the signed checkpoint and the page that
 // checks.
-enum class download_format : std::uint8_t { jsonl, csv, xlsx, report, plan, hand_over };
+enum class download_format : std::uint8_t { jsonl, csv, xlsx, report, plan, hand_over, agenda };
 
 struct download_kind {
     download_format format;
@@ -40,6 +41,7 @@ struct download_terms {
                                           // its entries alone, and the archive has no checkpoint
     std::function<void(entry_number upto)>
         held_back{};  // told when a secret vote is open, so that the download ends before its opening
+    agenda_copy as = agenda_copy::as_template;  // of the agenda
 };
 
 // Blocks.

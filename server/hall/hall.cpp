@@ -1,10 +1,12 @@
 #include "server/hall/hall.hpp"
 
 #include "server/log/advice.hpp"
+#include "server/log/deleted_codes.hpp"
 #include "server/log/postgres_log.hpp"
 
 #include <sawt/canonical.hpp>
 #include <sawt/checkpoint.hpp>
+#include <sawt/log_format.hpp>
 
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -34,17 +36,9 @@ core::workshop_keys fresh_keys(const std::string& agenda_text) {
     return {random_text(16), random_text(16), random_text(16), random_text(32), to_hex(source)};
 }
 
-constexpr json_limits agenda_limits{.bytes_max = agenda_bytes_max, .depth_max = 16};
-
-// The file as JSON, once it is sure that it is an agenda that can be kept.
-std::variant<nlohmann::json, agenda_problem> read_file(const std::string& agenda_text) {
-    auto file = parse_json(agenda_text, agenda_limits);
-    if (!file) return agenda_problem{"(the file)", parse_problem(agenda_text, agenda_limits)};
-    const auto read = read_agenda(*file);
-    if (const auto* why = std::get_if<agenda_problem>(&read)) return *why;
-    if (!canonical(*file))
-        return agenda_problem{"(the file)", "holds a number that is not whole; write exact numbers as text, \"3/2\""};
-    return *std::move(file);
+// Stored as the `source` of a copy, so that a repeated request finds it, also after a restart.
+std::string copy_key(const copy_request& wanted) {
+    return wanted.id.empty() ? std::string{} : to_hex(sha256("copy/" + wanted.source + "/" + wanted.id));
 }
 
 void work_aside(
@@ -66,7 +60,9 @@ hall::hall(std::vector<boost::asio::io_context*> cores, log::event_log& log, hal
     : cores_(std::move(cores)),
       log_(log),
       writer_(log_, [this](std::size_t entries, std::chrono::nanoseconds took) { figures_.note_batch(entries, took); }),
-      settings_(std::move(settings)) {}
+      settings_(std::move(settings)) {
+    if (!settings_.folder.empty()) deleted_codes_ = log::deleted_codes(settings_.folder);
+}
 
 hall::~hall() {
     drawing_.join();
@@ -75,6 +71,7 @@ hall::~hall() {
     writer_.stop();
     // A request that was never finished may keep its room until its core ends, and cores end one after the other.
     for (const auto& [code, host] : rooms_) host->forget_audiences();
+    for (const auto& host : deleted_rooms_) host->forget_audiences();
 }
 
 std::variant<std::size_t, problem> hall::replay_all() {
@@ -166,8 +163,11 @@ std::variant<std::shared_ptr<room_host>, problem> hall::open_room(
                 was.see(what->what);
             } else if (trouble.empty()) {
                 trouble = "entry " + std::to_string(one.number) + ": " + std::get<entry_problem>(read).problem;
+                if (std::get<entry_problem>(read).is_newer) why = log::needs_newer_version();
             }
         });
+    if (why == log::needs_newer_version())
+        return problem{log::sentence("workshop " + record.code + " cannot be opened (" + trouble + ")", why)};
     if (!replayed) {
         why = replayed.error();
         trouble = why == damage ? "entry " + std::to_string(host->replaying().state().last() + 1) +
@@ -190,7 +190,7 @@ std::variant<std::shared_ptr<room_host>, problem> hall::open_room(
 }
 
 std::variant<hall::edit, agenda_problem> hall::edit_of(const std::string& code, const std::string& agenda_text) const {
-    const auto read = read_file(agenda_text);
+    const auto read = read_agenda_file(agenda_text);
     if (const auto* why = std::get_if<agenda_problem>(&read)) return *why;
     const prepared& before = prepared_.at(code);
     return edit{before.differences(std::get<nlohmann::json>(read)), before.is_untouched()};
@@ -206,42 +206,91 @@ std::variant<std::shared_ptr<room_host>, problem> hall::take_edit(
     room::room& room = host->replaying();
     if (const auto why = room.state().objection(edited))
         return problem{"workshop " + code + " cannot take the edited agenda: " + why->problem};
-    const log::proposal wanted{code, whole_minute(now_ms() / 1000), std::make_shared<const keyed_event>(edited)};
-    const auto placed = log_.append({&wanted, 1});
+    const utc_seconds now = whole_minute(now_ms() / 1000);
+    std::vector<log::proposal> wanted;
+    if (const std::uint32_t version = log_format_for(edited); version > room.state().log_format())
+        wanted.push_back({code, now, log::keyed(format_declaration(version))});
+    wanted.push_back({code, now, log::keyed(edited)});
+    const auto placed = log_.append(wanted);
     if (!placed) return problem{log::sentence("the edited agenda cannot be saved", placed.error())};
-    room.replay({placed->front().at.number, wanted.at, edited}, placed->front().at.leaf);
+    for (const log::placed& one : *placed) room.replay({one.at.number, now, one.what->what()}, one.at.leaf);
     prepared_[code].see(edited);
     host->open();
     return host;
 }
 
-hall::founding hall::found(const std::string& agenda_text, bool once) {
-    const auto read = read_file(agenda_text);
+hall::founding hall::found(const std::string& agenda_text, bool once) { return create(agenda_text, once, {}); }
+
+hall::founding hall::create_copy(const std::string& agenda_text, const copy_request& wanted) {
+    return create(agenda_text, false, copy_key(wanted));
+}
+
+std::shared_ptr<room_host> hall::find_copy(const copy_request& wanted) const {
+    return find_by_source(copy_key(wanted));
+}
+
+std::shared_ptr<room_host> hall::find_by_source(const std::string& source) const {
+    if (source.empty()) return nullptr;
+    for (const auto& host : all())
+        if (host->identities()->keys().source == source) return host;
+    return nullptr;
+}
+
+hall::founding hall::create(const std::string& agenda_text, bool once, const std::string& copy) {
+    const auto read = read_agenda_file(agenda_text);
     if (const auto* why = std::get_if<agenda_problem>(&read)) return *why;
     // Another node may have taken the code, or founded the same agenda: then that workshop has come as news.
     std::optional<founding> made;
     for (int tries = 0; !made && tries < 20; ++tries)
-        writer_.run([&] { made = try_to_found(std::get<nlohmann::json>(read), agenda_text, once); });
+        writer_.run([&] { made = try_to_found(std::get<nlohmann::json>(read), agenda_text, once, copy); });
     return made.value_or(problem{"the workshop cannot be saved just now: try again"});
 }
 
 // On the log's thread. Nothing where another node was first.
 std::optional<hall::founding> hall::try_to_found(
-    const nlohmann::json& file, const std::string& agenda_text, bool once) {
+    const nlohmann::json& file, const std::string& agenda_text, bool once, const std::string& copy) {
+    if (auto earlier = find_by_source(copy)) return earlier;
     if (once)
         for (const auto& [code, agenda] : prepared_)
             if (agenda.is_of(file)) return find(code);
     core::workshop_keys keys = fresh_keys(agenda_text);
     if (std::get<agenda>(read_agenda(file)).rules.long_code) keys.long_code = random_text(12);
+    if (!copy.empty()) keys.source = copy;
     const log::workshop_record record{
-        free_code(), core::to_json_text(keys), once ? to_hex(sha256(canonical(whole_agenda(file)).value())) : ""};
-    const auto made = log_.found(record, {record.code, canonical(file).value()}, whole_minute(now_ms() / 1000));
+        free_code(), core::to_json_text(keys), once ? to_hex(sha256(canonical(whole_agenda(file)).value())) : copy};
+    workshop_made first{record.code, canonical(file).value()};
+    first.format = log_format_for(first);
+    const auto made = log_.found(record, first, whole_minute(now_ms() / 1000));
     if (!made && made.error() == boost::system::errc::file_exists) return std::nullopt;
     if (!made) return problem{log::sentence("the workshop cannot be saved", made.error())};
     if (auto heard_of = find(record.code)) return heard_of;
     auto opened = open_room(record);
     if (auto* why = std::get_if<problem>(&opened)) return std::move(*why);
     return std::get<std::shared_ptr<room_host>>(std::move(opened));
+}
+
+std::optional<problem> hall::delete_workshop(const std::shared_ptr<room_host>& host) {
+    const std::string& code = host->code();
+    std::optional<problem> failed = problem{"workshop " + code + " was not deleted: the server is stopping"};
+    writer_.run([&] {
+        failed.reset();
+        if (find(code) == nullptr) return;  // a repeated request
+        if (!settings_.folder.empty())
+            if (auto why = log::add_deleted_code(settings_.folder, code)) failed = problem{std::move(why->text)};
+        if (failed) return;
+        // The room's writes that still wait for this thread fail by themselves, without those of other rooms.
+        if (const auto why = log_.take_out(code)) {
+            failed = problem{log::sentence("workshop " + code + " cannot be deleted", why)};
+            return;
+        }
+        prepared_.erase(code);
+        deleted_codes_.insert(code);
+        const std::lock_guard guard(lock_);
+        rooms_.erase(code);
+        deleted_rooms_.push_back(host);
+        host->shut_down("unknown-workshop");
+    });
+    return failed;
 }
 
 std::variant<bool, problem> hall::change_keys(
@@ -258,7 +307,8 @@ std::variant<bool, problem> hall::change_keys(
     if (!changed)
         return problem{log::sentence("the new keys of workshop " + code + " cannot be saved", changed.error())};
     if (!is_first) return false;
-    if (log_.shared() == nullptr) take_keys(*find(code), fresh);  // else they have come as news, as at every node
+    if (const auto host = find(code); host != nullptr && log_.shared() == nullptr)
+        take_keys(*host, fresh);  // else they have come as news, as at every node
     return true;
 }
 
@@ -275,7 +325,7 @@ hash hall::key_for(std::string_view purpose) const {
 std::string hall::free_code() const {
     for (;;) {
         std::string code = std::to_string(100000 + random_number(900000));
-        if (find(code) == nullptr && !is_left_out(code)) return code;
+        if (find(code) == nullptr && !is_left_out(code) && !deleted_codes_.contains(code)) return code;
     }
 }
 

@@ -6,6 +6,7 @@
 #include "server/hall/prepared.hpp"
 #include "server/hall/join_sheet.hpp"
 #include "server/hall/room_host.hpp"
+#include "server/hall/workshop_copy.hpp"
 #include "server/log/event_log.hpp"
 #include "server/log/log_writer.hpp"
 
@@ -15,6 +16,7 @@
 
 #include <atomic>
 #include <chrono>
+#include <filesystem>
 #include <functional>
 #include <map>
 #include <memory>
@@ -38,6 +40,7 @@ struct hall_settings {
     key_seed log_key{};  // of the signatures under all logs
     hall_limits limits{};
     std::set<std::string> left_out{};  // workshops that are not opened, since the program ended while it was at them
+    std::filesystem::path folder{};    // the data folder; empty if nothing is stored
 };
 
 class hall {
@@ -55,6 +58,13 @@ public:
     // this agenda already is found again: null where it is left out.
     using founding = std::variant<std::shared_ptr<room_host>, agenda_problem, problem>;
     founding found(const std::string& agenda_text, bool once);
+
+    // Creates the duplicate that was requested, or returns the one that the same request created. Blocks for the disk.
+    founding create_copy(const std::string& agenda_text, const copy_request& wanted);
+    std::shared_ptr<room_host> find_copy(const copy_request& wanted) const;
+
+    // Erases a workshop's log and keys and disconnects its clients. Blocks for the disk. Not for a shared log.
+    std::optional<problem> delete_workshop(const std::shared_ptr<room_host>& host);
 
     // How a file that was edited differs from what this workshop was made of, and whether it may still take it in.
     struct edit {
@@ -115,7 +125,10 @@ public:
 private:
     std::variant<std::shared_ptr<room_host>, problem> open_room(
         const log::workshop_record& record, std::span<const log::placed> heard = {});
-    std::optional<founding> try_to_found(const nlohmann::json& file, const std::string& agenda_text, bool once);
+    founding create(const std::string& agenda_text, bool once, const std::string& copy);
+    std::optional<founding> try_to_found(
+        const nlohmann::json& file, const std::string& agenda_text, bool once, const std::string& copy);
+    std::shared_ptr<room_host> find_by_source(const std::string& source) const;
     void take_news(log::news&& heard);
     void take_keys(room_host& host, const core::page_keys& fresh);
     void leave_out(const std::string& code, std::string_view why);
@@ -136,6 +149,10 @@ private:
     std::map<std::string, std::shared_ptr<room_host>> rooms_;  // guarded by lock_
     std::set<std::string> left_out_;                           // guarded by lock_
     std::map<std::string, prepared> prepared_;  // by code; the log's thread has it once the server listens
+    std::set<std::string> deleted_codes_;       // likewise
+
+    // Kept until the cores stop, because their timers and closing sockets still refer to them. Guarded by lock_.
+    std::vector<std::shared_ptr<room_host>> deleted_rooms_;
 };
 
 }  // namespace sawt::hall

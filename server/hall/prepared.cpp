@@ -15,7 +15,7 @@ using nlohmann::json;
 
 bool prepares(deed what) {
     return what == deed::add || what == deed::replace || what == deed::amend || what == deed::remove ||
-        what == deed::agenda || what == deed::move;
+        what == deed::agenda || what == deed::move || what == deed::archive;
 }
 
 const json* item_of(const json& items, const json& id) {
@@ -39,6 +39,16 @@ void compare_items(const json& before, const json& now, std::vector<std::string>
 }
 
 }  // namespace
+
+std::variant<nlohmann::json, agenda_problem> read_agenda_file(const std::string& agenda_text) {
+    auto file = parse_json(agenda_text, agenda_limits);
+    if (!file) return agenda_problem{"(the file)", parse_problem(agenda_text, agenda_limits)};
+    const auto read = read_agenda(*file);
+    if (const auto* why = std::get_if<agenda_problem>(&read)) return *why;
+    if (!canonical(*file))
+        return agenda_problem{"(the file)", "holds a number that is not whole; write exact numbers as text, \"3/2\""};
+    return *std::move(file);
+}
 
 json whole_agenda(json file) {
     file.emplace("groups", json::array());

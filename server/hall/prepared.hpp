@@ -2,6 +2,8 @@
 // file that is served again is held against this. Touched only while the server starts and where a workshop is made.
 #pragma once
 
+#include <sawt/agenda.hpp>
+#include <sawt/canonical.hpp>
 #include <sawt/entry.hpp>
 
 #include <nlohmann/json_fwd.hpp>
@@ -28,6 +30,11 @@ private:
     std::string agenda_;  // canonical, whole
     bool touched_ = false;
 };
+
+inline constexpr json_limits agenda_limits{.bytes_max = agenda_bytes_max, .depth_max = 16};
+
+// The file as JSON, once it is sure that it is an agenda that can be kept.
+std::variant<nlohmann::json, agenda_problem> read_agenda_file(const std::string& agenda_text);
 
 // With the members that a file may leave out, so that an agenda takes the place of another one whole.
 nlohmann::json whole_agenda(nlohmann::json file);

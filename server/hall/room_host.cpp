@@ -76,14 +76,19 @@ void room_host::break_off(std::string_view fault) noexcept {
     spdlog::error(
         "workshop {0} was stopped by a fault ({1}); all others go on. All that was acknowledged is in its log. Start the server again to try it once more; if it stops again, sawt take-out {0} takes it out of the data folder",
         code_, fault);
+    shut_down("workshop-stopped");
+}
+
+void room_host::shut_down(const char* reason) {
+    stopped_.store(true, std::memory_order_release);
     asio::post(*cores_[home_], [self = shared_from_this()] {
         self->timer_.cancel();
         if (self->shared_ != nullptr) self->shared_->tell_present(self->code_, "");
         self->visitors_.clear();  // which answers them
     });
     for (std::uint32_t core = 0; core < cores_.size(); ++core)
-        asio::post(*cores_[core],
-            [self = shared_from_this(), core] { self->audiences_[core].dismiss_all("workshop-stopped"); });
+        asio::post(
+            *cores_[core], [self = shared_from_this(), core, reason] { self->audiences_[core].dismiss_all(reason); });
 }
 
 // The end of a turn at home: what the room wants written goes to the log, what it says to the cores, and what has moved
@@ -165,6 +170,19 @@ void room_host::visit(
         self.visitors_.emplace(visitor.number, std::move(done));
         self.room_.visit(visitor, token, says, in, now_ms());
     });
+}
+
+void room_host::run_command(act command, core::language in, std::function<void(std::string)> done) {
+    at_home([command = std::move(command), in, done = std::move(done)](room_host& self) mutable {
+        const room::member_id visitor{no_core, ++self.visits_};
+        self.visitors_.emplace(visitor.number, std::move(done));
+        self.watch_log();
+        self.room_.run_command(visitor, std::move(command), in, now_ms());
+    });
+}
+
+void room_host::read_state(std::function<void(const workshop&)> reader) {
+    at_home([reader = std::move(reader)](room_host& self) { reader(self.room_.state()); });
 }
 
 void room_host::poll(core::posted_hello says, std::function<void(std::string)> done) {
@@ -269,9 +287,11 @@ void room_host::take_keys(const core::page_keys& fresh) {
 
 // Only this core writes it, so it may look without the lock.
 void room_host::note_label() {
-    if (label_.title == plan().title && label_.sample == plan().sample) return;
+    const workshop& state = room_.state();
+    if (label_.title == plan().title && label_.sample == plan().sample && label_.archived == state.is_archived())
+        return;
     const std::scoped_lock lock(label_lock_);
-    label_ = {plan().title, plan().sample};
+    label_ = {plan().title, plan().sample, state.is_archived(), plan().rehearsal_of, state.created_at()};
 }
 
 void room_host::welcome(room::member_id to, core::role as, std::string text) {
@@ -287,6 +307,7 @@ void room_host::reply(room::member_id to, std::string text) {
     if (found == visitors_.end()) return;
     const auto done = std::move(found->second);
     visitors_.erase(found);
+    note_label();  // so that a list requested after this answer shows what it did
     done(std::move(text));
 }
 

@@ -62,6 +62,9 @@ public:
     struct label {
         local_text title;
         bool sample = false;
+        bool archived = false;
+        std::string rehearsal_of{};
+        utc_seconds created_at = 0;
         friend bool operator==(const label&, const label&) = default;
     };
     label named() const;
@@ -84,6 +87,15 @@ public:
 
     // A cast by HTTP; `done` gets the one answer, on the home core.
     void visit(std::string token, core::posted_cast says, core::language in, std::function<void(std::string)> done);
+
+    // A facilitator's command by HTTP; `done` gets the receipt or the refusal, on the home core.
+    void run_command(act command, core::language in, std::function<void(std::string)> done);
+
+    // Calls `reader` on the home core.
+    void read_state(std::function<void(const workshop&)> reader);
+
+    // Stops the room for good and disconnects its clients with this reason.
+    void shut_down(const char* reason);
 
     // A hello by HTTP; `done` gets a welcome, `room` or a bye, on the home core.
     void poll(core::posted_hello says, std::function<void(std::string)> done);

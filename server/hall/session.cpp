@@ -19,6 +19,7 @@ constexpr goodbye goodbyes[] = {
     {"stopping", 1001, true},
     {"unknown-workshop", 4404, false},
     {"workshop-stopped", 4500, false},
+    {"archived", 4410, false},
     {"wrong-key", 4401, false},
     {"wrong-token", 4401, false},
     {"wrong-long-code", 4401, false},

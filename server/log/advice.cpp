@@ -10,6 +10,7 @@ std::string advice(const boost::system::error_code& why) {
         return "give this user the right to write there, or choose another folder with --data";
     if (why == errc::illegal_byte_sequence)
         return "keep this folder, and start the server again on a copy of the folder from before the damage";
+    if (why == errc::protocol_not_supported) return "install the version that wrote it, or a later one";
     if (why == errc::device_or_resource_busy)
         return "another program has the log open: end it, then start the server again";
     if (why == errc::not_connected || why == errc::timed_out || why == errc::connection_aborted)
@@ -21,6 +22,8 @@ std::string advice(const boost::system::error_code& why) {
 }
 
 std::string sentence(const std::string& what_failed, const boost::system::error_code& why) {
+    if (why == errc::protocol_not_supported)
+        return what_failed + ": the log needs a newer version of Sawt: " + advice(why);
     return what_failed + ": " + (why == errc::illegal_byte_sequence ? "it is damaged" : why.message()) + ": " +
         advice(why);
 }

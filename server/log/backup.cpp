@@ -2,6 +2,7 @@
 
 #include "server/log/advice.hpp"
 #include "server/log/data_folder.hpp"
+#include "server/log/deleted_codes.hpp"
 #include "server/log/postgres_tables.hpp"
 #include "server/log/sqlite_file.hpp"
 
@@ -26,7 +27,7 @@ using opened_log = std::variant<std::unique_ptr<event_log>, open_problem>;
 using copier = std::function<std::optional<open_problem>(const fs::path& into)>;
 
 // Without the log-key the copy would sign with another one, and those who know the first could no longer check it.
-constexpr const char* key_files[] = {"admin-key", "log-key"};
+constexpr const char* key_files[] = {"admin-key", "log-key", deleted_codes_file};
 
 open_problem cannot(const std::string& what_failed, int error) {
     return {sentence(what_failed, {error, boost::system::generic_category()})};
@@ -70,7 +71,7 @@ boost::system::error_code copy_workshop(const event_log& from, const workshop_re
         auto line = read_entry(one.line);
         auto* its = std::get_if<entry>(&line);
         if (its == nullptr) {
-            why = changed;
+            why = std::get<entry_problem>(line).is_newer ? needs_newer_version() : changed;
         } else if (const auto* made = std::get_if<workshop_made>(&its->what)) {
             const auto first = to.found(record, *made, its->at);
             if (!first || first->leaf != one.leaf) why = first ? changed : first.error();

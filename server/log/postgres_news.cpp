@@ -26,6 +26,9 @@ placed event_in(const stored_entry& one, const std::string& workshop) {
     auto read = read_entry(one.line);
     if (auto* what = std::get_if<entry>(&read))
         return {{one.number, one.leaf}, false, what->at, keyed(std::move(what->what))};
+    if (const auto& why = std::get<entry_problem>(read); why.is_newer)
+        throw failure(errc::protocol_not_supported,
+            "workshop " + workshop + " needs a newer version of Sawt (" + why.problem + "): upgrade all nodes", true);
     throw failure(errc::illegal_byte_sequence,
         "entry " + std::to_string(one.number) + " of workshop " + workshop + " cannot be read (" +
             std::get<entry_problem>(read).problem + "): if a newer version of Sawt wrote it, run that version",

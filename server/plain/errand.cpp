@@ -80,8 +80,8 @@ private:
             try {
                 json frame = json::parse(text);
                 const std::string reason = text_at(frame, "reason");
-                if (text_at(frame, "type") == "bye")
-                    return self->done_(turned_away(self->asked_, reason == "too-many-messages" ? 429 : 503, reason));
+                const unsigned status = reason == "too-many-messages" ? 429 : reason == "archived" ? 410 : 503;
+                if (text_at(frame, "type") == "bye") return self->done_(turned_away(self->asked_, status, reason));
                 (*self.*step)(std::move(frame));
             } catch (const json::exception& fault) {
                 self->room_.note_fault(fault.what());

@@ -29,11 +29,13 @@ target_sources(sawt_record PRIVATE
   act_reading.cpp
   agenda.cpp
   agenda_file.cpp
+  agenda_json.cpp
   deeds.cpp
   entry.cpp
   kept_ballots.cpp
   known_readings.cpp
   languages.cpp
+  log_format.cpp
   plan.cpp
   plan_json.cpp
   refusal.cpp

@@ -197,7 +197,7 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
     const std::string kind = from.at("kind").one_of({"slide", "swot", "vote"});
     if (kind == "vote") {
         from.is_object_of({"id", "kind", "title", "note", "options", "method", "params", "secrecy", "results",
-            "decides", "shuffle", "seconds", "then", "as", "carries"});
+            "decides", "shuffle", "seconds", "then", "as", "carries", "batch"});
         it.kind = item_kind::vote;
     } else if (kind == "swot") {
         from.is_object_of({"id", "kind", "title", "note", "lines"});
@@ -216,6 +216,11 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
         it.ballots = read_secrecy(*how, it);
         if (is_by_tables(it) && it.ballots != secrecy::pseudonymous)
             refuse(how->path, "must be \"pseudonymous\" or absent: here tables write, and everybody knows which");
+    }
+    if (const auto batch = from.maybe("batch")) {
+        if (it.ballots == secrecy::secret)
+            refuse(batch->path, "is not allowed in a secret vote, which shows nothing until it closes");
+        it.batch = static_cast<std::uint32_t>(batch->whole(1, 1000));
     }
     if (const auto decides = from.maybe("decides")) it.decides = decides->yes_or_no();
     if (const auto shuffle = from.maybe("shuffle")) it.shuffle = shuffle->yes_or_no();
@@ -258,7 +263,7 @@ std::vector<std::string> read_languages(const node& list) {
 enum class source : std::uint8_t { people, log };
 
 const std::initializer_list<std::string_view> agenda_members = {
-    "sawt", "title", "languages", "sample", "groups", "settings", "letterhead", "items"};
+    "sawt", "title", "languages", "sample", "groups", "settings", "letterhead", "items", "rehearsal_of"};
 
 std::vector<item> read_items(const node& list, const std::vector<stakeholder_group>& all_groups, source of) {
     std::vector<item> all;
@@ -294,6 +299,10 @@ agenda read_whole(const node& from, source of) {
     all.title = text(from.at("title"));
     all.languages = read_languages(from.at("languages"));
     if (const auto sample = from.maybe("sample")) all.sample = sample->yes_or_no();
+    if (const auto original = from.maybe("rehearsal_of")) {
+        all.rehearsal_of = workshop_code(*original);
+        all.sample = true;
+    }
     if (const auto list = from.maybe("groups")) all.groups = groups(*list);
     if (const auto rules = from.maybe("settings")) all.rules = read_settings(*rules);
     if (const auto paper = from.maybe("letterhead")) all.paper = read_letterhead(*paper);
@@ -308,6 +317,9 @@ agenda read_changed(const node& from, agenda all) {
     if (const auto title = from.maybe("title")) all.title = text(*title);
     if (const auto list = from.maybe("languages")) all.languages = read_languages(*list);
     if (const auto sample = from.maybe("sample")) all.sample = sample->yes_or_no();
+    if (const auto original = from.maybe("rehearsal_of"); original && workshop_code(*original) != all.rehearsal_of)
+        refuse(original->path, "cannot be changed after the workshop is created");
+    all.sample = all.sample || !all.rehearsal_of.empty();
     if (const auto list = from.maybe("groups")) all.groups = groups(*list);
     if (const auto rules = from.maybe("settings")) {
         const bool is_long = all.rules.long_code;

@@ -46,6 +46,13 @@ local_text text(const node& from) {
 
 local_text text_or_empty(const std::optional<node>& from) { return from ? text(*from) : local_text{}; }
 
+std::string workshop_code(const node& from) {
+    const auto* code = from.value.get_ptr<const std::string*>();
+    if (code == nullptr || code->size() != 6 || code->find_first_not_of("0123456789") != std::string::npos)
+        refuse(from.path, R"(must be a workshop's six-digit code as text, such as "482913")");
+    return *code;
+}
+
 host_logo read_logo(const node& from) {
     // Each PNG begins so, and goes on with its width and its height in four bytes each.
     constexpr std::string_view head("\x89PNG\r\n\x1a\n\0\0\0\rIHDR", 16);

@@ -46,7 +46,7 @@ struct node {
             if (std::find(known.begin(), known.end(), name) == known.end()) {
                 std::string names;
                 for (const auto one : known) names.append(names.empty() ? "" : ", ").append(one);
-                refuse(inside(name), "is not known here; known members: " + names);
+                throw agenda_problem{inside(name), "is not known here; known members: " + names, false, true};
             }
     }
     const node& is_list(std::size_t most) const {
@@ -85,6 +85,9 @@ std::string one_text(const node& from);
 
 local_text text(const node& from);
 local_text text_or_empty(const std::optional<node>& from);
+
+// Six digits, as text.
+std::string workshop_code(const node& from);
 
 // A PNG file as a data address. Only its head is read: nothing here unpacks a picture.
 host_logo read_logo(const node& from);

@@ -1,6 +1,7 @@
 #include <sawt/audit.hpp>
 
 #include <sawt/canonical.hpp>
+#include <sawt/log_format.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -23,10 +24,7 @@ std::string_view type_of(const event& what) {
     return "workshop";
 }
 
-// An entry of a known kind is canonical when writing it again gives the same bytes; one with members that we do not
-// know is parsed for it.
-bool is_canonical(std::string_view line, const entry& read) {
-    if (to_line(read) == line) return true;
+bool is_canonical(std::string_view line) {
     const auto value = parse_json(line, {.bytes_max = line.size(), .depth_max = 24});
     return value && canonical(*value) == line;
 }
@@ -44,7 +42,7 @@ std::string beginning(const std::string& text) {
 bool bears_on_a_vote(const applied& did) {
     if (!did.done) return did.opened || !did.counted_item.empty();
     constexpr std::array passing = {deed::reveal, deed::hide, deed::show, deed::freeze, deed::thaw, deed::countdown,
-        deed::refused, deed::move, deed::lock, deed::unlock};
+        deed::refused, deed::move, deed::lock, deed::unlock, deed::archive, deed::unarchive};
     return std::find(passing.begin(), passing.end(), *did.done) == passing.end();
 }
 
@@ -123,8 +121,14 @@ bool audit::fold(entry_number place, std::string_view line, const hash& leaf) {
         broken_ = audit_fault{what, place, lines_, "line " + number(lines_) + " " + std::move(why)};
         return false;
     };
+    const auto newer = [&](const std::string& content) {
+        counts_.newer = {place, beginning(content)};
+        broken_is_newer_ = true;
+        return broken(flaw::changed, "has " + beginning(content));
+    };
     const auto read = read_entry(line);
     if (const auto* why = std::get_if<entry_problem>(&read)) {
+        if (why->is_newer && is_canonical(line)) return newer(why->problem);
         if (line.starts_with('{') && !line.ends_with('}'))
             return broken(flaw::changed, "is not whole: it breaks off before its end");
         return broken(flaw::changed, "is not an entry: " + beginning(why->problem));
@@ -137,10 +141,16 @@ bool audit::fold(entry_number place, std::string_view line, const hash& leaf) {
         return broken(flaw::repeated,
             "holds entry " + number(what.number) + ", which was there before; entry " + number(place) +
                 " must be here");
-    if (!is_canonical(line, what))
+    // Writing an entry again gives the same bytes, unless reading it skipped something.
+    if (to_line(what) != line) {
+        if (is_canonical(line)) return newer("an unknown field");
         return broken(
             flaw::changed, "holds entry " + number(place) + " in another form than the log writes (RFC 8785)");
+    }
     const applied did = state_.apply(what, leaf);
+    if (did.refused && did.refused->why == reason::bad_agenda)
+        if (const std::string path = unknown_agenda_field(what.what); !path.empty())
+            return newer("the unknown agenda field " + path);
     if (state_.code().empty()) return broken(flaw::changed, "does not begin the log with a workshop");
 
     if (times_.empty() || what.at > times_.back().second) times_.emplace_back(place, what.at);
@@ -230,7 +240,9 @@ std::optional<audit_fault> audit::fault_under(const checkpoint& point) const {
 // A line that is no entry though one must be there. Behind the end's first line it is a spoilt line of the end.
 std::optional<audit_fault> audit::broken_line() const {
     std::optional<audit_fault> fault = broken_;
-    if (fault && after_end_ != 0 && fault->entry >= after_end_) {
+    const bool is_after_end = fault && after_end_ != 0 && fault->entry >= after_end_;
+    if (broken_is_newer_ && !is_after_end) return std::nullopt;
+    if (is_after_end) {
         fault->what = flaw::checkpoint;
         fault->entry = 0;
         fault->text = "line " + number(fault->line) + " is neither an entry nor part of the end of a log";
@@ -260,7 +272,7 @@ std::optional<audit_fault> audit::fault_of_end(const checkpoint& point) const {
         fault = first_of(fault,
             audit_fault{flaw::swapped, after_end_, line_of(after_end_),
                 "entry " + number(after_end_) + " stands after the list of leaves"});
-    if (broken_ && broken_->entry <= point.size)
+    if (broken_ && broken_->entry <= point.size && !broken_is_newer_)
         fault = first_of(fault,
             audit_fault{flaw::unreadable, broken_->entry, broken_->line, broken_->text + ", though it was signed so"});
     if (fault) return fault;
@@ -357,7 +369,8 @@ audit_report audit::finish() const {
     }
     if (!fault) fault = find_codes(report);
     if (!fault) measure(points, report);
-    const bool reaches = report.proven > 0 && report.proven >= last_vote_;
+    if (fault) report.newer.reset();
+    const bool reaches = report.proven > 0 && report.proven >= last_vote_ && !report.newer;
     report.is = fault                   ? audit_report::verdict::altered
         : reaches && !report.is_resaved ? audit_report::verdict::sound
                                         : audit_report::verdict::unproven;

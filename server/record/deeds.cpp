@@ -12,7 +12,7 @@ struct deed_facts {
     std::string_view name;
     std::string_view members;  // each between blanks
 };
-constexpr std::array<deed_facts, 27> deeds = {{
+constexpr std::array<deed_facts, 30> deeds = {{
     {"open", " item round "},
     {"close", " item round "},
     {"reveal", " item "},
@@ -40,6 +40,9 @@ constexpr std::array<deed_facts, 27> deeds = {{
     {"merge", " item round options "},
     {"part", " item round options "},
     {"hands", " item option count "},
+    {"format", ""},
+    {"archive", ""},
+    {"unarchive", ""},
 }};
 
 }  // namespace

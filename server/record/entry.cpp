@@ -1,6 +1,7 @@
 #include <sawt/entry.hpp>
 
 #include <sawt/canonical.hpp>
+#include <sawt/log_format.hpp>
 #include <sawt/plain_json.hpp>
 
 #include <nlohmann/json.hpp>
@@ -21,6 +22,7 @@ constexpr json_limits entry_limits{.bytes_max = 2 * 1024 * 1024, .depth_max = 24
 
 struct unreadable {
     std::string problem;
+    bool is_newer = false;
 };
 
 const json& member(const json& from, const char* name) {
@@ -166,6 +168,12 @@ act read_act(const json& from, deed what) {
     return a;
 }
 
+std::uint32_t known_version(const json& from, const char* name) {
+    const std::uint64_t version = whole_of(from, name, std::uint64_t{1} << 53);
+    if (version > log_format_max) throw unreadable{"log version " + std::to_string(version), true};
+    return static_cast<std::uint32_t>(version);
+}
+
 event read_event(const json& from) {
     const std::string type = text_of(from, "type");
     if (type == "ballot") {
@@ -194,9 +202,13 @@ event read_event(const json& from) {
         return participant_joined{id_of(from, "participant"),
             from.contains("group") ? id_of(from, "group") : std::string{}, text_or_empty(from, "name"),
             text_or_empty(from, "channel") == "tablet"};
-    if (type == "workshop") return workshop_made{id_of(from, "code"), canonical_of(from, "agenda")};
+    if (type == "workshop") {
+        const std::uint32_t format = from.contains("format") ? known_version(from, "format") : 1;
+        return workshop_made{id_of(from, "code"), canonical_of(from, "agenda"), format};
+    }
+    if (type == "format") return format_declaration(known_version(from, "version"));
     if (const auto what = deed_named(type)) return read_act(from, *what);
-    throw unreadable{"unknown type '" + type.substr(0, 64) + "'"};
+    throw unreadable{"unknown type '" + type.substr(0, 64) + "'", true};
 }
 
 void append_number(std::string& line, std::uint64_t value) {
@@ -271,6 +283,7 @@ std::optional<entry> read_ballot_line(std::string_view line) {
 }
 
 json act_json(const act& a) {
+    if (a.what == deed::format) return {{"type", "format"}, {"version", a.version}};
     json line{{"by", a.by}, {"type", to_text(a.what)}};
     if (!a.id.empty()) line["id"] = a.id;
     if (!a.item.empty()) line["item"] = a.item;
@@ -331,7 +344,9 @@ struct line_of {
         into.append(R"(,"participant":)").append(text_in_line(j.participant)).append(R"(,"type":"join"})");
     }
     void operator()(const workshop_made& w) const {
-        finish(json{{"type", "workshop"}, {"code", w.code}, {"agenda", json::parse(w.agenda)}});
+        json line{{"type", "workshop"}, {"code", w.code}, {"agenda", json::parse(w.agenda)}};
+        if (w.format != 1) line["format"] = w.format;
+        finish(std::move(line));
     }
 };
 
@@ -364,7 +379,7 @@ std::variant<entry, entry_problem> read_entry(std::string_view line) {
         e.what = read_event(*from);
         return e;
     } catch (const unreadable& why) {
-        return entry_problem{why.problem};
+        return entry_problem{why.problem, why.is_newer};
     } catch (const json::exception&) {
         return entry_problem{"not an entry"};
     }
@@ -372,7 +387,10 @@ std::variant<entry, entry_problem> read_entry(std::string_view line) {
 
 std::string once_key(const event& what) {
     if (const auto* cast = std::get_if<ballot_cast>(&what)) return "b/" + cast->voter + "/" + cast->id;
-    if (const auto* done = std::get_if<act>(&what)) return done->id.empty() ? std::string{} : "a/" + done->id;
+    if (const auto* done = std::get_if<act>(&what)) {
+        if (done->what == deed::format) return "f/" + std::to_string(done->version);
+        return done->id.empty() ? std::string{} : "a/" + done->id;
+    }
     if (const auto* cast = std::get_if<ballot_sealed>(&what)) return "s/" + cast->voter + "/" + cast->once;
     return {};
 }

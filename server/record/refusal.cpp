@@ -5,9 +5,9 @@
 namespace sawt {
 
 std::string_view to_text(reason why) {
-    static constexpr std::array<std::string_view, 17> names = {"unknown-item", "not-a-vote", "not-open", "closed",
+    static constexpr std::array<std::string_view, 18> names = {"unknown-item", "not-a-vote", "not-open", "closed",
         "wrong-round", "invalid-ballot", "group-needed", "name-needed", "not-allowed", "bad-act", "bad-agenda",
-        "has-ballots", "bad-message", "not-saving", "too-busy", "door-locked", "overtaken"};
+        "has-ballots", "bad-message", "not-saving", "too-busy", "door-locked", "overtaken", "archived"};
     return names[static_cast<std::size_t>(why)];
 }
 

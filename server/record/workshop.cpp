@@ -177,7 +177,7 @@ applied workshop::apply(
     if (const auto* cast = std::get_if<ballot_sealed>(&what)) take(*cast, number, did);
     if (const auto* one = std::get_if<ballot_opened>(&what)) take(*one, number, did);
     if (const auto* done = std::get_if<act>(&what)) take(*done, {number, at}, did);
-    if (const auto* made = std::get_if<workshop_made>(&what)) take(*made, did);
+    if (const auto* made = std::get_if<workshop_made>(&what)) take(*made, at);
     return did;
 }
 
@@ -185,6 +185,11 @@ std::optional<refusal> workshop::objection(const event& what) const {
     // Nothing can happen before entry 1 is there, and entry 1 can happen once.
     if (std::holds_alternative<workshop_made>(what) != code_.empty())
         return refusal{reason::bad_message, "", "a log begins with its workshop"};
+    if (archived_) {
+        const auto* command = std::get_if<act>(&what);
+        if (command == nullptr || (command->what != deed::unarchive && command->what != deed::format))
+            return refusal{reason::archived, "", {}};
+    }
     return std::visit([&](const auto& one) { return objection_to(one); }, what);
 }
 
@@ -197,9 +202,11 @@ std::optional<refusal> workshop::objection_to(const workshop_made& made) const {
     return std::nullopt;
 }
 
-void workshop::take(const workshop_made& made, applied&) {
+void workshop::take(const workshop_made& made, utc_seconds at) {
     auto read = read_kept_agenda(*parse_json(made.agenda, {.bytes_max = agenda_bytes_max, .depth_max = 16}));
     code_ = made.code;
+    created_at_ = at;
+    log_format_ = std::max(log_format_, made.format);
     plan_ = std::get<agenda>(std::move(read));
     order_.limit = plan_.rules.group_limit;
     for (const item& one : plan_.items) items_.push_back(fresh_state(one));
@@ -261,6 +268,7 @@ std::optional<refusal> workshop::objection_to_voter(const ballot_cast& cast, con
 
 // Whether the round takes ballots.
 std::optional<refusal> workshop::objection_to_round(const std::string& item, round_number round) const {
+    if (archived_) return refusal{reason::archived, "", {}};
     const item_state* it = find(item);
     if (it == nullptr) return refusal{reason::unknown_item, "", {}};
     if (it->rounds.empty()) return refusal{reason::not_a_vote, "", {}};

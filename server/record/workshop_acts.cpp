@@ -245,6 +245,12 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
             break;
         }
         case deed::thaw: stage_.frozen = false; break;
+        case deed::format:
+            log_format_ = std::max(log_format_, done.version);
+            into.done.reset();  // nothing changes for clients
+            break;
+        case deed::archive:
+        case deed::unarchive: archived_ = done.what == deed::archive; break;
         case deed::lock:
         case deed::unlock: take_lock(done, at.at); break;
         case deed::exclude: take_exclusion(*it, done); break;

@@ -192,6 +192,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
     const item_state* it = find(done.item);
     const bool names_item = done.what != deed::freeze && done.what != deed::thaw && done.what != deed::add &&
         done.what != deed::agenda && done.what != deed::lock && done.what != deed::unlock &&
+        done.what != deed::format && done.what != deed::archive && done.what != deed::unarchive &&
         (done.what != deed::show || !done.item.empty());
     if (names_item && it == nullptr) return refusal{reason::unknown_item, "", {}};
     const bool of_votes = done.what == deed::open || done.what == deed::close || done.what == deed::reveal ||
@@ -216,7 +217,11 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
             return std::nullopt;
         case deed::thaw:
         case deed::lock:
-        case deed::unlock: return std::nullopt;
+        case deed::unlock:
+        case deed::unarchive: return std::nullopt;
+        case deed::archive: return objection_to_archiving();
+        case deed::format:
+            return done.by == "server" ? std::nullopt : std::optional(refusal{reason::not_allowed, "", {}});
         case deed::exclude:
             return objection_to_exclusion(
                 done, *it, done.round ? it->round(*done.round) : &it->now(), plan_.rules.group_limit);
@@ -289,6 +294,14 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         case deed::restore: return objection_to_annulment(done, *it, done.round ? it->round(*done.round) : &it->now());
     }
     return no("unknown act");
+}
+
+std::optional<refusal> workshop::objection_to_archiving() const {
+    for (const auto& it : items_)
+        for (const vote_round& round : it->rounds)
+            if (round.status == item_status::open || round.is_opening())
+                return refusal{reason::bad_act, "vote-open", {}};
+    return std::nullopt;
 }
 
 bool workshop::unsettles(const item& wanted) const {

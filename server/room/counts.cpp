@@ -14,6 +14,10 @@ std::shared_ptr<const core::shown_result> without_groups(core::shown_result show
     return std::make_shared<const core::shown_result>(std::move(shown));
 }
 
+// Each step of a weighted vote would be one more equation, and its one ballot of another weight plain to see. A vote
+// with `batch` accepts that risk.
+bool has_steps(const item& vote) { return vote.batch || vote.weighting.weights.empty(); }
+
 }  // namespace
 
 counts::moment counts::now(const vote_round& round, bool frozen) const {
@@ -62,20 +66,37 @@ std::shared_ptr<const core::shown_result> counts::find_in_steps(const item_state
             if (one->shown != nullptr) one->shown = without_groups(core::show(of_, it, round, *one->counted));
     }
     if (frozen != nullptr || newest == nullptr) return of.told.shown;
-    const std::uint64_t least = of_.plan().rules.group_limit;
+    const std::uint64_t least = core::batch_size(of_, it.plan);
     if (least > 1 && round.status == item_status::waiting) return newest;  // zeros, which are no step
-    // Each step of a weighted vote would be one more equation, and its one ballot of another weight plain to see.
-    const bool has_steps = it.plan.weighting.weights.empty();
     // A slow count from before the close may lack just one ballot, so the last one is waited for.
     if (least <= 1 || of.as_of.closed)
         of.told = of.next = {newest, of.counted, of.late_shown};
-    else if (has_steps)
-        step_if_full(of);
+    else if (has_steps(it.plan))
+        step_if_full(of, least);
     return of.told.shown;
 }
 
-void counts::step_if_full(known& of) {
-    const std::uint64_t full = (of.next.shown == nullptr ? 0 : of.next.shown->ballots) + of_.plan().rules.group_limit;
+std::optional<std::uint64_t> counts::next_step(const item_state& it, const vote_round& round) const {
+    const std::uint64_t batch = core::batch_size(of_, it.plan);
+    if (batch <= 1 || round.status != item_status::open || !has_steps(it.plan)) return std::nullopt;
+    const auto found = known_.find({it.plan.id, round.number, false});
+    const bool has_first_step = found != known_.end() && found->second.next.shown != nullptr;
+    return batch + (has_first_step ? found->second.next.shown->ballots : std::max(batch, round.ballots_told()));
+}
+
+std::shared_ptr<const core::shown_result> counts::find(
+    const item_state& it, const vote_round& round, core::picture which) {
+    if (which == core::picture::in_steps) return find_in_steps(it, round);
+    if (which != core::picture::next_step) return find(it, round, which == core::picture::frozen);
+    const auto ballots = next_step(it, round);
+    if (!ballots) return nullptr;
+    auto threshold = std::make_shared<core::shown_result>();
+    threshold->ballots = *ballots;
+    return threshold;
+}
+
+void counts::step_if_full(known& of, std::uint64_t batch) {
+    const std::uint64_t full = (of.next.shown == nullptr ? 0 : of.next.shown->ballots) + batch;
     if (of.shown->ballots < full) return;
     of.step_waits = of.shown->ballots < full + of.late_shown - of.next.late && now_ms_ < of.late_step_ms;
     if (of.step_waits) return;
@@ -84,11 +105,12 @@ void counts::step_if_full(known& of) {
 }
 
 void counts::note_voter(const applied& did, entry_number came, std::int64_t now_ms) {
-    if (of_.plan().rules.group_limit <= 1) return;
+    if (core::batch_size(of_, of_.find(did.counted_item)->plan) <= 1) return;
     now_ms_ = now_ms;
     known& of = known_[{did.counted_item, did.counted_round, false}];
     if (of.late_step_ms == 0) of.late_step_ms = now_ms + latecomers::step_ms;
-    of.late.note(of_, *of_.find(did.counted_item)->round(did.counted_round), came);
+    const item_state& it = *of_.find(did.counted_item);
+    of.late.note(of_, *it.round(did.counted_round), came, core::batch_size(of_, it.plan));
 }
 
 std::vector<count_key> counts::steps_due(std::int64_t now_ms) {

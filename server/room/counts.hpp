@@ -38,10 +38,16 @@ public:
     // Null while nothing has been counted yet.
     std::shared_ptr<const core::shown_result> find(const item_state& it, const vote_round& round, bool frozen);
 
-    // For the wall, and whoever has no key. While people vote it moves in steps of as many ballots as a group needs to
-    // be told on its own, and stays a step behind: neither two of these results nor the last one and the final one
-    // differ by less. Null until there are two steps, and until the close where groups have weights.
+    // For the wall, and whoever has no key. While people vote it moves in steps of as many ballots as the vote's batch
+    // size, and stays a step behind: neither two of these results nor the last one and the final one differ by less.
+    // Null until there are two steps, and until the close where groups have weights and the vote has no `batch`.
     std::shared_ptr<const core::shown_result> find_in_steps(const item_state& it, const vote_round& round);
+
+    // The number of ballots at which that result changes next; nothing if more ballots would not change it.
+    std::optional<std::uint64_t> next_step(const item_state& it, const vote_round& round) const;
+
+    // Whichever of these a view asks for.
+    std::shared_ptr<const core::shown_result> find(const item_state& it, const vote_round& round, core::picture which);
 
     // A voter's first ballot in a round was counted. They joined at the entry `came`; 0 for who is no latecomer.
     void note_voter(const applied& did, entry_number came, std::int64_t now_ms);
@@ -102,7 +108,7 @@ private:
     bool is_heavy(const item_state& it, const vote_round& round) const;
     void show(known& of, const item_state& it, const vote_round& round, std::shared_ptr<const round_result> counted);
     void count_here(known& of, const item_state& it, const vote_round& round, bool frozen);
-    void step_if_full(known& of);
+    void step_if_full(known& of, std::uint64_t batch);
 
     const workshop& of_;
     room_port& out_;

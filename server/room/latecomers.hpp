@@ -16,8 +16,8 @@ public:
     static constexpr std::int64_t step_ms = 10'000;  // chosen: such a step comes no sooner after the one before
 
     // The first ballot of somebody who joined at the entry `came`.
-    void note(const workshop& of, const vote_round& round, entry_number came) {
-        if (gathered_at_ == 0) gathered_at_ = gathered_at(of, round);
+    void note(const workshop& of, const vote_round& round, entry_number came, std::uint64_t batch) {
+        if (gathered_at_ == 0) gathered_at_ = gathered_at(of, round, batch);
         if (came > gathered_at_) ++ballots_;
     }
 
@@ -26,7 +26,7 @@ public:
 private:
     // The hall are those who were there a minute before the opening; where they make no two steps, those at the
     // opening; and else whoever comes.
-    static entry_number gathered_at(const workshop& of, const vote_round& round) {
+    static entry_number gathered_at(const workshop& of, const vote_round& round, std::uint64_t batch) {
         std::uint64_t early = 0, in_time = 0;
         entry_number last_early = 0;
         for (const auto& [pseudonym, one] : of.participants()) {
@@ -35,7 +35,7 @@ private:
             ++early;
             last_early = std::max(last_early, one.came);
         }
-        const std::uint64_t hall = 2 * of.plan().rules.group_limit;
+        const std::uint64_t hall = 2 * batch;
         return early >= hall ? last_early : in_time >= hall ? round.opened : std::numeric_limits<entry_number>::max();
     }
 

@@ -172,7 +172,9 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     if ((did.done == deed::annul || did.done == deed::restore || did.done == deed::exclude) && done->round)
         moved_.emplace(done->item, *done->round);
     if (did.done == deed::lock || did.done == deed::unlock) turn_lock(now_ms);
-    if (did.is_new) arrivals_.join(place.at.number, now_ms);
+    // Simulated participants arrive all at once, and nobody needs a warning about them.
+    if (did.is_new && state_.plan().sample) arrivals_.recall(place.at.number, now_ms);
+    if (did.is_new && !state_.plan().sample) arrivals_.join(place.at.number, now_ms);
     if (!did.counted_item.empty()) {
         if (has_moved(did.counted_item, did.counted_round)) last_ballots_[newest_moved_] = now_ms;
         note_replaced(before, did, {place.at.number, place.time});
@@ -224,8 +226,10 @@ void room::tell_tally(const std::string& item, round_number number, bool view_ch
     // Also while nobody without a key may look: a step cannot be made up for later.
     const auto step = core::sees_results(role::facilitator, *it, *round) ? counts_.find_in_steps(*it, *round) : nullptr;
     const bool has_stepped = std::exchange(steps_told_[{item, number}], step) != step;
+    const bool counts_down = (it->plan.batch || step == nullptr) && counts_.next_step(*it, *round);
     for (const role to : all_roles) {
-        if (to == role::voter && !view_changed && !(has_stepped && core::sees_results(to, *it, *round)))
+        if (to == role::voter && !view_changed &&
+            !((has_stepped || counts_down) && core::sees_results(to, *it, *round)))
             continue;  // it would say nothing new
         if (!it->shown && (to == role::voter || to == role::stage)) continue;
         out_.broadcast(to, subject_of(item, number),

@@ -117,6 +117,9 @@ public:
     void visit(member_id from, const std::string& token, const core::posted_cast& says, core::language in,
         std::int64_t now_ms);
 
+    // A facilitator's command by HTTP, whose key the caller has checked. Its one answer goes to reply(from, …).
+    void run_command(member_id from, act command, core::language in, std::int64_t now_ms);
+
     // A hello by HTTP. Its one answer goes to reply(from, …) or dismiss(from, …): a welcome, as soon as it would say
     // something new, or else `room` after a while.
     void poll(member_id from, core::posted_hello says, std::int64_t now_ms);
@@ -296,11 +299,8 @@ private:
     std::string chosen_host_;  // "" until a facilitator chooses one
     workshop state_;
     counts counts_{state_, out_};
-    const core::result_finder find_results_ = [this](
-                                                  const item_state& it, const vote_round& round, core::picture which) {
-        return which == core::picture::in_steps ? counts_.find_in_steps(it, round)
-                                                : counts_.find(it, round, which == core::picture::frozen);
-    };
+    const core::result_finder find_results_ = [this](const item_state& it, const vote_round& round,
+                                                  core::picture which) { return counts_.find(it, round, which); };
     core::presence here_;  // participants
     std::map<member_id, core::screen_size> walls_;
     entry_number pictured_ = 0;  // of the stage that was told last

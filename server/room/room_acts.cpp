@@ -2,11 +2,21 @@
 #include "server/core/decide.hpp"
 #include "server/room/room.hpp"
 
+#include <sawt/log_format.hpp>
+
 #include <utility>
 
 namespace sawt::room {
 
 using core::role;
+
+void room::run_command(member_id from, act command, core::language in, std::int64_t now_ms) {
+    member& who = members_[from];
+    who.as = role::facilitator;
+    who.visiting = true;
+    who.lang = in;
+    take_act(from, who, {std::move(command)}, now_ms);
+}
 
 void room::take_act(member_id id, member& who, const core::act_request& asked, std::int64_t now_ms) {
     const bool must_wait = who.as == role::facilitator && acts_in_flight_ > 0 && !log_.is_paused();
@@ -29,6 +39,8 @@ void room::take_act(member_id id, member& who, const core::act_request& asked, s
     if (const auto* why = std::get_if<refusal>(&decided)) return refuse(id, question->what(), *why);
     if (who.waiting > waiting_max) return refuse(id, question->what(), {reason::too_busy, "", {}});
     if (awaits_key(std::get<event>(decided), id, asked)) return;
+    if (const std::uint32_t version = log_format_for(std::get<event>(decided)); version > state_.log_format())
+        propose(log::keyed(format_declaration(version)), {}, whole_minute(now_ms / 1000));
     propose(std::make_shared<const keyed_event>(with_heads(std::get<event>(std::move(decided)))), id,
         whole_minute(now_ms / 1000));
 }

@@ -43,6 +43,10 @@ member* room::admit(member_id from, const core::hello& says, std::int64_t now_ms
     // Nor another voter: a page whose second tab made another one comes back on a new socket.
     if (found != members_.end() && !shown.empty() && shown != found->second.token.text())
         return turn_away("another-voter");
+    // Those who took part may still come in, to read their receipts.
+    if (says.as == role::voter && state_.is_archived() && found == members_.end() &&
+        (shown.empty() || !state_.participants().contains(core::to_text(who_is_who_.participant(shown)))))
+        return turn_away("archived");
     if (says.late && found == members_.end() && !has_kept_place(says, shown, is_tablet)) return turn_away("full");
 
     member fresh;
@@ -165,7 +169,7 @@ void room::tell_way() {
     for (const role to : {role::stage, role::organiser})
         out_.broadcast(to, "join", std::make_shared<const std::string>(core::join_frame(in.join, {})));
     for (const auto& [id, who] : members_)
-        if (who.as == role::facilitator) out_.reply(id, core::join_frame(in.join, pages_for(who, in)));
+        if (who.as == role::facilitator && !who.visiting) out_.reply(id, core::join_frame(in.join, pages_for(who, in)));
 }
 
 // Taking part is recorded once a voter's group is known (or the workshop has none), apart from any ballot.

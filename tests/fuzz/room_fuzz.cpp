@@ -83,6 +83,7 @@ json some_vote(dice& chance, const std::string& id) {
     vote["id"] = id;
     vote["secrecy"] = chance.one_of(std::array{"pseudonymous", "pseudonymous", "secret", "named"});
     vote["results"] = chance.one_of(std::array{"live", "hidden"});
+    if (chance.one_in(3)) vote["batch"] = 1 + chance.below(4);
     json& params = vote["params"];
     if (chance.one_in(6)) params["eligible"] = chance.below(40);
     if (chance.one_in(6)) params["quorum"] = "1/3";
@@ -181,7 +182,8 @@ private:
     void act() {
         static constexpr std::array deeds{"open", "open", "open", "close", "close", "reveal", "hide", "show", "freeze",
             "thaw", "countdown", "round", "add", "add", "replace", "amend", "remove", "void", "restore", "stands",
-            "agenda", "move", "lock", "unlock", "exclude", "cover", "uncover", "merge", "part", "hands"};
+            "agenda", "move", "lock", "unlock", "exclude", "cover", "uncover", "merge", "part", "hands", "format",
+            "archive", "unarchive", "unarchive"};
         const std::string item = some_item();
         const json option = chance_.one_of(std::array{"a", "b", "1", "lab", "x"});
         json asked{{"type", "act"}, {"id", new_id()}, {"do", chance_.one_of(deeds)}};

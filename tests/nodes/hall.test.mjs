@@ -204,6 +204,35 @@ describe('three nodes', () => {
     );
   });
 
+  test('make one copy of one request, refuse joins to an archived workshop, and leave deleting to take-out', async (t) => {
+    await workshop();
+    const { code } = nodes[0].workshop;
+    const post = ({ ready }, path, body, key = ready.admin_key) =>
+      until(`${path} is answered`, async () => {
+        const answer = await fetch(`http://${ready.listen}/api/workshops${path}`, {
+          method: 'POST',
+          headers: { authorization: `Bearer ${key}` },
+          body: JSON.stringify(body),
+        });
+        return answer.status !== 503 && answer.json();
+      });
+    const copies = await Promise.all(nodes.map((node) => post(node, '', { copy: code, id: 'click-1' })));
+    assert.match(copies[0].code, /^\d{6}$/);
+    for (const copy of copies) assert.deepEqual(copy, copies[0]);
+
+    const desks = await Promise.all(nodes.map((node) => deskAt(t, node)));
+    await Promise.all(desks.map((desk) => desk.act('archive')));
+    assert.equal((await entries(nodes[2])).filter(({ type }) => type === 'format').length, 1);
+    for (const node of nodes) {
+      const answer = await post(node, `/${code}/hello`, { type: 'hello', role: 'voter' }, 'f'.repeat(32));
+      assert.equal(answer.reason, 'archived');
+    }
+    const { error } = await post(nodes[1], `/${code}/delete`, { again: code });
+    assert.equal(error.reason, 'shared-database');
+    assert.match(error.text, new RegExp(`sawt take-out ${code}`));
+    await desks[0].act('unarchive');
+  });
+
   test('welcome people with what they have while the database is silent, sign nothing, and can be stopped', async () => {
     const [node] = nodes,
       { ready } = node;
@@ -226,7 +255,7 @@ describe('three nodes', () => {
         returning last, convert_to('{"entry":' || last || ',"type":"of-a-newer-version"}', 'UTF8') as line)
       insert into sawt.batch select '${code}', last, sha256('\\x00' || line), line from next`);
     assert.equal((await nodes[1].life.ended).code, 3);
-    assert.match(nodes[1].life.said, /sawt: entry \d+ of workshop \d+ cannot be read .* run that version/);
+    assert.match(nodes[1].life.said, /sawt: workshop \d+ needs a newer version of Sawt/);
     await databases.primary.sql('update sawt.log set format = format + 1');
     await assert.rejects(nodes[1].start(), /a newer version of Sawt \(format 2/);
   });

@@ -118,6 +118,11 @@ private:
         person& desk = people_[0];
         if (!desk.id.empty()) return send(desk);
         const item_status is = seen_by(desk).status;
+        const workshop& state = nodes_[desk.at]->its.state();
+        if (state.is_archived()) return ask(desk, R"("type":"act","do":"unarchive")");
+        // Only once all have joined: an archived workshop sends newcomers away.
+        if (is != item_status::open && state.voters() == people_.size() - 1 && in_.below(4) == 0)
+            return ask(desk, R"("type":"act","do":"archive")");
         ask(desk,
             R"("type":"act","do":)" +
                 std::string(is == item_status::waiting ? R"("open")"
@@ -182,6 +187,7 @@ private:
         std::set<std::string> counted;
         round_number open = 0;
         int countdowns = 0;
+        bool has_format = false, archived = false;
         for (const log::placed& one : in_.entries) {
             const event& what = one.what->what();
             const std::string id = id_of(what);
@@ -196,7 +202,11 @@ private:
             count(std::get_if<ballot_sealed>(&what));
             const auto* done = std::get_if<act>(&what);
             if (done == nullptr) continue;
-            if (done->what == deed::open) open = *done->round;
+            if (done->what == deed::format) has_format = true;
+            if (done->what == deed::archive) must(has_format, "an archive entry comes before its log version");
+            if (done->what == deed::archive && open == 0 && !refused_.contains(id)) archived = true;
+            if (done->what == deed::unarchive) archived = false;
+            if (done->what == deed::open && !archived) open = *done->round;
             if (done->what == deed::close && done->round == open) open = 0;
             countdowns += (done->what == deed::countdown) - (done->by == "countdown");
             must(countdowns >= 0, "a countdown has closed twice");

@@ -56,6 +56,7 @@ add_executable(unit_tests
   # The log's proof.
   audit_test.cpp
   checkpoint_test.cpp
+  log_format_test.cpp
   log_seal_test.cpp
   merkle_tree_test.cpp
   signed_note_test.cpp

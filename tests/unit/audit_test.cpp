@@ -237,13 +237,6 @@ TEST_CASE("an entry that was signed though it is not in the log's form is named"
     CHECK(fault_in(audited(downloaded({sound.entries.begin() + 1, sound.entries.end()}))).entry == 1);
 }
 
-// An entry of a newer version may tell more than this one knows.
-TEST_CASE("an entry with members that are not known is sound when it is canonical") {
-    sample_log log;
-    log.entries[9].replace(log.entries[9].find("\"entry\""), 7, "\"device\":\"tablet\",\"entry\"");
-    CHECK(fits_itself(audited(downloaded(log.entries))));
-}
-
 TEST_CASE("in a log of several lines of leaves the place is found too") {
     sample_log log;
     log.press(deed::open, "open-again", "dots");

@@ -128,7 +128,7 @@ function compareItem(book, item, tallies, refused) {
 
 /** The workshop as far as the count in JavaScript knows it. @param {Recount} book @returns {import('../shared/wire.js').Workshop | null} */
 function workshopOf(book) {
-  if (book.faults.length > 0) return null;
+  if (book.faults.length > 0 || book.newer > 0) return null;
   const items = [...book.items.values()].map(({ rounds, ...item }) => {
     const told = rounds.map((one) => ({
       round: one.round,

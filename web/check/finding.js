@@ -9,6 +9,10 @@ import { methodName } from '../shared/rules.js';
 /** @typedef {import('./library.js').Finding} Finding */
 /** @typedef {import('../shared/store.js').State} State */
 
+/** @param {Examined} examined @returns {number} the first entry that needs a newer version of Sawt, or 0 */
+const newerEntry = ({ finding, book }) =>
+  finding ? (finding.newer ?? 0) : book?.faults.length ? 0 : (book?.newer ?? 0);
+
 /** The first sentence. @param {'sound'|'altered'|'unproven'} verdict @param {Finding | null} finding */
 function headline(verdict, finding) {
   if (finding?.fault?.what === 'code') return 'flaw_code';
@@ -56,10 +60,12 @@ export function createFinding(i18n) {
     setAttr(root, 'data-flaw', fault?.what ?? null);
     setAttr(root, 'data-entry', fault?.entry || null);
     setAttr(root, 'data-line', fault?.line || null);
-    setText(sentence, i18n.t(headline(verdict, finding), reach(finding)));
+    const newer = newerEntry(examined);
+    setAttr(root, 'data-newer', newer || null);
+    setText(sentence, i18n.t(newer ? 'is_newer' : headline(verdict, finding), reach(finding)));
     keyed(
       lines,
-      basis(examined),
+      newer ? [i18n.t('newer_why', { entry: newer })] : basis(examined),
       (line) => line,
       (line) => el('li', { dir: 'auto' }, line),
     );

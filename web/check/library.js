@@ -20,6 +20,7 @@ import { verifyEd25519 } from '../shared/signed_note.js';
  * @property {boolean} key_from_file
  * @property {boolean} kept_matches
  * @property {Fault} [fault]
+ * @property {number} [newer] the first entry that needs a newer version of Sawt; nothing is recounted then
  * @property {{joins: number, acts: number, ballots: number, replaced: number, repeated: number}} [counts]
  * @property {Record<string, Refused[]>} [refused] by item
  * @property {number} [voters]

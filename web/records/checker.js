@@ -41,6 +41,7 @@ export function createChecker({ downloads, onChange, now = () => Date.now() }) {
         if (wall.log_until !== undefined)
           return set({ status: 'withheld', problem: '', book: null, verdicts: [], at: now() });
         const book = replay(log.text, wall.entry);
+        if (book.newer > 0) return set({ status: 'failed', problem: 'newer' });
         const verdicts = compareRounds(book, wall);
         const right =
           book.faults.length === 0 &&

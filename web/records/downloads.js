@@ -1,10 +1,10 @@
 // The report, the strategy, the sheets, the log, all of them in one archive, and the results, fetched with the organiser's key, which stays here, and handed to the browser as
 // a file, byte for byte. While a round is open the file says so in its name.
 
-import { el } from '../shared/dom.js';
+import { saveFile } from '../shared/save_file.js';
 import { fetchWith } from '../shared/shown_key.js';
 
-/** @typedef {'jsonl'|'csv'|'xlsx'|'report'|'plan'|'archive'} Format */
+/** @typedef {'jsonl'|'csv'|'xlsx'|'report'|'plan'|'archive'|'agenda'} Format */
 /** @typedef {{ok: true, text: string} | {ok: false, problem: string}} Fetched */
 
 /** The report and the sheets come in the language of the page, as far as the workshop has it. @type {Record<Format, {address: (lang: string) => string, ending: string}>} */
@@ -15,6 +15,7 @@ const FILES = {
   report: { address: (lang) => `report.html?lang=${lang}`, ending: 'html' },
   plan: { address: (lang) => `plan.docx?lang=${lang}`, ending: 'docx' },
   archive: { address: () => 'hand-over.zip', ending: 'zip' },
+  agenda: { address: () => 'agenda.json', ending: 'agenda.json' },
 };
 
 /** @param {{code: string, key: string, i18n: import('../shared/i18n.js').I18n}} place */
@@ -42,13 +43,7 @@ export function createDownloads({ code, key, i18n }) {
       const { address: addressIn, ending } = FILES[format];
       const got = await request(addressIn(i18n.lang));
       if (typeof got === 'string') return got;
-      const address = URL.createObjectURL(got);
-      const link = el('a', { href: address, download: fileName(code, ending, open, new Date()) });
-      document.body.append(link);
-      link.click();
-      link.remove();
-      // Long enough for a slow disk; the browser has its own copy by then.
-      setTimeout(() => URL.revokeObjectURL(address), 60000);
+      saveFile(got, fileName(code, ending, open, new Date()));
       return '';
     },
   };

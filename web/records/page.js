@@ -87,6 +87,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
           file('xlsx'),
           file('csv'),
           file('jsonl'),
+          file('agenda'),
           checkFile(),
         ),
         open_note,

@@ -5,6 +5,7 @@
 import { joinedBytes, toBase64 } from '../shared/bytes.js';
 import { createTree, shortCode } from '../shared/merkle.js';
 import { hasWeight } from './count.js';
+import { needsNewerVersion } from './log_format.js';
 import { METHODS, read } from './read.js';
 import { act, made } from './recount_acts.js';
 import { headOf } from './recount_head.js';
@@ -45,7 +46,7 @@ const NAME_BYTES_MAX = 320;
  * @property {import('../shared/wire.js').Secrecy} secrecy
  */
 /** @typedef {{entry: number, type: string, item?: string, reason: string}} Refusal */
-/** @typedef {import('./recount_head.js').Head & {participants: Map<string, {group: string, came: number}>, locked: boolean, named: Set<string>, ids: Set<string>}} Context `came`: the entry by which they joined */
+/** @typedef {import('./recount_head.js').Head & {participants: Map<string, {group: string, came: number}>, locked: boolean, archived: boolean, named: Set<string>, ids: Set<string>}} Context `came`: the entry by which they joined */
 /** @typedef {{line: number, reason: 'not-json'|'out-of-order'|'no-workshop'|'other-leaf'|'other-root'}} Fault */
 /**
  * @typedef {object} Recount
@@ -58,6 +59,7 @@ const NAME_BYTES_MAX = 320;
  * @property {Refusal[]} refusals entries that the rules refuse at their place: kept in the log, not counted
  * @property {Fault[]} faults lines that cannot be part of a sound log
  * @property {boolean} resaved an editor put a byte-order mark or Windows line ends into the file; it was read without them
+ * @property {number} newer the first entry that needs a newer version of Sawt, from which on nothing was replayed; 0 if there is none
  */
 
 /**
@@ -84,6 +86,7 @@ export function createReplay(upTo = Infinity) {
     refusals: [],
     faults: [],
     resaved: false,
+    newer: 0,
   };
   const tree = createTree();
   /** @type {Uint8Array[]} */
@@ -93,6 +96,7 @@ export function createReplay(upTo = Infinity) {
     ...headOf({}),
     participants: new Map(),
     locked: false,
+    archived: false,
     named: new Set(),
     ids: new Set(),
   };
@@ -130,6 +134,8 @@ export function createReplay(upTo = Infinity) {
       if (entry.entry !== book.entries + 1) book.faults.push({ line: number, reason: 'out-of-order' });
       book.entries = entry.entry;
       leaves.push(tree.add(line));
+      if (book.newer === 0 && needsNewerVersion(entry)) book.newer = leaves.length;
+      if (book.newer > 0) return;
       /** @type {string | null} */
       let reason;
       // A line may be JSON and still miss what an entry has, when someone spoilt it.
@@ -141,7 +147,7 @@ export function createReplay(upTo = Infinity) {
       if (reason !== null) book.refusals.push({ entry: entry.entry, type: entry.type, item: entry.item, reason });
     },
     finish() {
-      if (book.code === '') book.faults.unshift({ line: 1, reason: 'no-workshop' });
+      if (book.code === '' && book.newer === 0) book.faults.unshift({ line: 1, reason: 'no-workshop' });
       book.participants = context.participants.size;
       return book;
     },
@@ -177,6 +183,8 @@ function apply(book, context, entry, code) {
     for (const what of entry.agenda.items ?? []) book.items.set(what.id, made(what, context.weights));
     return null;
   }
+  if (entry.type === 'format') return null;
+  if (context.archived && entry.type !== 'unarchive') return refuseArchived(context, entry);
   if (entry.type === 'join') {
     // Whoever is handed the tablet that goes round is in the hall.
     if (context.locked && entry.channel !== 'tablet' && !context.participants.has(entry.participant))
@@ -194,10 +202,20 @@ function apply(book, context, entry, code) {
   return act(book, context, entry, code);
 }
 
+/** @param {any} entry a ballot @returns {string} its idempotency key */
+const ballotKey = (entry) => `${entry.voter} ${entry.id ?? `sealed ${entry.once}`}`;
+
+/** A refused entry still uses up its id. @param {Context} context @param {any} entry */
+function refuseArchived({ ids }, entry) {
+  if (entry.voter !== undefined) ids.add(ballotKey(entry));
+  else if (entry.id !== undefined) ids.add(`act ${entry.id}`);
+  return 'archived';
+}
+
 /** @param {Recount} book @param {Context} context @param {any} entry */
 function cast(book, context, entry) {
   const { ids } = context;
-  const once = `${entry.voter} ${entry.id ?? `sealed ${entry.once}`}`;
+  const once = ballotKey(entry);
   if (ids.has(once)) return 'used-id';
   ids.add(once);
   const item = book.items.get(entry.item);

@@ -31,6 +31,7 @@ export function act(book, context, entry, code) {
   if (entry.type === 'reveal' && isOpenSecret(book.items.get(entry.item))) return 'bad-act';
   if (NOT_COUNTED.includes(entry.type)) return null;
   if (entry.type === 'lock' || entry.type === 'unlock') return turnLock(context, entry);
+  if (entry.type === 'archive' || entry.type === 'unarchive') return archive(book, context, entry.type === 'archive');
   const item = book.items.get(entry.item);
   if (!item) return 'unknown-item';
   const round = item.rounds[item.rounds.length - 1],
@@ -86,6 +87,14 @@ export function act(book, context, entry, code) {
     default:
       return 'bad-message';
   }
+}
+
+/** @param {Recount} book @param {Context} context @param {boolean} archived */
+function archive(book, context, archived) {
+  const rounds = [...book.items.values()].flatMap((item) => item.rounds);
+  if (archived && rounds.some((round) => round.status === 'open' || isOpening(round))) return 'bad-act';
+  context.archived = archived;
+  return null;
 }
 
 /** @param {Item | undefined} item */

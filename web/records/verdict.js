@@ -91,6 +91,7 @@ export function createVerdict(i18n, checker) {
           ? i18n.t('check_none')
           : i18n.t('check_right', { n: counted });
     if (status === 'withheld') return i18n.t('check_withheld');
+    if (status === 'failed' && problem === 'newer') return i18n.t('check_newer');
     if (status === 'failed') return problem || i18n.t('check_failed');
     if (status !== 'wrong') return '';
     const wrong = verdicts.filter((verdict) => verdict.differences.length > 0).length;

@@ -38,6 +38,9 @@ export function nearby(address) {
   return kept.durable ? pathname : pathname + hash;
 }
 
+/** @returns {string} the admin key, if this browser has opened the start page; else "" */
+export const savedAdminKey = () => kept.get('/desk') ?? '';
+
 const EXPECTED = 'expected'; // a new key of this page, of which the server has not said yet that it holds
 
 /** @param {string} key */

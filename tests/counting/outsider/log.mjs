@@ -312,12 +312,18 @@ export function recount(lines) {
     .filter(({ type }) => type !== 'leaves' && type !== 'checkpoint');
   const workshop = new Workshop(entries[0]);
   const seen = new Set();
+  let archived = false;
   for (const entry of entries.slice(1)) {
     const isBallot = entry.type === 'ballot';
     const name = JSON.stringify([entry.id, isBallot ? entry.voter : null]);
     if (entry.id && seen.has(name)) continue;
     seen.add(name);
-    if (isBallot) workshop.ballot(entry);
+    if (entry.type === 'format' && entry.version > 2) throw new Error('the log needs newer rules');
+    if (entry.type === 'unarchive') archived = false;
+    if (archived || entry.type === 'format' || entry.type === 'unarchive') continue;
+    if (entry.type === 'archive')
+      archived = workshop.items.every(({ rounds }) => !rounds.some((one) => one.status === 'open' || isOpening(one)));
+    else if (isBallot) workshop.ballot(entry);
     else if (entry.type === 'sealed') workshop.seal(entry);
     else if (entry.type === 'opened') workshop.opened(entry);
     else if (entry.type === 'join') workshop.join(entry);

@@ -1,0 +1,28 @@
+// Versions of the ballot log. A reader that does not know a feature would replay the log to a different state, so a
+// log declares its version before it first uses one: in entry 1 (`"format":N`), or in an entry of the type `format`.
+// Pure functions; safe on any thread.
+//
+//   1  releases 0.1 and 0.2; never declared
+//   2  `batch` in votes, `rehearsal_of` in agendas, the entries `archive` and `unarchive`
+#pragma once
+
+#include <sawt/entry.hpp>
+
+#include <cstdint>
+#include <string>
+
+namespace sawt {
+
+// The newest version that this library reads and writes.
+inline constexpr std::uint32_t log_format_max = 2;
+
+// The oldest version whose readers replay this event correctly.
+std::uint32_t log_format_for(const event& what);
+
+// The entry that declares a version. A log stores it once, however many nodes propose it.
+act format_declaration(std::uint32_t version);
+
+// The path of an agenda field in this event that this version does not know; empty if there is none.
+std::string unknown_agenda_field(const event& what);
+
+}  // namespace sawt

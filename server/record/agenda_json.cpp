@@ -1,0 +1,149 @@
+#include <sawt/agenda_json.hpp>
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+
+namespace sawt {
+
+namespace {
+
+using nlohmann::json;
+
+json swot_json(const swot_board& board) {
+    const auto list = [](const std::vector<swot_line>& lines) {
+        json all = json::array();
+        for (const swot_line& line : lines) all.push_back({{"id", line.id}, {"text", to_json(line.text)}});
+        return all;
+    };
+    return {{"strengths", list(board.strengths)}, {"weaknesses", list(board.weaknesses)},
+        {"opportunities", list(board.opportunities)}, {"threats", list(board.threats)}};
+}
+
+json option_json(const option& one) {
+    json file{{"id", one.id}, {"text", to_json(one.text)}};
+    if (!one.detail.empty()) file["detail"] = to_json(one.detail);
+    if (!one.answers.empty()) file["answers"] = one.answers;
+    return file;
+}
+
+bool is_other_vote(const item_state* source, const item& vote) {
+    return source != nullptr && source->plan.kind == item_kind::vote && source->plan.id != vote.id;
+}
+
+// The vote that supplies this one's options; empty if there is none.
+std::string source_vote(const workshop& of, const item& vote) {
+    if (is_other_vote(of.find(vote.carries), vote)) return vote.carries;
+    for (const option& one : vote.options)
+        for (const option_source& from : one.from)
+            if (is_other_vote(of.find(from.item), vote)) return from.item;
+    return {};
+}
+
+// For a vote without options whose source was removed: the vote before it, or else the first one after it.
+std::string nearest_vote(const workshop& of, const item& vote) {
+    std::string nearest;
+    for (const auto& other : of.items()) {
+        if (other->plan.id == vote.id && !nearest.empty()) break;
+        if (is_other_vote(other.get(), vote)) nearest = other->plan.id;
+    }
+    return nearest;
+}
+
+void write_options(const workshop& of, const item& vote, agenda_copy as, json& file) {
+    json params = json::parse(vote.params);
+    bool has_carried = false;
+    for (const option& one : vote.options) {
+        has_carried = has_carried || !one.from.empty();
+        if (one.from.empty() || as == agenda_copy::as_repeat)
+            file["options"].push_back(option_json(one));
+        else if (params.contains("costs") && params["costs"].is_object())
+            params["costs"].erase(one.id);
+    }
+    std::string source = as == agenda_copy::as_repeat && has_carried ? std::string{} : source_vote(of, vote);
+    const bool needs_options = !file.contains("options") && (has_carried || awaits_options(vote));
+    if (source.empty() && needs_options) source = nearest_vote(of, vote);
+    if (!source.empty()) file["carries"] = source;
+
+    // Groups may have got weights after this vote was held, and a secret vote cannot use them.
+    const bool has_weights =
+        std::ranges::any_of(of.plan().groups, [](const stakeholder_group& group) { return group.weight.has_value(); });
+    if (vote.ballots == secrecy::secret && has_weights) params.emplace("group_weights", json::object());
+    if (!params.empty()) file["params"] = std::move(params);
+}
+
+// A parameter such as "choose at least 4" can be impossible with the options that a template keeps. It goes back to
+// its default, because a file that cannot be loaded would lose the whole agenda.
+void drop_impossible_parameters(json& file, const std::vector<stakeholder_group>& groups) {
+    constexpr std::string_view prefix = "params.";
+    while (file.contains("params")) {
+        const auto read = read_item(file, groups);
+        const auto* problem = std::get_if<agenda_problem>(&read);
+        if (problem == nullptr || !problem->path.starts_with(prefix)) return;
+        if (file["params"].erase(problem->path.substr(prefix.size())) == 0) return;
+        if (file["params"].empty()) file.erase("params");
+    }
+}
+
+json item_json(const workshop& of, const item& one, agenda_copy as) {
+    json file{{"id", one.id}, {"kind", "slide"}, {"title", to_json(one.title)}};
+    if (!one.note.empty()) file["note"] = to_json(one.note);
+    if (one.kind == item_kind::swot) file.update({{"kind", "swot"}, {"lines", swot_json(one.lines)}});
+    if (one.kind != item_kind::vote) return file;
+
+    file.update({{"kind", "vote"}, {"method", one.method}, {"secrecy", to_text(one.ballots)},
+        {"results", one.live_results ? "live" : "hidden"}});
+    write_options(of, one, as, file);
+    if (one.as_cards) file["as"] = "cards";
+    if (one.batch) file["batch"] = *one.batch;
+    if (one.decides) file["decides"] = *one.decides;
+    if (one.shuffle) file["shuffle"] = true;
+    if (one.seconds) file["seconds"] = *one.seconds;
+    if (one.close_at_zero) file["then"] = "close";
+    drop_impossible_parameters(file, of.plan().groups);
+    // It waits for options, and no vote is left to supply them: its wording is kept as a slide.
+    if (awaits_options(one) && !file.contains("carries")) {
+        item slide = one;
+        slide.kind = item_kind::slide;
+        return item_json(of, slide, as);
+    }
+    return file;
+}
+
+}  // namespace
+
+json to_json(const letterhead& paper) {
+    json file = json::object();
+    if (!paper.host.empty()) file["host"] = to_json(paper.host);
+    if (!paper.place.empty()) file["place"] = to_json(paper.place);
+    for (const local_text& who : paper.signs) file["signs"].push_back(to_json(who));
+    if (!paper.logo.empty()) file["logo"] = paper.logo.address();
+    return file;
+}
+
+json to_json(const stakeholder_group& group) {
+    json file{{"id", group.id}, {"name", to_json(group.name)}};
+    if (group.weight) file["weight"] = to_text(*group.weight);
+    return file;
+}
+
+std::optional<agenda_copy> agenda_copy_named(std::string_view name) {
+    if (name == "template") return agenda_copy::as_template;
+    if (name == "repeat") return agenda_copy::as_repeat;
+    return std::nullopt;
+}
+
+json agenda_json(const workshop& of, agenda_copy as) {
+    const agenda& plan = of.plan();
+    json file{{"sawt", 1}, {"title", to_json(plan.title)}, {"languages", plan.languages}, {"items", json::array()},
+        {"settings",
+            {{"digits", plan.rules.digits}, {"group_limit", plan.rules.group_limit},
+                {"group_required", plan.rules.group_required}, {"long_code", plan.rules.long_code}}}};
+    if (plan.sample) file["sample"] = true;
+    if (!plan.paper.empty()) file["letterhead"] = to_json(plan.paper);
+    for (const stakeholder_group& group : plan.groups) file["groups"].push_back(to_json(group));
+    for (const auto& it : of.items()) file["items"].push_back(item_json(of, it->plan, as));
+    return file;
+}
+
+}  // namespace sawt

@@ -1,0 +1,66 @@
+#include <sawt/log_format.hpp>
+
+#include <sawt/agenda.hpp>
+#include <sawt/canonical.hpp>
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+
+namespace sawt {
+
+namespace {
+
+nlohmann::json parse_agenda_part(const std::string& text) {
+    return parse_json(text, {.bytes_max = agenda_bytes_max, .depth_max = 16}).value_or(nullptr);
+}
+
+std::uint32_t format_for_item(const nlohmann::json& item) { return item.contains("batch") ? 2 : 1; }
+
+std::uint32_t format_for_agenda(const nlohmann::json& file) {
+    std::uint32_t version = file.contains("rehearsal_of") ? 2 : 1;
+    if (file.contains("items"))
+        for (const nlohmann::json& item : file["items"]) version = std::max(version, format_for_item(item));
+    return version;
+}
+
+template <class Value> std::string unknown_path(const std::variant<Value, agenda_problem>& read) {
+    const auto* problem = std::get_if<agenda_problem>(&read);
+    return problem != nullptr && problem->is_unknown_field ? problem->path : std::string{};
+}
+
+}  // namespace
+
+std::uint32_t log_format_for(const event& what) {
+    if (const auto* made = std::get_if<workshop_made>(&what)) return format_for_agenda(parse_agenda_part(made->agenda));
+    const auto* command = std::get_if<act>(&what);
+    if (command == nullptr) return 1;
+    switch (command->what) {
+        case deed::archive:
+        case deed::unarchive: return 2;
+        case deed::add:
+        case deed::replace: return format_for_item(parse_agenda_part(command->body));
+        case deed::agenda: return format_for_agenda(parse_agenda_part(command->body));
+        default: return 1;
+    }
+}
+
+act format_declaration(std::uint32_t version) {
+    act declaration;
+    declaration.what = deed::format;
+    declaration.by = "server";
+    declaration.version = version;
+    return declaration;
+}
+
+std::string unknown_agenda_field(const event& what) {
+    if (const auto* made = std::get_if<workshop_made>(&what))
+        return unknown_path(read_kept_agenda(parse_agenda_part(made->agenda)));
+    const auto* command = std::get_if<act>(&what);
+    if (command == nullptr || command->body.empty()) return {};
+    const nlohmann::json body = parse_agenda_part(command->body);
+    return command->what == deed::agenda ? unknown_path(read_changed_agenda(body, {}))
+                                         : unknown_path(read_item(body, {}));
+}
+
+}  // namespace sawt

@@ -1,0 +1,158 @@
+// A workshop's agenda can be downloaded, uploaded again and duplicated.
+
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { program } from '../browser/room/server.mjs';
+import { facilitator, server, voters } from '../browser/room/suite.mjs';
+import { agendaOf, create, download, outcome, poll, request } from './api.mjs';
+
+const filesIn = (folder) =>
+  readdirSync(new URL(folder, import.meta.url)).map((name) => [
+    name,
+    JSON.parse(readFileSync(new URL(folder + name, import.meta.url), 'utf8')),
+  ]);
+
+test('download, upload and download give the same workshop for every method and template, with edits', async (t) => {
+  const running = await server(t, null);
+  const methods = filesIn('../counting/agendas/');
+  assert.equal(methods.length, 26);
+  for (const [name, file] of [...methods, ...filesIn('../../server/agendas/')]) {
+    const original = await create(running, file);
+    const console = await facilitator(t, original);
+    await console.act('add', { what: poll('added', { results: 'live', batch: 3, seconds: 30, then: 'close' }) });
+    await console.act('move', { item: 'added' });
+    await console.act('amend', { item: file.items[0].id, text: { en: 'Edited', ar: 'معدّل' } });
+    await console.act('agenda', { what: { letterhead: { host: 'Chamber', signs: ['Chair'] } } });
+    const first = await download(original);
+    const copy = await create(running, first);
+    assert.deepEqual(await download(copy), first, name);
+    // What the console is told does not pass through the code that writes the file.
+    const seen = async (workshop) => ({ ...(await facilitator(t, workshop)).welcome.workshop, code: null });
+    assert.deepEqual(await seen(copy), await seen(original), name);
+  }
+});
+
+/** Ideas that were written, carried into a budget vote beside one prepared option, and from there into a run-off. */
+async function finishedDay(t) {
+  const ideas = { id: 'ideas', kind: 'vote', title: 'Ideas', method: 'words' };
+  const running = await server(t, agendaOf([ideas]));
+  const console = await facilitator(t, running);
+  const [voter] = await voters(t, running, [null]);
+  const hold = async (item, ballot) => {
+    await console.act('open', { item });
+    voter.cast(item, ballot);
+    await voter.settled();
+    await console.act('close', { item });
+  };
+  await hold('ideas', { words: ['zebra', 'quokka'] });
+  const texts = { z: 'zebra', q: 'quokka' };
+  const carried = (id, item) => ({
+    id,
+    text: texts[id],
+    from: [{ item, options: [item === 'ideas' ? texts[id] : id] }],
+  });
+  const options = [{ id: 'own', text: 'Prepared' }, carried('z', 'ideas'), carried('q', 'ideas')];
+  const params = { budget: 10, costs: { own: 1, z: 2, q: 3 } };
+  await console.act('add', { what: poll('budget', { method: 'pb_greedy', options, params }) });
+  await hold('budget', { approve: ['z', 'q'] });
+  const again = {
+    method: 'approval',
+    options: [options[0], carried('z', 'budget'), carried('q', 'budget')],
+    params: { min: 2 },
+  };
+  await console.act('add', { what: poll('again', again) });
+  await console.act('add', { what: poll('run-off', { options: again.options.slice(1) }) });
+  return running;
+}
+
+test('a template has no participant text, and a repeat keeps the options', async (t) => {
+  const running = await finishedDay(t);
+  const template = await download(running, '?as=template');
+  assert.doesNotMatch(JSON.stringify(template), /zebra|quokka/);
+  assert.deepEqual(
+    template.items.map(({ carries, options = [] }) => [carries, options.map(({ id }) => id)]),
+    [
+      [undefined, []],
+      ['ideas', ['own']],
+      ['budget', ['own']],
+      ['budget', []],
+    ],
+  );
+  assert.deepEqual(template.items[1].params.costs, { own: 1 });
+  await create(running, template);
+
+  const repeat = await download(running, '?as=repeat');
+  assert.deepEqual(repeat.items[3].options, [
+    { id: 'z', text: 'zebra' },
+    { id: 'q', text: 'quokka' },
+  ]);
+  assert.doesNotMatch(JSON.stringify(repeat), /"from"|"carries"/);
+  await create(running, repeat);
+
+  const words = ['export', running.code, '--data', join(running.folder, 'data'), '--format', 'agenda'];
+  assert.deepEqual(JSON.parse(execFileSync(program, words)), template);
+  assert.deepEqual(JSON.parse(execFileSync(program, [...words, '--as', 'repeat'])), repeat);
+  const wrong = await request(running, `/${running.code}/agenda.json?as=other`, running.keys.facilitator);
+  assert.deepEqual(outcome(wrong), [400, 'bad-message']);
+});
+
+test('an agenda can be used again after a source was removed or groups got weights', async (t) => {
+  const items = [
+    poll('secret', { secrecy: 'secret' }),
+    poll('source'),
+    poll('next', { options: [], carries: 'source' }),
+  ];
+  const running = await server(t, agendaOf(items));
+  const console = await facilitator(t, running);
+  await console.act('remove', { item: 'source' });
+  await console.act('open', { item: 'secret' });
+  await console.act('agenda', { what: { groups: [{ id: 'g', name: 'G', weight: 2 }] } });
+  const file = await download(running);
+  assert.equal(file.groups[0].weight, '2', 'an edit made while a secret vote is open');
+  await create(running, file);
+});
+
+test('a duplicate has new keys and no ballots, and the same request makes only one', async (t) => {
+  const running = await finishedDay(t);
+  const wanted = { copy: running.code, as: 'template', id: 'click-1', title: 'Next cluster' };
+  const [first, second] = await Promise.all([create(running, wanted), create(running, wanted)]);
+  assert.deepEqual(second, first);
+  await running.kill();
+  await running.restart();
+  assert.deepEqual(await create(running, wanted), first);
+  assert.equal((await running.workshops()).length, 2);
+  assert.notEqual((await create(running, { ...wanted, id: 'click-2' })).code, first.code);
+
+  for (const key of Object.values(running.keys))
+    assert.deepEqual(outcome(await request(running, `/${first.code}/agenda.json`, key)), [401, 'wrong-key']);
+  const log = await running.get(`/api/workshops/${first.code}/log.jsonl`, first.keys.organiser);
+  assert.match(log, /Next cluster/);
+  assert.doesNotMatch(log, /zebra|quokka|"type":"(join|ballot)"/);
+
+  const { admin_key } = running.ready;
+  assert.deepEqual(outcome(await request(running, '', running.keys.facilitator, wanted)), [401, 'wrong-key']);
+  assert.deepEqual(outcome(await request(running, '', admin_key, { copy: '000000' })), [404, 'unknown-workshop']);
+  for (const body of [{ copy: 482913 }, { ...wanted, as: 'all' }, { ...wanted, votes: true }])
+    assert.deepEqual(outcome(await request(running, '', admin_key, body)), [400, 'bad-message']);
+});
+
+test('a whole agenda replaces that of a workshop until somebody joins', async (t) => {
+  const running = await server(t, agendaOf([poll('old')]));
+  const path = `/${running.code}/agenda.json`;
+  // Larger than a WebSocket message may be.
+  const large = agendaOf(Array.from({ length: 30 }, (_, i) => poll(`new-${i}`, { note: 'x'.repeat(3000), batch: 1 })));
+  assert.deepEqual(outcome(await request(running, path, running.keys.organiser, large)), [401, 'wrong-key']);
+  assert.deepEqual(outcome(await request(running, path, running.keys.facilitator, {})), [400, 'bad-agenda']);
+  assert.equal((await request(running, path, running.keys.facilitator, large)).status, 200);
+  assert.equal((await download(running)).items.length, 30);
+
+  const console = await facilitator(t, running);
+  await voters(t, running, [null]);
+  await console.line.hear('the participant has joined', ({ type, voters: joined }) => type === 'room' && joined === 1);
+  assert.deepEqual(outcome(await request(running, path, running.keys.facilitator, agendaOf([]))), [409, 'bad-act']);
+  assert.equal((await download(running)).items.length, 30);
+});

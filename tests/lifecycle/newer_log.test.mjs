@@ -1,0 +1,65 @@
+// Every reader of a downloaded log says the same about one from a newer version.
+
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+
+import { examine } from '../../web/check/examine.js';
+import { openLibrary } from '../../web/check/library.js';
+import { entries, logKey, seal } from '../../web/test/unit/sealed_log.js';
+import { program } from '../browser/room/server.mjs';
+import { server } from '../browser/room/suite.mjs';
+import { agendaOf, create, poll } from './api.mjs';
+
+const key = logKey('482913');
+const first = { type: 'workshop', code: '482913', agenda: agendaOf([poll('one')]) };
+const open = { type: 'open', by: 'facilitator', item: 'one', round: 1 };
+const logs = [
+  ['a format entry', 2, [first, { type: 'format', version: 3 }, open]],
+  ['a format in entry 1', 1, [{ ...first, format: 3, agenda: { sawt: 2 } }, open]],
+  ['an unknown entry type', 3, [first, open, { type: 'question', text: 'Why?' }]],
+];
+
+for (const [name, entry, events] of logs)
+  test(`a log with ${name} needs a newer version`, async () => {
+    const lines = entries(events);
+    const input = `${[...lines, ...seal(lines, key)].join('\n')}\n`;
+    const verify = (...words) =>
+      spawnSync(program, ['verify', '-', '--key', key.text, ...words], { input, encoding: 'utf8' });
+    const { status, stdout } = verify();
+    assert.equal(status, 2);
+    assert.match(stdout, /needs a newer version of Sawt/);
+    assert.doesNotMatch(stdout, /sound|altered/i);
+    const json = JSON.parse(verify('--json').stdout);
+    assert.deepEqual(
+      [json.verdict, json.fault, json.needs_newer_version.entry, json.results],
+      ['unproven', null, entry, undefined],
+    );
+
+    const onPage = (library) =>
+      examine(new Blob([input]), { key: key.text, checkpoint: '' }, library, {
+        progress() {},
+        stopped: () => false,
+        pause: async () => {},
+      });
+    const alone = await onPage(null);
+    assert.deepEqual([alone.book.newer, alone.book.faults, alone.workshop], [entry, [], null]);
+    if (process.env.SAWT_LIBRARY === 'no') return;
+    const { finding, workshop } = await onPage(
+      await openLibrary(readFileSync(new URL('../../build/wasm/record.wasm', import.meta.url))),
+    );
+    assert.deepEqual([finding.verdict, finding.newer, workshop], ['unproven', entry, null]);
+  });
+
+test('a workshop declares a log version only if its agenda needs one', async (t) => {
+  const running = await server(t, null);
+  for (const [more, format] of [
+    [{}, undefined],
+    [{ batch: 1 }, 2],
+  ]) {
+    const { code, keys } = await create(running, agendaOf([poll('one', more)]));
+    const [line] = (await running.get(`/api/workshops/${code}/log.jsonl`, keys.organiser)).split('\n');
+    assert.equal(JSON.parse(line).format, format);
+  }
+});
