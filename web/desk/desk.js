@@ -14,13 +14,14 @@
 //                 door-lock, door-unlock, late, late-sure, late-back, cover (with data-word), uncover, undo-cover;
 //                 sort-ideas, sort-join, sort-part, sort-part-text, sort-speak, sort-cover, sort-next, sort-back, sort-finish;
 //                 carry (what goes on the next ballot), carry-tick, carry-none, carry-all, carry-take, carry-pass; hands, tablet; as-cards, as-cloud;
-//                 new-workshop, cluster-day, agenda-file, unlock, enter
+//                 the start page: a template's id (quick-poll, cluster-day, blank, …), new-workshop, agenda-file, unlock, enter, rehearse,
+//                 duplicate, download-agenda, archive, unarchive, delete; a rehearsal: add-simulated, stop-simulated, keep-edits, discard-rehearsal
 //   [data-field]  question, options, title, note, and the parameters of the chosen method by their names
 //   [data-since]  while the stage is frozen: ballots that came since
 //   [data-idea]   a text in the hand of who sorts ideas; [data-term] a row beside it, with data-is (free, held, elsewhere), data-chosen
 //   [data-option], [data-group], [data-fact] (connected, behind, saving, link, latency), [data-dialog]
 
-import { words } from '#words/core+result+sheet+swot+pages+wall+verbs+desk';
+import { words } from '#words/core+result+sheet+swot+pages+wall+verbs+desk+start';
 import { createI18n, nearestLang } from '../shared/i18n.js';
 import { keyOfPage } from '../shared/page_keys.js';
 import { openStorage } from '../shared/storage.js';

@@ -1,0 +1,41 @@
+// What a simulated participant sends for an open vote: a ballot, or the sheets of the tables it writes for. Pure.
+
+import { ballotOf, fraction } from './ballots.js';
+
+/** @typedef {import('../../shared/wire.js').Ballot} Ballot */
+/** @typedef {import('../../shared/wire.js').Item} Item */
+/** @typedef {{index: number, token: string, name: string, group: string | null}} Participant */
+/** @typedef {Record<'words' | 'ideas' | 'projects' | 'partners' | 'steps' | 'indicators', string[]>} SampleTexts */
+
+/**
+ * @param {Participant} who @param {number} count of all simulated participants @param {Item} item
+ * @param {SampleTexts} texts @param {number} year the current one
+ * @returns {Ballot[]}
+ */
+export function answersOf(who, count, item, texts, year) {
+  if (item.form?.ballot === 'sheets')
+    return (item.options ?? []).flatMap(({ id }, place) =>
+      place % count === who.index ? [{ table: id, after: 0, sheets: [projectOf(who, item, place, texts, year)] }] : [],
+    );
+  const ballot = ballotOf(who.token, who.group, item, item.as === 'cards' ? texts.ideas : texts.words);
+  return ballot ? [ballot] : [];
+}
+
+/**
+ * @param {Participant} who @param {Item} item @param {number} place of the table @param {SampleTexts} texts @param {number} year
+ * @returns {import('../../shared/wire.js').Project}
+ */
+function projectOf(who, item, place, texts, year) {
+  const pick = (/** @type {string[]} */ list) => list[place % list.length];
+  const bounds = item.params?.costs;
+  const month = 1 + Math.floor(12 * fraction(who.token, place));
+  return {
+    what: pick(texts.projects),
+    lead: who.name,
+    with: pick(texts.partners),
+    step: pick(texts.steps),
+    by: `${year + 1}-${String(month).padStart(2, '0')}`,
+    ...(Array.isArray(bounds) && { cost: 'abcde'[place % bounds.length] }),
+    sign: pick(texts.indicators),
+  };
+}

@@ -1,0 +1,39 @@
+// Puts the question, options and number of voters from the start page into a template's first item. Pure.
+
+import { westernDigits } from '../../shared/numbers.js';
+import { readList } from '../paste.js';
+
+/** @typedef {import('./templates.js').Agenda} Agenda */
+/** @typedef {import('./templates.js').Field} Field */
+
+const OPTIONS_MAX = 200;
+const ELIGIBLE_MAX = 1_000_000;
+
+/**
+ * An empty question or list keeps the template's own.
+ * @param {{agenda: Agenda, fields: Field[]}} template @param {Record<Field, string>} typed
+ * @returns {{agenda: Agenda, wrong?: {at: Field, key: string}}}
+ */
+export function fillTemplate({ agenda, fields }, typed) {
+  if (fields.length === 0) return { agenda };
+  const first = { ...agenda.items[0] };
+  if (typed.question.trim() !== '') first.title = typed.question.trim();
+  if (fields.includes('options') && typed.options.trim() !== '') {
+    const { lines: all, question } = readList(typed.options, { titled: typed.question.trim() !== '' });
+    const lines = all.filter(({ left }) => left === '');
+    if (lines.length < 2 || lines.length > OPTIONS_MAX)
+      return { agenda, wrong: { at: 'options', key: 'start_options_wrong' } };
+    if (question !== null) first.title = question;
+    first.options = lines.map(({ text }, index) => ({ id: `o${index + 1}`, text }));
+    // A vote that adopts every option would decide nothing.
+    if (typeof first.params?.seats === 'number')
+      first.params = { ...first.params, seats: Math.min(first.params.seats, lines.length - 1) };
+  }
+  if (fields.includes('eligible')) {
+    const eligible = Number(westernDigits(typed.eligible.trim()));
+    if (!(Number.isInteger(eligible) && eligible >= 1 && eligible <= ELIGIBLE_MAX))
+      return { agenda, wrong: { at: 'eligible', key: 'start_eligible_wrong' } };
+    first.params = { ...first.params, eligible };
+  }
+  return { agenda: { ...agenda, items: [first, ...agenda.items.slice(1)] } };
+}

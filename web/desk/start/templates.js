@@ -1,0 +1,37 @@
+// The templates of the start page, and the agenda that each makes of what the user typed. Pure.
+
+import brainstorm from '../../../server/agendas/brainstorm.json';
+import cluster_day from '../../../server/agendas/cluster-day.json';
+import formal_decision from '../../../server/agendas/formal-decision.json';
+import participatory_budget from '../../../server/agendas/participatory-budget.json';
+import prioritise from '../../../server/agendas/prioritise.json';
+import quick_poll from '../../../server/agendas/quick-poll.json';
+
+/** @typedef {import('../../shared/wire.js').T} T */
+/** @typedef {{title: T, options?: {id: string, text: T}[], params?: Record<string, unknown>}} TemplateItem */
+/** @typedef {{sawt: number, title?: T, items: TemplateItem[]}} Agenda */
+/** @typedef {'question' | 'options' | 'eligible'} Field of the template's first item */
+/** @typedef {{id: string, description: string, icon: import('../../shared/icons.js').Icon, agenda: Agenda, fields: Field[]}} Template */
+
+/** @type {Template[]} */
+export const TEMPLATES = [
+  { id: 'quick-poll', description: 'about_poll', icon: 'vote', agenda: quick_poll, fields: ['question', 'options'] },
+  {
+    id: 'prioritise',
+    description: 'about_prioritise',
+    icon: 'list',
+    agenda: prioritise,
+    fields: ['question', 'options'],
+  },
+  { id: 'brainstorm', description: 'about_brainstorm', icon: 'stack', agenda: brainstorm, fields: ['question'] },
+  { id: 'cluster-day', description: 'about_cluster', icon: 'people', agenda: cluster_day, fields: [] },
+  {
+    id: 'formal-decision',
+    description: 'about_formal',
+    icon: 'lock',
+    agenda: formal_decision,
+    fields: ['question', 'eligible'],
+  },
+  { id: 'participatory-budget', description: 'about_budget', icon: 'board', agenda: participatory_budget, fields: [] },
+  { id: 'blank', description: 'about_blank', icon: 'plus', agenda: { sawt: 1, items: [] }, fields: [] },
+];
