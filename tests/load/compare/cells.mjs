@@ -53,6 +53,7 @@ function figuresOf(words) {
  * @returns {Promise<object>} the figures of sawt-load
  */
 export async function run(one, share = 1) {
+  if (one.measure) return one.measure(share);
   const load = { ...one.load, '--phones': Math.ceil(one.load['--phones'] * share) };
   const folder = mkdtempSync(join(tmpdir(), 'sawt-bench-'));
   const tidy = () => rmSync(folder, { recursive: true, force: true });

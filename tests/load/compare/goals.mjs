@@ -2,6 +2,7 @@
 // ever compares neighbours in time, and is judged by the median of all rounds.
 
 import { cell, fanOut } from './cells.mjs';
+import { projectorLatency } from './projector_latency.mjs';
 import { descriptors } from './servers.mjs';
 
 const ratio =
@@ -41,7 +42,7 @@ const held = (phones, perSecond) => ({
   ],
   measures: [
     {
-      name: 'tallies that each phone got',
+      name: 'tallies received per phone',
       unit: '/s',
       of: ([figures]) => figures.deliveries / figures.phones / figures.measured_s,
       least: 0.9 * perSecond,
@@ -53,6 +54,13 @@ const held = (phones, perSecond) => ({
       most: 2000 / perSecond,
     },
   ],
+});
+
+const toProjector = (phones, most) => ({
+  row: 13,
+  what: `vote to projector with \`batch\` 1, ${phones.toLocaleString('en')} phones`,
+  cells: [{ id: `projector ${phones}`, measure: (share) => projectorLatency(Math.ceil(phones * share)) }],
+  measures: ['p50', 'p99'].map((name) => ({ name, unit: 'ms', of: ([latency]) => latency[name], most: most[name] })),
 });
 
 /** A measure is to be at `most` or at `least` so much; `aim` would be better still. @type {{row: number, what: string, cells: object[], measures: {name: string, unit: string, of: (figures: object[]) => number, most?: number, least?: number, aim?: number}[]}[]} */
@@ -83,7 +91,7 @@ export const goals = [
   },
   {
     row: 4,
-    what: 'own memory for an idle phone',
+    what: 'memory per idle phone',
     cells: [fanOut('sawt', 10000)],
     measures: [{ name: '', unit: 'KB', of: ([figures]) => figures.server.own_kb_per_phone, most: 1.5, aim: 0.8 }],
   },
@@ -97,10 +105,10 @@ export const goals = [
   },
   {
     row: 6,
-    what: 'durable receipts a second, 200 phones with 8 ballots under way',
+    what: 'durable receipts a second, 200 phones with 8 ballots in flight each',
     cells: [ingest({}), ingest({ '--log': 'memory' })],
     measures: [
-      { name: 'beside no durability', unit: 'x', of: ratio(perSecond), least: 0.8, aim: 0.95 },
+      { name: 'against an in-memory log', unit: 'x', of: ratio(perSecond), least: 0.8, aim: 0.95 },
       { name: '', unit: '/s', of: ([durable]) => perSecond(durable), least: 150000, aim: 300000 },
     ],
   },
@@ -153,12 +161,19 @@ export const goals = [
     what: '5 % of 5,000 phones stop reading',
     cells: [stalling(5), stalling(0)],
     measures: [
-      { name: "the others' last", unit: 'x', of: ratio(spread), most: 1.05 },
+      { name: 'broadcast time to the others, against no stalled phones', unit: 'x', of: ratio(spread), most: 1.05 },
+    ],
+  },
+  // An upper bound: all growth is charged to the stalled phones. The difference of two runs is smaller than its noise.
+  {
+    row: 10,
+    what: '90 % of 5,000 phones stop reading',
+    cells: [stalling(90)],
+    measures: [
       {
-        name: 'memory for each that stopped',
+        name: 'memory growth per stalled phone',
         unit: 'KB',
-        of: ([some, none]) =>
-          (some.server.own_kb_grown_while_measured - none.server.own_kb_grown_while_measured) / some.stalled.phones,
+        of: ([{ server, stalled }]) => server.own_kb_grown_while_measured / stalled.phones,
         most: 1,
       },
     ],
@@ -167,7 +182,7 @@ export const goals = [
   ...(room >= 38000 ? [held(38000, 5)] : []), // the aim, where the system lets it be tried
   {
     row: 12,
-    what: '10,000 phones behind one address come back after a cut, each with a ballot under way',
+    what: '10,000 phones behind one address reconnect after an outage, each with a ballot in flight',
     cells: [
       hall({
         '--phones': 10000,
@@ -196,4 +211,6 @@ export const goals = [
       },
     ],
   },
+  toProjector(60, { p50: 10, p99: 150 }),
+  toProjector(1000, { p50: 50, p99: 150 }),
 ];

@@ -1,6 +1,6 @@
 // Sawt's live delivery beside servers that do the same job, and beside its own goals:
 //   node tests/load/compare/run.mjs [quick | ROW …] [--rounds N] [--share PART]
-// ./dev bench installs and builds all that this needs. A whole run writes tests/load/RESULTS.md; any other only prints what it found.
+// ./dev bench installs and builds all that this needs. A whole run writes its part of docs/benchmarks.md; any other only prints what it found.
 // All that sawt-load told of each measurement is in build/bench.json.
 
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -77,9 +77,10 @@ for (let round = 1; round <= asked.rounds; round++) {
     try {
       const found = await run(one, asked.share);
       figures.set(id, found);
-      console.log(
-        `round ${round}/${asked.rounds}, ${++at}/${cells.size}: ${id}: ${found.server.cpu_us_per_frame} us a frame, first to last ${found.fan_out.first_to_last_ms?.p50 ?? '-'} ms`,
-      );
+      const summary = found.server
+        ? `${found.server.cpu_us_per_frame} us a frame, first to last ${found.fan_out.first_to_last_ms?.p50 ?? '-'} ms`
+        : JSON.stringify(found);
+      console.log(`round ${round}/${asked.rounds}, ${++at}/${cells.size}: ${id}: ${summary}`);
     } catch (error) {
       failed += 1;
       console.error(`round ${round}/${asked.rounds}, ${++at}/${cells.size}: ${error.message}`);
@@ -106,8 +107,11 @@ const text = page({
 });
 console.log(`\n${text}`);
 if (asked.whole && asked.share === 1) {
-  const results = top('tests/load/RESULTS.md'),
-    of_other_runs = /\n# [^]*/.exec(readFileSync(results, 'utf8'))?.[0] ?? '';
-  writeFileSync(results, text + of_other_runs);
+  const results = top('docs/benchmarks.md');
+  const generated = /(?<=<!-- generated: begin -->\n)[^]*(?=<!-- generated: end -->)/;
+  writeFileSync(
+    results,
+    readFileSync(results, 'utf8').replace(generated, () => `\n${text}\n`),
+  );
 }
 process.exit(failed > 0 ? 1 : 0);

@@ -56,7 +56,7 @@ export function fanOutTable(rounds, phones, bytes) {
         each((one) => one.bytes / one.frames),
       ];
     });
-  return `### ${phones.toLocaleString('en')} phones, ${bytes} bytes\n\n${table(['server', 'µs a delivery', 'x raw', 'first to last, ms', 'KB a phone', 'connects/s', 'bytes'], rows)}`;
+  return `### ${phones.toLocaleString('en')} phones, ${bytes} bytes\n\n${table(['Server', 'CPU µs per delivery', 'x raw', 'First to last phone, ms', 'KB per phone', 'Connections/s', 'Frame bytes'], rows)}`;
 }
 
 const bound = ({ most, least, aim, unit }, which) => {
@@ -71,7 +71,8 @@ export function judged(goals, rounds) {
       const values = rounds.map((round) => {
         const figures = cells.map(({ id }) => round.get(id));
         const value = figures.every(Boolean) ? measure.of(figures) : null;
-        return value == null || Number.isNaN(value) ? null : value; // such as a time of something that never came
+        // No time, rate or size is negative: such a value is a failed measurement, and reaches no goal.
+        return value == null || Number.isNaN(value) || value < 0 ? null : value;
       });
       const value = median(values),
         holds = (limit) => value !== null && (measure.most === undefined ? value >= limit : value <= limit);
@@ -82,7 +83,7 @@ export function judged(goals, rounds) {
       const verdict = !reached
         ? '**no**'
         : measure.aim !== undefined && holds(measure.aim)
-          ? 'yes, and the aim'
+          ? 'yes, and the target'
           : 'yes';
       const text = [
         String(row),
@@ -100,7 +101,7 @@ export function judged(goals, rounds) {
 
 export const goalTable = (lines) =>
   table(
-    ['', 'goal', 'must', 'aim', 'median', 'each round', 'reached'],
+    ['Row', 'Goal', 'Required', 'Target', 'Median', 'Each round', 'Met'],
     lines.map(({ cells }) => cells),
     2,
   );

@@ -1,0 +1,22 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { judged } from './tables.mjs';
+
+test('a goal is met only if every round measured a possible value', () => {
+  const goal = {
+    row: 1,
+    what: 'memory',
+    cells: [{ id: 'a' }],
+    measures: [{ unit: 'KB', of: ([{ kb }]) => kb, most: 1 }],
+  };
+  const isMet = (...values) =>
+    judged(
+      [goal],
+      values.map((kb) => new Map([['a', { kb }]])),
+    )[0].reached;
+  assert.equal(isMet(0.5, 0, 0.7), true);
+  assert.equal(isMet(1.5, 2, 0.7), false);
+  assert.equal(isMet(-22.5, -1.68, -3.23), false);
+  assert.equal(isMet(0.5, -1, 0.7), false);
+});
