@@ -74,7 +74,7 @@ std::string asked_which(const std::string& what) {
     if (::isatty(STDIN_FILENO) == 0 || ::isatty(STDOUT_FILENO) == 0) return {};
     std::cout
         << "\n  " << one_line(what)
-        << "\n\n    1  go on with that workshop as it is\n    2  make a new workshop of the file, with a code of its own\n\n";
+        << "\n\n    1  keep the existing workshop\n    2  create a new workshop from the file, with a new code\n\n";
     for (std::string answer;;) {
         std::cout << "  1 or 2? " << std::flush;
         if (!std::getline(std::cin, answer)) return {};
@@ -96,7 +96,7 @@ public:
         if (rooms_.is_left_out(code)) {
             if (edited_ == "new") return make(path, *text, false);
             std::cout << "\n  " << path << " is the agenda of workshop " << code
-                      << ", which is left out; --edited new begins another one with it\n";
+                      << ", which is quarantined; use --edited new to create another workshop from it\n";
             return 0;
         }
         if (code.empty() || rooms_.find(code) == nullptr) return make(path, *text);
@@ -124,19 +124,19 @@ private:
     int take(const std::string& path, const std::string& code, const std::string& text) {
         const auto taken = rooms_.take_edit(code, text);
         if (const auto* why = std::get_if<hall::problem>(&taken)) return fail(1, why->text);
-        std::cout << "\n  " << one_line(path) << " was edited: workshop " << code << " has it as it is now\n";
+        std::cout << "\n  " << one_line(path) << " was edited: workshop " << code << " was updated\n";
         return 0;
     }
 
     int choose(const std::string& path, const std::string& code, const std::string& text, const std::string& differs) {
         const std::string what = path + " was edited after people joined workshop " + code +
-            " or it was changed at the desk. Other in the file: " + differs + ".";
+            " or it was changed in the console. Differences: " + differs + ".";
         const std::string which = edited_.empty() ? asked_which(what) : edited_;
         if (which == "new") return make(path, text);
         if (which.empty())
             return fail(2,
-                what + " Say which is meant: --edited keep goes on with workshop " + code +
-                    " as it is, --edited new makes a new one of the file");
+                what + " Choose one: --edited keep continues with workshop " + code +
+                    " unchanged, --edited new creates a new workshop from the file");
         known_.keep(path, code, text);
         return 0;
     }

@@ -28,12 +28,12 @@ int back_up(const backup_options& with) {
     if (const auto* why = std::get_if<log::open_problem>(&made)) return fail(1, why->text);
     const auto& content = std::get<log::backup_content>(made);
     std::cout << with.to << " holds " << content.workshops << (content.workshops == 1 ? " workshop" : " workshops")
-              << ", " << content.entries << " entries, each read again";
+              << ", " << content.entries << " entries, all verified";
     if (log::is_database(with.to))
         std::cout << ". Give each node the files log-key and admin-key of " << with.data << ", and --log " << with.to
                   << "\n";
     else
-        std::cout << ", and the keys. To go on from it: sawt serve --data " << with.to << "\n";
+        std::cout << ", and the keys. To restore it: sawt serve --data " << with.to << "\n";
     return 0;
 }
 

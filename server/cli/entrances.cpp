@@ -37,10 +37,10 @@ std::string entrances::advice() const {
     if (is_public_) return {};
     const hall::entrance best = now().front();
     if (best.by == net::way::nowhere)
-        return "phones cannot reach this computer: it is on no network. Join it to the hall's Wi-Fi, or put a cable into its router; wall and desk follow by themselves";
+        return "phones cannot reach this computer: it is not connected to a network. Connect it to the venue's Wi-Fi or router; the QR code updates automatically";
     if (is_this_machine(best.url))
         return "only this computer can open these addresses; start without --listen to let phones in";
-    return "a hotspot of a laptop or a phone ends at 7 to 14 phones; for a hall take a plain router (README: A Wi-Fi that holds sixty)";
+    return "a laptop or phone hotspot supports only 7 to 14 phones; use a router for larger groups (see docs/venue-network.md)";
 }
 
 void entrances::follow(std::function<void()> moved) {

@@ -28,7 +28,7 @@ std::variant<std::optional<note_signer>, key_problem> signer_of(const export_opt
     if (kept) return note_signer(log_origin(with.code), *kept);
     fail(0,
         "there is no log-key in " + with.data +
-            ", so the log is written without its checkpoint; `sawt serve` makes the key");
+            ", so the log is written without its checkpoint; `sawt serve` creates the key");
     return std::nullopt;
 }
 
@@ -54,7 +54,7 @@ int write_export(const export_options& with) {
     const hall::download_format format = hall::download_named(with.format)->format;
     const bool on_terminal = with.to.empty() && ::isatty(STDOUT_FILENO) != 0;
     if (on_terminal && !is_for_people(format))
-        return fail(2, "a terminal cannot show " + with.format + "; name a file for it with -o");
+        return fail(2, "a terminal cannot show " + with.format + "; write it to a file with -o");
     if (!with.to.empty())
         if (const auto why = why_not_there(with.to, with.data)) return fail(2, *why);
     auto opened = open_log(with, log::access::read_only);
@@ -68,7 +68,7 @@ int write_export(const export_options& with) {
         for (const log::workshop_record& one : *records) codes.append(codes.empty() ? "" : ", ").append(one.code);
         return fail(2,
             "there is no workshop " + with.code + " in " + place_of(with) +
-                (codes.empty() ? "; it holds none" : "; it holds " + codes));
+                (codes.empty() ? "; it has no workshops" : "; its workshops are " + codes));
     }
     std::optional<note_signer> signer;
     if (format == hall::download_format::jsonl || format == hall::download_format::hand_over) {
@@ -80,13 +80,13 @@ int write_export(const export_options& with) {
         {with.language, signer ? &*signer : nullptr,
             [](entry_number upto) {
                 fail(0,
-                    "a secret vote is open, so this ends at entry " + std::to_string(upto) +
-                        ", before its opening; export again once it is closed");
+                    "a secret vote is open, so this export ends at entry " + std::to_string(upto) +
+                        ", before the vote began; export again after it closes");
             },
             agenda_copy_named(with.as).value()});
     if (!made)
         return fail(made.error() == log::needs_newer_version() ? 2 : 1,
-            log::sentence("the " + with.format + " cannot be made", made.error()));
+            log::sentence("the " + with.format + " cannot be created", made.error()));
     const std::uint64_t size = made->size();
     const net::body_file content(made->release(), size);
     if (with.to.empty())

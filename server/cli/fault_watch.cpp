@@ -88,14 +88,14 @@ void begin_anew(hall::work_mark at) noexcept {
         if (const char c = static_cast<char>(at >> shift & 0xff); c != 0) bytes[size++] = c;
     const std::string_view code(bytes.data(), size);
     if (code.empty() ? seconds_now() - began < calm_s : !note(code)) return give_up();
-    say("\nsawt: a fault ");
+    say("\nsawt: an internal error ");
     if (!code.empty()) {
         say("in workshop ");
         say(code);
     } else {
         say("in the program");
     }
-    say(" that it cannot mend; it begins anew\n");
+    say(" could not be handled; restarting\n");
     close_all_on_exec();
     sigset_t none;
     ::sigemptyset(&none);

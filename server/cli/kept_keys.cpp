@@ -59,8 +59,7 @@ std::variant<std::optional<key_seed>, key_problem> log_key_in(const fs::path& fo
     const auto bytes = from_base64(*text);
     key_seed seed{};
     if (!bytes || bytes->size() != seed.size())
-        return key_problem{
-            "the key file " + file.string() + " is damaged; put the right one back from a copy of the folder"};
+        return key_problem{"the key file " + file.string() + " is damaged; restore it from a backup of the folder"};
     std::copy(bytes->begin(), bytes->end(), seed.begin());
     return seed;
 }

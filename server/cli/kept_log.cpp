@@ -10,8 +10,7 @@ std::variant<log::database, log::open_problem> database_at(const std::string& ad
     if (const auto* why = std::get_if<key_problem>(&key)) return log::open_problem{why->text};
     const auto& seed = std::get<std::optional<key_seed>>(key);
     if (!seed)
-        return log::open_problem{
-            "there is no log-key in " + with.data + ": name the data folder of a server with --data"};
+        return log::open_problem{"there is no log-key in " + with.data + ": give a server's data folder with --data"};
     return log::database{address, *seed, with.one_copy};
 }
 

@@ -22,16 +22,16 @@ void print_addresses(
     const std::string& base, const std::string& code, const core::workshop_keys& keys, const note_signer& signer) {
     const hall::addresses pages = hall::addresses_of(base, code, keys);
     std::cout << "\n"
-              << "  code     " << code << "\n"
-              << "  phones   " << pages.phone << "\n"
-              << "  stage    " << pages.stage << "\n"
-              << "  desk     " << pages.desk << "\n"
-              << "  records  " << pages.records << "\n"
-              << "  log key  " << to_text(signer.key()) << "\n";
+              << "  join code  " << code << "\n"
+              << "  phones     " << pages.phone << "\n"
+              << "  projector  " << pages.stage << "\n"
+              << "  console    " << pages.desk << "\n"
+              << "  results    " << pages.records << "\n"
+              << "  log key    " << to_text(signer.key()) << "\n";
 }
 
 void print_admin_address(const std::string& base, const std::string& admin_key) {
-    std::cout << "\n  all workshops, and a new one:  " << base << "/desk#key=" << admin_key << "\n\n";
+    std::cout << "\n  start page (templates and all workshops):  " << base << "/desk#key=" << admin_key << "\n\n";
 }
 
 // The variable is handed down to programs whose output goes elsewhere, so it is compared (systemd.exec(5)).
@@ -51,11 +51,11 @@ int print_keys(const keys_options& with) {
     if (const auto* why = std::get_if<key_problem>(&log_key)) return fail(1, why->text);
     const auto& seed = std::get<std::optional<key_seed>>(log_key);
     const auto admin_key = read_file(log::admin_key_file(with.data).string());
-    if (!seed || !admin_key) return fail(2, "there are no keys in " + with.data + " yet: `sawt serve` makes them");
+    if (!seed || !admin_key) return fail(2, "there are no keys in " + with.data + " yet: `sawt serve` creates them");
     const std::string base = net::read_origin(with.public_url).value_or("");
     for (const log::workshop_record& one : *records) {
         const auto keys = core::read_keys(one.secrets);
-        if (!keys) return fail(1, "the keys of workshop " + one.code + " are damaged: go on from a backup");
+        if (!keys) return fail(1, "the keys of workshop " + one.code + " are damaged: restore a backup");
         print_addresses(base, one.code, *keys, note_signer(log_origin(one.code), *seed));
     }
     print_admin_address(base, admin_key->substr(0, admin_key->find('\n')));

@@ -53,20 +53,22 @@ void add_log_options(CLI::App& command, log_options& into) {
     const bool serves = command.get_name() == "serve";
     const auto is_known = [serves](const std::string& said) -> std::string {
         if (said == "sqlite" || log::is_database(said) || (serves && said == "memory")) return {};
-        return serves ? "takes sqlite, memory or postgres://…" : "takes sqlite or postgres://…";
+        return serves ? "must be sqlite, memory or postgres://…" : "must be sqlite or postgres://…";
     };
-    also_from_environment(command.add_option("--data", into.data, "Folder that keeps the workshops, or a node's keys")
-                              ->capture_default_str());
+    also_from_environment(
+        command
+            .add_option("--data", into.data, "Data folder: the workshops and keys, or only the keys with PostgreSQL")
+            ->capture_default_str());
     also_from_environment(
         command
             .add_option("--log", into.log,
                 std::string(
-                    "sqlite: in the data folder; postgres://USER@HOST,HOST,HOST/DATABASE: shared by many nodes") +
-                    (serves ? "; memory keeps nothing, for rehearsals" : ""))
+                    "Storage: sqlite (in the data folder) or postgres://USER@HOST,HOST,HOST/DATABASE (shared by several nodes)") +
+                    (serves ? "; memory saves nothing" : ""))
             ->check(is_known)
             ->capture_default_str());
     also_from_environment(
-        command.add_flag("--one-copy", into.one_copy, "A database without a synchronous standby will do"));
+        command.add_flag("--one-copy", into.one_copy, "Allow a database without a synchronous standby"));
 }
 
 }  // namespace
@@ -76,9 +78,9 @@ void add_log_options(CLI::App& command, log_options& into) {
 int main(int argc, char** argv) {
     using namespace sawt::cli;
     const terminal shown;
-    if (sodium_init() < 0) return fail(1, "the system gives no random numbers");
+    if (sodium_init() < 0) return fail(1, "the system's random number generator is not available");
 
-    CLI::App app{"Sawt: a room of people votes, and the strategy it agrees on can be proven.", "sawt"};
+    CLI::App app{"Sawt: live voting for workshops, with a ballot log that anyone can verify.", "sawt"};
     app.set_version_flag("--version",
         "sawt " SAWT_VERSION "\nreads agendas and messages of version 1, data folders up to format " +
             std::to_string(sawt::log::sqlite_format) + ", databases up to format " +
@@ -87,39 +89,38 @@ int main(int argc, char** argv) {
     int status = 0;
 
     serve_options served;
-    CLI::App* serving =
-        app.add_subcommand("serve", "Run the server: phones, stage, desk and records of one workshop or several");
-    serving->add_option("AGENDA", served.agendas, "Agenda files; each makes a workshop, once");
+    CLI::App* serving = app.add_subcommand("serve", "Run the server");
+    serving->add_option("AGENDA", served.agendas, "Agenda files; each creates a workshop the first time it is given");
     serving
         ->add_option("--edited", served.edited,
-            "Where an agenda file was edited after people joined: keep the workshop as it is, or make a new one")
+            "If an agenda file was edited after people joined: keep the existing workshop, or create a new one")
         ->check(CLI::IsMember({"keep", "new"}));
-    serving->add_option("--listen", served.listen, "Where to listen, HOST:PORT (port 0: any free one)")
+    serving->add_option("--listen", served.listen, "Address to listen on, HOST:PORT (port 0 picks a free port)")
         ->capture_default_str();
     add_log_options(*serving, served);
-    serving->add_option("--tls-cert", served.tls_certificate, "Certificate chain (PEM) for https");
-    serving->add_option("--tls-key", served.tls_key, "Private key (PEM) for https");
-    serving->add_option("--threads", served.threads, "Number of threads (default: one for each core)")
+    serving->add_option("--tls-cert", served.tls_certificate, "Certificate chain (PEM) for HTTPS");
+    serving->add_option("--tls-key", served.tls_key, "Private key (PEM) for HTTPS");
+    serving->add_option("--threads", served.threads, "Number of threads (default: one per core)")
         ->check(CLI::Range(1, 256));
-    serving->add_flag("--no-keys", served.no_keys, "Print no keys, as a service should not; `sawt keys` tells them");
+    serving->add_flag(
+        "--no-keys", served.no_keys, "Do not print access keys, for use as a service; `sawt keys` prints them");
     serving
         ->add_option("--phone-tallies", served.phone_tallies,
-            "How often a second live results reach the phones; the stage always gets ten")
+            "Maximum live result updates per second on phones; the projector is not limited by this")
         ->check(CLI::Range(1, 10))
         ->capture_default_str();
     serving
         ->add_option("--messages-per-10s", served.messages_in_10_s,
-            "What one client may say in ten seconds before it is sent away")
+            "Maximum messages per client in ten seconds; a client that sends more is disconnected")
         ->check(CLI::Range(20, 1'000'000'000))
         ->capture_default_str();
     serving->add_option(
-        "--public-url", served.public_url, "The address that phones are told, such as https://vote.example.org");
+        "--public-url", served.public_url, "Public URL for the QR code and links, such as https://vote.example.org");
     serving->add_option(
-        "--wifi-name", served.wifi_name, "Name of the hall's Wi-Fi, shown as a QR picture on the stage");
-    serving->add_option("--wifi-password", served.wifi_password, "Its password");
-    serving->add_option("--wifi-password-file", served.wifi_password_file, "A file that holds its password");
-    serving->add_option("--retry", served.retry,
-        "A workshop that is left out since a fault ended the program while it was at it: open it again");
+        "--wifi-name", served.wifi_name, "Name of the venue's Wi-Fi, shown as a QR code on the projector");
+    serving->add_option("--wifi-password", served.wifi_password, "Wi-Fi password");
+    serving->add_option("--wifi-password-file", served.wifi_password_file, "File that contains the Wi-Fi password");
+    serving->add_option("--retry", served.retry, "Reopen a workshop that was quarantined after a crash");
     for (CLI::Option* one : serving->get_options())
         if (one != serving->get_help_ptr() && one->nonpositional()) also_from_environment(one);
     serving->callback([&] {
@@ -128,24 +129,24 @@ int main(int argc, char** argv) {
     });
 
     keys_options asked_keys;
-    CLI::App* telling = app.add_subcommand("keys", "Print the addresses of all workshops, with their keys");
+    CLI::App* telling = app.add_subcommand("keys", "Print the links and access keys of all workshops");
     add_log_options(*telling, asked_keys);
-    also_from_environment(telling->add_option("--public-url", asked_keys.public_url, "What the addresses begin with"));
+    also_from_environment(telling->add_option("--public-url", asked_keys.public_url, "Base URL of the links"));
     telling->callback([&] { status = print_keys(asked_keys); });
 
     std::vector<std::string> case_files;
-    CLI::App* counting =
-        app.add_subcommand("count", "Count case files and print the results as JSON: of several, one result a line");
-    counting->add_option("CASE", case_files, "The case files (-: standard input)")->required();
+    CLI::App* counting = app.add_subcommand("count",
+        "Count the ballots in case files and print the results as JSON, one line per file if there are several");
+    counting->add_option("CASE", case_files, "Case files (- for standard input)")->required();
     counting->callback([&] { status = count(case_files); });
 
     export_options exported;
-    CLI::App* exporting =
-        app.add_subcommand("export", "Write a workshop's log, sheets, report or all of them without a running server");
-    exporting->add_option("CODE", exported.code, "The workshop's six digits")->required();
+    CLI::App* exporting = app.add_subcommand(
+        "export", "Export a workshop's log, workbook, report, action plan or agenda; no running server is needed");
+    exporting->add_option("CODE", exported.code, "The workshop's six-digit code")->required();
     exporting
         ->add_option("--format", exported.format,
-            "jsonl, csv, xlsx, report (HTML), plan (the strategy, for Word), hand-over (all in one ZIP archive) or agenda")
+            "jsonl, csv, xlsx, report (HTML), plan (Word), hand-over (all results in a ZIP file) or agenda")
         ->check(CLI::IsMember({"jsonl", "csv", "xlsx", "report", "plan", "hand-over", "agenda"}))
         ->capture_default_str();
     exporting
@@ -153,42 +154,40 @@ int main(int argc, char** argv) {
             "For an agenda: template removes options that came from participants, repeat keeps them")
         ->check(CLI::IsMember({"template", "repeat"}))
         ->capture_default_str();
-    exporting
-        ->add_option(
-            "--lang", exported.language, "Language of the report and the sheets (default: the workshop's first)")
+    exporting->add_option("--lang", exported.language, "Language of the export (default: the workshop's first)")
         ->check(CLI::IsMember(sawt::language_codes()));
     add_log_options(*exporting, exported);
     exporting->add_option("-o,--output", exported.to, "File to write (default: standard output)");
     exporting->callback([&] { status = write_export(exported); });
 
     backup_options backed_up;
-    CLI::App* backing_up = app.add_subcommand("backup",
-        "Copy all workshops, also while people vote, into a folder or a database from which a server can be started");
-    backing_up->add_option("TO", backed_up.to, "The folder to make, or postgres://… of a database without a log")
+    CLI::App* backing_up =
+        app.add_subcommand("backup", "Back up all workshops to a folder or database; safe while people are voting");
+    backing_up->add_option("TO", backed_up.to, "New folder, or the postgres:// URL of a database without Sawt data")
         ->required();
     add_log_options(*backing_up, backed_up);
     backing_up->callback([&] { status = back_up(backed_up); });
 
     take_out_options taken;
-    CLI::App* taking = app.add_subcommand("take-out",
-        "Take a workshop out of a data folder for good, once all of its log is in a file; no server may run on the folder");
-    taking->add_option("CODE", taken.code, "The workshop's six digits")->required();
-    taking->add_option("-o,--output", taken.to, "The file to make of its log")->required();
-    taking->add_option("--again", taken.again, "The six digits once more, where nobody can be asked for them");
+    CLI::App* taking = app.add_subcommand(
+        "take-out", "Save a workshop's log to a file, then delete the workshop permanently; stop the server first");
+    taking->add_option("CODE", taken.code, "The workshop's six-digit code")->required();
+    taking->add_option("-o,--output", taken.to, "New file for the workshop's log")->required();
+    taking->add_option("--again", taken.again, "The code again, to confirm without a prompt");
     add_log_options(*taking, taken);
     taking->callback([&] { status = take_out(taken); });
 
     verify_options verified;
-    CLI::App* verifying = app.add_subcommand(
-        "verify", "Check a downloaded log and count it again: 0 sound, 1 altered, 2 unreadable or unproven");
-    verifying->add_option("LOG", verified.log, "The log, as JSON Lines (-: standard input)")->required();
+    CLI::App* verifying = app.add_subcommand("verify",
+        "Verify and recount a downloaded log. Exit status: 0 verified, 1 altered, 2 unreadable, not proven or needs a newer version");
+    verifying->add_option("LOG", verified.log, "The log in JSON Lines (- for standard input)")->required();
     verifying->add_option("--code", verified.codes,
-        "A check code as it was on the wall or stands on the signed paper, of any round; best of the last");
+        "A check code from the projector or the signed report; the last vote's code covers the most");
     verifying->add_option(
-        "--key", verified.key, "The log key that the server printed, as text; a file is only compared");
-    verifying->add_option(
-        "--checkpoint", verified.checkpoint, "A checkpoint that you kept, as text; a file is only compared");
-    verifying->add_flag("--json", verified.json, "Print what was found as JSON");
+        "--key", verified.key, "The log key that the server printed, as text; a file is compared but not trusted");
+    verifying->add_option("--checkpoint", verified.checkpoint,
+        "A checkpoint that you saved separately, as text; a file is compared but not trusted");
+    verifying->add_flag("--json", verified.json, "Print the result as JSON");
     verifying->callback([&] { status = verify(verified); });
 
     try {

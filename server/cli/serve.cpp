@@ -76,7 +76,7 @@ std::size_t take_all_descriptors() {
     const rlim_t left = limit.rlim_cur - std::min(limit.rlim_cur / 2, kept_back);
     if (left < enough)
         spdlog::warn(
-            "at most {} clients can connect, because this system gives the program {} descriptors; for more, raise its hard limit (ulimit -Hn)",
+            "at most {} clients can connect, because the open-file limit is {}; to allow more, raise the hard limit (ulimit -Hn)",
             left, limit.rlim_cur);
     return static_cast<std::size_t>(std::min<rlim_t>(left, connections_max));
 }
@@ -86,8 +86,7 @@ void end_within(unsigned seconds, int status) {
     static std::atomic<int> ends_with;
     ends_with = status;
     std::signal(SIGALRM, [](int) {
-        constexpr std::string_view text =
-            "sawt: not waiting any longer for the log; all that was acknowledged is in it\n";
+        constexpr std::string_view text = "sawt: timed out waiting for the log; all confirmed votes are saved\n";
         [[maybe_unused]] const auto written = ::write(STDERR_FILENO, text.data(), text.size());
         ::_exit(ends_with);
     });
@@ -98,11 +97,11 @@ void renew_at(asio::signal_set& hangup, net::http_server& server, const net::tls
     hangup.async_wait([&](const boost::system::error_code& failed, int) {
         if (failed) return;
         if (tls.certificate.empty())
-            spdlog::info("there is no certificate to read anew");
+            spdlog::info("there is no certificate to reload");
         else if (const auto why = server.renew(tls))
-            spdlog::error("the old certificate stays: {}", why->text);
+            spdlog::error("keeping the old certificate: {}", why->text);
         else
-            spdlog::info("the certificate was read anew");
+            spdlog::info("the certificate was reloaded");
         renew_at(hangup, server, tls);
     });
 }
@@ -114,8 +113,7 @@ void keep_running(asio::io_context& core) {
             core.run();
             return;
         } catch (const std::exception& fault) {
-            spdlog::error("a connection was given up, since there is a fault in the program ({}); all else goes on",
-                fault.what());
+            spdlog::error("a connection was closed after an internal error ({}); the server continues", fault.what());
         }
     }
 }
@@ -157,21 +155,20 @@ private:
 bool sound_options(const serve_options& with) {
     // What is sealed or proven where there is no https is so for one node alone.
     if (log::is_database(with.log) && !with.public_url.starts_with("https://")) {
-        fail(2,
-            "nodes need the one address that people reach all of them by, with https: --public-url https://vote.example.org");
+        fail(2, "PostgreSQL needs one HTTPS address for all nodes: --public-url https://vote.example.org");
         return false;
     }
     if (with.tls_certificate.empty() != with.tls_key.empty()) {
-        fail(2, "https needs both --tls-cert and --tls-key");
+        fail(2, "HTTPS needs both --tls-cert and --tls-key");
         return false;
     }
     if (!with.public_url.empty() && !net::read_origin(with.public_url)) {
         fail(2,
-            "--public-url takes http:// or https:// and a host, as https://vote.example.org; under a path the pages do not work, so give them a host name of their own");
+            "--public-url must be http:// or https:// and a host, such as https://vote.example.org; a path is not supported, so use a separate host name");
         return false;
     }
     if (with.wifi_name.empty() && !(with.wifi_password.empty() && with.wifi_password_file.empty())) {
-        fail(2, "a password of the Wi-Fi needs its name: --wifi-name");
+        fail(2, "a Wi-Fi password needs the network's name: --wifi-name");
         return false;
     }
     return true;
@@ -191,14 +188,15 @@ int serve(const serve_options& with) {
     if (!sound_options(with)) return 2;
     const auto password = wifi_password_of(with);
     if (!password)
-        return fail(2, with.wifi_password_file + " cannot be read; give the file that holds the Wi-Fi's password");
+        return fail(2, with.wifi_password_file + " cannot be read; give the file that contains the Wi-Fi password");
     const bool is_service = with.no_keys || prints_into_journal();
     if (is_service) std::signal(SIGHUP, SIG_IGN);  // until it serves
     std::signal(SIGPIPE, SIG_IGN);
     std::signal(SIGXFSZ, SIG_IGN);  // a limit on the size of files is told by the write that meets it
     net::http_limits limits;
     limits.connections_max = take_all_descriptors();
-    if (with.log == "memory") spdlog::warn("nothing is kept of what happens now: --log memory is for rehearsals");
+    if (with.log == "memory")
+        spdlog::warn("--log memory saves nothing: all workshops and votes are lost when the server stops");
     auto opened = open_log(with, log::access::write);
     if (const auto* why = std::get_if<log::open_problem>(&opened)) return fail(2, why->text);
     log::event_log& kept = *std::get<std::unique_ptr<log::event_log>>(opened);
@@ -264,13 +262,13 @@ int serve(const serve_options& with) {
 
     ways.follow([&, told = base]() mutable {
         if (const std::string best = ways.now().front().url; std::exchange(told, best) != best)
-            spdlog::warn("phones are sent to {} now; {}", best, ways.advice());
+            spdlog::warn("the address for phones is now {}; {}", best, ways.advice());
         rooms.move_to(ways.now());
     });
 
     nlohmann::json ready{{"listen", where}, {"url", base}};
     if (is_service) {
-        std::cout << "`sawt keys` tells the addresses of the workshops\n";
+        std::cout << "Run `sawt keys` to print the workshops' links\n";
     } else {
         print_sheet(base, std::get<std::string>(admin_key), rooms.all());
         if (const std::string advice = ways.advice(); !advice.empty()) std::cout << "  " << advice << "\n\n";
@@ -283,7 +281,7 @@ int serve(const serve_options& with) {
         if (watching) watching->look();
         if (const auto why = rooms.tell_trouble()) return stop(fail(3, why->text));
     }
-    spdlog::info("stopping: finishing what is acknowledged");
+    spdlog::info("stopping: finishing pending writes");
     return stop(0);
 }
 

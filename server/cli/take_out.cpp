@@ -89,9 +89,10 @@ boost::system::error_code write_whole_log(
 bool is_meant(const take_out_options& with) {
     if (!with.again.empty()) return with.again == with.code;
     if (::isatty(STDIN_FILENO) == 0) return false;
-    std::cout << "\n  Workshop " << with.code << " goes out of " << place_of(with)
-              << ", for good. All of its log is written to " << with.to
-              << " first.\n  Its codes, addresses and keys end with it.\n\n  Type the six digits again: " << std::flush;
+    std::cout << "\n  Workshop " << with.code << " will be permanently deleted from " << place_of(with)
+              << ". Its whole log is saved to " << with.to
+              << " first.\n  Its links and keys will stop working.\n\n  Type the six-digit code to confirm: "
+              << std::flush;
     std::string answer;
     return std::getline(std::cin, answer) && answer == with.code;
 }
@@ -102,9 +103,9 @@ int take_out(const take_out_options& with) {
     std::error_code failed;
     if (with.log == "sqlite" && !fs::exists(fs::path(with.data) / "sawt.db", failed))
         return fail(
-            2, "there is no log in the folder " + with.data + " (no sawt.db): name the data folder with --data");
+            2, "there is no log in the folder " + with.data + " (no sawt.db): give the data folder with --data");
     if (fs::exists(fs::symlink_status(with.to, failed)))
-        return fail(2, with.to + " is there already: name a file that is not there yet");
+        return fail(2, with.to + " already exists: choose a new file name");
     auto opened = open_log(with, log::access::write);  // fails while a server runs on it
     if (const auto* why = std::get_if<log::open_problem>(&opened)) return fail(2, why->text);
     log::event_log& from = *std::get<std::unique_ptr<log::event_log>>(opened);
@@ -117,19 +118,21 @@ int take_out(const take_out_options& with) {
     if (const auto* why = std::get_if<key_problem>(&key)) return fail(1, why->text);
     if (!is_meant(with))
         return fail(2,
-            "nothing was taken out; to take workshop " + with.code + " out of " + place_of(with) +
-                ", say its code twice: --again " + with.code);
+            "nothing was deleted; to delete workshop " + with.code + " from " + place_of(with) +
+                ", confirm its code: --again " + with.code);
 
     new_file file(with.to);
     if (file.error() != 0)
-        return fail(1, log::sentence(with.to + " cannot be made", {file.error(), boost::system::generic_category()}));
+        return fail(
+            1, log::sentence(with.to + " cannot be created", {file.error(), boost::system::generic_category()}));
     if (const auto why = write_whole_log(from, with.code, std::get<std::optional<key_seed>>(key), file))
-        return fail(1, log::sentence("the log cannot be written to " + with.to + ", so nothing was taken out", why));
+        return fail(1, log::sentence("the log cannot be written to " + with.to + ", so nothing was deleted", why));
     if (const auto why = log::add_deleted_code(with.data, with.code)) return fail(1, why->text);
     if (const auto why = from.take_out(with.code))
-        return fail(1, log::sentence("workshop " + with.code + " cannot be taken out; its log is in " + with.to, why));
+        return fail(1, log::sentence("workshop " + with.code + " cannot be deleted; its log is in " + with.to, why));
     try_again(with.data, with.code);
-    std::cout << "workshop " << with.code << " is out of " << place_of(with) << "; its log is in " << with.to << "\n";
+    std::cout << "workshop " << with.code << " was deleted from " << place_of(with) << "; its log is in " << with.to
+              << "\n";
     return 0;
 }
 

@@ -28,12 +28,12 @@ std::string not_written(const fs::path& file, int error) {
 
 std::optional<std::string> why_not_there(const fs::path& file, const fs::path& data) {
     std::error_code failed;
-    if (fs::is_directory(file, failed)) return file.string() + " is a folder; name a file in it";
+    if (fs::is_directory(file, failed)) return file.string() + " is a folder; give a file name";
     const fs::path real = fs::weakly_canonical(fs::absolute(file, failed), failed);
     for (fs::path folder = real.parent_path(); !folder.empty(); folder = folder.parent_path()) {
         if (fs::equivalent(folder, data, failed) || keeps_workshops(folder))
             return file.string() + " is in " + folder.string() +
-                ", where a server keeps its workshops; name a file elsewhere";
+                ", which is a server's data folder; choose another location";
         if (folder == folder.root_path()) break;
     }
     return std::nullopt;

@@ -28,11 +28,11 @@ std::string plural(std::uint64_t n, const char* one, const char* many) {
 json count_json(const audit_count& of) { return {{"count", of.many}, {"first", of.first}}; }
 
 constexpr const char* resaved =
-    "  An editor saved this file anew, with a byte-order mark or Windows line ends; it was read without them.\n"
-    "  That is nobody's forgery. For a proof, take the file as it was downloaded.\n";
+    "  An editor added a byte-order mark or Windows line endings to this file; they were ignored.\n"
+    "  This is not tampering. To verify the log, use the file as it was downloaded.\n";
 
 constexpr const char* ask_for_code =
-    "  Compare the check codes with the photograph of the wall or the signed paper, and give one as it stands there: --code XXXX-XXXX\n";
+    "  To verify it, give a check code from a photo of the projector or from the signed report: --code XXXX-XXXX\n";
 
 // "entry 2032, 2026-12-17 14:11 UTC"
 std::string moment(const audit_report& found, entry_number entry) {
@@ -47,21 +47,21 @@ void print_yardsticks(std::ostream& to, const audit_report& found, const audit_t
     const auto line = [&](const std::string& text) { to << "  " << text << "\n"; };
     for (const found_code& one : found.codes)
         line(one.is_receipt ? one.code + " is on the receipt of entry " + std::to_string(one.entry) +
-                    ", which is in the log; of the others it says nothing"
-                            : "Measured by the check code " + one.code + ", which the log had after entry " +
+                    ", which is in the log; it does not cover other entries"
+                            : "Matches the check code " + one.code + ", which the log had after entry " +
                     std::to_string(one.entry));
     if (found.yardsticks.size() == 1 && found.yardsticks.front() == "code")
         line(
-            "A check code is short: a strong computer can make another log to fit it. Where much is at stake, give the log key too");
+            "A check code is short enough to forge with a powerful computer. For an important vote, also give the log key");
     if (knows.key && found.key)
         line(knows.key_came_along
-                ? "The key that you gave is a file: what may have come with the log proves nothing. Paste it as text from where you kept it"
-                : "Measured by the log key that you gave; it must be the one that the server printed, not one from this archive");
+                ? "The key was given as a file, which could have come with the log, so it is not trusted. Paste your own copy as text"
+                : "Signed by the log key that you gave. Make sure it is the key that the server printed, not one from this download");
     if (!found.kept_matches) return;
     line(knows.checkpoint_came_along
-            ? "The checkpoint that you gave is a file: it fits, but what may have come with the log proves nothing. Paste it as text from where you kept it"
-            : "Measured by the checkpoint that you kept: nothing in its " + std::to_string(found.kept_entries) +
-                " entries was changed since; of later ones it says nothing");
+            ? "The checkpoint matches, but a file could have come with the log, so it is not trusted. Paste your own copy as text"
+            : "Matches your checkpoint: its " + std::to_string(found.kept_entries) +
+                " entries are unchanged; it does not cover later entries");
 }
 
 std::string score_text(const json& score) { return score.is_string() ? score.get<std::string>() : score.dump(); }
@@ -84,7 +84,7 @@ void print_round(std::ostream& to, const workshop& state, const item_state& it, 
     to << "\n    " << plural(counted.cast.ballots, "ballot", "ballots") << ": " << counted.cast.counted()
        << " counted, " << counted.cast.empty << " empty";
     if (counted.cast.superseded > 0)
-        to << "; " << counted.cast.superseded << " replaced by a later one of the same voter";
+        to << "; " << counted.cast.superseded << " replaced by a later ballot from the same voter";
     to << "\n";
     const json result = to_json(counted.total, counted.cast, it.plan.entitled, it.plan.option_ids);
     const bool closed = round.status == item_status::closed;
@@ -116,7 +116,7 @@ void print_round(std::ostream& to, const workshop& state, const item_state& it, 
 void print_verdict(std::ostream& to, const std::string& file, const audit_report& found, const audit_trust& knows) {
     to << one_line(file) << ": ";
     if (found.is == audit_report::verdict::altered) {
-        to << (found.fault->what == flaw::code ? "THIS IS NOT THE LOG OF THAT CODE. " : "ALTERED. ")
+        to << (found.fault->what == flaw::code ? "CHECK CODE DOES NOT MATCH. " : "ALTERED. ")
            << one_line(found.fault->text) << ".\n";
         if (found.is_resaved) to << resaved;
         return;
@@ -128,19 +128,20 @@ void print_verdict(std::ostream& to, const std::string& file, const audit_report
         return;
     }
     if (found.is == audit_report::verdict::sound) {
-        to << "SOUND up to " << moment(found, found.proven) << ".\n"
-           << "  Whether voting went on after that, this file cannot tell.\n";
+        to << "VERIFIED up to " << moment(found, found.proven) << ".\n"
+           << "  This file cannot show whether voting continued after that.\n";
     } else if (found.entries == 0) {
-        to << "NOT PROVEN. It holds no entry.\n";
+        to << "NOT VERIFIED. The file has no entries.\n";
     } else if (found.is_resaved) {
-        to << "SAVED BY AN EDITOR. Nothing else speaks against it.\n" << resaved;
+        to << "SAVED BY AN EDITOR. No other problem was found.\n" << resaved;
     } else if (found.proven > 0) {
-        to << "PROVEN ONLY up to " << moment(found, found.proven) << ".\n"
-           << "  What you gave does not speak of the votes after that. Give the code of the last one, or the log key.\n";
+        to << "PARTLY VERIFIED, up to " << moment(found, found.proven) << ".\n"
+           << "  Later votes are not covered. Give the last vote's check code, or the log key.\n";
     } else if (found.covered > 0) {
-        to << "UNCHANGED SINCE SOMEBODY SIGNED IT. Who that was, no file can tell about itself.\n" << ask_for_code;
+        to << "SIGNER NOT VERIFIED. The log is unchanged since it was signed, but the file cannot prove who signed it.\n"
+           << ask_for_code;
     } else {
-        to << "NOT PROVEN. Nobody signed it, so nothing in it would show a change.\n" << ask_for_code;
+        to << "NOT VERIFIED. The log is not signed, so changes cannot be detected.\n" << ask_for_code;
     }
     print_yardsticks(to, found, knows);
     to << "  root      " << to_base64(found.root) << "\n";
@@ -150,16 +151,16 @@ void print_verdict(std::ostream& to, const std::string& file, const audit_report
 }
 
 void print_recount(std::ostream& to, const audit_report& found, const workshop& state) {
-    to << "\nCounted again: " << in_first_language(state.plan().title, state)
-       << (state.plan().sample ? " [sample]" : "") << ", workshop " << one_line(state.code()) << "\n";
-    to << "  " << plural(found.joins, "joining", "joinings") << ", "
-       << plural(found.acts, "act of the facilitator", "acts of the facilitator") << ", "
-       << plural(found.ballots, "ballot taken", "ballots taken") << "\n";
+    to << "\nRecount: " << in_first_language(state.plan().title, state) << (state.plan().sample ? " [sample]" : "")
+       << ", workshop " << one_line(state.code()) << "\n";
+    to << "  " << plural(found.joins, "join", "joins") << ", "
+       << plural(found.acts, "facilitator action", "facilitator actions") << ", "
+       << plural(found.ballots, "ballot accepted", "ballots accepted") << "\n";
     for (const auto& it : state.items())
         for (const vote_round& round : it->rounds)
             if (round.status != item_status::waiting || round.has_ballots()) print_round(to, state, *it, round);
     if (found.refused.empty() && found.repeats.many == 0) return;
-    to << "\nIn the log and not counted:\n";
+    to << "\nEntries that were not counted:\n";
     if (found.repeats.many > 0)
         to << "  " << found.repeats.many << "  sent again, counted once (first: entry " << found.repeats.first << ")\n";
     for (const auto& [why, count] : found.refused)

@@ -50,7 +50,7 @@ int verify(const verify_options& with) {
         if (!codes)
             return fail(2,
                 typed +
-                    " is no check code; give one as it was on the wall or stands on the signed paper: eight letters and digits, XXXX-XXXX");
+                    " is not a check code; a check code has eight letters and digits, XXXX-XXXX, and is shown on the projector and in the report");
         knows.codes.insert(knows.codes.end(), codes->begin(), codes->end());
     }
     // An archive can put a file into any folder, and nothing tells it from one that was kept. So files are compared

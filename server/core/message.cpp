@@ -156,7 +156,7 @@ act_request read_act(const json& from) {
     act a;
     a.id = request_id_of(from);
     const auto what = deed_named(text_of(from, "do"));
-    if (!what) throw wrong{"do must be one of the acts of the protocol"};
+    if (!what) throw wrong{"do must be a known command"};
     a.what = *what;
     const auto says = [&](const char* name) { return takes_member(a.what, name) && from.contains(name); };
     const auto names = [&](const char* name) { return says(name) && !from[name].is_null(); };

@@ -229,7 +229,7 @@ void api::change_keys(const net::request& asked, room_host& host, const answer& 
             return done(error(503, "not-saving", asked));
         }
         if (!std::get<bool>(changed)) return done(error(401, "wrong-key", asked));
-        spdlog::info("the keys of workshop {} were changed at its desk", code);
+        spdlog::info("the keys of workshop {} were changed in the console", code);
         net::response r;
         r.body = "{}";
         done(std::move(r));

@@ -50,7 +50,8 @@ void api::serve_plain(const net::request& asked, const answer& done) {
             there->visit(
                 there->identities()->token_of(token, false), std::move(says), in, beside_room(std::move(hear)));
     };
-    way.note_fault = [code](std::string_view what) { spdlog::error("plain form of {}: {}", code, what); };
+    way.note_fault = [code](
+                         std::string_view what) { spdlog::error("no-JavaScript page of workshop {}: {}", code, what); };
     plain_form::run_errand(asked, to_hex(random_16()), std::move(way), done);
 }
 

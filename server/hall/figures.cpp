@@ -36,7 +36,7 @@ struct figures::inside {
     prometheus::Registry registry;
     prometheus::Counter& receipts = prometheus::BuildCounter()
                                         .Name("sawt_receipts_total")
-                                        .Help("Ballots, joins and acts that were acknowledged: they are on the disk")
+                                        .Help("Ballots, joins and commands that were saved to disk and acknowledged")
                                         .Register(registry)
                                         .Add({});
     // A batch is what arrived during the last flush, so it grows with the load; beyond 4096 a transaction takes no
@@ -49,13 +49,13 @@ struct figures::inside {
     Histogram& flush_seconds =
         prometheus::BuildHistogram()
             .Name("sawt_log_flush_seconds")
-            .Help("From handing a transaction to the log until it is on the disk")
+            .Help("Time to write one log transaction to disk")
             .Register(registry)
             .Add({}, Histogram::BucketBoundaries{0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.5, 2});
     Histogram& tick_late_seconds =
         prometheus::BuildHistogram()
             .Name("sawt_tick_late_seconds")
-            .Help("How much later than due a room's tick came")
+            .Help("Delay of a workshop's periodic update")
             .Register(registry)
             .Add({}, Histogram::BucketBoundaries{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.5});
 };
@@ -77,27 +77,28 @@ std::string figures::text(const net::socket_totals& sockets, std::size_t rooms, 
     auto all = inside_->registry.Collect();
     all.push_back(single(MetricType::Gauge, "sawt_connections", "WebSockets that are open", sockets.open));
     all.push_back(single(MetricType::Gauge, "sawt_connections_behind",
-        "WebSockets whose client does not take what waits for it", sockets.behind));
+        "WebSockets whose client is not reading fast enough", sockets.behind));
     all.push_back(
         single(MetricType::Counter, "sawt_connections_total", "WebSockets that were opened", sockets.connected));
     all.push_back(single(MetricType::Counter, "sawt_messages_total", "Messages that clients sent", sockets.messages));
-    all.push_back(single(MetricType::Counter, "sawt_deliveries_total",
-        "Sends of tallies, changes and counts that everybody gets", sockets.deliveries));
+    all.push_back(single(
+        MetricType::Counter, "sawt_deliveries_total", "Broadcast messages delivered to clients", sockets.deliveries));
     all.push_back(single(MetricType::Counter, "sawt_skipped_total",
-        "Rounds of tallies and counts that a client missed, because it had not taken an earlier one", sockets.skipped));
+        "Broadcasts skipped because the client had not read an earlier one", sockets.skipped));
     all.push_back(single(MetricType::Gauge, "sawt_workshops", "Workshops that are served", rooms));
-    all.push_back(single(MetricType::Gauge, "sawt_saving", "1 while the log takes entries, 0 while nothing is accepted",
-        saving ? 1 : 0));
+    all.push_back(
+        single(MetricType::Gauge, "sawt_saving", "1 while the log accepts writes, otherwise 0", saving ? 1 : 0));
     return prometheus::TextSerializer().Serialize(all);
 }
 
 std::string figures::text(const log::shared_log::health& log, std::chrono::milliseconds unconfirmed) {
     return prometheus::TextSerializer().Serialize({
-        single(MetricType::Gauge, "sawt_log_behind_entries", "Entries of other nodes that the last look found",
+        single(MetricType::Gauge, "sawt_log_behind_entries", "Entries from other nodes found by the last poll",
             log.behind),
-        single(
-            MetricType::Gauge, "sawt_log_unconfirmed_seconds", "Since the last confirmed look", seconds(unconfirmed)),
-        single(MetricType::Gauge, "sawt_log_timeline", "Of the primary; it grows with each failover", log.timeline),
+        single(MetricType::Gauge, "sawt_log_unconfirmed_seconds", "Time since the last confirmed database poll",
+            seconds(unconfirmed)),
+        single(MetricType::Gauge, "sawt_log_timeline", "Timeline of the primary; it increases with each failover",
+            log.timeline),
         single(MetricType::Gauge, "sawt_clock_difference_seconds",
             "How far the database's clock was ahead of this machine's when they connected",
             seconds(std::chrono::milliseconds(log.clock_ahead_ms))),

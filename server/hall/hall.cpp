@@ -48,7 +48,7 @@ void work_aside(
         try {
             work();
         } catch (const std::exception& fault) {
-            spdlog::error("{}{} could not be made, since there is a fault in the program ({}); all else goes on", makes,
+            spdlog::error("{}{} could not be created because of an internal error ({}); the server continues", makes,
                 workshop, fault.what());
         }
     });
@@ -79,7 +79,7 @@ std::variant<std::size_t, problem> hall::replay_all() {
     if (!records) return problem{log::sentence("the list of workshops cannot be read", records.error())};
     for (const log::workshop_record& record : *records) {
         if (settings_.left_out.contains(record.code)) {
-            leave_out(record.code, "the program ended while it was at it");
+            leave_out(record.code, "the server crashed while processing it");
             continue;
         }
         try {
@@ -121,7 +121,7 @@ void hall::take_news(log::news&& heard) {
 // What it was made of is read all the same, so that its agenda file does not become a second workshop by itself.
 void hall::leave_out(const std::string& code, std::string_view why) {
     spdlog::error(
-        "workshop {0} is left out, since a fault ends it ({1}); all others are served. Its log is whole: sawt export {0} writes it to a file. To try it again, start with --retry {0}; to be rid of it, sawt take-out {0}",
+        "workshop {0} is quarantined after an internal error ({1}); other workshops are not affected. Its log is intact: sawt export {0} writes it to a file. To reopen it, start with --retry {0}; to delete it, run sawt take-out {0}",
         code, why);
     prepared was;
     (void)log_.follow(code, 1, std::numeric_limits<std::int64_t>::max(), [&](log::stored_entry&& one) {
@@ -171,7 +171,7 @@ std::variant<std::shared_ptr<room_host>, problem> hall::open_room(
     if (!replayed) {
         why = replayed.error();
         trouble = why == damage ? "entry " + std::to_string(host->replaying().state().last() + 1) +
-                " is damaged: its bytes do not give the hash it was stored with"
+                " is damaged: it does not match its stored hash"
                                 : why.message();
     }
     if (!trouble.empty())
@@ -179,7 +179,7 @@ std::variant<std::shared_ptr<room_host>, problem> hall::open_room(
             "the log of workshop " + record.code + " cannot be replayed: " + trouble + ": " + log::advice(why)};
     if (host->replaying().state().code() != record.code)
         return problem{"the log of workshop " + record.code +
-            " does not begin with its workshop: if a newer version made it, run that version, else " +
+            " has no valid first entry: if a newer version of Sawt created it, run that version; otherwise " +
             log::advice(damage)};
     host->open();
     const std::lock_guard guard(lock_);
@@ -205,7 +205,7 @@ std::variant<std::shared_ptr<room_host>, problem> hall::take_edit(
     edited.body = canonical(whole_agenda(*parse_json(agenda_text, agenda_limits))).value();
     room::room& room = host->replaying();
     if (const auto why = room.state().objection(edited))
-        return problem{"workshop " + code + " cannot take the edited agenda: " + why->problem};
+        return problem{"workshop " + code + " cannot use the edited agenda: " + why->problem};
     const utc_seconds now = whole_minute(now_ms() / 1000);
     std::vector<log::proposal> wanted;
     if (const std::uint32_t version = log_format_for(edited); version > room.state().log_format())
@@ -243,7 +243,7 @@ hall::founding hall::create(const std::string& agenda_text, bool once, const std
     std::optional<founding> made;
     for (int tries = 0; !made && tries < 20; ++tries)
         writer_.run([&] { made = try_to_found(std::get<nlohmann::json>(read), agenda_text, once, copy); });
-    return made.value_or(problem{"the workshop cannot be saved just now: try again"});
+    return made.value_or(problem{"the workshop cannot be saved right now: try again"});
 }
 
 // On the log's thread. Nothing where another node was first.
@@ -362,7 +362,7 @@ void hall::note_full(const net::site::crowd& found) {
     std::int64_t told = full_told_s_;
     if (now_s - told >= every_s && full_told_s_.compare_exchange_strong(told, now_s))
         spdlog::warn(
-            "the server is full: {} are connected, {} of them from {}; the last places are kept for keys and for phones that have voted",
+            "the server is full: {} clients are connected, {} of them from {}; the remaining connections are reserved for organisers and phones that have voted",
             found.connections, found.largest.connections, net::to_text(found.largest.of));
     for (const auto& host : all())
         host->note_full({found.connections, found.largest.connections, net::to_text(found.largest.of)});
@@ -382,9 +382,9 @@ std::optional<problem> hall::tell_trouble() {
     if (now.has_ended) return problem{now.trouble};
     if (std::exchange(trouble_, now.trouble) == now.trouble) return std::nullopt;
     if (now.trouble.empty())
-        spdlog::info("the database saves again, on timeline {}", now.timeline);
+        spdlog::info("the database accepts writes again, on timeline {}", now.timeline);
     else
-        spdlog::error("nothing is saved, and ballots wait on the phones: {}", now.trouble);
+        spdlog::error("votes cannot be saved and are waiting on the phones: {}", now.trouble);
     return std::nullopt;
 }
 

@@ -56,7 +56,7 @@ struct letter_box::key {
     key() {
         BIGNUM* number = nullptr;
         if (pair == nullptr || EVP_PKEY_get_bn_param(pair, OSSL_PKEY_PARAM_RSA_N, &number) != 1)
-            throw std::runtime_error("no key could be made for what phones tell this server alone");
+            throw std::runtime_error("cannot generate the key that encrypts voter tokens");
         char* const text = BN_bn2hex(number);
         modulus = text;
         OPENSSL_free(text);

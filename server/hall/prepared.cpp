@@ -46,7 +46,7 @@ std::variant<nlohmann::json, agenda_problem> read_agenda_file(const std::string&
     const auto read = read_agenda(*file);
     if (const auto* why = std::get_if<agenda_problem>(&read)) return *why;
     if (!canonical(*file))
-        return agenda_problem{"(the file)", "holds a number that is not whole; write exact numbers as text, \"3/2\""};
+        return agenda_problem{"(the file)", "contains a decimal number; write fractions as text, such as \"3/2\""};
     return *std::move(file);
 }
 

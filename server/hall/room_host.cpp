@@ -74,7 +74,7 @@ room_host::room_host(std::vector<asio::io_context*> cores, std::size_t home, log
 void room_host::break_off(std::string_view fault) noexcept {
     if (stopped_.exchange(true, std::memory_order_acq_rel)) return;
     spdlog::error(
-        "workshop {0} was stopped by a fault ({1}); all others go on. All that was acknowledged is in its log. Start the server again to try it once more; if it stops again, sawt take-out {0} takes it out of the data folder",
+        "workshop {0} was stopped after an internal error ({1}); other workshops are not affected. All confirmed votes are saved. Restart the server to reopen it; if it stops again, sawt take-out {0} removes it from the data folder",
         code_, fault);
     shut_down("workshop-stopped");
 }
@@ -375,7 +375,7 @@ void room_host::tick() {
     if (shared_ != nullptr) shared_->tell_present(code_, room_.present_here());
     if (const auto& rush = room_.rush(); rush && std::exchange(rush_told_, rush->since) != rush->since)
         spdlog::warn(
-            "workshop {}: {} new voters came within {} s; if not so many are in the hall, lock the door (L at the desk)",
+            "workshop {}: {} new voters joined within {} s; if that is more than are in the room, lock joining (press L in the console)",
             code_, rush->voters, rush->seconds);
     // Results that take long to work out are worked out less often, and leave the core to the ballots.
     rest_ = std::min(

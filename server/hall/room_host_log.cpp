@@ -32,8 +32,8 @@ void room_host::answered(boost::system::result<std::vector<log::placed>> places)
         // Once, and before anybody is refused; phones send what was refused again by themselves, so this may come many
         // times a second.
         if (!std::exchange(has_failed_, true) && shared_ == nullptr)
-            spdlog::error(
-                "{}", log::sentence("workshop " + code_ + " cannot be saved, and takes no ballots", places.error()));
+            spdlog::error("{}",
+                log::sentence("workshop " + code_ + " cannot be saved and is not accepting votes", places.error()));
         batch_.clear();
         room_.not_saved(now_ms());
     }
@@ -49,7 +49,7 @@ void room_host::note_saving() {
         spdlog::info("workshop {} is being saved again", code_);
     else if (!has_failed_)
         spdlog::error(
-            "workshop {} takes no ballots, since the disk does not answer; they wait on the phones. End other programs that use it; if it stays so, start the server again",
+            "workshop {} is not accepting votes because the disk is not responding; votes are waiting on the phones. Close other programs that use the disk; if this continues, restart the server",
             code_);
 }
 

@@ -25,7 +25,7 @@ template <class Work> void room_host::in_room(Work work, std::chrono::seconds pa
     } catch (const std::exception& fault) {
         break_off(fault.what());
     } catch (...) {
-        break_off("no exception of ours");
+        break_off("unknown exception");
     }
 }
 

@@ -143,13 +143,13 @@ std::variant<backup_content, open_problem> make_backup(const fs::path& folder, c
     const fs::path target = fs::absolute(to, failed).lexically_normal();
     const fs::path name = target.has_filename() ? target : target.parent_path();
     if (fs::exists(fs::symlink_status(name, failed)))
-        return open_problem{name.string() + " is there already: name a folder that is not there yet"};
+        return open_problem{name.string() + " already exists: choose a new folder name"};
     const fs::path unfinished = name.string() + ".unfinished-" + std::to_string(::getpid());
     fs::remove_all(unfinished, failed);  // of one that was killed, whose number this process has now
     auto made = fill_backup(folder, unfinished, copy);
     if (std::holds_alternative<open_problem>(made) || ::rename(unfinished.c_str(), name.c_str()) != 0) {
         if (std::holds_alternative<backup_content>(made))
-            made = cannot("cannot give the backup its name " + name.string(), errno);
+            made = cannot("cannot rename the backup to " + name.string(), errno);
         fs::remove_all(unfinished, failed);
     } else if (auto why = sync_names(name.parent_path())) {
         made = std::move(*why);
@@ -164,7 +164,7 @@ std::variant<backup_content, open_problem> back_up(const fs::path& folder, const
     std::error_code failed;
     if (!fs::exists(log_file(folder), failed))
         return open_problem{"there is no log in the folder " + folder.string() +
-            " (no sawt.db): name the data folder of a server with --data"};
+            " (no sawt.db): give a server's data folder with --data"};
     return make_backup(folder, to, [&](const fs::path& into) { return copy_log(folder, into); });
 }
 
@@ -181,8 +181,7 @@ std::variant<backup_content, open_problem> back_up(const event_log& from, const 
         auto link = postgres::newest_primary(postgres::servers_in(to.address), 0, "sawt backup", to.schema).link;
         link.be_patient();
         link.run("select pg_advisory_lock(hashtext('sawt backup'))");
-        if (postgres::has_tables(link))
-            return open_problem{"this database has a log already: name one that has none yet"};
+        if (postgres::has_tables(link)) return open_problem{"this database already has Sawt data: choose an empty one"};
         link.run("drop schema if exists " + unfinished.schema + " cascade");
         if (auto why = copy_workshops(from, open_postgres_log(unfinished, access::write))) return std::move(*why);
         auto made = read_again(open_postgres_log(unfinished, access::read_only));

@@ -41,7 +41,7 @@ std::optional<open_problem> sync_names(const fs::path& folder) {
     if (opened < 0) return std::nullopt;  // a folder that we may write into and not read
     const int error = ::fsync(opened) == 0 || errno == EINVAL ? 0 : errno;  // EINVAL: this file system syncs no folders
     ::close(opened);
-    if (error != 0) return problem("cannot bring the names in " + folder.string() + " to disk", error);
+    if (error != 0) return problem("cannot sync the folder " + folder.string() + " to disk", error);
     return std::nullopt;
 }
 
@@ -83,10 +83,10 @@ std::optional<open_problem> make_folder(const fs::path& folder) {
     std::error_code failed;
     if (fs::is_directory(folder, failed)) return std::nullopt;
     if (folder.has_parent_path()) fs::create_directories(folder.parent_path(), failed);
-    if (failed) return problem("cannot make the folder " + folder.parent_path().string(), failed.value());
+    if (failed) return problem("cannot create the folder " + folder.parent_path().string(), failed.value());
     if (::mkdir(folder.c_str(), 0700) != 0) {
         const int error = errno;
-        if (error != EEXIST) return problem("cannot make the data folder " + folder.string(), error);
+        if (error != EEXIST) return problem("cannot create the data folder " + folder.string(), error);
         if (!fs::is_directory(folder, failed))
             return open_problem{folder.string() + " is not a folder: choose another with --data"};
     }
@@ -99,7 +99,7 @@ std::optional<open_problem> make_private_file(const fs::path& file) {
     const int made = ::open(file.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     if (made < 0) {
         if (errno == EEXIST) return std::nullopt;
-        return problem("cannot make " + file.string(), errno);
+        return problem("cannot create " + file.string(), errno);
     }
     ::close(made);
     return sync_names(file.parent_path());

@@ -55,14 +55,14 @@ std::vector<server> servers_in(const std::string& address) {
     const std::unique_ptr<PQconninfoOption, void (*)(PQconninfoOption*)> read(
         PQconninfoParse(address.c_str(), nullptr), &PQconninfoFree);
     if (read == nullptr)
-        throw failure(errc::invalid_argument,
-            "the database's address cannot be read: write it as postgres://sawt@db1,db2,db3/sawt");
+        throw failure(
+            errc::invalid_argument, "the database URL is not valid: write it as postgres://sawt@db1,db2,db3/sawt");
     server common;
     for (const PQconninfoOption* one = read.get(); one->keyword != nullptr; ++one)
         if (one->val != nullptr) common[one->keyword] = one->val;
     if (common.contains("password") || common.contains("sslpassword"))
         throw failure(errc::invalid_argument,
-            "everybody on this machine can read a password in the database's address: put it into ~/.pgpass, or a file that PGPASSFILE names");
+            "other users of this machine can read a password in the database URL: put it in ~/.pgpass, or a file that PGPASSFILE names");
     std::vector<server> all(
         std::max(between_commas(common["host"]).size(), between_commas(common["hostaddr"]).size()), common);
     for (const char* list : {"host", "hostaddr", "port"}) {
@@ -138,7 +138,7 @@ void connection::wait(short events, steady_clock::time_point until) const {
         const int ready = ::poll(&socket, 1, static_cast<int>(std::max<std::int64_t>(left, 0)));
         if (ready > 0) return;
         if (ready == 0 || errno != EINTR)
-            fail(errc::timed_out, "no answer; see that it runs, and that a standby is connected to it");
+            fail(errc::timed_out, "no response; check that it is running and has a standby connected");
     }
 }
 
@@ -175,7 +175,7 @@ primary newest_primary(
     }
     if (!newest)
         throw failure(errc::not_connected,
-            "no primary is to be reached: start it, or promote a standby (" + troubles.substr(2) + ")");
+            "no primary is reachable: start it, or promote a standby (" + troubles.substr(2) + ")");
     return *std::move(newest);
 }
 

@@ -127,7 +127,7 @@ boost::system::error_code node::take_out(const std::string& workshop) {
         if (link_->ask("select pg_try_advisory_xact_lock(hashtext(current_schema()))").number(0, 0) == 0 ||
             link_->ask("delete from workshop where code = $1::text returning last", {workshop}).number(0, 0) !=
                 heads_.at(workshop).last.number)
-            throw failure(errc::device_or_resource_busy, "nodes serve this database: stop all of them first");
+            throw failure(errc::device_or_resource_busy, "nodes are using this database: stop them all first");
         link_->ask("delete from batch where workshop = $1::text", {workshop});
         link_->ask("commit");
         firsts_.erase(workshop);

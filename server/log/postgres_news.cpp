@@ -18,7 +18,7 @@ std::int64_t machine_ms() {
 failure lost(const std::string& workshop) {
     return {errc::state_not_recoverable,
         "the database has lost entries of workshop " + workshop +
-            " that it had confirmed: a standby was promoted that was behind, or a backup put in its place; go back to the server that has them",
+            " that it had confirmed: a lagging standby was promoted, or a backup was restored; switch back to the server that has them",
         true};
 }
 
@@ -41,7 +41,7 @@ void note_first(first_entries& into, const once_digest& once) { into.add(into.fi
 
 node::node(database where, access how) : where_(std::move(where)), how_(how), servers_(servers_in(where_.address)) {
     hash random;
-    if (sodium_init() < 0) throw failure(errc::io_error, "the system gives no random numbers");
+    if (sodium_init() < 0) throw failure(errc::io_error, "the system's random number generator is not available");
     randombytes_buf(random.data(), random.size());
     name_ = "sawt " + to_hex(random).substr(0, 16);
     connect();
@@ -58,7 +58,7 @@ boost::system::error_code node::attempt(const std::function<void()>& work) {
     } catch (const failure& fault) {
         failed = fault;
     } catch (const std::bad_alloc&) {
-        failed.emplace(errc::not_enough_memory, "this machine has no memory left");
+        failed.emplace(errc::not_enough_memory, "out of memory");
     } catch (const std::exception& fault) {  // an event that has no text form
         failed.emplace(errc::invalid_argument, fault.what());
     }
@@ -84,8 +84,8 @@ void node::connect() {
     need_two_disks(link_->ask("show synchronous_standby_names").bytes(0, 0));
     if (is_first && !has_tables(*link_)) {
         if (how_ != access::write)
-            throw failure(
-                errc::no_such_file_or_directory, "there is no log in this database: name the one that the nodes serve");
+            throw failure(errc::no_such_file_or_directory,
+                "there is no log in this database: give the database that the nodes use");
         connection making(link_->to(), name_, where_.schema);
         making.be_patient();
         make_tables(making, where_.schema, where_.log_key);
@@ -150,7 +150,7 @@ void node::catch_up(bool confirm) {
     }
     if (known < heads_.size())
         throw failure(errc::state_not_recoverable,
-            "a workshop has gone from the database: if that was meant, start this node again", true);
+            "a workshop is missing from the database: if it was deleted on purpose, restart this node", true);
     {
         const std::scoped_lock knows(knowing_);
         health_.behind = 0;
@@ -194,7 +194,7 @@ void node::read_firsts(const std::string& workshop) {
 void node::need_two_disks(std::string_view standby_names) const {
     if (standby_names.empty() && !where_.one_copy)
         throw failure(errc::operation_not_permitted,
-            "the primary would keep ballots on one disk alone: set its synchronous_standby_names, as 'ANY 1 (*)', or say that one will do with --one-copy");
+            "the primary would store ballots on one disk only: set its synchronous_standby_names, for example to 'ANY 1 (*)', or allow this with --one-copy");
 }
 
 // Whoever empties the setting lets all commits go that waited, without a word: so it is read after them as well.

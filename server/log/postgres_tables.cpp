@@ -54,7 +54,7 @@ void check_format(std::uint64_t found) {
     if (found > postgres_format)
         throw failure(errc::not_supported,
             "the database was written by a newer version of Sawt (format " + std::to_string(found) +
-                ", this one knows " + std::to_string(postgres_format) + "): run that version",
+                ", this one supports " + std::to_string(postgres_format) + "): run that version",
             true);
 }
 
@@ -71,8 +71,7 @@ void read_entries(connection& in, const std::string& workshop, entry_number from
     const std::function<void(stored_entry&&)>& give) {
     const auto damage = [&] {
         return failure(errc::illegal_byte_sequence,
-            "entry " + std::to_string(from) + " of workshop " + workshop +
-                " is damaged or missing: go on from a backup",
+            "entry " + std::to_string(from) + " of workshop " + workshop + " is damaged or missing: restore a backup",
             true);
     };
     constexpr entry_number helping = 4096;  // chosen: about a megabyte
@@ -127,8 +126,8 @@ std::string unsealed(std::string_view bytes, const std::string& workshop, const 
         crypto_aead_xchacha20poly1305_ietf_decrypt(reinterpret_cast<unsigned char*>(secrets.data()), nullptr, nullptr,
             raw(bytes) + nonce_bytes, bytes.size() - nonce_bytes, raw(workshop), workshop.size(), raw(bytes),
             common_key(log_key, "secrets").data()) != 0)
-        throw failure(errc::illegal_byte_sequence,
-            "the keys of workshop " + workshop + " are damaged: go on from a backup", true);
+        throw failure(
+            errc::illegal_byte_sequence, "the keys of workshop " + workshop + " are damaged: restore a backup", true);
     return secrets;
 }
 

@@ -36,18 +36,19 @@ std::optional<open_problem> read_marks(marks& into, const sqlite::connection& fr
     if (result == SQLITE_OK) into.objects = sqlite::number(from.get(), "select count(*) from sqlite_schema", result);
     if ((result & 0xff) == SQLITE_NOTADB)
         return open_problem{
-            file.string() + " is not a log of Sawt, or its first page is damaged: " + advice(meaning(result))};
+            file.string() + " is not a Sawt log, or its first page is damaged: " + advice(meaning(result))};
     if (result != SQLITE_OK) return trouble(from, file, errno);
     return std::nullopt;
 }
 
 std::optional<open_problem> check(const marks& found, const fs::path& file) {
     if (found.application != our_mark)
-        return open_problem{file.string() + " is not a log of Sawt: choose another folder with --data"};
+        return open_problem{file.string() + " is not a Sawt log: choose another folder with --data"};
     if (found.format > sqlite_format)
         return open_problem{file.string() + " was written by a newer version of Sawt (format " +
-            std::to_string(found.format) + ", this one knows " + std::to_string(sqlite_format) + "): run that version"};
-    if (found.format < 1) return open_problem{file.string() + " has a log format that Sawt never wrote"};
+            std::to_string(found.format) + ", this one supports " + std::to_string(sqlite_format) +
+            "): run that version"};
+    if (found.format < 1) return open_problem{file.string() + " has an invalid log format"};
     return std::nullopt;
 }
 
@@ -140,7 +141,7 @@ std::optional<open_problem> open_to_write(sqlite::connection& into, const fs::pa
     if (fresh) sqlite::run(into.get(), "pragma page_size = 8192");
     if (const int result = to_wal_mode(into.get()); result == SQLITE_MISMATCH)
         return open_problem{file.string() +
-            " stands on a disk that cannot keep a write-ahead log: choose a folder on a local disk with --data"};
+            " is on a disk that does not support a write-ahead log: choose a folder on a local disk with --data"};
     else if (result != SQLITE_OK)
         return trouble(into, file, errno);
     int result = sqlite::run(into.get(), "pragma synchronous = full");
@@ -163,8 +164,7 @@ std::optional<open_problem> open_to_read(sqlite::connection& into, const fs::pat
     if (!looked_at) return std::nullopt;
     marks found;
     if (auto problem = read_marks(found, into, file)) return problem;
-    if (found.fresh())
-        return open_problem{file.string() + " holds no log yet: name the data folder of a server with --data"};
+    if (found.fresh()) return open_problem{file.string() + " has no log yet: give a server's data folder with --data"};
     return check(found, file);
 }
 

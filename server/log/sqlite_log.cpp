@@ -37,15 +37,15 @@ public:
             if (auto problem = make_folder(folder)) return problem;
             if (auto problem = lock_.take(folder)) return problem;
             if (emptied(folder))
-                return open_problem{"a server has kept workshops in " + folder.string() +
-                    ", and sawt.db there is empty or gone: " + advice(damage)};
+                return open_problem{"a server has stored workshops in " + folder.string() +
+                    ", and sawt.db there is empty or missing: " + advice(damage)};
             if (auto problem = make_private_file(file_)) return problem;
             if (auto problem = writer_.emplace().open(file_)) return problem;
             if (auto problem = sync_names(folder))
                 return problem;  // SQLite does so for its write-ahead log, and passes over an error
         } else if (std::error_code ignored; !fs::exists(file_, ignored)) {
             return open_problem{"there is no log in the folder " + folder.string() +
-                " (no sawt.db): name the data folder of a server with --data"};
+                " (no sawt.db): give a server's data folder with --data"};
         }
         auto first = std::make_unique<sqlite_reader>();
         if (auto problem = first->open(file_, true)) return problem;

@@ -36,14 +36,14 @@ std::variant<tcp::endpoint, http_server::listen_problem> endpoint_of(
         if (stop != end || wrong != std::errc()) port = 65536;
     }
     if (port > 65535 || colon == 0 || !is_host(where))
-        return problem{"cannot listen on \"" + where + "\": give HOST:PORT, as 0.0.0.0:8080 or [::]:8080"};
+        return problem{"cannot listen on \"" + where + "\": give HOST:PORT, such as 0.0.0.0:8080 or [::]:8080"};
     std::string host = where.substr(0, colon);
     if (host.front() == '[') host = host.substr(1, host.size() - 2);
     error_code ec;
     if (const auto address = asio::ip::make_address(host, ec); !ec)
         return tcp::endpoint(address, static_cast<std::uint16_t>(port));
     const auto found = tcp::resolver(context).resolve(host, std::to_string(port), tcp::resolver::passive, ec);
-    if (ec || found.empty()) return problem{"cannot listen on " + where + ": no such host here"};
+    if (ec || found.empty()) return problem{"cannot listen on " + where + ": unknown host"};
     return found.begin()->endpoint();
 }
 
@@ -90,11 +90,11 @@ std::variant<std::string, http_server::listen_problem> http_server::listen(
         if (!ec) endpoint = listeners.back()->address();
     }
     if (ec == asio::error::address_in_use)
-        return listen_problem{
-            "cannot listen on " + where + ": another program has this port; give --listen HOST:PORT with another"};
+        return listen_problem{"cannot listen on " + where +
+            ": the port is already in use; choose another with --listen HOST:PORT, such as --listen 0.0.0.0:8081"};
     if (ec == asio::error::access_denied)
         return listen_problem{"cannot listen on " + where +
-            ": ports under 1024 are for the administrator; give --listen HOST:PORT with another"};
+            ": ports below 1024 need administrator rights; choose another with --listen HOST:PORT"};
     if (ec) return listen_problem{"cannot listen on " + where + ": " + ec.message()};
 
     for (const auto& one : listeners) one->start();

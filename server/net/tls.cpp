@@ -68,7 +68,7 @@ std::variant<std::shared_ptr<ssl::context>, problem> make_tls(const tls_files& f
             "): give the certificate and its chain as PEM"};
 
     if (std::get<std::string>(key).find("ENCRYPTED") != std::string::npos)
-        return problem{"the TLS key " + files.key + " is protected by a password: give one without"};
+        return problem{"the TLS key " + files.key + " is protected by a password: give an unencrypted key"};
     context->use_private_key(buffer(std::get<std::string>(key)), ssl::context::pem, ec);
     if (ec && ERR_GET_REASON(static_cast<unsigned long>(ec.value())) == X509_R_KEY_VALUES_MISMATCH)
         return problem{"the TLS key " + files.key + " does not belong to the certificate " + files.certificate};

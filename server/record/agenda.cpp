@@ -40,7 +40,7 @@ void check_weights(const std::vector<stakeholder_group>& all) {
 
 void take_id(std::set<std::string>& taken, const node& from, const std::string& id) {
     if (!taken.insert(id).second)
-        refuse(from.inside("id"), "\"" + id + "\" is there twice; every id in a list must be its own");
+        refuse(from.inside("id"), "\"" + id + "\" appears twice; ids in a list must be unique");
 }
 
 std::vector<stakeholder_group> groups(const node& list) {
@@ -51,7 +51,8 @@ std::vector<stakeholder_group> groups(const node& list) {
         from.is_object_of({"id", "name", "weight"});
         stakeholder_group group{from.at("id").id(), text(from.at("name")), std::nullopt};
         if (group.id == "others" || group.id == "none")
-            refuse(from.inside("id"), "\"others\" and \"none\" are kept for voters of small groups and of no group");
+            refuse(from.inside("id"),
+                "\"others\" and \"none\" are reserved for small groups and for voters without a group");
         take_id(taken, from, group.id);
         if (const auto w = from.maybe("weight")) group.weight = weight(*w);
         all.push_back(std::move(group));
@@ -98,7 +99,8 @@ std::vector<option_source> sources(const node& list, std::size_t& so_far) {
         so_far += source.options.size();
         if (so_far > sources_max)
             refuse(list.path,
-                "is too much: the options of one vote grow from at most " + std::to_string(sources_max) + " others");
+                "has too many sources: the options of one vote can come from at most " + std::to_string(sources_max) +
+                    " others");
         all.push_back(std::move(source));
     }
     return all;
@@ -143,7 +145,7 @@ void read_vote(const node& from, const std::vector<stakeholder_group>& all_group
     const method_traits* traits = traits_of(into.method);
     const bool is_written = traits != nullptr && traits->ballot == ballot_form::texts;
     if (const auto how = from.maybe("as")) {
-        if (!is_written) refuse(how->path, "is for votes in which people write, of the method \"words\"");
+        if (!is_written) refuse(how->path, "is only for the method \"words\"");
         into.as_cards = how->one_of({"cards", "cloud"}) == "cards";
     }
     if (const auto of = from.maybe("carries")) into.carries = of->id();
@@ -170,7 +172,7 @@ void read_vote(const node& from, const std::vector<stakeholder_group>& all_group
     if (rules != nullptr)
         for (const auto& [name, unused] : rules->items())
             if (!takes_parameter(into.method, name))
-                refuse(params->inside(name), "is no parameter of the method \"" + into.method + "\"");
+                refuse(params->inside(name), "is not a parameter of the method \"" + into.method + "\"");
     if (params) check_names(*params);
     take(read_weighting(rules), into.weighting);
     take(read_electorate(rules), into.entitled);
@@ -187,7 +189,7 @@ secrecy read_secrecy(const node& from, const item& of) {
         refuse(from.path, R"(cannot be "secret" with live results: a secret vote shows nothing before it is closed)");
     if (!of.weighting.weights.empty() || of.weighting.how == group_weighting::mode::share)
         refuse(from.path,
-            R"(cannot be "secret" where groups weigh differently: a secret ballot names no group; take the weights away with "group_weights": {}, or choose "pseudonymous")");
+            R"(cannot be "secret" with group weights: a secret ballot has no group; remove the weights with "group_weights": {}, or choose "pseudonymous")");
     return secrecy::secret;
 }
 
@@ -215,7 +217,7 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
     if (const auto how = from.maybe("secrecy")) {
         it.ballots = read_secrecy(*how, it);
         if (is_by_tables(it) && it.ballots != secrecy::pseudonymous)
-            refuse(how->path, "must be \"pseudonymous\" or absent: here tables write, and everybody knows which");
+            refuse(how->path, "must be \"pseudonymous\" or absent: working groups' sheets are not anonymous");
     }
     if (const auto batch = from.maybe("batch")) {
         if (it.ballots == secrecy::secret)
@@ -253,7 +255,7 @@ std::vector<std::string> read_languages(const node& list) {
     std::vector<std::string> all;
     for (std::size_t i = 0; i < list.is_list(languages().size()).value.size(); ++i) {
         std::string language = list.element(i).one_of(language_codes());
-        if (std::find(all.begin(), all.end(), language) != all.end()) refuse(list.element(i).path, "is there twice");
+        if (std::find(all.begin(), all.end(), language) != all.end()) refuse(list.element(i).path, "appears twice");
         all.push_back(std::move(language));
     }
     if (all.empty()) refuse(list.path, R"(must name at least one language, such as "ar")");
@@ -282,7 +284,7 @@ std::vector<item> read_items(const node& list, const std::vector<stakeholder_gro
         for (std::size_t k = 0; k < all[i].options.size(); ++k)
             if (!all[i].options[k].from.empty())
                 refuse(list.element(i).inside("options[" + std::to_string(k) + "].from"),
-                    "names a vote that is not held yet");
+                    "refers to a vote that has not been held yet");
         const auto waits_for = std::find_if(all.begin(), all.end(),
             [&](const item& one) { return one.id == all[i].carries && one.kind == item_kind::vote; });
         if (!all[i].carries.empty() && (waits_for == all.end() || waits_for->id == all[i].id))
@@ -325,7 +327,8 @@ agenda read_changed(const node& from, agenda all) {
         const bool is_long = all.rules.long_code;
         all.rules = read_settings(*rules);
         if (rules->maybe("long_code") && all.rules.long_code != is_long)
-            refuse("settings.long_code", "stays as it was when the workshop was made; make a new one (--edited new)");
+            refuse("settings.long_code",
+                "cannot be changed after the workshop is created; create a new one (--edited new)");
         all.rules.long_code = is_long;
     }
     if (const auto paper = from.maybe("letterhead")) all.paper = read_letterhead(*paper);

@@ -61,10 +61,10 @@ host_logo read_logo(const node& from) {
         if (const auto bytes = from_base64(std::string_view(*address).substr(logo_scheme.size())))
             logo.png.assign(bytes->begin(), bytes->end());
     if (!logo.png.starts_with(head) || logo.png.size() < head.size() + 8)
-        refuse(from.path, "must be a PNG picture, written as \"" + std::string(logo_scheme) + "…\"");
+        refuse(from.path, "must be a PNG image, written as \"" + std::string(logo_scheme) + "…\"");
     if (logo.png.size() > logo_bytes_max)
-        refuse(
-            from.path, "is larger than " + std::to_string(logo_bytes_max) + " bytes; the desk makes any picture fit");
+        refuse(from.path,
+            "is larger than " + std::to_string(logo_bytes_max) + " bytes; the console resizes images automatically");
     for (std::size_t at = head.size(); at < head.size() + 4; ++at) {
         logo.width = logo.width << 8 | static_cast<std::uint8_t>(logo.png[at]);
         logo.height = logo.height << 8 | static_cast<std::uint8_t>(logo.png[at + 4]);

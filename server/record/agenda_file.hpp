@@ -46,7 +46,7 @@ struct node {
             if (std::find(known.begin(), known.end(), name) == known.end()) {
                 std::string names;
                 for (const auto one : known) names.append(names.empty() ? "" : ", ").append(one);
-                throw agenda_problem{inside(name), "is not known here; known members: " + names, false, true};
+                throw agenda_problem{inside(name), "is not a known field; known fields: " + names, false, true};
             }
     }
     const node& is_list(std::size_t most) const {

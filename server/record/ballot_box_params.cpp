@@ -17,7 +17,8 @@ group_weighting weighting_of(const params& rules) {
         params::refuse("group_weights", "must be an object of groups and weights, such as {\"tanneries\": \"3/2\"}");
     weights_together together;
     for (const auto& [group, weight] : weights->items()) {
-        if (group.empty()) params::refuse("group_weights", "must name each group; an empty id stands for no group");
+        if (group.empty())
+            params::refuse("group_weights", "must name each group; an empty id is reserved for voters without a group");
         const std::string path = "params.group_weights." + group;
         const rational number = read_exact(
             weight, path, bounds::from_zero, "must be 0 or more: a whole number, or a text such as \"3/2\" or \"1.5\"");

@@ -249,14 +249,15 @@ std::optional<refusal> workshop::objection_to_voter(const ballot_cast& cast, con
         const auto ballot = parse_json(cast.ballot);
         if (!ballot || !ballot->contains("table") || !(*ballot)["table"].is_string() ||
             cast.voter != voter_of_table((*ballot)["table"].get_ref<const std::string&>()) || !cast.group.empty())
-            return refusal{reason::bad_message, "", "a ballot of a table names it, and no group"};
+            return refusal{
+                reason::bad_message, "", "a working group's ballot must name its table and no stakeholder group"};
         const auto newest = it.now().ballots.find(cast.voter);
         return ballot->value("after", nlohmann::json(0)) == (newest ? newest->entry : 0)
             ? std::nullopt
             : std::optional(refusal{reason::overtaken, "", {}});
     }
     if (it.plan.ballots == secrecy::secret) {
-        if (!cast.group.empty()) return refusal{reason::bad_message, "", "a secret ballot names no group"};
+        if (!cast.group.empty()) return refusal{reason::bad_message, "", "a secret ballot must not name a group"};
     } else if (auto unfit = objection_to_group(cast.group)) {
         return unfit;
     }

@@ -49,7 +49,7 @@ std::optional<refusal> workshop::objection_to_agenda(const act& done) const {
     const auto& wanted = std::get<agenda>(read);
     // A lower limit would tell small groups apart that were promised to stand together.
     if (wanted.rules.group_limit < plan_.rules.group_limit && has_ballots())
-        return objected("people have voted: group_limit may only grow");
+        return objected("people have voted, so group_limit can only be increased");
     if (changes.contains("items")) return objection_to_items(wanted);
     return objection_to_groups(wanted);
 }
@@ -62,8 +62,7 @@ std::optional<refusal> workshop::objection_to_items(const agenda& wanted) const 
         return objected("an item is open; close it first");
     const bool unsettled =
         std::any_of(wanted.items.begin(), wanted.items.end(), [&](const item& one) { return unsettles(one); });
-    return unsettled ? std::optional(objected("who may know of a ballot is settled once the vote was open"))
-                     : std::nullopt;
+    return unsettled ? std::optional(objected("anonymity cannot be changed after a vote was opened")) : std::nullopt;
 }
 
 std::optional<refusal> workshop::objection_to_groups(const agenda& wanted) const {
@@ -72,7 +71,7 @@ std::optional<refusal> workshop::objection_to_groups(const agenda& wanted) const
             wanted.groups.begin(), wanted.groups.end(), [&](const auto& one) { return one.id == group.id; });
         const bool stays = now != wanted.groups.end() && keeps_words(now->name, group.name);
         if (!stays && is_chosen(group.id))
-            return objected("people have chosen the group \"" + group.id + "\": it stays, with its name");
+            return objected("people have chosen the group \"" + group.id + "\", so it cannot be removed or renamed");
     }
     const bool weigh =
         std::any_of(wanted.groups.begin(), wanted.groups.end(), [](const auto& one) { return one.weight.has_value(); });
@@ -82,7 +81,7 @@ std::optional<refusal> workshop::objection_to_groups(const agenda& wanted) const
     };
     if (weigh && std::any_of(items_.begin(), items_.end(), is_secret))
         return objected(
-            "groups cannot weigh differently while a secret vote is to come: a secret ballot names no group");
+            "groups cannot have weights while a secret vote is on the agenda: a secret ballot has no group");
     return std::nullopt;
 }
 

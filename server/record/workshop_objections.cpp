@@ -14,7 +14,7 @@ namespace sawt {
 namespace {
 
 constexpr const char* settled_already =
-    "who may know of a ballot is settled once the vote was open; make a new vote under another id";
+    "anonymity cannot be changed after a vote was opened; create a new vote with another id";
 
 refusal no(std::string problem) { return refusal{reason::bad_act, "", std::move(problem)}; }
 
@@ -58,7 +58,7 @@ std::optional<refusal> objection_to_show(
             : done.round                                              ? it->round(*done.round)
                                                                       : &it->now();
         if (round == nullptr || !is_by_tables(it->plan) || !told_in(it->plan, *round).contains(*done.option))
-            return no("option must be a project that a table wrote down");
+            return no("option must be a working group's project");
     }
     if (std::string problem = problem_of(done.look, in.plan().languages); !problem.empty())
         return no(std::move(problem));
@@ -81,21 +81,21 @@ std::optional<refusal> objection_to_annulment(const act& done, const item_state&
     if (done.option && !has_option(it.plan, *done.option)) return no("the item has no such option");
     if (done.what == deed::restore) {
         const bool is_void = done.option ? round->annulled_options.contains(*done.option) : !round->annulled.empty();
-        return is_void ? std::nullopt : std::optional(no("it is not void"));
+        return is_void ? std::nullopt : std::optional(no("it is not annulled"));
     }
-    if (done.text.empty()) return no("void needs a text that says why");
+    if (done.text.empty()) return no("void needs a reason in text");
     if (round->status == item_status::waiting) return refusal{reason::not_open, "", {}};
-    if (done.option && round->status == item_status::open)
-        return no("close the item before an option of it is made void");
+    if (done.option && round->status == item_status::open) return no("close the vote before you annul an option");
     return std::nullopt;
 }
 
 std::optional<refusal> objection_to_standing(const item_state& it, const vote_round* round) {
     if (round == nullptr) return no("the item has no such round");
-    if (round->status != item_status::closed) return no("a round stands once it is closed");
-    if (!round->annulled.empty()) return no("the round is void");
+    if (round->status != item_status::closed) return no("only a closed round can be the official round");
+    if (!round->annulled.empty()) return no("the round is annulled");
     if (round->box->cast().counted() == 0) return no("the round has no counted ballot");
-    return it.standing() == round && it.named != 0 ? std::optional(no("it stands already")) : std::nullopt;
+    return it.standing() == round && it.named != 0 ? std::optional(no("it is already the official round"))
+                                                   : std::nullopt;
 }
 
 // Without `since` all are counted again.
@@ -103,21 +103,21 @@ std::optional<refusal> objection_to_exclusion(
     const act& done, const item_state& it, const vote_round* round, std::uint64_t together) {
     if (round == nullptr) return no("the item has no such round");
     if (round->is_sealed && round->status == item_status::closed)
-        return no("the ballots of a secret vote belong to nobody once it is closed; leave latecomers out before");
+        return no("late joiners must be excluded before a secret vote closes");
     if (!round->is_sealed && round->status != item_status::closed)
-        return no("close the item before a part of it is not counted");
+        return no("close the vote before you exclude late joiners");
     if (it.now().shifts && round != &it.now()) return no("a later round was compared with this one");
-    if (!done.since) return round->excluded.empty() ? std::optional(no("all are counted already")) : std::nullopt;
+    if (!done.since) return round->excluded.empty() ? std::optional(no("nobody is excluded")) : std::nullopt;
     const std::set<std::string_view> voters(done.without.begin(), done.without.end());
-    if (voters.empty()) return no("nobody who came since has voted in it");
+    if (voters.empty()) return no("nobody who joined since then voted in this round");
     if (std::any_of(voters.begin(), voters.end(), [&](std::string_view one) { return !round->by_voter().find(one); }))
         return no("without must be voters of the round");
     if (it.plan.ballots != secrecy::secret || round->is_sealed) return std::nullopt;
     // What two counts differ by is how those voted whom they differ by.
     if (round->since != 0 && round->since != *done.since)
-        return no("of a secret vote only one moment can be chosen, or it would tell who voted what");
+        return no("a secret vote allows only one cut-off time, because two could reveal how people voted");
     if (voters.size() < together || round->ballots.size() - voters.size() < together)
-        return no("so few would be told apart that it would say who voted what in secret");
+        return no("too few ballots would be excluded or left, which could reveal how people voted");
     return std::nullopt;
 }
 
@@ -133,9 +133,9 @@ std::optional<agenda_problem> problem_of_threads(const item& wanted, const works
             const std::string path = "what.options[" + std::to_string(i) + "].from[" + std::to_string(k) + "]";
             const item_state* source = in.find(from.item);
             const vote_round* round = source == nullptr ? nullptr : source->round(from.round);
-            if (round == nullptr) return agenda_problem{path, "names no round of a vote"};
+            if (round == nullptr) return agenda_problem{path, "is not a round of a vote"};
             if (round->status != item_status::closed || !round->annulled.empty())
-                return agenda_problem{path, "names a round that is open or void; close it first"};
+                return agenda_problem{path, "refers to a round that is open or annulled; close it first"};
             const auto [told, is_new] = results.try_emplace({from.item, from.round});
             if (is_new) told->second = told_in(source->plan, *round);
             for (std::size_t n = 0; n < from.options.size(); ++n)
@@ -149,8 +149,8 @@ std::optional<agenda_problem> problem_of_threads(const item& wanted, const works
 std::optional<refusal> objection_to_stacking(const act& done, const item_state& it, const vote_round* round) {
     constexpr std::size_t texts_max = 100;
     if (round == nullptr) return no("the item has no such round");
-    if (!is_written(it.plan)) return no("only what voters wrote can be put together");
-    if (round->status != item_status::closed) return no("close the item before ideas are put together");
+    if (!is_written(it.plan)) return no("only written responses can be merged");
+    if (round->status != item_status::closed) return no("close the vote before you merge ideas");
     if (done.texts.size() > texts_max) return no("options must be at most " + std::to_string(texts_max) + " texts");
     const auto told = told_in(it.plan, *round);
     std::set<std::string> terms;
@@ -167,7 +167,7 @@ std::optional<refusal> objection_to_hands(const act& done, const item_state& it)
     constexpr std::uint32_t hands_max = 100'000;
     const method_traits* traits = traits_of(it.plan.method);
     if (traits == nullptr || traits->ballot != ballot_form::choice)
-        return no("hands can be counted where everybody chooses one option");
+        return no("a show of hands needs a single-choice vote");
     if (it.now().status != item_status::open) return refusal{reason::not_open, "", {}};
     if (!done.option || !has_option(it.plan, *done.option)) return no("the item has no such option");
     if (!done.count || *done.count > hands_max)
@@ -175,15 +175,15 @@ std::optional<refusal> objection_to_hands(const act& done, const item_state& it)
     const reading raised = it.plan.rule->read({{"choice", *done.option}});
     return it.now().box->objection_to(raised, "").empty()
         ? std::nullopt
-        : std::optional(no("raised hands are of no group, and here each group weighs its share"));
+        : std::optional(no("raised hands have no group, and this vote is weighted by group shares"));
 }
 
 std::optional<refusal> objection_to_cover(const act& done, const item_state& it) {
     const std::string term = term_in(it.plan, done.word);
-    if (term.empty()) return no("word must be one that voters write here");
+    if (term.empty()) return no("word must be a written response in this vote");
     if (done.what == deed::cover)
-        return done.text.empty() ? std::optional(no("cover needs a text that says why")) : std::nullopt;
-    return it.plan.covered.contains(term) ? std::nullopt : std::optional(no("it is not covered"));
+        return done.text.empty() ? std::optional(no("cover needs a reason in text")) : std::nullopt;
+    return it.plan.covered.contains(term) ? std::nullopt : std::optional(no("it is not hidden"));
 }
 
 }  // namespace
@@ -208,12 +208,13 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         case deed::open:
             if (done.sealed && (it->plan.ballots != secrecy::secret || is_by_tables(it->plan)))
                 return no("only the ballots of a secret vote are sealed");
-            if (awaits_options(it->plan)) return no("the vote has no options yet: carry some on to it, or write them");
-            if (!it->now().annulled.empty()) return no("the round is void; make a new round");
-            if (!it->now().excluded.empty()) return no("the round is counted without some; make a new round");
+            if (awaits_options(it->plan))
+                return no("the vote has no options yet: carry them over from another vote, or add them");
+            if (!it->now().annulled.empty()) return no("the round is annulled; start a new round");
+            if (!it->now().excluded.empty()) return no("late joiners are excluded from this round; start a new round");
             // Its result has been seen: what one more ballot changes in it would say who cast it.
             if (it->plan.ballots == secrecy::secret && it->now().status == item_status::closed)
-                return no("a secret vote is not opened again; make a new round");
+                return no("a secret vote cannot be reopened; start a new round");
             return std::nullopt;
         case deed::thaw:
         case deed::lock:
@@ -242,7 +243,8 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         case deed::show: return objection_to_show(done, it, stage_, *this);
         case deed::freeze: {
             const item_state* on = find(stage_.item);
-            return on == nullptr || on->rounds.empty() ? std::optional(no("no vote is on the stage")) : std::nullopt;
+            return on == nullptr || on->rounds.empty() ? std::optional(no("no vote is on the projector"))
+                                                       : std::nullopt;
         }
         case deed::countdown:
             if (!done.seconds) return no("countdown needs seconds");
@@ -259,7 +261,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
             const auto read = item_of(done, plan_.groups);
             if (const auto* problem = std::get_if<agenda_problem>(&read))
                 return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
-            if (find(std::get<item>(read).id) != nullptr) return no("an item of that id is there already");
+            if (find(std::get<item>(read).id) != nullptr) return no("an item with that id already exists");
             if (const auto problem = problem_of_threads(std::get<item>(read), *this))
                 return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
             if (done.after && find(*done.after) == nullptr) return refusal{reason::unknown_item, "", {}};
@@ -269,7 +271,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
             const auto read = item_of(done, plan_.groups);
             if (const auto* problem = std::get_if<agenda_problem>(&read))
                 return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
-            if (std::get<item>(read).id != done.item) return no("an item keeps its id");
+            if (std::get<item>(read).id != done.item) return no("an item's id cannot be changed");
             if (auto unfit = objection_to_change(*it)) return unfit;
             if (const auto problem = problem_of_threads(std::get<item>(read), *this))
                 return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
@@ -284,7 +286,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         case deed::agenda: return objection_to_agenda(done);
         case deed::move:
             if (done.after && find(*done.after) == nullptr) return refusal{reason::unknown_item, "", {}};
-            return done.after == done.item ? std::optional(no("an item cannot stand after itself")) : std::nullopt;
+            return done.after == done.item ? std::optional(no("an item cannot be moved after itself")) : std::nullopt;
         case deed::refused:
             if (done.by != "server") return refusal{reason::not_allowed, "", {}};
             return !done.round || it->round(*done.round) == nullptr ? std::optional(no("the item has no such round"))
@@ -293,7 +295,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         case deed::annul:
         case deed::restore: return objection_to_annulment(done, *it, done.round ? it->round(*done.round) : &it->now());
     }
-    return no("unknown act");
+    return no("unknown command");
 }
 
 std::optional<refusal> workshop::objection_to_archiving() const {

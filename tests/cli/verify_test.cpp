@@ -133,12 +133,12 @@ TEST_CASE("a sound log exits 0 and is told in plain words") {
     const ran did = run("verify " + path + " --key " + log.key);
     INFO(did.said);
     CHECK(did.status == 0);
-    CHECK(says(did, "SOUND up to entry 11, 2026-11-24 08:00 UTC."));
-    CHECK(says(did, "Whether voting went on after that, this file cannot tell."));
-    CHECK(says(did, "Measured by the log key that you gave"));
-    CHECK(says(did, "3 joinings, 2 acts of the facilitator, 3 ballots taken"));
+    CHECK(says(did, "VERIFIED up to entry 11, 2026-11-24 08:00 UTC."));
+    CHECK(says(did, "This file cannot show whether voting continued after that."));
+    CHECK(says(did, "Signed by the log key that you gave"));
+    CHECK(says(did, "3 joins, 2 facilitator actions, 3 ballots accepted"));
     CHECK(says(did, "Dots (dots), closed, check code "));
-    CHECK(says(did, "2 ballots: 2 counted, 0 empty; 1 replaced by a later one of the same voter"));
+    CHECK(says(did, "2 ballots: 2 counted, 0 empty; 1 replaced by a later ballot from the same voter"));
     CHECK(says(did, "* 4  Alpha"));
     CHECK(says(did, "  2  Beta"));
     CHECK(says(did, "1  ballot closed (first: entry 11)"));
@@ -165,10 +165,10 @@ TEST_CASE("without a yardstick from elsewhere no log is called sound, whatever l
             const ran did = run("verify " + words + " " + from);
             INFO(did.said);
             CHECK(did.status == 2);
-            CHECK_FALSE(says(did, "SOUND"));
-            CHECK(says(did, "UNCHANGED SINCE SOMEBODY SIGNED IT"));
+            CHECK_FALSE(says(did, ": VERIFIED"));
+            CHECK(says(did, "SIGNER NOT VERIFIED"));
             CHECK(says(did, "--code XXXX-XXXX"));
-            CHECK(says(did, "may have come with the log") == !words.empty());
+            CHECK(says(did, "could have come with the log") == !words.empty());
         }
     }
 }
@@ -181,20 +181,20 @@ TEST_CASE("a check code from the wall is a yardstick") {
     const ran did = run("verify " + path + " --code " + wall);
     INFO(did.said);
     CHECK(did.status == 0);
-    CHECK(says(did, "SOUND up to entry 10, 2026-11-24 08:00 UTC."));
-    CHECK(says(did, "Measured by the check code " + wall));
+    CHECK(says(did, "VERIFIED up to entry 10, 2026-11-24 08:00 UTC."));
+    CHECK(says(did, "Matches the check code " + wall));
     wall.back() = wall.back() == '0' ? '1' : '0';
     const ran other = run("verify " + path + " --code " + wall);
     CHECK(other.status == 1);
-    CHECK(says(other, "NOT THE LOG OF THAT CODE"));
+    CHECK(says(other, "CHECK CODE DOES NOT MATCH"));
     CHECK(run("verify " + path + " --code 1234").status == 2);
 }
 
 // One name in a forged log cleared the screen, and a perfect verdict stood there.
 TEST_CASE("no character of a file steers the terminal, and no line of it passes for one of ours") {
     const exported_log log;
-    const std::string steers = R"(\u001b[2J\u001b]0;window\u0007\u009b31m\u202e\nSOUND)";
-    constexpr const char* typed = R"sh("$(printf '\033[2J\nSOUND\n.')")sh";
+    const std::string steers = R"(\u001b[2J\u001b]0;window\u0007\u009b31m\u202e\nVERIFIED)";
+    constexpr const char* typed = R"sh("$(printf '\033[2J\nVERIFIED\n.')")sh";
     std::vector<std::string> forged = log.lines;
     forged[5] = "{\"" + steers + "\":1,\"" + steers + "\":2}\n";
     log.write(log.folder.path / "forged.jsonl", log.joined(forged));
@@ -212,7 +212,7 @@ TEST_CASE("no character of a file steers the terminal, and no line of it passes 
             did.said.begin(), did.said.end(), [](char c) { return (c >= 0 && c < 0x20 && c != '\n') || c == 0x7F; }));
         CHECK_FALSE(says(did, "\xC2\x9B"));
         CHECK_FALSE(says(did, "\u202e"));
-        CHECK_FALSE(says(did, "\nSOUND"));
+        CHECK_FALSE(says(did, "\nVERIFIED"));
     }
 }
 
@@ -328,7 +328,7 @@ TEST_CASE("another key, another checkpoint, a log that is not there and one that
     log.write(log.folder.path / "bare.jsonl", bare);
     const std::string unsigned_log = "verify '" + (log.folder.path / "bare.jsonl").string() + "'";
     CHECK(run(unsigned_log).status == 2);
-    CHECK(says(run(unsigned_log), "NOT PROVEN"));
+    CHECK(says(run(unsigned_log), "NOT VERIFIED"));
     log.write(elsewhere.path / "kept", end["note"]);
     CHECK(run(unsigned_log + " --checkpoint " + kept + " --key " + log.key).status == 0);
 }

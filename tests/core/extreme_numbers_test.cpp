@@ -214,5 +214,5 @@ TEST_CASE("groups whose weights are too long or too fine together weigh in no vo
     CHECK(problem({1, "1/3", "0.25", "1/997"}) == "");
     CHECK(problem({1, ten_to(400)}).starts_with("groups[1].weight has too many digits"));
     CHECK(problem({"1/" + std::string(200, '7'), "1/" + std::string(199, '3')})
-              .starts_with("groups[1].weight is too fine beside the other weights"));
+              .starts_with("groups[1].weight is too precise for the other weights"));
 }

@@ -203,7 +203,7 @@ TEST_CASE("the wall shows one project, or the plan, and then everybody may read 
     show.what = deed::show;
     show.item = "tables";
     show.option = "1-2";
-    CHECK(w.does(show).refused->problem == "option must be a project that a table wrote down");
+    CHECK(w.does(show).refused->problem == "option must be a working group's project");
     show.option = "1-1";
     CHECK_FALSE(w.does(show).refused);
     CHECK(core::stage_view_of(w.state, core::role::stage)["option"] == "1-1");

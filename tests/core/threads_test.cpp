@@ -141,16 +141,16 @@ TEST_CASE("a thread leads to what somebody said, or is refused with its place") 
     room w;
     const json source{{"item", "ideas"}, {"round", 1}, {"options", {"مختبر فحص الجلود", "انشاء مختبر للفحص"}}};
     const std::string at = "what.options[0].from[0]";
-    CHECK(
-        problem_of(w.replaces("priorities", priorities_from(source))).starts_with(at + " names a round that is open"));
+    CHECK(problem_of(w.replaces("priorities", priorities_from(source)))
+              .starts_with(at + " refers to a round that is open"));
     w.has_ideas();
     CHECK(problem_of(w.replaces(
               "priorities", priorities_from({{"item", "ideas"}, {"options", {"مختبر فحص الجلود", "لم يقله أحد"}}}))) ==
         at + ".options[1] is not in that result");
     CHECK(problem_of(w.replaces("priorities", priorities_from({{"item", "gone"}, {"options", {"x"}}})))
-              .starts_with(at + " names no round"));
+              .starts_with(at + " is not a round"));
     CHECK(problem_of(w.replaces("priorities", priorities_from({{"item", "ideas"}, {"round", 2}, {"options", {"x"}}})))
-              .starts_with(at + " names no round"));
+              .starts_with(at + " is not a round"));
     CHECK_FALSE(w.replaces("priorities", priorities_from(source)).refused);
     CHECK_FALSE(w.acts(deed::open, "priorities").refused);
 
@@ -225,7 +225,7 @@ TEST_CASE("hands are counted where everybody chooses one option, and nowhere els
     done.option = "lab";
     done.count = 1;
     w.acts(deed::open, "ideas");
-    CHECK(problem_of(w.does(done)).starts_with("hands can be counted"));
+    CHECK(problem_of(w.does(done)).starts_with("a show of hands needs"));
 }
 
 TEST_CASE("options that are carried on get numbers that nobody has") {

@@ -107,7 +107,7 @@ for (const kind of ['throw', 'memory'])
     assert.equal((await casts(broken.voter, `fault ${kind}`)).close, 4500);
     await broken.desk.hears(isStopped);
     await client(ready, faulty, { role: 'voter' }).hears(isStopped);
-    assert.match(life.said, new RegExp(`workshop ${faulty.code} was stopped by a fault`));
+    assert.match(life.said, new RegExp(`workshop ${faulty.code} was stopped after an internal error`));
     assert.equal((await casts(other.voter, 'leather')).type, 'receipt');
 
     const results = await get(ready, `/api/workshops/${faulty.code}/results`);
@@ -142,7 +142,7 @@ for (const kind of ['crash', 'abort', 'depth', 'endless'])
     await voter.type('welcome');
     assert.equal((await casts(voter, 'wool')).type, 'receipt');
     await client(ready, faulty, { role: 'voter' }).hears(isStopped);
-    assert.match(life.said, new RegExp(`workshop ${faulty.code} is left out`));
+    assert.match(life.said, new RegExp(`workshop ${faulty.code} is quarantined`));
     assert.equal(life.child.exitCode, null);
     if (kind !== 'crash') return stops(life);
 
@@ -175,13 +175,13 @@ test('a log that has a fault in it harms its downloads and its next start, and n
   assert.equal((await casts(voter, 'fault later')).type, 'receipt');
   const log = await get(ready, `/api/workshops/${faulty.code}/log.csv`, faulty.keys.organiser);
   assert.equal(log.status, 500);
-  await until('the terminal says so', () => /a download of workshop \d+ could not be made/.test(life.said));
+  await until('the terminal says so', () => /a download of workshop \d+ could not be created/.test(life.said));
   assert.equal((await casts(voter, 'leather')).type, 'receipt', 'the room goes on');
   await stops(life);
 
   const again = await starts();
   assert.equal(again.ready.workshops.length, 1);
-  await until('the terminal says so', () => again.life.said.includes(`workshop ${faulty.code} is left out`));
+  await until('the terminal says so', () => again.life.said.includes(`workshop ${faulty.code} is quarantined`));
   await client(again.ready, faulty, { role: 'voter' }).hears(isStopped);
   await stops(again.life);
 });

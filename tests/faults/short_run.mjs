@@ -11,7 +11,7 @@ import { Shim } from './shim.mjs';
 
 /** A sentence that says what to do, in the words of the program. */
 export const advice =
-  /make room|start (the server|sawt|it) again|copy the (data )?folder|a copy of the (data )?folder|choose another|with --data|right to write|end (it|the other|other programs)|run that version/;
+  /free some disk space|[rR]estart the server|copy the (data )?folder|from a backup|choose another|with --data|write permission|close (it|other programs)|run that version/;
 
 /** @returns {Promise<boolean>} whether it came true in time */
 export async function until(holds, ms = 10000) {

@@ -74,7 +74,7 @@ async function run() {
     entries += await restored(copy, workshop.code, known, workshop.ledger);
     const again = await ran(['backup', copy, '--data', workshop.data]);
     must(
-      again.code === 1 && again.said.includes('is there already'),
+      again.code === 1 && again.said.includes('already exists'),
       `a second backup into the same folder: ${again.code} ${again.said}`,
     );
   }

@@ -83,7 +83,7 @@ TEST_CASE("a backup that cannot be whole says why and leaves nothing behind") {
         log->found({"100001", "{}"}, sample_workshop("100001"), morning).value();
         log->append(std::vector{ballot("100001", "ballot-1"), ballot("100001", "ballot-2")}).value();
     }
-    CHECK(problem_of(data, data).find("is there already") != std::string::npos);
+    CHECK(problem_of(data, data).find("already exists") != std::string::npos);
     CHECK(problem_of(data, scratch.path / "no" / "such" / "copy")
               .empty());  // folders above it are made, as those of a server are
 

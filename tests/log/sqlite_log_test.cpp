@@ -208,34 +208,34 @@ TEST_CASE("folders that hold no log of ours are refused in a sentence that says 
     SECTION("a file of that name is an empty one, which only a writer may fill") {
         std::ofstream(file).close();
         REQUIRE(problem_of(folder.path, access::read_only) ==
-            name + " holds no log yet: name the data folder of a server with --data");
+            name + " has no log yet: give a server's data folder with --data");
         REQUIRE(problem_of(folder.path) == "");
     }
     SECTION("it is not a folder") {
         std::ofstream(folder.path / "file").close();
         REQUIRE(problem_of(folder.path / "file") ==
             (folder.path / "file").string() + " is not a folder: choose another with --data");
-        REQUIRE(says(problem_of(folder.path / "file" / "data"), "cannot make the"));
+        REQUIRE(says(problem_of(folder.path / "file" / "data"), "cannot create the"));
     }
     SECTION("the file is no database") {
         std::ofstream(file) << std::string(5000, 'x');
         for (const auto how : {access::write, access::read_only})
-            REQUIRE(says(problem_of(folder.path, how), name + " is not a log of Sawt"));
+            REQUIRE(says(problem_of(folder.path, how), name + " is not a Sawt log"));
         REQUIRE(read_file(file) == std::string(5000, 'x'));
     }
     SECTION("it is another program's database") {
         run_sql(folder.path, "create table shoes(size integer)");
         for (const auto how : {access::write, access::read_only})
-            REQUIRE(problem_of(folder.path, how) == name + " is not a log of Sawt: choose another folder with --data");
+            REQUIRE(problem_of(folder.path, how) == name + " is not a Sawt log: choose another folder with --data");
         run_sql(folder.path, "pragma application_id = 7");
-        REQUIRE(problem_of(folder.path) == name + " is not a log of Sawt: choose another folder with --data");
+        REQUIRE(problem_of(folder.path) == name + " is not a Sawt log: choose another folder with --data");
     }
     SECTION("a newer version wrote it") {
         fill(*opened(folder.path), "482913", 3);
         run_sql(folder.path, "pragma user_version = 3");
         for (const auto how : {access::write, access::read_only})
             REQUIRE(problem_of(folder.path, how) ==
-                name + " was written by a newer version of Sawt (format 3, this one knows 2): run that version");
+                name + " was written by a newer version of Sawt (format 3, this one supports 2): run that version");
         run_sql(folder.path, "pragma user_version = 2");
         REQUIRE(entries(*opened(folder.path), "482913").size() == 4);
     }
@@ -251,12 +251,12 @@ TEST_CASE("where a server has been, a log that is empty or gone is not begun ane
     REQUIRE(problem_of(folder.path).empty());
     SECTION("empty") {
         fs::resize_file(file, 0);
-        REQUIRE(says(problem_of(folder.path), "sawt.db there is empty or gone: keep this folder"));
+        REQUIRE(says(problem_of(folder.path), "sawt.db there is empty or missing: keep this folder"));
         REQUIRE(fs::file_size(file) == 0);
     }
     SECTION("gone") {
         fs::remove(file);
-        REQUIRE(says(problem_of(folder.path), "sawt.db there is empty or gone: keep this folder"));
+        REQUIRE(says(problem_of(folder.path), "sawt.db there is empty or missing: keep this folder"));
         REQUIRE_FALSE(fs::exists(file));
     }
 }

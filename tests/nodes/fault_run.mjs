@@ -93,7 +93,7 @@ const faults = {
     for (const node of nodes) await node.saves(false);
     const { newest } = ledger;
     await databases.primary.set('synchronous_standby_names', '');
-    await until('a node says why it does not save', () => /one disk alone.*\n$/.test(nodes[0].life.said));
+    await until('a node says why it does not save', () => /one disk only.*\n$/.test(nodes[0].life.said));
     if (ledger.newest !== newest) throw new Broken('a ballot was acknowledged that one disk alone has');
     await databases.primary.set('synchronous_standby_names', 'ANY 1 (*)');
     await Promise.all(databases.standbys.map((one) => one.start()));

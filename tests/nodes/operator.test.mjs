@@ -91,7 +91,7 @@ describe('an operator', () => {
     assert.equal((await ran(up)).code, 1, 'not while the laptop goes on');
     await laptop.end('SIGTERM');
     await succeeds(...up);
-    assert.match((await ran(up)).said, /has a log already/);
+    assert.match((await ran(up)).said, /already has Sawt data/);
     await vote(await served(t, ['--log', address, '--one-copy'], data));
     await succeeds('backup', back, '--data', data, '--log', address, '--one-copy');
     const again = await served(t, [], back);
@@ -106,7 +106,7 @@ describe('an operator', () => {
       new Node(['--log', address, '--one-copy'], join(path, 'other')).start(),
       /copy the files log-key and admin-key/,
     );
-    await assert.rejects(new Node(['--log', address], data).start(), /one disk alone.*--one-copy/);
+    await assert.rejects(new Node(['--log', address], data).start(), /one disk only.*--one-copy/);
     await assert.rejects(new Node(['--log', address.replace('@', ':word@')], data).start(), /PGPASSFILE/);
     assert.match((await ran(['serve', '--log', address, '--data', data])).said, /--public-url/);
   });
@@ -161,7 +161,7 @@ describe('an operator', () => {
     };
     writeFileSync(file, 'half written');
     life.child.kill('SIGHUP');
-    await until('it says what is wrong', () => life.said.includes('the old certificate stays'));
+    await until('it says what is wrong', () => life.said.includes('keeping the old certificate'));
     assert.equal(await shown(), 'old');
     certificate(path, 'new');
     life.child.kill('SIGHUP');

@@ -321,7 +321,8 @@ TEST_CASE("whoever the door is locked behind is left out when the ballots are op
     day.b.acts(day.desk, "late-1-1", R"("do":"exclude","item":"priorities","since":)" + std::to_string(since));
     day.b.flush();
     CHECK(day.b.last(day.desk, "refused")["reason"] == "bad-act");
-    CHECK(day.b.last(day.desk, "refused")["text"].get<std::string>().find("belong to nobody") != std::string::npos);
+    CHECK(day.b.last(day.desk, "refused")["text"].get<std::string>().find("before a secret vote closes") !=
+        std::string::npos);
 }
 
 // Hashes of leaves are told to anybody, and of an opened ballot only the 40 bits of its code were unknown.

@@ -66,7 +66,7 @@ TEST_CASE("axes are checked one by one") {
     CHECK(said("[]").starts_with("params.axes: must be a list of 1 to "));
     CHECK(said("[3]") == "params.axes[0]: must be an object {…}");
     CHECK(said(R"([{"id":"a","min":1,"max":5},{"id":"a","min":1,"max":5}])") ==
-        "params.axes[1].id: is there twice; every axis must have its own");
+        "params.axes[1].id: appears twice; axis ids must be unique");
     CHECK(said(R"([{"min":1,"max":5}])").starts_with("params.axes[0].id: "));
     CHECK(said(R"([{"id":"quadrant","min":1,"max":5}])").starts_with("params.axes[0].id: "));
     CHECK(said(R"([{"id":"a","min":1,"max":5},{"id":"b","max":5}])").starts_with("params.axes[1].min: is missing"));

@@ -17,7 +17,7 @@ ballot_paper::ballot_paper(std::span<const std::string> options)
     const auto twice =
         std::adjacent_find(by_id_.begin(), by_id_.end(), [&](auto left, auto right) { return !by_id(left, right); });
     if (twice != by_id_.end())
-        throw rule_problem{"options", "must all be different; \"" + ids_[*twice] + "\" comes twice"};
+        throw rule_problem{"options", "must all be different; \"" + ids_[*twice] + "\" appears twice"};
 }
 
 std::optional<std::uint32_t> ballot_paper::find(std::string_view id) const {

@@ -57,7 +57,7 @@ void weights_together::add(const rational& weight, const std::string& path) {
     common_ = lcm(common_, denominator(weight));
     if (is_too_long(common_ / 10))
         throw rule_problem{path,
-            "is too fine beside the other weights: the common denominator of all may have " +
+            "is too precise for the other weights: the common denominator of all may have " +
                 std::to_string(exact_digits_max) + " digits; give them fewer decimals, or simpler fractions",
             true};
 }

@@ -21,7 +21,7 @@ priority_axis read_axis(const params& from) {
     if (!id || !id->is_string() || id->get_ref<const std::string&>().empty())
         params::refuse("id", "must be the name of the axis in ballots, a text");
     axis.id = id->get<std::string>();
-    if (axis.id == "quadrant") params::refuse("id", "must be another: results tell the quadrant under that name");
+    if (axis.id == "quadrant") params::refuse("id", "must not be \"quadrant\", which results use");
     axis.values = read_scale(from);
     axis.threshold = read_number(from, "threshold", rational(axis.values.min + axis.values.max, 2));
     axis.weight = read_number(from, "weight", 1);
@@ -49,7 +49,7 @@ std::vector<priority_axis> read_axes(const params& from) {
         }
         const auto is_same = [&](const priority_axis& other) { return other.id == axes.back().id; };
         if (std::any_of(axes.begin(), axes.end() - 1, is_same))
-            params::refuse(name + ".id", "is there twice; every axis must have its own");
+            params::refuse(name + ".id", "appears twice; axis ids must be unique");
     }
     return axes;
 }

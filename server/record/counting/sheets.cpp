@@ -77,12 +77,12 @@ public:
         const json* costs = given.find("costs");
         if (costs == nullptr) return;
         if (!costs->is_array() || costs->empty() || costs->size() >= bands_max)
-            params::refuse("costs", "must be a list of 1 to 5 bounds between bands of cost, such as [10000,50000]");
+            params::refuse("costs", "must be a list of 1 to 5 limits between cost ranges, such as [10000,50000]");
         std::int64_t before = 0;
         for (const json& bound : *costs) {
             const auto value = whole_value(bound);
             if (!value || *value <= before)
-                params::refuse("costs", "must be whole numbers that grow, such as [10000,50000]");
+                params::refuse("costs", "must be increasing whole numbers, such as [10000,50000]");
             before = *value;
         }
         bands_ = costs->size() + 1;

@@ -50,7 +50,7 @@ public:
         if (variant_ == variant::scottish && quota_ != stv_quota::droop)
             params::refuse("quota", "must be \"droop\" for variant \"scottish\"");
         if (variant_ == variant::meek && quota_ == stv_quota::hare)
-            params::refuse("quota", "has no part in variant \"meek\", which works out its own; leave it out");
+            params::refuse("quota", "is not used by variant \"meek\", which calculates its own; remove it");
         ties_ = rules.one_of("tie_break", {"order", "backward"}) == "order" ? transfer_ties::order
                                                                             : transfer_ties::backward;
         equal_ranks_ = read_equal_ranks(rules);
