@@ -63,7 +63,7 @@ TEST_CASE("what a ballot's rule does not read is refused with its path, and an o
     CHECK(why.why == reason::invalid_ballot);
     CHECK(why.detail == "unknown-member");
     CHECK(text_for(why, *find_language("en")) ==
-        "The ballot holds something that this vote does not ask for. (ballot.note)");
+        "Your answer contains data that this vote does not accept. (ballot.note)");
     CHECK_FALSE(w.votes("v", junk).refused);
 }
 

@@ -193,8 +193,7 @@ TEST_CASE("ballots that were turned away at the door are among the refused, by r
     told.turned_away = {{"closed", 3}, {"group-needed", 1}, {"invalid-ballot", 1}};
     REQUIRE_FALSE(w.does(told).refused);
     const minutes all = minutes_of(chronicle_of(w));
-    CHECK(refused_text(voice("en", false), all.decisions[0]) ==
-        "6 (3 too late, 2 against the rules, 1 for other reasons)");
+    CHECK(refused_text(voice("en", false), all.decisions[0]) == "6 (3 late, 2 invalid, 1 for other reasons)");
 }
 
 TEST_CASE("a wording that changed while people voted is told with the old one, the new one and how many had voted") {
@@ -211,5 +210,5 @@ TEST_CASE("a wording that changed while people voted is told with the old one, t
     const minutes all = minutes_of(chronicle_of(w));
     REQUIRE(all.decisions[0].amended.size() == 1);
     CHECK(amendment_text(voice("en", false), all.decisions[0].amended.front()) ==
-        "Changed when 2 people had voted: “\u2068ب\u2069” became “\u2068B, and more\u2069”");
+        "Edited after 2 people had voted: “\u2068ب\u2069” became “\u2068B, and more\u2069”");
 }

@@ -102,8 +102,7 @@ TEST_CASE("a round that is still open is told as such, and an empty one after it
     running w;
     w.acts(deed::open, "priorities");
     w.votes("v1", R"({"points":{"a":3}})");
-    CHECK(report_on(w, "en").html.find("Voting is still open; these are the numbers as of entry 3.") !=
-        std::string::npos);
+    CHECK(report_on(w, "en").html.find("Voting is still open. Figures are as of entry 3.") != std::string::npos);
     w.acts(deed::close, "priorities");
     w.acts(deed::round, "priorities");
     w.acts(deed::open, "priorities");
@@ -111,8 +110,7 @@ TEST_CASE("a round that is still open is told as such, and an empty one after it
     const std::string html = report_on(w, "en").html;
     CHECK(html.find("<th scope=\"row\">Adopted: <bdi>=أ</bdi>, by 3 points</th>") != std::string::npos);
     CHECK(html.find("Round 1 of 2") != std::string::npos);
-    CHECK(html.find("data-round=\"2\"><h3>Round 2 of 2</h3><p class=\"facts\">No ballot was counted") !=
-        std::string::npos);
+    CHECK(html.find("data-round=\"2\"><h3>Round 2 of 2</h3><p class=\"facts\">No votes counted") != std::string::npos);
     CHECK(is_balanced(html));
 }
 
@@ -133,20 +131,19 @@ TEST_CASE("what is void is struck through in the report, with the reason, and st
     CHECK(html.find("</span> <bdi>أولويات</bdi></h2>") != std::string::npos);
     CHECK(html.find("<s><bdi>ب</bdi></s>") != std::string::npos);
     CHECK(html.find("<s><bdi>=أ</bdi></s>") == std::string::npos);
-    CHECK(html.find("<p class=\"void\" data-void=\"b\">“<bdi>ب</bdi>” is void: <bdi>&lt;withdrawn&gt;</bdi></p>") !=
+    CHECK(
+        html.find("<p class=\"void\" data-void=\"b\">“<bdi>ب</bdi>” was annulled: <bdi>&lt;withdrawn&gt;</bdi></p>") !=
         std::string::npos);
     CHECK(html.find("data-void=\"round\"") == std::string::npos);
 
     w.annuls("priorities", "guests voted");
     html = sheet("en");
     CHECK(html.find("</span> <s><bdi>أولويات</bdi></s></h2>") != std::string::npos);
-    CHECK(
-        html.find(
-            "<p class=\"void\" data-void=\"round\">This round is void, its result does not stand: <bdi>guests voted</bdi></p>") !=
+    CHECK(html.find("<p class=\"void\" data-void=\"round\">This round was annulled: <bdi>guests voted</bdi></p>") !=
         std::string::npos);
     CHECK(html.find("Annulled") != std::string::npos);  // among the facilitator's steps
-    CHECK(sheet("ar").find("أُبطلت نتيجة هذه الجولة: <bdi>guests voted</bdi>") != std::string::npos);
-    CHECK(report_on(w, "en").html.find("Void: the result does not stand: <bdi>guests voted</bdi></th>") !=
+    CHECK(sheet("ar").find("أُلغيت هذه الجولة: <bdi>guests voted</bdi>") != std::string::npos);
+    CHECK(report_on(w, "en").html.find("Result annulled: <bdi>guests voted</bdi></th>") !=
         std::string::npos);  // the first page, too
 
     for (const std::optional<std::string>& option : {std::optional<std::string>("b"), std::optional<std::string>()}) {
@@ -175,13 +172,13 @@ TEST_CASE("the first page says of each vote what was decided, or what is missing
         R"([{"id":"a","text":"A"},{"id":"b","text":"B"},{"id":"c","text":"C"},{"id":"d","text":"D"},{"id":"e","text":"E"},{"id":"f","text":"F"}])";
     const auto told = GENERATE_COPY(values<one>({
         {"plurality", R"({"majority":"2/3"})", two, {{4, R"({"choice":"a"})"}, {2, R"({"choice":"b"})"}},
-            "No decision: 5 needed, the best had 4 of 6"},
+            "No decision: 5 required, the top option received 4 of 6"},
         {"plurality", R"({"majority":"2/3"})", two, {{5, R"({"choice":"a"})"}, {1, R"({"choice":"b"})"}},
             "Adopted: <bdi>Yes</bdi>"},
         {"plurality", R"({"eligible":13,"quorum":"1/2"})", two, {{6, R"({"choice":"a"})"}},
-            "Not valid: 6 of 13 voted, 7 were needed"},
+            "Quorum not reached: 6 of 13 voted, 7 required"},
         {"approval", R"({"seats":5})", six, {{2, R"({"approve":["a","b","c","d"]})"}, {1, R"({"approve":["e","f"]})"}},
-            "Undecided: <bdi>E</bdi>, <bdi>F</bdi> are level for one place"},
+            "Undecided: <bdi>E</bdi>, <bdi>F</bdi> are tied for one place"},
         {"approval", R"({"seats":5})", six, {{2, R"({"approve":["a","b","c","d"]})"}, {1, R"({"approve":["e","f"]})"}},
             "Adopted: <bdi>A</bdi>, <bdi>B</bdi>, <bdi>C</bdi>, <bdi>D</bdi></th>"},
         {"words", "{}", "", {{2, R"({"words":["leather"]})"}, {1, R"({"words":["shoe"]})"}},
@@ -207,7 +204,7 @@ TEST_CASE("a void winner leaves its place open on the first page, and who is nex
     w.votes("v1", R"({"points":{"a":1,"b":3}})");
     w.acts(deed::close, "priorities");
     w.annuls("priorities", "withdrawn", "b");
-    CHECK(report_on(w, "en").html.find("The place is open; next would be <bdi>=أ</bdi></th>") != std::string::npos);
+    CHECK(report_on(w, "en").html.find("The place is vacant; next in line: <bdi>=أ</bdi></th>") != std::string::npos);
 }
 
 TEST_CASE("a vote on the lines of the board answers none of them") {
@@ -270,7 +267,7 @@ TEST_CASE("French in the report keeps its spaces before : ; ? ! together") {
         INFO(torn);
         CHECK(html.find(torn) == std::string::npos);
     }
-    CHECK(html.find("«\u00a0<bdi>A</bdi>\u00a0» est annulé\u00a0: <bdi>Y</bdi>") != std::string::npos);
+    CHECK(html.find("Option «\u00a0<bdi>A</bdi>\u00a0» annulée\u00a0: <bdi>Y</bdi>") != std::string::npos);
 }
 
 TEST_CASE("figures come in the digits of the workshop, and times in the zone of the place") {

@@ -172,8 +172,8 @@ TEST_CASE("whoever outvotes the others by number alone is told what equal voices
         w.acts(deed::close, "priorities");
         return json::parse(shown_of(w).explained)["equal"]["en"].get<std::string>();
     };
-    CHECK(told("lab") == "If every group weighed the same, these would come first: \u201c\u2068Lab\u2069\u201d.");
-    CHECK(told("brand") == "If every group weighed the same, the first place would not change.");
+    CHECK(told("lab") == "If all groups had equal weight, these would come first: \u201c\u2068Lab\u2069\u201d.");
+    CHECK(told("brand") == "If all groups had equal weight, first place would not change.");
 }
 
 TEST_CASE("no tally for phones grows with what people write, and what is left out is counted") {

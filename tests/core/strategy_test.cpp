@@ -63,7 +63,7 @@ TEST_CASE("what nobody has said yet is marked, and nothing is invented") {
 TEST_CASE("a day that stopped after the vote is worth printing") {
     const strategy plan = told("en", false);
     CHECK(plan.parts.front().table.rows.size() == 1);
-    CHECK(plan.parts.at(1).paragraphs.back() == "No table has written a project for it yet.");
+    CHECK(plan.parts.at(1).paragraphs.back() == "No working group has proposed a project for this yet.");
 }
 
 TEST_CASE("paper has the letterhead that the agenda gives, and room for those who sign") {

@@ -36,7 +36,7 @@ TEST_CASE("slow heads and bodies are told so and closed") {
         const auto answer = reader.next();
         REQUIRE(answer);
         CHECK(answer->status == 408);
-        CHECK(answer->body.find("تأخّر") != std::string::npos);
+        CHECK(answer->body.find("انتهت مهلة") != std::string::npos);
     }
     SECTION("nothing at all gets no answer") {}
     SECTION("nothing after an answer") {
@@ -226,14 +226,14 @@ TEST_CASE("two servers do not share a port by mistake") {
         const auto* wrong = std::get_if<net::http_server::listen_problem>(&got);
         return wrong != nullptr ? wrong->text : "";
     };
-    CHECK(listen("127.0.0.1:" + std::to_string(running.port())).find("another program has this port") !=
-        std::string::npos);
+    CHECK(
+        listen("127.0.0.1:" + std::to_string(running.port())).find("the port is already in use") != std::string::npos);
     for (const char* wrong :
         {"", "8080", "127.0.0.1", ":8080", "127.0.0.1:", "127.0.0.1:x", "127.0.0.1:65536", "127.0.0.1:-1", "[::1:80"}) {
         CAPTURE(wrong);
         CHECK(listen(wrong).find("give HOST:PORT") != std::string::npos);
     }
-    CHECK(listen("no-such-host.invalid:0").find("no such host") != std::string::npos);
+    CHECK(listen("no-such-host.invalid:0").find("unknown host") != std::string::npos);
     CHECK(listen("192.0.2.1:0").find("cannot listen on 192.0.2.1:0: ") == 0);
     CHECK(listen("127.0.0.1:0").empty());
     CHECK(listen("localhost:0").empty());

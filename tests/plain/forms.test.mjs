@@ -50,7 +50,7 @@ test('the ballot of every method goes through its paper into the log, and comes 
     await desk.act('open', { item: method });
     const paper = await refreshed(waiting);
     assert.match(paper.html, /class="rule">\w/, method);
-    assert.match((await paper.send()).text, /not counted.* first, or press/, method);
+    assert.match((await paper.send()).text, /not counted.* or tap “Abstain”/, method);
     ballot.words?.push(hostile);
     ballot.approve?.sort();
     let fields = fieldsFor(ballot, params);
@@ -66,7 +66,7 @@ test('the ballot of every method goes through its paper into the log, and comes 
     const receipt = await paper.send(fields),
       first = await last();
     assert.deepEqual([first.item, first.group, first.ballot], [method, 'tanneries', ballot]);
-    assert.match(receipt.html, /Your vote is counted.*<li.*&lt;img.*<\/li>/, method);
+    assert.match(receipt.html, /Your vote is recorded.*<li.*&lt;img.*<\/li>/, method);
     await (await receipt.follow('show=paper')).send();
     const second = await last();
     assert.deepEqual([second.entry, second.voter, second.ballot], [first.entry + 1, first.voter, ballot]);
@@ -99,12 +99,12 @@ test('a refusal says why and keeps what was entered', async (t) => {
     ranks = await dots.follow('item=borda'),
     words = await dots.follow('item=words');
   for (const [paper, fields, why] of [
-    [dots, { 'o:lab': '4', 'o:design': '1' }, /More dots on one option/],
-    [dots, { 'o:lab': '3', 'o:design': '3' }, /More was chosen/],
+    [dots, { 'o:lab': '4', 'o:design': '1' }, /One option has too many points/],
+    [dots, { 'o:lab': '3', 'o:design': '3' }, /You selected too many/],
     [dots, { 'o:lab': hostile }, /Only whole numbers/],
     [dots, { 'o:lab': '9'.repeat(18) }, /Only whole numbers/],
-    [ranks, { 'o:lab': '1', 'o:design': '1' }, /may not share a rank/],
-    [words, { 'w:1': 'x'.repeat(2000) }, /longer than allowed/],
+    [ranks, { 'o:lab': '1', 'o:design': '1' }, /have the same rank/],
+    [words, { 'w:1': 'x'.repeat(2000) }, /text is too long/],
   ]) {
     const again = await paper.send(fields);
     assert.match(again.text, why);
@@ -122,13 +122,13 @@ test('a refusal says why and keeps what was entered', async (t) => {
   await desk.act('close', { item: 'words' });
   assert.match((await words.send({ 'w:0': 'my late thought' })).text, /closed before.*my late thought/);
   await desk.act('lock');
-  assert.match((await join(running)).text, /The door is locked/);
+  assert.match((await join(running)).text, /Joining is locked/);
 
   const limit = (bytes) => execFileSync('prlimit', [`--pid=${running.child.pid}`, `--fsize=${bytes}:`]);
   limit(1);
   const unsaved = await dots.send({ 'o:lab': '2' });
-  assert.match(unsaved.text, /send it again in a moment/);
-  assert.match((await unsaved.follow('item=borda')).text, /The log cannot be saved/);
+  assert.match(unsaved.text, /Submit again in a moment/);
+  assert.match((await unsaved.follow('item=borda')).text, /cannot save votes right now/);
   limit('unlimited');
   await until('the same paper is taken', async () => (await unsaved.send()).view === 'receipt');
   assert.deepEqual(
@@ -143,13 +143,13 @@ for (const secrecy of ['pseudonymous', 'secret', 'named'])
     const paper = await join(running),
       name = secrecy === 'named' && { name: hostile };
     assert.equal(/Secret vote|Named vote/.test(paper.text), secrecy !== 'pseudonymous');
-    if (name) assert.match((await paper.send({ choice: 'lab' })).text, /write your name/);
+    if (name) assert.match((await paper.send({ choice: 'lab' })).text, /Enter your name/);
     let receipt;
     for (const choice of ['design', 'export', 'design']) {
       const send = () => paper.send({ choice, ...name }),
         both = await Promise.all([send(), send()]);
       receipt = await send();
-      assert.match(receipt.text, new RegExp(`is counted \\d ${choice}`, 'i'));
+      assert.match(receipt.text, new RegExp(`is recorded \\d ${choice}`, 'i'));
       for (const one of both) assert.equal(one.code('receipt'), receipt.code('receipt'));
     }
     await desk.act('close', { item: 'one' });
@@ -172,7 +172,7 @@ test('what two at one table write at once is joined', async (t) => {
     by = one.controls.findLast(({ name }) => name === 's:0:by').value;
   assert.match((await one.send({ 's:0:what': hostile, 's:0:by': by, 's:0:cost': 'c' })).text, /more than 500/);
   const both = await other.send({ 's:0:what': 'A lab', 's:1:step': 'Ask' });
-  assert.ok(both.text.includes(`at your table wrote: ${hostile}`));
+  assert.ok(both.text.includes(`in your working group wrote: ${hostile}`));
   await both.send();
   const { table, sheets } = (await last()).ballot;
   assert.deepEqual([table, sheets], ['2', [{ what: 'A lab', by, cost: 'c' }, { step: 'Ask' }]]);
@@ -187,7 +187,7 @@ test('a preview, a browser without cookies and another site make no voter and no
   assert.match(front.headers.get('content-security-policy'), /default-src 'none'.*form-action 'self'/);
   assert.equal(front.headers.get('cache-control'), 'no-store');
   preview.cookies.clear();
-  assert.match((await front.send()).text, /keeps no cookies/);
+  assert.match((await front.send()).text, /Cookies are required/);
   assert.equal(preview.cookies.size, 0);
   const paper = await join(running, '.');
   await paper.send({ choice: 'lab' });
@@ -200,8 +200,8 @@ test('the code is typed in any numerals; a long one is asked for, and guessing i
   const { running, desk } = await hall(t, { ...agenda(), settings: { long_code: true } }, 'one');
   const visitor = new Visitor(running.port),
     asks = await visitor.open('/plain/?lang=en');
-  assert.match((await asks.send({ code: hostile })).text, /has six digits/);
-  assert.match((await asks.send({ code: indic(running.code).replace(/.../, '$& ') })).text, /digits are not enough/);
+  assert.match((await asks.send({ code: hostile })).text, /Enter all six digits/);
+  assert.match((await asks.send({ code: indic(running.code).replace(/.../, '$& ') })).text, /six-digit code alone/);
   let page = await visitor.open(`/plain/${running.code}${new URL(desk.welcome.join.url).search}`);
   for (const fields of [{}, { group: 'designers' }, { choice: 'lab' }]) page = await page.send(fields);
   assert.equal((await refreshed(page)).view, 'receipt');

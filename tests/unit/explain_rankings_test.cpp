@@ -44,9 +44,9 @@ TEST_CASE("Borda is explained by what a place carries") {
     };
     const auto why = cast(hall(vote("borda")));
     CHECK(in(why.how, "en") ==
-        "Each person ranks the options, best first. A first place gives 3 points and each place after it 1 less; options left unranked share what remains equally.");
+        "Each person ranks the options, best first. First place earns 3 points and each lower place 1 fewer; unranked options share the remaining points equally.");
     CHECK(in(why.how, "fr") ==
-        "Chaque personne classe les options, la meilleure d’abord. Une première place vaut 3 points et chaque place suivante 1 de moins~; les options non classées se partagent également le reste.");
+        "Chaque personne classe les options par ordre de préférence. La première place vaut 3 points et chaque place suivante 1 de moins~; les options non classées se partagent les points restants à parts égales.");
     CHECK(in(why.how, "ar") ==
         "يرتّب كل مصوّت الخيارات، الأفضل أولًا. للمرتبة الأولى 3 نقاط، ولكل مرتبة بعدها نقطة أقل؛ والخيارات غير المرتَّبة تتقاسم ما بقي بالتساوي.");
     CHECK(in(why.decided, "en") == "“Laboratory” comes first with 10 points.");
@@ -54,10 +54,9 @@ TEST_CASE("Borda is explained by what a place carries") {
     CHECK(in(why.decided, "ar") == "في المرتبة الأولى «المختبر»: 10 نقاط.");
     CHECK(in(why.margin, "en") == "“Laboratory” is 1 point ahead of “Brand”.");
     CHECK(in(cast(hall(vote("borda", R"({"variant":"zero","start":1})"))).how, "en")
-              .ends_with(
-                  "A first place gives 4 points and each place after it 1 less; options left unranked get nothing."));
+              .ends_with("First place earns 4 points and each lower place 1 fewer; unranked options get no points."));
     CHECK(in(cast(hall(vote("borda", R"({"variant":"modified","max_ranked":4})"))).how, "en")
-              .ends_with("who ranks more gives more; options left unranked get nothing."));
+              .ends_with("and longer rankings give more; unranked options get no points."));
     CHECK(in(cast(hall(vote("borda", R"({"variant":"dowdall","max_ranked":2})"))).how, "ar")
               .starts_with("يرتّب كل مصوّت خيارين على الأكثر، الأفضل أولًا. للمرتبة الأولى نقطة واحدة، وللثانية 1/2"));
 }
@@ -67,10 +66,11 @@ TEST_CASE("concordance is explained by mean ranks and Kendall's W") {
     CHECK(
         in(why.how, "en")
             .ends_with(
-                "Options are ordered by their mean (average) rank. Kendall’s W tells how alike the rankings are: 0 not at all, 1 all the same."));
-    CHECK(in(why.decided, "en") == "The rankings agree with W = 1. “Laboratory” comes first with a mean rank of 1.");
+                "Options are ordered by their mean (average) rank. Kendall’s W measures how similar the rankings are, from 0 (no agreement) to 1 (identical)."));
+    CHECK(
+        in(why.decided, "en") == "Agreement between rankings: W = 1. “Laboratory” comes first with a mean rank of 1.");
     CHECK(in(why.decided, "fr") ==
-        "Les classements s’accordent avec W = 1. «~Laboratoire~» arrive en tête avec un rang moyen de 1.");
+        "L’accord entre les classements est de W = 1. «~Laboratoire~» arrive en tête avec un rang moyen de 1.");
     CHECK(in(why.decided, "ar") == "تتفق الترتيبات بمعامل W = 1. في المرتبة الأولى «المختبر»: متوسط مرتبته 1.");
     CHECK(in(why.margin, "en") == "“Laboratory” is 1 rank ahead of “Brand”.");
     CHECK(in(why.margin, "ar") == "الفارق بين «المختبر» والخيار التالي «العلامة»: مرتبة واحدة.");
@@ -79,8 +79,9 @@ TEST_CASE("concordance is explained by mean ranks and Kendall's W") {
 TEST_CASE("a Condorcet winner is explained by the closest comparison") {
     const auto why = with_one_best(vote("condorcet"));
     CHECK(in(why.how, "en") ==
-        "Each person ranks the options, best first. Every two options are compared: the one ranked higher on more ballots wins the comparison. An option left unranked "
-        "counts as below those that are ranked. Who wins every comparison is first without doubt; the order is by comparisons won minus comparisons lost.");
+        "Each person ranks the options, best first. Every pair of options is compared: the one ranked higher on "
+        "more ballots wins the comparison. Unranked options count as below all ranked options. An option that wins "
+        "every comparison is the outright winner; options are ordered by wins minus losses.");
     CHECK(in(why.decided, "en") == "“Laboratory” wins every comparison; the closest is 3 to 2 against “Brand”.");
     CHECK(in(why.decided, "fr") == "«~Laboratoire~» gagne tous ses duels~; le plus serré est 3 à 2 contre «~Marque~».");
     CHECK(in(why.decided, "ar") == "الخيار «المختبر» يفوز بكل مقارناته؛ وأقربها 3 مقابل 2 مع «العلامة».");
@@ -94,7 +95,7 @@ TEST_CASE("a circle is explained where nobody is a Condorcet winner") {
     CHECK(in(why.how, "en").find("A ballot compares only the options that it ranks.") != std::string::npos);
     CHECK(in(why.decided, "en") ==
         std::string(circle_en) +
-            " Most comparisons won minus lost (0): “Laboratory”, “Design centre”, “Brand” and “Export”.");
+            " Highest wins minus losses (0): “Laboratory”, “Design centre”, “Brand” and “Export”.");
     CHECK(in(why.decided, "fr").starts_with(circle_fr));
     CHECK(in(why.decided, "ar").starts_with(circle_ar));
     CHECK(why.margin.empty());
@@ -106,7 +107,7 @@ TEST_CASE("a drawn comparison is told where it keeps everybody from winning") {
                          .cast(R"({"ranking":["brand","lab"]})", 2)
                          .explained();
     CHECK(in(why.decided, "en") ==
-        "No option wins every comparison: “Laboratory” and “Brand” are level with 2 votes each. Most comparisons won minus lost (2): “Laboratory” and “Brand”.");
+        "No option wins every comparison: “Laboratory” and “Brand” are tied with 2 votes each. Highest wins minus losses (2): “Laboratory” and “Brand”.");
     CHECK(in(why.decided, "ar")
               .starts_with("لا خيار يفوز بكل مقارناته: «المختبر» و«العلامة» متعادلان، لكل منهما صوتان."));
     CHECK(
@@ -118,12 +119,12 @@ TEST_CASE("a drawn comparison is told where it keeps everybody from winning") {
 TEST_CASE("Schulze is explained by chains only where comparisons alone do not decide") {
     const auto plain_win = with_one_best(vote("schulze"));
     CHECK(in(plain_win.decided, "en") == "“Laboratory” wins every comparison; the closest is 3 to 2 against “Brand”.");
-    CHECK(in(plain_win.tie, "en") == "There is no tie for a place.");
+    CHECK(in(plain_win.tie, "en") == "There is no tie for any place.");
     const auto why = in_a_circle(vote("schulze"));
     CHECK(
         in(why.how, "en")
             .ends_with(
-                "Where comparisons run in a circle, chains of wins decide; a chain is as strong as its weakest win. A win is as strong as the votes behind it."));
+                "If comparisons form a cycle, chains of wins decide; a chain is as strong as its weakest win. The strength of a win is the number of winning votes."));
     CHECK(in(why.decided, "en") ==
         std::string(circle_en) + " By the strongest chains “Laboratory” comes first: 5 against 4 for “Design centre”.");
     CHECK(in(why.decided, "fr") ==
@@ -134,7 +135,7 @@ TEST_CASE("Schulze is explained by chains only where comparisons alone do not de
     CHECK(in(why.margin, "en") == "Between the chains of “Laboratory” and “Design centre” the difference is 1 vote.");
     CHECK(in(why.margin, "ar") == "الفارق بين سلسلتي «المختبر» و«التصميم»: صوت واحد.");
     CHECK(in(in_a_circle(vote("schulze", R"({"strength":"margins"})")).how, "fr")
-              .ends_with("La force d’une victoire est son écart."));
+              .ends_with("La force d’une victoire est l’écart de voix."));
 }
 
 TEST_CASE("Schulze with several places names the narrowest difference across the boundary") {
@@ -148,16 +149,16 @@ TEST_CASE("ranked pairs tell which win was left out") {
     CHECK(
         in(why.how, "en")
             .find(
-                "Wins are fixed from the strongest to the weakest, except those that contradict what is already fixed.") !=
+                "Wins are locked in from strongest to weakest, skipping any that contradict those already locked in.") !=
         std::string::npos);
     CHECK(in(why.decided, "en") ==
         std::string(circle_en) +
-            " By the wins that are fixed “Laboratory” comes first. “Design centre” beats “Laboratory” by 4 to 3, but that contradicts "
-            "wins fixed before it and is left out.");
+            " Based on the locked-in wins, “Laboratory” comes first. “Design centre” beats “Laboratory” by 4 to 3, but "
+            "this contradicts wins already locked in and is skipped.");
     CHECK(
         in(why.decided, "fr")
             .ends_with(
-                "«~Centre de design~» bat «~Laboratoire~» par 4 à 3, mais cela contredit des victoires déjà retenues et n’est pas retenu."));
+                "«~Centre de design~» bat «~Laboratoire~» par 4 à 3, mais cette victoire est écartée, car elle contredit des victoires déjà retenues."));
     CHECK(
         in(why.decided, "ar")
             .ends_with(
@@ -173,16 +174,17 @@ TEST_CASE("the alternative vote is explained by its last round and its closest e
                          .cast(R"({"ranking":["design","brand"]})", 2)
                          .explained();
     CHECK(in(why.how, "en") ==
-        "Each person ranks the options, best first. In each round a ballot counts for its highest option still in. The option with the fewest votes goes out, until one has "
-        "more than half of the votes that still count. Options ranked equal share the vote.");
-    CHECK(in(why.decided, "en") == "In round 3 “Brand” has 5 of the 9 votes that still count: more than half.");
-    CHECK(in(why.decided, "fr") == "Au tour 3, «~Marque~» a 5 des 9 voix qui comptent encore~: plus de la moitié.");
+        "Each person ranks the options, best first. In each round, a ballot counts for its highest-ranked remaining "
+        "option. The option with the fewest votes is eliminated until one has more than half of the remaining "
+        "votes. Equally ranked options share the vote.");
+    CHECK(in(why.decided, "en") == "In round 3, “Brand” has 5 of the remaining 9 votes: more than half.");
+    CHECK(in(why.decided, "fr") == "Au tour 3, «~Marque~» obtient 5 des 9 voix restantes, soit plus de la moitié.");
     CHECK(in(why.decided, "ar") == "في الجولة 3 نال الخيار «العلامة» 5 من أصل 9 أصوات ما زالت محتسبة: أكثر من النصف.");
-    CHECK(in(why.tie, "en") == "No two options tie for going out.");
+    CHECK(in(why.tie, "en") == "There is no tie for elimination.");
     CHECK(in(why.margin, "en") ==
-        "In the last round “Brand” is 1 vote ahead of “Laboratory”. The closest exit: in round 2 “Design centre” goes out 1 vote behind “Brand”.");
+        "In the last round “Brand” is 1 vote ahead of “Laboratory”. Closest elimination: in round 2, “Design centre” is eliminated 1 vote behind “Brand”.");
     CHECK(in(why.margin, "fr") ==
-        "Au dernier tour, «~Marque~» devance «~Laboratoire~» de 1 voix. La sortie la plus serrée~: au tour 2, «~Centre de design~» sort, 1 voix derrière «~Marque~».");
+        "Au dernier tour, «~Marque~» devance «~Laboratoire~» de 1 voix. Élimination la plus serrée~: «~Centre de design~» au tour 2, à 1 voix de «~Marque~».");
     CHECK(in(why.margin, "ar") ==
         "في الجولة الأخيرة الفارق بين «العلامة» و«المختبر»: صوت واحد. أقرب استبعاد: في الجولة 2 استُبعد الخيار «التصميم» بفارق صوت واحد عن «العلامة».");
 }
@@ -190,11 +192,11 @@ TEST_CASE("the alternative vote is explained by its last round and its closest e
 TEST_CASE("a majority at once needs no talk of going out") {
     const auto why =
         hall(vote("irv")).cast(R"({"ranking":["lab"]})", 4).cast(R"({"ranking":["brand"]})", 3).explained();
-    CHECK(in(why.decided, "en") == "In round 1 “Laboratory” has 4 of the 7 votes that still count: more than half.");
-    CHECK(in(why.tie, "en") == "There is no tie for a place.");
+    CHECK(in(why.decided, "en") == "In round 1, “Laboratory” has 4 of the remaining 7 votes: more than half.");
+    CHECK(in(why.tie, "en") == "There is no tie for any place.");
     CHECK(in(why.margin, "en") == "“Laboratory” is 1 vote ahead of “Brand”.");
     CHECK(in(hall(vote("irv", R"({"tie_break":"none"})")).cast(R"({"ranking":["lab"]})").explained().tie, "en") ==
-        "There is no tie for a place.");
+        "There is no tie for any place.");
 }
 
 TEST_CASE("ties for going out tell how they were settled") {
@@ -206,16 +208,16 @@ TEST_CASE("ties for going out tell how they were settled") {
             .explained();
     };
     CHECK(in(cast("order").tie, "en") ==
-        "In round 2 “Design centre” and “Brand” tie for going out; “Brand” goes, by the order on the ballot paper.");
+        "In round 2, “Design centre” and “Brand” tie for last; “Brand” is eliminated by option order.");
     CHECK(in(cast("order").tie, "ar") ==
-        "في الجولة 2 تعادل على الاستبعاد بين «التصميم» و«العلامة»؛ استُبعد الخيار «العلامة» حسب ترتيب ورقة الاقتراع.");
+        "في الجولة 2 تعادل على الاستبعاد بين «التصميم» و«العلامة»؛ استُبعد الخيار «العلامة» حسب ترتيب الخيارات.");
     CHECK(in(cast("order").tie, "fr") ==
-        "Au tour 2, «~Centre de design~» et «~Marque~» sont à égalité pour sortir~; «~Marque~» sort, selon l’ordre du bulletin.");
+        "Au tour 2, «~Centre de design~» et «~Marque~» sont à égalité en dernière position~; l’option «~Marque~» est éliminée selon l’ordre des options.");
     CHECK(in(cast("backward").tie, "en")
-              .ends_with("“Brand” goes, by the votes of earlier rounds or else the ballot paper’s order."));
-    CHECK(in(cast("none").decided, "en") == "However ties for going out are settled, “Laboratory” wins.");
+              .ends_with("“Brand” is eliminated based on earlier rounds or, failing that, option order."));
+    CHECK(in(cast("none").decided, "en") == "“Laboratory” wins however elimination ties are broken.");
     CHECK(in(cast("none").decided, "ar") == "كيفما فُك تعادل الأقل أصواتًا يفوز الخيار «المختبر».");
-    CHECK(in(cast("order").how, "en").find("ranked equal") == std::string::npos);
+    CHECK(in(cast("order").how, "en").find("Equally ranked") == std::string::npos);
 }
 
 TEST_CASE("where every order of elimination is followed, all that can win are named") {
@@ -224,10 +226,10 @@ TEST_CASE("where every order of elimination is followed, all that can win are na
                          .cast(R"({"ranking":["brand"]})", 2)
                          .explained();
     CHECK(in(why.decided, "en") ==
-        "Depending on how ties for going out are settled, each of these can win: “Laboratory” or “Brand”.");
+        "Depending on how elimination ties are broken, any of these could win: “Laboratory” or “Brand”.");
     CHECK(in(why.decided, "ar") == "بحسب طريقة فك تعادل الأقل أصواتًا يمكن أن يفوز أي من «المختبر» أو «العلامة».");
     CHECK(in(why.tie, "en") ==
-        "“Laboratory” and “Brand” tie for first place. No tie-break was agreed, so the room still has to decide.");
+        "“Laboratory” and “Brand” tie for first place. No tie-break rule was set, so participants still need to decide.");
 }
 
 TEST_CASE("the single transferable vote is explained by quota and rounds") {
@@ -239,33 +241,35 @@ TEST_CASE("the single transferable vote is explained by quota and rounds") {
     };
     const auto why = cast(hall(vote("stv", R"({"seats":2})")));
     CHECK(in(why.how, "en") ==
-        "Each person ranks the options, best first. There are 2 places to fill. A ballot counts for its highest option still in. Who reaches the quota has a place, and votes above "
-        "the quota move on to the next choice. When nobody reaches it, the option with the fewest votes goes out and its votes move on. The quota is 4 votes: the smallest "
-        "whole number that no more than 2 options can reach. Options ranked equal share the vote.");
+        "Each person ranks the options, best first. Available: 2 places. A ballot counts for its highest-ranked "
+        "remaining option. An option that reaches the quota is elected, and its surplus votes transfer to the next "
+        "preference. If no option reaches the quota, the one with the fewest votes is eliminated and its votes are "
+        "transferred. The quota is 4 votes: the smallest whole number that no more than 2 options can reach. "
+        "Equally ranked options share the vote.");
     CHECK(in(why.how, "ar").find("الحصة الانتخابية 4 أصوات: أصغر عدد صحيح لا يمكن أن يبلغه أكثر من خيارين.") !=
         std::string::npos);
     CHECK(
         in(why.how, "fr")
             .find("Le quotient est de 4 voix~: le plus petit nombre entier que 2 options au plus peuvent atteindre.") !=
         std::string::npos);
-    CHECK(in(why.decided, "en") == "Chosen, in this order: “Laboratory” (round 1), “Brand” (round 2).");
+    CHECK(in(why.decided, "en") == "Elected, in order: “Laboratory” (round 1), “Brand” (round 2).");
     CHECK(in(why.decided, "fr") == "Options retenues, dans cet ordre~: «~Laboratoire~» (tour 1), «~Marque~» (tour 2).");
     CHECK(in(why.decided, "ar") == "المنتخب بالترتيب: «المختبر» (الجولة 1)، «العلامة» (الجولة 2).");
-    CHECK(in(why.tie, "en") == "There is no tie for a place.");
+    CHECK(in(why.tie, "en") == "There is no tie for any place.");
     CHECK(in(why.margin, "en") ==
-        "At the end “Brand” has a place and “Design centre” has none; the difference is 1 vote.");
+        "In the final count, “Brand” is elected and “Design centre” is not; the margin is 1 vote.");
     CHECK(in(why.margin, "ar") == "في النهاية «العلامة» ضمن المنتخب و«التصميم» خارجه، والفارق صوت واحد.");
     CHECK(in(why.margin, "fr") ==
-        "À la fin, «~Marque~» a une place et «~Centre de design~» n’en a pas~; la différence est de 1 voix.");
+        "Au final, «~Marque~» obtient une place, pas «~Centre de design~»~; l’écart est de 1 voix.");
 
     CHECK(in(cast(hall(vote("stv", R"({"seats":2,"quota":"hb"})"))).how, "en")
-              .find("A place takes more than 3.67 votes: all votes divided by 3.") != std::string::npos);
+              .find("Winning a place requires more than 3.67 votes: all votes divided by 3.") != std::string::npos);
     CHECK(in(cast(hall(vote("stv", R"({"seats":2,"quota":"hare"})"))).how, "en")
               .find("The quota is 5.5 votes: all votes divided by 2.") != std::string::npos);
     CHECK(in(cast(hall(vote("stv", R"({"seats":2,"variant":"meek"})"))).how, "en")
-              .find("The quota is worked out anew in each round") != std::string::npos);
+              .find("The quota is recalculated in each round") != std::string::npos);
     CHECK(in(cast(hall(vote("stv", R"({"seats":2,"variant":"scottish","equal_ranks":"exhaust"})"))).how, "en")
-              .ends_with("A ballot ends where it ranks several options equal."));
+              .ends_with("A ballot stops counting when it reaches equally ranked options."));
 }
 
 TEST_CASE("who has a place without the quota is named") {
@@ -275,8 +279,9 @@ TEST_CASE("who has a place without the quota is named") {
                          .cast(R"({"ranking":["design"]})", 1)
                          .explained();
     CHECK(in(why.decided, "en") ==
-        "Chosen, in this order: “Laboratory” (round 1), “Brand” (round 4). Without the quota, because no more options than places were left: “Brand”.");
+        "Elected, in order: “Laboratory” (round 1), “Brand” (round 4). Elected without reaching the quota, as no more options than places remained: “Brand”.");
     CHECK(in(why.decided, "ar")
-              .ends_with("دون بلوغ الحصة الانتخابية، لأن ما بقي من الخيارات لا يزيد على الأماكن: «العلامة»."));
-    CHECK(in(why.margin, "en") == "The closest exit: in round 3 “Design centre” goes out 1 vote behind “Brand”.");
+              .ends_with("دون بلوغ الحصة الانتخابية، لأن ما بقي من الخيارات لا يزيد على المقاعد: «العلامة»."));
+    CHECK(in(why.margin, "en") ==
+        "Closest elimination: in round 3, “Design centre” is eliminated 1 vote behind “Brand”.");
 }

@@ -55,19 +55,20 @@ TEST_CASE("dots are explained") {
                          .cast(R"({"points":{"lab":3,"brand":2}})", 4)
                          .cast(R"({"points":{"brand":3}})", 2)
                          .explained();
-    CHECK(in(why.how, "en") == "Each person may give up to 5 dots, at most 3 to one option; the dots are added up.");
+    CHECK(
+        in(why.how, "en") == "Each person may give up to 5 points, at most 3 to one option; the points are added up.");
     CHECK(in(why.how, "fr") ==
-        "Chaque personne peut donner jusqu’à 5 points, au plus 3 à une même option~; les points sont additionnés.");
+        "Chaque personne peut attribuer jusqu’à 5 points, avec un maximum de 3 par option~; les points sont additionnés.");
     CHECK(in(why.how, "ar") == "لكل مصوّت 5 نقاط على الأكثر، وللخيار الواحد 3 نقاط على الأكثر، ثم تُجمع النقاط.");
-    CHECK(in(why.decided, "en") == "“Brand” comes first with 14 of 26 dots (54%).");
+    CHECK(in(why.decided, "en") == "“Brand” comes first with 14 of 26 points (54%).");
     CHECK(in(why.decided, "fr") == "«~Marque~» arrive en tête avec 14 points sur 26 (54~%).");
     CHECK(in(why.decided, "ar") == "في المرتبة الأولى «العلامة»: 14 من أصل 26 نقطة (54%).");
-    CHECK(in(why.margin, "en") == "“Brand” is 2 dots ahead of “Laboratory”.");
+    CHECK(in(why.margin, "en") == "“Brand” is 2 points ahead of “Laboratory”.");
     CHECK(in(why.margin, "ar") == "الفارق بين «العلامة» والخيار التالي «المختبر»: نقطتان.");
     CHECK(in(hall(R"({"method":"dots","params":{"dots":2,"use_all":true}})").explained().how, "ar") ==
         "يوزّع كل مصوّت نقطتين بالضبط، ثم تُجمع النقاط.");
     CHECK(in(hall(R"({"method":"dots","params":{"dots":8,"cap":8}})").explained().how, "en") ==
-        "Each person may give up to 8 dots; the dots are added up.");
+        "Each person may give up to 8 points; the points are added up.");
 }
 
 TEST_CASE("allocation is explained") {
@@ -75,14 +76,14 @@ TEST_CASE("allocation is explained") {
                          .cast(R"({"points":{"lab":60,"brand":40}})", 3)
                          .cast(R"({"points":{"brand":100}})")
                          .explained();
-    CHECK(in(why.how, "en") == "Each person shares out exactly 100 points; the points are added up.");
+    CHECK(in(why.how, "en") == "Each person allocates exactly 100 points; the points are added up.");
     CHECK(in(why.how, "fr") == "Chaque personne répartit exactement 100 points~; les points sont additionnés.");
     CHECK(in(why.how, "ar") == "يوزّع كل مصوّت 100 نقطة بالضبط على الخيارات، ثم تُجمع النقاط.");
     CHECK(in(why.decided, "en") == "“Brand” comes first with 220 of 400 points (55%).");
     CHECK(in(why.decided, "ar") == "في المرتبة الأولى «العلامة»: 220 من أصل 400 نقطة (55%).");
     CHECK(in(why.margin, "en") == "“Brand” is 40 points ahead of “Laboratory”.");
     CHECK(in(hall(R"({"method":"allocation","params":{"total":100,"exact":false}})").explained().how, "en") ==
-        "Each person shares out up to 100 points; the points are added up.");
+        "Each person allocates up to 100 points; the points are added up.");
 }
 
 TEST_CASE("quadratic voting is explained") {
@@ -114,11 +115,11 @@ TEST_CASE("words are explained, in the spelling that most wrote") {
     CHECK(
         in(why.how, "en")
             .starts_with(
-                "Each person may write up to 3 words or short texts; each counts once per person. Spellings that differ only in"));
+                "Each person may submit up to 3 words or phrases; each counts once per person. Spellings that differ only in"));
     CHECK(in(why.how, "ar")
               .starts_with("لكل مصوّت أن يكتب 3 كلمات أو نصوص قصيرة على الأكثر؛ وتُحتسب كل كلمة مرة واحدة لكل مصوّت."));
     CHECK(in(why.decided, "en") ==
-        "“Quality” comes first: written on 4 of 4 ballots (100%). Of 5 ballots cast, 1 is blank and counts as an abstention.");
+        "“Quality” comes first: mentioned on 4 of 4 ballots (100%). Of 5 ballots cast, 1 is blank and counts as an abstention.");
     CHECK(in(why.decided, "fr") ==
         "«~Quality~» arrive en tête~: mot présent dans 4 bulletins sur 4 (100~%). Sur 5 bulletins, 1 est blanc et compte comme abstention.");
     CHECK(in(why.decided, "ar") ==
@@ -134,11 +135,11 @@ TEST_CASE("scores are explained") {
     };
     const auto why = cast(hall(R"({"method":"score","params":{"min":0,"max":10}})"));
     CHECK(in(why.how, "en") ==
-        "Each person may rate each option from 0 to 10; who does not rate an option has no say on it. Options are ordered by the mean (average) of their ratings.");
+        "Each person may rate each option from 0 to 10; skipped options are not affected. Options are ordered by the mean (average) of their ratings.");
     CHECK(in(why.how, "fr") ==
-        "Chaque personne peut noter chaque option de 0 à 10~; qui ne note pas une option ne compte pas pour elle. Les options sont classées selon la moyenne de leurs notes.");
+        "Chaque personne peut noter chaque option de 0 à 10~; les notes manquantes sont ignorées. Les options sont classées selon la moyenne de leurs notes.");
     CHECK(in(why.how, "ar") ==
-        "لكل مصوّت أن يقيّم كل خيار من 0 إلى 10؛ ومن لم يقيّم خيارًا فلا رأي له فيه. ترتيب الخيارات حسب متوسط تقييماتها.");
+        "لكل مصوّت أن يقيّم كل خيار من 0 إلى 10؛ ولا يتأثر الخيار بمن لم يقيّمه. ترتيب الخيارات حسب متوسط تقييماتها.");
     CHECK(in(why.decided, "en") == "“Laboratory” comes first with a mean of 8.33 from 3 ratings.");
     CHECK(in(why.decided, "fr") == "«~Laboratoire~» arrive en tête avec une moyenne de 8,33 pour 3 notes.");
     CHECK(in(why.decided, "ar") == "في المرتبة الأولى «المختبر»: المتوسط 8.33 من 3 تقييمات.");
@@ -151,8 +152,8 @@ TEST_CASE("scores are explained") {
     CHECK(
         in(median.how, "en")
             .ends_with(
-                "Options are ordered by the median: half of the ratings are at or above it, half at or below. An option needs at least 3 ratings to have a place."));
-    CHECK(in(median.how, "ar").ends_with("لا مرتبة لخيار له أقل من 3 تقييمات."));
+                "Options are ordered by the median: half of the ratings are at or above it, half at or below. An option needs at least 3 ratings to be ranked."));
+    CHECK(in(median.how, "ar").ends_with("يلزم الخيار 3 تقييمات على الأقل ليدخل الترتيب."));
     CHECK(in(median.decided, "en") == "“Laboratory” comes first with a median of 8 from 3 ratings.");
     CHECK(median.margin.empty());
 }
@@ -173,10 +174,11 @@ TEST_CASE("agreement is explained") {
                          .cast(R"({"scores":{"lab":5,"brand":1}})", 2)
                          .cast(R"({"scores":{"lab":5,"brand":5}})", 2)
                          .explained();
-    CHECK(in(why.how, "en").ends_with("Agreement goes from −1 (half at each end of the scale) to 1 (all alike)."));
-    CHECK(in(why.how, "ar").ends_with("الاتفاق من −1 (نصف عند كل طرف من المقياس) إلى 1 (الجميع سواء)."));
+    CHECK(
+        in(why.how, "en").ends_with("Agreement ranges from −1 (evenly split between the extremes) to 1 (unanimous)."));
+    CHECK(in(why.how, "ar").ends_with("يتراوح الاتفاق بين −1 (انقسام متساوٍ بين طرفي المقياس) و1 (إجماع)."));
     CHECK(in(why.decided, "en") ==
-        "“Laboratory” comes first with a mean of 5 from 4 ratings. People agree most on “Laboratory” (1) and least on “Brand” (−1).");
+        "“Laboratory” comes first with a mean of 5 from 4 ratings. Agreement is highest on “Laboratory” (1) and lowest on “Brand” (−1).");
     CHECK(in(why.decided, "fr") ==
         "«~Laboratoire~» arrive en tête avec une moyenne de 5 pour 4 notes. L’accord est le plus fort sur «~Laboratoire~» (1) et le plus faible sur «~Marque~» (−1).");
     CHECK(in(why.decided, "ar") ==
@@ -190,7 +192,7 @@ TEST_CASE("a Delphi round is explained, and how answers moved since the one befo
     CHECK(
         in(why.how, "en")
             .ends_with(
-                "The question is asked in rounds. Consensus on an option: the middle half of its ratings spans at most 1 point."));
+                "The question is asked in rounds. An option reaches consensus when the middle 50% of its ratings spans at most 1 point."));
     CHECK(
         in(why.how, "ar")
             .ends_with(
@@ -207,7 +209,7 @@ TEST_CASE("a Delphi round is explained, and how answers moved since the one befo
     result.total.more = more.dump();
     why = explain(room.plan(), room.plan().items.front(), result);
     CHECK(in(why.decided, "en")
-              .ends_with("Since the round before, ratings have moved closer on 1 of 2 options and apart on 1."));
+              .ends_with("Since the previous round, ratings have converged on 1 of 2 options and diverged on 1."));
     CHECK(in(why.decided, "fr")
               .ends_with(
                   "Depuis le tour précédent, les notes se sont rapprochées sur 1 des 2 options et éloignées sur 1."));
@@ -223,7 +225,7 @@ TEST_CASE("a priority matrix is explained by its axes") {
     };
     const auto why = cast(hall(R"({"method":"priority_matrix","params":{)" + axes + "}}"));
     CHECK(in(why.how, "en") ==
-        "Each person may rate each option on “Impact” and “Ease”, from 1 to 5. The means (averages) of the axes are added up, each times the weight of its axis: “Impact” ×1 and “Ease” ×0.5.");
+        "Each person may rate each option on “Impact” and “Ease”, from 1 to 5. The means (averages) of the axes are added up, each multiplied by its weight: “Impact” ×1 and “Ease” ×0.5.");
     CHECK(in(why.how, "fr") ==
         "Chaque personne peut noter chaque option sur «~Effet~» et «~Facilité~», de 1 à 5. Les moyennes des axes sont additionnées, chacune multipliée par le poids de son "
         "axe~: «~Effet~» ×1 et «~Facilité~» ×0,5.");
@@ -247,8 +249,9 @@ TEST_CASE("majority judgment is explained in the words of its grades") {
                          .cast(R"({"scores":{"lab":0,"brand":1}})", 2)
                          .explained();
     CHECK(in(why.how, "en") ==
-        "Each person gives each option a grade, from “poor” to “good”. An option’s majority grade is the best one that more than half of its grades reach. "
-        "A missing grade counts as “poor”. Equal majority grades are told apart by taking one such grade away from each, as often as needed.");
+        "Each person gives each option a grade, from “poor” to “good”. An option’s majority grade is the best one "
+        "that more than half of its grades reach. A missing grade counts as “poor”. Ties are broken by removing one "
+        "majority grade from each option until they differ.");
     CHECK(in(why.decided, "en") ==
         "“Laboratory” comes first with the majority grade “good”: 3 of its 5 grades (60%) are that or better.");
     CHECK(in(why.decided, "fr") ==
@@ -272,5 +275,5 @@ TEST_CASE("majority judgment is explained in the words of its grades") {
     CHECK(in(close.margin, "ar") ==
         "يليه «العلامة» بالتقدير نفسه. من تقديرات «المختبر» أعلى منه 40% وأدنى منه 0%؛ ومن تقديرات «العلامة» أعلى منه 20% وأدنى منه 20%.");
     CHECK(in(close.margin, "fr") ==
-        "«~Marque~» vient ensuite avec la même mention. Des mentions de «~Laboratoire~», 40~% sont meilleures et 0~% moins bonnes~; de celles de «~Marque~», 20~% et 20~%.");
+        "«~Marque~» vient ensuite avec la même mention. Pour «~Laboratoire~», 40~% des mentions sont supérieures et 0~% inférieures~; pour «~Marque~», 20~% et 20~%.");
 }

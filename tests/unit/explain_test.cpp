@@ -36,9 +36,9 @@ TEST_CASE("plurality: how, what decided, no tie, and by how much") {
     CHECK(in(why.decided, "en") == "“Laboratory” comes first with 5 of 10 votes (50%).");
     CHECK(in(why.decided, "fr") == "«~Laboratoire~» arrive en tête avec 5 voix sur 10 (50~%).");
     CHECK(in(why.decided, "ar") == "في المرتبة الأولى «المختبر»: 5 من أصل 10 أصوات (50%).");
-    CHECK(in(why.tie, "en") == "There is no tie for a place.");
-    CHECK(in(why.tie, "fr") == "Il n’y a pas d’égalité pour une place.");
-    CHECK(in(why.tie, "ar") == "لا تعادل على أي مكان.");
+    CHECK(in(why.tie, "en") == "There is no tie for any place.");
+    CHECK(in(why.tie, "fr") == "Il n’y a pas d’égalité à départager.");
+    CHECK(in(why.tie, "ar") == "لا تعادل على أي مقعد.");
     CHECK(in(why.margin, "en") == "“Laboratory” is 2 votes ahead of “Brand”.");
     CHECK(in(why.margin, "fr") == "«~Laboratoire~» devance «~Marque~» de 2 voix.");
     CHECK(in(why.margin, "ar") == "الفارق بين «المختبر» والخيار التالي «العلامة»: صوتان.");
@@ -103,17 +103,16 @@ TEST_CASE("weights of groups are told, and that the numbers have them in them") 
         R"({"method":"plurality","params":{"group_weights":{"tanneries":2,"importers":"3/2","designers":1}}})";
     const auto why = hall(item).cast(vote_for("lab"), 3).cast(vote_for("brand"), 3, "importers").explained();
     CHECK(in(why.how, "en") ==
-        "Each person chooses one option; the votes are added up. Each ballot counts times the weight of its group: “Tanneries” ×2 and "
-        "“Importers” ×1.5; all other ballots count once. All numbers are weighted.");
+        "Each person chooses one option; the votes are added up. Each ballot is multiplied by its group’s weight: "
+        "“Tanneries” ×2 and “Importers” ×1.5; all other ballots count once. All numbers are weighted.");
     CHECK(
         in(why.how, "ar")
             .ends_with(
                 "تُضرب كل ورقة في وزن فئتها: «المدابغ» ×2 و«المستوردون» ×1.5؛ وتُحتسب كل ورقة أخرى مرة واحدة. كل الأعداد مرجحة بالأوزان."));
-    CHECK(
-        in(why.how, "fr")
-            .ends_with(
-                "Chaque bulletin compte autant de fois que le poids de son groupe~: «~Tanneries~» ×2 et «~Importateurs~» ×1,5~; "
-                "tous les autres comptent une fois. Tous les nombres sont pondérés."));
+    CHECK(in(why.how, "fr")
+              .ends_with(
+                  "Chaque bulletin est pondéré selon sa catégorie~: «~Tanneries~» ×2 et «~Importateurs~» ×1,5~; tous "
+                  "les autres comptent une fois. Tous les chiffres sont pondérés."));
     CHECK(in(why.decided, "en") == "“Laboratory” comes first with 6 of 10.5 votes (57%).");
     CHECK(in(why.margin, "en").starts_with("“Laboratory” is 1.5 votes ahead of “Brand”."));
 }
@@ -132,11 +131,9 @@ TEST_CASE("shares of groups are told as what they weigh together") {
                          .cast(vote_for("brand"), 30, "importers")
                          .cast(vote_for("brand"), 1, "designers")
                          .explained();
-    CHECK(
-        in(why.how, "en")
-            .ends_with(
-                "The ballots of each group weigh a fixed amount together, however many vote: “Tanneries” 2 and “Importers” 1. All numbers are "
-                "weighted."));
+    CHECK(in(why.how, "en")
+              .ends_with("Each group has a fixed total weight, however many of its members vote: “Tanneries” 2 and "
+                         "“Importers” 1. All numbers are weighted."));
     CHECK(
         in(why.how, "ar").find("لأوراق كل فئة معًا وزن ثابت مهما كان عدد المصوّتين فيها: «المدابغ» 2 و«المستوردون» 1.") !=
         std::string::npos);
@@ -153,21 +150,18 @@ TEST_CASE("the quorum is met by reaching it exactly") {
                 .decided,
             language);
     };
-    CHECK(
-        told(20, "en").ends_with("The quorum is reached: of 20 people entitled to vote, 10 did; at least 10 had to."));
-    CHECK(
-        told(19, "en").ends_with("The quorum is reached: of 19 people entitled to vote, 10 did; at least 10 had to."));
-    CHECK(told(21, "en").ends_with(
-        "The quorum is not reached: of 21 people entitled to vote, 10 did; at least 11 had to."));
+    CHECK(told(20, "en").ends_with("Quorum reached: 10 of 20 eligible voters took part (minimum 10)."));
+    CHECK(told(19, "en").ends_with("Quorum reached: 10 of 19 eligible voters took part (minimum 10)."));
+    CHECK(told(21, "en").ends_with("Quorum not reached: 10 of 21 eligible voters took part (minimum 11)."));
     CHECK(told(21, "fr").ends_with(
         "Le quorum n’est pas atteint~: sur 21 électeurs inscrits, 10 ont voté~; il en fallait au moins 11."));
     CHECK(
         told(20, "ar").ends_with("اكتمل النصاب القانوني: عدد المصوّتين 10 من أصل 20 يحق لهم التصويت، والحد الأدنى 10."));
     const auto why = ten_votes(R"({"method":"plurality","params":{"eligible":40}})").explained();
-    CHECK(in(why.decided, "en").ends_with("Of 40 people entitled to vote, 10 did (25%)."));
+    CHECK(in(why.decided, "en").ends_with("10 of 40 eligible voters took part (25%)."));
     // What is declared beforehand knows no result.
     const auto rule = ten_votes(R"({"method":"plurality","params":{"quorum":"1/2","eligible":21}})").explained().how;
-    CHECK(in(rule, "en").ends_with("The vote is valid if at least 11 of 21 people entitled to vote take part."));
+    CHECK(in(rule, "en").ends_with("The vote is valid if at least 11 of 21 eligible voters take part."));
     CHECK(in(rule, "fr").ends_with("Le vote est valable si au moins 11 des 21 électeurs inscrits participent."));
     CHECK(in(rule, "ar").ends_with("يصح التصويت إذا شارك فيه 11 على الأقل من أصل 21 يحق لهم التصويت."));
 }
@@ -179,37 +173,37 @@ TEST_CASE("a tie that no rule settles leaves all that tie") {
     CHECK(in(why.decided, "ar") == "المرتبة الأولى مشتركة بين «المختبر» و«العلامة». لكل منها 4 أصوات.");
     CHECK(in(why.decided, "fr") == "«~Laboratoire~» et «~Marque~» se partagent la première place. Chacune a 4 voix.");
     CHECK(in(why.tie, "en") ==
-        "“Laboratory” and “Brand” tie for first place. No tie-break was agreed, so the room still has to decide.");
+        "“Laboratory” and “Brand” tie for first place. No tie-break rule was set, so participants still need to decide.");
     CHECK(in(why.tie, "ar") ==
-        "هناك تعادل على المرتبة الأولى بين «المختبر» و«العلامة». لم تُقرَّر قاعدة لفك التعادل، فالقرار ما زال للقاعة.");
+        "هناك تعادل على المرتبة الأولى بين «المختبر» و«العلامة». لم تُحدَّد قاعدة لفك التعادل، فالقرار للمشاركين.");
     CHECK(in(why.tie, "fr") ==
-        "«~Laboratoire~» et «~Marque~» sont à égalité pour la première place. Aucun départage n’a été convenu~: la salle doit encore trancher.");
+        "«~Laboratoire~» et «~Marque~» sont à égalité pour la première place. Aucune règle de départage n’est prévue~: les participants doivent trancher.");
 }
 
 TEST_CASE("a tie that the ballot paper settles says for whom") {
     const std::string item = R"({"method":"plurality","params":{"tie_break":"order","seats":2}})";
     const auto why =
         hall(item).cast(vote_for("export"), 5).cast(vote_for("brand"), 4).cast(vote_for("design"), 4).explained();
-    CHECK(in(why.how, "en").ends_with("There are 2 places to fill."));
+    CHECK(in(why.how, "en").ends_with("Available: 2 places."));
     CHECK(in(why.decided, "en") == "The 2 places go to “Export” (5 votes) and “Design centre” (4 votes).");
     CHECK(in(why.tie, "en") ==
-        "“Design centre” and “Brand” tie for the last place. Each has 4 votes. The order on the ballot paper settles it: “Design centre”.");
+        "“Design centre” and “Brand” tie for the last place. Each has 4 votes. The tie is broken by option order: “Design centre”.");
     CHECK(in(why.tie, "ar") ==
-        "هناك تعادل على آخر مكان بين «التصميم» و«العلامة». لكل منها 4 أصوات. يفك التعادل ترتيب ورقة الاقتراع: «التصميم».");
+        "هناك تعادل على آخر مقعد بين «التصميم» و«العلامة». لكل منها 4 أصوات. فُكّ التعادل حسب ترتيب الخيارات: «التصميم».");
     CHECK(in(why.tie, "fr") ==
-        "«~Centre de design~» et «~Marque~» sont à égalité pour la dernière place. Chacune a 4 voix. L’ordre du bulletin départage~: «~Centre de design~».");
+        "«~Centre de design~» et «~Marque~» sont à égalité pour la dernière place. Chacune a 4 voix. Départage selon l’ordre des options~: «~Centre de design~».");
     CHECK(why.margin.empty());
 }
 
 TEST_CASE("with several places the boundary of the places is the margin") {
     const auto why = ten_votes(R"({"method":"plurality","params":{"seats":2}})").explained();
     CHECK(in(why.decided, "en") == "The 2 places go to “Laboratory” (5 votes) and “Brand” (3 votes).");
-    CHECK(in(why.decided, "ar") == "الأماكن (2) من نصيب «المختبر» (5 أصوات) و«العلامة» (3 أصوات).");
+    CHECK(in(why.decided, "ar") == "المقاعد (2) من نصيب «المختبر» (5 أصوات) و«العلامة» (3 أصوات).");
     CHECK(in(why.decided, "fr") == "Les 2 places reviennent à «~Laboratoire~» (5 voix) et «~Marque~» (3 voix).");
-    CHECK(in(why.margin, "en") == "Places 2 and 3 differ by 1 vote: “Brand” is chosen, “Design centre” is not.");
+    CHECK(in(why.margin, "en") == "Places 2 and 3 differ by 1 vote: “Brand” is selected, “Design centre” is not.");
     CHECK(in(why.margin, "ar") == "الفارق بين المرتبتين 2 و3: صوت واحد؛ «العلامة» ضمن المختار و«التصميم» خارجه.");
     CHECK(in(why.margin, "fr") ==
-        "Entre les places 2 et 3, il y a 1 voix d’écart~: «~Marque~» passe, «~Centre de design~» non.");
+        "L’écart entre les places 2 et 3 est de 1 voix~: l’option «~Marque~» est retenue, pas «~Centre de design~».");
 }
 
 TEST_CASE("more that tie than there are places, and fewer options than places") {
@@ -221,7 +215,7 @@ TEST_CASE("more that tie than there are places, and fewer options than places") 
     CHECK(in(more.decided, "en") ==
         "For 2 places there are 3 options, since some tie: “Laboratory” (2 votes), “Brand” (1 vote) and “Export” (1 vote).");
     CHECK(in(more.tie, "en") ==
-        "“Brand” and “Export” tie for the last place. Each has 1 vote. No tie-break was agreed, so the room still has to decide.");
+        "“Brand” and “Export” tie for the last place. Each has 1 vote. No tie-break rule was set, so participants still need to decide.");
     const auto fewer = hall(R"({"method":"plurality","params":{"seats":9}})").cast(vote_for("lab"), 2).explained();
     CHECK(in(fewer.decided, "en").starts_with("For 9 places there are only 4 options: “Laboratory” (2 votes),"));
 }
@@ -241,20 +235,20 @@ TEST_CASE("a majority is told as what it is") {
 
 TEST_CASE("the places that were won outlive the absence of any one group, or do not") {
     const char* three = R"({"method":"plurality","params":{"seats":3}})";
-    CHECK(in(ten_votes().swayed({}).explained().robust, "en") ==
-        "Without any one group, the first place would not change.");
+    CHECK(
+        in(ten_votes().swayed({}).explained().robust, "en") == "Excluding any one group would not change first place.");
     CHECK(in(ten_votes(three).swayed({}).explained().robust, "en") ==
-        "Without any one group, the first 3 places would not change.");
-    CHECK(in(ten_votes().swayed({}).explained().robust, "ar") == "لا تتغير المرتبة الأولى بغياب أي فئة وحدها.");
+        "Excluding any one group would not change the top 3 places.");
+    CHECK(in(ten_votes().swayed({}).explained().robust, "ar") == "لا تتغير المرتبة الأولى باستبعاد أي فئة بمفردها.");
     CHECK(in(ten_votes(three).swayed({}).explained().robust, "fr") ==
-        "Sans l’un quelconque des groupes, le résultat reste le même pour les 3 premières places.");
+        "Quelle que soit la catégorie retirée, le résultat reste le même pour les 3 premières places.");
     const auto why = ten_votes().swayed({{"tanneries"}, {"importers", "designers"}, {""}}).explained();
     CHECK(in(why.robust, "en") ==
-        "Without “Tanneries”, “Importers” and “Designers” together or those of no group, the first place would change.");
+        "Without “Tanneries”, “Importers” and “Designers” combined or participants with no group, first place would change.");
     CHECK(in(why.robust, "ar") ==
-        "بغياب «المدابغ» أو «المستوردون» و«المصممون» معًا أو من لا فئة لهم تتغير المرتبة الأولى.");
+        "باستبعاد «المدابغ» أو «المستوردون» و«المصممون» معًا أو المشاركين دون فئة تتغير المرتبة الأولى.");
     CHECK(in(why.robust, "fr") ==
-        "Sans «~Tanneries~», «~Importateurs~» et «~Stylistes~» ensemble ou les personnes sans groupe, le résultat changerait pour la première place.");
+        "Sans «~Tanneries~», l’ensemble «~Importateurs~» et «~Stylistes~» ou les participants sans catégorie, le résultat changerait pour la première place.");
 }
 
 TEST_CASE("Arabic text can have its own digits, and the others keep theirs") {

@@ -150,7 +150,8 @@ TEST_CASE("a sentence that lacks an argument is not said") {
     CHECK(speaker(english, false).text({say::lead, {}}).empty());
     CHECK(speaker(english, false).text({say::first_shared, {{"names", enumeration{}}}}).empty());
     const std::vector<sentence> some{{say::lead, {}}, {say::draws_half}, {say::nobody}};
-    CHECK(speaker(english, false).text(some) == "A draw is half a win. No option has a score, so none has a place.");
+    CHECK(
+        speaker(english, false).text(some) == "A draw counts as half a win. No option has a score, so none is ranked.");
 }
 
 TEST_CASE("every unit of scores has its phrases in every language") {

@@ -20,20 +20,20 @@ const rule = (/** @type {string} */ method, params = {}, form = forms[method]) =
   plain(ruleParts(i18n, { method, form, params }).join(' · '));
 
 test('a rule is told by the form of the ballot, its parameters, and a name where the ballot does not explain the count', () => {
-  assert.equal(rule('plurality', { majority: '1/2' }), 'One choice · more than half is needed');
-  assert.equal(rule('plurality', { majority: '3/4' }), 'One choice · more than 3/4 is needed');
+  assert.equal(rule('plurality', { majority: '1/2' }), 'Single choice · more than half required');
+  assert.equal(rule('plurality', { majority: '3/4' }), 'Single choice · more than 3/4 required');
   assert.equal(rule('approval', { max: 3, min: 2 }), 'Up to 3 options · at least 2 options');
-  assert.equal(rule('dots', { dots: 5, cap: 3 }), '5 points · at most 3 on one option');
+  assert.equal(rule('dots', { dots: 5, cap: 3 }), '5 points · up to 3 per option');
   assert.equal(rule('quadratic', { credits: 9 }), '9 credits · one vote costs 1, two cost 4, three cost 9');
-  assert.equal(rule('schulze', { max_ranked: 3 }), 'Ranked by preference · the first 3 only · Schulze method');
-  assert.match(rule('agreement', { min: 1, max: 5 }), /strongly disagree.* · A number from 1 to 5/);
+  assert.equal(rule('schulze', { max_ranked: 3 }), 'Ranked by preference · top 3 only · Schulze method');
+  assert.match(rule('agreement', { min: 1, max: 5 }), /strongly disagree.* · Scale of 1 to 5/);
   assert.equal(rule('words'), 'Word cloud');
   for (const method of Object.keys(forms)) assert.ok(rule(method), `${method} has a rule`);
 });
 
 test('a method that no page has heard of is told like any other of its forms', () => {
   const form = /** @type {any} */ ({ ballot: 'scores', result: 'rounds' });
-  assert.equal(rule('tomorrow', { min: 0, max: 5 }, form), 'A number from 0 to 5 · tomorrow');
+  assert.equal(rule('tomorrow', { min: 0, max: 5 }, form), 'Scale of 0 to 5 · tomorrow');
   assert.equal(rule('tomorrow', {}, /** @type {any} */ ({ ballot: 'stones' })), 'tomorrow');
   assert.equal(
     rule('tomorrow', {}, /** @type {any} */ (undefined)),
@@ -85,7 +85,7 @@ test('only what is adopted is marked, whoever leads, and not before the end', ()
     ['good', 'open', 'plain', 'plain'],
   );
   const says = [{ say: 'rejected', needed: '41', best: '35', of: '80' }];
-  assert.match(plain(verdictText(i18n, vote(), { says })), /^No decision: 41 needed, the best had 35/);
+  assert.match(plain(verdictText(i18n, vote(), { says })), /^No decision: 41 required, the top option received 35/);
 });
 
 test('who lost to an equal is told beside the option, and tables have a line for each', () => {
@@ -105,7 +105,7 @@ test('who lost to an equal is told beside the option, and tables have a line for
     [
       ['a', ''],
       ['b', ''],
-      ['c', 'tied with B; the order on the ballot paper decides'],
+      ['c', 'tied with B; decided by option order'],
     ],
   );
   const [table] = tablesOf(i18n, vote(), told.sheet, new Set(['a']));
@@ -133,13 +133,13 @@ test('turnout is of those who are here while voting is open, and fixed afterward
     const turnout = turnoutOf(known, item);
     return [plain(turnoutWords(i18n, item, turnout)), plain(missingWords(i18n, item, turnout))];
   };
-  assert.deepEqual(words_of(state({ here: 82 }), open), ['80 of 82 here have voted', '2 have not voted yet']);
+  assert.deepEqual(words_of(state({ here: 82 }), open), ['80 of 82 present have voted', '2 have not voted yet']);
   assert.deepEqual(
     words_of(state({ here: 79 }), open),
-    ['80 of 80 here have voted', 'Everyone has voted'],
+    ['80 of 80 present have voted', 'Everyone has voted'],
     'the room lags',
   );
-  assert.deepEqual(words_of(state({ here: 0 }, { ballots: 0 }), open)[1], 'Nobody is here yet');
+  assert.deepEqual(words_of(state({ here: 0 }, { ballots: 0 }), open)[1], 'No participants yet');
   assert.deepEqual(words_of(state({ here: 82 }), vote())[0], '80 of 84 have voted');
   assert.deepEqual(
     words_of(state({ here: 12, item: 'other' }), open)[0],
@@ -155,8 +155,8 @@ test('how the votes came is said where not all came by phone', () => {
     tallies: { 'q/1': { ...tally({}), channels } },
     room: { voters: 64 },
   });
-  assert.equal(channelWords(i18n, turnoutOf(state, vote()).channels), '43 phones · 12 hands · 5 on the tablet');
-  assert.equal(channelWords(i18n, { hands: 1 }), '1 hand');
+  assert.equal(channelWords(i18n, turnoutOf(state, vote()).channels), '43 phones · 12 raised hands · 5 on the tablet');
+  assert.equal(channelWords(i18n, { hands: 1 }), '1 raised hand');
   assert.equal(channelWords(i18n, undefined), '');
 });
 
