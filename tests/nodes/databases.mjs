@@ -1,5 +1,5 @@
 // Real PostgreSQL servers on loopback, in a scratch folder and under a user without privileges: a primary whose commits wait for one
-// standby. Each can be killed, frozen and cut off, and a standby is promoted as server/service/README.md says.
+// standby. Each can be killed, frozen and cut off, and a standby is promoted as docs/backup-and-recovery.md says.
 
 import { execFile, spawn } from 'node:child_process';
 import { appendFileSync, chownSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// What server/service/README.md promises to whoever runs nodes: the move up and back, folders of earlier versions, a service that prints
+// What docs/deployment.md promises to whoever runs nodes: the move up and back, folders of earlier versions, a service that prints
 // no keys and takes a new certificate, and the files for nginx, HAProxy, Prometheus and Grafana as they are.
 
 import assert from 'node:assert/strict';
