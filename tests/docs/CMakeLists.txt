@@ -1,0 +1,10 @@
+# The manual: its links, its coverage of the program's interfaces, its examples and the agenda schema.
+if(SAWT_SANITIZE MATCHES thread)
+  return()  # one request at a time, so there are no races to find
+endif()
+
+find_program(NODE node REQUIRED)
+foreach(name links coverage examples schema)
+  add_test(NAME docs_${name} COMMAND ${NODE} --test --test-reporter=spec ${CMAKE_CURRENT_SOURCE_DIR}/${name}.test.mjs)
+  set_tests_properties(docs_${name} PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt> TIMEOUT 120)
+endforeach()

@@ -1,0 +1,139 @@
+// The program must accept every JSON example in the manual. docs/CONTRIBUTING.md lists the kinds of example.
+
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { after, before, test } from 'node:test';
+
+import { need } from '../browser/engines/packages.mjs';
+import { until } from '../browser/engines/until.mjs';
+import { Facilitator, Voter } from '../browser/room/clients.mjs';
+import { program, Server } from '../browser/room/server.mjs';
+import { column, exampleAgendas, jsonExamples, rows, section } from './manual.mjs';
+
+const WebSocket = need('ws');
+
+function examples(kind) {
+  const found = jsonExamples.filter((example) => example.kind === kind);
+  assert.ok(found.length > 0, `the manual has no example of the kind ${kind}`);
+  return found;
+}
+
+/** The agenda that the other examples refer to. */
+const mainAgenda = exampleAgendas().find(({ page }) => page === 'docs/agenda-format.md').agenda;
+
+let server;
+before(async () => (server = await Server.start(mainAgenda, ['--threads', '1'])));
+after(() => server.stop());
+
+/** @returns {Promise<{port: number, code: string, keys: object}>} */
+async function createWorkshop(body, name) {
+  const response = await fetch(`http://127.0.0.1:${server.port}/api/workshops`, {
+    method: 'POST',
+    headers: { authorization: `Bearer ${server.ready.admin_key}` },
+    body: JSON.stringify(body),
+  });
+  const text = await response.text();
+  assert.equal(response.status, 201, `${name}: ${text}`);
+  return { port: server.port, ...JSON.parse(text) };
+}
+
+const run = (args, input) => spawnSync(program, args, { input, encoding: 'utf8' });
+
+test('every JSON example has a known kind', () => {
+  const kinds = column(section('docs/CONTRIBUTING.md', '## Writing documentation'));
+  assert.deepEqual(
+    jsonExamples.filter(({ kind }) => !kinds.includes(kind)),
+    [],
+  );
+});
+
+test('editor settings are valid JSON', () => examples('settings').forEach(({ text }) => JSON.parse(text)));
+
+test('agendas and items create workshops', async () => {
+  for (const { page, agenda } of exampleAgendas()) await createWorkshop(agenda, page);
+});
+
+test('copy requests create workshops', async () => {
+  for (const { page, text } of examples('copy')) await createWorkshop({ ...JSON.parse(text), copy: server.code }, page);
+});
+
+test('cases are counted without invalid ballots', () => {
+  for (const { page, text } of examples('case')) {
+    const { status, stdout, stderr } = run(['count', '-'], text);
+    assert.equal(status, 0, `${page}: ${stderr}`);
+    assert.equal(JSON.parse(stdout).turnout.invalid, 0, page);
+  }
+});
+
+test('messages are accepted, and the log entry replays after them', async () => {
+  for (const { text } of examples('messages')) {
+    const socket = new WebSocket(`ws://127.0.0.1:${server.port}/ws/${server.code}`, 'sawt.1');
+    const replies = [];
+    socket.on('message', (data) => replies.push(JSON.parse(data)));
+    await once(socket, 'open');
+    for (const line of text.trim().split('\n')) {
+      replies.length = 0;
+      socket.send(line.replace('FACILITATOR-KEY', server.keys.facilitator));
+      const reply = await until(`a reply to ${line}`, () =>
+        replies.find(({ type }) => ['welcome', 'receipt', 'refused', 'bye'].includes(type)),
+      );
+      assert.equal(reply.type, JSON.parse(line).type === 'hello' ? 'welcome' : 'receipt', JSON.stringify(reply));
+    }
+    socket.close();
+  }
+
+  const log = (await server.log('jsonl')).split('\n');
+  for (const { text } of examples('entry')) {
+    const edited = [...log.slice(0, JSON.parse(text).entry - 1), text].join('\n');
+    const { fault, counts } = JSON.parse(run(['verify', '-', '--json'], edited).stdout);
+    assert.equal(fault, null);
+    assert.equal(counts.ballots, 1);
+  }
+});
+
+/** Parameters under which the sample ballots are valid. */
+const scale = { min: 0, max: 5 };
+const budget = { budget: 10, costs: { A: 4, B: 5, C: 6 } };
+const PARAMS = {
+  dots: { dots: 5 },
+  allocation: { total: 5 },
+  quadratic: { credits: 10, negative: true },
+  score: scale,
+  agreement: scale,
+  delphi: scale,
+  star: scale,
+  majority_judgment: { grades: ['Poor', 'Good'] },
+  priority_matrix: { axes: ['impact', 'effort'].map((id) => ({ id, ...scale })) },
+  pb_greedy: budget,
+  pb_mes: budget,
+};
+
+test("each method's sample ballot is accepted", async (t) => {
+  const samples = rows(section('docs/voting-methods.md', '## Ballots')).flatMap(([methods, [ballot]]) =>
+    ballot?.startsWith('{') ? methods.map((method) => ({ method, ballot: JSON.parse(ballot) })) : [],
+  );
+  assert.ok(samples.length > 0);
+  const items = samples.map(({ method }) => ({
+    id: method,
+    kind: 'vote',
+    title: method,
+    method,
+    params: PARAMS[method],
+    options: method === 'words' ? [] : ['A', 'B', 'C'].map((id) => ({ id, text: id })),
+  }));
+  const workshop = await createWorkshop({ sawt: 1, title: 'Ballots', languages: ['en'], items }, 'sample ballots');
+  const facilitator = await Facilitator.open(workshop);
+  const voter = new Voter(workshop, null);
+  t.after(() => {
+    voter.stop();
+    facilitator.close();
+  });
+  await voter.start();
+  for (const { method, ballot } of samples) {
+    await facilitator.act('open', { item: method });
+    voter.cast(method, ballot);
+  }
+  await until('a reply to each ballot', () => voter.receipts.size + voter.refusals.length >= samples.length);
+  assert.deepEqual(voter.refusals, []);
+});
