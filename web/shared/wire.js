@@ -92,6 +92,7 @@ export const BYE = 'bye';
  * @property {{word:string, text:T}[]} [covered] words that were taken down, for those who may show them again
  * @property {boolean} [shuffle]
  * @property {'live'|'hidden'} [results] what a round begins with
+ * @property {number} [batch] votes that are added to a live result together; the workshop's `group_limit` if absent
  * @property {Secrecy} [secrecy] of a vote; pseudonymous if absent
  * @property {boolean} [settled] voting under this id was open at some time, so its secrecy stays
  * @property {Status} status
@@ -185,6 +186,7 @@ export const BYE = 'bye';
  * @property {number} voters
  * @property {Channels} [channels]
  * @property {number} [since]
+ * @property {number} [needs] further votes before the shown result next changes
  * @property {Result} [result]
  * @property {Sheet} [sheet]
  * @property {Explained} [explained]

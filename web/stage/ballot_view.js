@@ -2,6 +2,7 @@
 // "87 of 142 have voted". Also before it opens, and between closing and reveal.
 
 import { el, keyed, setAttr, setShown, setText, setVar, setWords } from '../shared/dom.js';
+import { pendingText, staysHidden } from '../shared/result_status.js';
 import { ruleParts } from '../shared/rules.js';
 import { firstThatFits, holds } from './fit.js';
 import { createHeading } from './heading.js';
@@ -72,14 +73,12 @@ export function createBallotView(wall) {
       turnout.update(scene, state, came);
       setAttr(root, 'data-status', scene.status);
       const said = standing.textContent;
-      const awaits_step = scene.status === 'open' && scene.item?.revealed && (scene.tally?.ballots ?? 0) > 0;
+      const pending = scene.item ? pendingText(i18n, state, scene.item, scene.tally) : '';
       setText(
         standing,
         scene.status === 'closed'
-          ? i18n.t('closed_hidden')
-          : awaits_step
-            ? i18n.t('in_steps')
-            : ruleParts(i18n, scene.item ?? {}).join(' · '),
+          ? i18n.t(staysHidden(state, scene.item, scene.tally) ? 'stays_hidden' : 'closed_hidden')
+          : pending || ruleParts(i18n, scene.item ?? {}).join(' · '),
       );
       setShown(standing, standing.textContent !== '');
       setShown(check, scene.check !== null);

@@ -2,6 +2,7 @@
 // last one came. Also before voting opens, and between closing and reveal.
 
 import { el, keyed, setAttr, setShown, setText, setVar, svg } from '../shared/dom.js';
+import { staysHidden } from '../shared/result_status.js';
 import { unit } from './fit.js';
 import { createHeading } from './heading.js';
 import { turnoutOf } from './scene.js';
@@ -115,7 +116,7 @@ export function createEnvelopesView(wall) {
       setShown(last, is_open && voted > 0 && ago !== null);
       setText(last, lastText(i18n, ago ?? 0));
       setShown(standing, scene.status === 'closed');
-      setText(standing, i18n.t('envelopes_wait'));
+      setText(standing, i18n.t(staysHidden(state, scene.item, scene.tally) ? 'stays_hidden' : 'envelopes_wait'));
       // It is never parted for fewer: people go, and their envelopes stay.
       const needed = Math.max(parted, roomFor(Math.max(voted, is_open ? voters : 0)));
       if (refit || needed > parted) part(needed);

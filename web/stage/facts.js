@@ -25,11 +25,13 @@ export function createFacts({ i18n }) {
       quorum === undefined
         ? null
         : { key: 'quorum', label: '', value: i18n.t(quorum ? 'quorum_met' : 'quorum_missed'), alarm: !quorum },
-      {
-        key: 'abstained',
-        label: i18n.t(isCards(scene.item) ? 'fact_nothing' : 'fact_abstained'),
-        value: i18n.number(turnout.empty),
-      },
+      decision?.is === 'withheld'
+        ? null
+        : {
+            key: 'abstained',
+            label: i18n.t(isCards(scene.item) ? 'fact_nothing' : 'fact_abstained'),
+            value: i18n.number(turnout.empty),
+          },
       turnout.invalid > 0
         ? { key: 'invalid', label: i18n.t('fact_invalid'), value: i18n.number(turnout.invalid) }
         : null,

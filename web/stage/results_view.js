@@ -2,7 +2,7 @@
 // it; once it is closed the facts of the final result stand at the side.
 
 import { el, setAttr, setShown, setText } from '../shared/dom.js';
-import { lags } from '../shared/result.js';
+import { isWithheld, pendingText } from '../shared/result_status.js';
 import { isCards } from '../shared/stacks.js';
 import { tablesOf } from '../shared/sheet.js';
 import { createExplained } from './explained.js';
@@ -35,8 +35,9 @@ export function createResultsView(wall) {
   const place = el('div', { class: 'picture-place' }),
     working_place = el('div', { class: 'picture-place' });
   const base = el('p', { class: 'base' });
+  const pending = el('p', { class: 'pending' });
   const page = el('p', { class: 'page num' });
-  const foot = el('footer', { class: 'results-foot base-line' }, base, page);
+  const foot = el('footer', { class: 'results-foot base-line' }, base, pending, page);
   const root = el(
     'article',
     { class: 'results' },
@@ -82,7 +83,9 @@ export function createResultsView(wall) {
       if (refit || turned) setAttr(root, 'data-dense', false); // what was fitted stays as it was fitted
       setShown(place, shown === 'picture');
       setShown(working_place, shown === 'working');
-      setText(base, baseText(i18n, item, tally.result) + (!final && lags(tally) ? ` · ${i18n.t('lags')}` : ''));
+      setText(base, isWithheld(tally) ? i18n.t('stays_hidden') : baseText(i18n, item, tally.result));
+      setText(pending, pendingText(i18n, state, item, tally));
+      setShown(pending, pending.textContent !== '');
       const foot_px = refit || turned ? foot.offsetHeight : null;
       explained.update(tally.explained, shown === 'explained', refit || turned);
       twin.update(

@@ -1,22 +1,26 @@
-// How long a bar is. All bars of a view share one scale, and its end is a round share of the base, so that a bar's length
-// means something and the scale seldom has to change. Pure.
+// How long a bar is. All bars of a view share one scale, which follows the longest bar
+// and seldom has to change. Pure.
 
 import { compare } from '../shared/numbers.js';
 
 /** @typedef {import('../shared/wire.js').Wire} Wire */
 
-const ENDS = [0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45, 0.5, 0.6, 0.7, 0.8, 0.9, 1];
+/** The longest bar fills at least this much of its track. */
+const LEAST_FILL = 0.85;
+/** What it fills after the scale has changed, which leaves it room to grow and to shrink. */
+const NEW_FILL = 0.92;
 
 /**
- * The end of the scale: the smallest round share that holds the longest bar. It never shrinks while one round is on the
- * wall (`before`), so a bar moves only when its own votes do, or when the leader outgrows the scale.
+ * The end of the scale. It stays while the longest bar fits and nearly fills it. It must also shrink: the first vote of a live result
+ * has a share of up to 100 %, and the leader of ten options ends near 20 %.
  * @param {number[]} shares each between 0 and 1
  * @param {number} before the end so far, 0 at first
  */
 export function scaleEnd(shares, before = 0) {
   const longest = shares.reduce((most, share) => Math.max(most, share), 0);
-  const end = ENDS.find((each) => each >= longest - 1e-9) ?? longest;
-  return Math.max(end, before);
+  if (longest === 0) return before || 1;
+  if (longest <= before && longest >= before * LEAST_FILL) return before;
+  return Math.max(longest, Math.min(1, longest / NEW_FILL));
 }
 
 /**

@@ -20,19 +20,20 @@
 
 import { words } from '#words/core+result+swot+pages+phone/scores+sheet+pictures+wall+costs+plan+loose_ends+stage';
 import { setAttr, setText } from '../shared/dom.js';
-import { LANGS, createI18n } from '../shared/i18n.js';
+import { createI18n } from '../shared/i18n.js';
 import { connectWith } from '../shared/key_socket.js';
 import { keyOfPage } from '../shared/page_keys.js';
 import { openStorage } from '../shared/storage.js';
 import { isByTables } from '../shared/projects.js';
 import { isCards } from '../shared/stacks.js';
-import { createStore, stageItem } from '../shared/store.js';
+import { createStore, empty, stageItem } from '../shared/store.js';
 import { createBlackout } from '../shared/blackout.js';
 import { randomId } from '../shared/random_id.js';
 import { createRemote, followCalls } from '../shared/remote.js';
 import { NOTHING_SEEN, createTeller } from '../shared/seen.js';
 import { nameTab } from '../shared/tab.js';
 import { ACT, CHANGE, PLAN, ROOM, TALLY, WELCOME } from '../shared/wire.js';
+import { createLanguageChoice } from './language.js';
 import { paced } from './pace.js';
 import { Pager } from './pager.js';
 import { openPrefs } from './prefs.js';
@@ -66,7 +67,8 @@ const prefs = openPrefs(openStorage('sawt.stage.'));
 const i18n = createI18n(words);
 const { pick } = i18n;
 i18n.pick = (text, lang) => heldTogether(pick(text, lang));
-i18n.setLang(LANGS[0]);
+const language = createLanguageChoice(new URLSearchParams(location.search).get('lang'));
+i18n.setLang(language.resolve(empty));
 
 /** @type {import('../shared/socket.js').State} */
 let link = { phase: 'connecting', lost_ms: 0 };
@@ -110,7 +112,7 @@ function show() {
   setAttr(document.documentElement, 'data-theme', stage.theme ?? 'light');
   if (workshop) {
     i18n.setDigits(workshop.digits ?? 'latn');
-    i18n.setLang(stage.lang ?? workshop.languages[0] ?? LANGS[0]);
+    i18n.setLang(language.resolve(store.state));
   }
   nameTab(workshop ? `${i18n.pick(workshop.title).text} · ${i18n.t('sawt')}` : i18n.t('page_title'));
   page.show(store.state, link);
@@ -172,6 +174,7 @@ function turn(action) {
     cards: isCards(stageItem(state)) || isByTables(stageItem(state)),
     pager: wall.pager,
   });
+  if (wanted?.lang) language.release();
   if (wanted) ask(wanted);
   return wanted !== null;
 }

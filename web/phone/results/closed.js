@@ -1,6 +1,8 @@
 // After the vote: closed, with what I voted and whether it counted.
 
 import { el, setAttr, setText } from '../../shared/dom.js';
+import { staysHidden } from '../../shared/result_status.js';
+import { tallyOf } from '../../shared/store.js';
 import { createQuestion } from '../paper.js';
 import { checkOf, createCode, createMeta } from '../parts.js';
 import { createOwn } from './own.js';
@@ -43,7 +45,7 @@ export function createClosedView(context, voting) {
           stale ? 'closed_unsent_change' : unsent ? 'closed_unsent' : name === 'draft' ? 'closed_none' : 'closed_mine',
         ),
       );
-      setText(wait, i18n.t('closed_wait'));
+      setText(wait, i18n.t(staysHidden(state, item, tallyOf(state, item.id, round)) ? 'stays_hidden' : 'closed_wait'));
       check.update(i18n, checkOf(item, round));
     },
   };

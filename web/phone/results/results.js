@@ -5,7 +5,7 @@ import { asItStands, createAnnulledNote } from '../../shared/annulled.js';
 import { createDecision, hasVerdict } from '../../shared/decision.js';
 import { el, setShown, setText } from '../../shared/dom.js';
 import { toNumber } from '../../shared/numbers.js';
-import { lags } from '../../shared/result.js';
+import { isWithheld, pendingText } from '../../shared/result_status.js';
 import { tallyOf } from '../../shared/store.js';
 import { checkOf, createCode } from '../parts.js';
 import { figureFor } from './figures.js';
@@ -29,12 +29,12 @@ export function createResults(context) {
     make = /** @type {unknown} */ (null);
   const decision = createDecision(i18n),
     base = el('p', { class: 'soft small num', 'data-base': '' }),
-    none = el('p', { class: 'soft' });
+    none = el('p', { class: 'soft', 'data-pending': '' });
   const receipt = createCode('receipt'),
     check = createCode('check'),
     codes = el('div', { class: 'codes' }, receipt.root, check.root),
     annulled = createAnnulledNote(i18n);
-  const root = el('div', { class: 'results' }, decision.root, annulled.root, place, none, base, codes);
+  const root = el('div', { class: 'results' }, decision.root, annulled.root, none, place, base, codes);
 
   return {
     root,
@@ -46,9 +46,10 @@ export function createResults(context) {
       const result = item.revealed || round < item.round ? tally?.result : undefined;
       annulled.update(item, round);
       decision.update(item, !hasVerdict(item, tally) || result?.sheets || !result ? null : tally); // among ideas and projects nothing is decided
-      setShown(place, !!result);
-      setShown(none, !result);
-      setText(none, i18n.t('no_result'));
+      const pending = pendingText(i18n, state, item, tally);
+      setShown(place, !!result && !isWithheld(tally));
+      setShown(none, !result || pending !== '');
+      setText(none, pending || i18n.t('no_result'));
       setText(base, result && tally ? baseText(i18n, item, tally, final) : '');
       setShown(base, base.textContent !== '');
       if (result && tally) {
@@ -98,8 +99,7 @@ function baseText(i18n, { form }, tally, final) {
     : i18n.t('took_part', people);
   return [
     final && took_part, // until then the room's turnout says it
-    form?.shares && base.of !== 'voters' && i18n.t('base_dots', { n: toNumber(base.value) }),
-    !final && lags(tally) && i18n.t('lags'),
+    form?.shares && base.of !== 'voters' && !isWithheld(tally) && i18n.t('base_dots', { n: toNumber(base.value) }),
   ]
     .filter(Boolean)
     .join(' · ');

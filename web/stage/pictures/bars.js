@@ -39,13 +39,12 @@ export function createBars(i18n) {
   return {
     measure(told, before) {
       line = majorityOf(told);
-      for (const each of before ? [told, before] : [told]) {
-        const values = each.options.map(({ id }) => valueOf(each, id));
-        if (told.item.form?.shares) {
-          const base = toNumber(each.result.base.value) || 1;
-          end = scaleEnd([...values.map((value) => toNumber(value) / base), line ?? 0], end);
-        } else span = reach(values, span);
-      }
+      const rounds = before ? [told, before] : [told];
+      const values = (/** @type {Told} */ each) => each.options.map(({ id }) => valueOf(each, id));
+      const shares = (/** @type {Told} */ each) =>
+        values(each).map((value) => toNumber(value) / (toNumber(each.result.base.value) || 1));
+      if (told.item.form?.shares) end = scaleEnd([...rounds.flatMap(shares), line ?? 0], end);
+      else span = reach(rounds.flatMap(values), span);
     },
     head(place, told) {
       const name = partOf(place, 'need-name', line !== null);

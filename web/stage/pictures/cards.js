@@ -141,7 +141,7 @@ export function createCards({ i18n, pager }, view) {
       if (changed) write(stacks);
       if (changed || refit) fit();
       dealt = now;
-      setShown(none, stacks.length === 0);
+      setShown(none, stacks.length === 0 && told.result.decision?.is !== 'withheld');
       setText(none, i18n.t('no_ideas'));
       pager.set(pages.length - 1);
       const from = pages[pager.page],

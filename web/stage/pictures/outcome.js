@@ -1,7 +1,7 @@
 // The outcome of a vote, in rows: what each option came to, in words and one figure, and what is drawn of it. There is one such picture
 // for every form of result; how a form came about is told by its working (index.js) and its tables.
 
-import { el } from '../../shared/dom.js';
+import { el, setAttr } from '../../shared/dom.js';
 import { cellText } from '../../shared/sheet.js';
 import { fitRows } from '../rows_fit.js';
 import { pagesOf } from '../scale.js';
@@ -32,6 +32,9 @@ import { percentOf } from './told.js';
  * @property {(told: Told, id: string) => string} [compared] what stands for the round before; the figure if absent
  * @property {string[]} [heads] of figure and beside: keys of the words `sheet`; none says so
  */
+
+/** Up to this many options, there is room for each label above its bar. */
+const FEW = 5;
 
 const score = (/** @type {Told} */ told, /** @type {string} */ id) => told.short(valueOf(told, id));
 const value = (/** @type {Told} */ told, /** @type {string} */ id) => {
@@ -85,6 +88,7 @@ export function createOutcome({ i18n, pager }, view, of) {
     const order = told.order.join(),
       settle = order_was !== '' && order_was !== order ? slide(rows.list) : null;
     order_was = order;
+    if (form.drawing === createBars) setAttr(rows.root, 'data-labels', told.order.length > FEW ? 'inside' : 'above');
     drawing.measure?.(told, before);
     const drawn = drawing.head?.(rows.head, told) ?? false;
     // A number that is no share of the votes says what it counts.

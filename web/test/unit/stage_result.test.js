@@ -25,15 +25,17 @@ const result = (scores, more = {}) => ({
   ...more,
 });
 
-test('the scale ends at a round share that holds the longest bar', () => {
-  assert.equal(scaleEnd([0.3, 0.1]), 0.3);
-  assert.equal(scaleEnd([0.31]), 0.35);
-  assert.equal(scaleEnd([1]), 1);
-  assert.equal(scaleEnd([]), 0.1);
+test('the longest bar always fills most of its track, also after a first vote of 100 %', () => {
+  let end = 0;
+  for (const longest of [1, 0.5, 0.34, 0.2, 0.21, 0.3, 0.12]) {
+    end = scaleEnd([0.01, longest], end);
+    assert.ok(longest / end >= 0.85 && longest <= end && end <= 1, `${longest} of ${end}`);
+  }
+  assert.equal(scaleEnd([]), 1);
 });
 
-test('the scale never shrinks while a round is shown', () => {
-  assert.equal(scaleEnd([0.2], 0.5), 0.5);
+test('the scale stays while the longest bar changes a little', () => {
+  for (const longest of [0.43, 0.5]) assert.equal(scaleEnd([longest], 0.5), 0.5);
 });
 
 test('the order is that of the ballot paper unless sorted on purpose, and equal scores keep it', () => {
