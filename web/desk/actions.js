@@ -3,14 +3,16 @@
 
 import { isVoid } from '../shared/annulled.js';
 import { standingRound } from '../shared/result.js';
+import { isWithheld } from '../shared/result_status.js';
 import { isSealed } from '../shared/secrecy.js';
-import { itemsInOrder } from '../shared/store.js';
+import { itemsInOrder, tallyOf } from '../shared/store.js';
 import { ballotOf, carriesNext, isCut, needsCosts, outcomesOf } from './carry.js';
 import { takesHands } from './hands.js';
 import { missingWords, turnoutOf } from './turnout.js';
 import { nextStep } from './steps.js';
 import { canSort, hasBallots, isArmed, isCarrying, roundOf } from './ui.js';
 import { verbOf } from './verbs.js';
+import { hasTooFewToClose, hasTooFewToOpen } from './warnings.js';
 
 /** @typedef {import('./button.js').Button} Button */
 /** @typedef {import('./context.js').Desk} Desk */
@@ -38,6 +40,7 @@ export function primary(desk, item) {
       icon: 'play',
       label: i18n.t(target.round > 1 ? 'act_open_round' : verbOf(target, 'act_open'), { n: target.round }),
       ...(target.seconds ? { detail: i18n.t('with_countdown', { time: i18n.clock(target.seconds * 1000) }) } : {}),
+      ...(hasTooFewToOpen(state, target) ? { label: i18n.t('open_anyway') } : {}),
     };
   if (next.do === 'reveal')
     return { ...common, act: 'reveal', icon: 'eye', label: i18n.t(verbOf(target, 'act_reveal')) };
@@ -83,6 +86,7 @@ function closing(desk, item, common) {
     tone: 'warn',
     label: i18n.t('act_close_sure'),
     detail: missingWords(i18n, item, turnoutOf(state, item)),
+    ...(hasTooFewToClose(state, item) ? { label: i18n.t('close_anyway'), detail: i18n.t('stays_hidden') } : {}),
   };
 }
 
@@ -158,7 +162,7 @@ export function others(desk, item) {
       expanded: ui.counting,
       run: () => desk.change({ counting: !ui.counting }),
     });
-  if (canSort(item))
+  if (canSort(item) && !isWithheld(tallyOf(desk.state, item.id, standingRound(item))))
     row.push({
       act: 'sort-ideas',
       label: i18n.t('act_sort'),

@@ -8,6 +8,7 @@ import { FIRST_QUESTION, hasCosts, kindOf } from './catalogue.js';
 import { OPTIONS_MAX, blank } from './draft.js';
 import { firstValues, paramsOf } from './draft_rule.js';
 import { renamed } from './head_draft.js';
+import { definitionOf } from './item_definition.js';
 import { sameForm } from '../shared/same_form.js';
 import { currentItem, hasBallots, isCarrying, outcomeKey, roundOf } from './ui.js';
 
@@ -246,18 +247,6 @@ export function carriedOptions(there, rows, { item, round }) {
   return [...kept, ...fresh.flatMap((row) => (row.twice ? [option(row), option(row)] : [option(row)]))];
 }
 
-/** Members of an item as an agenda has them, out of what the server tells. */
-const PLANNED = /** @type {const} */ ([
-  ...['id', 'kind', 'title', 'note', 'method', 'params', 'secrecy', 'results', 'decides', 'shuffle', 'seconds', 'then'],
-  ...['as', 'carries'],
-]);
-
-/** @param {Item} item @returns {Record<string, unknown>} */
-const planned = (item) =>
-  Object.fromEntries(
-    Object.entries(item).filter(([name]) => /** @type {readonly string[]} */ (PLANNED).includes(name)),
-  );
-
 /**
  * What is sent to the server, and what is still to be said before.
  * @param {State} state @param {Carry} carry @param {string} id of a vote that is made @param {Pick} pick
@@ -279,7 +268,7 @@ export function ballotOf(state, carry, id, pick) {
   const sources = options.flatMap(({ from = [] }) => from.flatMap((source) => source.options)).length;
   if (sources > SOURCES_MAX)
     wrong.push({ at: 'ticked', key: 'carry_too_many', args: { n: sources, most: SOURCES_MAX } });
-  if (into) return { what: { ...planned(into), options }, wrong };
+  if (into) return { what: { ...definitionOf(into), options }, wrong };
   if (isBare(carry.title)) wrong.push({ at: 'question' });
   const rule = ruleOf(carry, options.length, pick);
   const what = {
@@ -289,9 +278,16 @@ export function ballotOf(state, carry, id, pick) {
     options,
     method: carry.method,
     params: rule.params,
+    ...displayAfter(state.items[carry.item]),
     carries: carry.item,
   };
   return { what, wrong: [...wrong, ...rule.wrong] };
+}
+
+/** A follow-up or run-off shows its results as its source did. After ideas or projects it shows every vote, like any new one. @param {Item} source */
+function displayAfter({ results = 'hidden', batch, form }) {
+  if (batch !== undefined) return { results, batch };
+  return form?.ballot === 'texts' || form?.ballot === 'sheets' ? { results: 'live', batch: 1 } : { results };
 }
 
 /** @param {T} text */

@@ -10,7 +10,18 @@ import { itemsInOrder } from '../shared/store.js';
 import { createBegun } from './begun.js';
 import { ballotOf, beginCarry, carriesNext, isWaitingForOptions, isCut, needsCosts } from './carry.js';
 import { neighbour, nextStep, turned } from './steps.js';
-import { ARMED_MS, canSort, currentItem, hasPlan, isArmed, isCarrying, outcomeKey, viewedRound } from './ui.js';
+import {
+  ARMED_MS,
+  ARMED_WARNING_MS,
+  canSort,
+  currentItem,
+  hasPlan,
+  isArmed,
+  isCarrying,
+  outcomeKey,
+  viewedRound,
+} from './ui.js';
+import { hasTooFewToClose } from './warnings.js';
 
 /** @typedef {import('./context.js').Desk} Desk */
 /** @typedef {import('./keys.js').Command} Command */
@@ -59,8 +70,9 @@ export function createCommands(desk, dialogs) {
   /** The first press asks, the second one closes. @param {Item} item */
   async function close(item) {
     if (item.status !== 'open' || desk.pending('close', item.id)) return;
+    const armed_ms = hasTooFewToClose(desk.state, item) ? ARMED_WARNING_MS : ARMED_MS;
     if (!isArmed(desk.ui, item, desk.clock()))
-      return desk.change({ armed: { item: item.id, until: desk.clock() + ARMED_MS } });
+      return desk.change({ armed: { item: item.id, until: desk.clock() + armed_ms } });
     desk.change({ armed: null });
     const answer = await desk.perform({ do: 'close', item: item.id });
     const { id, round } = item,

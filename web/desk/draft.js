@@ -6,6 +6,7 @@ import { trimmed } from './cells.js';
 import { wireCost, withCost } from './costs.js';
 import { headingOf, isChanged, readList } from './paste.js';
 import { firstValues, paramsOf, valuesOf } from './draft_rule.js';
+import { isWeighted } from '../shared/result_status.js';
 import { secrecyOf } from '../shared/secrecy.js';
 
 /** @typedef {import('../shared/wire.js').Item} Item */
@@ -27,6 +28,7 @@ import { secrecyOf } from '../shared/secrecy.js';
  * @property {Record<string, Values>} rules by method, so that trying another one loses nothing
  * @property {Values} electorate who may vote and how many must, whatever the method
  * @property {boolean} live the room sees results while it votes
+ * @property {number | null} batch votes that are shown together; null leaves it to the workshop, 0 is a mistyped size
  * @property {boolean} shuffle
  * @property {number} seconds of the countdown that begins when it opens; 0 for none
  * @property {boolean} closes at zero
@@ -40,6 +42,8 @@ import { secrecyOf } from '../shared/secrecy.js';
 
 /** The server's bound on one item. */
 export const OPTIONS_MAX = 200;
+/** The sizes that "Show in batches" accepts. */
+export const BATCH_SIZES = { least: 2, most: 1000 };
 
 /** @returns {Draft} */
 export function blank() {
@@ -55,7 +59,8 @@ export function blank() {
     method: METHODS[0],
     rules: {},
     electorate: valuesOf({ fields: ELECTORATE }, {}, String),
-    live: false,
+    live: true,
+    batch: 1,
     shuffle: false,
     seconds: 0,
     closes: false,
@@ -91,6 +96,7 @@ export function draftOf(item, pick) {
     rules: { [method]: valuesOf(kind, params, pick) },
     electorate: valuesOf({ fields: ELECTORATE }, params, pick),
     live: item.results === 'live',
+    batch: item.batch ?? null,
     shuffle: item.shuffle === true,
     seconds: item.seconds ?? 0,
     closes: item.then === 'close',
@@ -170,6 +176,8 @@ export function voteOf(draft, id, item, pick) {
   if (hasCosts(kind))
     params.costs = Object.fromEntries(options.map((option, index) => [option.id, wireCost(kept[index].cost ?? '0')]));
   if (draft.secrecy === 'secret' && isWeighted({ params }, [])) wrong.push({ at: 'secrecy', key: 'secret_no_weights' });
+  const batch = draft.secrecy === 'secret' ? null : draft.batch;
+  if (batch === 0) wrong.push({ at: 'batch', key: 'wrong_number', args: BATCH_SIZES });
   const same = item && title === pick(item.title);
   return {
     wrong: [...wrong, ...of_rule],
@@ -183,6 +191,7 @@ export function voteOf(draft, id, item, pick) {
       method,
       params,
       results: isLive(draft) ? 'live' : 'hidden',
+      ...(batch === null ? {} : { batch }),
       secrecy: draft.secrecy,
       ...(hasOptions(kind) ? { shuffle: draft.shuffle } : draft.as ? { as: draft.as } : {}),
       ...(waits ? { carries: draft.carries } : {}),
@@ -216,15 +225,6 @@ export function isLive({ live, secrecy }) {
 /** Once voting on it was open, a vote keeps its secrecy. @param {Item | null} item */
 export function isSecrecyLocked(item) {
   return item !== null && (item.settled === true || item.status !== 'waiting' || item.round > 1);
-}
-
-/** Ballots count by the weight of their group, which a secret ballot does not have. @param {{params?: Record<string, any>} | null} item @param {import('../shared/wire.js').Group[]} groups of the workshop */
-export function isWeighted(item, groups) {
-  const { group_weights, group_mode } = item?.params ?? {};
-  if (group_mode === 'share') return true;
-  return group_weights === undefined
-    ? groups.some((group) => group.weight !== undefined)
-    : Object.keys(group_weights).length > 0;
 }
 
 /**

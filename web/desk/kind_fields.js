@@ -2,8 +2,9 @@
 
 import { el, setAttr } from '../shared/dom.js';
 import { westernDigits } from '../shared/numbers.js';
-import { ELECTORATE, FAMILIES, kindOf } from './catalogue.js';
+import { ELECTORATE, kindOf } from './catalogue.js';
 import { rulesOf } from './draft.js';
+import { createMethodPicker } from './method_picker.js';
 
 /** @typedef {import('./catalogue.js').Field} Field */
 /** @typedef {import('./draft.js').Draft} Draft */
@@ -14,46 +15,21 @@ import { rulesOf } from './draft.js';
  * @param {I18n} i18n @param {Draft} draft @param {import('./draft.js').Pick} pick @param {() => void} onChange
  */
 export function createKindFields(i18n, draft, pick, onChange) {
-  let family = kindOf(draft.method).family || FAMILIES[0].family,
-    drawn = '';
-  const families = el(
-    'div',
-    { class: 'segments families', role: 'group', 'aria-label': i18n.t('families') },
-    ...FAMILIES.map((each) =>
-      el(
-        'button',
-        {
-          type: 'button',
-          class: 'button',
-          'data-act': `family-${each.family}`,
-          onclick: () => {
-            family = each.family;
-            draft.method = each.kinds.some((kind) => kind.method === draft.method)
-              ? draft.method
-              : each.kinds[0].method;
-            onChange();
-          },
-        },
-        i18n.t(`family_${each.family}`),
-      ),
-    ),
-  );
-  const kinds = el('div', { class: 'kinds', role: 'radiogroup', 'aria-label': i18n.t('families') });
+  let drawn = '';
+  const picker = createMethodPicker(i18n, draft, onChange);
   const fields = el('div', { class: 'rule-fields' });
   const root = el(
     'section',
     { class: 'methods', 'aria-label': i18n.t('families') },
     el('h3', { class: 'side-title' }, i18n.t('families')),
-    families,
-    kinds,
+    picker.root,
     fields,
   );
 
   /** @param {Wrong[]} wrong */
   function update(wrong) {
-    for (const button of families.children)
-      setAttr(button, 'aria-pressed', String(button.getAttribute('data-act') === `family-${family}`));
-    if (drawn !== `${family}/${draft.method}`) draw();
+    picker.update();
+    if (drawn !== draft.method) draw();
     for (const field of fields.querySelectorAll('[data-field]'))
       setAttr(
         field,
@@ -63,11 +39,7 @@ export function createKindFields(i18n, draft, pick, onChange) {
   }
 
   function draw() {
-    const same_family = drawn.startsWith(`${family}/`);
-    drawn = `${family}/${draft.method}`;
-    const shown = FAMILIES.find((each) => each.family === family)?.kinds ?? [];
-    if (!same_family) kinds.replaceChildren(...shown.map((kind) => kindCard(kind.method)));
-    for (const card of kinds.children) setAttr(card, 'data-chosen', card.getAttribute('data-method') === draft.method);
+    drawn = draft.method;
     const values = rulesOf(draft, pick),
       { fields: all } = kindOf(draft.method);
     /** @type {[Field, import('./draft.js').Values][]} */
@@ -86,32 +58,6 @@ export function createKindFields(i18n, draft, pick, onChange) {
         { class: 'rule-more', open: more.some(([field, own]) => own[field.name] !== field.first) },
         el('summary', null, i18n.t('more_rules')),
         el('div', { class: 'row rule-row' }, ...more.map(([field, own]) => fieldOf(field, own))),
-      ),
-    );
-  }
-
-  /** @param {string} method */
-  function kindCard(method) {
-    const radio = el('input', {
-      type: 'radio',
-      name: 'vote-method',
-      value: method,
-      checked: draft.method === method,
-      'data-act': `method-${method}`,
-      onchange: () => {
-        draft.method = method;
-        onChange();
-      },
-    });
-    return el(
-      'label',
-      { class: 'kind', 'data-method': method },
-      radio,
-      el(
-        'span',
-        { class: 'kind-words' },
-        el('b', null, i18n.t(`kind_${method}`)),
-        el('span', { class: 'small soft' }, i18n.t(`when_${method}`)),
       ),
     );
   }

@@ -30,6 +30,8 @@ import { itemsInOrder, tallyOf } from '../shared/store.js';
 
 /** How long a first press of "close" waits for the second. */
 export const ARMED_MS = 6000;
+/** The same where a warning has to be read first. */
+export const ARMED_WARNING_MS = 30000;
 
 /** @param {{get: (key: string) => any}} storage @returns {Ui} */
 export function firstUi(storage) {

@@ -3,6 +3,7 @@
 
 import { el, setAttr, setShown, setText } from '../shared/dom.js';
 import { randomId } from '../shared/random_id.js';
+import { isWeighted } from '../shared/result_status.js';
 import { itemsInOrder } from '../shared/store.js';
 import { createAboutFields } from './about_fields.js';
 import { createBegun } from './begun.js';
@@ -10,23 +11,15 @@ import { hasCosts, hasOptions, kindOf } from './catalogue.js';
 import { linesIn } from './cells.js';
 import { PRESETS } from './countdown.js';
 import { openDialog } from './dialog.js';
-import {
-  blank,
-  draftOf,
-  isDeciding,
-  isLive,
-  isSecrecyLocked,
-  isWeighted,
-  liftHeading,
-  linesOf,
-  voteOf,
-} from './draft.js';
+import { createDisplayFields } from './display_fields.js';
+import { blank, draftOf, isDeciding, isSecrecyLocked, liftHeading, linesOf, voteOf } from './draft.js';
 import { createKindFields, wrongWords } from './kind_fields.js';
 import { createReadingFields } from './reading_fields.js';
 import { createSecrecyFields } from './secrecy_fields.js';
 import { createSketch } from './sketch.js';
 import { createThreadFields } from './thread_fields.js';
 import { currentItem } from './ui.js';
+import { hasTooFewToOpen } from './warnings.js';
 
 /** @typedef {import('./context.js').Desk} Desk */
 /** @typedef {import('./draft.js').Draft} Draft */
@@ -99,12 +92,9 @@ export function openVoteForm(desk, old, after) {
     list_field = el('div', { class: 'field field-list' }, list_label, list, reading.root, thread.carries);
   const wrong = el('p', { class: 'wrong', role: 'alert' }),
     adopted = el('span', { class: 'soft', 'data-adopted': '' });
-  const secrecy = createSecrecyFields(
-    i18n,
-    draft,
-    { locked: isSecrecyLocked(item), weighted: isWeighted(item, desk.state.workshop?.groups ?? []) },
-    update,
-  );
+  const weighted = isWeighted(item, desk.state.workshop?.groups ?? []);
+  const secrecy = createSecrecyFields(i18n, draft, { locked: isSecrecyLocked(item), weighted }, update);
+  const display = createDisplayFields(i18n, draft, { limit: desk.state.workshop?.group_limit ?? 1, weighted }, update);
   const kinds = createKindFields(i18n, draft, pick, update);
   const about = createAboutFields(i18n, draft, itemsInOrder(desk.state), update);
   const sketch = createSketch(i18n, (text, keep) => {
@@ -130,9 +120,6 @@ export function openVoteForm(desk, old, after) {
       ),
     ),
   );
-  const live = toggle('live', i18n.t('field_live'), draft.live, (on) => {
-    draft.live = on;
-  });
   const shuffle = toggle('shuffle', i18n.t('field_shuffle'), draft.shuffle, (on) => {
     draft.shuffle = on;
   });
@@ -167,13 +154,14 @@ export function openVoteForm(desk, old, after) {
         el(
           'div',
           { class: 'vote-write' },
+          display.root,
           el('div', { class: 'field field-question' }, el('label', { for: question.id }, i18n.t('question')), question),
           list_field,
           kinds.root,
           thread.as,
           decides,
           secrecy.root,
-          el('div', { class: 'field-switches' }, live, shuffle, countdown, closes),
+          el('div', { class: 'field-switches' }, shuffle, countdown, closes),
           about.root,
         ),
         sketch.root,
@@ -237,8 +225,10 @@ export function openVoteForm(desk, old, after) {
     if (!answer.done) return setText(wrong, answer.text ?? i18n.t('no_answer'));
     begun.forget();
     close();
-    if (open) await desk.commands.open(desk.state.items[id]);
-    desk.change({ selected: open ? null : id, round: null, carry: null });
+    // A secret vote with too few participants waits, so that its warning is read while it can still be changed.
+    const opens = open && !hasTooFewToOpen(desk.state, desk.state.items[id]);
+    if (opens) await desk.commands.open(desk.state.items[id]);
+    desk.change({ selected: opens ? null : id, round: null, carry: null });
   }
 
   function placeAfter() {
@@ -270,7 +260,7 @@ export function openVoteForm(desk, old, after) {
     kinds.update(tried ? mistakes : []);
     thread.update();
     secrecy.update();
-    drawLive();
+    display.update();
     sketch.update(draft, kind, draft.question.trim(), pasted.lines, /** @type {any} */ (what).params);
     const { options = [], params } = /** @type {any} */ (what),
       { seats = 1 } = params;
@@ -286,15 +276,6 @@ export function openVoteForm(desk, old, after) {
       ['options', list],
     ]))
       setAttr(input, 'aria-invalid', tried && mistakes.some((each) => each.at === name) ? 'true' : null);
-  }
-
-  /** What the room sees while it votes; of a secret vote nothing, and why is said where the switch is. */
-  function drawLive() {
-    const [input, says] = live.children,
-      secret = draft.secrecy === 'secret';
-    setAttr(input, 'disabled', secret);
-    /** @type {HTMLInputElement} */ (input).checked = isLive(draft);
-    setText(says, secret ? `${i18n.t('field_live')} (${i18n.t('live_not_secret')})` : i18n.t('field_live'));
   }
 
   /** @param {string} name @param {string} label @param {boolean} on @param {(on: boolean) => void} set */

@@ -266,3 +266,22 @@ test('a result that is still on its way is not passed over', () => {
   assert.equal(isToCarry(stateOf({ item, tally }, priorities), item), false);
   assert.equal(isToCarry(stateOf({ item, tally: Object.assign(tally, { short: true }) }, priorities), item), true);
 });
+
+test('a vote that takes options keeps its batch, and a new one follows its source or shows every vote', () => {
+  const display = (state, carry) => [sent(state, carry).what.results, sent(state, carry).what.batch];
+  const two = ideas({ export: 3, lab: 2 }),
+    waiting = stateOf(two, { ...priorities, results: 'live', batch: 7 });
+  assert.deepEqual(display(waiting, begun(waiting)), ['live', 7]);
+  assert.deepEqual(display(stateOf(two), begun(stateOf(two))), ['live', 1]);
+  const options = ['a', 'b'].map((id) => ({ id, text: id })),
+    tie = { ranking: [['a', 'b']], decision: { is: 'tied', open: ['a', 'b'], places: 1 } };
+  for (const [results, batch] of [
+    ['live', 7],
+    ['live', undefined],
+    ['hidden', undefined],
+  ]) {
+    const state = stateOf(closed(vote('ideas', 'plurality', { options, results, batch }), tie)),
+      carry = begun(state);
+    assert.deepEqual(display(state, { ...carry, ...runOff(state, carry, pick) }), [results, batch]);
+  }
+});

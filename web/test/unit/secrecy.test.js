@@ -4,7 +4,8 @@ import { test } from 'node:test';
 
 import { others } from '../../desk/actions.js';
 import { createCommands } from '../../desk/commands.js';
-import { blank, draftOf, isLive, isSecrecyLocked, isWeighted, voteOf } from '../../desk/draft.js';
+import { blank, draftOf, isLive, isSecrecyLocked, voteOf } from '../../desk/draft.js';
+import { isWeighted } from '../../shared/result_status.js';
 import { viewButtons } from '../../desk/wall_buttons.js';
 import { wantedParts } from '../../phone/needs.js';
 import { NAME_MAX, faceOf, nameIn } from '../../phone/secrecy/secrecy.js';
@@ -146,11 +147,8 @@ test('desk: an open secret vote is not revealed, by button or key, and the reaso
 
 test('desk: a secret vote is not shown by group', () => {
   const groups = (item) => viewButtons(deskWith(item).desk, item).find(({ act }) => act === 'show-groups');
-  assert.deepEqual(
-    [groups(vote({ secrecy: 'secret' }))?.off, groups(vote({ secrecy: 'secret' }))?.detail],
-    [true, 'secret_no_groups'],
-  );
-  assert.equal(groups(vote())?.off, false);
+  assert.equal(groups(vote({ secrecy: 'secret' })), undefined);
+  assert.equal(groups(vote())?.on, false);
 });
 
 test('stage: where the cut by group is asked for, a secret vote shows the whole room and says so', () => {

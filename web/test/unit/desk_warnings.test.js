@@ -1,0 +1,76 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { askAgainActs } from '../../desk/ask_again.js';
+import { warningFor } from '../../desk/warnings.js';
+
+const vote = (more) => ({ id: 'v', kind: 'vote', title: 'Q', status: 'waiting', round: 1, options: [], ...more });
+const secret = (more) => vote({ secrecy: 'secret', ...more });
+const withheld = { ballots: 1, result: { decision: { is: 'withheld' } } };
+
+const stateOf = (items, { voters = 1, tally, groups = [], group_limit = 5 } = {}) => ({
+  workshop: { groups, group_limit },
+  room: { voters, groups },
+  items: Object.fromEntries(items.map((item) => [item.id, item])),
+  order: items.map(({ id }) => id),
+  tallies: tally ? { 'v/1': tally } : {},
+});
+const kindOf = (item, room, closing = false) => warningFor(stateOf([item], room), item, closing)?.kind;
+
+test('a secret vote warns before it opens with fewer participants than the limit', () => {
+  assert.equal(kindOf(secret(), { voters: 4 }), 'secret_open');
+  assert.equal(kindOf(secret(), { voters: 5 }), undefined);
+  assert.equal(kindOf(secret(), { voters: 0, group_limit: 1 }), undefined);
+});
+
+test('a secret vote warns before the facilitator or a timer closes it with too few ballots', () => {
+  const open = secret({ status: 'open' }),
+    few = { voters: 60, tally: { ballots: 4 } };
+  assert.equal(kindOf(open, few), undefined);
+  assert.equal(kindOf(open, few, true), 'secret_close');
+  assert.equal(kindOf({ ...open, ends: 9, then: 'close' }, few), 'secret_timer');
+  assert.equal(kindOf({ ...open, ends: 9, then: 'warn' }, few), undefined);
+  assert.equal(kindOf(open, { tally: { ballots: 5 } }, true), undefined);
+});
+
+test('a withheld vote is offered again, also from the vote that waits for it, until it has been repeated', () => {
+  const closed = secret({ status: 'closed' }),
+    next = vote({ id: 'next', title: 'Next', carries: 'v' }),
+    state = stateOf([closed, next], { tally: withheld });
+  for (const item of [closed, next])
+    assert.deepEqual(warningFor(state, item, false), { kind: 'withheld', item: closed });
+  assert.equal(warningFor(stateOf([closed, vote({ id: 'copy' })], { tally: withheld }), closed, false), null);
+});
+
+test('asking again closes the vote, adds an anonymous copy and points waiting votes at the copy', () => {
+  const open = secret({ status: 'open', as: 'cards' }),
+    next = vote({ id: 'next', carries: 'v', results: 'live', batch: 1 });
+  const [close, add, replace, ...rest] = askAgainActs(stateOf([open, next, vote({ id: 'other' })]), open, 'copy');
+  assert.deepEqual([close, rest], [{ do: 'close', item: 'v' }, []]);
+  assert.deepEqual(add, {
+    do: 'add',
+    after: 'v',
+    what: { id: 'copy', kind: 'vote', title: 'Q', options: [], secrecy: 'pseudonymous', as: 'cards' },
+  });
+  assert.deepEqual([replace.item, replace.what.carries, replace.what.batch], ['next', 'copy', 1]);
+});
+
+test('a live vote warns of a very small group or a rare weight, unless the server hides single ballots', () => {
+  const live = vote({ results: 'live', batch: 1 });
+  assert.deepEqual(
+    [1, 2, 4, 5].map((voters) => kindOf(live, { voters })),
+    [undefined, 'live_small', 'live_small', undefined],
+  );
+  const groups = [
+    { id: 'makers', voters: 20 },
+    { id: 'funder', voters: 1, weight: '3/2' },
+  ];
+  assert.equal(kindOf(live, { voters: 21, groups }), 'live_weight');
+  for (const more of [
+    { batch: undefined },
+    { results: 'hidden' },
+    { secrecy: 'named' },
+    { status: 'open', revealed: false },
+  ])
+    assert.equal(kindOf({ ...live, ...more }, { voters: 21, groups }), undefined);
+});
