@@ -89,6 +89,7 @@ inEachEngine('the desk', (place) => {
     const desk = await Desk.open(await place.context(t), running);
     const stage = await Stage.open(await place.context(t), running);
     await desk.click('[data-act="new-vote"]');
+    await desk.click('[data-act="more-methods"]');
     await desk.click('[data-act="family-spend"]');
     await desk.page.type(
       '[data-field="options"]',
@@ -168,7 +169,7 @@ inEachEngine('the desk', (place) => {
     const [first, second] = await voters(t, running, ['tanneries', 'designers']);
     await desk.opens('one');
     await desk.sees('the desk knows of the wall', () => !!document.querySelector('.wall-none[hidden]'));
-    const acts = ['close', 'countdown', 'show-black', 'qr', 'freeze', 'forward', 'privacy'];
+    const acts = ['close', 'countdown', 'show-black', 'wall-language', 'forward', 'privacy'];
     const places = () =>
       desk.page.eval(
         (all) =>
@@ -201,7 +202,7 @@ inEachEngine('the desk', (place) => {
     await stage.showsCounts({ lab: 1, design: 0, training: 0, export: 0 });
     await desk.sees(
       'the picture of the wall has the result',
-      () => !document.querySelector('[data-act="face-table"][aria-disabled]'),
+      () => !!document.querySelector('[data-act="face-table"]'),
     );
     assert.deepEqual(await moved(), [], 'with the result on the wall');
 
@@ -209,7 +210,7 @@ inEachEngine('the desk', (place) => {
       desk.page.eval(
         (type) =>
           void document
-            .querySelector('[data-act="freeze"]')
+            .querySelector('[data-act="show-black"]')
             .dispatchEvent(new PointerEvent(type, { bubbles: true, pointerId: 1 })),
         kind,
       );

@@ -124,7 +124,7 @@ inEachEngine('from an empty page', (place) => {
       await stage.seesPage(2);
 
       await desk.click('[data-act="new-vote"]');
-      await desk.click('[data-act="family-write"]');
+      await desk.click('[data-act="method-words"]');
       await desk.page.type('[data-field="question"]', hall.questions[3]);
       await desk.click('[data-dialog="vote"] [data-act="save-open"]');
       await stage.shows({ status: 'open', view: 'hidden' });

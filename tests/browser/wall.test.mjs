@@ -85,7 +85,9 @@ inEachEngine(
       await byWire.act('open', { item: 'one' });
       voter.cast('one', { scores: Object.fromEntries(options.map(({ id }, at) => [id, 1 + (at % 5)])) });
       await voter.settled();
-      await stage.sees('it waits', () => /no single vote/.test(document.querySelector('.standing')?.textContent));
+      await stage.sees('it waits', () =>
+        /Results appear after 3 more votes/.test(document.querySelector('.standing')?.textContent),
+      );
       await desk.sees('it is short', () => !!document.querySelector('[data-part=untold]:not([hidden])'));
       await byWire.act('close', { item: 'one' });
       await desk.sees('it is whole', () => !!document.querySelector('[data-part=untold][hidden]'));

@@ -4,7 +4,7 @@ import { iconButton } from '../shared/controls.js';
 import { el, keyed, setAttr, setShown, setText, setWords } from '../shared/dom.js';
 import { icon, setIcon } from '../shared/icons.js';
 import { ruleParts } from '../shared/rules.js';
-import { badgeText, secrecyOf } from '../shared/secrecy.js';
+import { badgeText } from '../shared/secrecy.js';
 import { itemsInOrder, tallyOf } from '../shared/store.js';
 import { setButtons } from './button.js';
 import { isWaitingForOptions } from './carry.js';
@@ -75,7 +75,6 @@ export function createAgenda(desk) {
           { class: 'agenda-words' },
           el('bdi', { class: 'agenda-title' }),
           el('span', { class: 'agenda-facts' }),
-          el('span', { class: 'chip chip-secrecy' }),
         ),
         el(
           'span',
@@ -110,7 +109,7 @@ export function createAgenda(desk) {
   function draw(node, item, current) {
     const button = node.children[0],
       [sign, words, wall] = button.children,
-      [title, facts, secrecy] = words.children;
+      [title, facts] = words.children;
     setAttr(button, 'aria-current', current ? 'true' : null);
     setAttr(button, 'data-status', item.status);
     setAttr(button, 'data-kind', item.kind);
@@ -119,10 +118,8 @@ export function createAgenda(desk) {
       item.kind === 'vote' ? (item.status === 'closed' ? 'check' : 'vote') : item.kind === 'swot' ? 'board' : 'slide',
     );
     setWords(title, i18n.pick(item.title));
-    setText(facts, factsOf(item));
-    setText(secrecy, badgeText(i18n, item));
-    setShown(secrecy, secrecy.textContent !== '');
-    setAttr(secrecy, 'data-secrecy', secrecyOf(item));
+    setAttr(button, 'title', title.textContent);
+    setText(facts, [badgeText(i18n, item), factsOf(item)].filter(Boolean).join(' · '));
     setShown(wall, isShown(item, desk.state.stage));
     const moves = node.children[1],
       { order } = desk.state;

@@ -1,7 +1,7 @@
 // The button of the desk: picture, words, and the key that does the same. A row of them is described by plain objects and
 // kept in step, so a button keeps its place and the focus while its words change.
 
-import { el, keyed, setAttr, setClass, setShown, setText } from '../shared/dom.js';
+import { el, keyed, setAttr, setShown, setText } from '../shared/dom.js';
 import { setIcon } from '../shared/icons.js';
 
 /**
@@ -13,7 +13,6 @@ import { setIcon } from '../shared/icons.js';
  * @property {string} [cap] the key, as it is printed on it
  * @property {string} [detail] a second, quieter line
  * @property {'act'|'warn'|'quiet'|'plain'|'danger'} [tone]
- * @property {boolean} [bare] the picture says it; the words are there for who points at it and who listens
  * @property {boolean} [on] for a switch: whether it is on
  * @property {boolean} [off] cannot be pressed now
  * @property {boolean} [busy] it was pressed and the server has not answered yet
@@ -55,8 +54,6 @@ function update(node, button) {
     [label, detail] = words.children;
   setAttr(node, 'class', `button button-${button.tone ?? 'plain'}`);
   setAttr(node, 'data-act', button.act);
-  setAttr(node, 'title', button.bare ? button.label : null);
-  setClass(words, 'visually-hidden', button.bare === true);
   setAttr(node, 'aria-pressed', button.on === undefined ? null : String(button.on));
   setAttr(node, 'aria-expanded', button.expanded === undefined ? null : String(button.expanded));
   setAttr(node, 'aria-disabled', button.off ? 'true' : null);
@@ -68,7 +65,7 @@ function update(node, button) {
   setText(detail, button.detail ?? '');
   setShown(detail, button.detail !== undefined);
   setText(cap, button.cap ?? '');
-  setShown(cap, button.cap !== undefined && !button.bare);
+  setShown(cap, button.cap !== undefined);
 }
 
 /** @param {Element} row @param {readonly Button[]} buttons */

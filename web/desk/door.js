@@ -56,7 +56,9 @@ export function createDoor(desk) {
     update() {
       const { room, pages } = desk.state;
       setButtons(root, [
-        ...(room.locked || room.rush || room.full ? [] : [lockButton(desk)]), // else the strip has it
+        ...(room.locked || room.rush || room.full
+          ? []
+          : [{ ...lockButton(desk), tone: /** @type {const} */ ('quiet') }]), // else the strip has it
         ...(pages?.tablet ? [tabletButton(desk)] : []),
       ]);
     },

@@ -1,12 +1,13 @@
 // The head of the desk: which workshop, how one joins it, where its other pages are, and the switches of this page.
 
-import { iconButton, languageSelect } from '../shared/controls.js';
+import { languageSelect } from '../shared/controls.js';
 import { el, setAttr, setShown, setText, setWords } from '../shared/dom.js';
-import { icon, setIcon } from '../shared/icons.js';
+import { icon } from '../shared/icons.js';
 import { markElement } from '../shared/mark.js';
 import { inDigits } from '../shared/numbers.js';
 import { nearby } from '../shared/page_keys.js';
 import { createDoorStrip } from './door.js';
+import { createMenu } from './menu.js';
 import { createStillOpen } from './still_open.js';
 
 /** Not earlier: a short gap is nobody's business. */
@@ -37,14 +38,7 @@ export function createHeader(desk) {
   const stage = pageLink('stage', i18n.t('page_stage')),
     records = pageLink('records', i18n.t('page_records'));
   const language = languageSelect(i18n);
-  const dark = iconButton('theme', () => {
-    theme.toggle();
-    update();
-  });
-  const full = iconButton('full', () => desk.commands.run('full'), i18n.t('key_full'));
-  full.append(icon('full'));
-  const keys = iconButton('keys', desk.dialogs.keys, i18n.t('keys_title'));
-  keys.append(icon('keys'));
+  const view = createMenu();
   const door = createDoorStrip(desk),
     still_open = createStillOpen(desk);
   const root = el(
@@ -55,7 +49,7 @@ export function createHeader(desk) {
     sample,
     link,
     still_open.root,
-    el('div', { class: 'head-end' }, join, stage, records, language, dark, full, keys),
+    el('div', { class: 'head-end' }, join, stage, records, language, view.root),
     door.root,
   );
 
@@ -70,9 +64,21 @@ export function createHeader(desk) {
     setText(host, way?.host ?? '');
     setAttr(stage, 'href', nearby(pages?.stage));
     setAttr(records, 'href', nearby(pages?.records));
-    setIcon(dark, theme.current === 'dark' ? 'sun' : 'moon');
-    setAttr(dark, 'aria-label', i18n.t(theme.current === 'dark' ? 'theme_light' : 'theme_dark'));
-    setAttr(dark, 'title', dark.getAttribute('aria-label'));
+    const is_dark = theme.current === 'dark';
+    view.update(i18n.t('console_menu'), [
+      {
+        act: 'theme',
+        label: i18n.t(is_dark ? 'theme_light' : 'theme_dark'),
+        icon: is_dark ? 'sun' : 'moon',
+        tone: 'quiet',
+        run() {
+          theme.toggle();
+          update();
+        },
+      },
+      { act: 'full', label: i18n.t('key_full'), icon: 'full', tone: 'quiet', run: () => desk.commands.run('full') },
+      { act: 'keys', label: i18n.t('keys_title'), icon: 'keys', tone: 'quiet', run: desk.dialogs.keys },
+    ]);
     door.update();
     still_open.update();
   }

@@ -11,6 +11,7 @@ import { barsOf } from '../shared/in_words.js';
 import { isBars } from '../shared/outcome.js';
 import { createOutcomeTables } from '../shared/outcome_table.js';
 import { remarksOf } from '../shared/remarks.js';
+import { isWithheld } from '../shared/result_status.js';
 import { isSealed } from '../shared/secrecy.js';
 import { tallyOf } from '../shared/store.js';
 import { roundActs } from './actions.js';
@@ -44,6 +45,7 @@ export function createLive(desk) {
     annulled = createAnnulledNote(i18n),
     hidden = el('p', { class: 'soft small' }, i18n.t('hidden_here')),
     sealed = el('p', { class: 'sealed', 'data-part': 'sealed' }, i18n.t('secret_waits'));
+  const why_details = el('details', { class: 'rule-more' }, el('summary', null, i18n.t('how_counted')), why.root);
   const root = el(
     'section',
     { class: 'live', 'aria-label': i18n.t('result') },
@@ -65,9 +67,7 @@ export function createLive(desk) {
     covers.root,
     outcome.root,
     table.root,
-    remarks,
-    why.root,
-    code,
+    el('footer', { class: 'live-foot' }, remarks, code, why_details),
   );
 
   function update() {
@@ -80,7 +80,7 @@ export function createLive(desk) {
       tally = tallyOf(state, item.id, round),
       facts = roundOf(item, round);
     const result = tally?.result ?? null,
-      counted = (result?.turnout.ballots ?? 0) > 0;
+      counted = (result?.turnout.ballots ?? 0) > 0 && !isWithheld(tally);
     const status = facts?.status ?? (round === item.round ? item.status : 'closed'),
       final = status === 'closed';
     const shown = counted && !ui.hidden,
@@ -132,6 +132,7 @@ export function createLive(desk) {
     ideas.update(item, tally, !ui.hidden);
     covers.update(item, tally, !ui.hidden);
     why.update(shown && !by_group ? tally?.explained : null);
+    setShown(why_details, !why.root.hidden);
     keyed(
       remarks,
       shown && result ? remarksOf(i18n, item, result) : [],
@@ -186,26 +187,24 @@ export function createLive(desk) {
     );
     /** @type {Button[]} */
     const row = [];
-    if (item.status !== 'waiting')
+    if (counted && ui.cut === 'all' && isBars(item) && !ui.hidden)
       row.push({
         act: 'sort',
         label: i18n.t('sorted'),
         icon: 'list',
         tone: 'quiet',
-        bare: true,
         on: ui.sorted,
-        off: !counted || ui.cut !== 'all',
         run: () => desk.change({ sorted: !ui.sorted }),
       });
-    row.push({
-      act: 'privacy',
-      label: i18n.t('privacy'),
-      icon: ui.hidden ? 'hidden' : 'eye',
-      tone: 'quiet',
-      bare: true,
-      on: ui.hidden,
-      run: () => desk.change({ hidden: !ui.hidden }),
-    });
+    if (item.status !== 'waiting')
+      row.push({
+        act: 'privacy',
+        label: i18n.t('privacy'),
+        icon: ui.hidden ? 'hidden' : 'eye',
+        tone: 'quiet',
+        on: ui.hidden,
+        run: () => desk.change({ hidden: !ui.hidden }),
+      });
     setButtons(tools, row);
   }
 

@@ -1,10 +1,12 @@
 // Rare and grave acts stand in a menu, out of the way of hands that are in a hurry.
 
 import { el, setShown, setText } from '../shared/dom.js';
+import { icon } from '../shared/icons.js';
 import { setButtons } from './button.js';
 
 export function createMenu() {
-  const summary = el('summary', { class: 'button button-quiet' }),
+  const name = el('span'),
+    summary = el('summary', { class: 'button button-quiet' }, name, icon('down')),
     items = el('div', { class: 'menu-items', onclick: shut });
   const root = el('details', { class: 'menu' }, summary, items);
 
@@ -31,7 +33,7 @@ export function createMenu() {
     /** @param {string} label @param {readonly import('./button.js').Button[]} buttons each says in its detail what it does */
     update(label, buttons) {
       setShown(root, buttons.length > 0);
-      setText(summary, label);
+      setText(name, label);
       setButtons(items, buttons);
     },
   };

@@ -19,6 +19,7 @@ import { rareWeights } from './rare_weights.js';
 import { turnoutOf, turnoutWords } from './turnout.js';
 import { currentItem, isCarrying, viewedRound } from './ui.js';
 import { createWall } from './wall.js';
+import { createWarningView } from './warning_view.js';
 
 /** @typedef {import('../shared/wire.js').Item} Item */
 
@@ -45,6 +46,7 @@ export function createNow(desk) {
   const turnout = el('p', { class: 'turnout-mini num' }),
     channels = el('p', { class: 'turnout-mini turnout-channels' });
   const wall = createWall(desk),
+    warning = createWarningView(desk),
     countdown = createCountdown(desk),
     hands = createHands(desk),
     live = createLive(desk),
@@ -71,17 +73,22 @@ export function createNow(desk) {
     turnout,
     channels,
     acts,
+    warning.root,
     weights,
     carry.root,
     words,
     empty,
     countdown.root,
     hands.root,
-    wall.root,
     live.root,
     preview.root,
   );
-  const root = el('section', { class: 'now', 'data-pane': 'now', 'aria-label': i18n.t('pane_now') }, away, body);
+  const root = el(
+    'section',
+    { class: 'now', 'data-pane': 'now', 'aria-label': i18n.t('pane_now') },
+    el('div', { class: 'now-main' }, away, body),
+    wall.root,
+  );
 
   function update() {
     const { state } = desk;
@@ -89,7 +96,7 @@ export function createNow(desk) {
     for (const part of [head, turnout, channels, acts, weights, words]) setShown(part, item !== null);
     setShown(empty, item === null);
     setAttr(root, 'data-item-now', item?.id ?? null);
-    for (const part of [wall, carry, countdown, hands, live, preview]) part.update();
+    for (const part of [wall, warning, carry, countdown, hands, live, preview]) part.update();
     setAttr(body, 'data-carrying', isCarrying(state, desk.ui));
     if (!item) {
       setShown(away, false);
@@ -118,7 +125,7 @@ export function createNow(desk) {
   function drawWeights(item) {
     const is_told = item.secrecy === 'named' || isByTables(item) || (item.status === 'closed' && item.revealed),
       rare = item.kind !== 'vote' || is_told ? [] : rareWeights(desk.state, item);
-    setShown(weights, rare.length > 0);
+    setShown(weights, rare.length > 0 && warning.root.getAttribute('data-warning') !== 'live_weight');
     setText(weights, i18n.t('rare_weights', { groups: rare.map(({ name }) => i18n.pick(name).text).join(' · ') }));
   }
 

@@ -18,7 +18,7 @@ export function createPreview(desk) {
   function update() {
     const item = currentItem(desk.state, desk.ui);
     setWords(note, i18n.pick(item?.note));
-    setShown(note, i18n.pick(item?.note).text !== '');
+    setShown(note, i18n.pick(item?.note).text !== '' && (item?.kind !== 'vote' || item.status === 'waiting'));
     const fields = item?.kind === 'swot' ? FIELDS : [];
     setShown(board, fields.length > 0);
     keyed(

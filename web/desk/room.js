@@ -27,7 +27,7 @@ export function createRoom(desk) {
   const by_group = el(
     'section',
     { class: 'room-part' },
-    el('h2', { class: 'side-title' }, i18n.t('by_group')),
+    el('h2', { class: 'visually-hidden' }, i18n.t('by_group')),
     unrecorded,
     groups,
   );
@@ -51,7 +51,7 @@ export function createRoom(desk) {
     el(
       'section',
       { class: 'room-part room-health' },
-      el('h2', { class: 'side-title' }, i18n.t('room')),
+      el('h2', { class: 'visually-hidden' }, i18n.t('room')),
       alone,
       door.root,
       facts,
@@ -88,7 +88,7 @@ export function createRoom(desk) {
     const secret = secrecyOf(vote) === 'secret';
     setShown(unrecorded, secret);
     drawGroups(secret ? null : vote); // how many are there of each group is all that is known then
-    drawFacts();
+    drawFacts(vote !== null);
     door.update();
     setText(alone, state.join?.alone ? i18n.t('alone') : '');
     setShown(alone, state.join?.alone === true);
@@ -127,7 +127,8 @@ export function createRoom(desk) {
     );
   }
 
-  function drawFacts() {
+  /** Saving is always shown, the connection only when it is in trouble. @param {boolean} voting else the large number is that of the connected */
+  function drawFacts(voting) {
     const { room } = desk.state;
     const delay = desk.latency();
     const linked = desk.ui.link.phase === 'open';
@@ -161,7 +162,7 @@ export function createRoom(desk) {
     ];
     keyed(
       facts,
-      rows,
+      rows.filter(({ id, tone }) => (id === 'connected' ? voting : id === 'saving' || tone === 'wait')),
       (row) => row.id,
       () => el('div', null, el('dt'), el('dd', { class: 'num' })),
       (node, row) => {

@@ -7,6 +7,7 @@ import { icon } from '../shared/icons.js';
 import { nearby } from '../shared/page_keys.js';
 import { listenTo } from '../shared/seen.js';
 import { setButtons } from './button.js';
+import { createMenu } from './menu.js';
 import { isShown } from './steps.js';
 import { currentItem } from './ui.js';
 import { lookButtons, pageButtons, viewButtons } from './wall_buttons.js';
@@ -36,18 +37,19 @@ export function createWall(desk) {
     el('div', { class: kind, role: 'group', 'aria-label': i18n.t(label) });
   const views = row('segments', 'stage_shows'),
     faces = row('segments', 'wall_face'),
-    looks = row('row wall-looks', 'wall_now'),
+    options = createMenu(),
     pages = row('row wall-pages', 'stage_moves');
   const said = el('span', { class: 'wall-page num' });
   const lang = createLanguage(desk);
   const root = el(
     'section',
     { class: 'stage-strip', 'aria-label': i18n.t('wall_now') },
-    el('h3', { class: 'side-title' }, i18n.t('wall_now'), said),
+    el('h3', { class: 'visually-hidden' }, i18n.t('wall_now')),
     place,
+    el('div', { class: 'wall-foot' }, pages, said, options.root),
     views,
+    lang.root,
     faces,
-    el('div', { class: 'wall-foot' }, looks, lang.root, pages),
   );
   listenTo(picture, (seen) => desk.change({ seen }));
   new ResizeObserver(scale).observe(place);
@@ -81,7 +83,8 @@ export function createWall(desk) {
     setButtons(views, viewButtons(desk, item));
     const { faces: of_result, switches } = lookButtons(desk);
     setButtons(faces, of_result);
-    setButtons(looks, switches);
+    setShown(faces, of_result.length > 0);
+    options.update(i18n.t('projector_options'), switches);
     setButtons(pages, pageButtons(desk));
     setText(said, of > 1 ? i18n.t(story ? 'step' : 'page', { page, pages: of }) : '');
     lang.update();
@@ -91,12 +94,12 @@ export function createWall(desk) {
 
 /** In which of the workshop's languages the wall is. @param {import('./context.js').Desk} desk */
 function createLanguage(desk) {
-  const root = el('select', {
+  const select = el('select', {
     class: 'language',
     'data-act': 'wall-language',
-    'aria-label': desk.i18n.t('key_language'),
-    onchange: () => desk.perform({ do: 'show', lang: root.value }),
+    onchange: () => desk.perform({ do: 'show', lang: select.value }),
   });
+  const root = el('label', { class: 'wall-language' }, el('span', null, desk.i18n.t('projector_language')), select);
   let made_for = '';
   return {
     root,
@@ -106,9 +109,9 @@ function createLanguage(desk) {
       setShown(root, known.length > 1);
       if (made_for !== known.join()) {
         made_for = known.join();
-        root.replaceChildren(...known.map((each) => el('option', { value: each, lang: each }, LANGUAGES[each].name)));
+        select.replaceChildren(...known.map((each) => el('option', { value: each, lang: each }, LANGUAGES[each].name)));
       }
-      root.value = stage.lang ?? known[0] ?? '';
+      select.value = stage.lang ?? known[0] ?? '';
     },
   };
 }

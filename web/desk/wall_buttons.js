@@ -19,14 +19,12 @@ export function viewButtons(desk, item) {
     secret = secrecyOf(item) === 'secret';
   /** @type {Button[]} */
   const by_group =
-    item?.kind === 'vote' && !isCards(item) && !isByTables(item) && (state.workshop?.groups.length ?? 0) > 0
+    item?.kind === 'vote' && !secret && !isCards(item) && !isByTables(item) && (state.workshop?.groups.length ?? 0) > 0
       ? [
           {
             act: 'show-groups',
             label: i18n.t('by_group'),
             on: shown && stage.view === 'groups',
-            off: secret,
-            ...(secret ? { detail: i18n.t('secret_no_groups') } : {}),
             run: () => commands.show(item, 'groups', viewedRound(item, desk.ui)),
           },
         ]
@@ -67,7 +65,7 @@ export function viewButtons(desk, item) {
   ];
 }
 
-/** How a result is told, and the switches of the wall. They are there before there is a result, so that none moves when it comes. @param {Desk} desk @returns {{faces: Button[], switches: Button[]}} */
+/** How a result is told, and the switches of the wall. Each is offered only while it applies. @param {Desk} desk @returns {{faces: Button[], switches: Button[]}} */
 export function lookButtons(desk) {
   const { i18n, state, commands } = desk,
     { stage } = state,
@@ -78,64 +76,60 @@ export function lookButtons(desk) {
     ['picture', 'wall_picture', true],
     ['table', 'tool_table', true],
     ['working', 'tool_working', working],
-    ['explained', 'wall_explained', true],
+    ['explained', 'wall_explained', explained],
   ];
-  const there = known.filter(([, , has]) => has),
+  const there = known.filter(([, , has]) => results && has),
     face = there.find(([name]) => name === stage.face)?.[0] ?? 'picture';
+  /** @type {Button[]} */
+  const switches = [
+    {
+      act: 'wall-sorted',
+      label: i18n.t('sorted'),
+      icon: 'list',
+      on: sorted,
+      off: !results,
+      run: () => desk.perform({ do: 'show', order: sorted ? 'paper' : 'ranked' }),
+    },
+    {
+      act: 'qr',
+      label: i18n.t('stage_qr'),
+      icon: 'qr',
+      cap: 'Q',
+      on: stage.qr,
+      run: () => commands.run('qr'),
+    },
+    {
+      act: 'freeze',
+      label: i18n.t('stage_freeze'),
+      icon: 'freeze',
+      cap: 'Z',
+      on: stage.frozen,
+      off: state.items[stage.item ?? '']?.kind !== 'vote',
+      run: () => commands.run('freeze'),
+    },
+    {
+      act: 'wall-corner',
+      label: i18n.t('wall_corner'),
+      icon: 'corner',
+      on: stage.corner !== false,
+      run: () => desk.perform({ do: 'show', corner: stage.corner === false }),
+    },
+    {
+      act: 'wall-theme',
+      label: i18n.t('wall_dark'),
+      icon: 'moon',
+      on: stage.theme === 'dark',
+      run: () => desk.perform({ do: 'show', theme: stage.theme === 'dark' ? 'light' : 'dark' }),
+    },
+  ];
   return {
     faces: there.map(([name, label]) => ({
       act: `face-${name}`,
       label: i18n.t(label),
-      on: results && face === name,
-      off: !results || (name === 'explained' && !explained),
+      on: face === name,
       run: () => desk.perform({ do: 'show', face: name }),
     })),
-    switches: [
-      {
-        act: 'wall-sorted',
-        label: i18n.t('sorted'),
-        bare: true,
-        icon: 'list',
-        on: results && sorted,
-        off: !results,
-        run: () => desk.perform({ do: 'show', order: sorted ? 'paper' : 'ranked' }),
-      },
-      {
-        act: 'qr',
-        label: i18n.t('stage_qr'),
-        bare: true,
-        icon: 'qr',
-        cap: 'Q',
-        on: stage.qr,
-        run: () => commands.run('qr'),
-      },
-      {
-        act: 'freeze',
-        label: i18n.t('stage_freeze'),
-        bare: true,
-        icon: 'freeze',
-        cap: 'Z',
-        on: stage.frozen,
-        off: state.items[stage.item ?? '']?.kind !== 'vote',
-        run: () => commands.run('freeze'),
-      },
-      {
-        act: 'wall-corner',
-        label: i18n.t('wall_corner'),
-        bare: true,
-        icon: 'corner',
-        on: stage.corner !== false,
-        run: () => desk.perform({ do: 'show', corner: stage.corner === false }),
-      },
-      {
-        act: 'wall-theme',
-        label: i18n.t('wall_dark'),
-        bare: true,
-        icon: 'moon',
-        on: stage.theme === 'dark',
-        run: () => desk.perform({ do: 'show', theme: stage.theme === 'dark' ? 'light' : 'dark' }),
-      },
-    ],
+    switches: switches.filter(({ off }) => !off).map((button) => ({ ...button, tone: 'quiet' })),
   };
 }
 
@@ -148,17 +142,17 @@ export function pageButtons(desk) {
       {
         id: 'back',
         act: 'previous',
-        label: i18n.t('key_previous'),
-        bare: true,
+        label: i18n.t('nav_previous'),
         icon: 'back',
+        tone: 'quiet',
         run: () => commands.run('previous'),
       },
       {
         id: 'on',
         act: 'forward',
-        label: i18n.t('key_next'),
-        bare: true,
+        label: i18n.t('nav_next'),
         icon: 'next',
+        tone: 'quiet',
         run: () => commands.run('next'),
       },
     ];
@@ -168,8 +162,8 @@ export function pageButtons(desk) {
       id: 'back',
       act: 'page-back',
       label: i18n.t(story ? 'tool_back' : 'tool_page_back'),
-      bare: true,
       icon: 'back',
+      tone: 'quiet',
       off: page === 1,
       run: turn(page - 1),
     },
@@ -177,8 +171,8 @@ export function pageButtons(desk) {
       id: 'on',
       act: 'page-next',
       label: i18n.t(story ? 'tool_next' : 'tool_page_next'),
-      bare: true,
       icon: 'next',
+      tone: 'quiet',
       off: page === pages,
       run: turn(page + 1),
     },

@@ -122,7 +122,7 @@ export class Desk extends Person {
     const button = `[data-pane="now"] [data-act="${act}"]:not([disabled], [aria-disabled="true"])`;
     await this.sees(`the desk can ${act}`, (where) => document.querySelector(where) !== null, button);
     if (await this.page.eval((where) => document.querySelector(where).closest('details')?.open === false, button))
-      await this.click('[data-pane="now"] .menu summary');
+      await this.click(`[data-pane="now"] .menu:has([data-act="${act}"]) summary`);
     await this.click(button);
   };
 

@@ -1,0 +1,155 @@
+// Live results, the console's layout on a small laptop, and the way out of a secret vote with too few participants.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { top } from './engines/index.mjs';
+import { Desk, Phone, Stage } from './room/people.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
+
+const sample = () => JSON.parse(readFileSync(join(top, 'server/agendas/hebron-sample.json'), 'utf8'));
+const workshop = (...items) => ({ sawt: 1, title: 'Test', languages: ['en'], items });
+const ideas = { id: 'ideas', kind: 'vote', title: 'Ideas?', method: 'words', as: 'cards', secrecy: 'secret' };
+const priorities = {
+  id: 'priorities',
+  kind: 'vote',
+  title: 'Priorities',
+  method: 'dots',
+  carries: 'ideas',
+  params: { dots: 5, cap: 3, seats: 5 },
+};
+
+const reads = (person, text) =>
+  person.sees(`the page says "${text}"`, (wanted) => document.body.innerText.includes(wanted), text);
+const warns = (desk, kind) =>
+  desk.sees(`the console warns: ${kind}`, (wanted) => !!document.querySelector(`[data-warning="${wanted}"]`), kind);
+
+inEachEngine(
+  'live results and small groups',
+  (place) => {
+    async function openPages(t, agenda) {
+      const running = await server(t, agenda),
+        context = await place.context(t);
+      const desk = await Desk.open(context, running),
+        stage = await Stage.open(context, running, { lang: 'en' });
+      for (const { page } of [desk, stage]) await page.viewport(1280, 720);
+      await desk.setsLanguage('en');
+      return { running, desk, stage };
+    }
+    async function openPhone(t, running) {
+      const phone = await Phone.open(await place.context(t, { touch: true }), running, { lang: 'en' });
+      await phone.isKnown();
+      return phone;
+    }
+
+    test('ten options have long bars on the projector and need no scrolling in the console', async (t) => {
+      const agenda = sample(),
+        item = Object.assign(
+          agenda.items.find(({ id }) => id === 'priorities'),
+          { results: 'live', batch: 1 },
+        );
+      const { running, desk, stage } = await openPages(t, agenda);
+      const people = await voters(
+        t,
+        running,
+        Array.from({ length: 21 }, (_, at) => agenda.groups[at % 7].id),
+      );
+      await desk.opens('priorities');
+      for (const [at, voter] of people.entries()) {
+        voter.cast('priorities', { points: { [item.options[at % 10].id]: 3 } });
+        if (at === 0) await stage.sees('the first vote shows', () => !!document.querySelector('.row[data-count="3"]'));
+      }
+      await stage.sees('the last vote shows', () => !!document.querySelector('.row[data-count="9"]'));
+      await stage.seesLanguage('en');
+      for (const lang of ['en', 'ar']) {
+        if (lang === 'ar') await desk.closes();
+        await desk.setsLanguage(lang);
+        await desk.picks('[data-act="wall-language"]', lang);
+        await stage.seesLanguage(lang);
+        await stage.sees('the longest bar takes 45 % of the width, and labels are a thirtieth of the height', () => {
+          const widths = [...document.querySelectorAll('.row .fill')].map((bar) => bar.getBoundingClientRect().width);
+          const type = parseFloat(getComputedStyle(document.querySelector('.row-label')).fontSize);
+          return widths.length === 10 && Math.max(...widths) >= 0.45 * innerWidth && type >= innerHeight / 30;
+        });
+        await desk.page.viewport(1280, 720 - 44); // less the bar of a rehearsal
+        await desk.sees(
+          'nothing scrolls',
+          () =>
+            !!document.querySelector('[data-act="face-table"]') &&
+            [...document.querySelectorAll('html, .now-main, .agenda-list, .room')].every(
+              (part) => part.scrollHeight <= part.clientHeight && part.scrollWidth <= part.clientWidth,
+            ),
+        );
+      }
+    });
+
+    test('a vote in batches tells projector and phone how many votes it needs', async (t) => {
+      const { running, desk, stage } = await openPages(t, workshop(ideas));
+      const phone = await openPhone(t, running),
+        others = await voters(t, running, [null, null, null, null]);
+      await desk.click('[data-act="new-vote"]');
+      await desk.page.type('[data-field="options"]', 'Which one?\nLab\nFair');
+      await desk.click('[data-act="results-batches"]');
+      await desk.page.raw.fill('[data-field="batch"]', '2');
+      await desk.click('[data-act="save-open"]');
+      await phone.votes({ choice: 'o1' });
+      for (const person of [stage, phone]) await reads(person, 'Results appear after 3 more votes');
+      const item = await desk.page.eval(() => document.querySelector('[data-item-now]').dataset.itemNow);
+      for (const voter of others) voter.cast(item, { choice: 'o1' });
+      await stage.showsCounts({ o1: 2, o2: 0 });
+      for (const person of [stage, phone]) await reads(person, 'Next update after 1 more vote');
+    });
+
+    test('a secret vote with too few participants becomes anonymous in one click', async (t) => {
+      const { desk } = await openPages(t, workshop(ideas));
+      await warns(desk, 'secret_open');
+      await desk.presses('make-anonymous');
+      await desk.sees(
+        'it is no longer secret',
+        () => !document.querySelector('[data-warning], [data-secrecy="secret"]'),
+      );
+    });
+
+    test('withheld ideas are not called missing, and asking again carries one idea to the next vote', async (t) => {
+      const { running, desk, stage } = await openPages(t, workshop(ideas, priorities));
+      const phone = await openPhone(t, running),
+        byWire = await facilitator(t, running);
+      await desk.opens('ideas');
+      await phone.votes({ words: ['A kiln'] });
+      await byWire.act('countdown', { item: 'ideas', seconds: 600, then: 'close' });
+      await warns(desk, 'secret_timer');
+      await desk.presses('keep-open');
+      await desk.presses('close');
+      await warns(desk, 'secret_close');
+      await desk.presses('close');
+      for (const person of [stage, phone]) await reads(person, 'they stay hidden');
+      await desk.reveals();
+      await stage.shows({ view: 'closed' });
+      await phone.seesView('results');
+      const {
+        result,
+        stage: wall,
+        'phone/results': own,
+      } = JSON.parse(readFileSync(join(top, 'web/words/en.json'), 'utf8'));
+      for (const { page } of [desk, stage, phone]) {
+        const text = await page.eval(() => document.body.innerText);
+        for (const missing of [result.no_result, wall.no_ideas, own.no_words])
+          assert.ok(!text.includes(missing), missing);
+      }
+
+      await desk.presses('ask-again');
+      await phone.votes({ words: ['A kiln'] });
+      await desk.closes();
+      await desk.reveals();
+      await desk.presses('carry');
+      await desk.presses('carry-take');
+      await stage.shows({ item: 'priorities' });
+      await desk.presses('open');
+      await phone.seesVote('Priorities');
+      await reads(phone, 'A kiln');
+    });
+  },
+  ['chromium'],
+);
