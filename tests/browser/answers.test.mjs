@@ -108,7 +108,7 @@ describe('the documented answers', () => {
     assert.equal(await reason(await api(`${at}/cast`, { method: 'POST', body: '{}' })), 'wrong-token');
     assert.equal(await reason(await api('/api/workshops')), 'wrong-key');
     const french = await api('/nothing-here', { headers: { 'accept-language': 'fr' } });
-    assert.match((await french.json()).error.text, /Il n’y a rien/);
+    assert.match((await french.json()).error.text, /Page introuvable/);
     assert.equal((await api('/readyz')).status, 200);
   });
 

@@ -165,7 +165,7 @@ inEachEngine(
       assert.deepEqual(await violations(stage.page), []);
       assert.ok(await phone.sees('a way to the plan', () => document.querySelector('a[href^="/plan/"]')?.href));
       const page = await running.get(`/plan/${running.code}?lang=ar`);
-      for (const said of ['شراء جهاز فحص', 'اتحاد الصناعات', 'دورات مسائية', 'آذار 2027', 'يساعد شخص واحد'])
+      for (const said of ['شراء جهاز فحص', 'اتحاد الصناعات', 'دورات مسائية', 'آذار 2027', 'متطوع واحد'])
         assert.ok(page.includes(said), said);
       assert.ok(!page.includes('ليلى'), 'helpers are told as a number where everybody reads');
 

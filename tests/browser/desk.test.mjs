@@ -49,7 +49,7 @@ inEachEngine('the desk', (place) => {
     const adopted = await desk.page.eval(() => document.querySelector('[data-adopted]').textContent);
     assert.match(adopted, /^\D*2\D+3\D*$/, 'a number that is typed takes the place of the old one');
     await desk.click('[data-dialog="vote"] [data-act="save-open"]');
-    await stage.shows({ view: 'hidden', status: 'open' });
+    await stage.shows({ view: 'results', status: 'open' });
     await phone.seesVote('What is r?');
     assert.deepEqual(
       await phone.page.eval(() => [...document.querySelectorAll('.option-name')].map((name) => name.textContent)),
@@ -99,7 +99,7 @@ inEachEngine('the desk', (place) => {
     await desk.sees('the desk asks for the budget', () => document.activeElement?.dataset.field === 'budget');
     await desk.page.type('[data-field="budget"]', '150,000');
     await desk.click('[data-dialog="vote"] [data-act="save-open"]');
-    await stage.shows({ view: 'hidden', status: 'open' });
+    await stage.shows({ view: 'results', status: 'open' });
     const { what } = (await running.log('jsonl'))
       .trim()
       .split('\n')

@@ -164,7 +164,7 @@ inEachEngine('the desk', (place) => {
     for (const act of ['round', 'open', 'close']) await byWire.act(act, { item: 'one' });
     for (const person of [desk, phone]) await decided(person, 'Adopted: ');
     await desk.sees('the first round is marked', () =>
-      document.querySelector('[data-act="round-1"]').textContent.includes('stands'),
+      document.querySelector('[data-act="round-1"]').textContent.includes('official'),
     );
 
     for (const act of ['round', 'open']) await byWire.act(act, { item: 'one' });
@@ -173,15 +173,15 @@ inEachEngine('the desk', (place) => {
     for (const act of ['close', 'reveal']) await byWire.act(act, { item: 'one' });
     await decided(phone, 'Export marketing');
     await desk.sees('the third round is marked', () =>
-      document.querySelector('[data-act="round-3"]').textContent.includes('stands'),
+      document.querySelector('[data-act="round-3"]').textContent.includes('official'),
     );
     await desk.presses('round-1');
     await desk.presses('stands');
     await desk.sees(
       'the first round stands again',
       () =>
-        document.querySelector('[data-act="round-1"]').textContent.includes('stands') &&
-        !document.querySelector('[data-act="round-3"]').textContent.includes('stands'),
+        document.querySelector('[data-act="round-1"]').textContent.includes('official') &&
+        !document.querySelector('[data-act="round-3"]').textContent.includes('official'),
     );
   });
 });

@@ -72,7 +72,7 @@ test('phones, a tablet and corrected hands are one tally, with one split, in eve
   assert.ok(!arabic.some((name) => /[a-z]/i.test(name)), `the columns are named in Arabic: ${arabic.join()}`);
 
   const html = (await bytes(running, 'report.html?lang=en')).body.toString();
-  assert.ok(html.includes('data-fact="channels">4 phones · 15 hands · 3 on the tablet<'));
+  assert.ok(html.includes('data-fact="channels">4 phones · 15 raised hands · 3 on the tablet<'));
   for (const [option, score] of Object.entries(wanted.scores))
     assert.match(html, new RegExp(`data-option="${option}".*?<td class="num">${score}</td>`, 's'));
 
@@ -165,7 +165,7 @@ test('each of sixty ideas is in log, table and report, under the option that it 
     for (const [place, there] of Object.entries(places))
       assert.equal(part('data-into', place).includes(idea), there.includes(idea), `${idea} under “${place}”`);
   }
-  assert.match(part('data-into', ''), /^Not taken up/);
+  assert.match(part('data-into', ''), /^Not included in any option/);
   assert.ok(
     ideas.slice(0, 3).every((idea) => part('data-from', 'o1').includes(idea)),
     'the option names its ideas',

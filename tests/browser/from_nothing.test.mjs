@@ -44,6 +44,7 @@ async function makeWorkshop(desk, running, { title, groups }) {
 async function opensList(desk, list, question) {
   await desk.click('[data-act="new-vote"]');
   await desk.page.type('[data-field="options"]', list);
+  await desk.click('[data-act="results-hidden"]');
   await desk.click('[data-dialog="vote"] [data-act="save-open"]');
   await desk.seesStatus('open');
   return desk.sees(
@@ -125,6 +126,7 @@ inEachEngine('from an empty page', (place) => {
 
       await desk.click('[data-act="new-vote"]');
       await desk.click('[data-act="method-words"]');
+      await desk.click('[data-act="results-hidden"]');
       await desk.page.type('[data-field="question"]', hall.questions[3]);
       await desk.click('[data-dialog="vote"] [data-act="save-open"]');
       await stage.shows({ status: 'open', view: 'hidden' });

@@ -97,7 +97,9 @@ inEachEngine('keys', (place) => {
     await wall.sees('the wall asks nobody to type', () => document.querySelector('.join-code')?.offsetParent === null);
     await desk.act('open', { item: 'one' });
     const phone = await Phone.open(await place.context(t, { touch: true }), running, { lang: 'en' });
-    await phone.sees('the phone says what to do', () => document.body.innerText.includes('six digits are not enough'));
+    await phone.sees('the phone says what to do', () =>
+      document.body.innerText.includes('with the six-digit code alone'),
+    );
     await phone.page.open(running.address('phone', { port: witness.port }) + new URL(desk.welcome.join.url).search);
     await phone.joins('tanneries');
     await phone.seesView('vote');
@@ -145,9 +147,7 @@ inEachEngine('keys', (place) => {
     await desk.click('[data-act="new-keys-sure"]');
     await other.sees('another desk is told why it ends', () => !!document.querySelector('[data-reason="key-changed"]'));
     await wall.sees('and the wall says where its new address is', () =>
-      /(مكتب|صفحة) الميسّر/.test(
-        document.querySelector('.sentence:not([hidden]), [data-mark="link"]:not([hidden])')?.textContent,
-      ),
+      /الميسّر/.test(document.querySelector('.sentence:not([hidden]), [data-mark="link"]:not([hidden])')?.textContent),
     );
     await desk.sees(
       'the desk is back with the new addresses',

@@ -167,7 +167,7 @@ inEachEngine(
       await hints(
         'schulze',
         () => phone.marks({ ranking: ['lab', 'design', 'training', 'export'] }),
-        'You may rank',
+        'You can rank',
         'the fourth tap explains',
       );
       await hints(
@@ -185,7 +185,7 @@ inEachEngine(
           await phone.marks({ points: { lab: 65 } });
           await phone.send();
         },
-        '35 points are left',
+        '35 points left',
         'the sum must come out',
       );
       await phone.click('[data-action="spread"]');

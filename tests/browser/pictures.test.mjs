@@ -285,15 +285,15 @@ inEachEngine(
       await byWire.act('open', { item: 'plurality' });
       await vote(['lab', 'lab', 'design', 'training', 'export'], 1);
       await stage.showsCounts({ lab: 2, design: 1, training: 1, export: 1 });
-      assert.deepEqual(await says(), { status: 'Voting is open', verdict: '', marked: 0, line: '3 needed' });
+      assert.deepEqual(await says(), { status: 'Voting is open', verdict: '', marked: 0, line: '3 required' });
       await byWire.act('close', { item: 'plurality' });
       await stage.shows({ view: 'closed' });
       await decides();
       assert.deepEqual(await says(), {
-        status: 'Final result',
-        verdict: 'No decision: 3 needed, the best had 2 of 5',
+        status: 'Final results',
+        verdict: 'No decision: 3 required, the top option received 2 of 5',
         marked: 0,
-        line: '3 needed',
+        line: '3 required',
       });
       await byWire.act('round', { item: 'plurality' });
       await byWire.act('open', { item: 'plurality' });
@@ -304,10 +304,10 @@ inEachEngine(
       await stage.showsCounts({ lab: 4, design: 0, training: 0, export: 1 });
       await decides();
       assert.deepEqual(await says(), {
-        status: 'Final result',
+        status: 'Final results',
         verdict: 'Adopted: Testing laboratory (ISO 17025) for leather',
         marked: 1,
-        line: '3 needed',
+        line: '3 required',
       });
       assert.deepEqual(
         await stage.page.eval(() =>
@@ -324,7 +324,7 @@ inEachEngine(
         'the round that stands',
         () =>
           document.querySelector('.verdict-note')?.textContent.replace(/[\u2066-\u2069]/g, '') ===
-          'Nobody voted in round 3: the result of round 2 stands',
+          'No votes in round 3. Round 2 remains the official result',
       );
       await stage.showsCounts({ lab: 4, design: 0, training: 0, export: 1 });
     });

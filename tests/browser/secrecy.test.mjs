@@ -228,7 +228,7 @@ test('while a secret vote goes on, no download and no address tells how it stand
   assert.match(await reportOf(), new RegExp(`data-ends-early>This ends at entry ${earlier.length},`));
   const { body } = await archiveOf(running);
   assert.ok(!inside(body, running, 'log.csv').includes('kept,'));
-  assert.match(inside(body, running, 'READ-ME.txt'), /This ends at entry/);
+  assert.match(inside(body, running, 'READ-ME.txt'), /This export stops at entry/);
   const [{ log_key }] = running.ready.workshops;
   const verified = (input) => execFileSync(program, ['verify', '-', '--key', log_key], { input, encoding: 'utf8' });
   assert.match(verified(log), new RegExp(`SOUND up to entry ${earlier.length},`));
@@ -306,7 +306,7 @@ inEachEngine(
       await byWire.act('close', { item: 'kept' });
       await byWire.act('reveal', { item: 'kept' });
       const why =
-        /Not opened, so that nobody can tell who said what: 1 took part, and 3 are needed|كي لا يُعرف من قال ماذا: عددها 1، والحد الأدنى 3/;
+        /Responses hidden to protect anonymity: 1 received, 3 required|لحماية هوية المشاركين: عددها 1، والحد الأدنى 3/;
       for (const [name, page] of Object.entries({ phone, desk, stage }))
         await page.sees(
           `the ${name} says why`,
@@ -345,7 +345,7 @@ inEachEngine(
         () => !!document.querySelector('.chip-secrecy[data-secrecy=secret]'),
       );
       await watching.sees('the records say that files end early', () =>
-        document.querySelector('.note-open').textContent.startsWith('هناك اقتراع سري مفتوح'),
+        document.querySelector('.note-open').textContent.startsWith('هناك تصويت سري مفتوح'),
       );
       assert.equal(await watching.checks(), 'withheld', 'the check does not cry wolf over a log that is kept back');
       await stage.sees('the stage has its mark', () => !!document.querySelector('.tag-secrecy[data-secrecy=secret]'));

@@ -81,7 +81,7 @@ test('report, sheets and table tell the numbers of the wall', async (t) => {
   ] of results.items.entries()) {
     const facts = Object.fromEntries(decisionHead.map((name, column) => [name, decisions[i][column]]));
     assert.equal(facts.Ballots, ballots, `${id}: ballots in the sheet of decisions`);
-    assert.equal(facts['Could vote'], joined);
+    assert.equal(facts.Eligible, joined);
     assert.equal(facts['Abstentions (blank)'], result.turnout.empty);
     assert.equal(facts['Counted ballots'], result.turnout.counted);
     assert.equal(facts['Check code'] ?? undefined, check);
@@ -126,7 +126,7 @@ test('report, sheets and table tell the numbers of the wall', async (t) => {
       assert.equal(sum, score, `${id}: the column of ${option} in the table`);
     }
   }
-  assert.match(html, /Voting is still open; these are the numbers as of entry \d+/);
+  assert.match(html, /Voting is still open\. Figures are as of entry \d+/);
 
   // A sheet of ballots has the rows of the table under names in its language, and a name that looks like a formula is text.
   const [ballotHead, ...ballotRows] = sheets.get('Ballots');
@@ -291,7 +291,7 @@ test('what is void is told with its reason in report, sheets and table, and its 
   await byWire.act('void', { item: single, option: options[0].id, text: { en: 'Withdrawn' } });
 
   const html = (await bytes(running, 'report.html?lang=en')).body.toString();
-  assert.match(html, /data-void="round">This round is void, its result does not stand: <bdi>Guests voted<\/bdi></);
+  assert.match(html, /data-void="round">This round was annulled: <bdi>Guests voted<\/bdi></);
   assert.match(html, new RegExp(`data-void="${options[0].id}">“<bdi>[^<]*</bdi>” is void: <bdi>Withdrawn</bdi><`));
   assert.ok(html.includes(`<s><bdi>${options[0].text.en}</bdi></s>`), "the option's name is struck through");
 
@@ -300,11 +300,11 @@ test('what is void is told with its reason in report, sheets and table, and its 
   const [head, ...decisions] = rowsOf(sheets, 'Decisions');
   assert.deepEqual(
     decisions.map((row) => row[head.indexOf('Void')]),
-    ['This round is void, its result does not stand: Guests voted', `“${options[0].text.en}” is void: Withdrawn`],
+    ['This round was annulled: Guests voted', `“${options[0].text.en}” is void: Withdrawn`],
   );
   const results = rowsOf(sheets, 'Results').flat();
-  assert.ok(results.includes('This round is void, its result does not stand: Guests voted'));
-  assert.ok(results.includes(`${options[0].text.en} (void)`), 'the option is marked in words');
+  assert.ok(results.includes('This round was annulled: Guests voted'));
+  assert.ok(results.includes(`${options[0].text.en} (annulled)`), 'the option is marked in words');
   const counts = (all) =>
     rowsOf(all, 'Results')
       .filter((row) => typeof row[0] === 'number')

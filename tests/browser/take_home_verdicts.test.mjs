@@ -16,27 +16,27 @@ const verdicts = [
     id: 'exactly',
     params: { majority: '2/3' },
     ballots: ['a', 'a', 'a', 'a', 'b', 'b'],
-    says: 'No decision: 5 needed, the best had 4 of 6',
+    says: 'No decision: 5 required, the top option received 4 of 6',
   },
   { id: 'above', params: { majority: '2/3' }, ballots: ['a', 'a', 'a', 'a', 'a', 'b'], says: 'Adopted: A' },
   {
     id: 'quorum',
     params: { eligible: 13, quorum: '1/2' },
     ballots: ['a', 'a', 'a', 'a', 'a', 'b'],
-    says: 'Not valid: 6 of 13 voted, 7 were needed',
+    says: 'Quorum not reached: 6 of 13 voted, 7 required',
   },
   {
     id: 'places',
     params: { seats: 5 },
     method: 'approval',
     ballots: ['abcd', 'abcd', 'abcd', 'abcd', 'abcd', 'ef'],
-    says: 'Adopted: A, B, C, D. Undecided: E, F are level for one place',
+    says: 'Adopted: A, B, C, D. Undecided: E, F are tied for one place',
   },
   {
     id: 'withdrawn',
     ballots: ['a', 'a', 'a', 'b', 'b', 'c'],
     then: [['void', { option: 'a', text: { en: 'Withdrawn' } }]],
-    says: 'Void: the result does not stand. The place is open; next would be B',
+    says: 'Result annulled. The place is vacant; next in line: B',
   },
   {
     id: 'again',
@@ -48,7 +48,7 @@ const verdicts = [
     id: 'cloud',
     method: 'words',
     ballots: ['leather', 'leather', 'leather', 'shoe', 'shoe', 'craft'],
-    says: 'leather, shoe, craft (An opinion: nothing is decided by it)',
+    says: 'leather, shoe, craft (Opinion poll: not binding)',
   },
 ];
 
@@ -90,9 +90,9 @@ test('what was decided is the same in report, sheets and READ-ME, and the table 
     unzipSync((await bytes(running, 'hand-over.zip')).body)[`sawt-${running.code}/READ-ME.txt`],
   ).toString();
   const [header, ...rows] = readCsv(await running.log('csv'));
-  assert.deepEqual(head.slice(0, 7), ['#', 'Question', 'Result', 'Ballots', 'Could vote', 'Turnout', 'Check code']);
+  assert.deepEqual(head.slice(0, 7), ['#', 'Question', 'Result', 'Ballots', 'Eligible', 'Turnout', 'Check code']);
   for (const { id, says } of verdicts) {
-    const [row, ...more] = decisions.filter((one) => one[1] === id && one[head.indexOf('Stands')]);
+    const [row, ...more] = decisions.filter((one) => one[1] === id && one[head.indexOf('Official')]);
     assert.deepEqual(more, [], `${id}: one round stands`);
     assert.equal(row[2], says, `${id} in the sheets`);
     assert.equal(row[3], 6);

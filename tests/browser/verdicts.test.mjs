@@ -30,7 +30,7 @@ const votes = [
     params: { majority: '2/3' },
     ballots: choose('yes', 'yes', 'no'),
     is: 'rejected',
-    says: 'No decision: 3 needed, the best had 2',
+    says: 'No decision: 3 required, the top option received 2',
   },
   {
     id: 'one-above',
@@ -46,7 +46,7 @@ const votes = [
     params: { eligible: 8, quorum: '1/2' },
     ballots: choose('yes', 'yes', 'yes'),
     is: 'no-quorum',
-    says: 'Not valid: 3 of 8 voted, 4 were needed',
+    says: 'Quorum not reached: 3 of 8 voted, 4 required',
   },
   {
     id: 'last-place',
@@ -58,7 +58,7 @@ const votes = [
       {},
     ],
     is: 'tied',
-    says: 'Undecided: Export, Training are level for one place',
+    says: 'Undecided: Export, Training are tied for one place',
   },
   {
     id: 'void-winner',
@@ -66,7 +66,7 @@ const votes = [
     ballots: choose('yes', 'yes', 'no'),
     after: [['void', { option: 'yes', text: 'It is against the law' }]],
     is: 'void',
-    says: 'next would be No',
+    says: 'next in line: No',
   },
   {
     id: 'empty-round',
@@ -81,7 +81,7 @@ const votes = [
     method: 'words',
     ballots: [{ words: ['Leather'] }, { words: ['leather'] }, { words: ['Craft'] }],
     is: 'opinion',
-    says: 'An opinion: nothing is decided by it',
+    says: 'Opinion poll: not binding',
   },
 ].map((vote, i) => ({ ...vote, title: `Question ${i + 1}` }));
 

@@ -161,7 +161,7 @@ test('grades and axes keep their languages where their words were not touched', 
       axis.max,
     ]),
     [
-      ['impact', 'Effet', 1, 5],
+      ['impact', 'Impact', 1, 5],
       ['feasibility', 'Faisabilité', 1, 5],
     ],
   );

@@ -59,10 +59,13 @@ const rejected = tally(
 test('the best of a vote that decided nothing is not marked, and the verdict says what was missing', () => {
   assert.deepEqual([...tell({ item: item(), tally: rejected, final: true }, i18n).adopted], []);
   const told = verdictOf(i18n, scene({ tally: rejected }));
-  assert.deepEqual([bare(told?.text ?? ''), told?.tone], ['No decision: 41 needed, the best had 35 of 81', 'open']);
+  assert.deepEqual(
+    [bare(told?.text ?? ''), told?.tone],
+    ['No decision: 41 required, the top option received 35 of 81', 'open'],
+  );
   assert.match(
     bare(sentenceOf(scene({ tally: rejected }), /** @type {any} */ ({}), i18n)),
-    /^Final result\. No decision/,
+    /^Final results\. No decision/,
   );
 });
 
@@ -76,20 +79,20 @@ test('nobody is marked before the close, whoever would be adopted now', () => {
 test('whether a vote is open or final stands in words', () => {
   const says = (more = {}) => statusOf(i18n, scene(more)).text;
   assert.equal(says({ status: 'open' }), 'Voting is open');
-  assert.equal(says(), 'Final result');
+  assert.equal(says(), 'Final results');
   assert.equal(says({ tally: { ...tally(), ballots: 88 } }), 'Voting is closed', 'the last count takes its time');
   assert.equal(says({ view: 'hidden' }), 'Voting is closed');
   assert.equal(says({ status: 'waiting' }), 'Voting is not open yet');
-  assert.equal(bare(says({ stands: false, earlier: true })), 'Earlier result: round 1');
+  assert.equal(bare(says({ stands: false, earlier: true })), 'Previous results: round 1');
 });
 
 test('where the last round came to nothing, the wall says which round stands', () => {
   assert.equal(
     bare(standingOf(i18n, scene({ tally: rejected, idle: { round: 2 } }))),
-    'Nobody voted in round 2: the result of round 1 stands',
+    'No votes in round 2. Round 1 remains the official result',
   );
   const annulled = scene({ round: 2, stands: false, tally: tally({ is: 'void' }) });
-  assert.equal(bare(standingOf(i18n, annulled)), 'The result of round 1 stands');
+  assert.equal(bare(standingOf(i18n, annulled)), 'Round 1 is the official result');
   assert.equal(standingOf(i18n, scene({ tally: rejected })), '');
 });
 
@@ -125,8 +128,8 @@ test('who lost to an equal by the rule hears to whom, and by which', () => {
     { item: item(), tally: tally({ is: 'adopted', options: ['L'] }, {}, { lines }), final: true },
     i18n,
   );
-  assert.equal(bare(told.tie('S')), 'tied with Lab; the order on the ballot paper decides');
-  assert.deepEqual([told.tie('L'), told.noted('S').map(bare)], ['', ['out in round 1']]);
+  assert.equal(bare(told.tie('S')), 'tied with Lab; decided by option order');
+  assert.deepEqual([told.tie('L'), told.noted('S').map(bare)], ['', ['eliminated in round 1']]);
 });
 
 test('the order is that of the result, or of the ballot paper', () => {
@@ -169,8 +172,8 @@ test('in a table by group each count stands with its percentage, and nothing is 
 test('the base of the percentages is named for what it is', () => {
   const base = (/** @type {any} */ form, /** @type {any} */ value) =>
     bare(baseText(i18n, item({ form }), tally({}, { base: { value } }).result));
-  assert.equal(base({ shares: true, unit: 'votes' }, 81), 'Percent of 81 ballots');
-  assert.equal(base({ shares: true, unit: 'points' }, 405), 'Percent of 405 points');
-  assert.equal(base({ shares: true, unit: 'votes' }, '27/2'), 'of 13.5 in weight');
-  assert.equal(base({ shares: false, unit: 'places' }, 81), 'From 81 ballots');
+  assert.equal(base({ shares: true, unit: 'votes' }, 81), 'Percentage of 81 votes');
+  assert.equal(base({ shares: true, unit: 'points' }, 405), 'Percentage of 405 points');
+  assert.equal(base({ shares: true, unit: 'votes' }, '27/2'), 'of a total weight of 13.5');
+  assert.equal(base({ shares: false, unit: 'places' }, 81), 'Based on 81 votes');
 });
