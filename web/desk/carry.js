@@ -268,7 +268,7 @@ export function ballotOf(state, carry, id, pick) {
   const sources = options.flatMap(({ from = [] }) => from.flatMap((source) => source.options)).length;
   if (sources > SOURCES_MAX)
     wrong.push({ at: 'ticked', key: 'carry_too_many', args: { n: sources, most: SOURCES_MAX } });
-  if (into) return { what: { ...definitionOf(into), options }, wrong };
+  if (into) return { what: { ...definitionOf(into, { params: fittedParams(into, options.length) }), options }, wrong };
   if (isBare(carry.title)) wrong.push({ at: 'question' });
   const rule = ruleOf(carry, options.length, pick);
   const what = {
@@ -282,6 +282,13 @@ export function ballotOf(state, carry, id, pick) {
     carries: carry.item,
   };
   return { what, wrong: [...wrong, ...rule.wrong] };
+}
+
+/** A rule that was planned for a longer list must not ask for more than the options allow. @param {Item} item @param {number} count of options */
+function fittedParams({ params, form }, count) {
+  const { dots = 0, cap = dots, use_all, min = 0 } = params ?? {};
+  if (use_all && cap * count < dots) return { ...params, use_all: false };
+  return form?.ballot === 'approval' && min > count ? { ...params, min: count } : params;
 }
 
 /** A follow-up or run-off shows its results as its source did. After ideas or projects it shows every vote, like any new one. @param {Item} source */

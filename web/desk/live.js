@@ -96,6 +96,7 @@ export function createLive(desk) {
             : 'result',
       ),
     );
+    setShown(heading, (item.options ?? []).length > 0 || counted);
     drawRounds(item, round);
     drawTools(item, tally, counted);
     menu.update(i18n.t('round_menu', { n: round }), roundActs(desk, plan, round));

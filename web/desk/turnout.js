@@ -15,7 +15,8 @@ export function turnoutOf(state, item, round = item.round) {
     voted = tally?.ballots ?? 0;
   const here = item.status === 'open' && round === item.round && room.item === item.id && room.here !== undefined;
   // The two numbers come in two messages, and whoever has voted counts as here.
-  const of = Math.max(voted, here ? (room.here ?? 0) : (tally?.voters ?? room.voters));
+  const could = item.status === 'waiting' && round === item.round ? room.voters : (tally?.voters ?? room.voters);
+  const of = Math.max(voted, here ? (room.here ?? 0) : could);
   return { voted, of, here, ...(tally?.channels ? { channels: tally.channels } : {}) };
 }
 

@@ -285,3 +285,14 @@ test('a vote that takes options keeps its batch, and a new one follows its sourc
     assert.deepEqual(display(state, { ...carry, ...runOff(state, carry, pick) }), [results, batch]);
   }
 });
+
+test('one idea goes on a ballot whose rule was planned for more', () => {
+  for (const [method, planned, fitted] of [
+    ['dots', { dots: 5, cap: 3, seats: 5, use_all: true }, { use_all: false }],
+    ['approval', { min: 2, max: 3 }, { min: 1 }],
+  ]) {
+    const state = stateOf(ideas({ lab: 1 }), vote('next', method, { carries: 'ideas', params: planned })),
+      { what, wrong } = sent(state, begun(state));
+    assert.deepEqual([wrong, what.options.length, what.params], [[], 1, { ...planned, ...fitted }]);
+  }
+});
