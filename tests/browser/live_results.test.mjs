@@ -88,7 +88,7 @@ inEachEngine(
     test('a vote in batches tells projector and phone how many votes it needs', async (t) => {
       const { running, desk, stage } = await openPages(t, workshop(ideas));
       const phone = await openPhone(t, running),
-        others = await voters(t, running, [null, null, null, null]);
+        others = await voters(t, running, [null, null, null]);
       await desk.click('[data-act="new-vote"]');
       await desk.page.type('[data-field="options"]', 'Which one?\nLab\nFair');
       await desk.click('[data-act="results-batches"]');
@@ -97,9 +97,12 @@ inEachEngine(
       await phone.votes({ choice: 'o1' });
       for (const person of [stage, phone]) await reads(person, 'Results appear after 3 more votes');
       const item = await desk.page.eval(() => document.querySelector('[data-item-now]').dataset.itemNow);
-      for (const voter of others) voter.cast(item, { choice: 'o1' });
+      for (const [at, voter] of others.entries()) {
+        voter.cast(item, { choice: 'o1' });
+        await stage.showsTurnout(at + 2, 4);
+      }
       await stage.showsCounts({ o1: 2, o2: 0 });
-      for (const person of [stage, phone]) await reads(person, 'Next update after 1 more vote');
+      for (const person of [stage, phone]) await reads(person, 'Next update after 2 more votes');
     });
 
     test('a secret vote with too few participants becomes anonymous in one click', async (t) => {
