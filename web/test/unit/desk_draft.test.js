@@ -39,7 +39,8 @@ test('a pasted list becomes an item of the agenda', () => {
     title: 'What first?',
     method: 'plurality',
     params: {},
-    results: 'hidden',
+    results: 'live',
+    batch: 1,
     secrecy: 'pseudonymous',
     shuffle: false,
     options: [
@@ -88,7 +89,8 @@ test('the rules of each method, and what is wrong with them', () => {
       title: 'Q',
       method: 'words',
       params: { max_words: 3 },
-      results: 'hidden',
+      results: 'live',
+      batch: 1,
       secrecy: 'pseudonymous',
     },
     'words have no options',
@@ -159,7 +161,7 @@ test('grades and axes keep their languages where their words were not touched', 
       axis.max,
     ]),
     [
-      ['impact', 'Effet', 1, 5],
+      ['impact', 'Impact', 1, 5],
       ['feasibility', 'Faisabilité', 1, 5],
     ],
   );
