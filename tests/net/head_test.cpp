@@ -132,7 +132,7 @@ TEST_CASE("a WebSocket key is sixteen bytes in base 64") {
 TEST_CASE("errors speak the asker's language") {
     CHECK(error_response(transport_error::full, "ar").body.find("الخادم") != std::string::npos);
     CHECK(error_response(transport_error::body_too_big, "de, en;q=0.8, ar;q=0.2").body ==
-        R"({"error":{"reason":"too-big","text":"The request is too big."}})");
+        R"({"error":{"reason":"too-big","text":"The request is too large."}})");
 }
 
 TEST_CASE("every response forbids sniffing, framing and keeping, unless it says otherwise") {
