@@ -175,5 +175,5 @@ test('each of sixty ideas is in log, table and report, under the option that it 
   const file = join(running.folder, 'log.jsonl');
   writeFileSync(file, log);
   const [{ log_key }] = running.ready.workshops;
-  assert.match(execFileSync(program, ['verify', file, '--key', log_key], { encoding: 'utf8' }), /SOUND/);
+  assert.match(execFileSync(program, ['verify', file, '--key', log_key], { encoding: 'utf8' }), /: VERIFIED up to/);
 });

@@ -231,7 +231,7 @@ test('while a secret vote goes on, no download and no address tells how it stand
   assert.match(inside(body, running, 'READ-ME.txt'), /This export stops at entry/);
   const [{ log_key }] = running.ready.workshops;
   const verified = (input) => execFileSync(program, ['verify', '-', '--key', log_key], { input, encoding: 'utf8' });
-  assert.match(verified(log), new RegExp(`SOUND up to entry ${earlier.length},`));
+  assert.match(verified(log), new RegExp(`: VERIFIED up to entry ${earlier.length},`));
   const exported = execFileSync(program, ['export', running.code, '--data', join(running.folder, 'data')], {
     encoding: 'utf8',
   });
@@ -244,7 +244,7 @@ test('while a secret vote goes on, no download and no address tells how it stand
     entriesOf(whole).filter((line) => line.includes('"type":"opened"') && line.includes('"item":"kept"')).length,
     3,
   );
-  assert.match(verified(whole), /SOUND/);
+  assert.match(verified(whole), /: VERIFIED up to/);
   assert.equal((await running.results()).items.find(({ id }) => id === 'kept').rounds[0].result.scores.b, 3);
   await assert.rejects(desk.act('open', { item: 'kept' }), /bad-act/);
 });

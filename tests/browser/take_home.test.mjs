@@ -236,11 +236,11 @@ test('the archive to hand over has all of it, of one moment, and proves itself',
   const [{ log_key }] = running.ready.workshops;
   const verify = (...words) =>
     execFileSync(program, ['verify', 'log.jsonl', ...words], { cwd: folder, encoding: 'utf8' });
-  assert.match(verify('--key', log_key), /SOUND up to entry \d+/);
+  assert.match(verify('--key', log_key), /: VERIFIED up to entry \d+/);
   // A forger's archive has a key and a checkpoint too, so these are no yardstick, and the archive does not say they were.
   assert.throws(
     () => verify('--key', 'log-key.txt', '--checkpoint', 'checkpoint.txt'),
-    ({ status, stdout }) => status === 2 && stdout.includes('UNCHANGED SINCE SOMEBODY SIGNED IT'),
+    ({ status, stdout }) => status === 2 && stdout.includes('SIGNER NOT VERIFIED'),
   );
   const [, named] = readMe.match(/^ {2}sawt (verify .*)$/m);
   assert.doesNotMatch(named, /log-key|checkpoint/);

@@ -7,6 +7,7 @@ import { icon, setIcon } from '../shared/icons.js';
 import { markElement } from '../shared/mark.js';
 import { empty, itemsInOrder, reduce } from '../shared/store.js';
 import { WELCOME } from '../shared/wire.js';
+import { showSampleLabel } from '../shared/sample_label.js';
 import { createFinding } from './finding.js';
 import { createRefusals } from './refusals.js';
 
@@ -85,7 +86,7 @@ export function createPage({ i18n, theme, take, bring }) {
     rounds = el('div', { class: 'votes' }),
     other = createRefusals(i18n, 'h2'),
     title = el('bdi'),
-    sample = el('span', { class: 'chip chip-sample' }, i18n.t('sample_long'));
+    sample = el('span', { class: 'chip chip-sample' });
   const results = el(
     'section',
     { class: 'rounds', 'aria-label': i18n.t('results_all') },
@@ -194,7 +195,7 @@ export function createPage({ i18n, theme, take, bring }) {
       setShown(results, state !== null);
       if (!done || !state) return;
       setWords(title, i18n.pick(state.workshop?.title));
-      setShown(sample, state.workshop?.sample === true);
+      showSampleLabel(sample, i18n, state.workshop);
       other.update(i18n.t('not_counted_other'), done.finding?.refused?.[''] ?? []);
       setShown(/** @type {Element} */ (other.root.parentElement), (done.finding?.refused?.[''] ?? []).length > 0);
       drawRounds(done, state);

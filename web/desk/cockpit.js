@@ -19,8 +19,11 @@ import { createNotices } from './notices.js';
 import { createNow } from './now.js';
 import { createPanes } from './panes.js';
 import { whenNothingIsPressed } from './pressed.js';
+import { createRehearsalBar } from './rehearsal/bar.js';
+import { createSimulation } from './rehearsal/simulation.js';
 import { createRoom } from './room.js';
 import { createSorting } from './sort.js';
+import { createArchivedBar } from './start/archived_bar.js';
 import { drawEnded } from './ended.js';
 import { currentItem, firstUi, isArmed } from './ui.js';
 import { keepAwake } from './wake.js';
@@ -68,12 +71,14 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
     },
     onState(link) {
       if (link.phase === 'ended' && takeExpectedKey()) return;
+      if (link.phase === 'ended') simulation.stop();
       ui = { ...ui, link };
       store.schedule();
     },
   });
   const acts = createActs({ send: socket.send, now: () => Date.now(), onChange: store.schedule });
   const notices = createNotices(i18n, () => Date.now());
+  const simulation = createSimulation(code, i18n, () => store.state);
 
   /** @type {Desk} */
   const desk = {
@@ -125,14 +130,16 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
   function build() {
     language = i18n.lang + i18n.digits;
     const head = createHeader(desk),
+      bars = [createRehearsalBar(desk, code, simulation), createArchivedBar(desk)],
       columns = [createAgenda(desk), createNow(desk), createRoom(desk)],
       panes = createPanes(desk);
-    parts = [head, ...columns, panes];
+    parts = [head, ...bars, ...columns, panes];
     root.replaceChildren(
       el(
         'div',
         { class: 'desk' },
         head.root,
+        el('div', { class: 'desk-bars' }, ...bars.map((part) => part.root)),
         el('main', { class: 'columns' }, ...columns.map((part) => part.root)),
         panes.root,
       ),

@@ -5,7 +5,8 @@ import { el, setAttr, setShown, setText, setWords } from '../shared/dom.js';
 import { icon } from '../shared/icons.js';
 import { markElement } from '../shared/mark.js';
 import { inDigits } from '../shared/numbers.js';
-import { nearby } from '../shared/page_keys.js';
+import { nearby, savedAdminKey } from '../shared/page_keys.js';
+import { showSampleLabel } from '../shared/sample_label.js';
 import { createDoorStrip } from './door.js';
 import { createMenu } from './menu.js';
 import { createStillOpen } from './still_open.js';
@@ -17,7 +18,7 @@ const LOST_MS = 3000;
 export function createHeader(desk) {
   const { i18n, theme } = desk;
   const title = el('bdi'),
-    sample = el('span', { class: 'chip chip-sample' }, i18n.t('sample'));
+    sample = el('span', { class: 'chip chip-sample' });
   const link = el('span', { class: 'chip chip-kept', role: 'status' });
   const code = el('bdi', { class: 'code join-code' }),
     host = el('bdi', { class: 'join-host', dir: 'ltr' });
@@ -45,6 +46,8 @@ export function createHeader(desk) {
     'header',
     { class: 'head' },
     markElement(),
+    savedAdminKey() !== '' &&
+      el('a', { class: 'head-link head-home', href: '/desk', 'data-act': 'all-workshops' }, i18n.t('all_workshops')),
     el('h1', { class: 'head-title' }, title),
     sample,
     link,
@@ -56,7 +59,7 @@ export function createHeader(desk) {
   function update() {
     const { workshop, join: way, pages } = desk.state;
     setWords(title, i18n.pick(workshop?.title));
-    setShown(sample, workshop?.sample === true);
+    showSampleLabel(sample, i18n, workshop, 'sample');
     const { phase, lost_ms } = desk.ui.link;
     setText(link, phase !== 'open' && lost_ms >= LOST_MS ? i18n.t('reconnecting') : '');
     setShown(link, phase !== 'open' && lost_ms >= LOST_MS);

@@ -36,7 +36,7 @@ place('head').append(el('div', { class: 'head-text' }, title, el('span', { class
 /** Which workshop, and which group. @param {import('../shared/store.js').State['workshop']|undefined} workshop @param {{name: import('../shared/wire.js').T}|null|undefined} mine */
 export function showHead(workshop, mine) {
   setWords(title, i18n.pick(workshop?.title ?? i18n.t('sawt')));
-  setText(sample, i18n.t('sample'));
+  setText(sample, i18n.t(workshop?.rehearsal ? 'rehearsal' : 'sample'));
   setShown(sample, !!workshop?.sample);
   setWords(group, i18n.pick(mine?.name));
   setShown(group, !!mine);

@@ -38,7 +38,7 @@ export function createRequests(code, token, lang) {
       const said = await answer.json(),
         number = answer.headers.get('Sawt-Number');
       if (by && number) spare = { ...by, number };
-      if (/workshop|long-code/.test(said.error?.reason)) return { type: 'bye', ...said.error };
+      if (/workshop|long-code|archived/.test(said.error?.reason)) return { type: 'bye', ...said.error };
       return answer.ok && said.type ? said : null;
     } catch {
       return null;

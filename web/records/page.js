@@ -8,6 +8,7 @@ import { inDigits } from '../shared/numbers.js';
 import { isSealed } from '../shared/secrecy.js';
 import { itemsInOrder } from '../shared/store.js';
 import { nameTab } from '../shared/tab.js';
+import { showSampleLabel } from '../shared/sample_label.js';
 import { createRoundCard } from './round_card.js';
 import { createVerdict } from './verdict.js';
 
@@ -29,7 +30,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
   /** @type {State | null} */
   let last = null;
   const title = el('bdi'),
-    sample = el('span', { class: 'chip chip-sample' }, i18n.t('sample_long'));
+    sample = el('span', { class: 'chip chip-sample' });
   const lost = el('span', { class: 'chip chip-kept', role: 'status' }, i18n.t('reconnecting')),
     unsaved = el('p', { class: 'banner banner-bad', role: 'alert' }, i18n.t('not_saving'));
   const dark = iconButton(
@@ -154,7 +155,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
       last = state;
       const { workshop, room } = state;
       setWords(title, i18n.pick(workshop?.title));
-      setShown(sample, workshop?.sample === true);
+      showSampleLabel(sample, i18n, workshop);
       setShown(lost, link.phase !== 'open' && link.lost_ms >= LOST_MS);
       setShown(unsaved, !room.saving);
       setIcon(dark, theme.current === 'dark' ? 'sun' : 'moon');

@@ -17,7 +17,7 @@ const TICK_MS = 500;
 
 /** Close codes after which coming back is of no use, with the reason they stand for. @type {Record<number, string>} */
 const FINAL_CODES = { 1009: 'too-big', 4400: 'bad-message', 4401: 'wrong-key', 4404: 'unknown-workshop' };
-const FINAL = /^(wrong|key|unknown|workshop|too-big|bad)/; // reasons of byes that are for good
+const FINAL = /^(wrong|key|unknown|workshop|archived|too-big|bad)/; // reasons of byes that are for good
 
 /** @typedef {import('./wire.js').Message} Message */
 /** @typedef {{phase:'connecting'|'open'|'lost'|'ended', lost_ms:number, reason?:string, text?:string}} State */

@@ -127,6 +127,8 @@ export const BYE = 'bye';
  * @property {string} code
  * @property {T} title
  * @property {boolean} sample
+ * @property {boolean} [rehearsal] a sample that is a copy of another workshop
+ * @property {boolean} [archived]
  * @property {Lang[]} languages
  * @property {Group[]} groups
  * @property {boolean} [group_required]

@@ -10,6 +10,7 @@ import { toneOf, verdictParts } from '../shared/sheet.js';
 import { isByTables } from '../shared/projects.js';
 import { hasVerdict } from '../shared/decision.js';
 import { isCards } from '../shared/stacks.js';
+import { showSampleLabel } from '../shared/sample_label.js';
 import { secondOf } from './texts.js';
 
 /** @typedef {import('./stage.js').Wall} Wall */
@@ -103,8 +104,7 @@ export function createHeading({ i18n }) {
         setText(status, text);
         setAttr(status, 'data-status', is);
       }
-      setShown(sample, workshop.sample);
-      setText(sample, i18n.t('sample_long'));
+      showSampleLabel(sample, i18n, workshop);
       const name = i18n.pick(workshop.title);
       setWords(place, kicker === undefined ? name : { text: kicker, lang: i18n.lang, dir: i18n.dir });
       const rounds = (scene.item?.rounds ?? []).length > 1 || (scene.round ?? 1) > 1;

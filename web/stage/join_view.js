@@ -3,6 +3,7 @@
 
 import { el, setAttr, setShown, setText, setWords } from '../shared/dom.js';
 import { canBeTyped, qrElement } from '../shared/qr.js';
+import { showSampleLabel } from '../shared/sample_label.js';
 import { secondOf } from './texts.js';
 
 /** @typedef {import('./stage.js').Wall} Wall */
@@ -71,8 +72,7 @@ export function createJoinView({ i18n }) {
     update(_scene, state) {
       const { workshop, join, room } = state;
       if (!workshop) return;
-      setShown(sample, workshop.sample);
-      setText(sample, i18n.t('sample_long'));
+      showSampleLabel(sample, i18n, workshop);
       const words = i18n.pick(workshop.title);
       setWords(title, words);
       setAttr(title_line, 'data-long', words.text.length > 60);

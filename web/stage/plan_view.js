@@ -4,6 +4,7 @@
 
 import { costText, dateText } from '../shared/answers.js';
 import { el, keyed, setAttr, setClass, setShown, setText, setVar, setWords } from '../shared/dom.js';
+import { showSampleLabel } from '../shared/sample_label.js';
 import { dealtOn } from './cards_fit.js';
 import { unit } from './fit.js';
 import { percentOf } from './pictures/told.js';
@@ -173,8 +174,7 @@ export function createPlanView({ i18n, pager, plan }) {
       const now = JSON.stringify([told, i18n.lang, i18n.digits]),
         changed = now !== drawn;
       drawn = now;
-      setShown(sample, workshop.sample);
-      setText(sample, i18n.t('sample_long'));
+      showSampleLabel(sample, i18n, workshop);
       setWords(workshop_title, i18n.pick(workshop.title));
       setText(title, i18n.t('plan'));
       setShown(none, told.objectives.length === 0);

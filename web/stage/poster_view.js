@@ -2,9 +2,10 @@
 // minutes to tell the room about it.
 
 import { costText, dateText } from '../shared/answers.js';
-import { el, keyed, setAttr, setShown, setText, setVar, setWords } from '../shared/dom.js';
+import { el, keyed, setAttr, setText, setVar, setWords } from '../shared/dom.js';
 import { inDigits } from '../shared/numbers.js';
 import { costOf, projectsOf, questionsOf } from '../shared/projects.js';
+import { showSampleLabel } from '../shared/sample_label.js';
 import { firstThatFits, holds } from './fit.js';
 
 /** @typedef {import('./stage.js').Wall} Wall */
@@ -40,8 +41,7 @@ export function createPosterView({ i18n, pager }) {
         return name === 'by' && sheet.by ? dateText(i18n, sheet.by) : (sheet[name] ?? '');
       };
       pager.set(1);
-      setShown(sample, workshop.sample);
-      setText(sample, i18n.t('sample_long'));
+      showSampleLabel(sample, i18n, workshop);
       setText(table, i18n.t('table_n', { n: inDigits(project.table, i18n.digits) }));
       setWords(theme, i18n.pick(project.theme));
       setText(what, sheet.what ?? i18n.t('project_n', { n: project.number }));

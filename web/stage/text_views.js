@@ -2,6 +2,7 @@
 
 import { el, keyed, setShown, setText, setVar, setWords, svg } from '../shared/dom.js';
 import { QUARTERS } from '../shared/quarters.js';
+import { showSampleLabel } from '../shared/sample_label.js';
 import { firstThatFits, holds } from './fit.js';
 import { createHeading } from './heading.js';
 import { secondOf } from './texts.js';
@@ -33,8 +34,7 @@ export function createSlideView(wall) {
     /** @param {Scene} scene @param {State} state @param {boolean} refit */
     update({ item }, { workshop }, refit) {
       if (!workshop || !item) return;
-      setShown(sample, workshop.sample);
-      setText(sample, i18n.t('sample_long'));
+      showSampleLabel(sample, i18n, workshop);
       setWords(place, i18n.pick(workshop.title));
       const words = i18n.pick(item.title);
       setWords(title, words);

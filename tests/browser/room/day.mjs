@@ -26,6 +26,8 @@ export async function opensDay(t, place, many) {
   await desk.setsLanguage('ar');
   await desk.tabTo('[data-act="cluster-day"]');
   await desk.page.press('Enter');
+  await desk.tabTo('[data-act="new-workshop"]');
+  await desk.page.press('Enter');
   await desk.sees('the desk is there', () => document.body.dataset.view === 'cockpit');
   const [workshop] = await running.workshops();
   running.knows(workshop);

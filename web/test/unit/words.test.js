@@ -108,6 +108,7 @@ const SAID = {
   stage: 'stage shared',
   pictures: 'stage',
   desk: 'desk shared',
+  start: 'desk',
   records: 'records shared check',
   check: 'check records',
 };

@@ -1,0 +1,163 @@
+// A new user's first minutes: a template, one phone, and a rehearsal with simulated participants.
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+
+import { paragraphsOf, unzipped } from '../plan/word_file.mjs';
+import { until } from './engines/index.mjs';
+import { violations } from './room/axe.mjs';
+import { byKeys, optionsOn } from './room/day.mjs';
+import { Phone, Records, Stage } from './room/people.mjs';
+import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
+import { inEachEngine, server } from './room/suite.mjs';
+
+const TEXTS = {
+  ar: { idea: 'مختبر فحص', project: 'شراء جهاز فحص', name: 'مشارك (عيّنة)', rehearsal: 'بروفة' },
+  en: { idea: 'A testing laboratory', project: 'Buy a tester', name: 'Sample participant', rehearsal: 'Rehearsal' },
+};
+
+/** The text of the Word file, downloaded with the button on the results page. */
+async function wordFile(context, running, lang) {
+  const records = await Records.open(context, running);
+  await records.setsLanguage(lang);
+  const [download] = await Promise.all([
+    records.page.raw.waitForEvent('download'),
+    records.click('[data-act="download-plan"]'),
+  ]);
+  const xml = unzipped(await readFile(await download.path())).get('word/document.xml');
+  return paragraphsOf(String(xml))
+    .map(({ text }) => text)
+    .join('\n');
+}
+
+/** Leads the Cluster strategy day to its plan with the Space key; `answer` is called while each vote is open. */
+async function leadClusterDay(desk, stage, answer) {
+  const { goesOn, closes, reveals, asksWhat } = byKeys(desk, stage);
+  const isAsking = () => desk.page.eval(() => !document.querySelector('.carry').hidden);
+  for (const item of ['welcome', 'swot']) await goesOn({ item });
+  for (const item of ['ideas', 'priorities', 'tables', 'first', 'helpers']) {
+    await goesOn({ item });
+    await goesOn({ status: 'open' });
+    await answer(item);
+    await closes();
+    await reveals();
+    if (item === 'helpers') break;
+    // The projects are shown one by one first.
+    const poster = () => stage.page.eval(() => document.querySelector('.poster')?.textContent);
+    while (item === 'tables' && !(await isAsking())) {
+      const before = await poster();
+      await desk.keyUntil(
+        { key: ' ', code: 'Space', stays: true },
+        async () => (await isAsking()) || (await poster()) !== before,
+      );
+    }
+    if (!(await isAsking())) await asksWhat();
+    if (await desk.page.eval(() => document.querySelector('[data-act="carry-all"]')?.checkVisibility()))
+      await desk.click('[data-act="carry-all"]');
+  }
+  await goesOn({ view: 'plan' });
+}
+
+inEachEngine(
+  'a first try',
+  (place) => {
+    for (const [lang, texts] of Object.entries(TEXTS)) {
+      test(`one vote moves a bar in a Quick poll (${lang})`, async (t) => {
+        const running = await server(t, null);
+        const desk = await openStartPage(await place.context(t), running, lang);
+        assert.deepEqual(await violations(desk.page), []);
+        await createFromTemplate(desk, running, 'quick-poll');
+        const stage = await Stage.open(await place.context(t), running);
+        const phone = await Phone.open(await place.context(t, { touch: true }), running, { lang });
+        await stage.seesLanguage(lang);
+        await desk.presses('open');
+        await stage.showsCounts({ ideas: 0, decisions: 0, contacts: 0 });
+        const barWidth = () =>
+          stage.page.eval(
+            () => document.querySelector('#scene [data-option="decisions"] .fill').getBoundingClientRect().width,
+          );
+        assert.ok((await barWidth()) < 10);
+        await phone.seesPaper();
+        await phone.votes({ choice: 'decisions' });
+        await stage.showsCounts({ ideas: 0, decisions: 1, contacts: 0 });
+        await until('the bar has grown', async () => (await barWidth()) > 400);
+        assert.deepEqual(
+          [desk, stage, phone].flatMap(({ page }) => page.errors),
+          [],
+        );
+      });
+
+      test(`one phone takes the Cluster strategy day to the Word file (${lang})`, async (t) => {
+        const running = await server(t, null);
+        const context = await place.context(t);
+        const desk = await openStartPage(context, running, lang);
+        await createFromTemplate(desk, running, 'cluster-day');
+        const stage = await Stage.open(await place.context(t), running);
+        const phone = await Phone.open(await place.context(t, { touch: true }), running, { lang });
+        await leadClusterDay(desk, stage, async (item) => {
+          if (item === 'helpers') await phone.givesName(texts.name);
+          if (item === 'tables') {
+            await phone.sees('the phone asks for the table', () => !!document.querySelector('main [data-option="1"]'));
+            await phone.click('[data-option="1"]');
+            await phone.presses('write');
+            await phone.page.type('main textarea', texts.project);
+            await phone.presses('next');
+            return stage.sees(
+              'the project is on the projector',
+              (text) => document.body.innerText.includes(text),
+              texts.project,
+            );
+          }
+          await phone.seesPaper();
+          if (item === 'ideas') return phone.votes({ words: [texts.idea] });
+          const [only, ...others] = await optionsOn(desk);
+          assert.deepEqual(others, []);
+          return phone.votes(item === 'priorities' ? { points: { [only]: 3 } } : { approve: [only] });
+        });
+        const plan = await wordFile(context, running, lang);
+        for (const text of [texts.idea, texts.project, texts.name]) assert.ok(plan.includes(text), text);
+      });
+
+      test(`40 simulated participants rehearse that day, and the original does not change (${lang})`, async (t) => {
+        const running = await server(t, null);
+        const context = await place.context(t);
+        const desk = await openStartPage(context, running, lang);
+        const original = await createFromTemplate(desk, running, 'cluster-day');
+        const log = await running.log('jsonl');
+        await backToStart(desk, running);
+        await pressesOnRow(desk, original.code, 'rehearse');
+        await arrivesInConsole(desk, running, original.code);
+        const stage = await Stage.open(await place.context(t), running);
+        const isLabelled = (person) =>
+          person.sees(
+            'the page says that it is a rehearsal',
+            (label) => document.body.innerText.includes(label),
+            texts.rehearsal,
+          );
+        await desk.click('[data-act="add-simulated"]');
+        await leadClusterDay(desk, stage, async (item) => {
+          if (item !== 'tables') await stage.showsTurnout(40, 40);
+          else
+            await stage.sees('every table has written a project', () => {
+              const tiles = [...document.querySelectorAll('.tile')];
+              return tiles.length >= 5 && tiles.every(({ dataset }) => dataset.answers === '7');
+            });
+          await isLabelled(stage);
+          assert.equal(await desk.page.eval(() => document.querySelector('[data-door="rush"]')), null);
+        });
+        const records = await Records.open(context, running);
+        await records.setsLanguage(lang);
+        const phone = await Phone.open(await place.context(t), running, { lang });
+        for (const person of [desk, stage, records, phone]) await isLabelled(person);
+        const { items } = await running.results();
+        const [{ what }] = Object.values(items.find(({ id }) => id === 'tables').rounds[0].result.sheets);
+        assert.ok((await wordFile(context, running, lang)).includes(what));
+        assert.doesNotMatch(await running.log('jsonl'), /"type":"refused"/);
+        running.knows(original);
+        assert.equal(await running.log('jsonl'), log);
+      });
+    }
+  },
+  ['chromium'],
+);

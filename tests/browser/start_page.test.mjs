@@ -1,0 +1,188 @@
+// The templates, and what the start page does with a workshop: duplicate, download, rehearse, archive and delete.
+
+import assert from 'node:assert/strict';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { until } from './engines/index.mjs';
+import { violations } from './room/axe.mjs';
+import { byKeys } from './room/day.mjs';
+import { Phone, Stage } from './room/people.mjs';
+import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
+
+const agendaOf = async (running) =>
+  JSON.parse(await running.get(`/api/workshops/${running.code}/agenda.json`, running.keys.facilitator));
+const seesProblem = (desk, text) =>
+  desk.sees(
+    `the page says "${text}"`,
+    (part) => [...document.querySelectorAll('[role="alert"]')].some((one) => one.textContent.includes(part)),
+    text,
+  );
+const codes = async (running) => (await running.workshops()).map(({ code }) => code).sort();
+
+inEachEngine(
+  'the start page',
+  (place) => {
+    test('puts a typed question and options into a template, and names what is wrong', async (t) => {
+      const running = await server(t, null);
+      const desk = await openStartPage(await place.context(t), running);
+      await desk.click('[data-act="formal-decision"]');
+      await desk.click('[data-act="new-workshop"]');
+      await seesProblem(desk, 'eligible to vote');
+      await desk.click('[data-act="prioritise"]');
+      await desk.page.type('[data-field="options"]', '1. <b>Lab</b>');
+      await desk.click('[data-act="new-workshop"]');
+      await seesProblem(desk, 'between 2 and 200');
+      assert.deepEqual(await running.workshops(), []);
+
+      await desk.page.reload();
+      await desk.click('[data-field="options"]');
+      await desk.page.raw.keyboard.type('\n2. Fair\n\n3. Store');
+      await createFromTemplate(desk, running, 'prioritise', { question: 'What first?' });
+      const [{ title, options, params }] = (await agendaOf(running)).items;
+      assert.deepEqual(
+        [title, options.map(({ text }) => text), params.seats],
+        ['What first?', ['<b>Lab</b>', 'Fair', 'Store'], 2],
+      );
+    });
+
+    for (const count of [1, 60])
+      test(`has short templates that each reach a plan with ${count} simulated participants`, async (t) => {
+        const running = await server(t, null);
+        const context = await place.context(t);
+        const templates = ['quick-poll', 'prioritise', 'brainstorm', 'formal-decision', 'participatory-budget'];
+        for (const template of templates) {
+          const desk = await openStartPage(context, running);
+          const is_formal = template === 'formal-decision';
+          const { code } = await createFromTemplate(
+            desk,
+            running,
+            template,
+            is_formal ? { eligible: String(count) } : {},
+          );
+          await backToStart(desk, running);
+          await pressesOnRow(desk, code, 'rehearse');
+          await arrivesInConsole(desk, running, code);
+          await desk.page.type('[data-field="simulated"]', `${count}\n`);
+          const watcher = await facilitator(t, running);
+          await watcher.line.hear('all have joined', ({ type, voters: joined }) => type === 'room' && joined === count);
+          const stage = await Stage.open(context, running);
+          if (is_formal && count === 1) await desk.presses('make-anonymous');
+          const { goesOn, closes, reveals, asksWhat } = byKeys(desk, stage);
+          for (const { id } of (await agendaOf(running)).items) {
+            if (!(await stage.isShowing({ item: id })) && id === 'priorities' && template === 'brainstorm')
+              await goesOn({ item: id });
+            await goesOn({ item: id, status: 'open' });
+            await stage.showsTurnout(count, count);
+            await closes();
+            if (is_formal) await reveals();
+            if (id === 'ideas') await asksWhat();
+          }
+          await desk.sees(
+            'the console leads to the results',
+            () => !!document.querySelector('.now [data-act="to-records"]'),
+          );
+          const [round] = (await running.results()).items.at(-1).rounds;
+          assert.equal(round.result.counted, count, template);
+          await stage.page.close();
+          await desk.page.close();
+        }
+      });
+
+    test('duplicates, downloads and imports a workshop', async (t) => {
+      const running = await server(t, null);
+      const desk = await openStartPage(await place.context(t), running);
+      const original = await createFromTemplate(desk, running, 'brainstorm');
+      const agenda = await agendaOf(running);
+      await desk.click('[data-act="all-workshops"]');
+      await pressesOnRow(desk, original.code, 'duplicate');
+      assert.deepEqual(await violations(desk.page), []);
+      await desk.page.raw.keyboard.type('Next cluster');
+      await desk.page.raw.dblclick('[data-act="duplicate-sure"]');
+      await arrivesInConsole(desk, running, original.code);
+      assert.deepEqual(await agendaOf(running), { ...agenda, title: 'Next cluster' });
+      assert.equal((await codes(running)).length, 2);
+
+      await backToStart(desk, running);
+      await pressesOnRow(desk, original.code, 'download-agenda');
+      const [download] = await Promise.all([
+        desk.page.raw.waitForEvent('download'),
+        desk.click('[data-act="download-agenda-sure"]'),
+      ]);
+      const file = join(running.folder, download.suggestedFilename());
+      await writeFile(file, '{"sawt":1}');
+      await desk.page.upload('[data-act="agenda-file"]', file);
+      await seesProblem(desk, 'title is missing');
+      await writeFile(file, await readFile(await download.path()));
+      await desk.page.upload('[data-act="agenda-file"]', file);
+      await arrivesInConsole(desk, running);
+      assert.deepEqual(await agendaOf(running), agenda);
+      assert.equal((await codes(running)).length, 3);
+    });
+
+    test('keeps the edits of a rehearsal, in the original or in a new workshop, and discards it', async (t) => {
+      const running = await server(t, null);
+      const desk = await openStartPage(await place.context(t), running);
+      const original = await createFromTemplate(desk, running, 'quick-poll');
+      await backToStart(desk, running);
+      await pressesOnRow(desk, original.code, 'rehearse');
+      const rehearsal = await arrivesInConsole(desk, running, original.code);
+      await (await facilitator(t, running)).act('amend', { item: 'poll', text: 'A better question' });
+      await desk.click('[data-act="keep-edits"]');
+      await desk.click('[data-act="keep-edits-sure"]');
+      assert.equal((await arrivesInConsole(desk, running, rehearsal.code)).code, original.code);
+      const kept = await agendaOf(running);
+      assert.deepEqual([kept.items[0].title, kept.sample], ['A better question', undefined]);
+
+      await voters(t, running, [null]);
+      await until('the participant has joined', async () => (await running.log('jsonl')).includes('"join"'));
+      await backToStart(desk, running);
+      await pressesOnRow(desk, rehearsal.code, 'keep-edits');
+      await desk.click('[data-act="keep-edits-sure"]');
+      await seesProblem(desk, 'already started');
+      await desk.click('[data-act="keep-as-new"]');
+      const fresh = await arrivesInConsole(desk, running);
+      assert.deepEqual(await agendaOf(running), kept);
+
+      await backToStart(desk, running);
+      await pressesOnRow(desk, rehearsal.code, 'enter');
+      await desk.click('.rehearsal-bar [data-act="discard-rehearsal"]');
+      await desk.click('[data-act="discard-rehearsal-sure"]');
+      await until('the start page is back', () =>
+        desk.page.eval(() => document.body.dataset.view === 'lobby').catch(() => false),
+      );
+      assert.deepEqual(await codes(running), [original.code, fresh.code].sort());
+    });
+
+    test('archives a workshop, which turns phones away, and deletes it only for the right code', async (t) => {
+      const running = await server(t, null);
+      const desk = await openStartPage(await place.context(t), running);
+      const { code } = await createFromTemplate(desk, running, 'quick-poll');
+      const console = await facilitator(t, running);
+      await console.act('open', { item: 'poll' });
+      await backToStart(desk, running);
+      await pressesOnRow(desk, code, 'archive');
+      await seesProblem(desk, 'still open');
+      await console.act('close', { item: 'poll' });
+      await pressesOnRow(desk, code, 'archive');
+      await desk.click('[data-act="show-archived"]');
+
+      const phone = new Phone(await (await place.context(t)).page());
+      await phone.page.open(running.address('phone', { lang: 'en' }));
+      await phone.sees('the phone says why it cannot join', () => document.body.innerText.includes('is archived'));
+
+      await pressesOnRow(desk, code, 'delete');
+      await desk.page.type('[data-field="again"]', '123456\n');
+      await seesProblem(desk, 'Nothing was deleted');
+      assert.deepEqual(await codes(running), [code]);
+      const arabic = code.replace(/\d/g, (digit) => '٠١٢٣٤٥٦٧٨٩'[digit]);
+      await desk.page.raw.fill('[data-field="again"]', `${arabic.slice(0, 3)} ${arabic.slice(3)}`);
+      await desk.click('[data-act="delete-sure"]');
+      await desk.sees('the workshop has left the list', () => !document.querySelector('[data-code], dialog[open]'));
+      assert.deepEqual(await codes(running), []);
+    });
+  },
+  ['chromium'],
+);
