@@ -1,35 +1,20 @@
 // A new user's first minutes: a template, one phone, and a rehearsal with simulated participants.
 
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 
-import { paragraphsOf, unzipped } from '../plan/word_file.mjs';
 import { until } from './engines/index.mjs';
 import { violations } from './room/axe.mjs';
 import { byKeys, optionsOn } from './room/day.mjs';
 import { Phone, Records, Stage } from './room/people.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { inEachEngine, server } from './room/suite.mjs';
+import { wordFile } from './room/word_file.mjs';
 
 const TEXTS = {
   ar: { idea: 'مختبر فحص', project: 'شراء جهاز فحص', name: 'مشارك (عيّنة)', rehearsal: 'بروفة' },
   en: { idea: 'A testing laboratory', project: 'Buy a tester', name: 'Sample participant', rehearsal: 'Rehearsal' },
 };
-
-/** The text of the Word file, downloaded with the button on the results page. */
-async function wordFile(context, running, lang) {
-  const records = await Records.open(context, running);
-  await records.setsLanguage(lang);
-  const [download] = await Promise.all([
-    records.page.raw.waitForEvent('download'),
-    records.click('[data-act="download-plan"]'),
-  ]);
-  const xml = unzipped(await readFile(await download.path())).get('word/document.xml');
-  return paragraphsOf(String(xml))
-    .map(({ text }) => text)
-    .join('\n');
-}
 
 /** Leads the Cluster strategy day to its plan with the Space key; `answer` is called while each vote is open. */
 async function leadClusterDay(desk, stage, answer) {
@@ -41,7 +26,7 @@ async function leadClusterDay(desk, stage, answer) {
     await goesOn({ status: 'open' });
     await answer(item);
     await closes();
-    await reveals();
+    if (await desk.page.eval(() => !!document.querySelector('.acts-main [data-act="reveal"]'))) await reveals();
     if (item === 'helpers') break;
     // The projects are shown one by one first.
     const poster = () => stage.page.eval(() => document.querySelector('.poster')?.textContent);

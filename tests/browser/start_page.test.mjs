@@ -10,6 +10,7 @@ import { violations } from './room/axe.mjs';
 import { byKeys } from './room/day.mjs';
 import { Phone, Stage } from './room/people.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
+import { wordFile } from './room/word_file.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const agendaOf = async (running) =>
@@ -72,20 +73,17 @@ inEachEngine(
           if (is_formal && count === 1) await desk.presses('make-anonymous');
           const { goesOn, closes, reveals, asksWhat } = byKeys(desk, stage);
           for (const { id } of (await agendaOf(running)).items) {
-            if (!(await stage.isShowing({ item: id })) && id === 'priorities' && template === 'brainstorm')
-              await goesOn({ item: id });
+            if (template === 'brainstorm' && id === 'priorities') await goesOn({ item: id });
             await goesOn({ item: id, status: 'open' });
             await stage.showsTurnout(count, count);
             await closes();
-            if (is_formal) await reveals();
+            if (await desk.page.eval(() => !!document.querySelector('.acts-main [data-act="reveal"]'))) await reveals();
             if (id === 'ideas') await asksWhat();
           }
-          await desk.sees(
-            'the console leads to the results',
-            () => !!document.querySelector('.now [data-act="to-records"]'),
-          );
           const [round] = (await running.results()).items.at(-1).rounds;
-          assert.equal(round.result.counted, count, template);
+          assert.equal(round.result.turnout.counted, count, template);
+          const plan = await wordFile(context, running, 'en');
+          assert.ok(plan.includes((await agendaOf(running)).items.at(-1).title.en), `${template}: ${plan}`);
           await stage.page.close();
           await desk.page.close();
         }

@@ -144,6 +144,9 @@ export function isToCarry(state, item) {
   if (!is_done && isCut(state, { item: item.id, round })) return true;
   const { outcomes } = is_done ? { outcomes: [] } : outcomesOf(state, item, round);
   const waiting = votes.some(({ carries, status }) => carries === item.id && status === 'waiting');
+  // A decision on the last item ends the agenda. A tie or a list of ideas still needs a vote.
+  const is_decided = tallyOf(state, item.id, round)?.result?.decision?.is === 'adopted';
+  if (is_decided && !waiting && votes.at(-1) === item) return false;
   return outcomes.filter(({ is }) => is !== 'out').length >= 2 || (waiting && outcomes.length > 0);
 }
 

@@ -228,6 +228,9 @@ test('carrying on is the next step once, and only where there is something to ca
   assert.equal(offers(decided({ is: 'adopted', options: ['a'] })), false, 'one winner is no ballot');
   assert.equal(offers(decided({ is: 'adopted', options: ['a'] }), priorities), true, 'a vote waits for it');
   assert.equal(offers(decided({ is: 'rejected' })), false);
+  const two = decided({ is: 'adopted', options: ['a', 'b'] });
+  assert.equal(offers(two), false, 'the agenda ends with this decision');
+  assert.equal(offers(two, vote('later', 'dots')), true);
   assert.equal(offers(decided({ is: 'adopted', options: ['a', 'b'] }, { void: 'wrong question' }), priorities), false);
 });
 
