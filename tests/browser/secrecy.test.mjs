@@ -225,7 +225,7 @@ test('while a secret vote goes on, no download and no address tells how it stand
   );
   const reportOf = () => running.get(`/api/workshops/${running.code}/report.html?lang=en`, running.keys.organiser);
   assert.ok(!(await reportOf()).includes('data-item="kept"'), 'the report has no sheet of it');
-  assert.match(await reportOf(), new RegExp(`data-ends-early>This ends at entry ${earlier.length},`));
+  assert.match(await reportOf(), new RegExp(`data-ends-early>This export stops at entry ${earlier.length} `));
   const { body } = await archiveOf(running);
   assert.ok(!inside(body, running, 'log.csv').includes('kept,'));
   assert.match(inside(body, running, 'READ-ME.txt'), /This export stops at entry/);
