@@ -292,7 +292,7 @@ test('what is void is told with its reason in report, sheets and table, and its 
 
   const html = (await bytes(running, 'report.html?lang=en')).body.toString();
   assert.match(html, /data-void="round">This round was annulled: <bdi>Guests voted<\/bdi></);
-  assert.match(html, new RegExp(`data-void="${options[0].id}">“<bdi>[^<]*</bdi>” is void: <bdi>Withdrawn</bdi><`));
+  assert.match(html, new RegExp(`data-void="${options[0].id}">“<bdi>[^<]*</bdi>” was annulled: <bdi>Withdrawn</bdi><`));
   assert.ok(html.includes(`<s><bdi>${options[0].text.en}</bdi></s>`), "the option's name is struck through");
 
   const sheets = await readSheets((await bytes(running, 'log.xlsx?lang=en')).body);
@@ -300,7 +300,7 @@ test('what is void is told with its reason in report, sheets and table, and its 
   const [head, ...decisions] = rowsOf(sheets, 'Decisions');
   assert.deepEqual(
     decisions.map((row) => row[head.indexOf('Void')]),
-    ['This round was annulled: Guests voted', `“${options[0].text.en}” is void: Withdrawn`],
+    ['This round was annulled: Guests voted', `“${options[0].text.en}” was annulled: Withdrawn`],
   );
   const results = rowsOf(sheets, 'Results').flat();
   assert.ok(results.includes('This round was annulled: Guests voted'));
