@@ -20,7 +20,7 @@ std::string filled(const char* said, wording::filling with) {
 
 }  // namespace
 
-const json& at(const json& object, const std::string& name) {
+const json& at(const json& object, std::string_view name) {
     const auto found = object.find(name);
     return found == object.end() ? nothing : *found;
 }
@@ -35,7 +35,7 @@ std::int64_t whole_at(const json& object, const std::string& name, std::int64_t 
     return found.is_number_integer() ? found.get<std::int64_t>() : otherwise;
 }
 
-const json& with_id(const json& list, const std::string& id) {
+const json& with_id(const json& list, std::string_view id) {
     for (const json& one : list)
         if (text_at(one, "id") == id) return one;
     return nothing;

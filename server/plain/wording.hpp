@@ -11,6 +11,7 @@
 #include <array>
 #include <span>
 #include <string>
+#include <string_view>
 
 namespace sawt::plain_form {
 using plural_forms = std::array<const char*, 6>;  // a text without a count has the first alone
@@ -25,10 +26,10 @@ using nlohmann::json;
 using saying = std::span<const plural_forms>;  // by language
 
 // Members that a frame may lack: null, "" or `otherwise` then.
-const json& at(const json& object, const std::string& name);
+const json& at(const json& object, std::string_view name);
 std::string text_at(const json& object, const std::string& name);
 std::int64_t whole_at(const json& object, const std::string& name, std::int64_t otherwise = 0);
-const json& with_id(const json& list, const std::string& id);
+const json& with_id(const json& list, std::string_view id);
 
 struct attribute {
     std::string_view name, value;
