@@ -246,7 +246,7 @@ test('the archive to hand over has all of it, of one moment, and proves itself',
   assert.doesNotMatch(named, /log-key|checkpoint/);
   assert.throws(
     () => execFileSync(program, named.split(' '), { cwd: folder, stdio: 'pipe' }),
-    ({ status, stderr }) => status === 2 && stderr.includes('is no check code'),
+    ({ status, stderr }) => status === 2 && stderr.includes('is not a check code'),
   );
   writeFileSync(
     join(folder, 'log.jsonl'),

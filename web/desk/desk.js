@@ -9,7 +9,8 @@
 //                 next, show, round, round-sure, previous, forward, return; show-item, show-groups, show-join, show-black, qr, freeze;
 //                 countdown, countdown-SECONDS, countdown-start, countdown-more, countdown-stop, then-warn, then-close;
 //                 select, new-vote, new-slide, save, save-open, edit, amend, remove, remove-sure, family-NAME, method-NAME,
-//                 toggle-live, toggle-shuffle, toggle-plain, thousands, fraction, keep-line, drop-line, discard; cut-all, cut-groups, round-NUMBER, show-round, sort, privacy;
+//                 results-NAME, more-methods, ask-again, make-anonymous,
+//                 toggle-shuffle, toggle-plain, thousands, fraction, keep-line, drop-line, discard; cut-all, cut-groups, round-NUMBER, show-round, sort, privacy;
 //                 addresses, copy-PAGE, visit-PAGE, open-stage, open-records, language, theme, full, keys, toggle-singles, dismiss, pane-NAME;
 //                 door-lock, door-unlock, late, late-sure, late-back, cover (with data-word), uncover, undo-cover;
 //                 sort-ideas, sort-join, sort-part, sort-part-text, sort-speak, sort-cover, sort-next, sort-back, sort-finish;
