@@ -31,6 +31,7 @@ const halls = {
 
 /** A workshop of a title and groups, typed into the page that lists them all. */
 async function makeWorkshop(desk, running, { title, groups }) {
+  await desk.click('[data-act="blank"]');
   await desk.page.type('[data-field="title"]', title);
   for (const [index, group] of groups.entries())
     await desk.page.type(`.group-rows li:nth-child(${index + 1}) [data-field="group"]`, group);
@@ -162,6 +163,7 @@ inEachEngine(
         desk = new Desk(await context.page());
       const makes = async (title) => {
         await desk.page.open(running.lobby());
+        await desk.click('[data-act="blank"]');
         await desk.page.type('[data-field="title"]', title);
         await desk.click('[data-act="new-workshop"]');
         await desk.sees('the desk is there', () => document.body.dataset.view === 'cockpit');

@@ -47,7 +47,17 @@ export function createHeader(desk) {
     { class: 'head' },
     markElement(),
     savedAdminKey() !== '' &&
-      el('a', { class: 'head-link head-home', href: '/desk', 'data-act': 'all-workshops' }, i18n.t('all_workshops')),
+      el(
+        'a',
+        {
+          class: 'head-link head-home',
+          href: '/desk',
+          'data-act': 'all-workshops',
+          'aria-label': i18n.t('all_workshops'),
+        },
+        icon('back'),
+        el('span', null, i18n.t('all_workshops')),
+      ),
     el('h1', { class: 'head-title' }, title),
     sample,
     link,

@@ -17,7 +17,13 @@ import { TEMPLATES } from './templates.js';
  * @param {boolean} is_first no workshop exists yet
  */
 export function createNewWorkshopForm(i18n, api, is_first) {
-  const saved = createBegun('workshop', { ...newHead(), template: 'blank', question: '', options: '', eligible: '' });
+  const saved = createBegun('workshop', {
+    ...newHead(),
+    template: 'quick-poll',
+    question: '',
+    options: '',
+    eligible: '',
+  });
   const { draft } = saved;
   if (!draft.chosen) draft.languages = withFirst(i18n.lang, draft.languages);
   const save = () => saved.keep(draft);

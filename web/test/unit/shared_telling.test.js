@@ -133,17 +133,17 @@ test('turnout is of those who are here while voting is open, and fixed afterward
     const turnout = turnoutOf(known, item);
     return [plain(turnoutWords(i18n, item, turnout)), plain(missingWords(i18n, item, turnout))];
   };
-  assert.deepEqual(words_of(state({ here: 82 }), open), ['80 of 82 present have voted', '2 have not voted yet']);
+  assert.deepEqual(words_of(state({ here: 82 }), open), ['Voted: 80 of 82 present', '2 have not voted yet']);
   assert.deepEqual(
     words_of(state({ here: 79 }), open),
-    ['80 of 80 present have voted', 'Everyone has voted'],
+    ['Voted: 80 of 80 present', 'Everyone has voted'],
     'the room lags',
   );
   assert.deepEqual(words_of(state({ here: 0 }, { ballots: 0 }), open)[1], 'No participants yet');
-  assert.deepEqual(words_of(state({ here: 82 }), vote())[0], '80 of 84 have voted');
+  assert.deepEqual(words_of(state({ here: 82 }), vote())[0], 'Voted: 80 of 84');
   assert.deepEqual(
     words_of(state({ here: 12, item: 'other' }), open)[0],
-    '80 of 84 have voted',
+    'Voted: 80 of 84',
     'another vote is on the wall',
   );
 });
