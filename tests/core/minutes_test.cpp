@@ -49,12 +49,12 @@ TEST_CASE("the minutes of every kind of vote have the numbers of the wall") {
             CHECK(one->result == round["result"]);
             CHECK(one->ballots == round["ballots"]);
             CHECK(one->voters == round["voters"]);
-            CHECK(one->check == round["check"]);
+            CHECK(round["check"] == one->check);
             CHECK(to_json(one->why) == round["explained"]);
             const json groups = round.value("groups", json::array());
             REQUIRE(one->groups.size() == groups.size());
             for (std::size_t i = 0; i < one->groups.size(); ++i) {
-                CHECK(one->groups[i].id == groups[i]["id"]);
+                CHECK(groups[i]["id"] == one->groups[i].id);
                 CHECK(one->groups[i].ballots == groups[i]["ballots"]);
                 json figures = json::array();
                 for (const group_figure& figure : one->groups[i].figures) figures.push_back(to_json(figure));

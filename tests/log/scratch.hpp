@@ -59,7 +59,7 @@ inline std::vector<proposal> large(const std::string& workshop, std::size_t byte
         act add;
         add.what = deed::add;
         add.id = "act-large-" + std::to_string(i);
-        add.body = R"({"note":")" + std::string(note_bytes, 'n') + R"("})";
+        add.body.assign(R"({"note":")").append(note_bytes, 'n').append(R"("})");
         all.push_back(propose(workshop, add));
     }
     return all;

@@ -16,11 +16,11 @@ std::string live_agenda(const json& vote, const json& head = json::object()) {
 }
 
 // An open vote with a projector and a phone that only watches.
-struct live_vote : test::bench {
+struct batched_vote : test::bench {
     member_id projector = joins(R"({"type":"hello","role":"stage","key":"stage-key"})");
     member_id phone = voter();
 
-    explicit live_vote(const json& vote, const json& head = json::object()) : bench(live_agenda(vote, head)) { open(); }
+    explicit batched_vote(const json& vote, const json& head = json::object()) : bench(live_agenda(vote, head)) { open(); }
 
     void add_ballot(const std::string& group = "tanneries") {
         const member_id who = voter(group);
@@ -42,7 +42,7 @@ const json weighted =
 }  // namespace
 
 TEST_CASE("with batch 1 every ballot moves the result, whatever the group limit") {
-    live_vote vote(json{{"batch", 1}});
+    batched_vote vote(json{{"batch", 1}});
     for (int ballots = 1; ballots <= 3; ++ballots) {
         vote.add_ballot();
         CHECK(vote.shown(vote.projector) == std::pair(ballots, -1));
@@ -51,7 +51,7 @@ TEST_CASE("with batch 1 every ballot moves the result, whatever the group limit"
 }
 
 TEST_CASE("a batch stays one step behind and says how many votes are needed") {
-    live_vote vote(json{{"batch", 2}}, json{{"settings", {{"group_limit", 1}}}});
+    batched_vote vote(json{{"batch", 2}}, json{{"settings", {{"group_limit", 1}}}});
     for (const auto& expected : {std::pair(-1, 3), {-1, 2}, {-1, 1}, {2, 2}, {2, 1}, {4, 2}}) {
         vote.add_ballot();
         CHECK(vote.shown(vote.projector) == expected);
@@ -63,7 +63,7 @@ TEST_CASE("a batch stays one step behind and says how many votes are needed") {
 }
 
 TEST_CASE("without batch the first result comes after twice the group limit") {
-    live_vote vote(json::object());
+    batched_vote vote(json::object());
     for (int ballots = 1; ballots < 10; ++ballots) {
         vote.add_ballot();
         CHECK(vote.shown(vote.projector) == std::pair(-1, 10 - ballots));
@@ -75,7 +75,7 @@ TEST_CASE("without batch the first result comes after twice the group limit") {
 }
 
 TEST_CASE("a weighted vote is live only if it has a batch") {
-    live_vote with_batch(json{{"batch", 1}}, weighted), without(json::object(), weighted);
+    batched_vote with_batch(json{{"batch", 1}}, weighted), without(json::object(), weighted);
     for (int i = 0; i < 10; ++i) {
         with_batch.add_ballot("designers");
         without.add_ballot("designers");

@@ -44,7 +44,7 @@ TEST_CASE("a malformed ballot of any kind is refused on the wire with its reason
             const bool is_ballot = one["ballot"].is_object() &&
                 canonical(one["ballot"]);  // what the log could not write is no message at all
             CHECK(refused["reason"] == (is_ballot ? "invalid-ballot" : "bad-message"));
-            CHECK(refused.value("detail", "") == (is_ballot ? one["reason"] : json("")));
+            CHECK(json(refused.value("detail", "")) == (is_ballot ? one["reason"] : json("")));
             CHECK(refused["retry"] == false);
             CHECK(refused["text"].get<std::string>().size() > 20);
             CHECK(b.proposed.empty());

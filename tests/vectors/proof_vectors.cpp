@@ -121,7 +121,7 @@ void notes(const fs::path& folder) {
     tally_of tally{"signed-note examples"};
     const json all = json::parse(text_of(folder / "signed-note/examples.json"));
     const auto key = read_note_key(all["vkey"].get<std::string>());
-    tally.check(std::holds_alternative<note_key>(key) && to_text(std::get<note_key>(key)) == all["vkey"], "vkey");
+    tally.check(std::holds_alternative<note_key>(key) && all["vkey"] == to_text(std::get<note_key>(key)), "vkey");
     const auto opened = open_note(all["note"].get<std::string>(), {&std::get<note_key>(key), 1});
     tally.accepted = std::holds_alternative<std::string>(opened);
     tally.check(std::holds_alternative<std::string>(opened), "note");
