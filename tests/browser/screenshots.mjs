@@ -1,0 +1,108 @@
+// Regenerates every image in docs/images, in English and Arabic: node tests/browser/screenshots.mjs
+
+import { mkdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+import { lanName, launch, top } from './engines/index.mjs';
+import { Voter } from './room/clients.mjs';
+import { Desk, Stage } from './room/people.mjs';
+import { Server } from './room/server.mjs';
+import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
+
+const readJson = (path) => JSON.parse(readFileSync(join(top, path), 'utf8'));
+
+const FOLDER = join(top, 'docs/images');
+const SAMPLE = readJson('server/agendas/hebron-sample.json');
+/** The votes for each option of the sample's `weakness` item. */
+const VOTES = { design: 16, standards: 9, machines: 7, skills: 4 };
+const PARTICIPANTS = 42;
+/** Bars and counters are animated by script, which a screenshot does not fast-forward. */
+const ANIMATION_MS = 2000;
+
+async function save({ page }, name, lang) {
+  await page.eval(() => document.fonts.ready.then(() => true));
+  await sleep(ANIMATION_MS);
+  const file = lang === 'en' ? `${name}.png` : `${name}.${lang}.png`;
+  await page.screenshot(join(FOLDER, file));
+  console.log(`docs/images/${file}`);
+}
+
+async function startPage(context, server, lang) {
+  const desk = await openStartPage(context, server, lang);
+  await desk.page.viewport(1280, 600);
+  await desk.click('[data-act="cluster-day"]');
+  await save(desk, 'start-page', lang);
+  await desk.page.close();
+}
+
+async function voteForm(context, server, lang) {
+  const desk = await Desk.open(context, server);
+  await desk.setsLanguage(lang);
+  await desk.selects('weakness');
+  await desk.presses('edit');
+  // The dialog covers the console's sample label, so the unsaved question carries one.
+  await desk.sees('the question has the focus', () => document.activeElement.matches('dialog[open] .input'));
+  await desk.page.press('End');
+  await desk.page.raw.keyboard.insertText(` (${readJson(`web/words/${lang}.json`).core.sample})`);
+  await save(desk, 'vote-form', lang);
+  await desk.page.close();
+}
+
+async function liveVote(context, server, lang) {
+  const { groups } = SAMPLE;
+  const voters = Array.from(
+    { length: PARTICIPANTS },
+    (_, index) => new Voter(server, groups[index % groups.length].id),
+  );
+  try {
+    await Promise.all(voters.map((voter) => voter.start()));
+    const stage = await Stage.open(context, server);
+    await stage.page.viewport(1280, 720);
+    const desk = await Desk.open(context, server);
+    await desk.setsLanguage(lang);
+    await desk.opens('weakness');
+    const choices = Object.entries(VOTES).flatMap(([choice, count]) => Array(count).fill(choice));
+    choices.forEach((choice, index) => voters[index].cast('weakness', { choice }));
+    await stage.showsCounts(VOTES);
+    await save(desk, 'console', lang);
+    await save(stage, 'projector', lang);
+    await Promise.all([desk.page.close(), stage.page.close()]);
+  } finally {
+    voters.forEach((voter) => voter.stop());
+  }
+}
+
+async function rehearsal(context, server, lang) {
+  const desk = await openStartPage(context, server, lang);
+  const { code } = await createFromTemplate(desk, server, 'brainstorm');
+  await backToStart(desk, server);
+  await pressesOnRow(desk, code, 'rehearse');
+  await arrivesInConsole(desk, server, code);
+  const stage = await Stage.open(context, server);
+  await desk.click('[data-act="add-simulated"]');
+  await desk.presses('open');
+  await stage.showsTurnout(40, 40);
+  await save(desk, 'rehearsal', lang);
+}
+
+mkdirSync(FOLDER, { recursive: true });
+const browser = await launch('chromium');
+try {
+  for (const lang of ['en', 'ar']) {
+    const languages = [...new Set([lang, ...SAMPLE.languages])];
+    // A fixed public URL keeps this machine's address and port out of the images.
+    const server = await Server.start({ ...SAMPLE, languages }, ['--public-url', `http://${lanName}`]);
+    try {
+      for (const scene of [startPage, voteForm, liveVote, rehearsal]) {
+        const context = await browser.context();
+        await scene(context, server, lang);
+        await context.close();
+      }
+    } finally {
+      await server.stop();
+    }
+  }
+} finally {
+  await browser.close();
+}
