@@ -44,6 +44,20 @@ inEachEngine(
       return phone;
     }
 
+    test('the last bar stays in view when the first vote brings the majority line', async (t) => {
+      const agenda = sample();
+      const { running, desk, stage } = await openPages(t, agenda);
+      const [voter] = await voters(t, running, [agenda.groups[0].id]);
+      await desk.opens('weakness');
+      await stage.sees('the empty bars show', () => document.querySelectorAll('.row[data-count="0"]').length === 4);
+      await stage.page.eval(() => document.fonts.ready.then(() => true));
+      voter.cast('weakness', { choice: agenda.items.find(({ id }) => id === 'weakness').options[0].id });
+      await stage.sees('the line shows and all rows fit', () => {
+        const frame = document.querySelector('.picture-rows');
+        return !!frame.querySelector('.need:not([hidden])') && frame.firstChild.offsetHeight <= frame.clientHeight + 1;
+      });
+    });
+
     test('ten options have long bars on the projector and need no scrolling in the console', async (t) => {
       const agenda = sample(),
         item = Object.assign(

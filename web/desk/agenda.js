@@ -136,7 +136,8 @@ export function createAgenda(desk) {
     if (isWaitingForOptions(item)) return i18n.t('waits_options');
     const parts = [item.status === 'waiting' ? ruleParts(i18n, item)[0] : i18n.t(`status_${item.status}`)];
     if (item.round > 1) parts.push(i18n.t('round', { n: item.round }));
-    if (item.status !== 'waiting') parts.push(i18n.t('ballots', { n: ballots }));
+    if (item.status !== 'waiting')
+      parts.push(i18n.t(item.form?.ballot === 'texts' ? 'responses' : 'ballots', { n: ballots }));
     return parts.filter(Boolean).join(' · ');
   }
 

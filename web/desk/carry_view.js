@@ -229,7 +229,7 @@ export function createCarryView(desk) {
         setAttr(text, 'data-text', words.value);
         setAttr(node, 'data-ticked', row.ticked);
         setAttr(node, 'data-asked', row.asked);
-        const size = row.count === undefined || desk.ui.hidden ? '' : i18n.t('ideas', { n: row.count });
+        const size = row.count === undefined || desk.ui.hidden ? '' : i18n.t('responses', { n: row.count });
         const fate = row.count === undefined && row.is === 'in' ? i18n.t('is_adopted') : row.asked ? i18n.t('tie') : '';
         setText(facts, [size, fate].filter(Boolean).join(' · '));
       },

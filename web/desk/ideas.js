@@ -7,7 +7,7 @@ import { coverWord } from './covers.js';
 
 /** What is in a stack beside the text that names it. @param {import('../shared/i18n.js').I18n} i18n @param {import('../shared/stacks.js').Stack} stack @param {string} [term] */
 export const contentsOf = (i18n, stack, term = stack.term) =>
-  stack.count < 2 ? '' : [i18n.t('ideas', { n: stack.count }), ...othersIn(stack, term)].join(' · ');
+  stack.count < 2 ? '' : [i18n.t('responses', { n: stack.count }), ...othersIn(stack, term)].join(' · ');
 
 /** @param {import('./context.js').Desk} desk */
 export function createIdeas(desk) {

@@ -77,7 +77,7 @@ export function createNotices(i18n, clock) {
       create,
       (node, notice) => {
         const left = node.querySelector('.notice-left');
-        if (left) setText(left, i18n.number(Math.max(1, Math.ceil((notice.until - clock()) / 1000))));
+        if (left) setText(left, i18n.clock(Math.max(1000, notice.until - clock())));
       },
     );
   }

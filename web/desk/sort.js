@@ -164,7 +164,7 @@ function createHeld(desk, item, hand, act) {
     root: el('div', null, title, ideas, none),
     /** @param {Now} now */
     update({ stack, held }) {
-      const many = stack && stack.count > 1 ? ` · ${i18n.t('ideas', { n: stack.count })}` : '';
+      const many = stack && stack.count > 1 ? ` · ${i18n.t('responses', { n: stack.count })}` : '';
       setText(title, i18n.t('sort_hand') + many);
       setShown(none, stack === null);
       keyed(

@@ -79,7 +79,8 @@ export function createOutcome({ i18n, pager }, view, of) {
   const frame = el('div', { class: 'picture-rows' }, rows.root);
   const root = el('div', { class: 'picture', 'aria-hidden': 'true' }, drawing.above, frame);
   let per_page = 12,
-    order_was = '';
+    order_was = '',
+    has_head = false;
 
   /** @param {Told} told @param {Told|null} before */
   function draw(told, before) {
@@ -91,6 +92,7 @@ export function createOutcome({ i18n, pager }, view, of) {
     if (form.drawing === createBars) setAttr(rows.root, 'data-labels', told.order.length > FEW ? 'inside' : 'above');
     drawing.measure?.(told, before);
     const drawn = drawing.head?.(rows.head, told) ?? false;
+    has_head = drawn;
     // A number that is no share of the votes says what it counts.
     const [figure, beside] = form.heads ?? (told.item.form?.shares ? [] : [told.item.form?.unit]);
     const is_empty = told.final && told.counted === 0;
@@ -122,18 +124,21 @@ export function createOutcome({ i18n, pager }, view, of) {
     root,
     /** @param {Told} told @param {boolean} refit @param {Told|null} before of the round before, where it can be compared */
     update(told, refit, before) {
-      if (refit)
-        fitRows({
-          view,
-          pager,
-          list: rows.root,
-          place: frame,
-          count: told.options.length,
-          draw(per) {
-            per_page = per;
-            draw(told, before);
-          },
-        });
+      const had_head = has_head;
+      if (!refit) draw(told, before);
+      // The majority line appears with the first live vote, and its label takes height from the rows.
+      if (!refit && has_head === had_head) return;
+      fitRows({
+        view,
+        pager,
+        list: rows.root,
+        place: frame,
+        count: told.options.length,
+        draw(per) {
+          per_page = per;
+          draw(told, before);
+        },
+      });
       draw(told, before);
     },
   };
