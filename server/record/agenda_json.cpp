@@ -66,8 +66,8 @@ void write_options(const workshop& of, const item& vote, agenda_copy as, json& f
     if (!source.empty()) file["carries"] = source;
 
     // Groups may have got weights after this vote was held, and a secret vote cannot use them.
-    const bool has_weights =
-        std::ranges::any_of(of.plan().groups, [](const stakeholder_group& group) { return group.weight.has_value(); });
+    const bool has_weights = std::any_of(of.plan().groups.begin(), of.plan().groups.end(),
+        [](const stakeholder_group& group) { return group.weight.has_value(); });
     if (vote.ballots == secrecy::secret && has_weights) params.emplace("group_weights", json::object());
     if (!params.empty()) file["params"] = std::move(params);
 }
