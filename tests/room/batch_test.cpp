@@ -87,6 +87,7 @@ TEST_CASE("a weighted vote is live only if it has a batch") {
 TEST_CASE("the public results of an open vote do not show the group of each ballot") {
     test::bench b(live_agenda({{"batch", 1}}));
     std::vector<member_id> voters;
+    voters.reserve(10);
     for (int i = 0; i < 10; ++i) voters.push_back(b.voter(i % 2 == 0 ? "designers" : "tanneries"));
     b.flush();
     b.open();
