@@ -226,7 +226,9 @@ void room::tell_tally(const std::string& item, round_number number, bool view_ch
     // Also while nobody without a key may look: a step cannot be made up for later.
     const auto step = core::sees_results(role::facilitator, *it, *round) ? counts_.find_in_steps(*it, *round) : nullptr;
     const bool has_stepped = std::exchange(steps_told_[{item, number}], step) != step;
-    const bool counts_down = (it->plan.batch || step == nullptr) && counts_.next_step(*it, *round);
+    const auto next = it->plan.batch || step == nullptr ? counts_.next_step(*it, *round) : std::nullopt;
+    const std::uint64_t needs = next && *next > round->ballots_told() ? *next - round->ballots_told() : 0;
+    const bool counts_down = std::exchange(needs_told_[{item, number}], needs) != needs;
     for (const role to : all_roles) {
         if (to == role::voter && !view_changed &&
             !((has_stepped || counts_down) && core::sees_results(to, *it, *round)))

@@ -357,6 +357,7 @@ private:
     welcomes welcomes_{state_, find_results_};
     std::map<member_id, held_poll> polls_;
     std::map<core::round_id, std::shared_ptr<const core::shown_result>> steps_told_;  // to phones, last
+    std::map<core::round_id, std::uint64_t> needs_told_;  // votes needed for the next step, as phones last heard
 
     std::pair<std::string, round_number> newest_moved_;  // since the last tick; it is in the set below
     std::set<std::pair<std::string, round_number>> moved_;

@@ -114,7 +114,7 @@ TEST_CASE("phones get a sign of life every two seconds in a vote, else every six
         b.pass(600);
     }
     CHECK(signs() == 30);
-    CHECK(b.got(all[0], "tally").size() == 19);  // steps of five, one behind
+    CHECK(b.got(all[0], "tally").size() == 9 + 19);  // a countdown to the first result, then steps of five, one behind
     CHECK(b.last(all[0], "room")["now"] > b.now - 2001);
 }
 
