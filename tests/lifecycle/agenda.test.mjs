@@ -17,10 +17,12 @@ const filesIn = (folder) =>
   ]);
 
 test('download, upload and download give the same workshop for every method and template, with edits', async (t) => {
-  const running = await server(t, null);
   const methods = filesIn('../counting/agendas/');
   assert.equal(methods.length, 26);
-  for (const [name, file] of [...methods, ...filesIn('../../server/agendas/')]) {
+  let running;
+  for (const [index, [name, file]] of [...methods, ...filesIn('../../server/agendas/')].entries()) {
+    // A server limits how many different join codes one address may try.
+    if (index % 20 === 0) running = await server(t, null);
     const original = await create(running, file);
     const console = await facilitator(t, original);
     await console.act('add', { what: poll('added', { results: 'live', batch: 3, seconds: 30, then: 'close' }) });
@@ -118,11 +120,13 @@ test('an agenda can be used again after a source was removed or groups got weigh
 
 test('a duplicate has new keys and no ballots, and the same request makes only one', async (t) => {
   const running = await finishedDay(t);
+  const original = { code: running.code, keys: running.keys };
   const wanted = { copy: running.code, as: 'template', id: 'click-1', title: 'Next cluster' };
   const [first, second] = await Promise.all([create(running, wanted), create(running, wanted)]);
   assert.deepEqual(second, first);
   await running.kill();
   await running.restart();
+  running.knows(original);
   assert.deepEqual(await create(running, wanted), first);
   assert.equal((await running.workshops()).length, 2);
   assert.notEqual((await create(running, { ...wanted, id: 'click-2' })).code, first.code);

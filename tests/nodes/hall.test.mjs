@@ -252,7 +252,7 @@ describe('three nodes', () => {
   test('stop with a sentence at an entry that they cannot read, and at a newer format', async () => {
     const { code } = nodes[1].workshop;
     await databases.primary.sql(`with next as (update sawt.workshop set last = last + 1 where code = '${code}'
-        returning last, convert_to('{"entry":' || last || ',"type":"of-a-newer-version"}', 'UTF8') as line)
+        returning last, convert_to('{"at":"2030-01-01T00:00:00Z","entry":' || last || ',"type":"of-a-newer-version"}', 'UTF8') as line)
       insert into sawt.batch select '${code}', last, sha256('\\x00' || line), line from next`);
     assert.equal((await nodes[1].life.ended).code, 3);
     assert.match(nodes[1].life.said, /sawt: workshop \d+ needs a newer version of Sawt/);

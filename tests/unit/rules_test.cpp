@@ -51,7 +51,7 @@ TEST_CASE("parameters of other methods are passed over, and null is absent") {
 }
 
 TEST_CASE("an option cannot be on the ballot paper twice") {
-    CHECK(problem(make("plurality", "{}", {"A", "B", "A"})) == R"(options: must all be different; "A" comes twice)");
+    CHECK(problem(make("plurality", "{}", {"A", "B", "A"})) == R"(options: must all be different; "A" appears twice)");
 }
 
 TEST_CASE("a rule keeps nothing of what it was made from") {

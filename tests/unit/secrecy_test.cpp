@@ -151,7 +151,7 @@ TEST_CASE("an agenda whose votes cannot be as secret as it says is refused with 
               .find("items[0].secrecy cannot be \"secret\" with live results") == 0);
     const std::string weighty = R"([{"id":"designers","name":"D","weight":2},{"id":"tanneries","name":"T"}])";
     CHECK(problem_of(plan_of(vote("x", R"(,"secrecy":"secret")"), weighty))
-              .find("items[0].secrecy cannot be \"secret\" where groups weigh differently") == 0);
+              .find("items[0].secrecy cannot be \"secret\" with group weights") == 0);
     CHECK(problem_of(plan_of(vote("x", R"(,"secrecy":"secret","params":{"group_weights":{}})"), weighty)).empty());
     CHECK(problem_of(plan_of(vote("x", R"(,"secrecy":"named","results":"live")"), weighty)).empty());
 }
