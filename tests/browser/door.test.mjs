@@ -35,7 +35,7 @@ inEachEngine(
   'the door of the hall',
   (place) => {
     test('is locked on a laptop that makes voters, whose ballots are then left out', async (t) => {
-      const running = await server(t, agenda()),
+      const running = await server(t, { ...agenda(), sample: false }),
         byWire = await facilitator(t, running);
       await byWire.act('open', { item: 'one' });
       const people = await voters(t, running, [...groups, ...groups]);

@@ -26,7 +26,7 @@ async function leadClusterDay(desk, stage, answer) {
     await goesOn({ status: 'open' });
     await answer(item);
     await closes();
-    if (await desk.page.eval(() => !!document.querySelector('.acts-main [data-act="reveal"]'))) await reveals();
+    await reveals();
     if (item === 'helpers') break;
     // The projects are shown one by one first.
     const poster = () => stage.page.eval(() => document.querySelector('.poster')?.textContent);

@@ -77,7 +77,7 @@ inEachEngine(
             await goesOn({ item: id, status: 'open' });
             await stage.showsTurnout(count, count);
             await closes();
-            if (await desk.page.eval(() => !!document.querySelector('.acts-main [data-act="reveal"]'))) await reveals();
+            await reveals();
             if (id === 'ideas') await asksWhat();
           }
           const [round] = (await running.results()).items.at(-1).rounds;

@@ -24,8 +24,8 @@ export async function opensDay(t, place, many) {
   await desk.page.open(running.lobby());
   await desk.sees('a workshop can be made', () => !!document.querySelector('[data-act="cluster-day"]'));
   await desk.setsLanguage('ar');
-  await desk.tabTo('[data-act="cluster-day"]');
-  await desk.page.press('Enter');
+  await desk.tabTo('[data-act="quick-poll"] input');
+  for (let step = 0; step < 3; step++) await desk.page.press('ArrowDown');
   await desk.tabTo('[data-act="new-workshop"]');
   await desk.page.press('Enter');
   await desk.sees('the desk is there', () => document.body.dataset.view === 'cockpit');
@@ -47,7 +47,11 @@ export function byKeys(desk, stage) {
       await asks(() => !!document.querySelector('[data-act="cancel-close"]'));
       await goesOn({ status: 'closed' });
     },
-    reveals: () => desk.keyUntil(SPACE, () => desk.page.eval(() => !!document.querySelector('.now [data-act="hide"]'))),
+    /** Live results are revealed already. */
+    async reveals() {
+      const isRevealed = () => desk.page.eval(() => !!document.querySelector('.now [data-act="hide"]'));
+      if (!(await isRevealed())) await desk.keyUntil(SPACE, isRevealed);
+    },
     /** A project that a table wrote, as large as the wall. */
     showsPoster: (what) =>
       desk.keyUntil(SPACE, () =>
