@@ -74,6 +74,8 @@ async function live(t) {
   await byWire.act('agenda', { what: { title: { en: 'Another title' } } });
   // Ballots that were turned away come into the log together, some seconds after the first.
   await until('the late ballot is in the log', async () => (await running.log('jsonl')).includes('"refused"'));
+  await byWire.act('archive'); // also writes a `format` entry
+  await byWire.act('unarchive');
   return { plan, running, log: await running.log('jsonl') };
 }
 

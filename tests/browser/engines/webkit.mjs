@@ -88,7 +88,11 @@ class Page {
     await until(
       `${selector} takes a click`,
       async () => {
-        await this.#command('POST', `/element/${await this.#element(selector)}/click`, {});
+        await this.#command('POST', `/element/${await this.#element(selector)}/click`, {}).catch(async (error) => {
+          // The driver does not scroll an element out from under a sticky footer.
+          await this.eval((where) => document.querySelector(where)?.scrollIntoView({ block: 'center' }), selector);
+          throw error;
+        });
         return true;
       },
       { timeoutMs: 20_000 },
