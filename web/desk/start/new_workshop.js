@@ -8,6 +8,7 @@ import { createHeadFields, createTitleField } from '../head_fields.js';
 import { openWorkshop } from './admin_api.js';
 import { fillTemplate } from './fill_template.js';
 import { TEMPLATES } from './templates.js';
+import { readTextFile } from './text_file.js';
 
 /** @typedef {import('./templates.js').Template} Template */
 /** @typedef {import('./templates.js').Field} Field */
@@ -94,7 +95,9 @@ export function createNewWorkshopForm(i18n, api, is_first) {
       'data-act': 'agenda-file',
       async onchange() {
         const chosen = file.files?.[0];
-        if (chosen) await create(() => chosen.text());
+        const text = chosen && (await readTextFile(chosen));
+        if (text === null) setText(problem, i18n.t('import_encoding'));
+        else if (text !== undefined) await create(() => text);
         file.value = ''; // so that the corrected file can be chosen again
       },
     });
@@ -156,13 +159,13 @@ export function createNewWorkshopForm(i18n, api, is_first) {
     return field?.focus();
   }
 
-  /** @param {() => string | Promise<string>} agendaText */
+  /** @param {() => string} agendaText */
   async function create(agendaText) {
     if (submit.hasAttribute('aria-busy')) return;
     setAttr(submit, 'aria-busy', 'true');
     setText(problem, '');
     try {
-      const workshop = await api.create(await agendaText());
+      const workshop = await api.create(agendaText());
       saved.forget();
       openWorkshop(workshop);
     } catch (error) {
