@@ -135,7 +135,9 @@ net::response answer_with(const page& shown, const address& here, const json& wo
         }
     }
     std::string title = element("b", {}, workshop.is_null() ? say(words::sawt) : say.text(at(workshop, "title")));
-    if (at(workshop, "sample") == true) title += element("span", {{"class", "pill"}}, say(at(workshop, "rehearsal") == true ? words::rehearsal : words::sample));
+    if (at(workshop, "sample") == true)
+        title += element(
+            "span", {{"class", "pill"}}, say(at(workshop, "rehearsal") == true ? words::rehearsal : words::sample));
     net::response r;
     r.status = shown.status;
     r.type = "text/html; charset=utf-8";

@@ -88,9 +88,12 @@ inEachEngine(
           voter.cast('plurality', { choice: 'lab' });
         await byWire.line.hear('a step', (message) => message.type === 'tally' && message.ballots === ballots);
       }
-      for (const reader of [stage, phone]) await reads(reader, said.result.lags);
+      const pending = said.result.needs_next.few.replace('{n}', '5');
+      await reads(stage, pending);
+      await reads(phone, said.result.lags);
       await byWire.act('close', { item: 'plurality' });
-      for (const reader of [stage, phone]) await reads(reader, said.result.lags, false);
+      await reads(stage, pending, false);
+      await reads(phone, said.result.lags, false);
     });
   },
   ['chromium'],

@@ -95,7 +95,8 @@ function hall(t) {
   };
 }
 
-const isStopped = ({ type, reason, text }) => type === 'bye' && reason === 'workshop-stopped' && text.includes('server error');
+const isStopped = ({ type, reason, text }) =>
+  type === 'bye' && reason === 'workshop-stopped' && text.includes('server error');
 
 for (const kind of ['throw', 'memory'])
   test(`what a room throws (${kind}) stops that room with a sentence, and the others go on`, async (t) => {

@@ -20,7 +20,9 @@ struct batched_vote : test::bench {
     member_id projector = joins(R"({"type":"hello","role":"stage","key":"stage-key"})");
     member_id phone = voter();
 
-    explicit batched_vote(const json& vote, const json& head = json::object()) : bench(live_agenda(vote, head)) { open(); }
+    explicit batched_vote(const json& vote, const json& head = json::object()) : bench(live_agenda(vote, head)) {
+        open();
+    }
 
     void add_ballot(const std::string& group = "tanneries") {
         const member_id who = voter(group);

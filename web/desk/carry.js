@@ -146,7 +146,7 @@ export function isToCarry(state, item) {
   const waiting = votes.some(({ carries, status }) => carries === item.id && status === 'waiting');
   // A decision on the last item ends the agenda. A tie or a list of ideas still needs a vote.
   const is_decided = tallyOf(state, item.id, round)?.result?.decision?.is === 'adopted';
-  if (is_decided && !waiting && votes.at(-1) === item) return false;
+  if (is_decided && !waiting && votes[votes.length - 1] === item) return false;
   return outcomes.filter(({ is }) => is !== 'out').length >= 2 || (waiting && outcomes.length > 0);
 }
 

@@ -10,6 +10,8 @@ export const settle = (page) =>
         document.fonts.status === 'loaded' &&
         document
           .getAnimations()
+          // Firefox never starts a transition inside a closed <details>.
+          .filter(({ effect }) => effect?.target?.checkVisibility?.() !== false)
           .every(
             ({ playState, effect }) => playState !== 'running' || effect?.getComputedTiming().iterations === Infinity,
           ),

@@ -121,7 +121,7 @@ test('a sound log: who signed, what it comes to, and what was refused', async ()
   const [dots, irv] = tallies;
   assert.equal(dots.result.turnout.ballots, 40);
   assert.deepEqual(irv.result.winners, ['C']);
-  assert.match(dots.explained.how.en, /dots/);
+  assert.match(dots.explained.how.en, /5 points/);
   // Two programs that share no line: one knows dots, both know ballots and check codes.
   assert.deepEqual(
     verdicts.map(({ item, counted, differences }) => [item, counted, differences]),
