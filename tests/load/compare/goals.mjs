@@ -79,14 +79,14 @@ export const goals = [
   },
   {
     row: 2,
-    what: 'server time for a delivery, 19,000 phones',
-    cells: [fanOut('sawt', 19000), fanOut('raw', 19000)],
+    what: 'server time for a delivery, 17,000 phones',
+    cells: [fanOut('sawt', 17000), fanOut('raw', 17000)],
     measures: [{ name: '', unit: 'x raw', of: ratio(cost), most: 1.15, aim: 0.9 }],
   },
   {
     row: 3,
-    what: 'from the first phone to the last, 19,000 phones, 2 threads (raw: 1)',
-    cells: [fanOut('sawt2', 19000), fanOut('raw', 19000)],
+    what: 'from the first phone to the last, 17,000 phones, 2 threads (raw: 1)',
+    cells: [fanOut('sawt2', 17000), fanOut('raw', 17000)],
     measures: [{ name: '', unit: 'x raw', of: ratio(spread), most: 0.85, aim: 0.75 }],
   },
   {

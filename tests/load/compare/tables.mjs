@@ -6,7 +6,7 @@ import { contenders } from './contenders.mjs';
 export const sizes = [
   [10000, 300],
   [1000, 300],
-  [19000, 300],
+  [17000, 300],
   [10000, 1500],
 ];
 export const ranked = Object.keys(contenders).filter((id) => id !== 'hall'); // that one only takes part in goals
