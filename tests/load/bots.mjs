@@ -96,7 +96,7 @@ function report() {
     `${String(Math.round((Date.now() - began) / 1000)).padStart(4)} s`,
     `joined ${seen.joined}/${asked.count} (page, socket and welcome: p50 ${quantile(joined, 0.5)} p95 ${quantile(joined, 0.95)})`,
     `here ${present.size}`,
-    `ballots counted ${seen.receipts} (${seen.changed} second thoughts, ${seen.dropped} over a lost link)`,
+    `ballots counted ${seen.receipts} (${seen.changed} changed, ${seen.dropped} during a disconnect)`,
     `receipt p50 ${quantile(sorted, 0.5)} p95 ${quantile(sorted, 0.95)}`,
   ];
   if (refusals.size > 0) words.push(`refused: ${list(refusals)}`);
@@ -122,7 +122,7 @@ const voters = Array.from({ length: asked.count }, (_, i) => {
   return voter;
 });
 console.log(
-  `${asked.count} voters come to ${asked.address} within ${Math.round(asked.overMs / 1000)} s; Ctrl-C sends them home`,
+  `${asked.count} voters join ${asked.address} within ${Math.round(asked.overMs / 1000)} s; Ctrl-C disconnects them`,
 );
 
 const reports = setInterval(report, 15000);
