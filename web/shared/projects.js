@@ -20,15 +20,36 @@ const boundsOf = ({ params }) => /** @type {number[]} */ (Object.values(params?.
 export const questionsOf = (item) => QUESTIONS.filter((name) => name !== 'cost' || boundsOf(item).length > 0);
 
 /**
- * The projects that were written, in the order of the tables: "3-1" is the first one of table 3.
- * @param {Item} item @param {import('./wire.js').Result|undefined} result
+ * The answers in one language, where they are translated.
+ * @template {object} P @param {P} project @param {import('./wire.js').Translations} [translations] @param {string} [lang] @returns {P}
  */
-export const projectsOf = ({ options = [], params }, result) =>
+export const translated = (project, translations = {}, lang = '') => ({
+  ...project,
+  ...Object.fromEntries(
+    Object.entries(translations).flatMap(([name, texts]) => (texts[lang] ? [[name, texts[lang]]] : [])),
+  ),
+});
+
+/**
+ * The projects that were written, in the order of the tables: "3-1" is the first one of table 3.
+ * @param {Item} item @param {import('./wire.js').Result|undefined} result @param {string} [lang] to use translations
+ */
+export const projectsOf = ({ options = [], params }, result, lang) =>
   options.flatMap(({ id, text }) =>
     Array.from({ length: params?.each ?? EACH }, (_, at) => {
       const project = `${id}-${at + 1}`,
         sheet = result?.sheets?.[project];
-      return sheet ? [{ id: project, table: id, theme: text, number: at + 1, sheet }] : [];
+      return sheet
+        ? [
+            {
+              id: project,
+              table: id,
+              theme: text,
+              number: at + 1,
+              sheet: translated(sheet, result?.translations?.[project], lang),
+            },
+          ]
+        : [];
     }).flat(),
   );
 

@@ -13,7 +13,7 @@ import { toNumber } from './numbers.js';
  * @param {readonly (readonly string[])[]} [joined] as the server tells it, the speaker first
  * @returns {Stack[]}
  */
-export function stacksOf(result, joined = []) {
+export function stacksOf(result, joined = result.merged ?? []) {
   const terms = result.ranking.flat();
   const stack_of = new Map(joined.flatMap((stack) => stack.map((term) => [term, stack])));
   /** @param {string} term @returns {Idea} */

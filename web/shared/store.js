@@ -1,7 +1,7 @@
 // What a page knows of the workshop: a state, and a pure function that folds each message of the server into it.
 // A welcome replaces everything, a change replaces the items it carries, and old news never overwrites newer.
 
-import { CHANGE, JOIN, RECEIPT, ROOM, TALLY, WELCOME } from './wire.js';
+import { CHANGE, JOIN, PROJECTS, RECEIPT, ROOM, SHEET, TALLY, WELCOME } from './wire.js';
 
 /** @typedef {import('./wire.js').Item} Item */
 /** @typedef {import('./wire.js').Message} Message */
@@ -15,6 +15,7 @@ import { CHANGE, JOIN, RECEIPT, ROOM, TALLY, WELCOME } from './wire.js';
  * @property {string[]} order
  * @property {import('./wire.js').Stage} stage
  * @property {Record<string, Tally>} tallies by item and round, see `tallyOf`
+ * @property {Record<string, Record<string, import('./wire.js').EditableProject>>} projects by "ITEM/ROUND", then by project; for facilitators and organisers
  * @property {import('./wire.js').Room} room
  * @property {import('./wire.js').You|null} you
  * @property {Record<string, import('./wire.js').Mine>} mine
@@ -30,6 +31,7 @@ export const empty = {
   items: {},
   order: [],
   tallies: {},
+  projects: {},
   you: null,
   mine: {},
   join: null,
@@ -53,13 +55,17 @@ export function reduce(state, message) {
       return { ...state, join: message.join, pages: message.pages ?? state.pages };
     case RECEIPT:
       return receipt(state, message);
+    case PROJECTS:
+      return { ...state, projects: { ...state.projects, [roundKey(message.item, message.round)]: message.projects } };
+    case SHEET:
+      return { ...state, mine: { ...state.mine, [message.item]: message.mine } };
     default:
       return state;
   }
 }
 
 /** @param {Message} message @returns {State} */
-function welcome({ entry, workshop, you, mine, tallies, room, join, pages, also = [] }) {
+function welcome({ entry, workshop, you, mine, tallies, room, join, pages, also = [], projects = [] }) {
   const { items: present, stage, ...rest } = workshop,
     items = [...also, ...present];
   return {
@@ -72,6 +78,9 @@ function welcome({ entry, workshop, you, mine, tallies, room, join, pages, also 
     order: items.map((/** @type {Item} */ item) => item.id),
     tallies: Object.fromEntries(
       (tallies ?? []).map((/** @type {Tally} */ one) => [roundKey(one.item, one.round), one]),
+    ),
+    projects: Object.fromEntries(
+      projects.map((/** @type {Message} */ one) => [roundKey(one.item, one.round), one.projects]),
     ),
     you: you ?? null,
     mine: mine ?? {},
@@ -114,6 +123,7 @@ function receipt(state, { id, item, round, entry, code, ballot }) {
   const last = state.mine[item];
   if (last && (last.round > round || (last.round === round && (last.entry ?? 0) > entry))) return state;
   const known = ballot ?? (last?.id === id ? last.ballot : {});
+  if (last?.edits && last.id === id) return state;
   return { ...state, mine: { ...state.mine, [item]: { round, id, ballot: known, entry, code } } };
 }
 

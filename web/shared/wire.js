@@ -21,6 +21,8 @@ export const CHANGE = 'change';
 export const TALLY = 'tally';
 export const ROOM = 'room';
 export const PLAN = 'plan';
+export const PROJECTS = 'projects';
+export const SHEET = 'sheet';
 export const JOIN = 'join';
 export const PONG = 'pong';
 export const BYE = 'bye';
@@ -170,7 +172,9 @@ export const BYE = 'bye';
  * @property {string[]} winners
  * @property {(string|string[])[]} ranking
  * @property {null|{options:string[], seats:number}} tie
- * @property {Record<string, Project>} [sheets] by table and number: "3-1"
+ * @property {Record<string, Project>} [sheets] by table and number: "3-1"; as corrected, and without what is hidden or annulled
+ * @property {Record<string, Translations>} [translations] by project
+ * @property {string[][]} [merged] groups of merged terms; the first term names the group
  * @property {{ballots:number, empty:number, invalid:number, counted:number, weight:Wire}} turnout
  */
 /** @typedef {{how:T, decided?:T, tie?:T, margin?:T, robust?:T, equal?:T}} Explained why the result is what it is, in sentences */
@@ -198,13 +202,16 @@ export const BYE = 'bye';
 /** @typedef {{type?:'room', connected:number, voters:number, voted:number, here?:number, item?:string, saving:boolean, behind?:number, locked?:true, rush?:{voters:number, seconds:number, since:number}, full?:{connected:number, largest:number, from:string}, groups?:RoomGroup[], walls?:[number, number][], shown?:number, last?:number}} Room `walls`: how large each open one is; `shown`: for them, since when their picture is there; `last`: when the newest ballot came */
 /** @typedef {{winner:string, loser:string}|{tie:string[]}|{skip:string[]}} Pair */
 /** @typedef {{what?:string, lead?:string, with?:string, step?:string, by?:string, cost?:string, sign?:string}} Project what a table wrote down of one */
-/** @typedef {{choice?:string, approve?:string[], points?:Record<string, number>, scores?:Record<string, any>, ranking?:(string|string[])[], pairs?:Pair[], words?:string[], table?:string, after?:number, sheets?:Project[]}} Ballot `{}` abstains */
-/** @typedef {{round:number, id:string, ballot:Ballot, entry?:number, code?:string}} Mine */
+/** @typedef {{choice?:string, approve?:string[], points?:Record<string, number>, scores?:Record<string, any>, ranking?:(string|string[])[], pairs?:Pair[], words?:string[], table?:string, after?:number, seen?:number, sheets?:Project[]}} Ballot `{}` abstains */
+/** @typedef {{round:number, id:string, ballot:Ballot, entry?:number, code?:string, edits?:{seen:number, projects:(ProjectEdit|null)[]}}} Mine `edits`: the facilitator's, to a table's sheet */
+/** @typedef {Partial<Record<keyof Project, Record<string, string>>>} Translations by question, then by language */
+/** @typedef {{corrected?:Project, hidden?:true|(keyof Project)[]}} ProjectEdit */
+/** @typedef {ProjectEdit & {base:number, written:Project, translations?:Translations}} EditableProject */
 /** @typedef {{voter:string, token:string, group:string|null, name?:string|null, outside?:true, entries?:Record<string, number>, left_out?:string[]}} You outside: the door was locked before this voter came; entries: of the ballots that stand, by ITEM/ROUND; left_out: those of them that are not counted */
 /** @typedef {{reason:string, retry_ms:number|null, text:string}} Bye */
 /** @typedef {{above:number, upto?:number}} Cost */
-/** @typedef {Omit<Project, 'cost'> & {item:string, id:string, table:string, cost?:Cost, void?:boolean, chosen?:boolean, votes?:number, helpers?:number}} PlanProject */
-/** @typedef {{option:string, text:T, share?:Wire, people?:number, ideas?:number, answers?:T[], projects:PlanProject[]}} Objective */
+/** @typedef {Omit<Project, 'cost'> & {item:string, id:string, table:string, cost?:Cost, void?:boolean, chosen?:boolean, votes?:number, helpers?:number, translations?:Translations}} PlanProject */
+/** @typedef {{option:string, text:T, share?:Wire, people?:number, ideas?:number, answers?:T[], void?:T, projects:PlanProject[]}} Objective */
 /** @typedef {{is:string, text:T}} LooseEnd what tomorrow's calls are about */
-/** @typedef {{item:string, round:number, check?:string, ballots:number, voters:number, money?:string, cost?:Cost, uncosted?:number, equal?:T, objectives:Objective[], open:LooseEnd[]}} Plan the strategy, followed back from the log */
+/** @typedef {{item:string, round:number, check?:string, ballots:number, voters:number, money?:string, cost?:Cost, uncosted?:number, costed?:number, covers?:'chosen'|'all', equal?:T, objectives:Objective[], open:LooseEnd[]}} Plan the strategy, followed back from the log */
 /** @typedef {{type:string, [member:string]:any}} Message */
