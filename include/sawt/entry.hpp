@@ -93,7 +93,8 @@ enum class deed : std::uint8_t {
     hands,
     format,
     archive,
-    unarchive
+    unarchive,
+    project
 };
 
 std::string_view to_text(deed what);
@@ -153,6 +154,8 @@ struct act {
     std::optional<std::uint32_t> count;    // hands
     bool sealed = false;                   // open: the ballots of this round come sealed
     std::uint32_t version = 0;             // format
+    entry_number base = 0;                 // project: the entry of its last edit, or 0
+    std::string set, was;                  // project: the new answers, and the table's own as last seen; canonical JSON
 };
 
 using event = std::variant<workshop_made, participant_joined, ballot_cast, act, ballot_sealed, ballot_opened>;

@@ -32,6 +32,10 @@ struct plan_project {
     bool is_chosen = false;
     std::uint64_t votes = 0;
     std::vector<std::string> helpers{};  // names, in alphabetical order
+
+    project_translations translations{};
+    project_answers original{};  // the table's own words where the facilitator corrected them; never hidden ones
+    std::optional<cost_band> original_cost{};
 };
 
 // An option that a vote adopted; or what a table works on that was given its theme by hand, and then `option` is that
@@ -44,18 +48,19 @@ struct plan_objective {
     std::vector<local_text> answers;     // lines of the board
     std::size_t ideas = 0;               // texts it grew from
     std::vector<plan_project> projects;  // chosen ones first
+    local_text annulled{};               // the reason, if the priority was annulled; its projects are then void
 };
 
 // What tomorrow's telephone calls are about.
 struct plan_loose_end {
     enum class kind : std::uint8_t {
         tied,         // an option: the last place is not decided
-        not_adopted,  // an option
+        not_adopted,  // no longer reported: an option that lost is not a gap
         no_project,   // an objective
         no_lead,      // a project, as all down to not_chosen
         no_date,
         no_cost,
-        not_chosen,
+        not_chosen,     // no longer reported
         unanswered,     // a weakness or a threat that no objective answers
         contradiction,  // another vote adopted what the priorities did not
         no_ballots,     // a vote that was held, and nobody voted
@@ -78,6 +83,8 @@ struct strategy_plan {
     std::optional<cost_band> cost;
     std::size_t projects_without_cost = 0;
     local_text equal;  // what would be if every group weighed the same
+    std::size_t projects_with_cost = 0;
+    bool has_chosen = false;
 };
 
 strategy_plan plan_of(const workshop& of);

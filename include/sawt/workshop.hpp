@@ -12,6 +12,7 @@
 #include <sawt/kept_ballots.hpp>
 #include <sawt/known_readings.hpp>
 #include <sawt/merkle_tree.hpp>
+#include <sawt/projects.hpp>
 #include <sawt/refusal.hpp>
 #include <sawt/text_stacks.hpp>
 
@@ -112,6 +113,7 @@ struct vote_round {
     std::set<std::string, std::less<>> on_tablet;             // voters whose ballot came from one
     std::map<std::string, std::uint32_t, std::less<>> hands;  // by option; ballots without voters, of no group
     text_stacks stacks;                                       // of what voters wrote
+    project_edits edits;                                      // of what working groups wrote
 
     std::uint64_t hands_raised() const;
     bool has_ballots() const { return !by_voter().empty() || !hands.empty(); }
@@ -140,6 +142,7 @@ struct item_state {
     bool close_at_zero = false;
     round_number named = 0;  // the round that stands because the facilitator said so; 0 where nothing was said
     std::vector<amendment> amended;
+    std::map<std::string, carried_project> carried;  // the projects that its options came from, by "ITEM/ROUND/PROJECT"
 
     // The round whose verdict is that of the item: the one that was named, else the last closed one with counted
     // ballots; never a void one. Null until there is one. A round that was opened by mistake and got no ballot changes
@@ -312,7 +315,7 @@ private:
     void take_hands(item_state& it, const act& done, applied& into);
     void touch_what_grew(const std::string& source, applied& into) const;
     void change_count(item_state& it, vote_round& round, const std::string& voter, bool counts);
-    void take_item(const act& done, applied& into);
+    void take_item(const act& done, entry_number at, applied& into);
     void take_agenda(const act& done, applied& into);
     void take_move(const act& done);
     void put_on_stage(stage_view view, item_state& it, round_number round);

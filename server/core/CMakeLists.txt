@@ -5,6 +5,7 @@ add_library(sawt_core STATIC
   message.cpp
   once_numbers.cpp
   decide.cpp
+  project_frames.cpp
   refusal_text.cpp
   sealing.cpp
   ${SAWT_WORDS}/refusals.cpp

@@ -7,6 +7,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <set>
 
 namespace sawt::core {
@@ -59,6 +60,19 @@ std::string table_in(const std::string& ballot) {
     return voter_of_table(names_one ? (*says)["table"].get<std::string>() : "0");
 }
 
+// `void` and `restore` of a single project hide and show it.
+void turn_into_project_edit(act& command, const item_state& it) {
+    const bool is_annulment = command.what == deed::annul || command.what == deed::restore;
+    const vote_round* round = it.round(command.round.value_or(0));
+    if (!is_annulment || !is_by_tables(it.plan) || !command.option || round == nullptr) return;
+    const auto& tables = it.plan.option_ids;
+    if (std::ranges::find(tables, *command.option) != tables.end()) return;
+    const auto edit = round->edits.find(*command.option);
+    command.base = edit == round->edits.end() ? 0 : edit->second.entry;
+    command.set = command.what == deed::annul ? R"({"hidden":true})" : R"({"hidden":false})";
+    command.what = deed::project;
+}
+
 }  // namespace
 
 event ballot_of(const workshop& state, actor who, cast asked) {
@@ -90,9 +104,10 @@ decision decide(const workshop& state, const actor& who, const act_request& aske
     act done = asked.what;
     done.by = to_text(who.as);
     const item_state* it = state.find(done.item);
-    const bool of_round =
-        done.what == deed::open || done.what == deed::close || done.what == deed::annul || done.what == deed::restore;
+    const bool of_round = done.what == deed::open || done.what == deed::close || done.what == deed::annul ||
+        done.what == deed::restore || done.what == deed::project;
     if (of_round && !done.round && it != nullptr && !it->rounds.empty()) done.round = it->now().number;
+    if (it != nullptr) turn_into_project_edit(done, *it);
     if (done.what == deed::open && it != nullptr && !it->rounds.empty())
         done.sealed = it->plan.ballots == secrecy::secret && it->now().status == item_status::waiting;
     if (done.what == deed::countdown) {

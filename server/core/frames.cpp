@@ -1,5 +1,6 @@
 #include "server/core/frames.hpp"
 
+#include "server/core/project_frames.hpp"
 #include "server/core/refusal_text.hpp"
 #include "server/core/views.hpp"
 
@@ -155,9 +156,14 @@ std::string newest_ballot(
     const workshop& of, const std::string& item, const std::string& voter, const ballot_cast* sealed) {
     const item_state* it = of.find(item);
     const auto found = it == nullptr || it->rounds.empty() ? std::nullopt : it->now().by_voter().find(voter);
-    if (!found) return {};
+    const bool is_table = it != nullptr && !it->rounds.empty() && !it->now().edits.empty() && !voter.empty();
+    const std::string table = is_table ? voter.substr(voter_of_table("").size()) : std::string{};
+    const std::string edits = is_table ? table_edits(it->now(), table) : std::string{};
+    if (!found && edits.empty()) return {};
     std::string one = "{";
     add_number(one, "round", std::uint64_t{it->now().number});
+    if (!edits.empty()) add_json(one, "edits", edits);
+    if (!found) return one + R"(,"id":"","entry":0,"ballot":{"table":")" + table + R"(","sheets":[]}})";
     if (!it->now().is_sealed) {
         add_id(one, "id", found->id);
         add_json(one, "ballot", found->ballot);
@@ -177,6 +183,8 @@ std::string common_welcome(const workshop& of, role who, const result_finder& re
     std::string common = "{";
     add_json(common, "workshop", in_language(workshop_view(of, who), in).dump());
     add_json(common, "tallies", tallies + "]");
+    if (const std::string projects = sees_all(who) ? projects_frames(of) : ""; !projects.empty())
+        add_json(common, "projects", projects);
     if (who != role::voter && of.stage().view == stage_view::plan)
         add_json(common, "plan", to_json(plan_of(of), false).dump());
     return common + "}";

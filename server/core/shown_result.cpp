@@ -1,5 +1,6 @@
 #include "server/core/shown_result.hpp"
 
+#include <sawt/content.hpp>
 #include <sawt/explain.hpp>
 #include <sawt/sheet.hpp>
 
@@ -72,6 +73,10 @@ json with_best_terms(json result, const terms_limit& most) {
             [&](const json& term) { return !best.contains(term.get_ref<const std::string&>()); });
     };
     keep_in(result["winners"]);
+    if (result.contains("merged")) {
+        for (json& group : result["merged"]) keep_in(group);
+        std::erase_if(result["merged"].get_ref<json::array_t&>(), [](const json& group) { return group.size() < 2; });
+    }
     if (result["tie"].is_object()) keep_in(result["tie"]["options"]);
     for (const char* list : {"options", "open"})
         if (result.contains("decision") && result["decision"].contains(list)) keep_in(result["decision"][list]);
@@ -108,6 +113,7 @@ void make_brief(shown_result& shown, json result, json lines) {
     constexpr std::size_t month_bytes = 8;  // the longest answer that is no text
     shown.brief = result.dump();
     const auto fits = [&] { return shown.brief.size() + shown.lines.size() <= told_bytes_max; };
+    if (!fits() && result.erase("translations") > 0) shown.brief = result.dump();
     for (std::size_t bytes = 256; result.contains("sheets") && !fits() && bytes >= month_bytes; bytes /= 2) {
         shorten_projects(result["sheets"], bytes);
         shown.brief = result.dump();
@@ -171,7 +177,9 @@ json groups_view(
 
 shown_result show(
     const workshop& of, const item_state& it, const vote_round& round, const round_result& whole, extent to) {
-    const round_result counted = without_covered(it.plan, whole);
+    const round_result counted = shown_content(it.plan, round, whole);
+    const auto merged =
+        round.stacks.all().empty() ? std::nullopt : std::optional(with_ideas_merged(it.plan, round, counted));
     shown_result shown;
     shown.ballots = round.withheld_under > 0 ? round.ballots_told() : counted.cast.ballots;
     json result = to_json(counted.total, counted.cast, it.plan.entitled, it.plan.option_ids);
@@ -186,7 +194,10 @@ shown_result show(
     tell_only(result, named);
     const verdict decided = verdict_on(it.plan, round, counted);
     result["decision"] = to_json(decided);
-    const sheet drawn = sheet_of(it.plan, result, decided, round.status);
+    json ranked = merged ? to_json(merged->total, merged->cast, it.plan.entitled, {}) : json();
+    if (merged && is_written && to == extent::message)
+        ranked = with_best_terms(std::move(ranked), is_live ? while_open : on_wall);
+    const sheet drawn = sheet_of(it.plan, merged ? ranked : result, decided, round.status);
     json told = to_json(drawn, it.plan, true);
     // The whole room in the figures of its groups, to stand beside them.
     if (!counted.groups.empty() && counted.total.terms.empty())
@@ -200,7 +211,8 @@ shown_result show(
             is_written ? with_best_terms(std::move(result), on_phones)
                        : without_working(std::move(result), shown.lines.size()),
             std::move(lines));
-    if (const json why = to_json(explain(of.plan(), it.plan, counted)); !why.empty()) shown.explained = why.dump();
+    if (const json why = to_json(explain(of.plan(), it.plan, merged ? *merged : counted)); !why.empty())
+        shown.explained = why.dump();
     if (!counted.groups.empty()) shown.groups = groups_view(of, it, round, counted.groups).dump();
     if (round.status == item_status::closed && shown.bytes() > told_bytes_max)
         shown.tag = to_hex(sha256(shown.result + shown.sheet + shown.groups + shown.explained)).substr(0, 24);

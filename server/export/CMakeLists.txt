@@ -6,6 +6,7 @@ add_library(sawt_export STATIC
   csv.cpp
   document.cpp
   document_frame.cpp
+  document_runs.cpp
   html.cpp
   log_table.cpp
   minutes.cpp

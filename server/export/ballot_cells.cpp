@@ -108,6 +108,21 @@ std::vector<std::vector<std::string>> ballot_numbers(const item& vote, const mar
     return numbers;
 }
 
+std::string without_hidden_answers(const vote_round& round, const std::string& ballot) {
+    if (round.edits.empty()) return ballot;
+    json says = json::parse(ballot);
+    const std::string table = says.value("table", std::string{});
+    for (std::size_t i = 0; says.contains("sheets") && i < says["sheets"].size(); ++i) {
+        const auto edit = round.edits.find(table + "-" + std::to_string(i + 1));
+        if (edit == round.edits.end()) continue;
+        for (const auto& [question, answer] : says["sheets"][i].items()) {
+            const bool is_hidden = edit->second.is_hidden || edit->second.hidden_answers.contains(question);
+            if (is_hidden && question != "by" && question != "cost") answer = "…";
+        }
+    }
+    return says.dump();
+}
+
 reading read_as_written(const item& vote, std::string_view ballot) {
     const json says = *parse_json(ballot);
     reading read = vote.rule->read(says);

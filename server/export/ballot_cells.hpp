@@ -4,7 +4,7 @@
 // words have no numbers. Pure; one owner.
 #pragma once
 
-#include <sawt/agenda.hpp>
+#include <sawt/workshop.hpp>
 
 #include <string>
 #include <string_view>
@@ -25,5 +25,8 @@ reading read_as_written(const item& vote, std::string_view ballot);
 // In the given language, as far as there are texts in it: "Laboratory = 3 | Brand", "Laboratory > Brand = School" for a
 // ranking, "Laboratory > Brand | School = Brand" for pairs, the texts as they were written for words.
 std::string ballot_words(const item& vote, const marks& says, const std::string& language);
+
+// A working group's ballot with "…" for each text that the facilitator hid. Any other ballot is returned unchanged.
+std::string without_hidden_answers(const vote_round& round, const std::string& ballot);
 
 }  // namespace sawt::exporting

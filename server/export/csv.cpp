@@ -1,5 +1,7 @@
 #include "server/export/csv.hpp"
 
+#include "server/export/html.hpp"
+
 #include <sawt/languages.hpp>
 
 #include <algorithm>
@@ -24,10 +26,11 @@ char csv_separator(std::string_view language) {
     return known && facts_of(*known).numbers.point == "," ? ';' : ',';
 }
 
-std::string csv_cell(std::string_view text) {
+std::string csv_cell(std::string_view written) {
+    const std::string cleaned = without_overrides(std::string(written));
+    const std::string_view text = cleaned;
     std::string safe;
-    if (!text.empty() && std::string_view("\t\r\0", 3).find(text.front()) != std::string_view::npos)
-        safe.push_back('\'');
+    if (!text.empty() && std::string_view("\t\r").find(text.front()) != std::string_view::npos) safe.push_back('\'');
     // Whatever program opens it may part cells at a comma, a semicolon or a tab, and takes no quotes that do not begin
     // a cell of its own: so each place where a cell might begin is guarded.
     bool may_begin = !(text.starts_with('-') && is_id(text));

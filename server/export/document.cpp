@@ -1,6 +1,7 @@
 #include "server/export/document.hpp"
 
 #include "server/export/document_frame.hpp"
+#include "server/export/document_runs.hpp"
 #include "server/export/html.hpp"
 
 #include <sawt/text.hpp>
@@ -11,18 +12,6 @@ namespace sawt::exporting {
 
 namespace {
 
-// A text says by its first strong letter which way it runs; so an Arabic cell is right in a French table. What has no
-// such letter, as a number or a telephone's, runs from left to right.
-bool runs_right_to_left(std::string_view text) {
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        const auto byte = static_cast<unsigned char>(text[i]);
-        if ((byte >= 'A' && byte <= 'Z') || (byte >= 'a' && byte <= 'z') || (byte >= 0xC3 && byte <= 0xD5))
-            return false;
-        if (byte >= 0xD6 && byte <= 0xDF) return true;  // Hebrew and Arabic
-    }
-    return false;
-}
-
 class writer {
 public:
     explicit writer(bool right_to_left) : is_rtl_(right_to_left) {}
@@ -31,15 +20,15 @@ public:
         std::string_view style = "";
         bool strong = false;
         bool missing = false;  // shaded, so that it is found
+        bool struck = false;
         bool stays_with_next = false;
         bool begins_page = false;
         std::string_view runs_before = "";
     };
 
     std::string paragraph(const std::string& written, const look& as) const {
-        const bool is_sentence = written.empty() || written.find(isolate) != std::string::npos;
-        const std::string text = is_sentence ? marked(written) : without_directions(written);
-        const bool rtl = is_sentence ? is_rtl_ : runs_right_to_left(text);
+        const bool is_sentence = written.empty() || written.find("\u2068") != std::string::npos;
+        const bool rtl = is_sentence ? is_rtl_ : runs_right_to_left(without_directions(written));
         std::string xml = "<w:p><w:pPr>";
         if (!as.style.empty()) xml += "<w:pStyle w:val=\"" + std::string(as.style) + "\"/>";
         if (as.stays_with_next) xml += "<w:keepNext/>";
@@ -47,11 +36,11 @@ public:
         if (rtl) xml += "<w:bidi/>";
         // A text of the other direction stays on the side where its column begins.
         if (rtl != is_rtl_) xml += "<w:jc w:val=\"end\"/>";
-        xml.append("</w:pPr>").append(as.runs_before).append("<w:r><w:rPr>");
-        if (as.strong) xml += "<w:b/><w:bCs/>";
-        if (as.missing) xml += "<w:color w:val=\"8A3F00\"/><w:shd w:val=\"clear\" w:color=\"auto\" w:fill=\"FDF0D9\"/>";
-        if (rtl) xml += "<w:rtl/><w:cs/>";
-        return xml + "</w:rPr><w:t xml:space=\"preserve\">" + escaped(text) + "</w:t></w:r></w:p>";
+        std::string format = as.strong ? "<w:b/><w:bCs/>" : "";
+        if (as.struck) format += "<w:strike/>";
+        if (as.missing)
+            format += "<w:color w:val=\"8A3F00\"/><w:shd w:val=\"clear\" w:color=\"auto\" w:fill=\"FDF0D9\"/>";
+        return xml.append("</w:pPr>").append(as.runs_before).append(text_runs(written, rtl, format)).append("</w:p>");
     }
 
     std::string table(const strategy_table& of) const {
@@ -61,9 +50,10 @@ public:
             xml += cell(page * of.widths[i] / 100, paragraph(of.heads[i], {.style = "Small", .strong = true}));
         xml += "</w:tr>";
         for (const auto& row : of.rows) {
-            xml += "<w:tr><w:trPr><w:cantSplit/></w:trPr>";
+            xml += "<w:tr>";  // LibreOffice can drop a row that may not split, under a repeated header
             for (std::size_t i = 0; i < row.size(); ++i) {
-                std::string text = paragraph(row[i].text, {.strong = i == 1, .missing = row[i].missing});
+                std::string text =
+                    paragraph(row[i].text, {.strong = i == 1, .missing = row[i].missing, .struck = row[i].struck});
                 if (!row[i].beneath.empty()) text += paragraph(row[i].beneath, {.style = "Small"});
                 xml += cell(page * of.widths[i] / 100, text);
             }
@@ -88,26 +78,6 @@ public:
 
 private:
     static constexpr int page = 14000;  // twentieths of a point between the margins of A4 across
-
-    static constexpr std::string_view isolate = "\u2068", end = "\u2069";
-
-    // Word knows no isolates. In a sentence a name that runs the other way gets marks of the sentence's direction
-    // around it, which do the same.
-    std::string marked(std::string_view sentence) const {
-        const std::string_view mark = is_rtl_ ? "\u200f" : "\u200e";
-        std::string text;
-        while (!sentence.empty()) {
-            const std::size_t from = std::min(sentence.find(isolate), sentence.size());
-            text += without_directions(std::string(sentence.substr(0, from)));
-            sentence.remove_prefix(std::min(from + isolate.size(), sentence.size()));
-            const std::size_t to = std::min(sentence.find(end), sentence.size());
-            const std::string name = without_directions(std::string(sentence.substr(0, to)));
-            const std::string_view around = name.empty() || runs_right_to_left(name) == is_rtl_ ? "" : mark;
-            text.append(around).append(name).append(around);
-            sentence.remove_prefix(std::min(to + end.size(), sentence.size()));
-        }
-        return text;
-    }
 
     std::string table_head(const std::vector<int>& widths) const {
         std::string xml = "<w:tbl><w:tblPr>";
@@ -136,7 +106,7 @@ std::vector<std::pair<std::string, std::string>> document_parts(const voice& in,
     for (const std::string& text : {of.sample, of.warning})
         if (!text.empty()) body += write.paragraph(text, {.strong = true, .missing = true});
     for (const strategy_part& part : of.parts) {
-        // The cover with the objectives is a page that can be handed on alone.
+        // The cover with the first table is a page that can be handed on alone.
         const bool follows_cover = &part == of.parts.data() + 1 && !of.parts.front().table.rows.empty();
         body += write.paragraph(part.title, {.style = "Heading1", .begins_page = follows_cover});
         for (const std::string& text : part.paragraphs)

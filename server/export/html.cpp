@@ -92,6 +92,12 @@ std::string without_isolates(std::string text) {
     return without(std::move(text), {"\u2066", "\u2067", "\u2068", "\u2069"});
 }
 
+std::string without_overrides(std::string text) {
+    std::erase(text, '\0');
+    if (text.find('\xE2') == std::string::npos) return text;
+    return without(without_isolates(std::move(text)), {"\u202a", "\u202b", "\u202c", "\u202d", "\u202e"});
+}
+
 std::string without_directions(std::string text) {
     return without(without_isolates(std::move(text)),
         {"\u200e", "\u200f", "\u202a", "\u202b", "\u202c", "\u202d", "\u202e", "\u061c"});

@@ -90,7 +90,7 @@ void log_table::read_ballot(const ballot_cast& cast, log_row& into) const {
     if (!into.state.empty()) return;
     const item_state& it = *of_.state().find(cast.item);
     const auto kept = it.round(cast.round)->ballots.find(cast.voter);
-    const reading read = read_as_written(it.plan, cast.ballot);
+    const reading read = read_as_written(it.plan, without_hidden_answers(*it.round(cast.round), cast.ballot));
     into.state = kept->entry != into.entry                    ? "superseded"
         : it.round(cast.round)->excluded.contains(cast.voter) ? "excluded"
         : read.is == standing::blank                          ? "abstained"

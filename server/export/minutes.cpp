@@ -2,6 +2,8 @@
 
 #include "server/core/shown_result.hpp"
 
+#include <sawt/content.hpp>
+
 #include <algorithm>
 #include <cmath>
 #include <tuple>
@@ -75,7 +77,8 @@ round_number speaking_round(const item_state& it) {
 }
 
 decision decision_of(const chronicle& of, const item_state& it, const vote_round& round) {
-    const round_result counted = without_covered(it.plan, of.state().count(it, round));
+    const round_result counted = shown_content(it.plan, round, of.state().count(it, round));
+    const round_result merged = with_ideas_merged(it.plan, round, counted);
     const core::shown_result shown = core::show(of.state(), it, round, counted, core::extent::document);
     decision told;
     told.plan = it.plan;
@@ -98,13 +101,15 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
     told.refused = refused_in(of, it.plan, round);
     told.result = json::parse(shown.result);
     told.decided = verdict_on(it.plan, round, counted);
-    told.sheet = sheet_of(it.plan, told.result, told.decided, round.status, name_all);
+    told.sheet = sheet_of(it.plan,
+        round.stacks.all().empty() ? told.result : to_json(merged.total, merged.cast, it.plan.entitled, {}),
+        told.decided, round.status, name_all);
     for (const amendment& one : it.amended)
         if (one.round == round.number) told.amended.push_back(one);
     told.groups = cuts_of(it.plan, shown.groups);
     told.by_name = named_ballots(of, it, round);
     told.stacks = told_stacks(it.plan, round);
-    told.why = explain(of.state().plan(), it.plan, counted);
+    told.why = explain(of.state().plan(), it.plan, merged);
     told.annulled = round.annulled;
     told.annulled_options = round.annulled_options;
     return told;

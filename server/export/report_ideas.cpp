@@ -3,6 +3,7 @@
 #include "server/export/report_parts.hpp"
 #include "server/export/sheet_text.hpp"
 #include "server/export/words.hpp"
+#include "server/record/act_reading.hpp"
 
 #include <algorithm>
 #include <set>
@@ -19,12 +20,6 @@ struct idea_stack {
     std::vector<std::string> texts;
     rational ideas;
 };
-
-// As it is counted: the same for every way to write it.
-std::string term_of(const item& vote, const std::string& text) {
-    const reading read = vote.rule->read({{"words", {text}}});
-    return read.says.words.empty() ? std::string() : read.says.words.front();
-}
 
 std::vector<idea_stack> stacks_of(const decision& of) {
     std::vector<idea_stack> all;
@@ -79,7 +74,7 @@ std::string ideas(const voice& in, const minutes& told, const decision& of) {
             terms from;
             for (const option_source& source : vote.options[place].from)
                 if (source.item == of.plan.id && source.round == of.round)
-                    for (const std::string& text : source.options) from.insert(term_of(of.plan, text));
+                    for (const std::string& text : source.options) from.insert(term_in(of.plan, text));
             const std::string list = list_of([&](std::size_t i) {
                 const auto& texts = all[i].texts;
                 const bool is_here = std::any_of(
@@ -104,7 +99,7 @@ std::vector<std::string> left_ideas(const voice& in, const minutes& told, const 
         for (const option& one : vote.options)
             for (const option_source& source : one.from)
                 if (source.item == of.plan.id && source.round == of.round)
-                    for (const std::string& text : source.options) taken.insert(term_of(of.plan, text));
+                    for (const std::string& text : source.options) taken.insert(term_in(of.plan, text));
     std::vector<std::string> left;
     for (const idea_stack& stack : stacks_of(of)) {
         const auto& texts = stack.texts;
@@ -124,7 +119,7 @@ std::string sources(const voice& in, const minutes& told, const decision& of) {
             for (const std::string& one : source.options) {
                 const bool is_text = earlier->plan.options.empty();
                 if (is_text && is_covered(earlier->plan, one)) continue;
-                const std::string name = is_text ? term_of(earlier->plan, one) : one;
+                const std::string name = is_text ? term_in(earlier->plan, one) : one;
                 list += (list.empty() ? "" : " · ") + bdi(label_of(in, *earlier, name));
             }
         }

@@ -61,14 +61,18 @@ thead .num{white-space:normal}
 .remark{margin-block-start:4px;font-weight:600;font-size:12.5px}
 .strategy-part{break-inside:auto}
 .strategy{table-layout:fixed}
+.cards>p{font-size:1.15em;font-weight:700}
+@media screen{.cards table,.cards tbody,.cards .strategy td,.cards .strategy tbody th{display:block;width:auto;border:0;padding:2px 0}.cards thead,.cards .strategy td:first-child{display:none}.cards .strategy tr{display:block;margin-block:12px;padding:12px 16px;border:2px solid #0b5d66;border-radius:10px;font-size:16px}.cards .strategy tbody th{font-size:19px}.cards td[data-head]::before{content:attr(data-head) ": ";color:var(--soft)}}
+h1,h2,h3,p,li,.strategy td,.strategy th,.outcomes tbody th{overflow-wrap:anywhere}
+.strategy td,.strategy th,.terms{overflow:hidden}
 .strategy small{display:block}
-.strategy td,.strategy th{vertical-align:top;overflow-wrap:break-word}
+.strategy td,.strategy th{vertical-align:top}
 .strategy tbody th{font-weight:700}
 .strategy td:first-child{white-space:nowrap}
 .missing{background:#fdf0d9;color:var(--warn);border-radius:4px;padding:1px 6px;font-weight:600}
 .strategy-part ul{padding-inline-start:20px}
 .strategy-part li{margin-block-start:4px}
-.w5{width:5%}.w8{width:8%}.w10{width:10%}.w11{width:11%}.w12{width:12%}.w13{width:13%}.w14{width:14%}.w15{width:15%}.w18{width:18%}.w19{width:19%}.w27{width:27%}
+.w5{width:5%}.w8{width:8%}.w10{width:10%}.w11{width:11%}.w12{width:12%}.w13{width:13%}.w14{width:14%}.w15{width:15%}.w18{width:18%}.w19{width:19%}.w27{width:27%}.w42{width:42%}
 @media(max-width:640px){main{padding:16px 14px}.strategy,.strategy tbody,.strategy tr,.strategy td,.strategy tbody th{display:block;width:auto}.strategy thead{display:none}.strategy tr{padding-block:10px;border-block-end:1px solid var(--strong)}.strategy td,.strategy tbody th{border:0;padding:2px 0}.strategy td:not(:first-child)[data-head]::before{content:attr(data-head) ": ";color:var(--soft)}}
 .result+h3{margin-block-start:10px}
 .terms{margin-block-start:8px;line-height:1.8}

@@ -105,6 +105,7 @@ bool stacks_best_first(const sheet_table& table) {
 
 std::string foremost(const voice& in, const decision& of) {
     constexpr std::size_t named_max = 3;
+    if (is_by_tables(of.plan)) return in(words::projects_proposed, rational(at(of.result, {"sheets"}).size()));
     const auto& lines = of.sheet.lines;
     std::vector<std::string> ids;
     for (std::size_t from = 0, to = 0; from < lines.size(); from = to) {

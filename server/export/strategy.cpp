@@ -47,6 +47,45 @@ const plan_project* leading(const plan_objective& of) {
     return found == of.projects.end() ? nullptr : &*found;
 }
 
+std::string annulment_text(const voice& in, const plan_objective& of) {
+    return in(words::plan_annulled, isolated(in.text(of.annulled)));
+}
+
+// The projects that the total covers, most votes first.
+std::vector<const plan_project*> counted_projects(const strategy_plan& plan) {
+    std::vector<const plan_project*> all;
+    for (const plan_objective& objective : plan.objectives)
+        for (const plan_project& one : objective.projects)
+            if (!one.is_void && (one.is_chosen || !plan.has_chosen)) all.push_back(&one);
+    std::ranges::stable_sort(all, std::greater{}, &plan_project::votes);
+    return all;
+}
+
+std::string total_text(const voice& in, const strategy_plan& plan) {
+    if (!plan.cost) return {};
+    std::string text =
+        in(plan.has_chosen ? words::plan_total_chosen : words::plan_total_all, cost_text(in, *plan.cost, plan.money));
+    std::vector<std::string> unknown;
+    for (const plan_project* one : counted_projects(plan))
+        if (!one->cost) unknown.push_back(isolated(one->what.empty() ? one->id : one->what));
+    return unknown.empty() ? text : text + " " + in(words::plan_total_without, joined(unknown, in(words::and_)));
+}
+
+strategy_part chosen_projects(const voice& in, const strategy_plan& plan) {
+    strategy_part part{std::string(in(words::plan_selected)), {}, {}, {}, true};
+    if (std::string total = total_text(in, plan); !total.empty()) part.paragraphs.push_back(std::move(total));
+    for (const word head :
+        {words::number_sign, words::plan_project, words::plan_lead, words::plan_by, words::plan_cost})
+        part.table.heads.emplace_back(in(head));
+    part.table.widths = {5, 42, 19, 15, 19};
+    for (const plan_project* one : counted_projects(plan))
+        part.table.rows.push_back(
+            {{in.number(std::uint64_t{part.table.rows.size() + 1}), ""}, cell_or(in, one->what, words::plan_to_fill),
+                cell_or(in, one->lead, words::plan_nobody), cell_or(in, due_text(in, one->by), words::plan_to_fill),
+                cell_or(in, one->cost ? cost_text(in, *one->cost, plan.money) : "", words::plan_to_fill)});
+    return part;
+}
+
 strategy_part objectives(const voice& in, const strategy_plan& plan) {
     strategy_part part{std::string(in(words::plan_objectives)), {}, {}, {}};
     if (plan.objectives.empty()) {
@@ -61,10 +100,18 @@ strategy_part objectives(const voice& in, const strategy_plan& plan) {
     for (const plan_objective& one : plan.objectives) {
         const plan_project none, *first = leading(one), &project = first == nullptr ? none : *first;
         const std::string share = share_text(in, one);
+        if (!one.annulled.empty()) {
+            auto& row = part.table.rows.emplace_back(part.table.heads.size());
+            row[0].text = in.number(++number);
+            row[1] = {in.text(one.text), annulment_text(in, one), false, true};
+            continue;
+        }
+        strategy_cell lead = cell_or(in, project.lead, words::plan_nobody);
+        lead.beneath = project.what;
         part.table.rows.push_back(
             {{in.number(++number), ""}, {in.text(one.text), joined(lines_in(in, one.answers), " · ")},
-                {share.empty() ? people_text(in, one) : share, share.empty() ? "" : people_text(in, one)},
-                cell_or(in, project.lead, words::plan_nobody), step_cell(in, project),
+                {share.empty() ? people_text(in, one) : share, share.empty() ? "" : people_text(in, one)}, lead,
+                step_cell(in, project),
                 cell_or(in, project.cost ? cost_text(in, *project.cost, plan.money) : "", words::plan_to_fill),
                 cell_or(in, project.sign, words::plan_to_fill)});
     }
@@ -82,6 +129,10 @@ std::string helpers_text(const voice& in, const plan_project& of, bool with_name
 strategy_part objective(
     const voice& in, const strategy_plan& plan, const plan_objective& one, std::uint64_t number, bool with_names) {
     strategy_part part{in.number(number) + ". " + isolated(in.text(one.text)), {}, {}, {}};
+    if (!one.annulled.empty()) {
+        part.paragraphs.push_back(annulment_text(in, one));
+        return part;
+    }
     std::vector<std::string> why;
     if (const std::string share = share_text(in, one); !share.empty()) why.push_back(in(words::plan_got, share));
     if (one.people > 0) why.push_back(people_text(in, one));
@@ -114,18 +165,12 @@ strategy_part objective(
 
 strategy_part asked(const voice& in, const strategy_plan& plan) {
     strategy_part part{std::string(in(words::plan_asked)), {}, {}, {}};
-    const bool has_chosen = std::ranges::any_of(plan.objectives,
-        [](const plan_objective& one) { return std::ranges::any_of(one.projects, &plan_project::is_chosen); });
     for (const plan_objective& objective : plan.objectives)
         for (const plan_project& one : objective.projects)
-            if (!one.is_void && !one.with.empty() && (one.is_chosen || !has_chosen))
+            if (!one.is_void && !one.with.empty() && (one.is_chosen || !plan.has_chosen))
                 part.points.push_back(in(words::plan_ask, isolated(one.with),
                     isolated(one.what.empty() ? in.text(objective.text) : one.what)));
-    if (plan.cost) {
-        std::string sum = in(words::plan_sum, cost_text(in, *plan.cost, plan.money));
-        if (plan.projects_without_cost > 0) sum += " " + in(words::plan_uncosted, rational(plan.projects_without_cost));
-        part.points.push_back(std::move(sum));
-    }
+    if (plan.cost && !plan.has_chosen) part.points.push_back(total_text(in, plan));
     return part;
 }
 
@@ -150,6 +195,18 @@ std::string loose_end(const voice& in, const plan_loose_end& end) {
 
 }  // namespace
 
+strategy_plan translated(const voice& in, strategy_plan plan) {
+    for (plan_objective& objective : plan.objectives)
+        for (plan_project& one : objective.projects)
+            for (const auto& [question, text] : {std::pair{"what", &one.what}, {"lead", &one.lead}, {"with", &one.with},
+                     {"step", &one.step}, {"sign", &one.sign}}) {
+                const auto& by_language = one.translations[question];
+                if (const auto found = by_language.find(std::string(in.language())); found != by_language.end())
+                    *text = found->second;
+            }
+    return plan;
+}
+
 std::string due_text(const voice& in, std::string_view by) {
     if (by.size() < 7) return {};
     const auto month = static_cast<std::size_t>((by[5] - '0') * 10 + by[6] - '1');
@@ -166,7 +223,7 @@ std::string cost_text(const voice& in, const cost_band& cost, const std::string&
 }
 
 strategy strategy_of(const voice& in, const strategy_record& told, bool with_names) {
-    const strategy_plan& plan = told.plan;
+    const strategy_plan plan = translated(in, told.plan);
     strategy all;
     all.host = in.text(told.paper.host);
     all.logo = told.paper.logo;
@@ -176,6 +233,7 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
     if (told.held > 0) all.held += (all.held.empty() ? "" : " · ") + in.date(told.held);
     all.people = in(words::pair, in(words::people_joined), in.number(told.voters));
     if (told.is_sample) all.sample = in(words::sample);
+    if (plan.has_chosen) all.parts.push_back(chosen_projects(in, plan));
     all.parts.push_back(objectives(in, plan));
     std::uint64_t number = 0;
     for (const plan_objective& one : plan.objectives)

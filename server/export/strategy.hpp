@@ -17,6 +17,7 @@ struct strategy_cell {
     std::string text;
     std::string beneath;  // smaller, in a line of its own; "" for none
     bool missing = false;
+    bool struck = false;
 };
 
 struct strategy_table {
@@ -32,6 +33,7 @@ struct strategy_part {
     std::vector<std::string> paragraphs;
     strategy_table table;  // without rows where there is none
     std::vector<std::string> points;
+    bool as_cards = false;  // on a screen, each row of the table is a card
 };
 
 struct strategy {
@@ -53,6 +55,9 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
 
 // The same as a paper that stands alone: with what the room also said, and how each vote was decided.
 strategy strategy_of(const voice& in, const minutes& told);
+
+// The plan with each project's answers in the voice's language, where they are translated.
+strategy_plan translated(const voice& in, strategy_plan plan);
 
 // A month or a day as people write it: "January 2027", "15 February 2027".
 std::string due_text(const voice& in, std::string_view by);

@@ -12,7 +12,7 @@ std::string said_html(const std::string& text) {
 }
 
 std::string cell_html(const strategy_cell& cell) {
-    const std::string text = said_html(cell.text);
+    const std::string text = struck_if(cell.struck, said_html(cell.text));
     return (cell.missing ? "<span class=\"missing\">" + text + "</span>" : text) +
         (cell.beneath.empty() ? "" : "<small>" + said_html(cell.beneath) + "</small>");
 }
@@ -41,7 +41,8 @@ std::string table_html(const strategy_table& table) {
 std::string strategy_html(const strategy& of) {
     std::string html;
     for (const strategy_part& part : of.parts) {
-        html += "<section class=\"strategy-part\"><h2>" + prose(part.title) + "</h2>";
+        html += std::string("<section class=\"strategy-part") + (part.as_cards ? " cards" : "") + "\"><h2>" +
+            prose(part.title) + "</h2>";
         for (const std::string& text : part.paragraphs) html += "<p>" + prose(text) + "</p>";
         html += table_html(part.table);
         if (!part.points.empty()) {

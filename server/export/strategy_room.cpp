@@ -18,6 +18,27 @@ strategy_part also_said(const voice& in, const minutes& told) {
     return part;
 }
 
+// What the tables themselves wrote, where the facilitator corrected it.
+strategy_part original_wording(const voice& in, const minutes& told) {
+    strategy_part part{std::string(in(words::plan_original)), {}, {}, {}};
+    for (const word head : {words::number_sign, words::question, words::plan_original_text})
+        part.table.heads.emplace_back(in(head));
+    part.table.widths = {8, 27, 65};
+    const std::map<std::string, word> questions{{"what", words::plan_project}, {"lead", words::plan_lead},
+        {"with", words::plan_with}, {"step", words::plan_first_step}, {"by", words::plan_by},
+        {"cost", words::plan_cost}, {"sign", words::plan_sign}};
+    const strategy_plan& plan = told.strategy.plan;
+    for (const plan_objective& objective : plan.objectives)
+        for (const plan_project& one : objective.projects)
+            for (const auto& [question, text] : one.original) {
+                const std::string shown = question == "by"    ? due_text(in, text)
+                    : question == "cost" && one.original_cost ? cost_text(in, *one.original_cost, plan.money)
+                                                              : text;
+                part.table.rows.push_back({{one.id, ""}, {std::string(in(questions.at(question))), ""}, {shown, ""}});
+            }
+    return part;
+}
+
 std::string came_to(const voice& in, const decision& of) {
     if (of.status != item_status::closed) return std::string(status_name(in, of.status));
     const std::string text = outcome_text(in, of);
@@ -49,6 +70,7 @@ strategy strategy_of(const voice& in, const minutes& told) {
     if (told.ends_early) all.warning = in(words::ends_early, in.number(told.entries));
     if (strategy_part part = also_said(in, told); !part.points.empty()) all.parts.push_back(std::move(part));
     if (strategy_part part = how_decided(in, told); !part.table.rows.empty()) all.parts.push_back(std::move(part));
+    if (strategy_part part = original_wording(in, told); !part.table.rows.empty()) all.parts.push_back(std::move(part));
     return all;
 }
 

@@ -140,6 +140,7 @@ std::string_view deed_name(const voice& in, deed what) {
         case deed::hands: return in(words::did_hands);
         case deed::archive: return in(words::did_archive);
         case deed::unarchive: return in(words::did_unarchive);
+        case deed::project: return in(words::did_project);
         case deed::format: break;  // never a step of the report
     }
     return to_text(what);

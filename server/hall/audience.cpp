@@ -5,11 +5,13 @@
 namespace sawt::hall {
 
 namespace {
-constexpr int tallies_a_second = 10;  // on the stage and the desk: more than that no eye follows
+constexpr int tallies_a_second = 10;  // on the console
 }
 
 audience::audience(int phone_tallies_a_second) {
     for (net::fan_out& role : by_role_) role.set_pace(std::chrono::milliseconds(1000 / tallies_a_second));
+    // The projector gets every tally at once; the room already limits how often it counts.
+    by_role_[static_cast<std::size_t>(core::role::stage)].set_pace(std::chrono::milliseconds(0));
     by_role_[static_cast<std::size_t>(core::role::voter)].set_pace(
         std::chrono::milliseconds(1000 / phone_tallies_a_second));
 }

@@ -26,7 +26,7 @@ std::string cell_text(std::string_view text) {
     std::size_t size = std::min(text.size(), text_bytes_max);
     while (size > 0 && size < text.size() && (static_cast<unsigned char>(text[size]) & 0xC0) == 0x80)
         --size;  // between two characters
-    return exporting::fit_for_xml(text.substr(0, size));
+    return exporting::fit_for_xml(exporting::without_overrides(std::string(text.substr(0, size))));
 }
 
 void workbook::inside::open() {

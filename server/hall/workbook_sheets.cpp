@@ -106,7 +106,7 @@ void workbook::inside::write_decisions() {
 
 // A row for each project, under its objective: what the ministry sorts and the funder adds up.
 void workbook::inside::write_plan() {
-    const strategy_plan& plan = told.strategy.plan;
+    const strategy_plan plan = translated(in, told.strategy.plan);
     if (plan.objectives.empty()) return;
     lxw_worksheet* on = sheet(std::string(in(words::sheet_plan)));
     constexpr std::pair<word, double> columns[] = {{words::number_sign, 5}, {words::plan_objective, 36},
@@ -129,10 +129,12 @@ void workbook::inside::write_plan() {
         const auto begin = [&] {
             ++row;
             value(on, row, 0, number);
-            text(on, row, 1, in.text(objective.text), wrapped_strong);
+            text(on, row, 1, in.text(objective.text), objective.annulled.empty() ? wrapped_strong : struck);
             if (objective.share) share(on, row, 2, *objective.share);
         };
-        if (objective.projects.empty()) begin();
+        if (objective.projects.empty() || !objective.annulled.empty()) begin();
+        if (!objective.annulled.empty())
+            text(on, row, 3, in(words::plan_annulled, in.text(objective.annulled)), wrapped);
         for (const plan_project& one : objective.projects) {
             if (one.is_void) continue;
             begin();

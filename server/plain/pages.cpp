@@ -18,6 +18,26 @@ std::string code_card(std::string_view kind, const std::string& label, const std
             element("b", {{"class", "code"}, {"dir", "ltr"}, {"data-code", kind}}, escaped(code)));
 }
 
+// The ballot of `mine`. A table's sheets are as the facilitator corrected them, without what is hidden or annulled.
+json as_edited(const json& vote, const json& mine) {
+    json ballot = at(mine, "ballot");
+    if (!ballot.contains("sheets")) return ballot;
+    const json &rounds = at(vote, "rounds"), &edits = at(at(mine, "edits"), "projects");
+    for (std::size_t i = 0; i < edits.size(); ++i) {
+        json& sheet = ballot["sheets"][i];
+        const json& hidden = at(edits[i], "hidden");
+        if (sheet.is_null()) sheet = json::object();
+        for (const auto& [name, text] : at(edits[i], "corrected").items()) sheet[name] = text;
+        std::erase_if(sheet.get_ref<json::object_t&>(), [&](const auto& answer) {
+            return hidden == true || answer.second == "" || std::count(hidden.begin(), hidden.end(), answer.first) > 0;
+        });
+    }
+    if (!rounds.empty() &&
+        (rounds.back().contains("void") || at(rounds.back(), "void_options").contains(text_at(ballot, "table"))))
+        ballot["sheets"] = json::array();
+    return ballot;
+}
+
 }  // namespace
 
 pages::pages(json welcome, address here, std::string key, std::string serial)
@@ -193,7 +213,7 @@ std::string pages::fate(const json& vote, const json& mine) const {
     else
         html =
             paragraph("counted", say_(verb(vote, ballot == json::object() ? words::counted_abstain : words::counted)));
-    if (!ballot.is_null()) html += slip_of(say_, vote, ballot);
+    if (!ballot.is_null()) html += slip_of(say_, vote, as_edited(vote, mine));
     if (text_at(vote, "secrecy") == "secret") html += paragraph("soft", say_(words::secret_once));
     return html + code_card("receipt", say_(words::receipt), text_at(mine, "code")) + check;
 }

@@ -30,6 +30,7 @@ target_sources(sawt_record PRIVATE
   agenda.cpp
   agenda_file.cpp
   agenda_json.cpp
+  content.cpp
   deeds.cpp
   entry.cpp
   kept_ballots.cpp
@@ -38,6 +39,8 @@ target_sources(sawt_record PRIVATE
   log_format.cpp
   plan.cpp
   plan_json.cpp
+  plan_projects.cpp
+  project_editing.cpp
   refusal.cpp
   round_count.cpp
   sheet.cpp

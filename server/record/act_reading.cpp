@@ -1,5 +1,7 @@
 #include "server/record/act_reading.hpp"
 
+#include "counting/word_terms.hpp"
+
 #include <sawt/canonical.hpp>
 
 #include <nlohmann/json.hpp>
@@ -15,8 +17,7 @@ std::variant<item, agenda_problem> item_of(const act& done, const std::vector<st
 std::string term_in(const item& vote, const std::optional<std::string>& text) {
     const method_traits* traits = traits_of(vote.method);
     if (traits == nullptr || traits->ballot != ballot_form::texts || !text) return {};
-    const reading read = vote.rule->read({{"words", {*text}}});
-    return read.says.words.empty() ? std::string{} : read.says.words.front();
+    return term_of(*text).value_or("");  // not through the rule: a term can be longer than a ballot's text may be
 }
 
 bool is_covered(const item& vote, const std::string& text) {

@@ -84,6 +84,13 @@ swot_board swot(const node& from) {
     return board;
 }
 
+// Normalising can make an idea of 1,000 bytes eleven times as long.
+std::string source_name(const node& from) {
+    constexpr std::size_t term_bytes_max = 11'000;
+    const std::size_t size = from.value.is_string() ? from.value.get_ref<const std::string&>().size() : 0;
+    return size > text_bytes_max && size <= term_bytes_max ? from.value.get<std::string>() : one_text(from);
+}
+
 std::vector<option_source> sources(const node& list, std::size_t& so_far) {
     std::vector<option_source> all;
     for (std::size_t i = 0; i < list.is_list(sources_max).value.size(); ++i) {
@@ -94,7 +101,7 @@ std::vector<option_source> sources(const node& list, std::size_t& so_far) {
             source.round = static_cast<round_number>(round->whole(1, std::numeric_limits<round_number>::max()));
         const node texts = from.at("options");
         for (std::size_t k = 0; k < texts.is_list(sources_max).value.size(); ++k)
-            source.options.push_back(one_text(texts.element(k)));
+            source.options.push_back(source_name(texts.element(k)));
         if (source.options.empty()) refuse(texts.path, "must name what the option came from");
         so_far += source.options.size();
         if (so_far > sources_max)

@@ -44,7 +44,7 @@ members members_of(ballot_form form) {
         case ballot_form::texts: return {" words ", {}};
         case ballot_form::sheets: break;
     }
-    return {" table after sheets ", " what lead with step by cost sign "};
+    return {" table after seen sheets ", " what lead with step by cost sign "};
 }
 
 bool has_word(std::string_view list, std::string_view word) {
@@ -107,7 +107,7 @@ std::size_t largest(const item& vote, ballot_form form) {
             return size_of(R"({"words":[]})") + texts_of(vote) * (text_bytes(vote) + size_of(R"("",)"));
         case ballot_form::sheets: break;
     }
-    return size_of(R"({"after":,"sheets":,"table":""})") + entry_digits_max + sheets_bytes_max + longest;
+    return size_of(R"({"after":,"seen":,"sheets":,"table":""})") + 2 * entry_digits_max + sheets_bytes_max + longest;
 }
 
 misfit unread(std::string_view inside, std::string_view name) {

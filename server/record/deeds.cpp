@@ -12,7 +12,7 @@ struct deed_facts {
     std::string_view name;
     std::string_view members;  // each between blanks
 };
-constexpr std::array<deed_facts, 30> deeds = {{
+constexpr std::array<deed_facts, 31> deeds = {{
     {"open", " item round "},
     {"close", " item round "},
     {"reveal", " item "},
@@ -43,6 +43,7 @@ constexpr std::array<deed_facts, 30> deeds = {{
     {"format", ""},
     {"archive", ""},
     {"unarchive", ""},
+    {"project", " item round option base set was "},
 }};
 
 }  // namespace

@@ -157,6 +157,11 @@ act read_act(const json& from, deed what) {
     if (from.contains("options")) a.texts = texts_of(from, "options");
     a.count = if_there<std::uint32_t>(from, "count", [&] { return whole_of(from, "count", number_max); });
     a.sealed = from.contains("sealed") && flag_of(from, "sealed");
+    if (what == deed::project) {
+        a.base = whole_of(from, "base", std::uint64_t{1} << 53);
+        if (from.contains("set")) a.set = canonical_of(from, "set");
+        if (from.contains("was")) a.was = canonical_of(from, "was");
+    }
     if (from.contains("what")) a.body = canonical_of(from, "what");
     if (from.contains("text")) {
         const json& text = from["text"];
@@ -311,6 +316,9 @@ json act_json(const act& a) {
     if (!a.texts.empty()) line["options"] = a.texts;
     if (a.count) line["count"] = *a.count;
     if (a.sealed) line["sealed"] = true;
+    if (a.what == deed::project) line["base"] = a.base;
+    if (!a.set.empty()) line["set"] = json::parse(a.set);
+    if (!a.was.empty()) line["was"] = json::parse(a.was);
     return line;
 }
 

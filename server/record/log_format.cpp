@@ -15,7 +15,21 @@ nlohmann::json parse_agenda_part(const std::string& text) {
     return parse_json(text, {.bytes_max = agenda_bytes_max, .depth_max = 16}).value_or(nullptr);
 }
 
-std::uint32_t format_for_item(const nlohmann::json& item) { return item.contains("batch") ? 2 : 1; }
+// Earlier versions refuse a command that names such an idea.
+bool is_long_idea(const std::string& text) { return text.size() > 1000; }
+
+bool names_long_idea(const nlohmann::json& value, bool is_source) {
+    if (value.is_string()) return is_source && is_long_idea(value.get_ref<const std::string&>());
+    if (!value.is_structured()) return false;
+    for (const auto& [name, member] : value.items())
+        if (names_long_idea(member, is_source || name == "from")) return true;
+    return false;
+}
+
+std::uint32_t format_for_item(const nlohmann::json& item) {
+    if (names_long_idea(item, false)) return 3;
+    return item.contains("batch") ? 2 : 1;
+}
 
 std::uint32_t format_for_agenda(const nlohmann::json& file) {
     std::uint32_t version = file.contains("rehearsal_of") ? 2 : 1;
@@ -36,6 +50,11 @@ std::uint32_t log_format_for(const event& what) {
     const auto* command = std::get_if<act>(&what);
     if (command == nullptr) return 1;
     switch (command->what) {
+        case deed::project: return 3;
+        case deed::cover:
+        case deed::uncover: return is_long_idea(command->word.value_or("")) ? 3 : 1;
+        case deed::merge:
+        case deed::part: return std::any_of(command->texts.begin(), command->texts.end(), is_long_idea) ? 3 : 1;
         case deed::archive:
         case deed::unarchive: return 2;
         case deed::add:

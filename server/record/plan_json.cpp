@@ -31,6 +31,7 @@ json project_json(const plan_project& one, bool with_names) {
              {"step", &one.step}, {"by", &one.by}, {"sign", &one.sign}})
         if (!text->empty()) project[name] = *text;
     if (one.cost) project["cost"] = band_json(*one.cost);
+    if (!one.translations.empty()) project["translations"] = one.translations;
     if (one.is_void) project["void"] = true;
     if (one.is_chosen) project["chosen"] = true;
     if (one.votes > 0) project["votes"] = one.votes;
@@ -48,9 +49,12 @@ json to_json(const strategy_plan& plan, bool with_names) {
     if (!plan.money.empty()) told["money"] = plan.money;
     if (plan.cost) told["cost"] = band_json(*plan.cost);
     if (plan.projects_without_cost > 0) told["uncosted"] = plan.projects_without_cost;
+    told["covers"] = plan.has_chosen ? "chosen" : "all";
+    told["costed"] = plan.projects_with_cost;
     if (!plan.equal.empty()) told["equal"] = to_json(plan.equal);
     for (const plan_objective& one : plan.objectives) {
         json objective{{"option", one.option}, {"text", to_json(one.text)}, {"projects", json::array()}};
+        if (!one.annulled.empty()) objective["void"] = to_json(one.annulled);
         if (one.share) objective["share"] = exact_json(*one.share);
         if (one.people > 0) objective["people"] = one.people;
         if (one.ideas > 0) objective["ideas"] = one.ideas;

@@ -192,7 +192,7 @@ std::vector<sheet_words> sentence_of(
             says.push_back({"no_quorum", {{"best", *decided.best}, {"of", *decided.of}, {"needed", *decided.needed}}});
             break;
         case verdict::kind::annulled: says.push_back({"void"}); break;
-        case verdict::kind::opinion: says.push_back({"opinion"}); break;
+        case verdict::kind::opinion: says.push_back({in.form() == result_form::sheets ? "proposed" : "opinion"}); break;
         case verdict::kind::withheld:
             says.push_back({"withheld", {{"best", *decided.best}, {"needed", *decided.needed}}});
             break;

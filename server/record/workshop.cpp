@@ -1,5 +1,7 @@
 #include <sawt/workshop.hpp>
 
+#include "server/record/project_editing.hpp"
+
 #include <sawt/canonical.hpp>
 
 #include <nlohmann/json.hpp>
@@ -251,6 +253,9 @@ std::optional<refusal> workshop::objection_to_voter(const ballot_cast& cast, con
             cast.voter != voter_of_table((*ballot)["table"].get_ref<const std::string&>()) || !cast.group.empty())
             return refusal{
                 reason::bad_message, "", "a working group's ballot must name its table and no stakeholder group"};
+        if (const auto seen = ballot->find("seen"); seen != ballot->end() && seen->is_number_unsigned() &&
+            seen->get<entry_number>() < last_edit_of_table(it.now(), (*ballot)["table"].get<std::string>()))
+            return refusal{reason::overtaken, "", {}};
         const auto newest = it.now().ballots.find(cast.voter);
         return ballot->value("after", nlohmann::json(0)) == (newest ? newest->entry : 0)
             ? std::nullopt
@@ -304,6 +309,7 @@ void workshop::take(const ballot_cast& cast, entry_number at, applied& into) {
     item_state& it = *to_change(cast.item);
     vote_round& round = it.now();
     const auto now = round.readings.of(round.box->rule(), cast.ballot);
+    drop_rewritten_edits(round, cast);
     if (const auto before = round.ballots.put(cast.voter, {at, cast.id, cast.ballot, cast.group})) {
         const auto last = round.readings.of(round.box->rule(), before->ballot);
         round.box->take_back(*last, before->group, 1, ballot_weight, true);

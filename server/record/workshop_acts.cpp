@@ -1,5 +1,6 @@
 // What the facilitator's steps do. Which may happen in which state stands in workshop_objections.cpp.
 #include "server/record/act_reading.hpp"
+#include "server/record/project_editing.hpp"
 #include "server/record/stage_look.hpp"
 
 #include <sawt/workshop.hpp>
@@ -186,14 +187,16 @@ void workshop::touch_what_grew(const std::string& source, applied& into) const {
             into.items.push_back(it->plan.id);
 }
 
-void workshop::take_item(const act& done, applied& into) {
+void workshop::take_item(const act& done, entry_number at, applied& into) {
     item plan = std::get<item>(item_of(done, plan_.groups));
     into.items = {plan.id};
+    auto carried = carried_projects(*this, plan, find(plan.id), at);
     if (done.what == deed::replace) {
         item_state& it = *to_change(done.item);
         const bool shown = it.shown;
         it = std::move(*fresh_state(std::move(plan)));
         it.shown = shown;
+        it.carried = std::move(carried);
         it.settled = settled_.contains(it.plan.id);
         if (stage_.item != done.item) return;
         stage_.round = it.rounds.empty() ? 0 : 1;
@@ -205,6 +208,7 @@ void workshop::take_item(const act& done, applied& into) {
         place =
             std::find_if(items_.begin(), items_.end(), [&](const auto& it) { return it->plan.id == *done.after; }) + 1;
     auto fresh = fresh_state(std::move(plan));
+    fresh->carried = std::move(carried);
     fresh->settled = settled_.contains(fresh->plan.id);
     items_.insert(place, std::move(fresh));
 }
@@ -261,6 +265,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
             break;
         case deed::merge:
         case deed::part: take_stacking(*it, done); break;
+        case deed::project: apply_project_edit(done, at.number, *it); break;
         case deed::hands: take_hands(*it, done, into); break;
         case deed::countdown:
             it->ends = *done.seconds > 0 ? done.ends : std::nullopt;
@@ -276,7 +281,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
             break;
         }
         case deed::add:
-        case deed::replace: take_item(done, into); break;
+        case deed::replace: take_item(done, at.number, into); break;
         case deed::agenda: take_agenda(done, into); break;
         case deed::move: take_move(done); break;
         case deed::annul:

@@ -1,7 +1,9 @@
 // What each of the facilitator's steps may not do in which state.
 #include "server/record/act_reading.hpp"
+#include "server/record/project_editing.hpp"
 #include "server/record/stage_look.hpp"
 
+#include <sawt/content.hpp>
 #include <sawt/workshop.hpp>
 
 #include <nlohmann/json.hpp>
@@ -32,8 +34,8 @@ std::string name_in(const item& plan, const std::string& option) {
 std::set<std::string, std::less<>> told_in(const item& plan, const vote_round& round) {
     if (is_by_tables(plan)) {
         std::set<std::string, std::less<>> projects;
-        const auto more = nlohmann::json::parse(round.box->count().more);
-        for (const auto& [project, unused] : more.at("sheets").items()) projects.insert(project);
+        for (const auto& [project, unused] : written_projects(round)) projects.insert(project);
+        for (const auto& [project, unused] : round.edits) projects.insert(project);
         return projects;
     }
     if (!is_written(plan)) return {plan.option_ids.begin(), plan.option_ids.end()};
@@ -168,6 +170,7 @@ std::optional<refusal> objection_to_hands(const act& done, const item_state& it)
     const method_traits* traits = traits_of(it.plan.method);
     if (traits == nullptr || traits->ballot != ballot_form::choice)
         return no("a show of hands needs a single-choice vote");
+    if (it.now().status == item_status::closed) return refusal{reason::closed, "", {}};
     if (it.now().status != item_status::open) return refusal{reason::not_open, "", {}};
     if (!done.option || !has_option(it.plan, *done.option)) return no("the item has no such option");
     if (!done.count || *done.count > hands_max)
@@ -230,6 +233,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         case deed::uncover: return objection_to_cover(done, *it);
         case deed::merge:
         case deed::part: return objection_to_stacking(done, *it, done.round ? it->round(*done.round) : &it->now());
+        case deed::project: return check_project_edit(done, *it, plan_);
         case deed::hands: return objection_to_hands(done, *it);
         case deed::close:
             return it->now().status == item_status::waiting ? std::optional(refusal{reason::not_open, "", {}})
@@ -251,6 +255,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
             if (*done.seconds > 86400) return no("a countdown has at most 86400 seconds");
             if (*done.seconds > 0 && !done.ends) return no("countdown needs an end");
             if (done.then && *done.then != "close" && *done.then != "warn") return no("then must be close or warn");
+            if (it->now().status == item_status::closed) return refusal{reason::closed, "", {}};
             return it->now().status == item_status::open ? std::nullopt
                                                          : std::optional(refusal{reason::not_open, "", {}});
         case deed::round:

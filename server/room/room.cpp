@@ -169,7 +169,9 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     // The round that has changed may be neither the current one, nor the one that stands, nor on the stage.
     if (const auto* last = std::get_if<ballot_opened>(&place.what->what()); last != nullptr && did.opened)
         moved_.emplace(last->item, last->round);
-    if ((did.done == deed::annul || did.done == deed::restore || did.done == deed::exclude) && done->round)
+    if ((did.done == deed::annul || did.done == deed::restore || did.done == deed::exclude ||
+            did.done == deed::project) &&
+        done->round)
         moved_.emplace(done->item, *done->round);
     if (did.done == deed::lock || did.done == deed::unlock) turn_lock(now_ms);
     // Simulated participants arrive all at once, and nobody needs a warning about them.
@@ -183,6 +185,7 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
         if (const auto* cast = std::get_if<ballot_cast>(&place.what->what()); cast != nullptr && before == 0)
             counts_.note_voter(did, cast->channel == "tablet" ? 0 : came, now_ms);
     }
+    tell_table(place.what->what(), did);
     room_moved_ = room_moved_ || did.joined || !did.counted_item.empty();
     for (const act& one : late) propose(std::make_shared<const keyed_event>(one), {}, whole_minute(now_ms / 1000));
     if (opens_by(what, place.at, did, now_ms)) return;
@@ -223,6 +226,7 @@ void room::tell_tally(const std::string& item, round_number number, bool view_ch
     const item_state* it = state_.find(item);
     const vote_round* round = it == nullptr ? nullptr : it->round(number);
     if (round == nullptr) return;
+    if (is_by_tables(it->plan)) tell_projects(*it, *round);
     // Also while nobody without a key may look: a step cannot be made up for later.
     const auto step = core::sees_results(role::facilitator, *it, *round) ? counts_.find_in_steps(*it, *round) : nullptr;
     const bool has_stepped = std::exchange(steps_told_[{item, number}], step) != step;

@@ -253,6 +253,8 @@ private:
     void tell_tally(const std::string& item, round_number round, bool view_changed);
     void tell_room(std::int64_t now_ms, bool at_once);
     void tell_plan();
+    void tell_projects(const item_state& it, const vote_round& round);
+    void tell_table(const event& what, const applied& did);
     void close_ended(std::int64_t now_ms);
     std::shared_ptr<const keyed_event> asked_as(event ballot, bool is_sealed) const;
     void propose_sealed(member_id who, const core::pseudonym& caster, const std::shared_ptr<const keyed_event>& ballot);

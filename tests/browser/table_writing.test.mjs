@@ -81,8 +81,9 @@ inEachEngine('a table that writes', (place) => {
         return phone;
       }),
     );
-    await other.click('[data-action="take-other"]');
     await has(running, { lead: other === one ? 'The university' : 'The union', what: 'A small centre' });
+    await other.click('[data-action="take-other"]');
+    await has(running, { lead: other === one ? 'The union' : 'The university', what: 'A small centre' });
   });
 });
 
@@ -113,9 +114,9 @@ inEachEngine(
       await answers(two, 'with', 'The school');
       link.mend();
       await two.sees('both texts, three questions later', () =>
-        /A studio[^]*A centre/.test(document.querySelector('.writing .notice:not([hidden])')?.innerText),
+        /A centre[^]*A studio/.test(document.querySelector('.writing .notice:not([hidden])')?.innerText),
       );
-      await two.click('[data-action="take-other"]');
+      await two.click('[data-action="leave-other"]');
       await two.page.type('[data-field="step"]', 'Ask for');
       const sheet = { lead: 'The union', step: 'Ask for', what: 'A centre', with: 'The school' };
       await has(running, sheet);
@@ -142,7 +143,9 @@ inEachEngine(
       heard = '';
       await third.page.reload();
       await until('it is welcome again', () => heard.includes('welcome'));
-      assert.ok(!heard.includes('A centre'), 'who only sits there is sent no sheet');
+      await third.sees('the sheet, without being the note-taker', () =>
+        /A centre[^]*The union/.test(document.querySelector('.overview')?.innerText),
+      );
       await enters('[data-action="write"]', 'es');
       await enters('.write-by button', 'ar');
       const by = await third.sees(

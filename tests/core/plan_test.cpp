@@ -131,8 +131,8 @@ TEST_CASE("the plan is what the threads of the log lead to") {
     CHECK(lab["projects"][1]["id"] == "2-1");
     CHECK(plan["cost"] == json{{"above", 10000}, {"upto", 50000}});
     CHECK(w.is_open("no-project", "Training"));
-    CHECK(w.is_open("not-chosen", "Standard for soles"));
-    CHECK(w.is_open("not-adopted", "Online shop"));
+    CHECK_FALSE(w.is_open("not-chosen", "Standard for soles"));
+    CHECK_FALSE(w.is_open("not-adopted", "Online shop"));
     CHECK(w.is_open("unanswered", "Old machines"));
     CHECK(w.is_open("unanswered", "Cheap imports"));
     CHECK_FALSE(w.is_open("unanswered", "No testing"));
@@ -169,10 +169,11 @@ TEST_CASE("tables with themes of their own make a plan, and nobody's vote on the
     CHECK(plan["objectives"][0]["option"] == "table-1");
     CHECK(plan["objectives"][0]["projects"][0]["chosen"] == true);
     CHECK(w.is_open("no-project", "A label"));
-    CHECK(w.is_open("no-lead", "Book the hall"));
+    CHECK(w.is_open("no-lead", "Hall"));
+    CHECK_FALSE(w.is_open("no-cost", "Hall"));  // nobody was asked for one
 }
 
-TEST_CASE("a question on which nobody voted is still open, and so is a project for what was not adopted") {
+TEST_CASE("a question on which nobody voted is still open, and an annulled priority has its reason") {
     afternoon w;
     w.acts(deed::open, "priorities");
     CHECK_FALSE(w.is_open("no-ballots", "Priorities"));
@@ -191,7 +192,9 @@ TEST_CASE("a question on which nobody voted is still open, and so is a project f
     annul.option = "school";
     annul.text = {{{"", "written twice"}}};
     REQUIRE_FALSE(w.does(annul).refused);
-    CHECK(w.is_open("no-objective", "Evening courses"));
+    CHECK_FALSE(w.is_open("no-objective", "Evening courses"));
+    CHECK(w.told()["objectives"].back()["void"] == "written twice");
+    CHECK(w.told()["objectives"].back()["projects"][0]["void"] == true);
 }
 
 TEST_CASE("the wall shows one project, or the plan, and then everybody may read it") {

@@ -89,7 +89,8 @@ TEST_CASE("a sentence runs as its document does, whatever name it begins with") 
     plan.parts = {{"A heading", {}, {}, {isolated("اسم") + " has no project yet."}}};
     std::string xml;
     for (const auto& [name, content] : document_parts(voice("en", false), plan)) xml += content;
-    CHECK(xml.find("\u200eاسم\u200e has no project yet.") != std::string::npos);
+    CHECK(xml.find(R"(<w:dir w:val="rtl"><w:r><w:rPr><w:rtl/><w:cs/></w:rPr><w:t xml:space="preserve">اسم<)") != std::string::npos);
+    CHECK(xml.find("\u200e has no project yet.") != std::string::npos);
     CHECK(xml.find("<w:bidi/>") == std::string::npos);
 }
 

@@ -183,7 +183,7 @@ private:
         static constexpr std::array deeds{"open", "open", "open", "close", "close", "reveal", "hide", "show", "freeze",
             "thaw", "countdown", "round", "add", "add", "replace", "amend", "remove", "void", "restore", "stands",
             "agenda", "move", "lock", "unlock", "exclude", "cover", "uncover", "merge", "part", "hands", "format",
-            "archive", "unarchive", "unarchive"};
+            "archive", "unarchive", "unarchive", "project"};
         const std::string item = some_item();
         const json option = chance_.one_of(std::array{"a", "b", "1", "lab", "x"});
         json asked{{"type", "act"}, {"id", new_id()}, {"do", chance_.one_of(deeds)}};
@@ -195,6 +195,11 @@ private:
         if (deed == "void" || deed == "amend" || deed == "cover") asked["text"] = "why";
         if ((deed == "void" || deed == "restore" || deed == "amend" || deed == "hands") && chance_.below(2) == 0)
             asked["option"] = option_of(item, option);
+        if (deed == "project") {
+            asked["option"] = chance_.one_of(std::array{"a-1", "b-2", "1-1", "lab-3", "x"});
+            asked["set"] = json::parse(chance_.one_of(std::array{R"({"what":"wool"})", R"({"hidden":true})",
+                R"({"lead":{"en":"x"},"hidden":["what"]})", R"({"by":null,"cost":"z"})"}));
+        }
         if (deed == "hands") asked["count"] = chance_.one_of(std::array{0, 3, 40, 100'000, 100'001});
         if (deed == "countdown") asked["seconds"] = chance_.one_of(std::array{0, 1, 5, 86'400});
         if (deed == "countdown") asked["then"] = chance_.one_of(std::array{"close", "warn"});

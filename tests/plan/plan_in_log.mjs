@@ -99,6 +99,7 @@ export function planIn(log) {
   const counted = projects.filter(({ chosen }) => chosen || !anyChosen);
   const lacks = (key, member) => counted.filter((one) => !one[member]).map((one) => [key, one.what]);
   const known = new Set(objectives.flatMap((one) => one.answers));
+  const isLinked = [...items.keys()].some((id) => optionsOf(id).some(({ answers }) => answers));
   const taken = new Set(
     [...items.values()].flatMap((one) =>
       (one.options ?? []).flatMap((option) => (option.from ?? []).flatMap((source) => source.options)),
@@ -114,20 +115,19 @@ export function planIn(log) {
     money: tables?.params.money,
     open: [
       ...objectives.filter((one) => one.projects.length === 0).map(({ text }) => ['no_project', text]),
-      ...projects.filter((one) => !counted.includes(one)).map(({ what }) => ['not_chosen', what]),
       ...lacks('no_lead', 'lead'),
       ...lacks('no_date', 'by'),
       ...lacks('no_cost', 'cost'),
       ...(decided?.result.decision.open ?? []).map((id) => ['tied', named('priorities', id)]),
-      ...(decided?.status === 'closed' && decided.ballots > 0 ? optionsOf('priorities') : [])
-        .filter(({ id }) => !adopted('priorities').includes(id) && !decided.result.decision.open?.includes(id))
-        .map(({ text }) => ['not_adopted', text]),
       ...[...votes]
         .filter(([, one]) => one.status === 'closed' && one.ballots === 0)
         .map(([id]) => ['no_ballots', items.get(id).title]),
-      ...lines.filter(({ id, text }) => /^[wt]/.test(id) && !known.has(text)).map(({ text }) => ['unanswered', text]),
+      ...lines
+        .filter(({ id, text }) => isLinked && /^[wt]/.test(id) && !known.has(text))
+        .map(({ text }) => ['unanswered', text]),
     ],
     left: Object.entries(votes.get('ideas')?.result.scores ?? {}).map(([term]) => term),
+    spellings: Object.values(votes.get('ideas')?.result.spellings ?? {}),
     taken,
     votes: [...votes]
       .filter(([id]) => items.get(id).method !== 'sheets')

@@ -120,6 +120,20 @@ function holds(files, plan, lang) {
     ),
     words.plan_asked,
   );
+  const chosen = plan.projects.filter((one) => one.chosen).sort((a, b) => b.votes - a.votes),
+    selected = under(words.plan_selected);
+  assert.deepEqual(
+    selected.filter(({ row, cell }) => row > 0 && cell === 1).map(({ text }) => text),
+    chosen.map(({ what }) => plain(what)),
+  );
+  saysOnly(
+    selected,
+    known(
+      chosen.map((one, at) => [number(at + 1), told(one), cost(one.cost)]),
+      cost({ above: sum('above'), upto: sum('upto') }),
+    ),
+    words.plan_selected,
+  );
   assert.deepEqual(
     texts(words.part_open).sort(),
     plan.open.map(([key, text]) => plain(words[`plan_open_${key}`]).replace('{a}', () => pick(text))).sort(),
@@ -144,7 +158,7 @@ function holds(files, plan, lang) {
         number(at + 1),
         pick(vote.title),
         options,
-        plan.left,
+        plan.spellings,
         number(vote.ballots),
         number(vote.voters),
         vote.check,

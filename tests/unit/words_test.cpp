@@ -63,7 +63,8 @@ TEST_CASE("what is left empty is no word") {
 }
 
 TEST_CASE("a spelling is the voter's own, without what is invisible or turns the text around") {
-    CHECK(spelling_of("  «Équité !» ") == "Équité");
+    CHECK(spelling_of("  «Équité !» ") == "«Équité !»");
+    CHECK(spelling_of("-10% on rent (CAD)") == "-10% on rent (CAD)");
     CHECK(spelling_of("open \t data") == "open data");
     CHECK(spelling_of("الجَوْدَة") == "الجَوْدَة");
     CHECK(spelling_of("\u202Eabc\u202C\a") == "abc");

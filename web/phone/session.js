@@ -91,8 +91,7 @@ export function openSession(code, storage, page) {
       type: HELLO,
       role: 'voter',
       ...person(),
-      // Who names a table is sent its sheets, which a phone that never wrote has no use for.
-      table: ((storage.get('writes') || storage.get('sheets')) && storage.get('table')) || undefined,
+      table: storage.get('table') || undefined,
       lang: page.lang(),
       also: asked,
       since: Math.max(0, ...Object.values(voting.receipts()).map(({ entry }) => entry)),

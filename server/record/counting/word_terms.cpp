@@ -87,8 +87,8 @@ bool is_punctuation(code_point c) {
     return category >= UTF8PROC_CATEGORY_PC && category <= UTF8PROC_CATEGORY_PO;
 }
 
-// Runs of white space become one space; white space and punctuation go from both ends.
-std::string tidied(std::string_view text) {
+// Runs of white space become one space; white space, and punctuation if asked, go from both ends.
+std::string tidied(std::string_view text, bool trims_punctuation) {
     std::string tidy;
     std::size_t end = 0;  // after the last character that is neither
     bool space = false;
@@ -97,7 +97,7 @@ std::string tidied(std::string_view text) {
             space = true;
             return;
         }
-        const bool outer = is_punctuation(c);
+        const bool outer = trims_punctuation && is_punctuation(c);
         if (tidy.empty() && outer) {
             space = false;
             return;
@@ -123,7 +123,7 @@ std::optional<std::string> term_of(std::string_view text) {
     });
     const auto folded = mapped(letters, UTF8PROC_CASEFOLD | UTF8PROC_COMPOSE);
     if (!folded) return std::nullopt;
-    return tidied(*folded);
+    return tidied(*folded, true);
 }
 
 std::string spelling_of(std::string_view text) {
@@ -132,7 +132,7 @@ std::string spelling_of(std::string_view text) {
         const bool is_control = utf8proc_category(c) == UTF8PROC_CATEGORY_CC && !is_white_space(c);
         if (!is_control && (!is_invisible(c) || is_joiner(c))) append(visible, c);
     });
-    return tidied(visible);
+    return tidied(visible, false);
 }
 
 }  // namespace sawt

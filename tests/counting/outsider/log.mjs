@@ -132,11 +132,23 @@ class Workshop {
     if (method === 'sheets') {
       const newest = it.rounds.at(-1).ballots.findLast((one) => one.voter === voter);
       if (group || voter !== `table-${ballot.table}` || (ballot.after ?? 0) !== (newest?.entry ?? 0)) return;
+      const edits = Object.entries(it.rounds.at(-1).edits ?? {});
+      if (edits.some(([id, last]) => id.slice(0, -2) === ballot.table && ballot.seen >= 0 && ballot.seen < last))
+        return;
     } else if (secrecy === 'secret' ? group : !this.groupFits(group)) return;
     if (secrecy === 'named' && !this.participants.get(voter)?.name) return;
     const one = { ...ballot, voter, group, entry };
     if (this.countOf(it, { ballots: [one] }).turnout.invalid !== '0') return;
     it.rounds.at(-1).ballots.push(one);
+  }
+
+  /** Only its place in the log matters to the count. */
+  project({ item, round, option, base, was = {}, entry }) {
+    const held = this.find(item)?.rounds[round - 1];
+    if (!held || base !== (held.edits?.[option] ?? 0)) return;
+    const sheet = held.ballots.findLast(({ table }) => table === option.slice(0, -2))?.sheets?.[option.at(-1) - 1];
+    if (Object.entries(was).every(([name, text]) => text === (sheet?.[name]?.trim() ? sheet[name] : '')))
+      held.edits = { ...held.edits, [option]: entry };
   }
 
   /** A ballot that nobody can read yet. */
@@ -318,7 +330,7 @@ export function recount(lines) {
     const name = JSON.stringify([entry.id, isBallot ? entry.voter : null]);
     if (entry.id && seen.has(name)) continue;
     seen.add(name);
-    if (entry.type === 'format' && entry.version > 2) throw new Error('the log needs newer rules');
+    if (entry.type === 'format' && entry.version > 3) throw new Error('the log needs newer rules');
     if (entry.type === 'unarchive') archived = false;
     if (archived || entry.type === 'format' || entry.type === 'unarchive') continue;
     if (entry.type === 'archive')
@@ -327,6 +339,7 @@ export function recount(lines) {
     else if (entry.type === 'sealed') workshop.seal(entry);
     else if (entry.type === 'opened') workshop.opened(entry);
     else if (entry.type === 'join') workshop.join(entry);
+    else if (entry.type === 'project') workshop.project(entry);
     else workshop.act(entry);
   }
   return workshop.items

@@ -46,12 +46,12 @@ export function termOf(text) {
 }
 
 const spellingOf = (text) =>
-  tidy(
-    text
-      .normalize('NFC')
-      .replace(/(?![\s\u0085])\p{Cc}/gu, '')
-      .replace(invisibleButJoiners, ''),
-  );
+  text
+    .normalize('NFC')
+    .replace(/(?![\s\u0085])\p{Cc}/gu, '')
+    .replace(invisibleButJoiners, '')
+    .replace(/[\s\u0085]+/gu, ' ')
+    .trim();
 
 /** The terms of a ballot, each with its spelling. */
 export function termsOf(ballot, { max_words }, need) {

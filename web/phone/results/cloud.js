@@ -7,8 +7,14 @@ import { bareForm } from '../../shared/same_form.js';
 const MOST = 60; // on a phone nobody reads more
 
 /** @param {any} result @returns {{term: string, text: string, count: any, size: number}[]} size from 0 to 1 */
-export function termsOf({ scores, spellings }) {
-  const all = Object.entries(scores ?? {}).map(([term, count]) => ({
+export function termsOf({ scores, spellings, merged = [] }) {
+  const counts = { ...scores };
+  for (const [first, ...rest] of merged)
+    for (const term of rest) {
+      counts[first] = toNumber(counts[first]) + toNumber(counts[term]);
+      delete counts[term];
+    }
+  const all = Object.entries(counts).map(([term, count]) => ({
     term,
     text: spellings?.[term] ?? term,
     count: /** @type {any} */ (count),

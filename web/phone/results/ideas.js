@@ -12,10 +12,9 @@ export function createIdeas(i18n) {
     none = el('p', { class: 'soft' });
   return {
     root: el('div', null, list, none),
-    update(item, { tally, marks }) {
+    update(_, { tally, marks }) {
       const mine = new Set([...marks.keys()].map(bareForm)),
-        joined = item.rounds?.[tally.round - 1]?.stacks,
-        stacks = stacksOf(/** @type {import('../../shared/wire.js').Result} */ (tally.result), joined);
+        stacks = stacksOf(/** @type {import('../../shared/wire.js').Result} */ (tally.result));
       setShown(none, stacks.length === 0);
       setText(none, i18n.t('no_words'));
       keyed(

@@ -11,7 +11,7 @@ export function createProjects(i18n) {
   return {
     root: el('div', null, list, none),
     update(item, { tally, marks }) {
-      const all = projectsOf(item, tally.result);
+      const all = projectsOf(item, tally.result, i18n.lang);
       setShown(none, !all.length);
       setText(none, i18n.t('no_words'));
       keyed(

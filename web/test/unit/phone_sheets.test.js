@@ -38,23 +38,23 @@ test('without bands of cost nobody is asked for one, and what is empty is not se
   assert.deepEqual(written([{}, { what: 'b' }]), [{}, { what: 'b' }], 'a project keeps its number');
 });
 
-test('what only one of two changed is kept; where both changed the same, the later text stands and the other beside it', () => {
+test('what only one of two changed is kept; where both changed the same, the saved text stays and the draft is set aside', () => {
   let mine = joined(BLANK, told(5, [{ what: 'lab', lead: 'A' }]));
   assert.equal(isUnsent(mine), false);
   mine = withAnswer(withAnswer(mine, 0, 'lead', 'B'), 0, 'step', 'three offers');
   const both = joined(mine, told(9, [{ what: 'a lab', lead: 'C', sign: 'a report' }, { what: 'two' }]));
   assert.deepEqual(written(both.sheets), [
-    { what: 'a lab', lead: 'B', step: 'three offers', sign: 'a report' },
+    { what: 'a lab', lead: 'C', step: 'three offers', sign: 'a report' },
     { what: 'two' },
   ]);
-  assert.deepEqual(both.others, { [placeOf(0, 'lead')]: 'C' });
+  assert.deepEqual(both.others, { [placeOf(0, 'lead')]: 'B' });
   assert.equal(both.after, 9);
   assert.deepEqual(withoutOther(both, placeOf(0, 'lead')).others, {});
 });
 
-test('a text that holds the other one whole stands alone, and what somebody emptied does not come back', () => {
+test('a fragment of newer text is dropped, and what somebody emptied does not come back', () => {
   const base = joined(BLANK, told(5, [{ what: 'lab', by: '2027-01' }]));
-  const longer = joined(withAnswer(base, 0, 'what', 'a lab for all'), told(6, [{ what: 'a lab', by: '2027-01' }]));
+  const longer = joined(withAnswer(base, 0, 'what', 'a lab f'), told(6, [{ what: 'a lab for all', by: '2027-01' }]));
   assert.deepEqual([longer.sheets[0].what, longer.others], ['a lab for all', {}]);
   assert.deepEqual(written(joined(base, told(6, [{ by: '2027-01' }])).sheets), [{ by: '2027-01' }]);
 });
@@ -144,6 +144,17 @@ test('what is typed while a ballot is on its way is no quarrel with oneself, and
   );
   assert.equal(keeper.other(0, 'what'), undefined);
   assert.equal(sent.length, 0);
+});
+
+test('typing without a pause is sent within two seconds', (t) => {
+  let now = 1000;
+  t.mock.method(Date, 'now', () => now);
+  const { keeper, session, sent } = hall().phone();
+  for (let letters = 1; now <= 2500; letters++, now += 100) {
+    keeper.write(0, 'what', 'a'.repeat(letters));
+    lookAtAll(session, false);
+  }
+  assert.equal(sent.length, 1);
 });
 
 test('another phone goes on where the last one stopped', () => {

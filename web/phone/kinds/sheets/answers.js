@@ -3,7 +3,21 @@
 import { QUESTIONS } from '../../../shared/projects.js';
 
 /** @typedef {import('../../../shared/wire.js').Project} Project */
-/** @typedef {{after: number, base: Project[], sheets: Project[], others: Record<string, string>, sent?: string, typed?: number, late?: true}} Draft `after`: the entry of the table's ballot that this goes on from, which said `base`; `others`: what somebody else wrote in the same place; `sent`: the id under which this phone handed in last; `typed`: when; `late`: the rest came after the close */
+/** @typedef {import('../../../shared/wire.js').Mine} Mine */
+/** @typedef {NonNullable<Mine['edits']>} Edits */
+/**
+ * @typedef {object} Draft
+ * @property {number} after the entry of the table's ballot that this is based on
+ * @property {Project[]} [stored] what that ballot says
+ * @property {Edits} [edits] the facilitator's, as far as known
+ * @property {Project[]} base that ballot with the edits applied
+ * @property {Project[]} sheets `base` with what was typed here
+ * @property {Record<string, string>} others text typed here that newer text came before, by place; not sent until its owner says so
+ * @property {string} [sent] the id of the ballot that is waiting for an answer, and
+ * @property {Project[]} [sending] `sheets` when it was sent
+ * @property {number} [typed] when the oldest unsent change was made
+ * @property {true} [late] the rest came after the close
+ */
 
 /** @type {Draft} */
 export const BLANK = { after: 0, base: [], sheets: [], others: {} };
@@ -35,28 +49,71 @@ export function withoutOther(draft, place) {
   return { ...draft, others: Object.fromEntries(Object.entries(draft.others).filter(([key]) => key !== place)) };
 }
 
+/** @param {number} count @param {(project: number, name: keyof Project) => string} answer @returns {Project[]} */
+const sheetsOf = (count, answer) =>
+  Array.from({ length: count }, (_, project) =>
+    Object.fromEntries(QUESTIONS.map((name) => [name, answer(project, name)])),
+  );
+
+/** @param {Project[]|undefined} sheets @param {number} project @param {keyof Project} name */
+const answerIn = (sheets, project, name) => sheets?.[project]?.[name]?.trim() ?? '';
+
+/** @param {Edits|undefined} edits @param {number} project @param {keyof Project} name */
+export function isHidden(edits, project, name) {
+  const hidden = edits?.projects[project]?.hidden;
+  return hidden === true || !!hidden?.includes(name);
+}
+
+/** A table's sheets as they are shown: corrected, and with "…" for hidden text. @param {Project[]} stored @param {Edits} [edits] */
+export const edited = (stored, edits) =>
+  written(
+    sheetsOf(Math.max(stored.length, edits?.projects.length ?? 0), (project, name) => {
+      const text = edits?.projects[project]?.corrected?.[name] ?? answerIn(stored, project, name);
+      if (!isHidden(edits, project, name)) return text;
+      return text && name !== 'by' && name !== 'cost' ? '…' : '';
+    }),
+  );
+
+/** What to send: the table's own words, changed only where this phone changed something. @param {Draft} draft */
+export const toSend = ({ base, stored = base, sheets }) =>
+  written(
+    sheetsOf(Math.max(stored.length, sheets.length), (project, name) => {
+      const text = answerIn(sheets, project, name);
+      return text === answerIn(base, project, name) ? answerIn(stored, project, name) : text;
+    }),
+  );
+
+/** @param {Draft} draft @param {Mine} told */
+export const isNewer = ({ after, edits }, { entry = 0, edits: theirs }) =>
+  entry > after || (entry === after && (theirs?.seen ?? 0) > (edits?.seen ?? 0));
+
+/** A receipt does not repeat the edits. As on the server, an answer that was rewritten loses its correction. @param {Draft} draft @param {Project[]} stored */
+function remainingEdits({ edits, stored: before }, stored) {
+  if (!edits) return undefined;
+  const projects = edits.projects.map((edit, project) => {
+    const isKept = (/** @type {keyof Project} */ name) =>
+      edit?.corrected?.[name] !== undefined && answerIn(before, project, name) === answerIn(stored, project, name);
+    const corrected = Object.fromEntries(QUESTIONS.filter(isKept).map((name) => [name, edit?.corrected?.[name]]));
+    return { ...edit, corrected };
+  });
+  return { ...edits, projects };
+}
+
 /**
- * Goes on from a newer ballot of the table. What only one of the two changed is kept, whoever it was; where both changed the same,
- * the text of this phone stands, since it comes later, and the other is kept beside it.
- * @param {Draft} draft @param {import('../../../shared/wire.js').Mine} newest @returns {Draft}
+ * Rebases a draft on a newer version of the sheet. An answer that only one side changed is kept. Where both changed it, the saved
+ * text stays, and this phone's text is set aside for its owner to decide.
+ * @param {Draft} draft @param {Mine} newest @returns {Draft}
  */
-export function joined(draft, { id, entry = 0, ballot }) {
-  const theirs = ballot.sheets ?? [],
-    next = { ...draft, after: entry, base: theirs };
-  if (id === draft.sent) return next; // it is this phone's own, and more may have been typed since
-  const others = { ...draft.others },
-    sheets = Array.from({ length: Math.max(draft.sheets.length, theirs.length) }, (_, project) =>
-      Object.fromEntries(
-        QUESTIONS.map((name) => {
-          const [was, mine, other] = [draft.base, draft.sheets, theirs].map(
-            (all) => all[project]?.[name]?.trim() ?? '',
-          );
-          const takes = mine === was || (other !== was && other.includes(mine)),
-            text = takes ? other : (draft.sheets[project]?.[name] ?? '');
-          if (!takes && other !== was && !mine.includes(other)) others[placeOf(project, name)] = other;
-          return [name, text];
-        }),
-      ),
-    );
-  return { ...next, sheets, others };
+export function joined(draft, { entry = 0, ballot, edits: told }) {
+  const stored = ballot.sheets ?? [],
+    edits = told ?? remainingEdits(draft, stored),
+    base = edited(stored, edits),
+    others = { ...draft.others };
+  const sheets = sheetsOf(Math.max(draft.sheets.length, base.length), (project, name) => {
+    const [was, mine, theirs] = [draft.base, draft.sheets, base].map((all) => answerIn(all, project, name));
+    if (theirs === was || theirs === mine) return draft.sheets[project]?.[name] ?? '';
+    if (mine !== was && !theirs.includes(mine)) others[placeOf(project, name)] = mine;
+    return theirs;
+  });
+  return { ...draft, after: entry, stored, edits, base, sheets, others };
 }

@@ -1,9 +1,20 @@
-// What is typed for a table is kept on the phone at once, letter by letter, and handed in after a pause. Whoever was overtaken joins
-// both texts and hands in again. One ballot at a time is on its way, and all that is known is in the phone's storage, so it does not
+// What is typed for a table is kept on the phone at once, letter by letter, and sent within two seconds. A phone that was overtaken
+// rebases its draft and sends it again. One ballot at a time is on its way, and all that is known is in the phone's storage, so it does not
 // matter which page was open when an answer came.
 
 import { questionsOf } from '../../../shared/projects.js';
-import { BLANK, isUnsent, joined, placeOf, withAnswer, withoutOther, written } from './answers.js';
+import {
+  BLANK,
+  isHidden,
+  isNewer,
+  isUnsent,
+  joined,
+  placeOf,
+  toSend,
+  withAnswer,
+  withoutOther,
+  written,
+} from './answers.js';
 
 /** @typedef {import('./answers.js').Draft} Draft */
 /** @typedef {ReturnType<typeof createKeeper>} Keeper */
@@ -12,7 +23,7 @@ import { BLANK, isUnsent, joined, placeOf, withAnswer, withoutOther, written } f
 /** @typedef {import('../../session.js').Session} Session */
 
 const SHELF = 'sheets';
-const PAUSE_MS = 2000;
+const SAVE_MS = 1500; // drafts are checked twice a second
 
 /** @param {Session} session @param {Item} item @param {string} table */
 function draftOf({ storage }, { id, round }, table) {
@@ -32,18 +43,21 @@ function look(session, item, table, at_once) {
   const { mine, refusal, pending } = standingOf(session, item),
     news = /** @type {typeof mine} */ (refusal?.mine),
     overtaken = news?.ballot.table === table;
-  let draft = draftOf(session, item, table);
+  if (pending) return; // its answer says what the draft is based on
+  const before = draftOf(session, item, table);
+  let draft = before;
+  if (draft.sent && draft.sent === session.voting.receipts()[`${item.id}/${item.round}`]?.id)
+    draft = { ...draft, base: draft.sending ?? draft.base, sent: undefined, sending: undefined };
   for (const told of [mine, news])
-    if (told?.round === item.round && told.ballot.table === table && Number(told.entry) > draft.after) {
-      draft = joined(draft, told);
-      keep(session, item, table, draft);
-    }
-  const rested = at_once || overtaken || Date.now() - (draft.typed ?? 0) >= PAUSE_MS;
+    if (told?.round === item.round && told.ballot.table === table && isNewer(draft, told)) draft = joined(draft, told);
+  if (draft !== before) keep(session, item, table, draft);
+  const is_due = at_once || overtaken || Date.now() - (draft.typed ?? 0) >= SAVE_MS;
   if (overtaken) session.voting.leave(item);
-  if (pending || (refusal && !overtaken) || !rested || !isUnsent(draft)) return;
+  if ((refusal && !overtaken) || !is_due || !isUnsent(draft)) return;
   session.voting.leave(item);
-  session.voting.cast(item, { table, after: draft.after, sheets: written(draft.sheets) }, true);
-  keep(session, item, table, { ...draft, late: undefined, sent: standingOf(session, item).pending?.id });
+  session.voting.cast(item, { table, after: draft.after, seen: draft.edits?.seen ?? 0, sheets: toSend(draft) }, true);
+  const sent = standingOf(session, item).pending?.id;
+  keep(session, item, table, { ...draft, late: undefined, typed: undefined, sent, sending: draft.sheets });
 }
 
 /** Every table that this phone wrote for. What was not handed in before the close can still be read and copied, as any choice that came too late. @param {Session} session @param {boolean} [at_once] */
@@ -67,7 +81,7 @@ export function createKeeper(session, item, table) {
 
   /** @param {Draft} draft */
   function change(draft) {
-    keep(session, item, table, { ...draft, typed: Date.now() });
+    keep(session, item, table, { ...draft, typed: isUnsent(read()) ? (draft.typed ?? Date.now()) : Date.now() });
     if (standingOf(session, item).refusal) session.voting.leave(item);
   }
 
@@ -87,11 +101,13 @@ export function createKeeper(session, item, table) {
     get standing() {
       return standingOf(session, item);
     },
-    /** What somebody else wrote in the same place. @param {number} project @param {string} name @returns {string|undefined} */
+    /** @param {number} project @param {Question} name */
+    isHidden: (project, name) => isHidden(read().edits, project, name),
+    /** Text typed here that was set aside, because newer text came first. @param {number} project @param {string} name @returns {string|undefined} */
     other: (project, name) => read().others[placeOf(project, name)],
     /** @param {number} project @param {Question} name @param {string} text */
     write: (project, name, text) => change(withAnswer(read(), project, name, text)),
-    /** What somebody else wrote takes the place of what stands here, or goes. @param {number} project @param {Question} name @param {boolean} takes */
+    /** The text that was set aside replaces the newer one, or is dropped. @param {number} project @param {Question} name @param {boolean} takes */
     settle(project, name, takes) {
       const place = placeOf(project, name),
         draft = read();

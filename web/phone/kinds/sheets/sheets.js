@@ -5,6 +5,7 @@ import { el, keyed, setAttr, setClass, setShown, setText, setVar, setWords } fro
 import { createLater } from '../../later.js';
 import { badgeElement } from '../../paper.js';
 import { createMeta } from '../../parts.js';
+import { edited } from './answers.js';
 import { createKeeper, lookAtAll } from './keeping.js';
 import { tableName } from './tables.js';
 import { verbs } from './verbs.js';
@@ -16,17 +17,26 @@ export { words } from '#words/phone/sheets';
 
 const REST_MS = 400; // as long as after any turn
 
+let openSession = /** @type {import('../../late.js').Page['session'] | null} */ (null);
+
+/** A table's sheets without what the facilitator corrected, hid or annulled. @param {Item} item @param {import('../../../shared/wire.js').Ballot} ballot */
+function shownSheets({ id, round, rounds }, { table = '', after, sheets: all = [] }) {
+  if (after === undefined) return all; // text that was never sent
+  const record = rounds?.[round - 1];
+  return record?.void || record?.void_options?.[table] ? [] : edited(all, openSession?.()?.state.mine[id]?.edits);
+}
+
 /** The table's view has a paper of its own; what is here is for the slip and for a text that came too late. @type {Partial<import('../../kinds.js').Kind>} */
 const sheets = {
   fitting: (_, ballot) => ballot ?? {},
   finished: ({ table, sheets: all }) => ({ table, sheets: all }),
-  lines: (i18n, _, { table = '', sheets: all = [] }) =>
-    all.flatMap((sheet, i) => {
+  lines: (i18n, item, ballot) =>
+    shownSheets(item, ballot).flatMap((sheet, i) => {
       const text = Object.entries(sheet)
         .filter(([name]) => name !== 'by' && name !== 'cost')
         .map(([, answer]) => answer)
         .join(' · ');
-      return text ? [{ id: `${table}-${i + 1}`, number: i + 1, text: { text, lang: '', dir: 'auto' } }] : [];
+      return text ? [{ id: `${ballot.table}-${i + 1}`, number: i + 1, text: { text, lang: '', dir: 'auto' } }] : [];
     }),
   verbs,
 };
@@ -38,11 +48,13 @@ export function createTableView(context) {
   const { i18n, session, late, refresh } = context,
     { storage } = session;
   let item = /** @type {Item|null} */ (null),
-    writing = /** @type {import('../../phone.js').Mounted|null} */ (null);
+    writing = /** @type {import('../../phone.js').Mounted|null} */ (null),
+    reading = /** @type {import('../../phone.js').Mounted|null} */ (null);
   const meta = createMeta(i18n),
     ask = el('h1', { tabindex: -1 }),
     list = el('div', { class: 'groups' }),
-    choice = el('div', { class: 'stack' }, ask, list);
+    note = el('p', { class: 'soft' }),
+    choice = el('div', { class: 'stack' }, ask, note, list);
   const label = el('p', { class: 'soft' }),
     number = el('bdi', { class: 'seat-number num', 'data-table': '' }),
     theme = el('p', { class: 'seat-theme' }),
@@ -52,15 +64,26 @@ export function createTableView(context) {
   const write = button('write', 'button-act', () => turn('writes', true)),
     move = button('move', 'button-quiet', () => turn('table', null)),
     foot = el('div', { class: 'dock' }, el('div', { class: 'dock-inner' }, write, move)),
+    overview = el('div', { class: 'later' }),
     place = el('div', { class: 'later' });
-  const root = el('section', { class: 'view view-vote', 'data-view': 'vote' }, meta.root, choice, seat, foot, place);
+  const root = el(
+    'section',
+    { class: 'view view-vote', 'data-view': 'vote' },
+    meta.root,
+    choice,
+    seat,
+    overview,
+    foot,
+    place,
+  );
 
   /** @param {'table'|'writes'} what @param {unknown} now */
   function turn(what, now) {
     if (now) storage.set(what, now);
     else storage.remove(what);
     writing = null;
-    place.replaceChildren();
+    reading = null;
+    for (const part of [place, overview]) part.replaceChildren();
     session.greet(); // what the table has written is told to whoever is there
     refresh();
     scrollTo(0, 0);
@@ -82,7 +105,7 @@ export function createTableView(context) {
       if (table) late.want(['writing']);
       setAttr(root, 'data-state', 'draft');
       setShown(choice, !table);
-      for (const part of [seat, foot]) setShown(part, !!table && !writes);
+      for (const part of [seat, overview, foot]) setShown(part, !!table && !writes);
       meta.update(
         item,
         item.round,
@@ -90,6 +113,8 @@ export function createTableView(context) {
         clock.now,
       );
       setText(ask, i18n.t('table_ask'));
+      setWords(note, i18n.pick(item.note));
+      setShown(note, !!item.note);
       keyed(
         list,
         item.options ?? [],
@@ -121,13 +146,20 @@ export function createTableView(context) {
         );
         place.replaceChildren(writing.root);
       }
-      if (writes) writing?.update(item, clock);
+      if (table && !writes && !reading) {
+        reading = createLater(context, 'writing', (part) =>
+          part.createOverview(context, createKeeper(session, /** @type {Item} */ (item), table.id)),
+        );
+        overview.replaceChildren(reading.root);
+      }
+      (writes ? writing : reading)?.update(item, clock);
     },
   };
 }
 
 /** Whoever wrote goes on handing in, whatever the phone shows. @param {import('../../late.js').Page} page */
 export function arrive({ session }) {
+  openSession = session;
   const all = (/** @type {boolean} */ at_once) => {
     const open = session();
     if (open?.state.welcomed) lookAtAll(open, at_once);

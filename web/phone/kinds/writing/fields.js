@@ -8,7 +8,7 @@ import { costOf } from '../../../shared/projects.js';
 /** @typedef {import('../../../shared/i18n.js').I18n} I18n */
 /** @typedef {import('../../../shared/wire.js').Item} Item */
 
-const LETTERS_MAX = 120;
+export const LETTERS_MAX = 120;
 const MONTHS = 12;
 const BANDS = 'abcdef';
 

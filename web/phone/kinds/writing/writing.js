@@ -3,8 +3,9 @@
 
 import { el, keyed, setAttr, setClass, setShown, setText } from '../../../shared/dom.js';
 import { reasonText } from '../../slip.js';
-import { createField, said } from './fields.js';
+import { LETTERS_MAX, createField, said } from './fields.js';
 
+export { createOverview } from './overview.js';
 export { words } from '#words/costs+phone/writing';
 
 /** @typedef {import('../../../shared/wire.js').Item} Item */
@@ -23,6 +24,8 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
 
   const title = el('h1', { tabindex: -1 }),
     note = el('p', { class: 'soft' }),
+    subject = el('p', { class: 'write-subject', dir: 'auto' }),
+    limit = el('p', { class: 'small soft', 'data-limit': '', 'aria-live': 'off' }),
     place = el('div', { class: 'later' });
   const button = (/** @type {string} */ action, /** @type {() => void} */ act, look = '') =>
     el('button', { class: `button ${look}`, type: 'button', 'data-action': action, onclick: act });
@@ -43,7 +46,7 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
     done = button('stop', stop, 'button-act'),
     foot = el('div', { class: 'dock-inner' }, el('div', { class: 'left' }, state, pips));
   foot.append(el('div', { class: 'both' }, back, next, done));
-  const root = el('div', { class: 'writing' }, title, note, place, other, list, projects);
+  const root = el('div', { class: 'writing' }, subject, title, note, place, limit, other, list, projects);
   root.append(el('div', { class: 'dock' }, foot));
 
   /** Whoever comes goes on at the first question that nobody has answered, of the last project. @returns {[number, number]} */
@@ -85,7 +88,7 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
     return [at(), ...all].find(([project, step]) => keeper.other(project, questions[step])) ?? at();
   }
 
-  /** The other's text, under this phone's own. @param {Item} item */
+  /** This phone's unsent text, under the newer one. @param {Item} item */
   function showOther(item) {
     const [project, step] = met(),
       name = questions[step],
@@ -96,7 +99,7 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
     for (const part of [own_label, own_text]) setShown(part, `${project} ${name}` !== field_key);
     setText(own_label, i18n.t(`write_${name}`));
     setText(own_text, own ? said(i18n, item, name, own) : i18n.t('write_open'));
-    setText(other_label, i18n.t('write_other'));
+    setText(other_label, i18n.t('write_unsent'));
     setText(other_text, said(i18n, item, name, beside));
     setText(take, i18n.t('write_take'));
     setText(leave, i18n.t('write_leave'));
@@ -107,6 +110,21 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
     const [project, step] = met();
     keeper.settle(project, questions[step], takes);
     refresh();
+  }
+
+  /** Which project a question is about, and how much more can be typed. @param {number} project @param {import('../sheets/keeping.js').Question|undefined} name */
+  function showContext(project, name) {
+    const what = keeper.projects[project]?.what ?? '',
+      is_text = field?.root instanceof HTMLTextAreaElement,
+      is_hidden = !!name && keeper.isHidden(project, name),
+      left = LETTERS_MAX - ((name && keeper.sheets[project]?.[name]?.length) || 0);
+    setText(subject, what);
+    setShown(subject, !!what && !!name && name !== 'what');
+    setAttr(place, 'inert', is_hidden ? '' : null);
+    setShown(limit, is_text || is_hidden);
+    setAttr(limit, 'aria-live', left > 0 ? 'off' : 'polite');
+    if (is_hidden) setText(limit, i18n.t('write_hidden'));
+    else setText(limit, left > 0 ? i18n.t('write_left', { n: left }) : i18n.t('write_full', { n: LETTERS_MAX }));
   }
 
   /** How safe it is: on this phone at once, with the others soon. @param {number} local */
@@ -180,6 +198,7 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
         field_key = `${project} ${name}`;
       }
       field?.update(keeper.sheets[project]?.[name] ?? '', title.textContent ?? '');
+      showContext(project, name);
       showOther(item);
       for (const part of [list, projects, done]) setShown(part, !name);
       if (!name) showSheet(item, project);

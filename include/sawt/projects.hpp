@@ -1,0 +1,52 @@
+// The projects that working groups write, and the facilitator's edits to them. Edits are an overlay: no ballot, score
+// or check code changes. Pure values; safe on any thread.
+#pragma once
+
+#include <sawt/text.hpp>
+
+#include <array>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+
+namespace sawt {
+
+inline constexpr std::array<std::string_view, 7> project_questions = {
+    "what", "lead", "with", "step", "by", "cost", "sign"};
+
+inline constexpr std::size_t project_edit_bytes_max = 720;  // of one corrected or translated answer
+inline constexpr std::uint32_t project_edits_max = 200;     // per project
+
+// Text by question. A question without an answer is absent.
+using project_answers = std::map<std::string, std::string>;
+
+// Text by question, then by language.
+using project_translations = std::map<std::string, std::map<std::string, std::string>>;
+
+// The combined effect of all `project` commands on one project.
+struct project_edit {
+    entry_number entry = 0;  // of the newest command
+    std::uint32_t commands = 0;
+    project_answers corrected;     // "" clears an answer
+    entry_number title_entry = 0;  // of the command that corrected `what`
+    project_translations translations;
+    std::set<std::string> hidden_answers;
+    bool is_hidden = false;
+};
+
+// By project id: "3-1" is the first project of table 3.
+using project_edits = std::map<std::string, project_edit>;
+
+// A project as it was when it became an option of a vote.
+struct carried_project {
+    entry_number entry = 0;
+    project_answers answers;
+};
+
+// "3" for "3-1".
+inline std::string table_of_project(std::string_view project) {
+    return std::string(project.substr(0, project.rfind('-')));
+}
+
+}  // namespace sawt

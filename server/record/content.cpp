@@ -1,0 +1,110 @@
+#include <sawt/content.hpp>
+
+#include <sawt/verdict.hpp>
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <set>
+
+namespace sawt {
+
+namespace {
+
+using nlohmann::json;
+
+// The merged groups among the terms of a result. Terms are sorted.
+std::vector<std::vector<std::string>> merged_terms(const vote_round& round, const outcome& result) {
+    std::vector<std::vector<std::string>> groups = round.stacks.all();
+    for (auto& group : groups)
+        std::erase_if(group, [&](const std::string& term) {
+            return !std::binary_search(result.terms.begin(), result.terms.end(), term);
+        });
+    std::erase_if(groups, [](const auto& group) { return group.size() < 2; });
+    return groups;
+}
+
+outcome merge_scores(const item& vote, const vote_round& round, outcome result) {
+    const auto score = [&](const std::string& term) -> std::optional<rational>& {
+        const auto found = std::lower_bound(result.terms.begin(), result.terms.end(), term);
+        return result.scores[static_cast<std::size_t>(found - result.terms.begin())];
+    };
+    std::set<std::string> absorbed;
+    for (const auto& group : merged_terms(round, result))
+        for (std::size_t i = 1; i < group.size(); ++i) {
+            score(group.front()) = rational(score(group.front()).value_or(0) + score(group[i]).value_or(0));
+            absorbed.insert(group[i]);
+        }
+    if (absorbed.empty()) return result;
+    return vote.rule->without(std::move(result), [&](const std::string& term) { return absorbed.contains(term); });
+}
+
+std::map<std::string, project_answers> projects_in(const outcome& result) {
+    return json::parse(result.more).at("sheets").get<std::map<std::string, project_answers>>();
+}
+
+std::string edited_sheets(const vote_round& round, const outcome& result) {
+    const auto projects = shown_projects(round, projects_in(result));
+    json more = json::object();
+    more["sheets"] = projects;
+    for (const auto& [id, answers] : projects)
+        if (const auto translated = shown_translations(round, id, answers); !translated.empty())
+            more["translations"][id] = translated;
+    return more.dump();
+}
+
+}  // namespace
+
+round_result shown_content(const item& vote, const vote_round& round, round_result counted) {
+    counted = without_covered(vote, std::move(counted));
+    if (is_by_tables(vote)) counted.total.more = edited_sheets(round, counted.total);
+    if (const auto merged = merged_terms(round, counted.total); !merged.empty()) {
+        json more = json::parse(counted.total.more);
+        for (const auto& group : merged) more["merged"][static_cast<std::size_t>(&group - merged.data())] = group;
+        counted.total.more = more.dump();
+    }
+    return counted;
+}
+
+round_result with_ideas_merged(const item& vote, const vote_round& round, round_result shown) {
+    if (round.stacks.all().empty() || decides(vote)) return shown;
+    shown.total = merge_scores(vote, round, std::move(shown.total));
+    for (group_outcome& group : shown.groups) group.result = merge_scores(vote, round, std::move(group.result));
+    shown.swayed_by.reset();  // it was worked out for the separate ideas
+    return shown;
+}
+
+std::map<std::string, project_answers> written_projects(const vote_round& round) {
+    return projects_in(round.box->count());
+}
+
+project_answers shown_answers(const vote_round& round, const std::string& project, project_answers written) {
+    if (!round.annulled.empty() || round.annulled_options.contains(table_of_project(project))) return {};
+    const auto found = round.edits.find(project);
+    if (found == round.edits.end()) return written;
+    const project_edit& edit = found->second;
+    if (edit.is_hidden) return {};
+    for (const auto& [question, text] : edit.corrected) written[question] = text;
+    std::erase_if(written,
+        [&](const auto& answer) { return answer.second.empty() || edit.hidden_answers.contains(answer.first); });
+    return written;
+}
+
+project_translations shown_translations(
+    const vote_round& round, const std::string& project, const project_answers& shown) {
+    const auto found = round.edits.find(project);
+    if (found == round.edits.end()) return {};
+    project_translations translated = found->second.translations;
+    std::erase_if(translated, [&](const auto& one) { return !shown.contains(one.first); });
+    return translated;
+}
+
+std::map<std::string, project_answers> shown_projects(
+    const vote_round& round, std::map<std::string, project_answers> written) {
+    for (const auto& [id, edit] : round.edits) written.try_emplace(id);
+    for (auto& [id, answers] : written) answers = shown_answers(round, id, std::move(answers));
+    std::erase_if(written, [](const auto& project) { return project.second.empty(); });
+    return written;
+}
+
+}  // namespace sawt

@@ -1,0 +1,40 @@
+// The projects of the action plan, each linked to the votes that were held on it. Pure functions.
+#pragma once
+
+#include <sawt/plan.hpp>
+#include <sawt/verdict.hpp>
+
+#include <optional>
+#include <string_view>
+#include <vector>
+
+namespace sawt {
+
+// A vote with its official round.
+struct held_vote {
+    const item_state* it = nullptr;
+    const vote_round* round = nullptr;
+    round_result counted;
+    verdict decided;
+};
+
+// Nothing while the vote has no official round.
+std::optional<held_vote> held(const workshop& of, const item_state& it);
+
+// Whether provenance links lead from an option back to the option `of_item` of `item`, directly or through other
+// votes. `round` 0 matches any round.
+bool grew_from(const workshop& of, const option& one, std::string_view item, std::string_view of_item,
+    round_number round = 0, int votes_between = 4);
+
+// How many people supported an option; 0 for ranks and ratings, which do not say so.
+std::uint64_t supporters(const held_vote& vote, std::uint32_t option);
+
+struct working_table {
+    const option* theme = nullptr;
+    std::vector<plan_project> projects;
+};
+
+// Includes tables that are still writing, so that a plan can be printed at any time.
+std::vector<working_table> working_tables(const workshop& of);
+
+}  // namespace sawt
