@@ -126,10 +126,13 @@ function holds(files, plan, lang) {
     selected.filter(({ row, cell }) => row > 0 && cell === 1).map(({ text }) => text),
     chosen.map(({ what }) => plain(what)),
   );
+  rowsOf(selected.filter(({ row }) => row !== undefined)).forEach((row, at) =>
+    saysOnly(row, known(number(at + 1), told(chosen[at]), cost(chosen[at].cost)), chosen[at].id),
+  );
   saysOnly(
-    selected,
+    selected.filter(({ row }) => row === undefined),
     known(
-      chosen.map((one, at) => [number(at + 1), told(one), cost(one.cost)]),
+      chosen.map(({ what }) => what),
       cost({ above: sum('above'), upto: sum('upto') }),
     ),
     words.plan_selected,
