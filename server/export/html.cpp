@@ -11,9 +11,12 @@ std::string fit_for_xml(std::string_view text) {
     constexpr std::string_view lost = "\uFFFD";
     std::string fit;
     fit.reserve(text.size());
+    constexpr std::size_t marks_max = 6;  // on one letter; a tower of them would cover the lines above
+    std::size_t marks = 0;
     for (std::size_t i = 0; i < text.size();) {
         const auto first = static_cast<unsigned char>(text[i]);
         if (first < 0x80) {
+            marks = 0;
             if (first >= 0x20 || first == '\n' || first == '\t') fit.push_back(text[i]);
             ++i;
             continue;
@@ -22,7 +25,10 @@ std::string fit_for_xml(std::string_view text) {
         const std::string_view character = text.substr(i, size);
         const bool is_text = character.size() == size && is_utf8(character);
         const bool is_none = character == "\xEF\xBF\xBE" || character == "\xEF\xBF\xBF";
-        fit.append(is_text && !is_none ? character : lost);
+        const bool is_mark =
+            (character >= "\u0300" && character <= "\u036F") || (character >= "\u064B" && character <= "\u065F");
+        marks = is_mark ? marks + 1 : 0;
+        if (marks <= marks_max) fit.append(is_text && !is_none ? character : lost);
         i += is_text ? size : 1;
     }
     return fit;

@@ -160,7 +160,8 @@ TEST_CASE("a spreadsheet finds no formula in a cell") {
     CHECK(csv_cell("+1") == "'+1");
     CHECK(csv_cell("@x") == "'@x");
     CHECK(csv_cell("\tx") == "\"'\tx\"");
-    CHECK(csv_cell(std::string_view("\0x", 2)) == std::string("'\0x", 3));
+    CHECK(csv_cell(std::string_view("\0=x", 3)) == "'=x");
+    CHECK(csv_cell("\u202e=x\u202c") == "'=x");
     CHECK(csv_cell("a=b") == "a=b");
     CHECK(csv_cell("say \"a, b\"") == "\"say \"\"a, b\"\"\"");
     CHECK(csv_cell("two\nlines") == "\"two\nlines\"");

@@ -84,12 +84,20 @@ TEST_CASE("no text of people steers a page or a document") {
     }
 }
 
+TEST_CASE("a letter keeps at most six marks in a file") {
+    std::string tower = "Z";
+    for (int i = 0; i < 60; ++i) tower += "\u0301";
+    CHECK(escaped(tower + "x") == tower.substr(0, 13) + "x");
+    CHECK(escaped("الجَوْدَة") == "الجَوْدَة");
+}
+
 TEST_CASE("a sentence runs as its document does, whatever name it begins with") {
     strategy plan = told("en", false);
     plan.parts = {{"A heading", {}, {}, {isolated("اسم") + " has no project yet."}}};
     std::string xml;
     for (const auto& [name, content] : document_parts(voice("en", false), plan)) xml += content;
-    CHECK(xml.find(R"(<w:dir w:val="rtl"><w:r><w:rPr><w:rtl/><w:cs/></w:rPr><w:t xml:space="preserve">اسم<)") != std::string::npos);
+    CHECK(xml.find(R"(<w:dir w:val="rtl"><w:r><w:rPr><w:rtl/><w:cs/></w:rPr><w:t xml:space="preserve">اسم<)") !=
+        std::string::npos);
     CHECK(xml.find("\u200e has no project yet.") != std::string::npos);
     CHECK(xml.find("<w:bidi/>") == std::string::npos);
 }

@@ -126,7 +126,10 @@ TEST_CASE("ideas that mean the same are put together; the result stays as it was
     const json stacks = w.round("ideas", role::facilitator)["stacks"];
     REQUIRE(stacks.size() == 1);
     for (const json& term : stacks[0]) CHECK(before["scores"].contains(term.get<std::string>()));
-    CHECK(w.tally("ideas", role::facilitator)["result"] == before);
+    json after = w.tally("ideas", role::facilitator)["result"];
+    CHECK(after["merged"] == stacks);
+    after.erase("merged");
+    CHECK(after == before);
     CHECK(w.state.find("ideas")->now().check == check);
 
     CHECK_FALSE(w.round("ideas", role::stage).contains("stacks"));
@@ -213,7 +216,7 @@ TEST_CASE("raised hands are ballots without voters: the last number counts, unti
     CHECK(problem_of(w.raises("nothing", 1)) == "the item has no such option");
 
     w.acts(deed::close, "start");
-    CHECK(w.raises("lab", 15).refused->why == reason::not_open);
+    CHECK(w.raises("lab", 15).refused->why == reason::closed);
     CHECK(w.tally("start", role::facilitator)["voters"] == 17);
 }
 

@@ -58,7 +58,10 @@ export const metrics = () => find(read('server/hall/figures.cpp'), /"(sawt_\w+)"
 export const clientMessages = () => find(read('server/core/message.cpp'), /\btype == "(\w+)"/g);
 
 export const serverMessages = () =>
-  find(read('server/core/frames.cpp') + read('server/core/views.cpp'), /"type"(?::|, )"(\w+)"/g);
+  find(
+    ['frames', 'project_frames', 'views'].map((name) => read(`server/core/${name}.cpp`)).join(''),
+    /"type"(?::|, )"(\w+)"/g,
+  );
 
 /** Only the server writes these; they are log entries but not commands. */
 const SERVER_ONLY = ['refused', 'format'];

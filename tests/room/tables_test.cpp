@@ -24,7 +24,7 @@ struct hall_of_tables : bench {
 
 }  // namespace
 
-TEST_CASE("a phone that only sits at a table is sent no sheet, and little else, while six tables write") {
+TEST_CASE("a phone at a table is sent its own sheet, and little else, while six tables write") {
     hall_of_tables b;
     const member_id desk = b.facilitator(), wall = b.joins(R"({"type":"hello","role":"stage","key":"stage-key"})");
     const member_id sits = b.joins(R"({"type":"hello","role":"voter","table":"3"})");
@@ -39,6 +39,7 @@ TEST_CASE("a phone that only sits at a table is sent no sheet, and little else, 
 
     // Some table hands in every second, for 45 minutes.
     std::array<std::uint64_t, 6> newest{};
+    int own_sheets = 0;
     for (std::size_t turn = 0; turn < std::size_t{45} * 60; ++turn) {
         const std::size_t table = turn % newest.size();
         const json ballot{{"table", std::to_string(table + 1)}, {"after", newest[table]},
@@ -51,9 +52,14 @@ TEST_CASE("a phone that only sits at a table is sent no sheet, and little else, 
         b.pass(1000);
         if (turn % 20 > 0) continue;
         CHECK(b.last(wall, "tally")["result"]["sheets"].size() == std::min(turn + 1, newest.size()));
-        for (const json& one : b.clients[sits].got) CHECK((one["type"] == "room" || one["type"] == "beat"));
+        for (const json& one : b.clients[sits].got) {
+            const bool is_own_sheet = one["type"] == "sheet" && one["mine"]["ballot"]["table"] == "3";
+            own_sheets += is_own_sheet;
+            CHECK((is_own_sheet || one["type"] == "room" || one["type"] == "beat"));
+        }
         b.forget();
     }
+    CHECK(own_sheets > 400);
     CHECK(b.phone_bytes > 0);
     CHECK(b.phone_bytes < 250'000);
 }
