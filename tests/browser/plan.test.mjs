@@ -6,11 +6,13 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { hostile, StrategyDay } from '../plan/strategy_day.mjs';
+import { compareRounds } from '../../web/records/compare.js';
+import { replay } from '../../web/records/recount.js';
+import { hostile, StrategyDay, written } from '../plan/strategy_day.mjs';
 import { unzipped } from '../plan/word_file.mjs';
 import { top } from './engines/index.mjs';
 import { settle, violations } from './room/axe.mjs';
-import { Desk, Stage } from './room/people.mjs';
+import { Desk, Records, Stage } from './room/people.mjs';
 import { few, inEachEngine } from './room/suite.mjs';
 
 const folder = join(top, 'build/screenshots');
@@ -72,10 +74,105 @@ inEachEngine(
       for (const text of [hostile.markup, hostile.formula, hostile.long]) assert.ok(said.includes(text), text);
       assert.ok(said.includes('تدريب الشباب'));
       await looks(stage.page, 'whole');
+      await day.desk.act('show', { page: 2 });
+      await stage.sees('the priorities follow', () => !document.querySelector('.chosen-card:not(.visually-hidden)'));
+      await looks(stage.page, 'priorities');
 
       const phone = await (await place.context(t, { touch: true })).page();
       await phone.open(`http://127.0.0.1:${day.running.port}/plan/${day.running.code}?lang=ar`);
       await looks(phone, 'phone');
+    });
+
+    test('begins with the selected projects, corrected and translated, and the records page has them too', async (t) => {
+      const day = await StrategyDay.open(t),
+        stage = await Stage.open(await place.context(t), day.running);
+      await stage.page.viewport(1280, 720);
+      await day.whole();
+      const french = 'Acheter un appareil d’essai';
+      await day.desk.act('project', {
+        item: 'tables',
+        round: 1,
+        option: '1-1',
+        base: 0,
+        set: { what: { fr: french }, lead: '' },
+        was: { what: written[1][0].what, lead: written[1][0].lead },
+      });
+      await day.desk.act('project', {
+        item: 'tables',
+        round: 1,
+        option: '4-1',
+        base: 0,
+        set: { cost: '' },
+        was: { cost: 'c' },
+      });
+      const firstScreen = () =>
+        stage.page.eval(() => {
+          const texts = (name) =>
+            [...document.querySelectorAll(name)]
+              .filter((node) => !node.closest('.visually-hidden'))
+              .map((node) => node.textContent);
+          return {
+            cards: texts('.chosen-card h2'),
+            gaps: texts('[data-missing] dt'),
+            priorities: texts('.objective'),
+            total: texts('.plan-total')[0],
+            address: texts('.plan-address')[0],
+          };
+        });
+      await stage.sees('two gaps', () => document.querySelectorAll('.chosen-card [data-missing]').length === 2);
+      for (const [lang, what] of [
+        ['ar', written[1][0].what],
+        ['fr', french],
+      ]) {
+        await day.desk.act('show', { lang, page: 1 });
+        await stage.sees(lang, (wanted) => document.documentElement.lang === wanted, lang);
+        await settle(stage.page);
+        await stage.page.screenshot(join(folder, `plan-selected-${lang}.png`));
+        const { cards, priorities } = await firstScreen();
+        assert.deepEqual([cards.length, cards[0], priorities], [2, what, []]);
+      }
+      const { gaps, total, address } = await firstScreen();
+      assert.deepEqual(gaps, ['Responsable', 'Coût']);
+      assert.match(total, /^Total des projets retenus.*50.000 EUR.*Hors 1 projet non chiffré$/u);
+      assert.ok(address.endsWith(`/plan/${day.running.code}`), address);
+
+      await day.desk.act('void', { item: 'priorities', round: 1, option: 'school', text: 'Déjà financée' });
+      await day.desk.act('show', { page: 2 });
+      await stage.sees('the annulled priority and why', () =>
+        document.querySelector('.objective[data-void]')?.textContent.includes('Déjà financée'),
+      );
+      await stage.page.screenshot(join(folder, 'plan-annulled.png'));
+      await day.desk.act('show', { item: 'tables', option: '1-1' });
+      await stage.sees(
+        'the poster in French',
+        (text) => document.querySelector('.poster h1')?.textContent === text,
+        french,
+      );
+
+      await day.desk.act('project', {
+        item: 'tables',
+        round: 1,
+        option: '2-1',
+        base: 0,
+        set: { hidden: true },
+        was: {},
+      });
+      await day.desk.act('void', { item: 'tables', round: 1, option: '5', text: 'Hors sujet' });
+      const book = replay((await day.file('log.jsonl')).toString());
+      assert.deepEqual([book.newer, book.refusals, book.faults], [0, [], []]);
+      assert.deepEqual(
+        compareRounds(book, await day.running.results()).flatMap(({ differences }) => differences),
+        [],
+      );
+      const records = await Records.open(await place.context(t), day.running);
+      await records.sees(
+        'the projects that are left',
+        () =>
+          [...document.querySelectorAll('[data-project]')].map(({ dataset }) => dataset.project).join() ===
+          '1-1,1-2,4-1',
+      );
+      await records.page.eval(() => document.querySelector('[data-item="tables"]').scrollIntoView());
+      await records.page.screenshot(join(folder, 'records-projects.png'));
     });
 
     test('has the logo that was chosen at the desk, however large its file', async (t) => {

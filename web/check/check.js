@@ -8,7 +8,7 @@
 //   [data-item], [data-round] on a round's card, as on the records page; [data-why] on a line of what was refused
 //   [data-act]      choose, language, theme; input[type=file], input[name=code], input[name=key]
 
-import { words } from '#words/core+result+sheet+pages+records+check';
+import { words } from '#words/core+result+sheet+pages+costs+plan+records+check';
 import { createI18n, nearestLang } from '../shared/i18n.js';
 import { openStorage } from '../shared/storage.js';
 import { nameTab } from '../shared/tab.js';

@@ -4,6 +4,9 @@
 import { stacksOf } from '../shared/stacks.js';
 import { tallyOf } from '../shared/store.js';
 import { likenessAmong } from './likeness.js';
+import { matching } from './merge/search.js';
+import { suggestGroups } from './merge/suggestions.js';
+import { undoOf } from './merge/undo.js';
 import { afterAct, inOrder, laidBeside, nextAlone, progressOf, rowsOf, stackWith } from './sorting.js';
 import { roundOf } from './ui.js';
 
@@ -34,6 +37,12 @@ export function createHand(desk, item, round, looked, onChange) {
   /** The last one that was not cut: with each idea that is taken down a long one is short for a moment. */
   let whole = /** @type {import('../shared/wire.js').Result|undefined} */ (undefined);
   const before = /** @type {string[]} */ ([]);
+  let query = '',
+    merged = /** @type {string[][]} */ ([]),
+    suggestions = /** @type {string[][]} */ ([]);
+  const unticked = /** @type {Set<string>} */ (new Set());
+  /** @type {{acts: Joining[], held: string|null}[]} how to take back each step, the newest last */
+  let history = [];
 
   const stack = () => stackWith(stacks, held);
   const chosenRow = () => rows.find(({ term }) => term === chosen);
@@ -51,10 +60,8 @@ export function createHand(desk, item, round, looked, onChange) {
     const result = whole ?? tally?.result;
     if (!result || record?.status !== 'closed') return false;
     sent = sent.filter(({ entry }) => entry === undefined || entry > desk.state.entry);
-    stacks = stacksOf(
-      result,
-      sent.reduce((all, { act }) => afterAct(all, act), record.stacks ?? []),
-    );
+    merged = sent.reduce((all, { act }) => afterAct(all, act), record.stacks ?? []);
+    stacks = stacksOf(result, merged);
     if (order === null) begin();
     else if (held !== null && stack() === null) {
       // It was taken off the wall; those that said the same stay in the hand.
@@ -70,6 +77,7 @@ export function createHand(desk, item, round, looked, onChange) {
     const among = likenessAmong([...texts.values()]);
     likeness = (one, other) => among(texts.get(one) ?? '', texts.get(other) ?? '');
     order = inOrder([...texts.keys()], likeness);
+    suggestions = suggestGroups([...alone().keys()], likeness);
     // Another desk has begun: this one begins at the other end, and they meet.
     if (looked.size === 0 && stacks.some(({ ideas }) => ideas.length > 1)) order.reverse();
     take(nextAlone(order, stacks, looked));
@@ -79,6 +87,7 @@ export function createHand(desk, item, round, looked, onChange) {
     const now = stack();
     with_it = now?.ideas.map(({ term }) => term) ?? [];
     rows = now ? rowsOf(places, stacks, now) : stacks.map((each) => ({ term: each.term, stack: each, is: 'free' }));
+    rows = matching(rows, query);
     if (!chosenRow()) chosen = rows[0]?.term ?? null;
   }
 
@@ -86,6 +95,7 @@ export function createHand(desk, item, round, looked, onChange) {
   function take(term) {
     held = term;
     joined = [];
+    query = '';
     const now = stack();
     if (term !== null) looked.add(term);
     places = now ? laidBeside(stacks, now, likeness) : [];
@@ -98,8 +108,32 @@ export function createHand(desk, item, round, looked, onChange) {
     take(nextAlone(order ?? [], stacks, looked));
   }
 
-  /** @param {Joining[]} acts one after another */
+  /** The ideas that are in no group, by term. */
+  const alone = () => new Map(stacks.flatMap(({ term, ideas }) => (ideas.length === 1 ? [[term, ideas[0]]] : [])));
+
+  /** The suggestions of which at least two ideas are still unmerged. */
+  function suggested() {
+    const free = alone();
+    return suggestions
+      .map((terms) => ({
+        id: terms[0],
+        ideas: terms
+          .flatMap((term) => free.get(term) ?? [])
+          .map((idea) => ({ ...idea, ticked: !unticked.has(idea.term) })),
+      }))
+      .filter(({ ideas }) => ideas.length > 1);
+  }
+
+  /** One step, which can be undone. @param {Joining[]} acts */
   async function send(...acts) {
+    const step = { acts: undoOf(merged, acts), held };
+    history.push(step);
+    if (!(await perform(acts))) history = history.filter((each) => each !== step);
+    onChange();
+  }
+
+  /** @param {Joining[]} acts one after another @returns {Promise<boolean>} whether the server accepted any */
+  async function perform(acts) {
     const mine = acts.map((act) => /** @type {Sent} */ ({ act }));
     sent = [...sent, ...mine];
     read();
@@ -110,7 +144,7 @@ export function createHand(desk, item, round, looked, onChange) {
         else sent = sent.filter((each) => each !== one);
       }),
     );
-    onChange();
+    return mine.some(({ entry }) => entry !== undefined);
   }
 
   /** What came with a row goes as it came. @param {string} term */
@@ -147,6 +181,7 @@ export function createHand(desk, item, round, looked, onChange) {
       if (!row || row.is === 'held') return;
       if (!now) return take(row.term);
       joined = [...joined, row.term];
+      query = '';
       chosen = rows.slice(rows.indexOf(row) + 1).find(({ is }) => is === 'free')?.term ?? row.term;
       // What comes into the hand last is worded least like the others, so it must not rename the stack that it joins.
       const both = row.stack.ideas.length > now.ideas.length ? [row.stack, now] : [now, row.stack];
@@ -165,6 +200,44 @@ export function createHand(desk, item, round, looked, onChange) {
       const now = stack();
       if (now && now.term !== term) void send({ do: 'merge', options: [term, now.term] });
     },
+    /** Merges two groups, whatever is in the hand; the target keeps its title. @param {string} dragged @param {string} target */
+    drop(dragged, target) {
+      const [from, to] = [stackWith(stacks, dragged), stackWith(stacks, target)];
+      if (from && to && from !== to) void send({ do: 'merge', options: [to.term, from.term] });
+    },
+    /** @param {string} text only rows that have it are listed */
+    search(text) {
+      query = text;
+      chosen = null;
+      lay();
+    },
+    /** Ticks or unticks an idea of a suggested group. @param {string} term */
+    tick(term) {
+      if (!unticked.delete(term)) unticked.add(term);
+      onChange();
+    },
+    /** Merges the ticked ideas of a suggested group. @param {string} [id] every group unless named */
+    accept(id) {
+      const groups = suggested()
+        .filter((group) => id === undefined || group.id === id)
+        .map(({ ideas }) => ideas.filter(({ ticked }) => ticked).map(({ term }) => term))
+        .filter((terms) => terms.length > 1);
+      if (groups.length === 0) return;
+      void send(...groups.map((options) => /** @type {Joining} */ ({ do: 'merge', options })));
+      take(held); // the list is laid out again, with the new groups as single rows
+    },
+    undo() {
+      const step = history.pop();
+      if (!step) return;
+      // An idea that was hidden since then is left out.
+      const acts = step.acts
+        .map((act) => ({ ...act, options: act.options.filter((term) => stackWith(stacks, term)) }))
+        .filter(({ options }) => options.length > 1);
+      void perform(acts).then(onChange);
+      if (step.held === held || !stackWith(stacks, step.held)) return take(held);
+      if (held !== null && stack()?.ideas.length === 1) looked.delete(held);
+      take(step.held);
+    },
     /** @param {number} by how many rows further */
     choose(by) {
       const at = rows.findIndex(({ term }) => term === chosen);
@@ -178,6 +251,9 @@ export function createHand(desk, item, round, looked, onChange) {
         rows,
         chosen: chosenRow() ?? null,
         last: last(),
+        query,
+        suggested: suggested(),
+        undoable: history.length > 0,
         passed: before.length > 0,
         far: progressOf(stacks, looked),
       };

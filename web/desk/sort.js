@@ -7,6 +7,8 @@ import { coverWord } from './covers.js';
 import { openDialog } from './dialog.js';
 import { createHand } from './hand.js';
 import { contentsOf } from './ideas.js';
+import { watchDrags } from './merge/drag.js';
+import { createSuggestions } from './merge/suggestions_view.js';
 
 /** @typedef {import('./context.js').Desk} Desk */
 /** @typedef {import('./sorting.js').Row} Row */
@@ -44,7 +46,7 @@ export function createSorting(desk) {
       // A refusal must be seen and heard here too, and all outside of an open dialog rests.
       const { root: notices } = desk.notices,
         home = notices.parentElement;
-      dialog.append(notices);
+      dialog.querySelector('.dialog-foot')?.before(notices);
       dialog.addEventListener('close', () => {
         home?.append(notices);
         table = null;
@@ -60,10 +62,21 @@ function createTable(desk, item, take) {
   const { i18n } = desk;
   const hand = take(() => void update());
   const held = createHeld(desk, item, hand, act),
-    beside = createBeside(desk, hand, act);
+    beside = createBeside(desk, hand, act),
+    suggestions = createSuggestions(i18n, hand, act);
   const far = el('p', { class: 'sort-far num', role: 'status' }),
     foot = el('div', { class: 'sort-foot' });
-  const root = el('div', { class: 'sort' }, el('section', { class: 'sort-hand' }, held.root, far), beside.root);
+  const root = el(
+    'div',
+    { class: 'sort' },
+    el('section', { class: 'sort-hand' }, held.root, suggestions.root, far),
+    beside.root,
+  );
+  watchDrags(root, (dragged, target) => act(() => hand.drop(dragged, target)));
+  beside.search.addEventListener('input', () => {
+    hand.search(beside.search.value);
+    update();
+  });
 
   /** @type {Record<string, () => void>} */
   const KEYS = {
@@ -77,6 +90,14 @@ function createTable(desk, item, take) {
     End: () => hand.choose(Infinity),
   };
 
+  /** While a search is typed, the other keys edit it. @type {Record<string, () => void>} */
+  const SEARCH_KEYS = {
+    Enter: () => hand.join(),
+    Escape: () => hand.search(''),
+    ArrowDown: KEYS.ArrowDown,
+    ArrowUp: KEYS.ArrowUp,
+  };
+
   /** All were looked at: the way leads to the ballot that they go on. */
   function onward() {
     root.closest('dialog')?.close();
@@ -87,15 +108,28 @@ function createTable(desk, item, take) {
   function act(run) {
     run();
     update();
-    beside.list.focus({ preventScroll: true });
+    (hand.now.query === '' ? beside.list : beside.search).focus({ preventScroll: true });
   }
 
   /** @param {KeyboardEvent} event */
   function press(event) {
-    const run = KEYS[event.key],
-      on_button = event.target instanceof Element && event.target.matches('button:focus-visible');
-    if (!run || event.ctrlKey || event.metaKey || event.altKey || event.isComposing) return;
-    if (on_button && (event.key === ' ' || event.key === 'Enter')) return;
+    if (event.altKey || event.isComposing) return;
+    const in_search = event.target === beside.search,
+      searching = hand.now.query !== '' || (in_search && event.key !== 'Enter'),
+      on_button =
+        event.target instanceof Element &&
+        event.target.matches('button:focus-visible, [type="checkbox"]:focus-visible');
+    let run = (searching ? SEARCH_KEYS : KEYS)[event.key];
+    if (event.ctrlKey || event.metaKey) {
+      // By its place too, for an Arabic keyboard has no Z.
+      const is_undo = /^[a-z]$/i.test(event.key) ? event.key === 'z' : event.code === 'KeyZ';
+      if (is_undo && hand.now.query === '') run = hand.undo;
+      else if (event.key === 'Enter') run = () => hand.accept();
+      else return;
+    } else if (on_button && (event.key === ' ' || event.key === 'Enter')) return;
+    // A letter typed anywhere starts a search.
+    if (!run && !in_search && /^[\p{L}\p{N}]{1,2}$/u.test(event.key) && !/^F\d/.test(event.key)) beside.search.focus();
+    if (!run) return;
     event.preventDefault();
     // An arrow that is held down goes on; nothing else happens twice.
     if (event.repeat && !event.key.startsWith('Arrow')) return;
@@ -109,6 +143,7 @@ function createTable(desk, item, take) {
     const { now } = hand;
     held.update(now);
     beside.update(now);
+    suggestions.update(now);
     const { done, all, stacks } = now.far;
     setText(far, `${i18n.t('sort_far', { done, all })} · ${i18n.t('stacks', { n: stacks })}`);
     drawFoot(now);
@@ -116,20 +151,30 @@ function createTable(desk, item, take) {
   }
 
   /** @param {Now} now */
-  function drawFoot({ stack, chosen, last, passed }) {
-    const button = (/** @type {string} */ does, /** @type {string} */ cap, /** @type {string} */ key) => ({
+  function drawFoot({ stack, chosen, last, passed, undoable, query }) {
+    const button = (/** @type {string} */ does, /** @type {string|undefined} */ cap, /** @type {string} */ key) => ({
       act: `sort-${does}`,
       label: i18n.t(`sort_${does}`),
       cap,
       run: () => act(KEYS[key]),
     });
+    // In a search, Enter merges the match.
+    const [join_cap, next_cap] = query === '' ? ['Space', 'Enter'] : ['Enter', undefined];
     setButtons(foot, [
       { ...button('back', 'PgUp', 'PageUp'), icon: 'back', tone: 'quiet', off: !passed },
+      {
+        act: 'sort-undo',
+        label: i18n.t('sort_undo'),
+        icon: 'round',
+        cap: 'Ctrl+Z',
+        off: !undoable,
+        run: () => act(hand.undo),
+      },
       { ...button('part', '⌫', 'Backspace'), icon: 'cross', off: last === null },
-      { ...button('join', 'Space', ' '), icon: 'plus', off: !stack || !chosen || chosen.is === 'held' },
+      { ...button('join', join_cap, ' '), icon: 'plus', off: !stack || !chosen || chosen.is === 'held' },
       stack
-        ? { ...button('next', 'Enter', 'Enter'), icon: 'next', tone: 'act' }
-        : { act: 'sort-finish', label: i18n.t('act_carry'), icon: 'next', cap: 'Enter', tone: 'act', run: onward },
+        ? { ...button('next', next_cap, 'Enter'), icon: 'next', tone: 'act' }
+        : { act: 'sort-finish', label: i18n.t('act_carry'), icon: 'next', cap: next_cap, tone: 'act', run: onward },
     ]);
   }
 
@@ -174,7 +219,7 @@ function createHeld(desk, item, hand, act) {
         ({ term, text }) =>
           el(
             'li',
-            { 'data-idea': term },
+            { 'data-idea': term, 'data-drag': term, draggable: 'true' },
             el(
               'button',
               {
@@ -202,12 +247,26 @@ function createHeld(desk, item, hand, act) {
 function createBeside({ i18n }, hand, act) {
   const list = el('ul', {
     class: 'sort-list',
+    id: 'sort-list',
     role: 'listbox',
     'aria-multiselectable': 'true',
     'aria-labelledby': 'sort-beside',
     tabindex: 0,
   });
   const title = el('h3', { class: 'side-title', id: 'sort-beside' });
+  const search = el('input', {
+    type: 'text',
+    class: 'input',
+    'data-field': 'sort-search',
+    dir: 'auto',
+    role: 'combobox',
+    autocomplete: 'off',
+    placeholder: i18n.t('sort_search'),
+    'aria-label': i18n.t('sort_search'),
+    'aria-controls': list.id,
+    'aria-expanded': 'true',
+  });
+  const unmatched = el('p', { class: 'soft', role: 'status' });
   let made = 0,
     laid_for = /** @type {string|null} */ (null);
 
@@ -221,7 +280,15 @@ function createBeside({ i18n }, hand, act) {
     made += 1;
     return el(
       'li',
-      { role: 'option', id: `sort-${made}`, class: 'sort-row', 'data-term': term, onclick: () => act(pressed) },
+      {
+        role: 'option',
+        id: `sort-${made}`,
+        class: 'sort-row',
+        'data-term': term,
+        'data-drag': term,
+        draggable: 'true',
+        onclick: () => act(pressed),
+      },
       el('span', { class: 'sort-sign' }),
       el('span', { class: 'sort-words' }, el('bdi'), el('span', { class: 'small soft' })),
     );
@@ -236,10 +303,13 @@ function createBeside({ i18n }, hand, act) {
   const chosenNode = () => list.querySelector('[data-chosen]');
   return {
     list,
-    root: el('section', { class: 'sort-beside' }, title, list),
+    search,
+    root: el('section', { class: 'sort-beside' }, el('header', null, title, search, unmatched), list),
     seeChosen: () => chosenNode()?.scrollIntoView({ block: 'nearest' }),
     /** @param {Now} now */
-    update({ rows, chosen, held }) {
+    update({ rows, chosen, held, query }) {
+      if (search.value !== query) search.value = query;
+      setText(unmatched, query !== '' && rows.length === 0 ? i18n.t('sort_unmatched') : '');
       setText(title, i18n.t(held === null ? 'sort_stacks' : 'sort_beside'));
       keyed(
         list,
@@ -258,9 +328,9 @@ function createBeside({ i18n }, hand, act) {
           setShown(more, more.textContent !== '');
         },
       );
-      setAttr(list, 'aria-activedescendant', chosenNode()?.id ?? null);
-      if (held !== laid_for) list.scrollTop = 0;
-      laid_for = held;
+      for (const each of [list, search]) setAttr(each, 'aria-activedescendant', chosenNode()?.id ?? null);
+      if (`${held}\n${query}` !== laid_for) list.scrollTop = 0;
+      laid_for = `${held}\n${query}`;
     },
   };
 }

@@ -9,6 +9,7 @@ import { needsNewerVersion } from './log_format.js';
 import { METHODS, read } from './read.js';
 import { act, made } from './recount_acts.js';
 import { headOf } from './recount_head.js';
+import { isOvertaken } from './recount_projects.js';
 import { open, seal } from './sealed.js';
 
 const NAME_BYTES_MAX = 320;
@@ -30,6 +31,7 @@ const NAME_BYTES_MAX = 320;
  * @property {Record<string, T>} void_options why single options of it do not
  * @property {Set<string>} excluded voters who came after the moment that the facilitator chose
  * @property {Set<string>} on_tablet voters whose last ballot came from the tablet that goes round
+ * @property {Map<string, number>} corrected the entry of the facilitator's last correction, by table
  * @property {Map<string, number>} hands that were raised, by option: ballots without voters, of no group
  */
 /**
@@ -242,6 +244,7 @@ function take(context, item, round, entry) {
     if ('invalid' in reading) return 'invalid-ballot';
   }
   if (round.sealed) return 'bad-message';
+  if (item.method === 'sheets' && isOvertaken(round, entry.ballot)) return 'overtaken';
   if (round.ballots.has(entry.voter)) round.superseded += 1;
   round.ballots.set(entry.voter, { ballot: entry.ballot, group: entry.group ?? '' });
   return null;

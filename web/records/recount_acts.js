@@ -4,6 +4,7 @@ import { isSealed, secrecyOf } from '../shared/secrecy.js';
 import { countRound, hasWeight } from './count.js';
 import { exclude, turnLock } from './latecomers.js';
 import { headFault, headOf } from './recount_head.js';
+import { correctProject } from './recount_projects.js';
 import { isOpening, prepareOpening, votersOf } from './sealed.js';
 
 /** @typedef {import('./recount.js').Context} Context */
@@ -84,6 +85,8 @@ export function act(book, context, entry, code) {
       return item.kind === 'vote' ? stand(item, entry) : 'not-a-vote';
     case 'hands':
       return item.kind === 'vote' ? raise(item, round, entry) : 'not-a-vote';
+    case 'project':
+      return item.kind === 'vote' ? correctProject(item, entry) : 'not-a-vote';
     default:
       return 'bad-message';
   }
@@ -268,6 +271,7 @@ function fresh(round) {
     excluded: new Set(),
     on_tablet: new Set(),
     hands: new Map(),
+    corrected: new Map(),
     to_open: 0,
     newest_code: '',
   };

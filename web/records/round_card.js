@@ -3,7 +3,7 @@
 
 import { asItStands, createAnnulledNote } from '../shared/annulled.js';
 import { channelWords } from '../shared/channels.js';
-import { createDecision } from '../shared/decision.js';
+import { createDecision, hasVerdict } from '../shared/decision.js';
 import { el, keyed, setAttr, setShown, setText, setWords } from '../shared/dom.js';
 import { createExplainedList } from '../shared/explained_list.js';
 import { createGroupTable } from '../shared/group_table.js';
@@ -13,6 +13,7 @@ import { remarksOf } from '../shared/remarks.js';
 import { ruleParts } from '../shared/rules.js';
 import { badgeText, isSealed, secrecyOf } from '../shared/secrecy.js';
 import { tallyOf } from '../shared/store.js';
+import { createWritten, isGroupWork, isWritten } from './written.js';
 
 /** @typedef {import('../shared/i18n.js').I18n} I18n */
 /** @typedef {import('../shared/wire.js').Item} Item */
@@ -30,7 +31,8 @@ export function createRoundCard(i18n) {
     verdict = el('p', { class: 'round-verdict' });
   const decision = createDecision(i18n),
     outcome = createOutcomeTables(i18n),
-    why = createExplainedList(i18n);
+    why = createExplainedList(i18n),
+    written = createWritten(i18n);
   const remarks = el('ul', { class: 'remarks' }),
     groups = createGroupTable(i18n),
     by_group = el('details', { class: 'by-group', open: true }, el('summary', null, i18n.t('by_group')), groups.root);
@@ -52,6 +54,7 @@ export function createRoundCard(i18n) {
     facts,
     none,
     outcome.root,
+    written.root,
     remarks,
     why.root,
     by_group,
@@ -67,6 +70,7 @@ export function createRoundCard(i18n) {
       result = tally?.result ?? null;
     const state_of = facts_of?.status ?? item.status;
     const cast = tally?.ballots ?? facts_of?.ballots ?? 0;
+    const group_work = isGroupWork(item);
     setAttr(root, 'data-item', item.id);
     setAttr(root, 'data-round', round);
     setAttr(root, 'data-status', state_of);
@@ -75,15 +79,16 @@ export function createRoundCard(i18n) {
     setText(status, i18n.t(`status_${state_of}`));
     setAttr(status, 'data-status', state_of);
     setText(secrecy, badgeText(i18n, item));
-    setShown(secrecy, secrecy.textContent !== '');
+    setShown(secrecy, secrecy.textContent !== '' && !group_work);
     setAttr(secrecy, 'data-secrecy', secrecyOf(item));
     const sealed = isSealed({ ...item, status: state_of });
     setText(number, i18n.t('round', { n: round }));
     setShown(number, (item.rounds ?? []).length > 1);
     setShown(stands, (item.rounds ?? []).length > 1 && item.stands === round);
     setText(seen, i18n.t(item.revealed ? 'seen' : 'unseen'));
-    setShown(seen, round === item.round && state_of !== 'waiting');
+    setShown(seen, !group_work && round === item.round && state_of !== 'waiting');
     setText(rule, ruleParts(i18n, item).join(' · '));
+    setShown(rule, !group_work);
     drawFacts(
       state_of === 'waiting'
         ? []
@@ -109,16 +114,22 @@ export function createRoundCard(i18n) {
               facts_of?.check ?? (round === item.round ? item.check : undefined) ?? i18n.t('check_at_close'),
             ],
           ],
+      group_work,
     );
     const counted = (result?.turnout.counted ?? 0) > 0;
     const coming = state_of === 'closed' && !!tally?.short;
-    setText(none, i18n.t(sealed ? 'secret_waits' : coming ? 'whole_coming' : 'no_ballots'));
+    setText(
+      none,
+      i18n.t(sealed ? 'secret_waits' : coming ? 'whole_coming' : group_work ? 'plan_no_project' : 'no_ballots'),
+    );
     setShown(none, coming || (!counted && state_of !== 'waiting'));
-    decision.update(item, tally);
-    setShown(outcome.root, counted);
-    if (counted) outcome.update(item, tally, state_of === 'closed');
-    why.update(counted ? tally?.explained : null);
-    setShown(remarks, counted);
+    const voted = counted && !isWritten(item);
+    decision.update(item, hasVerdict(item, tally) && !group_work ? tally : null);
+    setShown(outcome.root, voted);
+    if (voted) outcome.update(item, tally, state_of === 'closed');
+    written.update(item, result);
+    why.update(voted ? tally?.explained : null);
+    setShown(remarks, voted);
     keyed(
       remarks,
       result ? remarksOf(i18n, item, result).filter((remark) => remark.key !== 'abstained') : [],
@@ -130,7 +141,7 @@ export function createRoundCard(i18n) {
       },
     );
     // Words have no options to set beside each other.
-    const cut = ((item.options ?? []).length === 0 ? [] : (tally?.groups ?? [])).filter(
+    const cut = ((item.options ?? []).length === 0 || group_work ? [] : (tally?.groups ?? [])).filter(
       (group) => group.result && group.ballots > 0,
     );
     setShown(by_group, counted && cut.length > 1);
@@ -143,13 +154,14 @@ export function createRoundCard(i18n) {
         caption: `${i18n.pick(item.title).text}: ${i18n.t('by_group')}`,
       });
     drawVerdict(check, item.id, round, cast);
+    if (group_work && verdict.dataset.verdict !== 'wrong') setShown(verdict, false);
   }
 
-  /** @param {[string, string, string][]} rows */
-  function drawFacts(rows) {
+  /** @param {[string, string, string][]} rows @param {boolean} group_work has no turnout */
+  function drawFacts(rows, group_work) {
     keyed(
       facts,
-      rows,
+      rows.filter(([name]) => !group_work || name === 'check'),
       ([name]) => name,
       ([name]) => el('div', { 'data-fact': name }, el('dt'), el('dd', { class: 'num' })),
       (node, [name, term, value]) => {

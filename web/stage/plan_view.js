@@ -1,13 +1,15 @@
-// The plan on the wall: what the room adopted, in order, and under each what will be done, by whom, and the first step; at the end what
-// is still open. As few pages as
-// type allows that the last row reads; they go on by themselves until somebody turns them.
+// The plan on the projector: first the selected projects, then the priorities with all their projects, and last what is still open.
+// It takes as few pages as legible type allows; they turn by themselves until somebody turns one.
 
-import { costText, dateText } from '../shared/answers.js';
+import { dateText } from '../shared/answers.js';
 import { el, keyed, setAttr, setClass, setShown, setText, setVar, setWords } from '../shared/dom.js';
 import { showSampleLabel } from '../shared/sample_label.js';
 import { dealtOn } from './cards_fit.js';
 import { unit } from './fit.js';
 import { percentOf } from './pictures/told.js';
+import { createChosenCards } from './plan/chosen_cards.js';
+import { createPlanLink } from './plan/link.js';
+import { totalOf, translated } from './plan/summary.js';
 
 /** @typedef {import('./stage.js').Wall} Wall */
 /** @typedef {import('../shared/store.js').State} State */
@@ -42,14 +44,17 @@ export function createPlanView({ i18n, pager, plan }) {
   const list = el('ol', { class: 'plan-list', style: { '--gap': GAP } }),
     none = el('p', { class: 'plan-none' });
   const place = el('div', { class: 'plan-place' }, none, list);
-  const cost = el('p'),
+  const cards = createChosenCards(i18n),
+    link = createPlanLink(i18n);
+  const sum = el('b'),
+    gap = el('span'),
     page = el('p', { class: 'num' });
   const root = el(
     'article',
     { class: 'results plan' },
     el('header', { class: 'heading' }, el('p', { class: 'eyebrow' }, sample, workshop_title), title),
-    place,
-    el('footer', { class: 'results-foot base-line' }, cost, page),
+    el('div', { class: 'plan-body' }, cards.root, place, link.root),
+    el('footer', { class: 'results-foot base-line' }, el('p', { class: 'plan-total' }, sum, ' ', gap), page),
   );
   let drawn = '',
     pages = [0, 0];
@@ -82,7 +87,7 @@ export function createPlanView({ i18n, pager, plan }) {
     );
 
   /** @param {Element} node @param {Objective} objective @param {number} number */
-  function drawObjective(node, { text, share, people, projects }, number) {
+  function drawObjective(node, { text, share, people, projects, void: annulled }, number) {
     const [head, all, nothing] = node.children,
       [words, support] = head.children[1].children;
     const kept = projects.filter((project) => !project.void);
@@ -94,9 +99,22 @@ export function createPlanView({ i18n, pager, plan }) {
         .filter(Boolean)
         .join(' · '),
     );
-    setShown(nothing, kept.length === 0);
-    setText(nothing, i18n.t('plan_no_project'));
-    keyed(all, kept, ({ id, item }) => `${item}/${id}`, createProject, drawProject);
+    setAttr(node, 'data-void', annulled !== undefined);
+    setShown(nothing, annulled !== undefined || kept.length === 0);
+    setText(
+      nothing,
+      annulled === undefined
+        ? i18n.t('plan_no_project')
+        : i18n.t('plan_annulled', { why: `\u2068${i18n.pick(annulled).text}\u2069` }),
+    );
+    keyed(
+      all,
+      kept,
+      ({ id, item }) => `${item}/${id}`,
+      createProject,
+      (row, project) =>
+        drawProject(row, { ...translated(project, i18n.lang), chosen: project.chosen && annulled === undefined }),
+    );
   }
 
   const createOpen = () => el('li', { class: 'loose-ends' }, el('h2'), el('ul'));
@@ -120,13 +138,20 @@ export function createPlanView({ i18n, pager, plan }) {
   }
 
   const createProject = () =>
-    el('li', { class: 'project' }, el('p', { class: 'project-what' }, el('bdi')), el('p', { class: 'project-line' }));
+    el(
+      'li',
+      { class: 'project' },
+      el('p', { class: 'project-what' }, el('bdi'), el('b', { class: 'chosen-mark' })),
+      el('p', { class: 'project-line' }),
+    );
 
   /** @param {Element} node @param {PlanProject} project */
   function drawProject(node, project) {
     const [what, line] = node.children;
     setAttr(node, 'data-chosen', project.chosen);
     setText(what.children[0], project.what ?? i18n.t('table_n', { n: project.table }));
+    setShown(what.children[1], project.chosen === true);
+    setText(what.children[1], project.chosen ? i18n.t('plan_selected') : '');
     setText(line, planLine(i18n, project).join(' · '));
   }
 
@@ -168,23 +193,37 @@ export function createPlanView({ i18n, pager, plan }) {
   return {
     root,
     /** @param {import('./scene.js').Scene} _scene @param {State} state @param {boolean} refit */
-    update(_scene, { workshop }, refit) {
-      const told = plan();
+    update(_scene, state, refit) {
+      const told = plan(),
+        { workshop } = state;
       if (!workshop || !told) return;
       const now = JSON.stringify([told, i18n.lang, i18n.digits]),
         changed = now !== drawn;
       drawn = now;
       showSampleLabel(sample, i18n, workshop);
       setWords(workshop_title, i18n.pick(workshop.title));
-      setText(title, i18n.t('plan'));
       setShown(none, told.objectives.length === 0);
       setText(none, i18n.t('plan_none'));
-      setText(cost, told.cost ? `${i18n.t('plan_cost_all')}: ${costText(i18n, told.cost, told.money)}` : '');
-      if (changed) draw(told);
-      if ((changed || refit) && list.children.length > 0) fit();
-      pager.set(pages.length - 1, { ms: TURN_MS });
-      const from = pages[pager.page],
-        to = pages[pager.page + 1];
+      setText(title, i18n.t('plan'));
+      const total = totalOf(i18n, told);
+      setText(sum, total.sum);
+      setText(gap, total.gap);
+      link.update(state);
+      if (changed) {
+        draw(told);
+        cards.draw(told);
+      }
+      if (changed || refit) {
+        // The page number takes its room before anything is measured.
+        setShown(page, true);
+        setText(page, i18n.t('page', { page: 1, pages: 2 }));
+        cards.fit();
+        if (list.children.length > 0) fit();
+      }
+      pager.set(cards.pages + pages.length - 1, { ms: TURN_MS });
+      cards.show(pager.page);
+      const from = pages[pager.page - cards.pages] ?? 0,
+        to = pages[pager.page - cards.pages + 1] ?? 0;
       // The other pages are out of sight and not away: a listener has all of them.
       [...list.children].forEach((each, at) => setClass(each, 'visually-hidden', at < from || at >= to));
       setShown(page, pager.pages > 1);

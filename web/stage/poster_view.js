@@ -31,7 +31,7 @@ export function createPosterView({ i18n, pager }) {
     root,
     /** @param {Scene} scene @param {State} state @param {boolean} refit */
     update({ item, tally, option }, { workshop }, refit) {
-      const project = item && projectsOf(item, tally?.result).find(({ id }) => id === option);
+      const project = item && projectsOf(item, tally?.result, i18n.lang).find(({ id }) => id === option);
       if (!item || !project || !workshop) return;
       const { sheet } = project,
         money = item.params?.money;

@@ -7,7 +7,8 @@
 //   [data-option="ID"]      a row: on hidden the option as on the paper, on results and closed with data-count (as on the wire) and
 //                           data-lead; on groups a table row whose cells have data-group and data-count
 //   .envelope, .card[data-pile]   ideas: one for each ballot until they are opened, then one for each stack; a pile has several texts
-//   .tile[data-table][data-answers]   a table that writes; [data-answer] a question on its poster; .objective[data-option] on the plan
+//   .tile[data-table][data-answers]   a table that writes; [data-answer] a question on its poster; .objective[data-option] on the plan,
+//                           after a .chosen-card[data-project] for each selected project
 //   .turnout[data-voted][data-voters], [data-since]   the counter, and what came since a freeze
 //   .tag-secrecy[data-secrecy]   the badge of a secret or a named vote
 //   .results[data-face]     picture | table | working | explained; the table twin's rows have data-row

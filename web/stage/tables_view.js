@@ -17,10 +17,10 @@ const WIDEST = 5; // tiles beside each other
 
 /**
  * What each table writes now: its last project, and which of the questions have an answer.
- * @param {Item} item @param {import('../shared/wire.js').Result|undefined} result
+ * @param {Item} item @param {import('../shared/wire.js').Result|undefined} result @param {import('../shared/wire.js').Lang} [lang]
  */
-export function tilesOf(item, result) {
-  const all = projectsOf(item, result),
+export function tilesOf(item, result, lang) {
+  const all = projectsOf(item, result, lang),
     questions = questionsOf(item);
   return (item.options ?? []).map(({ id, text }) => {
     const now = all.filter(({ table }) => table === id).pop();
@@ -75,7 +75,7 @@ export function createTablesView(wall) {
   function draw(item) {
     keyed(
       list,
-      tilesOf(item, result),
+      tilesOf(item, result, i18n.lang),
       ({ id }) => id,
       createTile,
       (node, tile) => {
@@ -109,7 +109,7 @@ export function createTablesView(wall) {
       // Between the end and the reveal the server tells nothing new, and what the room has read stays where it is.
       result = tally?.result ?? result;
       pager.set(1);
-      heading.update(scene, state, { note: status === 'waiting' });
+      heading.update(scene, state, { note: status !== 'closed' });
       setAttr(root, 'data-status', status);
       draw(item);
       if (!refit) return;

@@ -90,6 +90,9 @@ export function createOutcome({ i18n, pager }, view, of) {
       settle = order_was !== '' && order_was !== order ? slide(rows.list) : null;
     order_was = order;
     if (form.drawing === createBars) setAttr(rows.root, 'data-labels', told.order.length > FEW ? 'inside' : 'above');
+    // A label cannot be read on several colours or on a scale, so in a long list it stays beside them.
+    if (form.drawing === createStacks || form.drawing === createRanges)
+      setAttr(rows.root, 'data-labels', told.order.length > FEW ? null : 'above');
     drawing.measure?.(told, before);
     const drawn = drawing.head?.(rows.head, told) ?? false;
     has_head = drawn;

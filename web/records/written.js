@@ -1,0 +1,83 @@
+// What people wrote in a round, where nothing is voted on: ideas in their merged groups, or the projects of working groups.
+
+import { costText, dateText } from '../shared/answers.js';
+import { el, setShown, setWords } from '../shared/dom.js';
+import { inDigits } from '../shared/numbers.js';
+import { costOf, projectsOf, questionsOf } from '../shared/projects.js';
+import { isCards, othersIn, stacksOf } from '../shared/stacks.js';
+
+/** @typedef {import('../shared/wire.js').Item} Item */
+/** @typedef {import('../shared/wire.js').Result} Result */
+
+/** @param {Item} item */
+export const isGroupWork = (item) => item.method === 'sheets';
+
+/** @param {Item} item */
+export const isWritten = (item) => isCards(item) || isGroupWork(item);
+
+/** @param {import('../shared/i18n.js').I18n} i18n */
+export function createWritten(i18n) {
+  const root = el('ol', { class: 'written' });
+  let drawn = /** @type {unknown[]} */ ([]);
+
+  /** @param {Result} result */
+  const ideasOf = (result) =>
+    stacksOf(result).map((stack) =>
+      el(
+        'li',
+        { 'data-idea': stack.term, 'data-count': stack.count },
+        el(
+          'p',
+          { class: 'written-head' },
+          el('bdi', null, stack.text),
+          el('span', { class: 'soft small num' }, i18n.t('written_responses', { n: stack.count })),
+        ),
+        stack.ideas.length > 1 ? el('p', { class: 'soft small' }, othersIn(stack).join(' · ')) : null,
+      ),
+    );
+
+  /** @param {Item} item @param {import('../shared/wire.js').Project} sheet @param {keyof typeof sheet} name */
+  function answerOf(item, sheet, name) {
+    const cost = costOf(item, sheet.cost);
+    if (name === 'cost') return cost && costText(i18n, cost, item.params?.money);
+    return name === 'by' && sheet.by ? dateText(i18n, sheet.by) : sheet[name];
+  }
+
+  /** @param {Item} item @param {Result} result */
+  const cardsOf = (item, result) =>
+    projectsOf(item, result, i18n.lang).map(({ id, table, theme, number, sheet }) => {
+      const topic = el('bdi');
+      setWords(topic, i18n.pick(theme));
+      const answers = questionsOf(item)
+        .filter((name) => name !== 'what')
+        .map((name) => {
+          const text = answerOf(item, sheet, name);
+          return el(
+            'div',
+            { 'data-answer': name, 'data-missing': !text },
+            el('dt', { class: 'soft small' }, i18n.t(`plan_${name}`)),
+            el('dd', null, el('bdi', null, text || i18n.t('plan_missing'))),
+          );
+        });
+      return el(
+        'li',
+        { 'data-project': id },
+        el('p', { class: 'soft small' }, i18n.t('table_n', { n: inDigits(table, i18n.digits) }), ' · ', topic),
+        el('p', { class: 'written-head' }, el('bdi', null, sheet.what ?? i18n.t('project_n', { n: number }))),
+        el('dl', null, ...answers),
+      );
+    });
+
+  return {
+    root,
+    /** @param {Item} item @param {Result|null} result */
+    update(item, result) {
+      const now = [item, result, i18n.lang, i18n.digits];
+      if (now.every((each, at) => each === drawn[at])) return;
+      drawn = now;
+      if (!result || !isWritten(item)) root.replaceChildren();
+      else root.replaceChildren(...(isCards(item) ? ideasOf(result) : cardsOf(item, result)));
+      setShown(root, root.children.length > 0);
+    },
+  };
+}
