@@ -127,7 +127,7 @@ export function createRoundCard(i18n) {
     decision.update(item, hasVerdict(item, tally) && !group_work ? tally : null);
     setShown(outcome.root, voted);
     if (voted) outcome.update(item, tally, state_of === 'closed');
-    written.update(item, result);
+    written.update(item, result, round);
     why.update(voted ? tally?.explained : null);
     setShown(remarks, voted);
     keyed(

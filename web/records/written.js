@@ -4,7 +4,7 @@ import { costText, dateText } from '../shared/answers.js';
 import { el, setShown, setWords } from '../shared/dom.js';
 import { inDigits } from '../shared/numbers.js';
 import { costOf, projectsOf, questionsOf } from '../shared/projects.js';
-import { isCards, othersIn, stacksOf } from '../shared/stacks.js';
+import { isCards, othersIn, stacksIn } from '../shared/stacks.js';
 
 /** @typedef {import('../shared/wire.js').Item} Item */
 /** @typedef {import('../shared/wire.js').Result} Result */
@@ -20,9 +20,9 @@ export function createWritten(i18n) {
   const root = el('ol', { class: 'written' });
   let drawn = /** @type {unknown[]} */ ([]);
 
-  /** @param {Result} result */
-  const ideasOf = (result) =>
-    stacksOf(result).map((stack) =>
+  /** @param {Item} item @param {Result} result @param {number} round */
+  const ideasOf = (item, result, round) =>
+    stacksIn(item, { result, round }).map((stack) =>
       el(
         'li',
         { 'data-idea': stack.term, 'data-count': stack.count },
@@ -70,13 +70,13 @@ export function createWritten(i18n) {
 
   return {
     root,
-    /** @param {Item} item @param {Result|null} result */
-    update(item, result) {
+    /** @param {Item} item @param {Result|null} result @param {number} round */
+    update(item, result, round) {
       const now = [item, result, i18n.lang, i18n.digits];
       if (now.every((each, at) => each === drawn[at])) return;
       drawn = now;
       if (!result || !isWritten(item)) root.replaceChildren();
-      else root.replaceChildren(...(isCards(item) ? ideasOf(result) : cardsOf(item, result)));
+      else root.replaceChildren(...(isCards(item) ? ideasOf(item, result, round) : cardsOf(item, result)));
       setShown(root, root.children.length > 0);
     },
   };

@@ -112,8 +112,7 @@ export function createPlanView({ i18n, pager, plan }) {
       kept,
       ({ id, item }) => `${item}/${id}`,
       createProject,
-      (row, project) =>
-        drawProject(row, { ...translated(project, i18n.lang), chosen: project.chosen && annulled === undefined }),
+      (row, project) => drawProject(row, translated(project, i18n.lang)),
     );
   }
 
@@ -179,14 +178,16 @@ export function createPlanView({ i18n, pager, plan }) {
     );
     const fair = tried.filter(({ size, starts }) => starts && size >= FAIR);
     const best = (fair.length > 0 ? fair : tried).reduce((one, other) => (other.pages < one.pages ? other : one));
-    const { size, across, starts } = best;
+    // A priority too long for any column runs on into the next one, in the smallest type.
+    const { size, across, starts } = best.starts ? best : tried[tried.length - 1];
     setVar(list, '--type', size);
     setVar(list, '--columns', across);
     setAttr(list, 'data-measured', false);
-    const columns = starts ?? [...list.children, null].map((_, at) => at); // one that is too long has a column of its own
-    pages = columns.filter((_, at) => at % across === 0 || at === columns.length - 1);
+    const columns = starts ?? [...list.children, null].map((_, at) => at);
+    const per_page = starts ? across : 1;
+    pages = columns.filter((_, at) => at % per_page === 0 || at === columns.length - 1);
     columns.forEach((first, at) => {
-      if (at % across > 0 && list.children[first]) setAttr(list.children[first], 'data-first', true);
+      if (at % per_page > 0 && list.children[first]) setAttr(list.children[first], 'data-first', true);
     });
   }
 

@@ -1,7 +1,7 @@
 // Groups of ideas that probably mean the same. They are only offered: the facilitator confirms them. Pure.
 
 /** The least average likeness between two groups that are offered as one. */
-const ALIKE = 0.2;
+const ALIKE = 0.25;
 const LARGEST = 6;
 
 /**

@@ -11,17 +11,10 @@ export function createSuggestions(i18n, hand, act) {
     el('button', { type: 'button', class: 'button', 'data-act': name, onclick: () => act(run) }, label);
   const title = el('h3', { class: 'side-title' }),
     list = el('ul', { class: 'sort-suggestions' });
-  const root = el(
-    'section',
-    { class: 'sort-suggested' },
-    el(
-      'header',
-      null,
-      title,
-      button('sort-accept-all', i18n.t('sort_accept_all'), () => hand.accept()),
-    ),
-    list,
-  );
+  const all = button('sort-accept-all', i18n.t('sort_accept_all'), () => hand.accept());
+  all.append(el('kbd', { class: 'cap', 'aria-hidden': 'true' }, 'Ctrl+Enter'));
+  setAttr(all, 'aria-keyshortcuts', 'Control+Enter');
+  const root = el('section', { class: 'sort-suggested' }, el('header', null, title, all), list);
 
   /** @param {import('../../shared/stacks.js').Idea} idea */
   const createIdea = ({ term, text }) =>
