@@ -52,7 +52,7 @@ inEachEngine(
       await day.desk.act('show', { view: 'plan' });
       await stage.shows({ view: 'plan' });
       await stage.sees('that nothing was adopted', () => !!document.querySelector('.plan-none:not([hidden])'));
-      assert.ok((await openEnds()).length >= 3);
+      assert.ok((await openEnds()).some((text) => text.includes('هل نلتقي كل شهر؟')));
       await looks(stage.page, 'empty');
 
       await day.findsPriorities();
@@ -137,9 +137,9 @@ inEachEngine(
       assert.ok(address.endsWith(`/plan/${day.running.code}`), address);
 
       await day.desk.act('void', { item: 'priorities', round: 1, option: 'school', text: 'Déjà financée' });
-      await day.desk.act('show', { page: 2 });
+      await day.desk.act('show', { page: 3 });
       await stage.sees('the annulled priority and why', () =>
-        document.querySelector('.objective[data-void]')?.textContent.includes('Déjà financée'),
+        document.querySelector('.objective[data-void]:not(.visually-hidden)')?.textContent.includes('Déjà financée'),
       );
       await stage.page.screenshot(join(folder, 'plan-annulled.png'));
       await day.desk.act('show', { item: 'tables', option: '1-1' });
@@ -173,6 +173,59 @@ inEachEngine(
       );
       await records.page.eval(() => document.querySelector('[data-item="tables"]').scrollIntoView());
       await records.page.screenshot(join(folder, 'records-projects.png'));
+    });
+
+    test('keeps ten selected projects inside their cards, however they are written', async (t) => {
+      const day = await StrategyDay.open(t),
+        stage = await Stage.open(await place.context(t), day.running);
+      await stage.page.viewport(1280, 720);
+      await day.findsPriorities();
+      await day.sitsAtTables();
+      const odd = ['W'.repeat(120), `e${'\u0301'.repeat(60)} e${'\u0316'.repeat(40)}`];
+      const options = ['3-1', '3-2', '3-3', '1-1', '1-2', '1-3', '2-2', '2-3', '4-2', '4-3'].map((id, at) => ({
+        id: `p${at}`,
+        text: odd[at] ?? `إنشاء مختبر مشترك لفحص الجلود ${at}`,
+        from: [{ item: 'tables', round: 1, options: [id] }],
+      }));
+      for (const { text, from } of options) {
+        const set = { what: text, lead: text.slice(0, 40) };
+        await day.desk.act('project', { item: 'tables', round: 1, option: from[0].options[0], base: 0, set, was: {} });
+      }
+      for (const option of ['3-1', '3-2']) {
+        await day.desk.act('show', { item: 'tables', option });
+        await stage.sees(
+          'the poster',
+          (text) => document.querySelector('.poster h1')?.textContent === text,
+          odd[option[2] - 1],
+        );
+        await stage.page.screenshot(join(folder, `poster-odd-${option}.png`));
+        assert.deepEqual(await outside(stage.page), []);
+      }
+      await day.add(
+        { id: 'first', kind: 'vote', title: 'أيها أولًا؟', method: 'approval', params: { seats: 10 }, options },
+        'tables',
+      );
+      await day.holds('first', [{ approve: options.map(({ id }) => id) }]);
+      await day.desk.act('show', { view: 'plan' });
+      for (let page = 1, seen = 0; seen < options.length; page += 1) {
+        await day.desk.act('show', { page });
+        await stage.sees(
+          'the next cards',
+          (at) => document.querySelectorAll('.chosen-card')[at]?.matches(':not(.visually-hidden)'),
+          seen,
+        );
+        await settle(stage.page);
+        await stage.page.screenshot(join(folder, `plan-ten-${page}.png`));
+        const whole = await stage.page.eval(() => {
+          const { bottom } = document.querySelector('.chosen-place').getBoundingClientRect();
+          return [...document.querySelectorAll('.chosen-card:not(.visually-hidden) dl')].map(
+            (node) => node.getBoundingClientRect().bottom <= bottom,
+          );
+        });
+        assert.ok(whole.every(Boolean));
+        assert.deepEqual(await outside(stage.page), []);
+        seen += whole.length;
+      }
     });
 
     test('has the logo that was chosen at the desk, however large its file', async (t) => {
