@@ -50,6 +50,8 @@ std::string host_of(const std::string& base) { return base.substr(base.find("://
 
 json join_json(const entrance& by, const std::string& url, const wifi& network) {
     json join{{"url", url}, {"host", host_of(by.url)}, {"qr", qr_json(url)}};
+    const std::string plan = by.url + "/plan" + url.substr(by.url.size());
+    join["plan"] = {{"url", plan}, {"qr", qr_json(plan)}};
     if (!network.name.empty()) join["wifi"] = {{"name", network.name}, {"qr", qr_json(wifi_text(network))}};
     // For phones whose camera reads no such picture.
     if (!network.password.empty()) join["wifi"]["password"] = network.password;

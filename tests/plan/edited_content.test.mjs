@@ -199,7 +199,9 @@ test('the total says what it covers, and an annulled priority is struck through 
     ),
   );
   await day.desk.act('void', { item: 'priorities', option: 'water', text: 'not our job' });
-  const page = await publicText(day, `/plan/${day.running.code}?lang=en`);
+  const { join } = await welcomeOf(day, 'stage'),
+    page = await publicText(day, `${new URL(join.plan.url).pathname}?lang=en`);
+  assert.notEqual(join.plan.qr.path, join.qr.path);
   assert.match(page, /<s><bdi>Water treatment<\/bdi><\/s><small>Annulled: <bdi>not our job/);
   assert.doesNotMatch(page, /not adopted/);
 });

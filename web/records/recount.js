@@ -31,7 +31,7 @@ const NAME_BYTES_MAX = 320;
  * @property {Record<string, T>} void_options why single options of it do not
  * @property {Set<string>} excluded voters who came after the moment that the facilitator chose
  * @property {Set<string>} on_tablet voters whose last ballot came from the tablet that goes round
- * @property {Map<string, number>} corrected the entry of the facilitator's last correction, by table
+ * @property {Map<string, number>} corrected the entry of the facilitator's last correction, by project
  * @property {Map<string, number>} hands that were raised, by option: ballots without voters, of no group
  */
 /**

@@ -169,7 +169,7 @@ function stand(item, entry) {
 /** So many hands for an option, in place of what was said of it before. @param {Item} item @param {Round} round @param {any} entry */
 function raise(item, round, { option, count }) {
   if (item.method !== 'plurality' || !hasWeight(item, '')) return 'bad-act';
-  if (round.status !== 'open') return 'not-open';
+  if (round.status !== 'open') return round.status === 'closed' ? 'closed' : 'not-open';
   if (item.options.every(({ id }) => id !== option) || !(Number.isInteger(count) && count >= 0 && count <= HANDS_MAX))
     return 'bad-act';
   if (count === 0) round.hands.delete(option);

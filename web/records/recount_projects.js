@@ -9,10 +9,16 @@ export function correctProject(item, entry) {
     table = /^(.+)-\d+$/.exec(entry.option)?.[1];
   if (item.method !== 'sheets' || !round || !table || item.options.every(({ id }) => id !== table)) return 'bad-act';
   if (round.status === 'waiting') return 'not-open';
-  round.corrected.set(table, entry.entry);
+  const sheet = round.ballots.get(`table-${table}`)?.ballot.sheets?.[Number(entry.option.slice(table.length + 1)) - 1],
+    isStale = Object.entries(entry.was ?? {}).some(
+      ([name, text]) => text !== (sheet?.[name]?.trim() ? sheet[name] : ''),
+    );
+  if (isStale || (entry.base ?? 0) !== (round.corrected.get(entry.option) ?? 0)) return 'overtaken';
+  round.corrected.set(entry.option, entry.entry);
   return null;
 }
 
 /** Whether a table wrote this before it saw the last correction. @param {Round} round @param {any} ballot */
 export const isOvertaken = (round, ballot) =>
-  ballot?.seen !== undefined && ballot.seen < (round.corrected.get(ballot.table) ?? 0);
+  ballot?.seen >= 0 &&
+  [...round.corrected].some(([id, entry]) => id.slice(0, -2) === ballot.table && ballot.seen < entry);

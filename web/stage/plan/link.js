@@ -2,10 +2,6 @@
 
 import { el, setShown, setText } from '../../shared/dom.js';
 import { canBeTyped, qrElement } from '../../shared/qr.js';
-import { qrCodeOf } from './qr_code.js';
-
-/** A long code stays in the query, for the page asks for it too. @param {string} join_url */
-export const planUrlOf = (join_url) => join_url.replace(/\/(\d{6})(?=\?|$)/, '/plan/$1');
 
 /** @param {import('../../shared/i18n.js').I18n} i18n */
 export function createPlanLink(i18n) {
@@ -23,7 +19,7 @@ export function createPlanLink(i18n) {
       setShown(root, !!join && !join.alone);
       if (!join || drawn === join.url + i18n.lang) return;
       drawn = join.url + i18n.lang;
-      const qr = qrCodeOf(planUrlOf(join.url));
+      const qr = join.plan?.qr;
       picture.replaceChildren(...(qr ? [qrElement(qr, i18n.t('qr_plan'))] : []));
       setText(invite, i18n.t('plan_scan'));
       setShown(address, canBeTyped(join));

@@ -372,7 +372,7 @@ test('raised hands are ballots of no group; the last number of an option counts,
     [
       [2, 'not-open'],
       [9, 'bad-act'],
-      [11, 'not-open'],
+      [11, 'closed'],
     ],
   );
 });

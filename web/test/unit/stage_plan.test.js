@@ -1,28 +1,6 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { createHash } from 'node:crypto';
-import { planUrlOf } from '../../stage/plan/link.js';
-import { qrCodeOf } from '../../stage/plan/qr_code.js';
 import { chosenOf, totalOf, translated } from '../../stage/plan/summary.js';
-
-test('the address of the plan keeps the long code, and is not misled by digits elsewhere', () => {
-  assert.equal(planUrlOf('http://10.0.0.2:8080/482913'), 'http://10.0.0.2:8080/plan/482913');
-  assert.equal(planUrlOf('https://123456.example/482913?long=AB12'), 'https://123456.example/plan/482913?long=AB12');
-});
-
-// The npm package qrcode 1.5 gives the same modules for these texts (level M, mask 2).
-test('QR codes of one block and of several are those of an independent encoder', () => {
-  for (const [text, size, hash] of /** @type {[string, number, string][]} */ ([
-    ['http://192.168.1.20:8080/plan/482913', 29, '5583b5ca81298b8a'],
-    [`https://sawt.example/plan/482913?long=${'x'.repeat(150)}`, 57, 'fe71c99ea6357ac5'],
-  ])) {
-    const qr = qrCodeOf(text);
-    assert.equal(qr?.size, size);
-    assert.equal(createHash('sha256').update(qr.path).digest('hex').slice(0, 16), hash);
-  }
-  assert.ok(qrCodeOf('x'.repeat(412)));
-  assert.equal(qrCodeOf('x'.repeat(413)), null);
-});
 
 test('each selected project has one card, the most votes first, and none if it or its priority was annulled', () => {
   const project = (/** @type {string} */ id, /** @type {object} */ more) => ({
