@@ -20,7 +20,9 @@ const downloads = ['report.html', 'plan.docx', 'log.xlsx', 'log.csv', 'log.jsonl
 /** Puts the two that say the same into one stack, by keys alone. */
 async function joinsTwins(desk, stage) {
   const inHand = async () => (await textsOf(desk.page, '[data-idea] bdi'))[0].replace(/[\u2066-\u2069]/g, '');
-  await desk.page.press('j');
+  await desk.keyUntil({ key: ' ', code: 'Space', stays: true }, () =>
+    desk.page.eval(() => !!document.querySelector('[data-dialog="sort"]')),
+  );
   await desk.sees('the table is there', () => !!document.querySelector('[data-dialog="sort"] .sort-row'));
   while (!twins.includes(await inHand())) await desk.page.press('Enter');
   await desk.page.press('Space'); // the likest stands first

@@ -67,6 +67,13 @@ async function live(t) {
   await byWire.act('unlock');
   await byWire.act('void', { item: second.id, round: 1, text: { en: 'The wrong question was on the wall' } });
   await byWire.act('void', { item, round: 1, option: first.options[0].id, text: { en: 'Withdrawn' } });
+  const options = [{ id: '1', text: 'Testing' }],
+    tables = { id: 'tables', kind: 'vote', method: 'sheets', title: 'Projects', options };
+  await byWire.act('add', { what: tables });
+  await byWire.act('open', { item: tables.id });
+  const edit = { option: '1-1', base: 0, set: { what: 'Buy a tester' }, was: { what: '' } };
+  await byWire.act('project', { item: tables.id, round: 1, ...edit });
+  await byWire.act('close', { item: tables.id });
   await byWire.act('add', { what: extra });
   await byWire.act('replace', { item: extra.id, what: { ...extra, title: 'Another one' } });
   await byWire.act('move', { item: extra.id });

@@ -2,15 +2,17 @@
 // others that make sense now. Pure: descriptions out, the page draws them.
 
 import { isVoid } from '../shared/annulled.js';
+import { isByTables } from '../shared/projects.js';
 import { standingRound } from '../shared/result.js';
 import { isWithheld } from '../shared/result_status.js';
 import { isSealed } from '../shared/secrecy.js';
 import { itemsInOrder, tallyOf } from '../shared/store.js';
-import { ballotOf, carriesNext, isCut, needsCosts, outcomesOf } from './carry.js';
+import { ballotOf, ballotsFor, carriesNext, isCut, needsCosts, outcomesOf } from './carry.js';
 import { takesHands } from './hands.js';
+import { mergesNext } from './merge_step.js';
 import { missingWords, turnoutOf } from './turnout.js';
 import { nextStep } from './steps.js';
-import { canSort, hasBallots, isArmed, isCarrying, roundOf } from './ui.js';
+import { canReopen, canSort, hasBallots, isArmed, isCarrying, isWritten, roundOf } from './ui.js';
 import { verbOf } from './verbs.js';
 import { hasTooFewToClose, hasTooFewToOpen } from './warnings.js';
 
@@ -22,7 +24,7 @@ import { hasTooFewToClose, hasTooFewToOpen } from './warnings.js';
 export function primary(desk, item) {
   const { i18n, state, ui, commands } = desk;
   if (ui.carry?.meant && isCarrying(state, ui)) return { ...taking(desk, ui.carry), id: 'primary', cap: 'Space' };
-  const next = nextStep(item, state.stage, itemsInOrder(state), ui.seen, carriesNext(state, ui));
+  const next = nextStep(item, state.stage, itemsInOrder(state), ui.seen, carriesNext(state, ui), mergesNext(state, ui));
   if (!next) return null;
   const target = state.items[next.item];
   /** @type {Pick<Button, 'id'|'cap'|'tone'|'run'|'busy'>} */
@@ -45,8 +47,11 @@ export function primary(desk, item) {
   if (next.do === 'reveal')
     return { ...common, act: 'reveal', icon: 'eye', label: i18n.t(verbOf(target, 'act_reveal')) };
   if (next.do === 'close') return closing(desk, target, common);
-  if (next.do === 'carry')
-    return { ...common, act: 'carry', icon: 'next', label: i18n.t('act_carry'), detail: i18n.t('carry_title') };
+  if (next.do === 'merge') return { ...common, act: 'sort-ideas', icon: 'stack', label: i18n.t('act_sort') };
+  if (next.do === 'carry') {
+    const detail = i18n.t(leadsToTables(state, target) ? 'carry_title_tables' : 'carry_title');
+    return { ...common, act: 'carry', icon: 'next', label: carryLabel(desk, target), detail };
+  }
   if (next.do === 'plan') return { ...common, act: 'to-plan', icon: 'next', label: i18n.t('act_plan') };
   if (next.option !== undefined)
     return { ...common, busy: false, act: 'turn', icon: 'next', label: i18n.t('act_poster') };
@@ -62,6 +67,12 @@ export function primary(desk, item) {
   if (target === item) return { ...common, act: 'show', icon: 'wall', label: i18n.t('act_show') };
   return { ...common, act: 'next', icon: 'next', label: i18n.t('act_next'), detail: i18n.pick(target.title).text };
 }
+
+/** @param {import('../shared/store.js').State} state @param {Item} item */
+const leadsToTables = (state, item) => isByTables(ballotsFor(state, item)[0]);
+
+/** @param {Desk} desk @param {Item} item */
+const carryLabel = ({ i18n, state }, item) => i18n.t(leadsToTables(state, item) ? 'act_carry_tables' : 'act_carry');
 
 /** The agenda is done: the way goes on to what the room takes home. @param {Desk} desk @returns {Button} */
 export const toRecords = ({ i18n, state }) => ({
@@ -98,7 +109,7 @@ function taking(desk, carry) {
     act: 'carry-take',
     icon: 'vote',
     tone: 'act',
-    label: i18n.t('carry_take', { n: what.options.length }),
+    label: i18n.t(isByTables(state.items[carry.into]) ? 'carry_take_tables' : 'carry_take', { n: what.options.length }),
     detail: needsCosts(state, carry) ? i18n.t('carry_costs') : i18n.pick(/** @type {any} */ (what.title)).text,
     busy: desk.pending('replace') || desk.pending('add'),
     run: desk.commands.takeCarry,
@@ -125,7 +136,7 @@ export function others(desk, item) {
         ? {
             id: 'reveal',
             act: 'hide',
-            label: i18n.t('act_hide'),
+            label: i18n.t(verbOf(item, 'act_hide')),
             icon: 'hidden',
             cap: 'R',
             busy: desk.pending('hide', item.id),
@@ -162,7 +173,11 @@ export function others(desk, item) {
       expanded: ui.counting,
       run: () => desk.change({ counting: !ui.counting }),
     });
-  if (canSort(item) && !isWithheld(tallyOf(desk.state, item.id, standingRound(item))))
+  // The next step is on the main button and is not repeated here.
+  const next = primary(desk, item)?.act;
+  if (next === 'sort-ideas')
+    row.push({ act: 'merge-skip', label: i18n.t('merge_skip'), icon: 'next', run: () => commands.skipMerge(item) });
+  else if (canSort(item) && !isWithheld(tallyOf(desk.state, item.id, standingRound(item))))
     row.push({
       act: 'sort-ideas',
       label: i18n.t('act_sort'),
@@ -171,21 +186,28 @@ export function others(desk, item) {
       run: () => commands.run('sort'),
     });
   if (item.status === 'closed') {
-    if (!isVoid(item, item.round) && item.secrecy !== 'secret' && !roundOf(item, item.round)?.excluded)
+    if (canReopen(item))
       row.push({
         act: 'open-again',
-        label: i18n.t('open_again'),
+        label: i18n.t(verbOf(item, 'open_again')),
         icon: 'play',
         busy: desk.pending('open', item.id),
-        run: () => (roundOf(item, item.round)?.seen ? desk.dialogs.reopen(item) : commands.open(item)),
+        run: () => reopen(desk, item),
       });
-    row.push({ act: 'round', label: i18n.t('act_round'), icon: 'round', run: () => desk.dialogs.round(item) });
-    // While it is the next step, the large button has it.
-    const is_next = primary(desk, item)?.act === 'carry';
-    if (!is_next && outcomesOf(desk.state, item, standingRound(item)).outcomes.length > 1)
-      row.push({ act: 'carry', label: i18n.t('act_carry'), icon: 'vote', run: () => commands.carry(item) });
+    // A new round starts with empty sheets, so group work has it only when it cannot be continued.
+    if (!isByTables(item) || !canReopen(item))
+      row.push({ act: 'round', label: i18n.t('act_round'), icon: 'round', run: () => desk.dialogs.round(item) });
+    if (next !== 'carry' && outcomesOf(desk.state, item, standingRound(item)).outcomes.length > 1)
+      row.push({ act: 'carry', label: carryLabel(desk, item), icon: 'vote', run: () => commands.carry(item) });
   }
   return row;
+}
+
+/** Only a vote asks first: people could change their votes after seeing the result. @param {Desk} desk @param {Item} item */
+export function reopen({ commands, dialogs }, item) {
+  if (isByTables(item) || !roundOf(item, item.round)?.seen) return commands.open(item);
+  if (!isWritten(item)) return dialogs.reopen(item);
+  return item.results === 'live' ? commands.open(item) : commands.reopen(item);
 }
 
 /** What one may do with an item that nobody has voted on. @param {Desk} desk @param {Item} item @returns {Button[]} */

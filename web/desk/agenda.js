@@ -3,6 +3,7 @@
 import { iconButton } from '../shared/controls.js';
 import { el, keyed, setAttr, setShown, setText, setWords } from '../shared/dom.js';
 import { icon, setIcon } from '../shared/icons.js';
+import { isByTables } from '../shared/projects.js';
 import { ruleParts } from '../shared/rules.js';
 import { badgeText } from '../shared/secrecy.js';
 import { itemsInOrder, tallyOf } from '../shared/store.js';
@@ -137,7 +138,9 @@ export function createAgenda(desk) {
     const parts = [item.status === 'waiting' ? ruleParts(i18n, item)[0] : i18n.t(`status_${item.status}`)];
     if (item.round > 1) parts.push(i18n.t('round', { n: item.round }));
     if (item.status !== 'waiting')
-      parts.push(i18n.t(item.form?.ballot === 'texts' ? 'responses' : 'ballots', { n: ballots }));
+      parts.push(
+        i18n.t(isByTables(item) ? 'sheets_n' : item.form?.ballot === 'texts' ? 'responses' : 'ballots', { n: ballots }),
+      );
     return parts.filter(Boolean).join(' · ');
   }
 

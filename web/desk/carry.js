@@ -9,6 +9,7 @@ import { OPTIONS_MAX, blank } from './draft.js';
 import { firstValues, paramsOf } from './draft_rule.js';
 import { renamed } from './head_draft.js';
 import { definitionOf } from './item_definition.js';
+import { projectOptions } from './projects/options.js';
 import { sameForm } from '../shared/same_form.js';
 import { currentItem, hasBallots, isCarrying, outcomeKey, roundOf } from './ui.js';
 
@@ -25,6 +26,7 @@ import { currentItem, hasBallots, isCarrying, outcomeKey, roundOf } from './ui.j
  * @property {Partial<Option> & {text: T}} option what goes along
  * @property {number} [count] ideas in the stack
  * @property {string[]} [said] the texts in the stack, as people wrote them
+ * @property {boolean} [proposed] it is a project, on which nothing has been decided
  * @property {'in'|'tied'|'out'} is `tied`: with others for the last places
  */
 /**
@@ -54,16 +56,12 @@ export function outcomesOf(state, item, round) {
   const result = tallyOf(state, item.id, round)?.result,
     record = roundOf(item, round);
   if (!result || record?.status !== 'closed' || record.void !== undefined) return { outcomes: [], places: 0 };
-  if (item.form?.ballot === 'sheets') return { outcomes: projectsOf(result), places: 0 };
+  if (item.form?.ballot === 'sheets') {
+    const projects = projectOptions(item, result, record.void_options ?? {}, state.workshop);
+    return { outcomes: projects.map((one) => ({ ...one, options: [one.id], is: 'in', proposed: true })), places: 0 };
+  }
   return item.form?.ballot === 'texts' ? ideasOf(result, record.stacks) : optionsOf(item, result, record);
 }
-
-/** What tables wrote: every project that says what it is. @param {import('../shared/wire.js').Result} result @returns {Outcome[]} */
-const projectsOf = ({ sheets = {} }) =>
-  Object.entries(sheets).flatMap(([id, { what = '', step = '' }]) => {
-    const text = what || step;
-    return text ? [{ id, options: [id], option: { text }, is: /** @type {const} */ ('in') }] : [];
-  });
 
 /** @param {import('../shared/wire.js').Result} result @param {string[][]} [joined] */
 function ideasOf(result, joined) {
@@ -133,14 +131,20 @@ export const waitsWords = (i18n, state, item) =>
 /** Whether the rest of a long result is still on its way. What is cut must not become a ballot. @param {State} state @param {{item: string, round: number}} of */
 export const isCut = (state, { item, round }) => tallyOf(state, item, round)?.short === true;
 
+/** Whether a ballot has options from its outcome. @param {State} state @param {Item} item */
+export function isCarried(state, item) {
+  const round = standingRound(item);
+  return itemsInOrder(state).some(({ options = [] }) =>
+    options.some(({ from = [] }) => from.some((source) => source.item === item.id && source.round === round)),
+  );
+}
+
 /** Whether the next step after a vote is to carry on: something was decided or is to be asked, and no ballot has it yet. @param {State} state @param {Item} item */
 export function isToCarry(state, item) {
   if (item.kind !== 'vote' || item.status !== 'closed') return false;
   const round = standingRound(item),
     votes = itemsInOrder(state);
-  const is_done = votes.some(({ options = [] }) =>
-    options.some(({ from = [] }) => from.some((source) => source.item === item.id && source.round === round)),
-  );
+  const is_done = isCarried(state, item);
   if (!is_done && isCut(state, { item: item.id, round })) return true;
   const { outcomes } = is_done ? { outcomes: [] } : outcomesOf(state, item, round);
   const waiting = votes.some(({ carries, status }) => carries === item.id && status === 'waiting');
@@ -242,7 +246,8 @@ export function carriedOptions(there, rows, { item, round }) {
     const row = rows.find(({ own }) => own.includes(option.id));
     if (!row) return [option];
     if (row.own[0] !== option.id) return [];
-    if (row.ticked) return [{ ...option, text: row.text, from: from(row, option.from) }];
+    const detail = row.proposed ? { detail: row.option.detail } : {}; // lead or cost may have been corrected since
+    if (row.ticked) return [{ ...option, ...detail, text: row.text, from: from(row, option.from) }];
     return option.from ? [] : [option];
   });
   const fresh = rows.filter(({ ticked, own }) => ticked && own.length === 0);

@@ -14,7 +14,7 @@ import { isCarrying } from './ui.js';
 /** @param {import('./context.js').Desk} desk @returns {import('./context.js').Part} */
 export function createCarryView(desk) {
   const { i18n } = desk;
-  const heading = el('h3', { class: 'carry-title', tabindex: -1 }, i18n.t('carry_title'));
+  const heading = el('h3', { class: 'carry-title', tabindex: -1 });
   const into = el('select', {
     class: 'input',
     id: 'carry-into',
@@ -100,7 +100,7 @@ export function createCarryView(desk) {
     wrong = el('p', { class: 'wrong', role: 'alert' });
   const root = el(
     'section',
-    { class: 'carry panel', 'aria-label': i18n.t('carry_title'), hidden: true },
+    { class: 'carry panel', hidden: true },
     heading,
     el('div', { class: 'carry-into' }, el('label', { for: into.id }, i18n.t('carry_into')), into),
     fresh,
@@ -149,6 +149,8 @@ export function createCarryView(desk) {
       { what, wrong: mistakes } = ballotOf(state, carry, '', i18n.pick);
     drawInto(carry, ballotsFor(state, item));
     const target = state.items[carry.into];
+    setText(heading, i18n.t(isByTables(target) ? 'carry_title_tables' : 'carry_title'));
+    setAttr(root, 'aria-label', heading.textContent);
     setShown(fresh, !target);
     if (document.activeElement !== title) title.value = i18n.pick(carry.title).text;
     method.value = carry.method;
@@ -212,7 +214,7 @@ export function createCarryView(desk) {
       ({ id }) => id,
       createRow,
       (node, row) => {
-        const [box, number, text, facts, twice] = node.children,
+        const [box, number, text, facts, twice, detail] = node.children,
           input = /** @type {HTMLInputElement} */ (box.firstElementChild),
           words = /** @type {HTMLTextAreaElement} */ (text.firstElementChild);
         const says = i18n.pick(row.text).text;
@@ -227,10 +229,17 @@ export function createCarryView(desk) {
         setText(number, row.ticked ? i18n.number(place) : '');
         if (document.activeElement !== words && words.value !== says) words.value = says;
         setAttr(text, 'data-text', words.value);
+        setWords(detail, i18n.pick(row.option.detail));
+        setShown(detail, row.proposed === true && row.option.detail !== undefined);
         setAttr(node, 'data-ticked', row.ticked);
         setAttr(node, 'data-asked', row.asked);
         const size = row.count === undefined || desk.ui.hidden ? '' : i18n.t('responses', { n: row.count });
-        const fate = row.count === undefined && row.is === 'in' ? i18n.t('is_adopted') : row.asked ? i18n.t('tie') : '';
+        const fate =
+          row.count === undefined && row.is === 'in'
+            ? i18n.t(row.proposed ? 'is_proposed' : 'is_adopted')
+            : row.asked
+              ? i18n.t('tie')
+              : '';
         setText(facts, [size, fate].filter(Boolean).join(' · '));
       },
     );
@@ -272,6 +281,7 @@ export function createCarryView(desk) {
         },
         i18n.t('carry_twice'),
       ),
+      el('span', { class: 'small soft carry-detail' }),
     );
   }
 

@@ -3,12 +3,14 @@
 
 import { isVoid } from '../shared/annulled.js';
 import { createBlackout } from '../shared/blackout.js';
+import { isByTables } from '../shared/projects.js';
 import { standingRound } from '../shared/result.js';
 import { isSealed } from '../shared/secrecy.js';
 import { randomId } from '../shared/random_id.js';
 import { itemsInOrder } from '../shared/store.js';
 import { createBegun } from './begun.js';
 import { ballotOf, beginCarry, carriesNext, isWaitingForOptions, isCut, needsCosts } from './carry.js';
+import { mergesNext } from './merge_step.js';
 import { neighbour, nextStep, turned } from './steps.js';
 import {
   ARMED_MS,
@@ -21,6 +23,7 @@ import {
   outcomeKey,
   viewedRound,
 } from './ui.js';
+import { verbOf } from './verbs.js';
 import { hasTooFewToClose } from './warnings.js';
 
 /** @typedef {import('./context.js').Desk} Desk */
@@ -90,9 +93,9 @@ export function createCommands(desk, dialogs) {
     };
     if (answer.done && holds() && item.secrecy !== 'secret')
       desk.notices.offer(
-        'closed_now',
+        isByTables(item) ? 'closed_now_tables' : 'closed_now',
         { title: desk.i18n.pick(item.title).text },
-        { act: 'open-again', label: 'open_again', run: () => open(desk.state.items[id]), holds },
+        { act: 'open-again', label: verbOf(item, 'open_again'), run: () => open(desk.state.items[id]), holds },
         UNDO_MS,
       );
   }
@@ -101,6 +104,16 @@ export function createCommands(desk, dialogs) {
   function reveal(item) {
     if (!item.revealed && isSealed(item)) return desk.notices.refuse(desk.i18n.t('secret_reveal'));
     return desk.perform({ do: item.revealed ? 'hide' : 'reveal', item: item.id });
+  }
+
+  /** The main button stops offering to merge these ideas. @param {Item} item */
+  const skipMerge = (item) =>
+    desk.change({ merge_offered: [...new Set([...desk.ui.merge_offered, outcomeKey(item)])] });
+
+  /** @param {Item} item @param {number} round */
+  function merge(item, round) {
+    skipMerge(item);
+    desk.sorting.open(item, round);
   }
 
   /** What was ticked and written there outlives the way back. @param {Item} item */
@@ -163,11 +176,19 @@ export function createCommands(desk, dialogs) {
       if (desk.ui.carry?.meant) return void takeCarry();
       passCarry();
     }
-    const next = nextStep(item, state.stage, itemsInOrder(state), desk.ui.seen, carriesNext(state, desk.ui));
+    const next = nextStep(
+      item,
+      state.stage,
+      itemsInOrder(state),
+      desk.ui.seen,
+      carriesNext(state, desk.ui),
+      mergesNext(state, desk.ui),
+    );
     if (!next) return;
     if (next.do === 'turn') turn(next);
     if (next.do === 'plan') plan();
     const target = state.items[next.item];
+    if (next.do === 'merge') merge(target, standingRound(target));
     if (next.do === 'carry') carry(target, false);
     if (next.do === 'open') open(target);
     if (next.do === 'close') close(target);
@@ -243,7 +264,7 @@ export function createCommands(desk, dialogs) {
       case 'freeze':
         return void (desk.state.items[stage.item ?? '']?.kind === 'vote' && freeze());
       case 'sort':
-        return void (item && canSort(item) && desk.sorting.open(item, viewedRound(item, desk.ui)));
+        return void (item && canSort(item) && merge(item, viewedRound(item, desk.ui)));
       case 'lock':
         return void desk.perform({ do: desk.state.room.locked ? 'unlock' : 'lock' });
       case 'keys':
@@ -251,5 +272,5 @@ export function createCommands(desk, dialogs) {
     }
   }
 
-  return { run, show, open, reopen, close, reveal, black, carry, sayCarry, passCarry, takeCarry };
+  return { run, show, open, reopen, close, reveal, black, skipMerge, carry, sayCarry, passCarry, takeCarry };
 }

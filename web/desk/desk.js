@@ -15,14 +15,17 @@
 //                 door-lock, door-unlock, late, late-sure, late-back, cover (with data-word), uncover, undo-cover;
 //                 sort-ideas, sort-join, sort-part, sort-part-text, sort-speak, sort-cover, sort-next, sort-back, sort-finish;
 //                 carry (what goes on the next ballot), carry-tick, carry-none, carry-all, carry-take, carry-pass; hands, tablet; as-cards, as-cloud;
+//                 merge-skip; project-add, project-hide, project-show, project-save, project-restore, project-translate,
+//                 project-hide-answer, project-mine, project-theirs; links;
 //                 the start page: a template's id (quick-poll, cluster-day, blank, …), new-workshop, agenda-file, unlock, enter, rehearse,
 //                 duplicate, download-agenda, archive, unarchive, delete; a rehearsal: add-simulated, stop-simulated, keep-edits, discard-rehearsal
 //   [data-field]  question, options, title, note, and the parameters of the chosen method by their names
+//   [data-project] TABLE-NUMBER in the project grid; [data-answer] one of its answers, with data-gap, data-hidden
 //   [data-since]  while the stage is frozen: ballots that came since
 //   [data-idea]   a text in the hand of who sorts ideas; [data-term] a row beside it, with data-is (free, held, elsewhere), data-chosen
 //   [data-option], [data-group], [data-fact] (connected, behind, saving, link, latency), [data-dialog]
 
-import { words } from '#words/core+result+sheet+swot+pages+wall+verbs+desk+start';
+import { words } from '#words/costs+plan+core+result+sheet+swot+pages+wall+verbs+desk+start';
 import { createI18n, nearestLang } from '../shared/i18n.js';
 import { keyOfPage } from '../shared/page_keys.js';
 import { openStorage } from '../shared/storage.js';

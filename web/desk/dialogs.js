@@ -5,6 +5,7 @@ import { icon } from '../shared/icons.js';
 import { inDigits } from '../shared/numbers.js';
 import { nearby } from '../shared/page_keys.js';
 import { qrElement } from '../shared/qr.js';
+import { reopen } from './actions.js';
 import { openAnnulForm } from './annul_form.js';
 import { copyButton } from './copy.js';
 import { openDialog } from './dialog.js';
@@ -14,6 +15,8 @@ import { createMenu } from './menu.js';
 import { openNewKeys } from './new_keys.js';
 import { openTabletDialog } from './tablet_dialog.js';
 import { openAmendForm, openSlideForm } from './text_forms.js';
+import { canReopen, isWritten } from './ui.js';
+import { verbOf } from './verbs.js';
 import { openVoteForm } from './vote_form.js';
 import { openWorkshopForm } from './workshop_form.js';
 
@@ -173,18 +176,25 @@ export function createDialogs(desk, key, setSingles) {
       void openDialog(i18n, {
         name: 'round',
         title: i18n.t('round_title', { n: item.round + 1 }),
-        body: [el('p', null, i18n.t('round_text', { n: item.round }))],
+        body: [el('p', null, i18n.t(isWritten(item) ? 'round_text_written' : 'round_text', { n: item.round }))],
         answers: [
           { act: 'cancel', label: i18n.t('cancel') },
           {
             act: 'round-sure',
             label: i18n.t('round_sure'),
-            tone: 'act',
+            tone: isWritten(item) ? 'plain' : 'act',
             run: () => newRound(item),
           },
+          ...(isWritten(item) && canReopen(item) ? [continuing(item)] : []),
         ],
       }),
   };
+
+  /** The choice that keeps what was written. @param {Item} item @returns {import('./dialog.js').Answer} */
+  function continuing(item) {
+    const label = i18n.t(verbOf(item, 'open_again'));
+    return { act: 'reopen-sure', label, tone: 'act', run: () => void reopen(desk, item) };
+  }
 
   /** @param {Item} item */
   function newRound(item) {

@@ -58,7 +58,8 @@ export function createDisplayFields(i18n, draft, { limit, weighted }, onChange) 
   const root = el(
     'section',
     { class: 'display-fields' },
-    el('div', { class: 'kinds', role: 'radiogroup', 'aria-label': i18n.t('display_title') }, ...cards),
+    el('p', { class: 'display-title', id: 'display-title' }, i18n.t('display_title')),
+    el('div', { class: 'kinds', role: 'radiogroup', 'aria-labelledby': 'display-title' }, ...cards),
     el('div', { class: 'display-details' }, hint, size_field),
   );
 

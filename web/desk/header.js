@@ -36,6 +36,17 @@ export function createHeader(desk) {
     code,
     host,
   );
+  const links = el(
+    'button',
+    {
+      type: 'button',
+      class: 'button button-quiet head-links',
+      'data-act': 'links',
+      'aria-haspopup': 'dialog',
+      onclick: desk.dialogs.addresses,
+    },
+    i18n.t('addresses'),
+  );
   const stage = pageLink('stage', i18n.t('page_stage')),
     records = pageLink('records', i18n.t('page_records'));
   const language = languageSelect(i18n);
@@ -62,7 +73,7 @@ export function createHeader(desk) {
     sample,
     link,
     still_open.root,
-    el('div', { class: 'head-end' }, join, stage, records, language, view.root),
+    el('div', { class: 'head-end' }, join, links, stage, records, language, view.root),
     door.root,
   );
 

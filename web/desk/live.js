@@ -10,6 +10,7 @@ import { createGroupTable } from '../shared/group_table.js';
 import { barsOf } from '../shared/in_words.js';
 import { isBars } from '../shared/outcome.js';
 import { createOutcomeTables } from '../shared/outcome_table.js';
+import { isByTables } from '../shared/projects.js';
 import { remarksOf } from '../shared/remarks.js';
 import { isWithheld } from '../shared/result_status.js';
 import { isSealed } from '../shared/secrecy.js';
@@ -19,6 +20,7 @@ import { setButtons } from './button.js';
 import { createCovers } from './covers.js';
 import { createIdeas } from './ideas.js';
 import { createMenu } from './menu.js';
+import { createProjectGrid } from './projects/grid.js';
 import { currentItem, roundOf, viewedRound } from './ui.js';
 
 /** @typedef {import('./button.js').Button} Button */
@@ -38,12 +40,13 @@ export function createLive(desk) {
     outcome = createOutcomeTables(i18n),
     why = createExplainedList(i18n),
     ideas = createIdeas(desk),
-    covers = createCovers(desk);
+    covers = createCovers(desk),
+    grid = createProjectGrid(desk);
   const remarks = el('ul', { class: 'remarks' }),
     code = el('p', { class: 'check-code' }, el('span'), ' ', el('bdi', { class: 'code' })),
     untold = el('p', { class: 'sealed', 'data-part': 'untold' }),
     annulled = createAnnulledNote(i18n),
-    hidden = el('p', { class: 'soft small' }, i18n.t('hidden_here')),
+    hidden = el('p', { class: 'soft small' }),
     sealed = el('p', { class: 'sealed', 'data-part': 'sealed' }, i18n.t('secret_waits'));
   const why_details = el('details', { class: 'rule-more' }, el('summary', null, i18n.t('how_counted')), why.root);
   const root = el(
@@ -63,6 +66,7 @@ export function createLive(desk) {
     decision.root,
     untold,
     bars.root,
+    grid.root,
     ideas.root,
     covers.root,
     outcome.root,
@@ -74,7 +78,7 @@ export function createLive(desk) {
     const { state, ui } = desk;
     const plan = currentItem(state, ui);
     setShown(root, plan?.kind === 'vote');
-    if (plan?.kind !== 'vote') return;
+    if (plan?.kind !== 'vote') return grid.update(null, 0);
     const round = viewedRound(plan, ui),
       item = asItStands(plan, round),
       tally = tallyOf(state, item.id, round),
@@ -83,30 +87,37 @@ export function createLive(desk) {
       counted = (result?.turnout.ballots ?? 0) > 0 && !isWithheld(tally);
     const status = facts?.status ?? (round === item.round ? item.status : 'closed'),
       final = status === 'closed';
-    const shown = counted && !ui.hidden,
-      by_group = ui.cut === 'groups' && (tally?.groups?.length ?? 0) > 0 && (item.options ?? []).length > 0;
+    const by_tables = isByTables(item),
+      has_grid = by_tables && status !== 'waiting';
+    const shown = counted && !ui.hidden && !by_tables,
+      by_group =
+        !by_tables && ui.cut === 'groups' && (tally?.groups?.length ?? 0) > 0 && (item.options ?? []).length > 0;
     annulled.update(item, round);
+    grid.update(has_grid && !ui.hidden ? item : null, round);
     setText(
       heading,
       i18n.t(
-        status === 'waiting' || (status === 'open' && isSealed(item))
-          ? 'the_options'
-          : status === 'open'
-            ? 'so_far'
-            : 'result',
+        by_tables
+          ? 'working_groups'
+          : status === 'waiting' || (status === 'open' && isSealed(item))
+            ? 'the_options'
+            : status === 'open'
+              ? 'so_far'
+              : 'result',
       ),
     );
     setShown(heading, (item.options ?? []).length > 0 || counted);
     drawRounds(item, round);
     drawTools(item, tally, counted);
     menu.update(i18n.t('round_menu', { n: round }), roundActs(desk, plan, round));
-    setShown(hidden, ui.hidden && counted);
+    setText(hidden, i18n.t(by_tables ? 'hidden_here_tables' : 'hidden_here'));
+    setShown(hidden, ui.hidden && (counted || has_grid));
     setShown(sealed, isSealed(item) && round === item.round);
     setAttr(root, 'data-many', (item.options ?? []).length > 12);
-    decision.update(item, ui.hidden || !hasVerdict(item, tally) ? null : tally);
+    decision.update(item, ui.hidden || by_tables || !hasVerdict(item, tally) ? null : tally);
     // What is told by tables shows its options as bare rows until there is something to tell.
     const told = shown && !by_group && !isBars(item) && !(tally?.short && !tally.sheet?.tables);
-    setShown(bars.root, !by_group && !told && (item.options ?? []).length > 0);
+    setShown(bars.root, !has_grid && !by_group && !told && (item.options ?? []).length > 0);
     setShown(outcome.root, told);
     if (told) outcome.update(item, tally, final);
     else bars.update(barsOf(i18n, item, tally, { final, sorted: ui.sorted && shown, shown: shown && isBars(item) }));
@@ -129,7 +140,7 @@ export function createLive(desk) {
           ? i18n.t('untold', { more: result.untold })
           : i18n.t('short_tally'),
     );
-    setShown(untold, (shown && !!result?.untold) || (status !== 'waiting' && !!tally?.short));
+    setShown(untold, (shown && !!result?.untold) || (status !== 'waiting' && !by_tables && !!tally?.short));
     ideas.update(item, tally, !ui.hidden);
     covers.update(item, tally, !ui.hidden);
     why.update(shown && !by_group ? tally?.explained : null);
@@ -170,7 +181,7 @@ export function createLive(desk) {
   /** @param {Item} item @param {import('../shared/wire.js').Tally | null} tally @param {boolean} counted */
   function drawTools(item, tally, counted) {
     const { ui } = desk;
-    const has_groups = (tally?.groups?.length ?? 0) > 0 && (item.options ?? []).length > 0;
+    const has_groups = !isByTables(item) && (tally?.groups?.length ?? 0) > 0 && (item.options ?? []).length > 0;
     setShown(cuts, has_groups);
     setButtons(
       cuts,
@@ -188,7 +199,7 @@ export function createLive(desk) {
     );
     /** @type {Button[]} */
     const row = [];
-    if (counted && ui.cut === 'all' && isBars(item) && !ui.hidden)
+    if (counted && ui.cut === 'all' && isBars(item) && !isByTables(item) && !ui.hidden)
       row.push({
         act: 'sort',
         label: i18n.t('sorted'),

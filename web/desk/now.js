@@ -18,6 +18,7 @@ import { createPreview } from './preview.js';
 import { rareWeights } from './rare_weights.js';
 import { turnoutOf, turnoutWords } from './turnout.js';
 import { currentItem, isCarrying, viewedRound } from './ui.js';
+import { verbOf } from './verbs.js';
 import { createWall } from './wall.js';
 import { createWarningView } from './warning_view.js';
 
@@ -165,7 +166,7 @@ export function createNow(desk) {
     setShown(round, vote && (item.round > 1 || viewed > 1));
     setText(rule, [...ruleParts(i18n, item), waitsWords(i18n, desk.state, item)].filter(Boolean).join(' · '));
     setShown(rule, vote);
-    setText(seen, i18n.t(item.revealed ? 'results_seen' : 'results_unseen'));
+    setText(seen, i18n.t(verbOf(item, item.revealed ? 'results_seen' : 'results_unseen')));
     setAttr(seen, 'data-seen', item.revealed);
     setShown(seen, vote && item.status !== 'waiting');
     const ends = item.status === 'open' && item.ends !== undefined ? item.ends - desk.clock() : null;

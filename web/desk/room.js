@@ -3,6 +3,7 @@
 import { channelWords } from '../shared/channels.js';
 import { el, keyed, setAttr, setShown, setText, setVar, setWords } from '../shared/dom.js';
 import { groupName } from '../shared/group_table.js';
+import { isByTables } from '../shared/projects.js';
 import { secrecyOf } from '../shared/secrecy.js';
 import { tallyOf } from '../shared/store.js';
 import { createDoor } from './door.js';
@@ -87,7 +88,7 @@ export function createRoom(desk) {
     setShown(late, frozen);
     const secret = secrecyOf(vote) === 'secret';
     setShown(unrecorded, secret);
-    drawGroups(secret ? null : vote); // how many are there of each group is all that is known then
+    drawGroups(secret || isByTables(vote) ? null : vote); // how many are there of each group is all that is known then
     drawFacts(vote !== null);
     door.update();
     setText(alone, state.join?.alone ? i18n.t('alone') : '');

@@ -9,7 +9,7 @@ import { isWaitingForOptions } from './carry.js';
 /** @typedef {import('../shared/wire.js').Item} Item */
 /** @typedef {import('../shared/wire.js').Stage} Stage */
 /** @typedef {import('../shared/seen.js').Seen} Seen */
-/** @typedef {{do: 'open'|'close'|'reveal'|'show'|'turn'|'carry'|'plan', item: string, view?: 'item', round?: number, page?: number, option?: string}} Step `turn`: to another page of what is on the wall, or another project; `carry`: ask what of its outcome goes on the next ballot */
+/** @typedef {{do: 'open'|'close'|'reveal'|'show'|'turn'|'merge'|'carry'|'plan', item: string, view?: 'item', round?: number, page?: number, option?: string}} Step `turn`: to another page of what is on the wall, or another project; `carry`: ask what of its outcome goes on the next ballot */
 
 /**
  * The natural step: show or open, close, reveal, go on. Null at the end of the agenda, when all is done.
@@ -18,14 +18,17 @@ import { isWaitingForOptions } from './carry.js';
  * @param {Item[]} items in the order of the agenda
  * @param {Seen} [seen] what the picture of the wall says of itself
  * @param {(item: Item) => boolean} [carries] whether its outcome is still to go on a ballot
+ * @param {(item: Item) => boolean} [merges] whether its ideas are still to be merged
  * @returns {Step | null}
  */
-export function nextStep(item, stage, items, seen = NOTHING_SEEN, carries = () => false) {
+export function nextStep(item, stage, items, seen = NOTHING_SEEN, carries = () => false, merges = () => false) {
   if (item === null) return items.length > 0 ? show(items[0]) : null;
   const shown = isShown(item, stage);
   const carry = (/** @type {Item | undefined} */ from) => (from && carries(from) ? carrying(from) : null);
   const after = () => onward(item, items) ?? toPlan(item, items);
-  const rest = shown ? (turned(stage, seen, 1) ?? carry(item) ?? after()) : show(item);
+  /** @type {Step | null} */
+  const merge = merges(item) ? { do: 'merge', item: item.id } : null;
+  const rest = shown ? (merge ?? turned(stage, seen, 1) ?? carry(item) ?? after()) : show(item);
   // What the plan hid comes back after its last page, unless all is done.
   if (stage.view === 'plan' && stage.item === item.id)
     return turned(stage, seen, 1) ?? (onward(item, items) === null && item.status !== 'open' ? null : show(item));

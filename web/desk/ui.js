@@ -1,6 +1,7 @@
 // What this desk alone looks at: which item is in the middle, which of its rounds, what is hidden on this screen. The
 // workshop itself is the server's, so a second desk has all of it at once; nothing here is worth saving but the switches.
 
+import { isVoid } from '../shared/annulled.js';
 import { isByTables } from '../shared/projects.js';
 import { standingRound } from '../shared/result.js';
 import { NOTHING_SEEN } from '../shared/seen.js';
@@ -22,6 +23,7 @@ import { itemsInOrder, tallyOf } from '../shared/store.js';
  * @property {boolean} counting the fields for raised hands are open
  * @property {import('./carry.js').Carry | null} carry an outcome on its way to the next ballot
  * @property {string} passed the last one that was not wanted there, by item and round
+ * @property {string[]} merge_offered ideas for which merging was opened or skipped, by item and round
  * @property {{item: string, until: number} | null} armed a close that waits for its second press
  * @property {import('../shared/seen.js').Seen} seen what the picture of the wall says of itself
  * @property {'now'|'agenda'|'room'} pane on a phone, where only one fits
@@ -46,6 +48,7 @@ export function firstUi(storage) {
     armed: null,
     carry: null,
     passed: '',
+    merge_offered: [],
     pane: 'now',
     seen: NOTHING_SEEN,
     hidden: storage.get('hidden') === true,
@@ -78,6 +81,13 @@ export function viewedRound(item, ui) {
 
 /** Texts that people wrote can be joined once nobody writes any more. @param {Item} item */
 export const canSort = (item) => item.form?.ballot === 'texts' && item.status === 'closed';
+
+/** People write in it, ideas or projects, and nobody votes. @param {Item} item */
+export const isWritten = (item) => item.form?.ballot === 'texts' || isByTables(item);
+
+/** Whether its closed round can be opened again. @param {Item} item */
+export const canReopen = (item) =>
+  !isVoid(item, item.round) && item.secrecy !== 'secret' && !roundOf(item, item.round)?.excluded;
 
 /** @param {Item} item @param {number} round @returns {Round | null} */
 export function roundOf(item, round) {

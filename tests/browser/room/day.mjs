@@ -57,6 +57,11 @@ export function byKeys(desk, stage) {
       desk.keyUntil(SPACE, () =>
         stage.page.eval((text) => document.querySelector('.poster h1')?.textContent === text, what),
       ),
-    asksWhat: () => asks(() => !document.querySelector('.carry').hidden),
+    /** Skips merging where that comes first. */
+    async asksWhat() {
+      const isOffered = () => desk.page.eval(() => !!document.querySelector('[data-act="merge-skip"]'));
+      if (await isOffered()) await desk.presses('merge-skip');
+      await asks(() => !document.querySelector('.carry').hidden);
+    },
   };
 }

@@ -12,6 +12,7 @@ import {
   rowsOf,
   runOff,
 } from '../../desk/carry.js';
+import { mergesNext } from '../../desk/merge_step.js';
 import { firstUi } from '../../desk/ui.js';
 import { forms } from './forms.js';
 
@@ -245,7 +246,7 @@ test('what was not wanted is not offered again, unless a vote without options as
 });
 
 test('what tables wrote goes on as projects, by what each says it does', () => {
-  const tables = closed(vote('tables', 'sheets'), {
+  const tables = closed(vote('tables', 'sheets', { options: ['1', '2'].map((id) => ({ id, text: id })) }), {
     scores: { 1: 3 },
     ranking: [['1']],
     sheets: {
@@ -255,13 +256,33 @@ test('what tables wrote goes on as projects, by what each says it does', () => {
     },
   });
   const state = stateOf(tables, vote('first', 'approval', { carries: 'tables' }));
+  Object.assign(state, { workshop: { languages: ['en'] } });
   assert.equal(isToCarry(state, state.items.tables), true);
   const { what, wrong } = sent(state, beginCarry(state, state.items.tables));
   assert.deepEqual(wrong, []);
   assert.deepEqual(what.options, [
-    { text: 'Buy a testing machine', from: from('tables', '1-1') },
+    { text: 'Buy a testing machine', detail: { en: 'Lead: Union' }, from: from('tables', '1-1') },
     { text: 'Three quotes', from: from('tables', '1-2') },
   ]);
+});
+
+test('merging is the next step once, for revealed cards that are neither merged nor carried', () => {
+  const ui = Object.freeze(firstUi({ get: () => null }));
+  /** @param {ReturnType<typeof ideas>} source @param {{item?: object, ui?: object, next?: Item}} [more] */
+  const merges = ({ item, tally }, more = {}) => {
+    const cards = { ...item, as: 'cards', revealed: true, ...more.item },
+      state = stateOf(/** @type {any} */ ({ item: cards, tally }), more.next ?? priorities);
+    return mergesNext(state, { ...ui, ...more.ui })(state.items.ideas);
+  };
+  const three = { export: 3, lab: 2, labs: 1 };
+  assert.equal(merges(ideas(three)), true);
+  assert.equal(merges(ideas({ lab: 2 })), false);
+  assert.equal(merges(ideas(three, [['lab', 'labs']])), false);
+  assert.equal(merges(ideas(three), { item: { revealed: false } }), false);
+  assert.equal(merges(ideas(three), { item: { as: 'cloud' } }), false);
+  assert.equal(merges(ideas(three), { ui: { merge_offered: ['ideas/1'] } }), false);
+  const next = { ...priorities, options: [{ id: 'a', text: 'A lab', from: from('ideas', 'lab') }] };
+  assert.equal(merges(ideas(three), { next }), false);
 });
 
 test('a result that is still on its way is not passed over', () => {

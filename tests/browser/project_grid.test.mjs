@@ -1,0 +1,207 @@
+// The console's project grid: what the groups write appears live, and the facilitator corrects, completes, translates and hides it.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { until } from './engines/index.mjs';
+import { settle, violations } from './room/axe.mjs';
+import { textsOf } from './room/day.mjs';
+import { Desk } from './room/people.mjs';
+import { facilitator, few, inEachEngine, server, voters } from './room/suite.mjs';
+
+const agenda = {
+  sawt: 1,
+  sample: true,
+  title: 'Strategy day',
+  languages: ['en', 'ar', 'fr'],
+  items: [
+    {
+      id: 'tables',
+      kind: 'vote',
+      method: 'sheets',
+      title: 'What will your group do?',
+      params: { costs: { a: 5000, b: 20000 }, money: 'EUR' },
+      options: ['Testing', 'Design', 'Training'].map((text, at) => ({ id: String(at + 1), text })),
+    },
+    { id: 'first', kind: 'vote', method: 'approval', title: 'Which come first?', carries: 'tables' },
+  ],
+};
+
+const cell = (project, name) => `[data-project="${project}"] [data-answer="${name}"]`;
+const ANSWER = '[data-field="project-answer"]';
+
+/** Open group work in which each of the first tables has written one of `sheets`. */
+async function groupWork(t, place, ...sheets) {
+  const running = await server(t, agenda),
+    byWire = await facilitator(t, running),
+    writers = await voters(t, running, [null, null, null]),
+    desk = await Desk.open(await place.context(t), running);
+  await desk.setsLanguage('en');
+  await desk.opens('tables');
+  const writes = async (table, sheet) => {
+    const writer = writers[table - 1];
+    writer.cast('tables', { table: String(table), after: 0, sheets: [sheet] });
+    await writer.settled();
+  };
+  for (const [at, sheet] of sheets.entries()) await writes(at + 1, sheet);
+  const reads = (where, text) =>
+    desk.sees(
+      `${where} says ${text}`,
+      (at, wanted) => document.querySelector(at)?.innerText.includes(wanted),
+      where,
+      text,
+    );
+  const fills = async (where, text) => {
+    await desk.sees(`${where} is there`, (at) => !!document.querySelector(at), where);
+    await desk.page.eval((at) => (document.querySelector(at).value = ''), where);
+    await desk.page.type(where, text);
+  };
+  const saves = async (act = 'project-save') => {
+    await desk.click(`[data-act="${act}"]`);
+    await desk.sees('the editor has closed', () => !document.querySelector('dialog'));
+  };
+  const result = async () => (await running.results()).items[0].rounds[0].result;
+  const has = (project, name, wanted) =>
+    until(`${name} of ${project} is ${wanted}`, async () => (await result()).sheets[project]?.[name] === wanted);
+  return { running, byWire, desk, writes, reads, fills, saves, result, has };
+}
+
+inEachEngine(
+  'the project grid',
+  (place) => {
+    test('corrects, completes, translates and hides answers, and group work continues with all of them', async (t) => {
+      const { desk, reads, fills, saves, result, has } = await groupWork(
+        t,
+        place,
+        { what: 'Buy a testr', lead: 'The union', with: 'Rude words' },
+        { what: 'A studio' },
+        { what: 'Courses' },
+      );
+      await reads('[data-part="turnout"]', '3 projects are incomplete');
+      await reads('[data-project="1-1"]', '4 answers missing');
+      assert.deepEqual(await textsOf(desk.page, '[data-project="1-1"] [data-gap] .small:first-child'), [
+        'First step',
+        'Deadline',
+        'Cost',
+        'Success indicator',
+      ]);
+      await desk.closes();
+      await desk.reveals();
+      const [page] = await desk.page.eval(() => [document.querySelector('.now-main').innerText]);
+      assert.doesNotMatch(page, /Opinion poll|New round|hidden from/i);
+      await reads('[data-item="tables"]', '3 sheets');
+
+      await desk.click(cell('1-1', 'what'));
+      await fills(ANSWER, 'Buy a tester');
+      await desk.click('[data-act="project-translate"]');
+      await fills('[data-field="project-fr"]', 'Acheter un testeur');
+      await settle(desk.page);
+      assert.deepEqual(await violations(desk.page), []);
+      await saves();
+      await has('1-1', 'what', 'Buy a tester');
+      assert.deepEqual((await result()).translations['1-1'], { what: { fr: 'Acheter un testeur' } });
+      await reads(`${cell('1-1', 'what')} .project-was`, 'Buy a testr');
+
+      await desk.click(cell('1-1', 'cost'));
+      await desk.picks(ANSWER, 'b');
+      await saves();
+      await reads(cell('1-1', 'cost'), '20,000 EUR');
+      await desk.click(cell('1-1', 'cost'));
+      await desk.picks(ANSWER, '');
+      await saves();
+      await has('1-1', 'cost', undefined);
+      await desk.click(cell('1-1', 'with'));
+      await desk.click('[data-act="project-hide-answer"]');
+      await saves();
+      await reads(cell('1-1', 'with'), 'Hidden');
+      await desk.click('[data-project="1-1"] [data-act="project-hide"]');
+      await has('1-1', 'what', undefined);
+      await desk.click('[data-project="1-1"] [data-act="project-show"]');
+      await has('1-1', 'what', 'Buy a tester');
+      await has('1-1', 'with', undefined);
+      await desk.click('[data-table="2"] [data-act="project-add"]');
+      await fills(ANSWER, 'A catalogue');
+      await saves();
+      await has('2-2', 'what', 'A catalogue');
+      await settle(desk.page);
+      assert.deepEqual(await violations(desk.page), []);
+
+      await reads('.acts [data-act="open-again"]', 'Continue editing');
+      await desk.presses('open-again');
+      await desk.seesStatus('open');
+      await has('1-1', 'what', 'Buy a tester');
+      await desk.click(cell('1-1', 'what'));
+      await desk.click('[data-act="project-restore"]');
+      await saves();
+      await has('1-1', 'what', 'Buy a testr');
+
+      await desk.presses('privacy');
+      await desk.sees('no project is on this screen', () => !document.body.innerText.includes('A studio'));
+      assert.deepEqual(desk.page.errors, []);
+    });
+
+    test('keeps the typed text when the group writes meanwhile or the text is too long', async (t) => {
+      const { desk, writes, reads, fills, saves, result, has } = await groupWork(t, place);
+      await desk.click(cell('1-1', 'what'));
+      await fills(ANSWER, 'Mine');
+      await writes(1, { what: 'Theirs' });
+      await reads(cell('1-1', 'what'), 'Theirs');
+      await desk.click('[data-act="project-save"]');
+      await reads('[data-part="conflict"]', 'Theirs');
+      assert.deepEqual(await textsOf(desk.page, ANSWER), ['Mine']);
+      assert.equal((await result()).sheets['1-1'].what, 'Theirs');
+      await saves('project-mine');
+      await has('1-1', 'what', 'Mine');
+
+      await desk.click(cell('1-1', 'lead'));
+      await desk.page.eval((at) => (document.querySelector(at).value = 'W'.repeat(240)), ANSWER);
+      await desk.page.type(ANSWER, 'W');
+      await reads('dialog', '241 of 240');
+      await desk.click('[data-act="project-save"]');
+      await reads('dialog .wrong', 'Shorten');
+      await desk.click(ANSWER);
+      await desk.page.press('Backspace');
+      await saves();
+      await reads(cell('1-1', 'lead'), 'WWW');
+      await desk.page.viewport(360, 740);
+      const spill = await desk.page.eval(() =>
+        ['html', '.now', '.project-answer[data-answer="lead"] bdi'].filter((at) => {
+          const { scrollWidth, clientWidth } = document.querySelector(at);
+          return scrollWidth > clientWidth;
+        }),
+      );
+      assert.deepEqual(spill, []);
+    });
+
+    test('puts projects on the ballot with lead and cost, without those of an annulled group', async (t) => {
+      const { running, byWire, desk } = await groupWork(
+        t,
+        place,
+        { what: 'Buy a tester', lead: 'The union', cost: 'a' },
+        { what: 'A studio' },
+        { what: 'Free lunch for ever' },
+      );
+      await desk.closes();
+      await byWire.act('void', { item: 'tables', round: 1, option: '3', text: 'A joke' });
+      await desk.sees('the group is annulled', () =>
+        document.querySelector('[data-table="3"] .chip').checkVisibility(),
+      );
+      await desk.presses('carry');
+      await desk.sees('the projects are listed', () => !!document.querySelector('.carry-row'));
+      assert.deepEqual(await textsOf(desk.page, '.carry-facts'), ['proposed', 'proposed']);
+      await desk.presses('carry-take');
+      const options = await until('the ballot has options', async () => {
+        const found = (await running.results()).items[1].options;
+        return found?.length > 0 && found;
+      });
+      assert.deepEqual(
+        options.map(({ text, detail }) => [text, detail?.en]),
+        [
+          ['Buy a tester', 'Lead: The union · Cost: up to 5,000 EUR'],
+          ['A studio', undefined],
+        ],
+      );
+    });
+  },
+  few('chromium'),
+);

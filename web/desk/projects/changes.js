@@ -1,0 +1,55 @@
+// Turns an edit of one answer into `project` commands. Pure.
+
+/** @typedef {import('./model.js').Answer} Answer */
+/** @typedef {{text: string, translations: Record<string, string>, hidden: boolean}} Draft */
+/** @typedef {{text?: string, translations?: Record<string, string>, hidden?: boolean}} Changes */
+
+/** The server takes 720 bytes, and a UTF-16 unit needs at most three. */
+export const LENGTH_MAX = 240;
+
+/** @param {string} text */
+export const tidy = (text) => text.replace(/\s*[\r\n\t]\s*/gu, ' ').trim();
+
+/** Only what the facilitator changed, so that the rest is left as others have set it. @param {Answer} opened as the editor first showed it @param {Draft} draft @returns {Changes} */
+export function changesOf(opened, draft) {
+  const text = tidy(draft.text);
+  const translations = Object.entries(draft.translations)
+    .map(([lang, typed]) => [lang, tidy(typed)])
+    .filter(([lang, typed]) => typed !== tidy(opened.translations[lang] ?? ''));
+  return {
+    ...(text !== tidy(opened.text) && { text }),
+    ...(translations.length > 0 && { translations: Object.fromEntries(translations) }),
+    ...(draft.hidden !== opened.hidden && { hidden: draft.hidden }),
+  };
+}
+
+/** Whether somebody else changed what these changes replace or translate. @param {Answer} seen @param {Answer} now @param {Changes} changes */
+export function conflicts(seen, now, { text, translations }) {
+  if (text === undefined && translations === undefined) return false;
+  return (
+    seen.text !== now.text ||
+    seen.written !== now.written ||
+    Object.keys(translations ?? {}).some((lang) => seen.translations[lang] !== now.translations[lang])
+  );
+}
+
+/**
+ * The members of the next command. One command cannot both correct and translate an answer, so translations may be left for a second one.
+ * @param {import('./model.js').Project} project @param {Answer} answer @param {Changes} changes
+ * @returns {{members: Record<string, unknown>, rest: Changes | null}}
+ */
+export function commandFor(project, { name, written }, { text, translations, hidden }) {
+  const value = text === undefined ? translations : text === tidy(written) ? null : text;
+  const others = project.answers.filter((other) => other.hidden && other.name !== name).map((other) => other.name);
+  return {
+    members: {
+      base: project.base,
+      set: {
+        ...(value !== undefined && { [name]: value }),
+        ...(hidden !== undefined && !project.hidden && { hidden: hidden ? [...others, name] : others }),
+      },
+      was: value === undefined ? {} : { [name]: written },
+    },
+    rest: text !== undefined && translations ? { translations } : null,
+  };
+}

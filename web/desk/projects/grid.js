@@ -1,0 +1,192 @@
+// Every working group's projects and answers, live, with gaps marked. Pressing an answer opens its editor.
+
+import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
+import { LANGUAGES } from '../../shared/i18n.js';
+import { inDigits } from '../../shared/numbers.js';
+import { setButtons } from '../button.js';
+import { openEditor } from './editor.js';
+import { answerLabel, answerText } from './fields.js';
+import { progressOf, tablesOf } from './model.js';
+
+/** @typedef {import('../../shared/wire.js').Item} Item */
+/** @typedef {import('./model.js').Place} Place */
+/** @typedef {import('./model.js').Project} Project */
+/** @typedef {import('./model.js').Table} Table */
+
+/** @param {import('../context.js').Desk} desk */
+export function createProjectGrid(desk) {
+  const { i18n } = desk;
+  const progress = el('b', { 'data-part': 'progress' }),
+    list = el('ol', { class: 'project-tables' });
+  const root = el(
+    'div',
+    { class: 'project-grid' },
+    el('p', { class: 'small' }, progress, ' ', el('span', { class: 'soft' }, i18n.t('project_hint'))),
+    list,
+  );
+  let editor = /** @type {ReturnType<typeof openEditor> | null} */ (null);
+  /** Hiding a whole project replaces its list of hidden answers; this brings the list back with it. @type {Map<string, string[]>} */
+  const hidden_before = new Map();
+
+  /** @param {string} table */
+  const tableName = (table) => i18n.t('table_n', { n: inDigits(table, i18n.digits) });
+
+  /** @param {Place} place @param {string} name */
+  function edit(place, name) {
+    if (document.querySelector('dialog[open]')) return;
+    const at = place.project.lastIndexOf('-'),
+      project = i18n.t('project_n', { n: Number(place.project.slice(at + 1)) });
+    editor = openEditor(desk, place, name, `${tableName(place.project.slice(0, at))} · ${project}`);
+  }
+
+  /** @param {Place} place @param {Project} project */
+  function toggleHidden(place, { base, hidden, answers }) {
+    if (desk.pending('project', place.item)) return;
+    const key = JSON.stringify(place);
+    if (!hidden)
+      hidden_before.set(
+        key,
+        answers.filter((answer) => answer.hidden).map(({ name }) => name),
+      );
+    const set = { hidden: hidden ? (hidden_before.get(key) ?? []) : true };
+    desk.perform({ do: 'project', item: place.item, round: place.round, option: place.project, base, set, was: {} });
+  }
+
+  /** @param {Table} table */
+  const createTable = ({ id }) =>
+    el(
+      'li',
+      { class: 'project-table', 'data-table': id },
+      el(
+        'header',
+        { class: 'project-head' },
+        el('h4', null, el('span', { class: 'soft' }, tableName(id)), ' ', el('bdi')),
+        el('span', { class: 'chip' }, i18n.t('project_annulled')),
+        el('span', { class: 'row' }),
+      ),
+      el('div'),
+    );
+
+  /** @param {Element} node @param {Item} item @param {number} round @param {Table} table */
+  function drawTable(node, item, round, { theme, annulled, projects, next }) {
+    const [head, body] = node.children,
+      [heading, chip, tools] = head.children;
+    const placeOf = (/** @type {string} */ project) => ({ item: item.id, round, project });
+    setWords(heading.children[1], i18n.pick(theme));
+    setShown(chip, annulled);
+    setButtons(
+      tools,
+      next === null || annulled
+        ? []
+        : [
+            {
+              act: 'project-add',
+              label: i18n.t('project_add'),
+              icon: 'plus',
+              tone: 'quiet',
+              run: () => edit(placeOf(next), 'what'),
+            },
+          ],
+    );
+    keyed(
+      body,
+      projects,
+      ({ id }) => id,
+      createProject,
+      (card, project) => drawProject(card, item, placeOf(project.id), project),
+    );
+  }
+
+  /** @param {Project} project */
+  const createProject = ({ id, number }) =>
+    el(
+      'div',
+      { class: 'project-card', 'data-project': id },
+      el(
+        'div',
+        { class: 'project-head small' },
+        el('b', null, i18n.t('project_n', { n: number })),
+        el('span', { class: 'project-state' }),
+        el('span', { class: 'row' }),
+      ),
+      el('div', { class: 'project-answers' }),
+    );
+
+  /** @param {Element} node @param {Item} item @param {Place} place @param {Project} project */
+  function drawProject(node, item, place, project) {
+    const [head, answers] = node.children,
+      [, state, tools] = head.children,
+      { hidden, gaps } = project;
+    setAttr(node, 'data-state', hidden ? 'hidden' : gaps > 0 ? 'incomplete' : 'complete');
+    setText(state, i18n.t(hidden ? 'project_hidden' : gaps > 0 ? 'project_gaps' : 'project_complete', { n: gaps }));
+    setButtons(tools, [
+      {
+        id: 'hide',
+        act: hidden ? 'project-show' : 'project-hide',
+        label: i18n.t(hidden ? 'project_show' : 'project_hide'),
+        icon: hidden ? 'eye' : 'hidden',
+        tone: 'quiet',
+        run: () => toggleHidden(place, project),
+      },
+    ]);
+    keyed(
+      answers,
+      project.answers,
+      ({ name }) => name,
+      ({ name }) => createAnswer(place, name),
+      (cell, answer) => drawAnswer(cell, item, answer),
+    );
+  }
+
+  /** @param {Place} place @param {string} name */
+  const createAnswer = (place, name) =>
+    el(
+      'button',
+      {
+        type: 'button',
+        class: 'project-answer',
+        'data-answer': name,
+        'aria-haspopup': 'dialog',
+        onclick: () => edit(place, name),
+      },
+      el('span', { class: 'small soft' }),
+      el('bdi', { class: 'project-text' }),
+      el('span', { class: 'small soft project-was' }, i18n.t('project_original'), ' ', el('bdi')),
+    );
+
+  /** @param {Element} node @param {Item} item @param {import('./model.js').Answer} answer */
+  function drawAnswer(node, item, { name, text, written, corrected, translations, hidden }) {
+    const [label, value, original] = node.children;
+    const marks = [
+      answerLabel(i18n, name),
+      hidden && i18n.t('project_hidden'),
+      corrected && i18n.t('project_edited'),
+      ...Object.keys(translations).map((lang) => LANGUAGES[lang]?.name ?? lang),
+    ];
+    setText(label, marks.filter(Boolean).join(' · '));
+    setText(value, text ? answerText(i18n, item, name, text) : i18n.t('project_missing'));
+    setText(original.children[0], answerText(i18n, item, name, written));
+    setShown(original, written !== '' && written !== text);
+    setAttr(node, 'data-gap', text === '');
+    setAttr(node, 'data-hidden', hidden);
+  }
+
+  return {
+    root,
+    /** @param {Item | null} item null hides the grid; an open editor stays @param {number} round */
+    update(item, round) {
+      editor?.update();
+      setShown(root, item !== null);
+      if (!item) return;
+      const { all, incomplete } = progressOf(desk.state, item, round);
+      setText(progress, i18n.t('project_progress', { done: all - incomplete, all }));
+      keyed(
+        list,
+        tablesOf(desk.state, item, round),
+        ({ id }) => `${item.id}/${round}/${id}`,
+        createTable,
+        (node, table) => drawTable(node, item, round, table),
+      );
+    },
+  };
+}

@@ -1,0 +1,58 @@
+// Projects as options of a ballot: the title, and a detail with lead and cost, in the workshop's languages. Pure.
+
+import { words } from '#words/costs+project_detail';
+import { LANGS, LANGUAGES, direction } from '../../shared/i18n.js';
+import { decimal, written } from '../../shared/numbers.js';
+import { costOf, projectsOf } from '../../shared/projects.js';
+
+/** @typedef {import('../../shared/wire.js').Item} Item */
+/** @typedef {import('../../shared/wire.js').T} T */
+/** @typedef {Record<string, Record<string, string> | undefined>} Translations by answer and language */
+
+/** `i18n.t` knows only the page's language. @param {string} lang @param {string} key @param {string} value */
+const phrase = (lang, key, value) => String(words[lang][key]).replace(/\{\w+\}/u, () => value);
+
+/**
+ * Nobody says which language a group wrote in, so the original takes the first untranslated one whose script fits.
+ * @param {string} original @param {Record<string, string> | undefined} translations @param {readonly string[]} languages @returns {T}
+ */
+function multilingual(original, translations = {}, languages) {
+  if (Object.keys(translations).length === 0) return original;
+  const dir = /^\P{L}*\p{Script=Arabic}/u.test(original) ? 'rtl' : 'ltr',
+    free = languages.filter((lang) => !translations[lang]),
+    lang = free.find((each) => direction(each) === dir) ?? free[0];
+  return lang ? { [lang]: original, ...translations } : translations;
+}
+
+/** @param {Item} item @param {import('../../shared/wire.js').Project} sheet @param {Translations} translations @param {string} lang @param {string} [digits] of the workshop */
+function detailIn(item, sheet, translations, lang, digits) {
+  const parts = sheet.lead ? [phrase(lang, 'detail_lead', translations.lead?.[lang] ?? sheet.lead)] : [],
+    cost = costOf(item, sheet.cost);
+  if (cost) {
+    const own = LANGUAGES[lang].digits,
+      amount = written(decimal(cost.upto ?? cost.above), lang, own === digits ? own : 'latn'),
+      band = cost.upto === undefined ? 'cost_above' : 'cost_upto';
+    parts.push(phrase(lang, 'detail_cost', phrase(lang, band, `${amount} ${item.params?.money ?? ''}`.trim())));
+  }
+  return parts.join(' · ');
+}
+
+/**
+ * Every project that says what it is, except those of annulled tables.
+ * @param {Item} item @param {import('../../shared/wire.js').Result} result @param {Record<string, T>} annulled by table
+ * @param {{languages?: readonly string[], digits?: string} | null} [workshop]
+ * @returns {{id: string, option: {text: T, detail?: T}}[]}
+ */
+export function projectOptions(item, result, annulled, workshop) {
+  const languages = workshop?.languages ?? LANGS;
+  return projectsOf(item, result).flatMap(({ id, table, sheet }) => {
+    const name = sheet.what ? 'what' : 'step',
+      title = sheet[name];
+    if (!title || annulled[table] !== undefined) return [];
+    /** @type {Translations} */
+    const translations = /** @type {any} */ (result).translations?.[id] ?? {};
+    const details = languages.map((lang) => [lang, detailIn(item, sheet, translations, lang, workshop?.digits)]);
+    const detail = details[0]?.[1] ? { detail: Object.fromEntries(details) } : {};
+    return [{ id, option: { text: multilingual(title, translations[name], languages), ...detail } }];
+  });
+}
