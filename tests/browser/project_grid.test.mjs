@@ -20,7 +20,7 @@ const agenda = {
       kind: 'vote',
       method: 'sheets',
       title: 'What will your group do?',
-      params: { costs: { a: 5000, b: 20000 }, money: 'EUR' },
+      params: { costs: [5000, 20000], money: 'EUR' },
       options: ['Testing', 'Design', 'Training'].map((text, at) => ({ id: String(at + 1), text })),
     },
     { id: 'first', kind: 'vote', method: 'approval', title: 'Which come first?', carries: 'tables' },
@@ -197,7 +197,7 @@ inEachEngine(
       assert.deepEqual(
         options.map(({ text, detail }) => [text, detail?.en]),
         [
-          ['Buy a tester', 'Lead: The union · Cost: up to 5,000 EUR'],
+          ['Buy a tester', 'Lead: The union · Cost: up to 5000 EUR'],
           ['A studio', undefined],
         ],
       );

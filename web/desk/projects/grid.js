@@ -25,8 +25,6 @@ export function createProjectGrid(desk) {
     list,
   );
   let editor = /** @type {ReturnType<typeof openEditor> | null} */ (null);
-  /** Hiding a whole project replaces its list of hidden answers; this brings the list back with it. @type {Map<string, string[]>} */
-  const hidden_before = new Map();
 
   /** @param {string} table */
   const tableName = (table) => i18n.t('table_n', { n: inDigits(table, i18n.digits) });
@@ -40,15 +38,9 @@ export function createProjectGrid(desk) {
   }
 
   /** @param {Place} place @param {Project} project */
-  function toggleHidden(place, { base, hidden, answers }) {
+  function toggleHidden(place, { base, hidden }) {
     if (desk.pending('project', place.item)) return;
-    const key = JSON.stringify(place);
-    if (!hidden)
-      hidden_before.set(
-        key,
-        answers.filter((answer) => answer.hidden).map(({ name }) => name),
-      );
-    const set = { hidden: hidden ? (hidden_before.get(key) ?? []) : true };
+    const set = { hidden: !hidden }; // answers that were hidden on their own stay hidden
     desk.perform({ do: 'project', item: place.item, round: place.round, option: place.project, base, set, was: {} });
   }
 

@@ -5,14 +5,6 @@ import { isByTables, questionsOf } from '../../shared/projects.js';
 /** @typedef {import('../../shared/store.js').State} State */
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /**
- * @typedef {object} Stored one project as the server sends it
- * @property {number} base its version
- * @property {Record<string, string>} [written]
- * @property {Record<string, string>} [corrected]
- * @property {Record<string, Record<string, string>>} [translations]
- * @property {boolean | string[]} [hidden]
- */
-/**
  * @typedef {object} Answer
  * @property {string} name
  * @property {string} text the correction if there is one, otherwise what the group wrote
@@ -26,13 +18,12 @@ import { isByTables, questionsOf } from '../../shared/projects.js';
 /** @typedef {{item: string, round: number, project: string}} Place */
 
 const DEFAULT_PROJECTS_PER_TABLE = 3;
-
-/** @param {State} state @param {string} item @param {number} round @returns {Record<string, Stored>} */
-const storedIn = (state, item, round) => /** @type {any} */ (state).projects?.[`${item}/${round}`] ?? {};
+/** @type {import('../../shared/wire.js').EditableProject} */
+const UNWRITTEN = { base: 0, written: {} };
 
 /** A project that nobody has written yet has empty answers. @param {State} state @param {Place} place @returns {Project} */
 export function projectAt(state, { item, round, project: id }) {
-  const { base = 0, written = {}, corrected = {}, translations = {}, hidden } = storedIn(state, item, round)[id] ?? {};
+  const { base, written, corrected = {}, translations = {}, hidden } = state.projects[`${item}/${round}`]?.[id] ?? UNWRITTEN;
   const answers = questionsOf(state.items[item]).map((name) => ({
     name,
     text: corrected[name] ?? written[name] ?? '',

@@ -7,7 +7,7 @@ import { costOf, projectsOf } from '../../shared/projects.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../../shared/wire.js').T} T */
-/** @typedef {Record<string, Record<string, string> | undefined>} Translations by answer and language */
+/** @typedef {import('../../shared/wire.js').Translations} Translations */
 
 /** `i18n.t` knows only the page's language. @param {string} lang @param {string} key @param {string} value */
 const phrase = (lang, key, value) => String(words[lang][key]).replace(/\{\w+\}/u, () => value);
@@ -49,8 +49,7 @@ export function projectOptions(item, result, annulled, workshop) {
     const name = sheet.what ? 'what' : 'step',
       title = sheet[name];
     if (!title || annulled[table] !== undefined) return [];
-    /** @type {Translations} */
-    const translations = /** @type {any} */ (result).translations?.[id] ?? {};
+    const translations = result.translations?.[id] ?? {};
     const details = languages.map((lang) => [lang, detailIn(item, sheet, translations, lang, workshop?.digits)]);
     const detail = details[0]?.[1] ? { detail: Object.fromEntries(details) } : {};
     return [{ id, option: { text: multilingual(title, translations[name], languages), ...detail } }];

@@ -10,7 +10,7 @@ import { forms } from './forms.js';
 const item = {
   id: 'tables',
   form: forms.sheets,
-  params: { each: 2, costs: { a: 5000 }, money: 'EUR' },
+  params: { each: 2, costs: [5000], money: 'EUR' },
   options: ['1', '2', '3'].map((id) => ({ id, text: id })),
   rounds: [{ round: 1, void_options: { 3: 'A joke' } }],
 };
@@ -61,6 +61,6 @@ test('a project goes on a ballot with its translations, lead and cost, unless it
   );
   assert.deepEqual(rest, []);
   assert.deepEqual(option.text, { ar: 'مختبر', en: 'A lab' });
-  assert.equal(option.detail.en, 'Lead: The $& union · Cost: more than 5,000 EUR');
-  assert.equal(option.detail.ar, 'المسؤول: الاتحاد · الكلفة: أكثر من 5,000 EUR');
+  assert.equal(option.detail.en, 'Lead: The $& union · Cost: more than 5000 EUR');
+  assert.equal(option.detail.ar, 'المسؤول: الاتحاد · الكلفة: أكثر من 5000 EUR');
 });
