@@ -23,7 +23,13 @@ const UNWRITTEN = { base: 0, written: {} };
 
 /** A project that nobody has written yet has empty answers. @param {State} state @param {Place} place @returns {Project} */
 export function projectAt(state, { item, round, project: id }) {
-  const { base, written, corrected = {}, translations = {}, hidden } = state.projects[`${item}/${round}`]?.[id] ?? UNWRITTEN;
+  const {
+    base,
+    written,
+    corrected = {},
+    translations = {},
+    hidden,
+  } = state.projects[`${item}/${round}`]?.[id] ?? UNWRITTEN;
   const answers = questionsOf(state.items[item]).map((name) => ({
     name,
     text: corrected[name] ?? written[name] ?? '',
