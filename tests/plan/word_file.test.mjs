@@ -120,6 +120,23 @@ function holds(files, plan, lang) {
     ),
     words.plan_asked,
   );
+  const chosen = plan.projects.filter((one) => one.chosen).sort((a, b) => b.votes - a.votes),
+    selected = under(words.plan_selected);
+  assert.deepEqual(
+    selected.filter(({ row, cell }) => row > 0 && cell === 1).map(({ text }) => text),
+    chosen.map(({ what }) => plain(what)),
+  );
+  rowsOf(selected.filter(({ row }) => row !== undefined)).forEach((row, at) =>
+    saysOnly(row, known(number(at + 1), told(chosen[at]), cost(chosen[at].cost)), chosen[at].id),
+  );
+  saysOnly(
+    selected.filter(({ row }) => row === undefined),
+    known(
+      chosen.map(({ what }) => what),
+      cost({ above: sum('above'), upto: sum('upto') }),
+    ),
+    words.plan_selected,
+  );
   assert.deepEqual(
     texts(words.part_open).sort(),
     plan.open.map(([key, text]) => plain(words[`plan_open_${key}`]).replace('{a}', () => pick(text))).sort(),
@@ -144,7 +161,7 @@ function holds(files, plan, lang) {
         number(at + 1),
         pick(vote.title),
         options,
-        plan.left,
+        plan.spellings,
         number(vote.ballots),
         number(vote.voters),
         vote.check,
