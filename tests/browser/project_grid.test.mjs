@@ -191,7 +191,8 @@ inEachEngine(
       assert.deepEqual(await textsOf(desk.page, '.carry-facts'), ['proposed', 'proposed']);
       await desk.presses('carry-take');
       const options = await until('the ballot has options', async () => {
-        const found = (await running.results()).items[1].options;
+        const file = await running.get(`/api/workshops/${running.code}/agenda.json`, running.keys.facilitator),
+          found = JSON.parse(file).items[1].options;
         return found?.length > 0 && found;
       });
       assert.deepEqual(
