@@ -190,11 +190,10 @@ inEachEngine(
       await desk.sees('the projects are listed', () => !!document.querySelector('.carry-row'));
       assert.deepEqual(await textsOf(desk.page, '.carry-facts'), ['proposed', 'proposed']);
       await desk.presses('carry-take');
-      const options = await until('the ballot has options', async () => {
-        const file = await running.get(`/api/workshops/${running.code}/agenda.json`, running.keys.facilitator),
-          found = JSON.parse(file).items[1].options;
-        return found?.length > 0 && found;
-      });
+      await desk.sees('the ballot is next', () => !!document.querySelector('[data-item-now="first"] .bar'));
+      const { line } = await facilitator(t, running),
+        { workshop } = await line.hear('the welcome', ({ type }) => type === 'welcome'),
+        { options } = workshop.items[1];
       assert.deepEqual(
         options.map(({ text, detail }) => [text, detail?.en]),
         [
