@@ -24,7 +24,10 @@ async function joinsTwins(desk, stage) {
     desk.page.eval(() => !!document.querySelector('[data-dialog="sort"]')),
   );
   await desk.sees('the table is there', () => !!document.querySelector('[data-dialog="sort"] .sort-row'));
-  while (!twins.includes(await inHand())) await desk.page.press('Enter');
+  for (let left = ideas.length; !twins.includes(await inHand()); left--) {
+    assert.ok(left > 0, 'one of the twins comes up');
+    await desk.page.press('Enter');
+  }
   await desk.page.press('Space'); // the likest stands first
   await stage.sees('two ideas are one stack', () => document.querySelectorAll('.card[data-pile]').length === 1);
   await desk.page.press('Escape');
