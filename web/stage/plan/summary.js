@@ -1,20 +1,13 @@
 // What the plan's first screen says: the selected projects and their total. Pure.
 
+import { translated as translatedAnswers } from '../../shared/projects.js';
 import { costText } from '../../shared/answers.js';
 
 /** @typedef {import('../../shared/wire.js').Plan} Plan */
 /** @typedef {import('../../shared/wire.js').PlanProject} PlanProject */
 
 /** The project with its answers in a language, as far as they are translated. @param {PlanProject} project @param {string} lang @returns {PlanProject} */
-export const translated = (project, lang) => ({
-  ...project,
-  ...Object.fromEntries(
-    Object.entries(project.translations ?? {}).flatMap(([name, texts]) => {
-      const text = /** @type {Record<string, string>} */ (texts)[lang];
-      return text ? [[name, text]] : [];
-    }),
-  ),
-});
+export const translated = (project, lang) => translatedAnswers(project, project.translations, lang);
 
 /** Each selected project once, the most votes first. @param {Plan} plan */
 export function chosenOf({ objectives }) {
