@@ -201,8 +201,12 @@ strategy_plan translated(const voice& in, strategy_plan plan) {
             for (const auto& [question, text] : {std::pair{"what", &one.what}, {"lead", &one.lead}, {"with", &one.with},
                      {"step", &one.step}, {"sign", &one.sign}}) {
                 const auto& by_language = one.translations[question];
-                if (const auto found = by_language.find(std::string(in.language())); found != by_language.end())
-                    *text = found->second;
+                const auto found = by_language.find(std::string(in.language()));
+                if (found == by_language.end()) continue;
+                if (text == &one.what)
+                    for (plan_loose_end& end : plan.open)
+                        if (end.text == local_text{{{"", one.what}}}) end.text = {{{"", found->second}}};
+                *text = found->second;
             }
     return plan;
 }

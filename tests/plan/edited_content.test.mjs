@@ -150,6 +150,10 @@ test('a bad or stale edit is refused with its cause, and a translation keeps the
   ])
     await assert.rejects(edit(day, option, set), cause);
   await edit(day, '1-1', { what: { fr: 'Acheter un appareil' } });
+  await edit(day, '4-1', { what: { fr: 'Traiter l’eau' }, by: '' });
+  assert.ok(
+    (await wordFile(day, 'fr')).some(({ text, style }) => style === 'ListBullet' && text.includes('Traiter l’eau')),
+  );
   await assert.rejects(edit(day, '1-1', { lead: 'x' }), /overtaken/);
   const welcome = await welcomeOf(day, 'facilitator'),
     item = welcome.workshop.items.find(({ id }) => id === 'tables');

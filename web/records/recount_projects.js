@@ -9,7 +9,9 @@ export function correctProject(item, entry) {
     table = /^(.+)-\d+$/.exec(entry.option)?.[1];
   if (item.method !== 'sheets' || !round || !table || item.options.every(({ id }) => id !== table)) return 'bad-act';
   if (round.status === 'waiting') return 'not-open';
-  const sheet = round.ballots.get(`table-${table}`)?.ballot.sheets?.[Number(entry.option.slice(table.length + 1)) - 1],
+  const sheet = /** @type {any} */ (round.ballots.get(`table-${table}`))?.ballot.sheets?.[
+      Number(entry.option.slice(table.length + 1)) - 1
+    ],
     isStale = Object.entries(entry.was ?? {}).some(
       ([name, text]) => text !== (sheet?.[name]?.trim() ? sheet[name] : ''),
     );
