@@ -61,7 +61,13 @@ export function createPlanView({ i18n, pager, plan }) {
 
   /** @param {Plan} told */
   function draw({ objectives, open: all }) {
-    const open = all.filter(({ is }) => is !== 'no-project'); // which stands under the objective
+    const projects = objectives.flatMap((objective) => objective.projects);
+    const open = all
+      .filter(({ is }) => is !== 'no-project') // which stands under the objective
+      .map((point) => {
+        const name = projects.find(({ what }) => what === point.text)?.translations?.what?.[i18n.lang];
+        return name ? { ...point, text: name } : point;
+      });
     const rows = objectives.map((objective, at) => ({ key: `objective ${objective.option}`, objective, at }));
     keyed(
       list,
