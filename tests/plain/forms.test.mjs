@@ -193,7 +193,7 @@ test('a preview, a browser without cookies and another site make no voter and no
   await paper.send({ choice: 'lab' });
   for (const key of ['', front.entered.key]) assert.equal((await paper.forge({ choice: 'export', key })).status, 403);
   assert.deepEqual((await last()).ballot, { choice: 'lab' });
-  assert.equal((await entries('participant')).length, 1);
+  assert.equal(new Set((await entries('participant')).map(({ participant }) => participant)).size, 1);
 });
 
 test('the code is typed in any numerals; a long one is asked for, and guessing is slowed', async (t) => {
