@@ -21,6 +21,7 @@ const agenda = {
       kind: 'vote',
       method: 'sheets',
       title: { ar: 'ماذا ستفعل طاولتكم؟', en: 'What will your table do?' },
+      note: 'Sit where you want to work',
       options: [
         { id: '1', text: { ar: 'مختبر فحص', en: 'Testing laboratory' } },
         { id: '3', text: { ar: 'مركز تصميم', en: 'Design centre' } },
@@ -90,6 +91,28 @@ inEachEngine('a table that writes', (place) => {
 inEachEngine(
   'a table whose phones come and go',
   (place) => {
+    test('the note and the length limit are shown, and unbroken text fits a narrow phone', async (t) => {
+      const running = await server(t, agenda),
+        desk = await facilitator(t, running);
+      await desk.act('open', { item: 'tables' });
+      const phone = await Phone.open(await place.context(t), running, { lang: 'en' });
+      await phone.page.viewport(320, 640);
+      await phone.sees('the note', () => document.body.innerText.includes('Sit where you want to work'));
+      await phone.click('[data-option="3"]');
+      await phone.presses('write');
+      await asks(phone, 'what');
+      await phone.sees(
+        'the counter',
+        () => document.querySelector('[data-limit]').innerText === 'Characters left: 120',
+      );
+      await phone.page.type('[data-field="what"]', 'W'.repeat(120));
+      await phone.sees('the limit', () => document.querySelector('[data-limit]').innerText.startsWith('Limit reached'));
+      await has(running, { what: 'W'.repeat(120) });
+      for (const act of ['close', 'reveal']) await desk.act(act, { item: 'tables' });
+      await phone.sees('the project', () => document.querySelector('[data-project="3-1"]')?.innerText.includes('WWW'));
+      assert.equal(await phone.sees('its width', () => document.documentElement.scrollWidth), 320);
+    });
+
     // The other's text once stood only at its own question, which whoever wrote without a link had left long before.
     test('one writes on without a link, one is gone in mid-sentence, and a third ends the sheet by keys in each language', async (t) => {
       const running = await server(t, agenda),

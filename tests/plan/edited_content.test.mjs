@@ -193,6 +193,25 @@ test('votes stay with the project they were cast for, in the wording of the ball
   assert.deepEqual(await chosen(), [[what, lead, 4]], 'a new round');
 });
 
+test('in the Word file no run mixes directions, and project rows may split across pages', async (t) => {
+  const day = await StrategyDay.open(t);
+  await day.whole();
+  await edit(day, '1-1', { what: 'مختبر ISO 17025 (testing) مشترك' });
+  for (const lang of ['ar', 'fr']) {
+    const xml = unzipped(await day.file(`plan.docx?lang=${lang}`))
+      .get('word/document.xml')
+      .toString();
+    for (const [run] of xml.matchAll(/<w:r>.*?<\/w:r>/g))
+      assert.doesNotMatch(
+        run.replace(/<[^>]*>|&#?\w+;/g, ''),
+        run.includes('<w:rtl/>') ? /[A-Za-z]/ : /[\u0621-\u064a]/,
+      );
+    const rows = xml.split('<w:tr>').filter((row) => row.includes('ISO 17025') && !row.includes('<w:tblHeader/>'));
+    assert.ok(rows.some((row) => row.includes('>1-1<')));
+    assert.ok(rows.every((row) => !row.includes('<w:cantSplit/>')));
+  }
+});
+
 test('the total says what it covers, and an annulled priority is struck through with its reason', async (t) => {
   const day = await StrategyDay.open(t);
   await day.whole();
