@@ -17,7 +17,7 @@ using nlohmann::json;
 
 constexpr std::size_t matrix_options_max = 30;
 
-// What grows with the square of the options is too much for a message ten times a second.
+// What grows with the square of the options is too much for a message many times a second.
 json without_matrices(json result) {
     for (const char* matrix : {"pairwise", "paths", "locked"}) result.erase(matrix);
     return result;
@@ -31,7 +31,7 @@ struct terms_limit {
 constexpr terms_limit on_wall{.bytes = 512 * 1024};
 constexpr terms_limit on_phones{.bytes = 28 * 1024};  // 32 KB with all else that a tally says
 
-// While a vote is open a tally goes out ten times a second, so no voter's words may make it larger than those 32 KB:
+// While a vote is open a tally goes out many times a second, so no voter's words may make it exceed those 32 KB:
 // the result has the larger part, the sheet says the same again, and the groups share what is left.
 constexpr terms_limit while_open{.bytes = 12 * 1024};
 constexpr std::size_t groups_bytes_while_open = 10 * 1024;

@@ -91,7 +91,7 @@ bool moves_in_steps(const workshop& of, const item& vote, role who) {
     return batch_size(of, vote) > 1 && !vote.options.empty() && !is_by_tables(vote);
 }
 
-// A tally goes out ten times a second, or with each act, and everything else on its socket waits behind it; so wall and
+// A tally goes out many times a second, or with each act, and all else on its socket waits behind it; so wall and
 // desk get no more than phones may. The groups give way first, then tables and sentences, then all that phones do
 // without.
 std::string within_bounds(json tally, const std::shared_ptr<const shown_result>& shown, role who) {

@@ -8,7 +8,7 @@ namespace sawt::exporting {
 
 // Without what XML cannot hold: control characters go, and for the two that are no characters at all (U+FFFE, U+FFFF)
 // and for bytes that are no text stands the mark of one that was lost. Whatever becomes a workbook or a document has
-// it.
+// it. A letter keeps at most six combining marks.
 std::string fit_for_xml(std::string_view text);
 
 // Fit for content and for attributes in double quotes; control characters that HTML does not know are left out.

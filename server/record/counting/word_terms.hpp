@@ -14,8 +14,9 @@ namespace sawt {
 // the text is no word; nothing when it is not UTF-8.
 std::optional<std::string> term_of(std::string_view text);
 
-// The text as it may be shown: NFC, white space and both ends tidied as in its term, and without characters that are
-// invisible or would turn the direction of what stands around them. Joiners stay: they shape letters and emoji.
+// The text as it may be shown: NFC, with its punctuation, white space tidied as in its term, and without characters
+// that are invisible or would turn the direction of what stands around them. Joiners stay: they shape letters and
+// emoji.
 std::string spelling_of(std::string_view text);
 
 }  // namespace sawt

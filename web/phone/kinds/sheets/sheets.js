@@ -1,5 +1,5 @@
-// Working groups: each phone says at which table it is, and then shows the table's number as large as it can. Whoever writes for the
-// table presses one button; what they write with comes later, since one phone at each table needs it.
+// Working groups: each phone says at which table it is, and then shows the table's number and its sheet. The note-taker presses one
+// button to write. The sheet and its form are loaded once a table is chosen.
 
 import { el, keyed, setAttr, setClass, setShown, setText, setVar, setWords } from '../../../shared/dom.js';
 import { createLater } from '../../later.js';
