@@ -10,6 +10,8 @@ add_test(NAME counting COMMAND counting_tests)
 if(SAWT_SERVER)
   set_tests_properties(counting PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)
 endif()
+add_test(NAME counting_third_party COMMAND counting_tests [third-party])
+set_tests_properties(counting_third_party PROPERTIES ENVIRONMENT SAWT_TEST_NEEDS=SAWT_COUNTING_CASES)
 
 # Ballots and parameters for any method, for the tests below and for bench_counting.
 add_library(sawt_random_ballots STATIC method_setups.cpp random_ballots.cpp spoilt.cpp)

@@ -5,6 +5,7 @@
 #include <sawt/canonical.hpp>
 
 #include <algorithm>
+#include <cstdlib>
 #include <fstream>
 #include <iterator>
 
@@ -15,6 +16,14 @@ std::vector<std::filesystem::path> cases_in(const std::filesystem::path& folder)
     for (const auto& entry : std::filesystem::directory_iterator(folder))
         if (entry.path().extension() == ".json") files.push_back(entry.path());
     std::sort(files.begin(), files.end());
+    return files;
+}
+
+std::vector<std::filesystem::path> all_cases() {
+    auto files = cases_in(SAWT_CASES);
+    if (const char* folder = std::getenv("SAWT_COUNTING_CASES"))
+        for (const auto& path : cases_in(folder))
+            if (!std::filesystem::exists(SAWT_CASES / path.filename())) files.push_back(path);
     return files;
 }
 

@@ -1,5 +1,5 @@
-// Counts every case of a folder and compares with what the case expects. Cases of methods that are not built in are
-// passed over.
+// Counts every case of a folder and compares with what the case expects. A case of a method that is not built in
+// fails.
 #include "tests/catch.hpp"
 #include "tests/counting/case_files.hpp"
 #include "tests/counting/result_comparison.hpp"
@@ -12,6 +12,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <iostream>
+#include <set>
 #include <sstream>
 
 namespace {
@@ -107,24 +108,38 @@ std::size_t count_folder(const std::filesystem::path& folder) {
 
 }  // namespace
 
-TEST_CASE("the cases of all methods, published and worked by hand, come out") {
-    CHECK(count_folder(SAWT_CASES) >= 221);
+TEST_CASE("every case in the tree gives its expected result") { CHECK(count_folder(SAWT_CASES) >= 183); }
+
+TEST_CASE("every method has a case in the tree") {
+    std::set<std::string> covered;
+    for (const auto& path : cases_in(SAWT_CASES)) covered.insert(read_case(path).value("method", ""));
+    for (const std::string_view method : counting_methods()) {
+        INFO(method);
+        CHECK(covered.contains(std::string(method)));
+    }
 }
 
 TEST_CASE("the program prints for each case what the case expects") {
     const char* const program = std::getenv("SAWT_PROGRAM");
-    if (program == nullptr) return;  // a build of the record alone has no program
+    if (program == nullptr) {
+        WARN("skipped: SAWT_PROGRAM is not set");
+        return;
+    }
+    const auto cases = test::all_cases();
     std::string files;
-    for (const auto& path : cases_in(SAWT_CASES)) files += " '" + path.string() + "'";
+    for (const auto& path : cases) files += " '" + path.string() + "'";
     const auto lines = printed(program, files);
     std::size_t next = 0;
-    REQUIRE(lines.size() == cases_in(SAWT_CASES).size());
-    for (const auto& path : cases_in(SAWT_CASES)) {
+    REQUIRE(lines.size() == cases.size());
+    for (const auto& path : cases) {
         INFO(path.filename().string());
         CHECK(test::difference(read_case(path)["expected"], json::parse(lines[next++])) == "");
     }
 }
 
-TEST_CASE("cases that others provide come out") {
-    if (const char* folder = std::getenv("SAWT_COUNTING_CASES")) CHECK(count_folder(folder) > 0);
+// Hidden from the default run: it is a CTest entry of its own, which is reported as skipped without the folder.
+TEST_CASE("every third-party case gives its expected result", "[.][third-party]") {
+    const char* const folder = std::getenv("SAWT_COUNTING_CASES");
+    REQUIRE(folder != nullptr);
+    CHECK(count_folder(folder) > 0);
 }

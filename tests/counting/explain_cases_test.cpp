@@ -84,7 +84,7 @@ TEST_CASE("every case that can be counted can be explained, in whole sentences")
     plan.languages = {"fr", "ar", "en"};
     plan.rules.digits = GENERATE(std::string("latn"), std::string("arab"));
     std::size_t explained = 0;
-    for (const auto& path : test::cases_in(SAWT_CASES)) {
+    for (const auto& path : test::all_cases()) {
         INFO(path.filename().string());
         const json file = test::read_case(path);
         REQUIRE(file.is_object());

@@ -2,19 +2,22 @@
 // published and computed results of every case, and to those of the text's own examples.
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
 
 import { difference } from './comparison.mjs';
 import { count, methods } from './count.mjs';
 import { termOf } from './words.mjs';
 
-const folder = new URL('../cases/', import.meta.url);
+const folders = [fileURLToPath(new URL('../cases', import.meta.url)), process.env.SAWT_COUNTING_CASES].filter(Boolean);
 const text = readFileSync(new URL('../../../server/record/counting-rules.txt', import.meta.url), 'utf8');
 
 test('an outsider comes to the result of every case', () => {
   const counted = new Set();
-  for (const name of readdirSync(folder).filter((each) => each.endsWith('.json'))) {
-    const file = JSON.parse(readFileSync(new URL(name, folder), 'utf8'));
+  const paths = folders.flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)));
+  for (const name of paths.filter((each) => each.endsWith('.json'))) {
+    const file = JSON.parse(readFileSync(name, 'utf8'));
     const { expected } = file;
     assert.ok(methods[file.method], `${file.method} is not here yet: write it from its section in the text`);
     delete expected.winners_any_of; // what other rules for ties would give
