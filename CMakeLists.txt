@@ -11,14 +11,20 @@ option(SAWT_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(SAWT_FUZZ "Build the fuzz targets, and nothing else that is tested (needs clang)" OFF)
 option(SAWT_PRECOMPILE "Parse the large headers once (off: every file must find its own includes)" ON)
 option(SAWT_BATCH "Compile sources in batches, which is faster from nothing (off: one by one, best while working on them)" ON)
+set(SAWT_BATCH_SIZE 8 CACHE STRING "The most sources in one batch; see cmake/batches.cmake")
 set(SAWT_SANITIZE "" CACHE STRING "Sanitizers for our code, as for -fsanitize=")
+
+find_program(CCACHE ccache)
+if(CCACHE AND PROJECT_IS_TOP_LEVEL AND NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
+  # Depend mode spares a cache miss the extra preprocessor run. The sloppiness is what precompiled headers require.
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+endif()
 
 # Warnings and sanitizers for our own targets. Each floor is a target, so a wrong include does not compile.
 add_library(sawt_options INTERFACE)
 target_compile_options(sawt_options INTERFACE -Wall -Wextra -Wpedantic -Wconversion -Wno-sign-conversion -Wshadow -Wnon-virtual-dtor)
 if(SAWT_BATCH)
   set(CMAKE_UNITY_BUILD ON)
-  set(CMAKE_UNITY_BUILD_BATCH_SIZE 8)
   # In a batch, what is a file's own stands beside what is another's, and these warnings take that for a fault.
   target_compile_options(sawt_options INTERFACE -Wno-shadow "$<$<CXX_COMPILER_ID:GNU>:-Wshadow=local;-Wno-subobject-linkage>")
 endif()
@@ -26,7 +32,7 @@ if(SAWT_WARNINGS_ARE_ERRORS)
   target_compile_options(sawt_options INTERFACE -Werror)
 endif()
 if(SAWT_SANITIZE)
-  add_compile_options(-fsanitize=${SAWT_SANITIZE} -fno-omit-frame-pointer)
+  add_compile_options(-fsanitize=${SAWT_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)
   if(SAWT_SANITIZE MATCHES undefined)
     # Checks at every dereference double the time to compile. A null pointer still ends in a report of the address sanitizer; a wrong
     # alignment, type or object size is not looked for.
@@ -35,6 +41,10 @@ if(SAWT_SANITIZE)
   add_link_options(-fsanitize=${SAWT_SANITIZE})
   if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     add_compile_options(-Wno-maybe-uninitialized)  # the checks that sanitizers weave in mislead gcc's flow analysis
+    # The same checks as calls instead of inline code, and less garbage collection in the compiler: 30% less time to compile.
+    add_compile_options(--param=asan-instrumentation-with-call-threshold=0 --param=ggc-min-heapsize=1048576)
+    # As a shared library beside the address sanitizer, UBSan ignores log_path, which tests/run_test.sh relies on.
+    add_link_options(-static-libasan -static-libubsan)
   endif()
   if(SAWT_SANITIZE MATCHES thread AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     add_compile_options(-Wno-tsan)  # gcc 12 warns on atomic_thread_fence inside Asio, which is sound
@@ -68,3 +78,6 @@ elseif(SAWT_TESTS)
   enable_testing()
   add_subdirectory(tests)
 endif()
+
+include(cmake/batches.cmake)
+sawt_batch_directory(${PROJECT_SOURCE_DIR})

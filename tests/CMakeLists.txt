@@ -1,18 +1,48 @@
-if(SAWT_SANITIZE)
+if(CMAKE_BUILD_TYPE STREQUAL Debug)
   add_compile_options(-O0)  # a test's own code is compiled more often than it runs
 endif()
+
+# Every test runs through run_test.sh, which fails it on a sanitizer report or an unexpected skip, and fills in the
+# placeholders {seed} and {SHORT/FULL}. Overriding the command means that no test can be added without it.
+function(add_test)
+  cmake_parse_arguments(PARSE_ARGV 0 test "" "NAME;WORKING_DIRECTORY" COMMAND)
+  list(POP_FRONT test_COMMAND program)
+  if(TARGET ${program})
+    set(program $<TARGET_FILE:${program}>)
+  endif()
+  if(NOT test_WORKING_DIRECTORY)
+    set(test_WORKING_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
+  endif()
+  _add_test(NAME ${test_NAME} WORKING_DIRECTORY ${test_WORKING_DIRECTORY}
+    COMMAND ${PROJECT_SOURCE_DIR}/tests/run_test.sh ${test_NAME} ${program} ${test_COMMAND})
+  set_tests_properties(${test_NAME} PROPERTIES SKIP_RETURN_CODE 77)
+
+  # CTest starts the costliest first, and has no timings of its own in a clean checkout.
+  set(longest_last counting_property forgeries cli room sim log faults_of_a_room nodes_hall kill_program headers unit core faults_each_call net nodes_faults)
+  list(FIND longest_last ${test_NAME} rank)
+  math(EXPR cost "${rank} + 2")
+  set_tests_properties(${test_NAME} PROPERTIES COST ${cost})
+endfunction()
 
 # Every test program links sawt_catch, which compiles Catch2's main once and serves versions 2 and 3.
 find_package(Catch2 REQUIRED)
 add_library(sawt_catch STATIC catch_main.cpp)
 target_include_directories(sawt_catch PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(sawt_catch PUBLIC Catch2::Catch2)
+target_compile_options(sawt_catch PRIVATE -fno-sanitize=all)
 
 # The headers of nearly every test, parsed once.
 add_library(sawt_test_headers OBJECT headers.cpp)
 target_link_libraries(sawt_test_headers PRIVATE sawt::sawt sawt_catch sawt_options)
 sawt_precompile(sawt_test_headers PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/catch.hpp <nlohmann/json.hpp> <boost/multiprecision/cpp_int.hpp>)
 
-foreach(folder unit counting install core log fuzz kill faults room sim nodes net hall cli lifecycle plain plan docs vectors bench load)
+foreach(folder unit counting install core log fuzz kill faults room sim nodes net hall cli lifecycle plain plan docs vectors load)
   add_subdirectory(${folder})
+  set_property(DIRECTORY ${folder} PROPERTY LABELS ${folder})  # the areas of `./dev test quick`
 endforeach()
+
+if(SAWT_SANITIZE)
+  add_subdirectory(bench EXCLUDE_FROM_ALL)  # no test runs them, and their figures mean nothing under a sanitizer
+else()
+  add_subdirectory(bench)
+endif()

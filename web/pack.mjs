@@ -6,6 +6,8 @@
 // packed files, pages.S (which takes their bytes into the program),
 // pages.cpp (which is server/net/pages.hpp) and pages.d (what all this was made of, for the build). The same sources
 // give the same files, and a file whose content is as before is not touched.
+//
+// With SAWT_FAST_PACK=1, for test builds, zlib compresses everything but the phone's page, whose size is tested.
 
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync } from 'node:fs';
@@ -28,9 +30,15 @@ const pageNames = ['phone', 'stage', 'desk', 'records', 'check'];
 const lentCode = ['@noble/hashes', '@noble/curves']; // packages with a part in what a browser gets
 const markLength = 10; // of a hash in a name: enough to tell versions apart
 
+/** @param {string} name @param {Buffer} plain @returns {Promise<Buffer>} */
+async function compressed(name, plain) {
+  if (process.env.SAWT_FAST_PACK === '1' && !name.startsWith('phone-')) return gzipSync(plain, { level: 9 });
+  return Buffer.from(await gzipAsync(plain, { numiterations: 15 }));
+}
+
 /** What the program answers with for one name. */
 async function packed(name, type, plain, more = {}) {
-  const gzip = more.gzip ?? Buffer.from(await gzipAsync(plain, { numiterations: 15 }));
+  const gzip = more.gzip ?? (await compressed(name, plain));
   const digest = createHash('sha256').update(plain).digest('base64url').slice(0, 22);
   return {
     name,

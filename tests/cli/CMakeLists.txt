@@ -9,7 +9,7 @@ add_dependencies(cli_tests sawt)
 # In a network of its own, as root; else it is skipped.
 find_program(NODE node REQUIRED)
 add_test(NAME network COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/network_test.mjs)
-set_tests_properties(network PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt> SKIP_RETURN_CODE 77 TIMEOUT 300)
+set_tests_properties(network PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt> TIMEOUT 300)
 
 add_test(NAME edited_agenda COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/edited_agenda_test.mjs)
 set_tests_properties(edited_agenda PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)

@@ -1,15 +1,15 @@
 // One failure at every write, sync, truncation and new name of a short run, from the first start to the end: an I/O error, a full disk, half a
 // write, and death right before and right after the call. A call is numbered as it comes; when a number is never reached, the run is through.
 //
-//   node tests/faults/each_call.mjs [STRIDE] [MOST_SECONDS]
+//   node tests/faults/each_call.mjs [STRIDE] [MOST_SECONDS] [SEED]
 //
-// With a stride only every so many calls are tried, a different set of them at each failure.
+// With a stride only every so many calls are tried, a different set of them at each failure and for each seed.
 
 import { get } from '../kill/program.mjs';
 import { Broken } from '../kill/season.mjs';
 import { advice, must, until, Workshop } from './short_run.mjs';
 
-const [stride, mostSeconds] = [process.argv[2] ?? 1, process.argv[3] ?? 3600].map(Number);
+const [stride, mostSeconds, seed] = [process.argv[2] ?? 1, process.argv[3] ?? 3600, process.argv[4] ?? 0].map(Number);
 const deeds = ['EIO', 'ENOSPC', 'short', 'kill before', 'kill after'];
 const ballots = 4;
 const done = { runs: 0, untouched: 0, stopped: 0, refused: 0, died: 0, receipts: 0 };
@@ -99,7 +99,7 @@ const end = performance.now() + 1000 * mostSeconds;
 const broken = [];
 for (const [place, deed] of deeds.entries()) {
   let calls = 0;
-  for (let number = 1 + (place % stride); performance.now() < end && broken.length < 20; number += stride) {
+  for (let number = 1 + ((place + seed) % stride); performance.now() < end && broken.length < 20; number += stride) {
     const result = await run(deed, number).catch((error) => {
       if (!(error instanceof Broken)) throw error;
       broken.push(error.message);

@@ -10,4 +10,9 @@ add_test(NAME install COMMAND ${CMAKE_COMMAND}
   -P ${CMAKE_CURRENT_SOURCE_DIR}/use_installed.cmake)
 
 # Each public header compiles alone.
-add_test(NAME headers COMMAND ${CMAKE_COMMAND} --build ${CMAKE_BINARY_DIR} --config $<CONFIG> --target sawt_record_verify_interface_header_sets)
+file(GLOB_RECURSE public_headers CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/include/sawt/*.hpp)
+get_target_property(boost_headers Boost::headers INTERFACE_INCLUDE_DIRECTORIES)
+get_target_property(json_headers nlohmann_json::nlohmann_json INTERFACE_INCLUDE_DIRECTORIES)
+set(include_flags ${PROJECT_SOURCE_DIR}/include ${boost_headers} ${json_headers})
+list(TRANSFORM include_flags PREPEND -I)
+add_test(NAME headers COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only -w ${include_flags} -x c++ ${public_headers})

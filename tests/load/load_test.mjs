@@ -80,8 +80,9 @@ async function aRoomThatFails(server) {
   assert.equal(run.stalled.phones, 0.3 * phones);
   assert.equal(run.cut.all_came_back, true);
   assert.equal(run.cut.ballots, 0.7 * phones, 'all who read voted when the network failed');
-  // Had each stalled phone a queue of its own, it would hold 18 MB of tallies. A sanitizer keeps what was freed, so there nothing is judged.
-  if (!process.env.SAWT_SANITIZE)
+  // Had each stalled phone a queue of its own, it would hold 18 MB of tallies.
+  // ThreadSanitizer's shadow memory has no such bound.
+  if (!process.env.SAWT_SANITIZE?.includes('thread'))
     assert.ok(run.server.own_kb_grown_while_measured < 8192, `grew by ${run.server.own_kb_grown_while_measured} KB`);
 }
 
@@ -125,7 +126,11 @@ async function aServerThatRelays() {
 }
 
 const folder = scratchFolder();
-const life = new Life(['--data', join(folder.path, 'data')]);
+// AddressSanitizer must give freed memory back and keep no stack traces, or its own growth would hide the server's.
+const frugal = 'quarantine_size_mb=0:thread_local_quarantine_size_kb=0:malloc_context_size=0';
+const life = new Life(['--data', join(folder.path, 'data')], {
+  ASAN_OPTIONS: `${process.env.ASAN_OPTIONS ?? ''}:${frugal}`,
+});
 const ready = await life.ready;
 assert.ok(ready, life.said);
 writeFileSync(join(folder.path, 'ready.json'), JSON.stringify(ready));

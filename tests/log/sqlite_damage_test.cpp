@@ -1,6 +1,7 @@
 // What becomes of a log whose file was damaged, shortened or written by an earlier version.
 #include "server/log/log_writer.hpp"
 #include "tests/log/sqlite_folder.hpp"
+#include "tests/sampling.hpp"
 
 #include <fstream>
 
@@ -90,9 +91,10 @@ TEST_CASE("a flipped bit anywhere in the file never changes or shortens a log un
         REQUIRE(sound.lines.size() == 13);
     }
     const std::string bytes = read_file(folder.path / "sawt.db");
-    const std::size_t step = 17;  // every seventeenth byte, each time another bit
-    int noticed = 0;
-    for (std::size_t at = 0; at < bytes.size(); at += step) {
+    const std::size_t step = 17;                             // every seventeenth byte, each time another bit
+    const std::size_t stride = sampling::is_full() ? 1 : 5;  // a short run tries one in five of them
+    std::size_t noticed = 0;
+    for (std::size_t at = sampling::seed() % stride * step; at < bytes.size(); at += stride * step) {
         std::string flipped = bytes;
         flipped[at] = static_cast<char>(flipped[at] ^ (1 << (at / step) % 8));
         std::ofstream(damaged.path / "sawt.db", std::ios::binary) << flipped;
@@ -108,7 +110,7 @@ TEST_CASE("a flipped bit anywhere in the file never changes or shortens a log un
         if (!r.damaged) REQUIRE(r.lines.size() == sound.lines.size());
         noticed += r.damaged;
     }
-    REQUIRE(noticed > 100);  // the lines and leaves alone are a few thousand bytes
+    REQUIRE(noticed * stride > 100);  // the lines and leaves alone are a few thousand bytes
 }
 
 TEST_CASE("a flipped byte in a line is found") {

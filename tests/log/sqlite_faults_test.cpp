@@ -3,6 +3,7 @@
 #include "tests/catch.hpp"
 #include "tests/log/faulty_disk.hpp"
 #include "tests/log/scratch.hpp"
+#include "tests/sampling.hpp"
 
 #include "server/log/log_writer.hpp"
 
@@ -209,7 +210,7 @@ TEST_CASE("a log whose sync failed refuses through the writer too, and each subm
 }
 
 TEST_CASE("after a power cut at any write or sync everything acknowledged is there") {
-    std::mt19937 random(GENERATE(range(1u, 5u)));  // fixed seeds: a failure can be run again
+    std::mt19937 random(sampling::seed() + GENERATE(range(0u, sampling::is_full() ? 4u : 1u)));
     faulty_disk disk;
     scratch_folder folder, cuts;
     ledger kept;

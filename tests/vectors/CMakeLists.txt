@@ -3,4 +3,4 @@
 add_executable(proof_vectors proof_vectors.cpp)
 target_link_libraries(proof_vectors PRIVATE sawt::sawt sawt_options)
 add_test(NAME proof_vectors COMMAND proof_vectors)
-set_tests_properties(proof_vectors PROPERTIES SKIP_RETURN_CODE 77)
+set_tests_properties(proof_vectors PROPERTIES ENVIRONMENT SAWT_TEST_NEEDS=SAWT_PROOF_VECTORS)

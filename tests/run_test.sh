@@ -1,0 +1,65 @@
+#!/usr/bin/env bash
+# Runs one test: run_test.sh NAME COMMAND [ARG ...]
+#
+# - A sanitizer report from any process that the test starts fails it, whatever the test makes of that process.
+# - A skip (exit status 77, a line that starts with "skipped:", or a skip in node:test or Catch2) is added to the file
+#   $SAWT_SKIP_LOG, and fails the test when SAWT_STRICT_SKIPS=1.
+# - SAWT_TEST_NEEDS names a variable that points to optional data. Without that variable the skip is expected.
+# - The argument {seed} becomes $SAWT_SEED, which defaults to a number from the commit hash. An argument such as
+#   {20/100} becomes 20, or 100 when SAWT_FULL=1.
+set -uo pipefail
+name=$1
+shift
+
+log_skip() { printf '%s: %s\n' "$name" "$1" >>"${SAWT_SKIP_LOG:-/dev/null}"; }
+
+if [ -n "${SAWT_TEST_NEEDS:-}" ] && [ -z "${!SAWT_TEST_NEEDS:-}" ]; then
+    echo "skipped: $SAWT_TEST_NEEDS is not set"
+    log_skip "expected, $SAWT_TEST_NEEDS is not set"
+    exit 77
+fi
+
+commit=$(git -C "$(dirname "$0")" rev-parse HEAD 2>/dev/null) || commit=0
+export SAWT_SEED=${SAWT_SEED:-$((16#${commit:0:6} + 1))}
+
+command=()
+for word in "$@"; do
+    if [ "$word" = '{seed}' ]; then
+        word=$SAWT_SEED
+    elif [[ $word =~ ^\{([0-9]+)/([0-9]+)\}$ ]]; then
+        if [ "${SAWT_FULL:-}" = 1 ]; then word=${BASH_REMATCH[2]}; else word=${BASH_REMATCH[1]}; fi
+    fi
+    command+=("$word")
+done
+
+scratch=$(mktemp -d) || exit 1
+trap 'rm -rf "$scratch"' EXIT
+export ASAN_OPTIONS=${ASAN_OPTIONS:-}:log_path=$scratch/report
+export TSAN_OPTIONS=${TSAN_OPTIONS:-}:log_path=$scratch/report
+export UBSAN_OPTIONS=${UBSAN_OPTIONS:-}:log_path=$scratch/report:print_stacktrace=1
+
+"${command[@]}" 2>&1 | tee "$scratch/output"
+status=${PIPESTATUS[0]}
+
+skip_pattern='^ *skipped:|^(#|ℹ) (skipped|todo) [1-9]|^test cases:.* skipped'
+skip=$(sed 's/\x1b\[[0-9;]*m//g' "$scratch/output" | grep -aE "$skip_pattern" | head -n 1)
+if [ -n "$skip" ] || [ "$status" -eq 77 ]; then
+    log_skip "unexpected, ${skip:-exit status 77}"
+    if [ "${SAWT_STRICT_SKIPS:-}" = 1 ]; then
+        echo "$name: a skip is a failure with SAWT_STRICT_SKIPS=1"
+        status=1
+    fi
+fi
+
+# A process that is killed during its leak check can leave a file with notes but no report.
+for report in "$scratch"/report.*; do
+    grep -qsE 'runtime error:|(ERROR|WARNING|FATAL|SUMMARY): [A-Za-z]*Sanitizer|Sanitizer.*(CHECK failed|fatal error)' "$report" || continue
+    echo "$name: sanitizer report from process ${report##*.}"
+    cat "$report"
+    status=1
+done
+
+if [ "$status" -ne 0 ] && [ "$status" -ne 77 ]; then
+    echo "$name failed with SAWT_SEED=$SAWT_SEED SAWT_FULL=${SAWT_FULL:-0}"
+fi
+exit "$status"

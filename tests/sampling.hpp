@@ -1,0 +1,24 @@
+// How much of a long test to run. tests/run_test.sh sets the seed, and prints it when a test fails.
+#pragma once
+
+#include <cstdlib>
+#include <string>
+#include <string_view>
+
+namespace sawt::sampling {
+
+// NOLINTBEGIN(concurrency-mt-unsafe): no test changes the environment while these run
+
+inline bool is_full() {
+    const char* const full = std::getenv("SAWT_FULL");
+    return full != nullptr && std::string_view(full) == "1";
+}
+
+inline unsigned seed() {
+    const char* const seed = std::getenv("SAWT_SEED");
+    return seed == nullptr ? 1 : static_cast<unsigned>(std::stoul(seed));
+}
+
+// NOLINTEND(concurrency-mt-unsafe)
+
+}  // namespace sawt::sampling
