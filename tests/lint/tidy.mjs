@@ -1,0 +1,135 @@
+// Runs clang-tidy on every C++ file that exempt.txt does not list, whether git tracks it or not.
+//
+//   node tests/lint/tidy.mjs BUILD_DIR [FILE ...]
+//
+// clang-tidy spends nearly all its time in library headers, so the files of one unity batch are joined and checked in
+// one run. A header or source that the build does not compile borrows the flags of the nearest source.
+
+import { execFile, execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpus } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+/** @typedef {{flags: string[], sources: string[], checked: string[]}} Batch */
+
+const top = resolve(fileURLToPath(new URL('../..', import.meta.url)));
+const read = (/** @type {string} */ path) => readFileSync(path, 'utf8');
+
+/** @returns {string[]} absolute paths */
+function filesToCheck() {
+  const exempt = new Set(read(join(top, 'tests/lint/exempt.txt')).split('\n'));
+  return execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard', '*.[ch]pp'], { cwd: top })
+    .toString()
+    .split('\0')
+    .filter((name) => name && !exempt.has(name))
+    .map((name) => join(top, name))
+    .filter(existsSync);
+}
+
+/** The flags that decide what a file means, without the compiler's own. @param {string} command */
+function flagsOf(command) {
+  const words = (command.match(/(?:\\.|"(?:\\.|[^"\\])*"|[^\s"\\])+/g) ?? []).map((word) =>
+    word.replace(/\\(.)|"/g, '$1'),
+  );
+  return words.filter((word, i) => /^-(D|I|isystem|std=)/.test(word) || words[i - 1] === '-isystem');
+}
+
+/** @param {string} build @returns {Batch[]} */
+function batchesOf(build) {
+  /** @type {{file: string, command: string}[]} */
+  const commands = JSON.parse(read(join(build, 'compile_commands.json')));
+  return commands
+    .filter(({ file }) => /(\.cpp|\/unity_\w+\.cxx)$/.test(file))
+    .map(({ file, command }) => ({
+      flags: flagsOf(command),
+      sources: file.endsWith('.cxx') ? [...read(file).matchAll(/^#include "(.*)"/gm)].map(([, path]) => path) : [file],
+      checked: [],
+    }));
+}
+
+/** The batch of the source with the same name, or else one from the nearest folder. @param {Batch[]} batches @param {string} file */
+function nearest(batches, file) {
+  const prefixes = [file.replace(/\.hpp$/, '.cpp')];
+  for (let folder = dirname(file); folder !== dirname(folder); folder = dirname(folder)) prefixes.push(`${folder}/`);
+  for (const prefix of prefixes) {
+    const found = batches.find(({ sources }) => sources.some((source) => source.startsWith(prefix)));
+    if (found) return found;
+  }
+  throw new Error(`no compile command is near ${file}`);
+}
+
+/** @param {Batch[]} batches @param {string[]} files @returns {Batch[]} those with something to check */
+function assign(batches, files) {
+  /** @type {Batch[]} */
+  const extra = [];
+  const sources = files.filter((file) => file.endsWith('.cpp'));
+  for (const file of sources) {
+    const own = batches.find((batch) => batch.sources.includes(file));
+    if (own) own.checked.push(file);
+    else extra.push({ flags: nearest(batches, file).flags, sources: [], checked: [file] });
+  }
+  // A header is checked wherever it is included, so only one that no checked source names needs a place.
+  const text = sources.map(read).join('\n');
+  for (const file of files.filter((each) => each.endsWith('.hpp'))) {
+    const name = file.slice(top.length + 1).replace(/^include\//, '');
+    if (!text.includes(`#include "${name}"`) && !text.includes(`#include <${name}>`))
+      nearest(batches, file).checked.push(file);
+  }
+  for (const { sources: order, checked } of batches) checked.sort((a, b) => order.indexOf(a) - order.indexOf(b));
+  return [...batches, ...extra].filter(({ checked }) => checked.length > 0);
+}
+
+/**
+ * Sources are pasted, not included, because some checks look only at the main file.
+ * @param {Batch} batch @param {string} joined where to write the joined file @param {string} headerFilter
+ * @returns {Promise<boolean>} whether it passed
+ */
+function tidy({ flags, checked }, joined, headerFilter) {
+  const parts = checked.map((file) => (file.endsWith('.hpp') ? `#include "${file}"` : read(file)).split('\n'));
+  const origins = parts.flatMap((lines, i) => lines.map((_, line) => `${checked[i]}:${line + 1}`));
+  writeFileSync(joined, parts.flat().join('\n'));
+  const args = [
+    '--quiet',
+    `--config-file=${join(top, 'tests/lint/clang-tidy.yaml')}`,
+    `--header-filter=${headerFilter}`,
+    joined,
+    '--',
+    ...flags,
+    ...new Set(checked.map((file) => `-iquote${dirname(file)}`)),
+  ];
+  return new Promise((done) =>
+    execFile('clang-tidy', args, { maxBuffer: 2 ** 26 }, (error, output, errors) => {
+      process.stdout.write(
+        output.replace(new RegExp(`${escaped(joined)}:(\\d+)`, 'g'), (_, line) => origins[line - 1]),
+      );
+      if (error) console.log(`${errors || error.message}clang-tidy failed on ${checked.join(' ')}`);
+      done(!error);
+    }),
+  );
+}
+
+/** @param {string} text */
+const escaped = (text) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+
+const [build, ...named] = process.argv.slice(2).map((path) => resolve(path));
+if (!build) {
+  console.error('usage: node tests/lint/tidy.mjs BUILD_DIR [FILE ...]');
+  process.exit(2);
+}
+const files = named.length > 0 ? named : filesToCheck();
+const headers = files.filter((file) => file.endsWith('.hpp'));
+const headerFilter = `^(${['none', ...headers.map(escaped)].join('|')})$`;
+const queue = assign(batchesOf(build), files);
+const scratch = join(build, 'tidy');
+rmSync(scratch, { recursive: true, force: true });
+mkdirSync(scratch);
+console.log(`clang-tidy: ${files.length} files in ${queue.length} runs`);
+await Promise.all(
+  cpus().map(async () => {
+    while (queue.length > 0) {
+      const joined = join(scratch, `batch_${queue.length}.cpp`);
+      if (!(await tidy(/** @type {Batch} */ (queue.pop()), joined, headerFilter))) process.exitCode = 1;
+    }
+  }),
+);
