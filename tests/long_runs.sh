@@ -3,30 +3,39 @@
 
 peer_packages=(nginx libnginx-mod-nchan nats-server) # unpacked for ./dev bench, never installed
 
-# fuzz_target NAME CORPUS SECONDS [OPTION ...]
+# fuzz_target PROGRAM CORPUS SECONDS [OPTION ...]: fuzzes, then replaces the archive with the minimised corpus.
 fuzz_target() {
-    local corpus=build/fuzz/corpus/$2
+    local program=build/fuzz/tests/fuzz/$1 corpus=build/fuzz/corpus/$2 archive=tests/fuzz/corpus/$2.tar.gz
+    local limits=(-max_len=4096 -timeout=60 -rss_limit_mb=2048 -artifact_prefix=build/fuzz/)
     mkdir -p "$corpus"
-    cp -t "$corpus" "tests/fuzz/corpus/$2"/*
+    tar -xzf "$archive" --no-same-owner -C "$corpus"
     title "Fuzzing $2 for $3 s; what fails is left in build/fuzz"
-    "build/fuzz/tests/fuzz/$1" -fork="$(nproc)" -max_len=4096 -timeout=60 -rss_limit_mb=2048 -max_total_time="$3" \
-        -artifact_prefix=build/fuzz/ "${@:4}" "$corpus"
+    "$program" -fork="$(nproc)" "${limits[@]}" -max_total_time="$3" "${@:4}" "$corpus"
+
+    title "Minimising $archive"
+    rm -rf "$corpus.min"
+    mkdir "$corpus.min"
+    "$program" -merge=1 "${limits[@]}" "$corpus.min" "$corpus"
+    find "$corpus.min" -type f -printf '%f\n' | sort |
+        tar -c -C "$corpus.min" --format=ustar --mtime=@0 --owner=0 --group=0 --numeric-owner --mode=644 -T - | gzip -9n >"$corpus.tar.gz"
+    mv "$corpus.tar.gz" "$archive"
 }
 
 fuzz() {
     local seconds=${1:-3600} only=${2:-}
+    [ "$only" != sockets ] || only=requests
     [[ $seconds =~ ^[0-9]+$ ]] || fail "for how long? ./dev fuzz 600"
-    [[ $only =~ ^(count|sockets|rooms)?$ ]] || fail "there is no target $only: count, sockets or rooms"
+    [[ $only =~ ^(count|requests|rooms)?$ ]] || fail "there is no target $only: count, requests or rooms"
     install_missing "${build_packages[@]}" clang
     ! is_debian || install_missing "libclang-rt-$(clang -dumpversion | cut -d . -f 1)-dev" # the fuzzer of that clang
     cmake --preset fuzz
-    cmake --build build/fuzz --target count_fuzz socket_fuzz room_fuzz
+    cmake --build build/fuzz --target count_fuzz request_fuzz room_fuzz
     if [ "${only:-count}" = count ]; then
         mkdir -p build/fuzz/corpus/count
         find tests/counting/cases -type f -size -5k -exec cp -t build/fuzz/corpus/count {} +
         fuzz_target count_fuzz count "$seconds" -dict=tests/fuzz/case.dict
     fi
-    [ "${only:-sockets}" != sockets ] || fuzz_target socket_fuzz sockets "$seconds"
+    [ "${only:-requests}" != requests ] || fuzz_target request_fuzz requests "$seconds"
     [ "${only:-rooms}" != rooms ] || fuzz_target room_fuzz rooms "$seconds"
 }
 

@@ -1,0 +1,265 @@
+# shellcheck shell=bash disable=SC2154,SC2317 # ./dev has the lists of packages; `check` and `run-phase` call functions by name
+# ./dev test: the checks, their order and the summary.
+
+gate_dir=build/gate # logs and timings of the last run
+
+# --- the checks ---------------------------------------------------------------------------------------------------
+
+# check NAME COMMAND...: goes on after a failure, so that one run lists them all.
+check() {
+    local name=$1 began=$SECONDS
+    shift
+    say "-- $name"
+    "$@" || failed_checks+=("$name")
+    say "   $((SECONDS - began)) s"
+}
+
+report_checks() {
+    [ ${#failed_checks[@]} -gt 0 ] || return 0
+    printf 'failed: %s\n' "${failed_checks[@]}"
+    return 1
+}
+
+# Each version of clang-format breaks lines a little differently, so only the one that the sources were put in order with may judge.
+cpp_look() {
+    if ! clang-format --version 2>/dev/null | grep -q ' version 14\.'; then
+        tests/run_test.sh "C++ formatting" echo "skipped: clang-format 14 is not installed"
+        return
+    fi
+    find include server tests -name '*.[ch]pp' -not -path '*/build/*' -not -path '*/node_modules/*' -print0 |
+        xargs -0 clang-format --dry-run --Werror
+}
+
+node_tests() { tests/run_test.sh "$1" node --test --test-reporter=spec "${@:2}"; }
+
+lint() {
+    local failed_checks=() bin=node_modules/.bin
+    check "layers" node tests/lint/layers.mjs
+    check "types" env -C web $bin/tsc --project .
+    check "JavaScript formatting" web/$bin/prettier --log-level warn --check 'web/**/*.{js,mjs}' 'tests/**/*.mjs'
+    check "C++ formatting" cpp_look
+    check "scripts" node web/$bin/eslint --config web/eslint.config.js --max-warnings 0 web tests
+    check "style sheets" env -C web $bin/stylelint --max-warnings 0 '{phone,stage,desk,records,check,shared}/**/*.css'
+    check "pages" env -C web $bin/html-validate '{phone,stage,desk,records,check}/**/*.html'
+    check "shell" shellcheck dev tests/*.sh .ci/run server/service/package
+    check "C++ lint" node tests/lint/tidy.mjs build/asan
+    report_checks
+}
+
+script_tests() {
+    local failed_checks=()
+    check "page modules" node_tests "page modules" web/test/unit/*.test.js
+    check "rules of counting" node_tests "rules of counting" tests/counting/outsider/recount.test.mjs
+    check "test tools" node_tests "test tools" tests/lint/*.test.mjs
+    report_checks
+}
+
+# run_ctest PRESET [CTEST ARG ...]: one test more than there are cores, since about a third of them mostly wait.
+run_ctest() {
+    ctest --test-dir "build/$1" --output-on-failure --no-tests=error --parallel $(($(nproc) + 1)) "${@:2}"
+}
+
+# run_browsers PRESET [ARG ...]
+run_browsers() { SAWT_PROGRAM=$PWD/build/$1/sawt node tests/browser/run.mjs "${@:2}"; }
+
+install_build_tools() {
+    install_missing "${build_packages[@]}"
+    npm_packages all
+}
+
+install_test_tools() {
+    local packages=("${test_packages[@]}")
+    ! wants_library || packages+=("${library_packages[@]}")
+    install_missing "${packages[@]}"
+    ! is_debian || unpack build/balancers nginx haproxy
+}
+
+# --- phases -------------------------------------------------------------------------------------------------------
+
+# phase NAME FUNCTION [ARG ...]: runs it, and records its status and times. It gets a shell of its own, because set -e
+# does not hold in a function that is called in a condition. `launcher` is a command to start that shell with.
+phase() {
+    local name=$1 status=passed times TIMEFORMAT='%R %U %S'
+    shift
+    title "Phase: $name"
+    { times=$({ time "${launcher[@]}" "$BASH" ./dev run-phase "$@" >&3 2>&4 3>&- 4>&-; } 2>&1) || status=FAILED; } 3>&1 4>&2
+    printf '%s\t%s\t%s\n' "$name" "$status" "${times##*$'\n'}" >>$gate_dir/phases
+    [ $status = passed ]
+}
+
+not_run() { printf '%s\tnot run\t0 0 0\n' "$1" >>$gate_dir/phases; }
+
+# start_phase NICENESS NAME FUNCTION [ARG ...]: in the background, until finish_phase. One at a time.
+start_phase() {
+    local launcher=(env --default-signal=INT nice -n "$1") # a background job would ignore Ctrl-C
+    say "(in the background: $2; its output is in $gate_dir/background.log)"
+    phase "${@:2}" >$gate_dir/background.log 2>&1 &
+    background=$!
+}
+
+finish_phase() {
+    local status=0
+    wait "$background" || status=$?
+    cat $gate_dir/background.log
+    return $status
+}
+
+summary() {
+    local log
+    for log in "$gate_dir"/ctest-*.log; do
+        [ -f "$log" ] || continue
+        title "Slowest tests in $log"
+        awk '/ Test +#[0-9]+: .* sec$/ { sub(/.*#[0-9]+: /, ""); printf "%6.0f s  %s\n", $(NF - 1), $1 }' "$log" | sort -rn | sed -n 1,10p
+    done
+    if [ -s "$SAWT_SKIP_LOG" ]; then
+        title "Skipped"
+        cat "$SAWT_SKIP_LOG"
+    fi
+    title "Summary (phases overlap)"
+    awk -F '\t' '{ split($3, t, " "); printf "%-18s %-8s %5.0f s, %5.0f s of CPU\n", $1, $2, t[1], t[2] + t[3] }' $gate_dir/phases
+    printf '%s in %d min %d s\n' "$1" $((SECONDS / 60)) $((SECONDS % 60))
+}
+
+preset_of() {
+    case $1 in
+    unit) say release ;;
+    asan | tsan) say "$1" ;;
+    browser | everywhere) say asan ;; # a second build would take longer than the slower program does, and its faults show here too
+    esac
+}
+
+# Installs what is missing while the first targets compile. Fails if no tier can run.
+prepare() {
+    local preset=$1 status=0
+    phase "build tools" install_build_tools || return 1
+    start_phase 0 "test tools" install_test_tools
+    [ -z "$preset" ] || phase "build $preset (1)" compile "$preset" sawt_record unit_tests || status=1
+    finish_phase || status=1
+    [ $status -eq 0 ] || return 1
+    ! wants_library || phase "WebAssembly" library
+}
+
+# run_tier TIER: builds its preset unless `built` knows it.
+run_tier() {
+    local tier=$1 preset
+    if [ "$tier" = static ]; then
+        phase "JavaScript tests" script_tests
+        return
+    fi
+    preset=$(preset_of "$tier")
+    if [ -z "${built[$preset]:-}" ]; then
+        built[$preset]=yes
+        phase "build $preset" compile "$preset" || built[$preset]=no
+    fi
+    if [ "${built[$preset]}" = no ]; then
+        not_run "$tier"
+        return 1
+    fi
+    case $tier in
+    browser) phase browser run_browsers "$preset" ${full:+--full} ;;
+    everywhere) SAWT_EVERYWHERE=1 phase everywhere run_browsers "$preset" --full ;;
+    *) phase "CTest $preset" run_ctest "$preset" --output-log "$PWD/$gate_dir/ctest-$preset.log" ;;
+    esac
+}
+
+test_tiers() {
+    local tier first_preset='' full='' background='' launcher=() result=passed
+    local -A built=()
+    for tier in "$@"; do
+        case $tier in
+        static | unit | asan | tsan | browser | everywhere) ;;
+        *) fail "unknown tier $tier: use static, unit, asan, tsan, browser or everywhere; or full, or quick AREA" ;;
+        esac
+        first_preset=${first_preset:-$(preset_of "$tier")}
+    done
+    [ "${SAWT_FULL:-}" != 1 ] || full=yes
+    rm -rf $gate_dir
+    mkdir -p $gate_dir
+    export SAWT_SKIP_LOG=$PWD/$gate_dir/skips
+
+    if prepare "$first_preset"; then
+        background=''
+        if [[ " $* " == *" static "* ]]; then
+            # clang-tidy needs the compile commands and the generated headers. At the lowest priority the linters use
+            # the time that tests spend waiting, and do not slow them.
+            if phase "generate" compile asan sawt_words; then start_phase 19 "lint" lint; else result=FAILED; fi
+        fi
+        for tier in "$@"; do run_tier "$tier" || result=FAILED; done
+        [ -z "$background" ] || finish_phase || result=FAILED
+    else
+        for tier in "$@"; do not_run "$tier"; done
+        result=FAILED
+    fi
+    summary $result
+    [ $result = passed ]
+}
+
+# --- one area -----------------------------------------------------------------------------------------------------
+
+page_areas=(phone stage desk records check)
+
+quick_areas() {
+    local list
+    say "./dev test quick AREA"
+    printf '  C++ and server:'
+    for list in tests/*/CMakeLists.txt; do
+        ! grep -q add_test "$list" || printf ' %s' "$(basename "${list%/*}")"
+    done
+    say ""
+    say "  page modules:   ${page_areas[*]} shared (all the others)"
+    say "  in a browser:   browser NAME, for tests/browser/NAME.test.mjs"
+}
+
+quick_pages() {
+    local area=$1 file files=() pages
+    pages=$(IFS='|' && say "${page_areas[*]}")
+    for file in web/test/unit/*.test.js; do
+        if [[ ${file##*/} =~ ^($pages) ]]; then
+            [ "${BASH_REMATCH[1]}" = "$area" ] || continue
+        else
+            [ "$area" = shared ] || continue
+        fi
+        files+=("$file")
+    done
+    [ "$area" != check ] || ! wants_library || library
+    node_tests "$area" "${files[@]}"
+}
+
+# The targets of the area's folder, and the programs from elsewhere that its tests name.
+quick_ctest() {
+    local area=$1 programs
+    mapfile -t programs < <(grep -oP '(?<=TARGET_FILE:)[\w-]+' "tests/$area/CMakeLists.txt" | sort -u)
+    if [ "$area" = nodes ]; then install_test_tools; fi
+    compile quick sawt_record "tests/$area/all" "${programs[@]}"
+    run_ctest quick --label-regex "^$area\$"
+}
+
+test_quick() {
+    local area=${1:-}
+    if [ -z "$area" ]; then
+        quick_areas
+    elif [[ " ${page_areas[*]} shared " == *" $area "* ]]; then
+        install_build_tools
+        quick_pages "$area"
+    elif [ "$area" = browser ] && [ -f "tests/browser/${2:-}.test.mjs" ]; then
+        install_build_tools
+        install_missing "${test_packages[@]}"
+        compile quick sawt
+        run_browsers quick "tests/browser/$2.test.mjs"
+    elif grep -qs add_test "tests/$area/CMakeLists.txt"; then
+        install_build_tools
+        quick_ctest "$area"
+    else
+        quick_areas >&2
+        fail "unknown area: $*"
+    fi
+}
+
+run_tests() {
+    case "$*" in
+    "") test_tiers static asan browser ;;
+    full) SAWT_FULL=1 test_tiers static asan browser unit tsan ;;
+    quick | "quick "*) test_quick "${@:2}" ;;
+    *) test_tiers "$@" ;;
+    esac
+}
