@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 
-import { newKeys } from '../../web/desk/new_keys.js';
+import { newKeys } from '../../web/desk/access/new_keys.js';
 import { get } from '../kill/program.mjs';
 
 /** One of them asks at each of these servers. Exactly one wins, and only that one's key opens anything, anywhere. */

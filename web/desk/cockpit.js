@@ -8,28 +8,28 @@ import { answerPresses } from '../shared/remote.js';
 import { createStore } from '../shared/store.js';
 import { nameTab } from '../shared/tab.js';
 import { ADDRESS, ARRIVALS, PING, PONG, WELCOME } from '../shared/wire.js';
-import { primary } from './actions.js';
-import { createActs } from './acts.js';
-import { createAgenda } from './agenda.js';
+import { primary } from './live/actions.js';
+import { createActs } from './state/acts.js';
+import { createAgenda } from './live/agenda.js';
 import { createCommands } from './commands.js';
 import { createDialogs } from './dialogs.js';
 import { createHeader } from './header.js';
-import { commandOf, steady } from './keys.js';
-import { createNotices } from './notices.js';
-import { createNow } from './now.js';
+import { commandOf, steady } from './state/keys.js';
+import { createNotices } from './widgets/notices.js';
+import { createNow } from './live/now.js';
 import { createPanes } from './panes.js';
-import { whenNothingIsPressed } from './pressed.js';
+import { whenNothingIsPressed } from './widgets/pressed.js';
 import { createRehearsalBar } from './rehearsal/bar.js';
 import { createSimulation } from './rehearsal/simulation.js';
-import { createRoom } from './room.js';
-import { createSorting } from './sort.js';
+import { createRoom } from './live/room.js';
+import { createSorting } from './ideas/sort.js';
 import { createArchivedBar } from './start/archived_bar.js';
 import { drawEnded } from './ended.js';
-import { currentItem, firstUi, isArmed } from './ui.js';
+import { currentItem, firstUi, isArmed } from './state/ui.js';
 import { keepAwake } from './wake.js';
 
-/** @typedef {import('./context.js').Desk} Desk */
-/** @typedef {import('./context.js').Part} Part */
+/** @typedef {import('./state/context.js').Desk} Desk */
+/** @typedef {import('./state/context.js').Part} Part */
 
 const PING_EVERY_MS = 4000;
 /** Countdown, second presses and "open again" run by this clock. */
@@ -54,7 +54,7 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
     language = '',
     stage_item = /** @type {string | null} */ (null);
 
-  let arrived = /** @type {(moments: import('./latecomers_form.js').Moment[]) => void} */ (() => {});
+  let arrived = /** @type {(moments: import('./access/latecomers_form.js').Moment[]) => void} */ (() => {});
 
   const socket = connectWith({
     code,

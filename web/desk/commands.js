@@ -8,10 +8,10 @@ import { standingRound } from '../shared/result.js';
 import { isSealed } from '../shared/secrecy.js';
 import { randomId } from '../shared/random_id.js';
 import { itemsInOrder } from '../shared/store.js';
-import { createBegun } from './begun.js';
-import { ballotOf, beginCarry, carriesNext, isWaitingForOptions, isCut, needsCosts } from './carry.js';
-import { mergesNext } from './merge_step.js';
-import { neighbour, nextStep, turned } from './steps.js';
+import { createBegun } from './editor/begun.js';
+import { ballotOf, beginCarry, carriesNext, isWaitingForOptions, isCut, needsCosts } from './ideas/carry.js';
+import { mergesNext } from './ideas/merge_step.js';
+import { neighbour, nextStep, turned } from './state/steps.js';
 import {
   ARMED_MS,
   ARMED_WARNING_MS,
@@ -22,22 +22,22 @@ import {
   isCarrying,
   outcomeKey,
   viewedRound,
-} from './ui.js';
-import { verbOf } from './verbs.js';
-import { hasTooFewToClose } from './warnings.js';
+} from './state/ui.js';
+import { verbOf } from './state/verbs.js';
+import { hasTooFewToClose } from './state/warnings.js';
 
-/** @typedef {import('./context.js').Desk} Desk */
-/** @typedef {import('./keys.js').Command} Command */
+/** @typedef {import('./state/context.js').Desk} Desk */
+/** @typedef {import('./state/keys.js').Command} Command */
 /** @typedef {import('../shared/wire.js').Item} Item */
 
 /** How long "open again" is offered after a close. */
 export const UNDO_MS = 10000;
 
-/** @param {Desk} desk @param {Pick<import('./context.js').Dialogs, 'keys' | 'costs'>} dialogs */
+/** @param {Desk} desk @param {Pick<import('./state/context.js').Dialogs, 'keys' | 'costs'>} dialogs */
 export function createCommands(desk, dialogs) {
   const blackout = createBlackout();
 
-  /** What brings an item to the stage. The middle goes there at once, and comes back if the server refuses. @param {import('./acts.js').Act & {item: string}} act @param {number | null} round */
+  /** What brings an item to the stage. The middle goes there at once, and comes back if the server refuses. @param {import('./state/acts.js').Act & {item: string}} act @param {number | null} round */
   async function send(act, round) {
     desk.change({ selected: null, sent: act.item, round, armed: null });
     const answer = await desk.perform(act);
@@ -131,7 +131,7 @@ export function createCommands(desk, dialogs) {
     });
   }
 
-  /** Whoever changes something there means it. @param {Partial<import('./carry.js').Carry>} part */
+  /** Whoever changes something there means it. @param {Partial<import('./ideas/carry.js').Carry>} part */
   function sayCarry(part) {
     const { carry: asked } = desk.ui,
       item = desk.state.items[asked?.item ?? ''];
@@ -196,7 +196,7 @@ export function createCommands(desk, dialogs) {
     if (next.do === 'show') show(target);
   }
 
-  /** @param {import('./steps.js').Step} to */
+  /** @param {import('./state/steps.js').Step} to */
   const turn = ({ page, option }) => desk.perform({ do: 'show', ...(option === undefined ? { page } : { option }) });
 
   /** From its first page; the same key brings back what was there. */

@@ -5,25 +5,25 @@ import { icon } from '../shared/icons.js';
 import { inDigits } from '../shared/numbers.js';
 import { nearby } from '../shared/page_keys.js';
 import { qrElement } from '../shared/qr.js';
-import { reopen } from './actions.js';
-import { openAnnulForm } from './annul_form.js';
-import { copyButton } from './copy.js';
-import { openDialog } from './dialog.js';
-import { createHostChoice } from './host_choice.js';
-import { openLatecomersForm } from './latecomers_form.js';
-import { createMenu } from './menu.js';
-import { openNewKeys } from './new_keys.js';
-import { openTabletDialog } from './tablet_dialog.js';
-import { openAmendForm, openSlideForm } from './text_forms.js';
-import { canReopen, isWritten } from './ui.js';
-import { verbOf } from './verbs.js';
-import { openVoteForm } from './vote_form.js';
-import { openWorkshopForm } from './workshop_form.js';
+import { reopen } from './live/actions.js';
+import { openAnnulForm } from './live/annul_form.js';
+import { copyButton } from './widgets/copy.js';
+import { openDialog } from './widgets/dialog.js';
+import { createHostChoice } from './access/host_choice.js';
+import { openLatecomersForm } from './access/latecomers_form.js';
+import { createMenu } from './widgets/menu.js';
+import { openNewKeys } from './access/new_keys.js';
+import { openTabletDialog } from './access/tablet_dialog.js';
+import { openAmendForm, openSlideForm } from './editor/text_forms.js';
+import { canReopen, isWritten } from './state/ui.js';
+import { verbOf } from './state/verbs.js';
+import { openVoteForm } from './editor/vote_form.js';
+import { openWorkshopForm } from './editor/workshop_form.js';
 
-/** @typedef {import('./context.js').Desk} Desk */
+/** @typedef {import('./state/context.js').Desk} Desk */
 /** @typedef {import('../shared/wire.js').Item} Item */
 
-/** @param {Desk} desk @param {string} key of this page @param {(on: boolean) => void} setSingles @returns {import('./context.js').Dialogs} */
+/** @param {Desk} desk @param {string} key of this page @param {(on: boolean) => void} setSingles @returns {import('./state/context.js').Dialogs} */
 export function createDialogs(desk, key, setSingles) {
   const { i18n } = desk;
   return {
@@ -190,7 +190,7 @@ export function createDialogs(desk, key, setSingles) {
       }),
   };
 
-  /** The choice that keeps what was written. @param {Item} item @returns {import('./dialog.js').Answer} */
+  /** The choice that keeps what was written. @param {Item} item @returns {import('./widgets/dialog.js').Answer} */
   function continuing(item) {
     const label = i18n.t(verbOf(item, 'open_again'));
     return { act: 'reopen-sure', label, tone: 'act', run: () => void reopen(desk, item) };

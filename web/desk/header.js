@@ -7,14 +7,14 @@ import { markElement } from '../shared/mark.js';
 import { inDigits } from '../shared/numbers.js';
 import { nearby, savedAdminKey } from '../shared/page_keys.js';
 import { showSampleLabel } from '../shared/sample_label.js';
-import { createDoorStrip } from './door.js';
-import { createMenu } from './menu.js';
-import { createStillOpen } from './still_open.js';
+import { createDoorStrip } from './access/door.js';
+import { createMenu } from './widgets/menu.js';
+import { createStillOpen } from './live/still_open.js';
 
 /** Not earlier: a short gap is nobody's business. */
 const LOST_MS = 3000;
 
-/** @param {import('./context.js').Desk} desk @returns {import('./context.js').Part} */
+/** @param {import('./state/context.js').Desk} desk @returns {import('./state/context.js').Part} */
 export function createHeader(desk) {
   const { i18n, theme } = desk;
   const title = el('bdi'),

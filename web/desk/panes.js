@@ -1,13 +1,13 @@
 // On a phone only one of the three columns fits; these three buttons at the foot choose it.
 
 import { el } from '../shared/dom.js';
-import { setButtons } from './button.js';
+import { setButtons } from './widgets/button.js';
 
-/** @param {import('./context.js').Desk} desk @returns {import('./context.js').Part} */
+/** @param {import('./state/context.js').Desk} desk @returns {import('./state/context.js').Part} */
 export function createPanes(desk) {
   const { i18n } = desk;
   const root = el('nav', { class: 'panes', 'aria-label': i18n.t('panes') });
-  /** @type {[import('./ui.js').Ui['pane'], string, import('../shared/icons.js').Icon][]} */
+  /** @type {[import('./state/ui.js').Ui['pane'], string, import('../shared/icons.js').Icon][]} */
   const panes = [
     ['agenda', 'agenda_title', 'list'],
     ['now', 'pane_now', 'vote'],

@@ -1,9 +1,9 @@
 // Finding an idea by a few of its letters, whatever the article, marks and letter forms. Pure.
 
 import { sameForm } from '../../shared/same_form.js';
-import { stemsOf } from '../likeness.js';
+import { stemsOf } from '../ideas/likeness.js';
 
-/** @typedef {import('../sorting.js').Row} Row */
+/** @typedef {import('../ideas/sorting.js').Row} Row */
 
 /** @param {string} query @param {string} text @returns {number} 2: each typed word begins a word; 1: each is somewhere in it; else 0 */
 function matchOf(query, text) {

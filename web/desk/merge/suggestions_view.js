@@ -2,9 +2,9 @@
 
 import { el, keyed, setAttr, setShown, setText } from '../../shared/dom.js';
 
-/** @typedef {import('../sort.js').Hand} Hand */
+/** @typedef {import('../ideas/sort.js').Hand} Hand */
 
-/** @param {import('../../shared/i18n.js').I18n} i18n @param {Hand} hand @param {import('../sort.js').Act} act */
+/** @param {import('../../shared/i18n.js').I18n} i18n @param {Hand} hand @param {import('../ideas/sort.js').Act} act */
 export function createSuggestions(i18n, hand, act) {
   /** @param {string} name @param {string} label @param {() => void} run */
   const button = (name, label, run) =>

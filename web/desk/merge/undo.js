@@ -1,8 +1,8 @@
 // The commands that take back a merge, an unmerge or a new title. Pure.
 
-import { afterAct } from '../sorting.js';
+import { afterAct } from '../ideas/sorting.js';
 
-/** @typedef {import('../sorting.js').Joining} Joining */
+/** @typedef {import('../ideas/sorting.js').Joining} Joining */
 
 /**
  * Only groups that the commands touched are restored, so what another console merged elsewhere stays.

@@ -2,8 +2,8 @@
 
 import { el, setShown, setText } from '../../shared/dom.js';
 import { LANGUAGES } from '../../shared/i18n.js';
-import { setButtons } from '../button.js';
-import { openDialog } from '../dialog.js';
+import { setButtons } from '../widgets/button.js';
+import { openDialog } from '../widgets/dialog.js';
 import { LENGTH_MAX, changesOf, commandFor, conflicts } from './changes.js';
 import { answerLabel, answerText, createChoiceField, createTextField, isText } from './fields.js';
 import { projectAt } from './model.js';
@@ -16,7 +16,7 @@ const VERSION_WAIT_MS = 5000;
 const VERSION_POLL_MS = 25;
 
 /**
- * @param {import('../context.js').Desk} desk @param {import('./model.js').Place} place @param {string} name of the answer
+ * @param {import('../state/context.js').Desk} desk @param {import('./model.js').Place} place @param {string} name of the answer
  * @param {string} title of the dialog
  * @returns {{update: () => void}} to be called when the state changes
  */

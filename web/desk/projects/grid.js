@@ -3,7 +3,7 @@
 import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
 import { LANGUAGES } from '../../shared/i18n.js';
 import { inDigits } from '../../shared/numbers.js';
-import { setButtons } from '../button.js';
+import { setButtons } from '../widgets/button.js';
 import { openEditor } from './editor.js';
 import { answerLabel, answerText } from './fields.js';
 import { progressOf, tablesOf } from './model.js';
@@ -13,7 +13,7 @@ import { progressOf, tablesOf } from './model.js';
 /** @typedef {import('./model.js').Project} Project */
 /** @typedef {import('./model.js').Table} Table */
 
-/** @param {import('../context.js').Desk} desk */
+/** @param {import('../state/context.js').Desk} desk */
 export function createProjectGrid(desk) {
   const { i18n } = desk;
   const progress = el('b', { 'data-part': 'progress' }),

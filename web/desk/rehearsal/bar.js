@@ -8,8 +8,8 @@ import { openDiscardDialog, openKeepEditsDialog } from './dialogs.js';
 import { SIMULATED_MAX } from './simulation.js';
 
 /**
- * @param {import('../context.js').Desk} desk @param {string} code @param {import('./simulation.js').Simulation} simulation
- * @returns {import('../context.js').Part}
+ * @param {import('../state/context.js').Desk} desk @param {string} code @param {import('./simulation.js').Simulation} simulation
+ * @returns {import('../state/context.js').Part}
  */
 export function createRehearsalBar(desk, code, simulation) {
   const { i18n } = desk;

@@ -1,7 +1,7 @@
 // A dialog whose buttons send requests. It stays open while one runs, and shows the error if it fails.
 
 import { el, setAttr, setText } from '../../shared/dom.js';
-import { openDialog } from '../dialog.js';
+import { openDialog } from '../widgets/dialog.js';
 
 /**
  * @typedef {object} Action

@@ -2,7 +2,7 @@
 
 import { el, setShown } from '../../shared/dom.js';
 
-/** @param {import('../context.js').Desk} desk @returns {import('../context.js').Part} */
+/** @param {import('../state/context.js').Desk} desk @returns {import('../state/context.js').Part} */
 export function createArchivedBar(desk) {
   const { i18n } = desk;
   const onclick = () => void desk.perform({ do: 'unarchive' });

@@ -1,7 +1,7 @@
 // Puts the question, options and number of voters from the start page into a template's first item. Pure.
 
 import { westernDigits } from '../../shared/numbers.js';
-import { readList } from '../paste.js';
+import { readList } from '../paste/paste.js';
 
 /** @typedef {import('./templates.js').Agenda} Agenda */
 /** @typedef {import('./templates.js').Field} Field */

@@ -2,9 +2,9 @@
 
 import { el, setAttr, setText } from '../../shared/dom.js';
 import { icon } from '../../shared/icons.js';
-import { createBegun } from '../begun.js';
-import { headOf, newHead, withFirst } from '../head_draft.js';
-import { createHeadFields, createTitleField } from '../head_fields.js';
+import { createBegun } from '../editor/begun.js';
+import { headOf, newHead, withFirst } from '../editor/head_draft.js';
+import { createHeadFields, createTitleField } from '../editor/head_fields.js';
 import { openWorkshop } from './admin_api.js';
 import { fillTemplate } from './fill_template.js';
 import { TEMPLATES } from './templates.js';

@@ -1,6 +1,6 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { createActs, STALE_MS } from '../../desk/acts.js';
+import { createActs, STALE_MS } from '../../desk/state/acts.js';
 
 function world() {
   /** @type {any[]} */

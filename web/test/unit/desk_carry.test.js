@@ -11,9 +11,9 @@ import {
   reworded,
   rowsOf,
   runOff,
-} from '../../desk/carry.js';
-import { mergesNext } from '../../desk/merge_step.js';
-import { firstUi } from '../../desk/ui.js';
+} from '../../desk/ideas/carry.js';
+import { mergesNext } from '../../desk/ideas/merge_step.js';
+import { firstUi } from '../../desk/state/ui.js';
 import { forms } from './forms.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
@@ -52,9 +52,9 @@ const ideas = (scores, stacks) =>
 const priorities = vote('priorities', 'dots', { carries: 'ideas', params: { dots: 5, seats: 5 }, seconds: 180 });
 /** @param {import('../../shared/store.js').State} state @param {object} [more] */
 const begun = (state, more) => ({ ...beginCarry(state, state.items.ideas), title: 'What first?', ...more });
-/** @param {import('../../shared/store.js').State} state @param {import('../../desk/carry.js').Carry} carry */
+/** @param {import('../../shared/store.js').State} state @param {import('../../desk/ideas/carry.js').Carry} carry */
 const sent = (state, carry) => ballotOf(state, carry, 'new', /** @type {any} */ (pick));
-/** @param {import('../../shared/store.js').State} state @param {import('../../desk/carry.js').Carry} carry */
+/** @param {import('../../shared/store.js').State} state @param {import('../../desk/ideas/carry.js').Carry} carry */
 const rows = (state, carry) => rowsOf(state, carry, /** @type {any} */ (pick)).rows;
 /** @param {string} item @param {...string} options */
 const from = (item, ...options) => [{ item, round: 1, options }];

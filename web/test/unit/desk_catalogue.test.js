@@ -2,7 +2,7 @@ import test from 'node:test';
 import assert from 'node:assert/strict';
 import { words as methods } from '#words/methods';
 import { words } from '#words/pages+desk';
-import { FAMILIES, METHODS, kindOf } from '../../desk/catalogue.js';
+import { FAMILIES, METHODS, kindOf } from '../../desk/editor/catalogue.js';
 import { forms } from './forms.js';
 
 const known = new Set(Object.keys(words.ar));

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { isOpen, readAmount, splitCosts } from '../../desk/costs.js';
+import { isOpen, readAmount, splitCosts } from '../../desk/paste/costs.js';
 import { ALL } from './pasted_lines.js';
 
 /** Amounts as people write them, and what the server gets. */
@@ -152,9 +152,9 @@ test('an amount with one sign before three digits is asked about, unless it is a
   assert.equal(readAmount('1.234', '.'), '1.234');
 });
 
-/** @param {string} text @param {import('../../desk/costs.js').Point} [said] */
+/** @param {string} text @param {import('../../desk/paste/costs.js').Point} [said] */
 const read = (text, said) => splitCosts(text.split('\n'), said).priced.map(({ name, cost }) => [name, cost]);
-const costs = (/** @type {string} */ text, /** @type {import('../../desk/costs.js').Point} */ said = '') =>
+const costs = (/** @type {string} */ text, /** @type {import('../../desk/paste/costs.js').Point} */ said = '') =>
   read(
     text
       .split(' | ')

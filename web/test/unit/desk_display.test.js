@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { displayOf, parseBatch } from '../../desk/display_fields.js';
-import { blank, draftOf, voteOf } from '../../desk/draft.js';
+import { displayOf, parseBatch } from '../../desk/editor/display_fields.js';
+import { blank, draftOf, voteOf } from '../../desk/editor/draft.js';
 
 const options = ['a', 'b'].map((id) => ({ id, text: id }));
 const vote = (more) => ({ id: 'v', kind: 'vote', title: 'Q', method: 'plurality', options, ...more });

@@ -1,6 +1,6 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { blank, draftOf, liftHeading, linesOf, rulesOf, voteOf } from '../../desk/draft.js';
+import { blank, draftOf, liftHeading, linesOf, rulesOf, voteOf } from '../../desk/editor/draft.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
 
@@ -58,12 +58,12 @@ test('a twin is wanted when the facilitator says so', () => {
   );
 });
 
-/** @param {import('../../desk/draft.js').Draft} draft @param {object} values of the method's fields */
+/** @param {import('../../desk/editor/draft.js').Draft} draft @param {object} values of the method's fields */
 const ruled = (draft, values) => ({
   ...draft,
   rules: { [draft.method]: { ...rulesOf({ ...draft, rules: {} }, pick), ...values } },
 });
-/** @param {import('../../desk/draft.js').Wrong[]} wrong */
+/** @param {import('../../desk/editor/draft.js').Wrong[]} wrong */
 const places = (wrong) => wrong.map(({ at }) => at);
 
 test('the rules of each method, and what is wrong with them', () => {
@@ -198,7 +198,7 @@ test('another method drops the limits of the old one and keeps the quorum', () =
 
 test('an amount that is not clear is asked about, by its own words', () => {
   const draft = ruled({ ...blank(), question: 'Q', method: 'pb_greedy' }, { budget: '2,000,000' });
-  /** @param {string} text @param {Partial<import('../../desk/draft.js').Draft>} [more] */
+  /** @param {string} text @param {Partial<import('../../desk/editor/draft.js').Draft>} [more] */
   const wrong = (text, more) => voteOf({ ...draft, text, ...more }, 'v1', null, pick).wrong;
   assert.deepEqual(wrong('Lab; -500\nFair; 700'), [
     { at: 'options', key: 'wrong_amount', args: { option: 'Lab; -500', amount: '-500' } },

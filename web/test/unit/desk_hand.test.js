@@ -1,7 +1,7 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { createHand } from '../../desk/hand.js';
-import { afterAct } from '../../desk/sorting.js';
+import { createHand } from '../../desk/ideas/hand.js';
+import { afterAct } from '../../desk/ideas/sorting.js';
 
 // Sample ideas. A server that does as it is told, when it is let.
 const TEXTS = ['test lab', 'laboratory for tests', 'young people', 'training of the young', 'a fair'];

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { headDraft, headOf, newHead, withFirst } from '../../desk/head_draft.js';
+import { headDraft, headOf, newHead, withFirst } from '../../desk/editor/head_draft.js';
 
 const pick = (text) =>
   typeof text === 'string' ? { text, lang: '', dir: 'auto' } : { text: text?.en ?? '', lang: 'en', dir: 'ltr' };

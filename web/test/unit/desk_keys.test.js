@@ -1,6 +1,6 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { BOUNCE_MS, commandOf, steady } from '../../desk/keys.js';
+import { BOUNCE_MS, commandOf, steady } from '../../desk/state/keys.js';
 
 const around = { direction: /** @type {const} */ ('rtl'), singles: true, typing: false, pressing: false };
 /** @param {string} key @param {string} code */

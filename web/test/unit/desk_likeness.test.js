@@ -1,6 +1,6 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { likenessAmong, stemsOf } from '../../desk/likeness.js';
+import { likenessAmong, stemsOf } from '../../desk/ideas/likeness.js';
 import { FREELY_WORDED, LIKE_WORDED } from './sample_ideas.js';
 
 /** How many of the true twins stand among the first five beside the idea in the hand. @param {string[][]} same */

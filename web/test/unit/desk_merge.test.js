@@ -1,7 +1,7 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { createHand } from '../../desk/hand.js';
-import { afterAct } from '../../desk/sorting.js';
+import { createHand } from '../../desk/ideas/hand.js';
+import { afterAct } from '../../desk/ideas/sorting.js';
 import { FREELY_WORDED, LIKE_WORDED } from './sample_ideas.js';
 
 const SIXTY = [...FREELY_WORDED, ['حضانة لأطفال العاملات', 'مكان آمن للأطفال وقت الدوام', 'روضة قرب المصانع']];

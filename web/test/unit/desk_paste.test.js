@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { readList } from '../../desk/paste.js';
+import { readList } from '../../desk/paste/paste.js';
 import { sameForm } from '../../shared/same_form.js';
 import { ALL, ARABIC, ENGLISH, FRENCH } from './pasted_lines.js';
 
-/** What would stand on the phones under a question that is written already. @param {string} text @param {import('../../desk/paste.js').Reading} [reading] */
+/** What would stand on the phones under a question that is written already. @param {string} text @param {import('../../desk/paste/paste.js').Reading} [reading] */
 const options = (text, reading = { titled: true }) =>
   readList(text, reading)
     .lines.filter((line) => line.left === '')

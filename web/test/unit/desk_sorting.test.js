@@ -1,6 +1,6 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { afterAct, inOrder, laidBeside, nextAlone, progressOf, rowsOf, stackWith } from '../../desk/sorting.js';
+import { afterAct, inOrder, laidBeside, nextAlone, progressOf, rowsOf, stackWith } from '../../desk/ideas/sorting.js';
 import { stacksOf } from '../../shared/stacks.js';
 
 const terms = ['a', 'b', 'c', 'd', 'e'];
@@ -12,7 +12,8 @@ const stacks = (/** @type {string[][]} */ joined = []) =>
 /** Letters that are near each other in the alphabet are alike. */
 const near = (/** @type {string} */ one, /** @type {string} */ other) =>
   1 / (1 + Math.abs(one.charCodeAt(0) - other.charCodeAt(0)));
-const told = (/** @type {import('../../desk/sorting.js').Row[]} */ rows) => rows.map(({ term, is }) => `${term} ${is}`);
+const told = (/** @type {import('../../desk/ideas/sorting.js').Row[]} */ rows) =>
+  rows.map(({ term, is }) => `${term} ${is}`);
 
 test('joining takes whole stacks along, and the first gives the words', () => {
   const joined = afterAct([['b', 'c']], { do: 'merge', options: ['a', 'b'] });

@@ -1,6 +1,6 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { neighbour, nextStep, turned } from '../../desk/steps.js';
+import { neighbour, nextStep, turned } from '../../desk/state/steps.js';
 import { NOTHING_SEEN } from '../../shared/seen.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */

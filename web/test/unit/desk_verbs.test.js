@@ -3,7 +3,7 @@ import { test } from 'node:test';
 
 import { words } from '#words/core+pages+verbs+desk';
 
-import { verbOf } from '../../desk/verbs.js';
+import { verbOf } from '../../desk/state/verbs.js';
 
 const KEYS = /** @type {const} */ ([
   'act_open',

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { askAgainActs } from '../../desk/ask_again.js';
-import { warningFor } from '../../desk/warnings.js';
+import { askAgainActs } from '../../desk/live/ask_again.js';
+import { warningFor } from '../../desk/state/warnings.js';
 
 const vote = (more) => ({ id: 'v', kind: 'vote', title: 'Q', status: 'waiting', round: 1, options: [], ...more });
 const secret = (more) => vote({ secrecy: 'secret', ...more });

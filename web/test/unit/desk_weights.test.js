@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { rareWeights } from '../../desk/rare_weights.js';
+import { rareWeights } from '../../desk/state/rare_weights.js';
 
 const groups = [
   { id: 'makers', voters: 20, voted: 18 },

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 
 import { words } from '#words/core+result+sheet+swot+pages+wall+desk';
 import { channelWords } from '../../shared/channels.js';
-import { missingWords, turnoutOf, turnoutWords } from '../../desk/turnout.js';
+import { missingWords, turnoutOf, turnoutWords } from '../../desk/state/turnout.js';
 import { createI18n } from '../../shared/i18n.js';
 import { barsOf } from '../../shared/in_words.js';
 import { standingRound } from '../../shared/result.js';

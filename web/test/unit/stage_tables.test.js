@@ -1,6 +1,6 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { nextStep, turned } from '../../desk/steps.js';
+import { nextStep, turned } from '../../desk/state/steps.js';
 import { dateText } from '../../shared/answers.js';
 import { costOf, posterBeside, projectsOf, questionsOf } from '../../shared/projects.js';
 import { NOTHING_SEEN } from '../../shared/seen.js';

@@ -1,0 +1,271 @@
+// Every kind of vote that the desk's form offers, in families as a facilitator thinks of them, each with what voters fill in and the
+// fields of its rule: what stands in a field at first, what the server takes, and what it takes for granted when nothing is said. Pure.
+
+import { words } from '#words/scales';
+import { LANGS } from '../../shared/i18n.js';
+
+/**
+ * @typedef {object} Field
+ * @property {string} name of the parameter
+ * @property {'number'|'check'|'choice'|'money'|'word'|'bands'|'lines'|'axes'} type
+ * @property {any} first what a new vote begins with; null is an empty field
+ * @property {any} [plain] what the server does when nothing is said; such a value is not sent
+ * @property {number} [least]
+ * @property {number} [most]
+ * @property {boolean} [optional] may be empty
+ * @property {string[]} [values] of a choice; '' says nothing to the server
+ * @property {boolean} [more] stands behind "More rules"
+ */
+/**
+ * @typedef {object} Kind
+ * @property {string} method
+ * @property {import('../../shared/wire.js').BallotForm} [ballot] what voters fill in
+ * @property {boolean} [asks] it usually asks for opinions and decides nothing
+ * @property {Field[]} fields
+ * @property {Record<string, unknown>} [fixed] parameters that go with it without asking
+ */
+/** @typedef {{family: string, kinds: Kind[]}} Family */
+
+/** @param {string} name @param {number | null} first @param {Partial<Field>} [more] @returns {Field} */
+const number = (name, first, more) => ({ name, type: 'number', first, least: 1, most: 1000, ...more });
+/** @param {string} name @param {boolean} first @param {boolean} plain @param {boolean} [more] @returns {Field} */
+const check = (name, first, plain, more = false) => ({ name, type: 'check', first, plain, more });
+/** @param {string} name @param {string[]} values the first is what the server takes for granted @param {Partial<Field>} [more] @returns {Field} */
+const choice = (name, values, more) => ({
+  name,
+  type: 'choice',
+  values,
+  first: values[0],
+  plain: values[0],
+  more: true,
+  ...more,
+});
+
+const seats = number('seats', 1, { plain: 1, most: 200 });
+const ties = choice('tie_break', ['none', 'order']);
+const places = number('seats', 3, { plain: 1, most: 200 });
+const ranked = number('max_ranked', null, { optional: true, most: 200 });
+/** @param {number} low @param {number} high */
+const scale = (low, high) => [
+  number('min', low, { least: -100, most: 100 }),
+  number('max', high, { least: -100, most: 100 }),
+];
+const raters = number('min_raters', null, { optional: true, most: 100000, more: true });
+const unranked = choice('unranked', ['last', 'ignore']);
+const strength = choice('strength', ['winning', 'margins']);
+/** @type {Field} */
+const budget = { name: 'budget', type: 'money', first: null };
+
+/** @type {Family[]} */
+export const FAMILIES = [
+  {
+    family: 'choose',
+    kinds: [
+      {
+        method: 'plurality',
+        ballot: 'choice',
+        fields: [choice('majority', ['', '1/2', '2/3'], { more: false }), seats, ties],
+      },
+      {
+        method: 'approval',
+        ballot: 'approval',
+        fields: [
+          number('max', 3, { optional: true, most: 200 }),
+          number('min', null, { optional: true, most: 200, more: true }),
+          seats,
+          ties,
+        ],
+      },
+      { method: 'qa_upvotes', ballot: 'approval', asks: true, fields: [] },
+    ],
+  },
+  {
+    family: 'share',
+    kinds: [
+      {
+        method: 'dots',
+        ballot: 'dots',
+        fields: [
+          number('dots', 5),
+          number('cap', 3, { optional: true }),
+          check('use_all', false, false, true),
+          seats,
+          ties,
+        ],
+      },
+      {
+        method: 'allocation',
+        ballot: 'points',
+        fields: [number('total', 100, { most: 100000 }), check('exact', true, true), seats, ties],
+        fixed: { report_mean: true },
+      },
+      {
+        method: 'quadratic',
+        ballot: 'points',
+        fields: [number('credits', 25, { most: 10000 }), check('negative', false, false), seats, ties],
+      },
+    ],
+  },
+  {
+    family: 'rate',
+    kinds: [
+      {
+        method: 'score',
+        ballot: 'scores',
+        asks: true,
+        fields: [...scale(0, 10), choice('rank_by', ['mean', 'median', 'sum']), raters, seats, ties],
+      },
+      { method: 'star', ballot: 'scores', fields: [number('max', 5, { most: 100 })], fixed: { min: 0 } },
+      { method: 'agreement', ballot: 'scores', asks: true, fields: scale(1, 5) },
+      {
+        method: 'majority_judgment',
+        ballot: 'scores',
+        fields: [
+          { name: 'grades', type: 'lines', first: null },
+          choice('missing', ['worst', 'normalise']),
+          seats,
+          ties,
+        ],
+      },
+      {
+        method: 'priority_matrix',
+        ballot: 'matrix',
+        asks: true,
+        fields: [{ name: 'axes', type: 'axes', first: null }, choice('rank_by', ['sum', 'product']), seats, ties],
+      },
+      {
+        method: 'delphi',
+        ballot: 'scores',
+        asks: true,
+        fields: [...scale(1, 9), number('consensus_iqr', 1, { plain: 1, least: 0, most: 100, more: true })],
+      },
+    ],
+  },
+  {
+    family: 'rank',
+    kinds: [
+      {
+        method: 'borda',
+        ballot: 'ranking',
+        fields: [ranked, choice('variant', ['average', 'zero', 'modified', 'dowdall']), seats, ties],
+      },
+      { method: 'schulze', ballot: 'ranking', fields: [ranked, unranked, strength, seats, ties] },
+      { method: 'ranked_pairs', ballot: 'ranking', fields: [ranked, unranked, strength, seats, ties] },
+      { method: 'condorcet', ballot: 'ranking', fields: [ranked, unranked] },
+      {
+        method: 'irv',
+        ballot: 'ranking',
+        fields: [
+          ranked,
+          choice('equal_ranks', ['split', 'exhaust']),
+          choice('tie_break', ['order', 'backward', 'none']),
+        ],
+      },
+      {
+        method: 'stv',
+        ballot: 'ranking',
+        fields: [
+          places,
+          ranked,
+          choice('variant', ['wigm', 'scottish', 'meek']),
+          choice('quota', ['droop', 'hb', 'hare']),
+          choice('tie_break', ['order', 'backward']),
+        ],
+      },
+      { method: 'pairwise_comparison', ballot: 'pairs', fields: [choice('model', ['win_rate', 'bradley_terry'])] },
+      { method: 'concordance', ballot: 'ranking', asks: true, fields: [ranked] },
+    ],
+  },
+  {
+    family: 'spend',
+    kinds: [
+      {
+        method: 'pb_mes',
+        ballot: 'budget',
+        fields: [
+          budget,
+          choice('completion', ['add1_greedy', 'add1', 'greedy', 'none'], { plain: 'none' }),
+          choice('utility', ['cost', 'cardinality']),
+        ],
+      },
+      {
+        method: 'pb_greedy',
+        ballot: 'budget',
+        fields: [budget, choice('by', ['votes', 'votes_per_cost']), check('skip', true, true, true)],
+      },
+      { method: 'seq_phragmen', ballot: 'approval', fields: [places] },
+      { method: 'seq_pav', ballot: 'approval', fields: [places] },
+    ],
+  },
+  {
+    family: 'write',
+    kinds: [
+      { method: 'words', ballot: 'texts', asks: true, fields: [number('max_words', 3, { optional: true, most: 20 })] },
+      {
+        method: 'sheets',
+        ballot: 'sheets',
+        asks: true,
+        fields: [
+          number('each', 3, { plain: 3, most: 3 }),
+          { name: 'money', type: 'word', first: 'EUR' },
+          { name: 'costs', type: 'bands', first: '10000\n50000\n250000' },
+        ],
+      },
+    ],
+  },
+];
+
+/** Who may vote, and how many of them must: the same for every kind of vote. @type {Field[]} */
+export const ELECTORATE = [
+  number('eligible', null, { optional: true, most: 100000, more: true }),
+  choice('quorum', ['', '1/3', '1/2', '2/3']),
+];
+
+const KINDS = new Map(
+  FAMILIES.flatMap((family) =>
+    family.kinds.map((kind) => /** @type {const} */ ([kind.method, { ...kind, family: family.family }])),
+  ),
+);
+
+export const METHODS = [...KINDS.keys()];
+
+/**
+ * A method that is not in the catalogue (a newer server's) has no fields, and keeps its parameters; what voters fill in its item tells.
+ * @param {string} method @param {import('../../shared/wire.js').Item | null} [item] @returns {Kind & {family: string}}
+ */
+export function kindOf(method, item) {
+  const known = item?.method === method ? item : null;
+  return (
+    KINDS.get(method) ?? {
+      method,
+      ballot: known?.form?.ballot,
+      asks: known?.decides === false,
+      fields: [],
+      family: '',
+    }
+  );
+}
+
+/** @param {Pick<Kind, 'ballot'>} kind */
+export const hasCosts = ({ ballot }) => ballot === 'budget';
+/** @param {Pick<Kind, 'ballot'>} kind */
+export const hasOptions = ({ ballot }) => ballot !== 'texts';
+
+/** A text of ours in every language, as a workshop keeps it. @param {string} key @returns {import('../../shared/wire.js').T} */
+const inAll = (key) => Object.fromEntries(LANGS.map((lang) => [lang, words[lang][key]]));
+
+/** What a vote on the room's own options asks unless somebody writes another question. */
+export const FIRST_QUESTION = inAll('what_first');
+
+/** Impact and feasibility: both are good when they are high, so their sum says what to do first. */
+export const FIRST_AXES = ['impact', 'feasibility'].map((id) => ({
+  id,
+  name: inAll(id),
+  low: inAll(`${id}_low`),
+  high: inAll(`${id}_high`),
+  min: 1,
+  max: 5,
+}));
+
+/** Worst first, as the server wants them. */
+export const FIRST_GRADES = [1, 2, 3, 4, 5, 6].map((grade) => inAll(`grade_${grade}`));

@@ -1,0 +1,46 @@
+// How alike short texts are, to put the likest first beside the one in the hand. It only sorts: letters tell a twin in four cases of five
+// at best, so a person joins. Pure.
+
+import { sameForm } from '../../shared/same_form.js';
+
+// What a word can lose and still be the same to a reader: the article with what is written before it, and endings of number, gender and
+// possession. A stem keeps three letters.
+const BEFORE = /^(?:وال|بال|كال|فال|لل|ال)(?=.{3})/u;
+const AFTER = /^(.{3,}?)(?:يات|ات|ين|ون|ان|ها|هم|نا|يه|ي|ه|ا|es|e|s|x)$/u;
+/** @param {string} text @returns {string[]} its words as they are compared */
+export const stemsOf = (text) =>
+  sameForm(text)
+    .split(/[\s'’]+/u)
+    .filter((word) => word !== '')
+    .map((word) => word.replace(BEFORE, '').replace(AFTER, '$1'));
+
+/** Three letters in a row, with the edges of words. @param {string} text @returns {Set<string>} */
+function trigramsOf(text) {
+  const found = new Set();
+  for (const stem of stemsOf(text)) {
+    const letters = [...` ${stem} `];
+    for (let at = 0; at + 3 <= letters.length; at += 1) found.add(letters.slice(at, at + 3).join(''));
+  }
+  return found;
+}
+
+/**
+ * @param {readonly string[]} texts of the whole room: what many of them share says little
+ * @returns {(one: string, other: string) => number} from 0, nothing in common, to 1
+ */
+export function likenessAmong(texts) {
+  const trigrams = new Map(texts.map((text) => [text, trigramsOf(text)]));
+  /** @type {Map<string, number>} */
+  const common = new Map();
+  for (const set of trigrams.values()) for (const each of set) common.set(each, (common.get(each) ?? 0) + 1);
+  const weight = (/** @type {string} */ each) => Math.log(1 + texts.length / (common.get(each) ?? 1)) ** 2;
+  const length = new Map(
+    [...trigrams].map(([text, set]) => [text, Math.sqrt([...set].reduce((all, each) => all + weight(each), 0))]),
+  );
+  return (one, other) => {
+    const [a, b] = [trigrams.get(one) ?? new Set(), trigrams.get(other) ?? new Set()];
+    let shared = 0;
+    for (const each of a) if (b.has(each)) shared += weight(each);
+    return shared === 0 ? 0 : shared / ((length.get(one) ?? 1) * (length.get(other) ?? 1));
+  };
+}

@@ -1,0 +1,31 @@
+// Repeats a secret vote as an anonymous one. A vote's secrecy is fixed once it has opened, so a new item takes over its role.
+
+import { randomId } from '../../shared/random_id.js';
+import { itemsInOrder } from '../../shared/store.js';
+import { definitionOf } from '../editor/item_definition.js';
+import { hasBallots } from '../state/ui.js';
+
+/** @typedef {import('../../shared/wire.js').Item} Item */
+
+/**
+ * The commands, in order: close the vote, add its copy, and point the votes that wait for its outcome at the copy.
+ * @param {import('../../shared/store.js').State} state @param {Item} item @param {string} id of the copy
+ * @returns {import('../state/acts.js').Act[]}
+ */
+export function askAgainActs(state, item, id) {
+  const dependants = itemsInOrder(state).filter(
+    (other) => other.carries === item.id && other.status === 'waiting' && !hasBallots(state, other),
+  );
+  return [
+    ...(item.status === 'open' ? [{ do: 'close', item: item.id }] : []),
+    { do: 'add', after: item.id, what: definitionOf(item, { id, secrecy: 'pseudonymous' }) },
+    ...dependants.map((other) => ({ do: 'replace', item: other.id, what: definitionOf(other, { carries: id }) })),
+  ];
+}
+
+/** Opens the copy. Stops at the first refusal, which the console shows. @param {import('../state/context.js').Desk} desk @param {Item} item */
+export async function askAgain(desk, item) {
+  const id = `vote-${randomId().slice(0, 8)}`;
+  for (const act of askAgainActs(desk.state, item, id)) if (!(await desk.perform(act)).done) return;
+  await desk.commands.open(desk.state.items[id]);
+}

@@ -1,0 +1,117 @@
+// What this desk alone looks at: which item is in the middle, which of its rounds, what is hidden on this screen. The
+// workshop itself is the server's, so a second desk has all of it at once; nothing here is worth saving but the switches.
+
+import { isVoid } from '../../shared/annulled.js';
+import { isByTables } from '../../shared/projects.js';
+import { standingRound } from '../../shared/result.js';
+import { NOTHING_SEEN } from '../../shared/seen.js';
+import { itemsInOrder, tallyOf } from '../../shared/store.js';
+
+/** @typedef {import('../../shared/store.js').State} State */
+/** @typedef {import('../../shared/wire.js').Item} Item */
+/** @typedef {import('../../shared/wire.js').Round} Round */
+/**
+ * @typedef {object} Ui
+ * @property {string | null} selected an item one looks ahead or back to; null follows the stage
+ * @property {string | null} sent an item that is on its way to the stage: the middle is there before the room
+ * @property {number | null} round that is looked at; null: the one that stands, or the current one while it goes on
+ * @property {'all'|'groups'} cut of the result
+ * @property {boolean} hidden results stay off this screen (the laptop may be mirrored to the wall)
+ * @property {boolean} sorted bars by result and not by ballot paper
+ * @property {boolean} singles single-character keys act
+ * @property {boolean} timing the countdown panel is open
+ * @property {boolean} counting the fields for raised hands are open
+ * @property {import('../ideas/carry.js').Carry | null} carry an outcome on its way to the next ballot
+ * @property {string} passed the last one that was not wanted there, by item and round
+ * @property {string[]} merge_offered ideas for which merging was opened or skipped, by item and round
+ * @property {{item: string, until: number} | null} armed a close that waits for its second press
+ * @property {import('../../shared/seen.js').Seen} seen what the picture of the wall says of itself
+ * @property {'now'|'agenda'|'room'} pane on a phone, where only one fits
+ * @property {{phase: string, lost_ms: number, reason?: string, text?: string}} link
+ */
+
+/** How long a first press of "close" waits for the second. */
+export const ARMED_MS = 6000;
+/** The same where a warning has to be read first. */
+export const ARMED_WARNING_MS = 30000;
+
+/** @param {{get: (key: string) => any}} storage @returns {Ui} */
+export function firstUi(storage) {
+  return {
+    selected: null,
+    sent: null,
+    round: null,
+    cut: 'all',
+    sorted: false,
+    timing: false,
+    counting: false,
+    armed: null,
+    carry: null,
+    passed: '',
+    merge_offered: [],
+    pane: 'now',
+    seen: NOTHING_SEEN,
+    hidden: storage.get('hidden') === true,
+    singles: storage.get('singles') !== false,
+    link: { phase: 'connecting', lost_ms: 0 },
+  };
+}
+
+/**
+ * The item in the middle: the one chosen, else the one on the stage or on its way there, else the first that is still to come.
+ * @param {State} state @param {Ui} ui @returns {Item | null}
+ */
+export function currentItem(state, ui) {
+  const items = itemsInOrder(state);
+  return (
+    state.items[ui.selected ?? ui.sent ?? ''] ??
+    state.items[state.stage.item ?? ''] ??
+    items.find((item) => item.status !== 'closed') ??
+    items[0] ??
+    null
+  );
+}
+
+/** The round whose result is looked at. @param {Item} item @param {Ui} ui */
+export function viewedRound(item, ui) {
+  return ui.round !== null && (item.rounds ?? []).some((round) => round.round === ui.round)
+    ? ui.round
+    : standingRound(item);
+}
+
+/** Texts that people wrote can be joined once nobody writes any more. @param {Item} item */
+export const canSort = (item) => item.form?.ballot === 'texts' && item.status === 'closed';
+
+/** People write in it, ideas or projects, and nobody votes. @param {Item} item */
+export const isWritten = (item) => item.form?.ballot === 'texts' || isByTables(item);
+
+/** Whether its closed round can be opened again. @param {Item} item */
+export const canReopen = (item) =>
+  !isVoid(item, item.round) && item.secrecy !== 'secret' && !roundOf(item, item.round)?.excluded;
+
+/** @param {Item} item @param {number} round @returns {Round | null} */
+export function roundOf(item, round) {
+  return (item.rounds ?? []).find((each) => each.round === round) ?? null;
+}
+
+/** Whether any round of it has a ballot, so that its wording is locked. @param {State} state @param {Item} item */
+export function hasBallots(state, item) {
+  return (
+    (item.rounds ?? []).some((round) => round.ballots > 0 || round.excluded) ||
+    (tallyOf(state, item.id)?.ballots ?? 0) > 0
+  );
+}
+
+/** @param {Ui} ui @param {Item} item @param {number} now */
+export function isArmed(ui, item, now) {
+  return ui.armed !== null && ui.armed.item === item.id && now < ui.armed.until;
+}
+
+/** Whether the middle of the desk asks what goes on the next ballot. @param {State} state @param {Ui} ui */
+export const isCarrying = (state, ui) => ui.carry !== null && currentItem(state, ui)?.id === ui.carry.item;
+
+/** Names an outcome that was not wanted on the next ballot. @param {Item} item */
+export const outcomeKey = (item) => `${item.id}/${standingRound(item)}`;
+
+/** Whether this day comes to a plan: tables write down projects in it. @param {State} state */
+export const hasPlan = (state) => state.stage.plan === true || Object.values(state.items).some(isByTables);

@@ -1,0 +1,65 @@
+// Which privacy warning applies to a vote: a secret one whose responses would stay hidden, or a live one that could expose a ballot. Pure.
+
+import { isByTables } from '../../shared/projects.js';
+import { isWithheld } from '../../shared/result_status.js';
+import { itemsInOrder, tallyOf } from '../../shared/store.js';
+import { isWaitingForOptions } from '../ideas/carry.js';
+import { rareWeights } from './rare_weights.js';
+
+/** @typedef {import('../../shared/store.js').State} State */
+/** @typedef {import('../../shared/wire.js').Item} Item */
+/**
+ * @typedef {object} Warning
+ * @property {'secret_open'|'secret_close'|'secret_timer'|'withheld'|'live_weight'|'live_small'} kind
+ * @property {Item} item the vote that it is about
+ */
+
+/** @param {State} state */
+const limitOf = (state) => state.workshop?.group_limit ?? 1;
+
+/** @param {State} state @param {Item | undefined} item @param {number} count */
+const isTooFew = (state, item, count) => item?.secrecy === 'secret' && limitOf(state) > 1 && count < limitOf(state);
+
+/** Whether a secret vote would be withheld even if everybody who has joined took part. @param {State} state @param {Item | undefined} item */
+export const hasTooFewToOpen = (state, item) => isTooFew(state, item, state.room.voters);
+
+/** Whether a secret vote would be withheld if it closed now. @param {State} state @param {Item} item */
+export const hasTooFewToClose = (state, item) => isTooFew(state, item, tallyOf(state, item.id)?.ballots ?? 0);
+
+/** @param {State} state @param {Item} item @param {boolean} closing the facilitator has pressed "close" once @returns {Warning | null} */
+export function warningFor(state, item, closing) {
+  const source = isWaitingForOptions(item) ? state.items[item.carries ?? ''] : undefined;
+  if (source && needsAskingAgain(state, source)) return { kind: 'withheld', item: source };
+  if (item.kind !== 'vote') return null;
+  const kind = item.secrecy === 'secret' ? secretWarning(state, item, closing) : liveWarning(state, item);
+  return kind && { kind, item };
+}
+
+/** @param {State} state @param {Item} item @param {boolean} closing @returns {Warning['kind'] | null} */
+function secretWarning(state, item, closing) {
+  if (item.status === 'waiting') return hasTooFewToOpen(state, item) ? 'secret_open' : null;
+  if (item.status === 'closed') return needsAskingAgain(state, item) ? 'withheld' : null;
+  if (!hasTooFewToClose(state, item)) return null;
+  if (closing) return 'secret_close';
+  return item.ends !== undefined && item.then === 'close' ? 'secret_timer' : null;
+}
+
+/** Withheld, and not yet repeated as an anonymous vote. @param {State} state @param {Item} item */
+function needsAskingAgain(state, item) {
+  if (item.status !== 'closed' || !isWithheld(tallyOf(state, item.id))) return false;
+  const items = itemsInOrder(state),
+    title = JSON.stringify(item.title);
+  return !items
+    .slice(items.indexOf(item) + 1)
+    .some((later) => later.kind === 'vote' && later.secrecy !== 'secret' && JSON.stringify(later.title) === title);
+}
+
+/** Without an explicit `batch` the server protects both cases itself. @param {State} state @param {Item} item @returns {Warning['kind'] | null} */
+function liveWarning(state, item) {
+  const is_live = item.status === 'waiting' ? item.results === 'live' : item.status === 'open' && item.revealed;
+  if (!is_live || item.batch === undefined || item.secrecy === 'named' || isByTables(item)) return null;
+  if (rareWeights(state, item).length > 0) return 'live_weight';
+  // Somebody who tries Sawt alone has nobody to hide from.
+  const { voters } = state.room;
+  return voters > 1 && voters < limitOf(state) && item.batch < voters ? 'live_small' : null;
+}
