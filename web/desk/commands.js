@@ -9,9 +9,9 @@ import { isSealed } from '../shared/secrecy.js';
 import { randomId } from '../shared/random_id.js';
 import { itemsInOrder } from '../shared/store.js';
 import { createBegun } from './editor/begun.js';
-import { ballotOf, beginCarry, carriesNext, isWaitingForOptions, isCut, needsCosts } from './ideas/carry.js';
+import { ballotOf, beginCarry, carriesNext, isCut, needsCosts } from './ideas/carry.js';
 import { mergesNext } from './ideas/merge_step.js';
-import { neighbour, nextStep, turned } from './state/steps.js';
+import { isWaitingForOptions, neighbour, nextStep, turned } from './state/steps.js';
 import {
   ARMED_MS,
   ARMED_WARNING_MS,

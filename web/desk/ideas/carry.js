@@ -11,6 +11,7 @@ import { renamed } from '../editor/head_draft.js';
 import { definitionOf } from '../editor/item_definition.js';
 import { projectOptions } from '../projects/options.js';
 import { sameForm } from '../../shared/same_form.js';
+import { isWaitingForOptions } from '../state/steps.js';
 import { currentItem, hasBallots, isCarrying, outcomeKey, roundOf } from '../state/ui.js';
 
 /** @typedef {import('../../shared/dom.js').Words} Words */
@@ -118,9 +119,6 @@ export function ballotsFor(state, item) {
   const waits = (/** @type {Item} */ other) => other.carries === item.id;
   return [...free.filter(waits), ...free.filter((other) => !waits(other))];
 }
-
-/** The vote whose options are still to come from another one. @param {Item | null | undefined} item */
-export const isWaitingForOptions = (item) => item?.carries !== undefined && (item.options ?? []).length === 0;
 
 /** Says so where it stands; nothing for all other items. @param {import('../../shared/i18n.js').I18n} i18n @param {State} state @param {Item} item */
 export const waitsWords = (i18n, state, item) =>

@@ -8,8 +8,7 @@ import { ruleParts } from '../../shared/rules.js';
 import { badgeText } from '../../shared/secrecy.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { setButtons } from '../widgets/button.js';
-import { isWaitingForOptions } from '../ideas/carry.js';
-import { isShown } from '../state/steps.js';
+import { isShown, isWaitingForOptions } from '../state/steps.js';
 import { currentItem } from '../state/ui.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */

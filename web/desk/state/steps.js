@@ -4,12 +4,14 @@
 import { isByTables, posterBeside } from '../../shared/projects.js';
 import { standingRound } from '../../shared/result.js';
 import { NOTHING_SEEN } from '../../shared/seen.js';
-import { isWaitingForOptions } from '../ideas/carry.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../../shared/wire.js').Stage} Stage */
 /** @typedef {import('../../shared/seen.js').Seen} Seen */
 /** @typedef {{do: 'open'|'close'|'reveal'|'show'|'turn'|'merge'|'carry'|'plan', item: string, view?: 'item', round?: number, page?: number, option?: string}} Step `turn`: to another page of what is on the wall, or another project; `carry`: ask what of its outcome goes on the next ballot */
+
+/** The vote whose options are still to come from another one. @param {Item | null | undefined} item */
+export const isWaitingForOptions = (item) => item?.carries !== undefined && (item.options ?? []).length === 0;
 
 /**
  * The natural step: show or open, close, reveal, go on. Null at the end of the agenda, when all is done.

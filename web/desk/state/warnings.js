@@ -3,8 +3,8 @@
 import { isByTables } from '../../shared/projects.js';
 import { isWithheld } from '../../shared/result_status.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
-import { isWaitingForOptions } from '../ideas/carry.js';
 import { rareWeights } from './rare_weights.js';
+import { isWaitingForOptions } from './steps.js';
 
 /** @typedef {import('../../shared/store.js').State} State */
 /** @typedef {import('../../shared/wire.js').Item} Item */

@@ -7,11 +7,11 @@ import {
   beginCarry,
   carriesNext,
   isToCarry,
-  isWaitingForOptions,
   reworded,
   rowsOf,
   runOff,
 } from '../../desk/ideas/carry.js';
+import { isWaitingForOptions } from '../../desk/state/steps.js';
 import { mergesNext } from '../../desk/ideas/merge_step.js';
 import { firstUi } from '../../desk/state/ui.js';
 import { forms } from './forms.js';
