@@ -5,8 +5,8 @@ import { el, setAttr } from '../../shared/dom.js';
 import { isCards } from '../../shared/stacks.js';
 import { createQuestion } from '../paper.js';
 import { createMeta } from '../parts.js';
+import { createResults } from './outcome.js';
 import { createOwn } from './own.js';
-import { createResults } from './results.js';
 
 /** @typedef {import('../../shared/store.js').State} State */
 
