@@ -1,7 +1,6 @@
 // The contract's documented answers, from the real program to clients that are wrong, late, too loud or too large.
 
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
@@ -11,8 +10,9 @@ import { readCheckpoint } from '../../web/shared/signed_note.js';
 import { need } from './engines/packages.mjs';
 import { agenda } from './room/agenda.mjs';
 import { Facilitator, newId } from './room/clients.mjs';
+import { runCommand } from './room/program.mjs';
 import { leafOf, recount, rootFrom } from './room/recount.mjs';
-import { program, Server } from './room/server.mjs';
+import { Server } from './room/server.mjs';
 
 const WebSocket = need('ws');
 
@@ -146,7 +146,7 @@ describe('the documented answers', () => {
   });
 
   test('a second server refuses the data folder, and wrong use is one line and exit 2', () => {
-    const run = (...words) => spawnSync(program, words, { encoding: 'utf8', timeout: 20_000 });
+    const run = (...words) => runCommand(words, { encoding: 'utf8' });
     const second = run('serve', '--data', join(server.folder, 'data'), '--listen', '127.0.0.1:0');
     assert.equal(second.status, 2);
     assert.match(second.stderr, /another server/);
@@ -274,14 +274,11 @@ describe('the log proves itself', () => {
     assert.equal(await reason(await api(`${at}/checkpoint`, { method: 'POST', body: '' })), 'wrong-method');
     assert.equal(statSync(join(server.folder, 'data', 'log-key')).mode & 0o777, 0o600);
     const file = join(server.folder, 'log.jsonl');
-    const verify = (words) => spawnSync(program, ['verify', file, ...words]).status;
+    const verify = (words) => runCommand(['verify', file, ...words]).status;
     writeFileSync(file, log);
     writeFileSync(join(server.folder, 'kept'), note);
     assert.equal(verify(['--key', key, '--checkpoint', join(server.folder, 'kept')]), 0);
-    const [wall, again] = [
-      await server.results(),
-      JSON.parse(spawnSync(program, ['verify', file, '--json']).stdout).results,
-    ];
+    const [wall, again] = [await server.results(), JSON.parse(runCommand(['verify', file, '--json']).stdout).results];
     assert.deepEqual(again, wall);
     writeFileSync(file, log.replace('"type":"open"', '"type":"hide"'));
     assert.equal(verify([]), 1);

@@ -6,7 +6,8 @@ import { test } from 'node:test';
 
 import { settle, violations } from './room/axe.mjs';
 import { byKeys, opensDay, optionsOn, textsOf } from './room/day.mjs';
-import { facilitator, few, inEachEngine } from './room/suite.mjs';
+import { few } from './room/sampling.mjs';
+import { facilitator, inEachEngine } from './room/suite.mjs';
 
 const ideas = [
   ['مختبر فحص', 'تدريب الشباب', 'سوق إلكتروني'],

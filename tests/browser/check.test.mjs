@@ -12,8 +12,9 @@ import { top, until } from './engines/index.mjs';
 import { agenda } from './room/agenda.mjs';
 import { colours, settle, violations } from './room/axe.mjs';
 import { Facilitator, Voter } from './room/clients.mjs';
+import { isFull, rotated } from './room/sampling.mjs';
 import { Server } from './room/server.mjs';
-import { inEachEngine } from './room/suite.mjs';
+import { atEnd, inEachEngine } from './room/suite.mjs';
 
 const kept = {};
 
@@ -111,12 +112,10 @@ const text = (lines) => `${lines.join('\n')}\n`;
 
 inEachEngine('the check page from a stick', (place) => {
   before(async () => {
-    if (kept.folder) return;
     kept.folder = mkdtempSync(join(tmpdir(), 'sawt-check-'));
     await hold(kept.folder);
   });
   after(() => {
-    if (place.engine !== 'webkit' && !process.env.SAWT_ENGINES) return; // the last engine clears away
     rmSync(kept.folder, { recursive: true, force: true });
     delete kept.folder;
   });
@@ -206,7 +205,7 @@ inEachEngine(
       if (!kept.folder) {
         kept.folder = mkdtempSync(join(tmpdir(), 'sawt-check-'));
         await hold(kept.folder);
-        t.after(() => rmSync(kept.folder, { recursive: true, force: true }));
+        atEnd(t, () => rmSync(kept.folder, { recursive: true, force: true }));
       }
       const folder = join(top, 'build/screenshots'),
         found = [];
@@ -220,19 +219,19 @@ inEachEngine(
         altered: [kept.lines.filter((_, i) => i !== 5), 'altered'],
         unproven: [kept.lines.slice(0, kept.entries), 'unproven'],
       };
-      for (const [state, given] of Object.entries(states)) {
+      for (const [step, [state, given]] of Object.entries(states).entries()) {
         if (given) {
           const [lines, verdict, code = ''] = given;
           await checking.give({ 'log.jsonl': text(lines) });
           assert.equal((await checking.type(code)).verdict, verdict);
         }
-        for (const lang of ['en', 'fr', 'ar']) {
+        for (const lang of [...rotated(['en', 'fr'], step), 'ar']) {
           await page.eval((wanted) => {
             const select = document.querySelector('select.language');
             select.value = wanted;
             select.dispatchEvent(new Event('change'));
           }, lang);
-          for (const theme of ['dark', 'light']) {
+          for (const theme of lang === 'ar' || isFull ? ['dark', 'light'] : ['light']) {
             await page.eval((wanted) => void (document.documentElement.dataset.theme = wanted), theme);
             for (const [name, width] of [
               ['laptop', 1280],
@@ -240,7 +239,7 @@ inEachEngine(
             ]) {
               await page.viewport(width, 800);
               await settle(page);
-              if (lang !== 'fr')
+              if (isFull && lang !== 'fr')
                 await page.screenshot(join(folder, `check-${state}-${lang}-${theme}-${name}.png`), { fullPage: true });
               const wide = await page.eval(() => [document.scrollingElement.scrollWidth, innerWidth]);
               if (wide[0] > wide[1]) found.push(`${state} ${lang} is ${wide[0]} wide at ${width}`);

@@ -10,7 +10,8 @@ import { replay } from '../../web/records/recount.js';
 import { settle, violations } from './room/axe.mjs';
 import { byKeys, opensDay, optionsOn, textsOf } from './room/day.mjs';
 import { Phone } from './room/people.mjs';
-import { facilitator, few, inEachEngine } from './room/suite.mjs';
+import { few } from './room/sampling.mjs';
+import { facilitator, inEachEngine } from './room/suite.mjs';
 import { bytes, named, numberOf, sheetsOf, tableOf } from './room/taken_home.mjs';
 
 const twins = ['مختبر فحص', 'إنشاء مختبر للفحص'];

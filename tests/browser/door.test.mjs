@@ -8,7 +8,8 @@ import { agenda, groups } from './room/agenda.mjs';
 import { Voter } from './room/clients.mjs';
 import { Desk, Phone, Records, Stage } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
-import { facilitator, few, inEachEngine, server, voters } from './room/suite.mjs';
+import { few } from './room/sampling.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const words = {
   sawt: 1,

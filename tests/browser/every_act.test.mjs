@@ -13,7 +13,8 @@ import { top, until } from './engines/index.mjs';
 import { kindsAgenda } from './room/kinds.mjs';
 import { Records } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
-import { facilitator, few, inEachEngine, server, voters } from './room/suite.mjs';
+import { few } from './room/sampling.mjs';
+import { atEnd, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const acts = [...readFileSync(join(top, 'server/record/deeds.cpp'), 'utf8').matchAll(/^ +\{"(\w+)", "/gm)].map(
   ([, act]) => act,
@@ -113,7 +114,7 @@ inEachEngine(
       assert.deepEqual(records.page.errors ?? [], []);
 
       const folder = mkdtempSync(join(tmpdir(), 'sawt-acts-'));
-      t.after(() => rmSync(folder, { recursive: true, force: true }));
+      atEnd(t, () => rmSync(folder, { recursive: true, force: true }));
       writeFileSync(join(folder, 'check.html'), await running.get('/check'));
       writeFileSync(join(folder, 'log.jsonl'), log);
       const page = await (await place.context(t)).page();

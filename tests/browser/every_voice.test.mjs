@@ -2,7 +2,6 @@
 // under the option that it became part of.
 
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -15,8 +14,8 @@ import { replay } from '../../web/records/recount.js';
 import { recount } from '../counting/outsider/log.mjs';
 import { agenda, optionIds } from './room/agenda.mjs';
 import { Voter } from './room/clients.mjs';
-import { program } from './room/server.mjs';
-import { facilitator, server, voters } from './room/suite.mjs';
+import { commandOutput } from './room/program.mjs';
+import { atEnd, facilitator, server, voters } from './room/suite.mjs';
 import { bytes, named, numberOf, sheetsOf, tableOf } from './room/taken_home.mjs';
 
 const plain = (html) => html.replace(/<[^>]*>/g, '');
@@ -40,7 +39,7 @@ test('phones, a tablet and corrected hands are one tally, with one split, in eve
   const key = new URL(pages.tablet.url).hash.slice('#tablet='.length);
   const phones = await voters(t, running, ['tanneries', 'tanneries', 'designers', 'showrooms']);
   const passed = ['tanneries', 'designers', 'designers'].map((group) => new Voter(running, group, key));
-  t.after(() => passed.forEach((voter) => voter.stop()));
+  atEnd(t, () => passed.forEach((voter) => voter.stop()));
   await Promise.all(passed.map((voter) => voter.start()));
   await byWire.act('open', { item: 'one' });
   const hands = (option, count) => byWire.act('hands', { item: 'one', option, count });
@@ -175,5 +174,5 @@ test('each of sixty ideas is in log, table and report, under the option that it 
   const file = join(running.folder, 'log.jsonl');
   writeFileSync(file, log);
   const [{ log_key }] = running.ready.workshops;
-  assert.match(execFileSync(program, ['verify', file, '--key', log_key], { encoding: 'utf8' }), /: VERIFIED up to/);
+  assert.match(commandOutput(['verify', file, '--key', log_key], { encoding: 'utf8' }), /: VERIFIED up to/);
 });

@@ -7,6 +7,7 @@ import { until } from './engines/index.mjs';
 import { violations } from './room/axe.mjs';
 import { byKeys, optionsOn } from './room/day.mjs';
 import { Phone, Records, Stage } from './room/people.mjs';
+import { isFull } from './room/sampling.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { inEachEngine, server } from './room/suite.mjs';
 import { wordFile } from './room/word_file.mjs';
@@ -72,6 +73,8 @@ inEachEngine(
           [],
         );
       });
+
+      if (lang !== 'ar' && !isFull) continue;
 
       test(`one phone takes the Cluster strategy day to the Word file (${lang})`, async (t) => {
         const running = await server(t, null);

@@ -8,7 +8,8 @@ import { test } from 'node:test';
 import { until } from './engines/index.mjs';
 import { violations } from './room/axe.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
-import { facilitator, few, inEachEngine, server, voters } from './room/suite.mjs';
+import { few, sampled } from './room/sampling.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const halls = {
   ar: {
@@ -58,7 +59,7 @@ async function opensList(desk, list, question) {
 }
 
 inEachEngine('from an empty page', (place) => {
-  for (const [lang, hall] of Object.entries(halls))
+  for (const [lang, hall] of sampled(Object.entries(halls), [['ar', halls.ar]]))
     test(`comes a decided vote and one that is named as still open, without a file (${lang})`, async (t) => {
       const running = await server(t, null);
       const desk = new Desk(await (await place.context(t)).page());

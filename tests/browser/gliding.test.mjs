@@ -6,7 +6,7 @@ import { test } from 'node:test';
 
 import { Stage } from './room/people.mjs';
 import { crowdOf, meterOf, rushAgenda, seesVoted } from './room/rush.mjs';
-import { facilitator, inEachEngine, server } from './room/suite.mjs';
+import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 
 const PICTURES = [
   ['dots'],
@@ -51,7 +51,7 @@ inEachEngine(
       const running = await server(t, agenda);
       const byWire = await facilitator(t, running);
       const crowd = await crowdOf(running, agenda, 3);
-      t.after(crowd.leave);
+      atEnd(t, crowd.leave);
       const stage = await Stage.open(await place.context(t), running);
       const meter = await meterOf(stage.page);
       const tables = () => stage.page.eval(() => document.querySelector('.twin').textContent);

@@ -10,7 +10,8 @@ import { top, until } from './engines/index.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { byKeys, optionsOn } from './room/day.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
-import { facilitator, few, inEachEngine, server, voters } from './room/suite.mjs';
+import { few } from './room/sampling.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const agenda = {
   sawt: 1,

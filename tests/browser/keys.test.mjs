@@ -8,7 +8,7 @@ import { agenda } from './room/agenda.mjs';
 import { Listener } from './room/listener.mjs';
 import { Desk, Phone, Records, Stage } from './room/people.mjs';
 import { need } from './engines/packages.mjs';
-import { facilitator, inEachEngine, server } from './room/suite.mjs';
+import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
 
 const WebSocket = need('ws');
@@ -17,7 +17,7 @@ const addressOf = (person) => person.page.eval(() => location.href);
 async function listened(t) {
   const running = await server(t, agenda()),
     listener = await Listener.open(running.port);
-  t.after(() => listener.close());
+  atEnd(t, () => listener.close());
   const { pages } = (await facilitator(t, running)).line.heard.find(({ type }) => type === 'welcome');
   const keys = [
     running.ready.admin_key,
@@ -91,7 +91,7 @@ inEachEngine('keys', (place) => {
     const running = await server(t, { ...agenda(), settings: { long_code: true } }),
       desk = await facilitator(t, running),
       witness = await Witness.open(running.port);
-    t.after(() => witness.close());
+    atEnd(t, () => witness.close());
     const wall = await Stage.open(await place.context(t), running);
     await wall.shows({ view: 'join' });
     await wall.sees('the wall asks nobody to type', () => document.querySelector('.join-code')?.offsetParent === null);
@@ -126,7 +126,7 @@ inEachEngine('keys', (place) => {
     assert.ok(!heard.includes(token) && !heard.includes('"token":"'));
     const [, hello] = /(\{"type":"hello"[^\n]*?\})/.exec(heard) ?? [];
     const thief = new WebSocket(`ws://127.0.0.1:${running.port}/ws/${running.code}?number`, 'sawt.1');
-    t.after(() => thief.close());
+    atEnd(t, () => thief.close());
     thief.onopen = () => thief.send(hello);
     const bye = await new Promise((done) => {
       thief.onmessage = ({ data }) => data.includes('"bye"') && done(JSON.parse(data));

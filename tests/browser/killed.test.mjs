@@ -10,10 +10,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import { wordsOf } from '../../web/words/books.js';
 import { startBare } from './engines/bare.mjs';
-import { engines, launch } from './engines/index.mjs';
+import { launch } from './engines/index.mjs';
 import { agenda } from './room/agenda.mjs';
 import { recount } from './room/recount.mjs';
-import { facilitator, server } from './room/suite.mjs';
+import { few, sampled } from './room/sampling.mjs';
+import { atEnd, facilitator, server } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
 
 const words = wordsOf('phone').ar;
@@ -47,7 +48,7 @@ const reached = (witness, path, answer = '') =>
     };
   });
 
-for (const engine of engines)
+for (const engine of few('chromium'))
   test(`a browser that is killed keeps its voter and its ballot (${engine})`, { timeout: 600_000 }, async (t) => {
     const running = await server(t, agenda());
     await (await facilitator(t, running)).act('open', { item: 'one' });
@@ -55,9 +56,9 @@ for (const engine of engines)
       screen = engine === 'webkit' ? await launch(engine) : null,
       cases = [];
     for (const word of ['kept_waiting', 'counted'])
-      for (const ms of [100, 1000, 6000]) {
+      for (const ms of sampled([100, 1000, 6000], [100])) {
         const witness = await Witness.open(running.port);
-        t.after(() => witness.close());
+        atEnd(t, () => witness.close());
         witness.liesAbout = (path) => path.startsWith(`/${running.code}`);
         witness.lies = (_, page) => `${page}<script src="/hand.js"></script>`;
         witness.own['/hand.js'] = () => `(${hand})(${JSON.stringify(words[word])}, true)`;
@@ -70,7 +71,7 @@ for (const engine of engines)
         cases.push({ word, ms, witness, address, said: reached(witness, '/said') });
       }
     let browser = startBare(engine, profile, cases[0].address, screen?.display);
-    t.after(async () => {
+    atEnd(t, async () => {
       await browser.kill();
       await screen?.close();
       rmSync(profile, { recursive: true, force: true, maxRetries: 5 });
@@ -88,9 +89,13 @@ for (const engine of engines)
       browser = startBare(engine, profile, address, screen?.display);
       assert.equal(await Promise.race(back), '/back/true', `the ballot counts, ${ms} ms after ${word}`);
     }
-    assert.equal(new Set((await inLog('join')).map(({ participant }) => participant)).size, 6, 'no second voter');
+    assert.equal(
+      new Set((await inLog('join')).map(({ participant }) => participant)).size,
+      cases.length,
+      'no second voter',
+    );
     assert.deepEqual(
       (await inLog('ballot')).map(({ ballot }) => ballot.choice),
-      Array(6).fill('design'),
+      Array(cases.length).fill('design'),
     );
   });

@@ -11,7 +11,8 @@ import { settle, violations } from './room/axe.mjs';
 import { kinds, kindsAgenda } from './room/kinds.mjs';
 import { Phone } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
-import { facilitator, few, inEachEngine, server, voters } from './room/suite.mjs';
+import { few, isFull } from './room/sampling.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const folder = join(top, 'build/screenshots');
 const phoneSize = [390, 844];
@@ -87,8 +88,8 @@ const drafted = (phone) =>
   });
 
 for (const [lang, where] of [
-  ['ar', few('chromium', 'webkit')],
-  ['en', few('webkit')],
+  ['ar', few('chromium')],
+  ['en', few()],
 ]) {
   inEachEngine(
     `a ballot of each kind (${lang})`,
@@ -245,7 +246,7 @@ inEachEngine(
       );
     });
   },
-  few('webkit'),
+  few('chromium'),
 );
 
 inEachEngine(
@@ -280,7 +281,7 @@ inEachEngine(
           if (wide > inner) problems.push(`${what} at ${width} px is ${wide} wide`);
           problems.push(...small.map((one) => `${what} at ${width} px: ${one}`));
         }
-        await phone.page.screenshot(join(folder, `${place.engine}-phone-${what.replace(', ', '-')}.png`));
+        if (isFull) await phone.page.screenshot(join(folder, `${place.engine}-phone-${what.replace(', ', '-')}.png`));
         if (place.engine === 'chromium')
           problems.push(...(await violations(phone.page)).map((line) => `${what}: ${line}`));
       };

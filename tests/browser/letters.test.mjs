@@ -14,10 +14,15 @@ import { settle } from './room/axe.mjs';
 import { kindsAgenda } from './room/kinds.mjs';
 import { damagedLetters, farFromNumber } from './room/letters.mjs';
 import { Stage } from './room/people.mjs';
-import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
+import { isFull, rotated } from './room/sampling.mjs';
+import { atEnd, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 import { walk } from './room/walk.mjs';
 
 const crowd = Array.from({ length: 6 }, (_, i) => groups[i % groups.length]);
+const projectors = [
+  [1920, 1080],
+  [1024, 768],
+];
 const forms = [
   'agreement',
   'approval',
@@ -71,12 +76,12 @@ inEachEngine(
           running,
           byWire: await facilitator(t, running),
           crowd: await voters(t, running, crowd),
-          context: () => place.context(t),
+          context: () => place.context(t, { still: !isFull }),
         },
         look,
       );
       const folder = mkdtempSync(join(tmpdir(), 'sawt-letters-'));
-      t.after(() => rmSync(folder, { recursive: true, force: true }));
+      atEnd(t, () => rmSync(folder, { recursive: true, force: true }));
       const log = join(folder, 'log.jsonl');
       writeFileSync(log, await running.log('jsonl'));
       const check = await (await place.context(t)).page();
@@ -95,10 +100,10 @@ inEachEngine(
       const running = await server(t, workshop);
       const byWire = await facilitator(t, running);
       const people = await voters(t, running, crowd);
-      const stage = await Stage.open(await place.context(t), running);
+      const stage = await Stage.open(await place.context(t, { still: !isFull }), running);
       const reader = await (await place.context(t)).page();
       const found = [];
-      for (const item of workshop.items) {
+      for (const [step, item] of workshop.items.entries()) {
         await byWire.act('open', { item: item.id });
         people.forEach((voter, i) => voter.cast(item.id, ballotOf(`voter ${i}`, crowd[i], { options: [], ...item })));
         await Promise.all(people.map((voter) => voter.settled()));
@@ -107,10 +112,7 @@ inEachEngine(
         for (const view of ['item', 'groups']) {
           await byWire.act('show', { item: item.id, view });
           await stage.shows({ item: item.id, view: view === 'item' ? 'closed' : 'groups' });
-          for (const size of [
-            [1920, 1080],
-            [1024, 768],
-          ]) {
+          for (const size of rotated(projectors, view === 'item' ? step : step + 1)) {
             await stage.page.viewport(...size);
             await settle(stage.page);
             for (const line of await damagedLetters(stage.page, reader))

@@ -1,4 +1,4 @@
-// Every page in every state, in three languages, light and dark: axe finds nothing, and a picture lands in
+// Every page in every state, in three languages, light and dark: axe finds nothing, and in a full run a picture lands in
 // build/screenshots for people to look at.
 
 import assert from 'node:assert/strict';
@@ -9,11 +9,15 @@ import { test } from 'node:test';
 import { top } from './engines/index.mjs';
 import { agenda, groups } from './room/agenda.mjs';
 import { colours, settle, violations } from './room/axe.mjs';
+import { few, isFull, rotated } from './room/sampling.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 import { walk } from './room/walk.mjs';
 
 const folder = join(top, 'build/screenshots');
 const crowd = Array.from({ length: 20 }, (_, i) => groups[i % groups.length]);
+
+/** Arabic always, and last. The default run adds one other language to every third state. */
+const languagesAt = (state) => [...(isFull || state % 3 === 0 ? rotated(['en', 'fr'], state) : []), 'ar'];
 
 async function setTheme(page, theme) {
   await page.eval((wanted) => void (document.documentElement.dataset.theme = wanted), theme);
@@ -35,16 +39,17 @@ inEachEngine(
   (place) => {
     test('finds nothing on any page, in any language, light or dark', async (t) => {
       const found = [];
-      let looks = 0;
+      let states = 0;
       let last;
-      await walk(await room(t, place), async (name, state, person) => {
-        for (const lang of ['en', 'fr', 'ar']) {
+      await walk(await room(t, place, { still: !isFull }), async (name, state, person) => {
+        states += 1;
+        for (const lang of languagesAt(states)) {
           await person.setsLanguage(lang);
-          for (const theme of ['dark', 'light']) {
+          for (const theme of lang === 'ar' || isFull ? ['dark', 'light'] : ['light']) {
             await setTheme(person.page, theme);
             await settle(person.page);
-            if (lang !== 'fr') await person.page.screenshot(join(folder, `${name}-${state}-${lang}-${theme}.png`));
-            looks += 1;
+            if (isFull && lang !== 'fr')
+              await person.page.screenshot(join(folder, `${name}-${state}-${lang}-${theme}.png`));
             last = person.page;
             for (const line of await violations(person.page, theme === 'dark' ? colours : undefined))
               found.push(`${name} ${state} ${lang} ${theme}: ${line}`);
@@ -58,7 +63,7 @@ inEachEngine(
         (await violations(last)).some((line) => line.startsWith('html-has-lang')),
         'axe finds what is wrong when something is',
       );
-      assert.ok(looks >= 120, `every state was looked at: ${looks}`);
+      assert.ok(states >= 20, `every state was looked at: ${states}`);
     });
   },
   ['chromium'],
@@ -78,5 +83,5 @@ inEachEngine(
       assert.ok(taken.length >= 20);
     });
   },
-  ['firefox', 'webkit'],
+  few().filter((name) => name !== 'chromium'),
 );

@@ -9,7 +9,8 @@ import { FREELY_WORDED } from '../../web/test/unit/sample_ideas.js';
 import { top } from './engines/index.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Desk, Records } from './room/people.mjs';
-import { facilitator, few, inEachEngine, server, voters } from './room/suite.mjs';
+import { few } from './room/sampling.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const folder = join(top, 'build/screenshots');
 const agenda = {

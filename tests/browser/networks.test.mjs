@@ -11,7 +11,8 @@ import { agenda } from './room/agenda.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
-import { facilitator, inEachEngine, server } from './room/suite.mjs';
+import { few } from './room/sampling.mjs';
+import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
 
 const titles = Object.fromEntries(agenda().items.map((item) => [item.id, item.title.ar]));
@@ -20,79 +21,83 @@ async function hall(t) {
   const running = await server(t, agenda()),
     link = await Link.open({ port: running.port }),
     witness = await Witness.open(running.port);
-  t.after(() => [link, witness].forEach((one) => one.close()));
+  atEnd(t, () => [link, witness].forEach((one) => one.close()));
   return { running, link, witness, desk: await facilitator(t, running) };
 }
 
-inEachEngine('a phone on a bad network', (place) => {
-  for (const how of ['refused', 'swallowed'])
-    test(`goes through a whole workshop where WebSockets are ${how} from the start`, async (t) => {
-      const { running, desk, witness } = await hall(t);
-      witness.breakSockets(how);
-      const phone = await Phone.open(await place.context(t), running, { port: witness.port, group: 'tanneries' });
-      await phone.hearsBy('requests');
-      await desk.line.hear('the desk counts the phone', ({ connected, voters }) => connected === 1 && voters === 1);
-      await desk.act('show', { item: 'welcome' });
-      await phone.seesView('slide');
-      const ballots = { one: { choice: 'lab' }, points: { points: { design: 2 } } };
-      for (const [item, ballot] of Object.entries(ballots)) {
-        await desk.act('open', { item });
-        await phone.seesVote(titles[item]);
-        await phone.seesPaper();
-        await phone.votes(ballot);
-        if (item === 'one') await phone.changesTo({ choice: 'export' });
-        await desk.act('close', { item });
-        await phone.seesView('closed');
-        await desk.act('reveal', { item });
-        await phone.sees('the result', () => document.querySelectorAll('[data-view="results"] [data-option]').length);
-      }
-      await phone.opensReceipts();
-      assert.deepEqual(
-        (await phone.verdicts()).map(([, verdict]) => verdict),
-        ['found', 'found'],
-      );
-      await phone.sees('both count', () => document.querySelectorAll('[data-fate="counts"]').length === 2);
-      assert.deepEqual(
-        recount(await running.log('jsonl')).entries.flatMap(({ ballot }) => ballot ?? []),
-        [ballots.one, { choice: 'export' }, ballots.points],
-      );
-      assert.deepEqual([witness.sockets, witness.stopped], [0, []]);
-      if (how === 'refused') return; // Firefox itself waits up to a minute after so many refusals
-      witness.broken = false;
-      await phone.page.eval(() => dispatchEvent(new Event('online')));
-      await phone.hearsBy('socket');
-    });
+inEachEngine(
+  'a phone on a bad network',
+  (place) => {
+    for (const how of ['refused', 'swallowed'])
+      test(`goes through a whole workshop where WebSockets are ${how} from the start`, async (t) => {
+        const { running, desk, witness } = await hall(t);
+        witness.breakSockets(how);
+        const phone = await Phone.open(await place.context(t), running, { port: witness.port, group: 'tanneries' });
+        await phone.hearsBy('requests');
+        await desk.line.hear('the desk counts the phone', ({ connected, voters }) => connected === 1 && voters === 1);
+        await desk.act('show', { item: 'welcome' });
+        await phone.seesView('slide');
+        const ballots = { one: { choice: 'lab' }, points: { points: { design: 2 } } };
+        for (const [item, ballot] of Object.entries(ballots)) {
+          await desk.act('open', { item });
+          await phone.seesVote(titles[item]);
+          await phone.seesPaper();
+          await phone.votes(ballot);
+          if (item === 'one') await phone.changesTo({ choice: 'export' });
+          await desk.act('close', { item });
+          await phone.seesView('closed');
+          await desk.act('reveal', { item });
+          await phone.sees('the result', () => document.querySelectorAll('[data-view="results"] [data-option]').length);
+        }
+        await phone.opensReceipts();
+        assert.deepEqual(
+          (await phone.verdicts()).map(([, verdict]) => verdict),
+          ['found', 'found'],
+        );
+        await phone.sees('both count', () => document.querySelectorAll('[data-fate="counts"]').length === 2);
+        assert.deepEqual(
+          recount(await running.log('jsonl')).entries.flatMap(({ ballot }) => ballot ?? []),
+          [ballots.one, { choice: 'export' }, ballots.points],
+        );
+        assert.deepEqual([witness.sockets, witness.stopped], [0, []]);
+        if (how === 'refused') return; // Firefox itself waits up to a minute after so many refusals
+        witness.broken = false;
+        await phone.page.eval(() => dispatchEvent(new Event('online')));
+        await phone.hearsBy('socket');
+      });
 
-  test('wakes up to the next question, and does not wait for the end of a link that was forgotten', async (t) => {
-    const { running, desk, link } = await hall(t);
-    await desk.act('open', { item: 'one' });
-    const phone = await Phone.open(await place.context(t), running, { port: link.port, group: 'tanneries' });
-    await phone.hearsBy('socket');
-    await phone.marks({ choice: 'lab' });
-    await phone.sees('the late parts are there', () =>
-      performance.getEntriesByType('resource').some(({ name }) => name.includes('/m/results')),
-    );
-    const browser = descendants(process.pid).filter((pid) => pid !== running.child.pid);
-    signal(browser, 'SIGSTOP');
-    try {
-      await sleep(2500); // a sign of life comes, and is read after the sleep
-      link.forget();
-      await desk.act('close', { item: 'one' });
-      await desk.act('open', { item: 'several' });
-      await sleep(2500);
-    } finally {
-      signal(browser, 'SIGCONT');
-    }
-    await phone.seesVote(titles.several);
-    assert.equal(link.story[0], 'opens');
-    await phone.votes({ approve: ['lab'] });
-    await desk.act('close', { item: 'several' });
-    await phone.sees(
-      'what was chosen before the sleep is named',
-      () => !!document.querySelector('[data-missed="one"]'),
-    );
-  });
-});
+    test('wakes up to the next question, and does not wait for the end of a link that was forgotten', async (t) => {
+      const { running, desk, link } = await hall(t);
+      await desk.act('open', { item: 'one' });
+      const phone = await Phone.open(await place.context(t), running, { port: link.port, group: 'tanneries' });
+      await phone.hearsBy('socket');
+      await phone.marks({ choice: 'lab' });
+      await phone.sees('the late parts are there', () =>
+        performance.getEntriesByType('resource').some(({ name }) => name.includes('/m/results')),
+      );
+      const browser = descendants(process.pid).filter((pid) => pid !== running.child.pid);
+      signal(browser, 'SIGSTOP');
+      try {
+        await sleep(2500); // a sign of life comes, and is read after the sleep
+        link.forget();
+        await desk.act('close', { item: 'one' });
+        await desk.act('open', { item: 'several' });
+        await sleep(2500);
+      } finally {
+        signal(browser, 'SIGCONT');
+      }
+      await phone.seesVote(titles.several);
+      assert.equal(link.story[0], 'opens');
+      await phone.votes({ approve: ['lab'] });
+      await desk.act('close', { item: 'several' });
+      await phone.sees(
+        'what was chosen before the sleep is named',
+        () => !!document.querySelector('[data-missed="one"]'),
+      );
+    });
+  },
+  few('chromium', 'webkit'),
+);
 
 inEachEngine(
   'a phone',

@@ -8,7 +8,8 @@ import { test } from 'node:test';
 import { lanName, until } from './engines/index.mjs';
 import { agenda } from './room/agenda.mjs';
 import { Desk, Phone, Records, Stage } from './room/people.mjs';
-import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
+import { few } from './room/sampling.mjs';
+import { atEnd, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
 
 const phoneBytesMax = 32 * 1024; // compressed, both halves with the vote and its paper; the first half has a test of its own
@@ -26,96 +27,102 @@ function widths(...texts) {
   return all;
 }
 
-inEachEngine('every page', (place) => {
-  test('asks only its own server, breaks no policy, and works without a secure context', async (t) => {
-    const running = await server(t, agenda());
-    const byWire = await facilitator(t, running);
-    const witness = await Witness.open(running.port);
-    t.after(() => witness.close());
-    const at = { port: witness.port };
-    const context = await place.context(t);
-    const stage = await Stage.open(context, running, at);
-    const desk = await Desk.open(await place.context(t), running, at);
-    const phone = await Phone.open(await place.context(t), running, { ...at, group: 'tanneries' });
-    const records = await Records.open(await place.context(t), running, at);
-    const people = { stage, desk, phone, records };
-    await byWire.act('open', { item: 'one' });
-    await phone.seesVote('ما الأولوية الأولى؟');
-    await phone.votes({ choice: 'lab' });
-    await byWire.act('reveal', { item: 'one' });
-    await stage.showsCounts({ lab: 1, design: 0, training: 0, export: 0 });
-    await byWire.act('close', { item: 'one' });
-    await phone.seesView('results');
-    await byWire.act('show', { view: 'groups' });
-    await stage.shows({ view: 'groups' });
-    await byWire.act('show', { view: 'item', qr: true });
-    await stage.shows({ view: 'closed' });
-    assert.equal(witness.sockets >= 3, true, 'the sockets came this way too');
-    assert.deepEqual(witness.stopped, [], 'the policy had nothing to stop');
-    for (const [name, { page }] of Object.entries(people)) {
-      assert.equal(await page.eval(() => isSecureContext), false, `${name} is tested as in a hall`);
-      assert.deepEqual(page.errors ?? [], [], `${name} has no script error`);
-      const elsewhere = (page.requests ?? []).filter(
-        (url) => !/^(data|blob|about):/.test(url) && new URL(url).hostname !== lanName,
+inEachEngine(
+  'every page',
+  (place) => {
+    test('asks only its own server, breaks no policy, and works without a secure context', async (t) => {
+      const running = await server(t, agenda());
+      const byWire = await facilitator(t, running);
+      const witness = await Witness.open(running.port);
+      atEnd(t, () => witness.close());
+      const at = { port: witness.port };
+      const context = await place.context(t);
+      const stage = await Stage.open(context, running, at);
+      const desk = await Desk.open(await place.context(t), running, at);
+      const phone = await Phone.open(await place.context(t), running, { ...at, group: 'tanneries' });
+      const records = await Records.open(await place.context(t), running, at);
+      const people = { stage, desk, phone, records };
+      await byWire.act('open', { item: 'one' });
+      await phone.seesVote('ما الأولوية الأولى؟');
+      await phone.votes({ choice: 'lab' });
+      await byWire.act('reveal', { item: 'one' });
+      await stage.showsCounts({ lab: 1, design: 0, training: 0, export: 0 });
+      await byWire.act('close', { item: 'one' });
+      await phone.seesView('results');
+      await byWire.act('show', { view: 'groups' });
+      await stage.shows({ view: 'groups' });
+      await byWire.act('show', { view: 'item', qr: true });
+      await stage.shows({ view: 'closed' });
+      assert.equal(witness.sockets >= 3, true, 'the sockets came this way too');
+      assert.deepEqual(witness.stopped, [], 'the policy had nothing to stop');
+      for (const [name, { page }] of Object.entries(people)) {
+        assert.equal(await page.eval(() => isSecureContext), false, `${name} is tested as in a hall`);
+        assert.deepEqual(page.errors ?? [], [], `${name} has no script error`);
+        const elsewhere = (page.requests ?? []).filter(
+          (url) => !/^(data|blob|about):/.test(url) && new URL(url).hostname !== lanName,
+        );
+        assert.deepEqual(elsewhere, [], `${name} asks no other host`);
+      }
+      // The witness itself, tested: a picture from elsewhere is stopped, and it hears of that.
+      await phone.page.eval(() => void (new Image().src = 'http://elsewhere.invalid/x.png'));
+      await until('the witness hears of the stopped picture', () =>
+        witness.stopped.some((text) => text.includes('elsewhere.invalid')),
       );
-      assert.deepEqual(elsewhere, [], `${name} asks no other host`);
-    }
-    // The witness itself, tested: a picture from elsewhere is stopped, and it hears of that.
-    await phone.page.eval(() => void (new Image().src = 'http://elsewhere.invalid/x.png'));
-    await until('the witness hears of the stopped picture', () =>
-      witness.stopped.some((text) => text.includes('elsewhere.invalid')),
-    );
-  });
-
-  test("joins Arabic letters in the page's own font and is mirrored", async (t) => {
-    const running = await server(t, agenda());
-    const byWire = await facilitator(t, running);
-    await byWire.act('open', { item: 'one' });
-    const stage = await Stage.open(await place.context(t), running);
-    const desk = await Desk.open(await place.context(t), running);
-    const phone = await Phone.open(await place.context(t), running, { group: 'tanneries' });
-    await phone.seesVote('ما الأولوية الأولى؟');
-    await stage.shows({ view: 'hidden' });
-    for (const { page } of [stage, desk, phone]) {
-      await until('the font is there', () =>
-        page.eval(() => [...document.fonts].some(({ family, status }) => /cairo/i.test(family) && status === 'loaded')),
-      );
-      const [joined, b, y, lamAlef, lam, alef] = await page.eval(widths, 'بيبيب', 'ب', 'ي', 'لا', 'ل', 'ا');
-      assert.ok(joined < 0.85 * (3 * b + 2 * y), `letters join: ${joined} against ${3 * b + 2 * y}`);
-      assert.ok(lamAlef < lam + alef, 'lam and alef become one');
-      assert.equal(await page.eval(() => getComputedStyle(document.body).direction), 'rtl');
-    }
-    const places = () =>
-      phone.page.eval(() =>
-        ['badge', 'option-name', 'tick-box'].map((name) => {
-          const { left, right } = document.querySelector(`.option .${name}`).getBoundingClientRect();
-          return (left + right) / 2;
-        }),
-      );
-    const [badge, , tick] = await places();
-    assert.ok(badge > tick, 'in Arabic the number stands at the right');
-    await phone.setsLanguage('en');
-    const [englishBadge, , englishTick] = await places();
-    assert.ok(englishBadge < englishTick, 'in English at the left');
-    // A line that mixes scripts keeps the order of its parts: the Latin name reads from left to right inside it.
-    const order = await stage.page.eval(() => {
-      const text = [...document.querySelectorAll('[data-option="lab"] bdi')].find((node) =>
-        node.textContent.includes('ISO'),
-      ).firstChild;
-      const leftOf = (part) => {
-        const range = document.createRange();
-        range.setStart(text, text.data.indexOf(part));
-        range.setEnd(text, text.data.indexOf(part) + part.length);
-        return range.getBoundingClientRect().left;
-      };
-      return [leftOf('مختبر'), leftOf('ISO'), leftOf('17025')];
     });
-    assert.ok(
-      order[0] > order[1] && order[1] < order[2],
-      `the first Arabic word at the right, ISO before 17025: ${order}`,
-    );
-  });
-});
+
+    test("joins Arabic letters in the page's own font and is mirrored", async (t) => {
+      const running = await server(t, agenda());
+      const byWire = await facilitator(t, running);
+      await byWire.act('open', { item: 'one' });
+      const stage = await Stage.open(await place.context(t), running);
+      const desk = await Desk.open(await place.context(t), running);
+      const phone = await Phone.open(await place.context(t), running, { group: 'tanneries' });
+      await phone.seesVote('ما الأولوية الأولى؟');
+      await stage.shows({ view: 'hidden' });
+      for (const { page } of [stage, desk, phone]) {
+        await until('the font is there', () =>
+          page.eval(() =>
+            [...document.fonts].some(({ family, status }) => /cairo/i.test(family) && status === 'loaded'),
+          ),
+        );
+        const [joined, b, y, lamAlef, lam, alef] = await page.eval(widths, 'بيبيب', 'ب', 'ي', 'لا', 'ل', 'ا');
+        assert.ok(joined < 0.85 * (3 * b + 2 * y), `letters join: ${joined} against ${3 * b + 2 * y}`);
+        assert.ok(lamAlef < lam + alef, 'lam and alef become one');
+        assert.equal(await page.eval(() => getComputedStyle(document.body).direction), 'rtl');
+      }
+      const places = () =>
+        phone.page.eval(() =>
+          ['badge', 'option-name', 'tick-box'].map((name) => {
+            const { left, right } = document.querySelector(`.option .${name}`).getBoundingClientRect();
+            return (left + right) / 2;
+          }),
+        );
+      const [badge, , tick] = await places();
+      assert.ok(badge > tick, 'in Arabic the number stands at the right');
+      await phone.setsLanguage('en');
+      const [englishBadge, , englishTick] = await places();
+      assert.ok(englishBadge < englishTick, 'in English at the left');
+      // A line that mixes scripts keeps the order of its parts: the Latin name reads from left to right inside it.
+      const order = await stage.page.eval(() => {
+        const text = [...document.querySelectorAll('[data-option="lab"] bdi')].find((node) =>
+          node.textContent.includes('ISO'),
+        ).firstChild;
+        const leftOf = (part) => {
+          const range = document.createRange();
+          range.setStart(text, text.data.indexOf(part));
+          range.setEnd(text, text.data.indexOf(part) + part.length);
+          return range.getBoundingClientRect().left;
+        };
+        return [leftOf('مختبر'), leftOf('ISO'), leftOf('17025')];
+      });
+      assert.ok(
+        order[0] > order[1] && order[1] < order[2],
+        `the first Arabic word at the right, ISO before 17025: ${order}`,
+      );
+    });
+  },
+  few('chromium', 'firefox', 'webkit'),
+);
 
 inEachEngine(
   "the phone's page",
@@ -125,7 +132,7 @@ inEachEngine(
       const byWire = await facilitator(t, running);
       await byWire.act('open', { item: 'one' });
       const witness = await Witness.open(running.port);
-      t.after(() => witness.close());
+      atEnd(t, () => witness.close());
       // What is fetched for later never comes: a vote is cast with what the one answer brought.
       witness.loses = (path) => path.startsWith('/m/');
       const phone = await Phone.open(await place.context(t), running, { port: witness.port, group: 'tanneries' });

@@ -10,7 +10,7 @@ import { kinds, kindsAgenda } from './room/kinds.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
-import { facilitator, inEachEngine, server } from './room/suite.mjs';
+import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
 
 const firstFlight = 10 * 1448; // bytes, with the head of the answer (RFC 6928)
@@ -31,7 +31,7 @@ inEachEngine(
         await byWire.act('open', { item: method });
         const link = await Link.open({ port: running.port }),
           phone = new Phone(await (await place.context(t)).page());
-        t.after(() => link.close());
+        atEnd(t, () => link.close());
         link.allowance = firstFlight;
         await phone.page.raw.goto(running.address('phone', { port: link.port }), { waitUntil: 'commit' });
         await phone.click('[data-group="tanneries"]');
@@ -78,7 +78,7 @@ inEachEngine('the controls of a kind', (place) => {
     const running = await server(t, kindsAgenda());
     const byWire = await facilitator(t, running);
     const witness = await Witness.open(running.port);
-    t.after(() => witness.close());
+    atEnd(t, () => witness.close());
     const phone = await Phone.open(await place.context(t), running, { port: witness.port, group: 'tanneries' });
     await phone.seesView('waiting');
     const parts = new Set(kinds.map(({ part }) => part).filter(Boolean));
@@ -105,7 +105,7 @@ inEachEngine('the controls of a kind', (place) => {
     const running = await server(t, kindsAgenda());
     const byWire = await facilitator(t, running);
     const witness = await Witness.open(running.port);
-    t.after(() => witness.close());
+    atEnd(t, () => witness.close());
     witness.loses = (path) => path.startsWith('/m/');
     const phone = await Phone.open(await place.context(t), running, { port: witness.port, group: 'tanneries' });
     await byWire.act('open', { item: 'score' });

@@ -13,7 +13,8 @@ import { settle, violations } from './room/axe.mjs';
 import { kinds, kindsAgenda, optionIds } from './room/kinds.mjs';
 import { Stage } from './room/people.mjs';
 import { face, outside, press } from './room/pictures.mjs';
-import { facilitator, few, inEachEngine, server, voters } from './room/suite.mjs';
+import { few, isFull, rotated } from './room/sampling.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const folder = join(top, 'build/screenshots');
 const wall = [1920, 1080];
@@ -68,17 +69,17 @@ inEachEngine(
   (place) => {
     test('the numbers of the server, in Arabic and in English, with a table and an explanation', async (t) => {
       const { running, byWire, results } = await room(t);
-      const stage = await Stage.open(await place.context(t), running);
+      const stage = await Stage.open(await place.context(t, { still: !isFull }), running);
       await stage.page.viewport(...wall);
       mkdirSync(folder, { recursive: true });
       const found = [];
-      for (const { method } of kinds) {
+      for (const [step, { method }] of kinds.entries()) {
         await byWire.act('show', { item: method, view: 'item' });
         await stage.shows({ view: 'closed', item: method });
-        for (const lang of ['en', 'ar']) {
+        for (const lang of step % 4 === 0 || isFull ? ['en', 'ar'] : ['ar']) {
           await stage.setsLanguage(lang);
           await looksAt(stage, method, lang, results.get(method), method === 'words' ? undefined : optionIds);
-          await stage.page.screenshot(join(folder, `${place.engine}-picture-${method}-${lang}.png`));
+          if (isFull) await stage.page.screenshot(join(folder, `${place.engine}-picture-${method}-${lang}.png`));
           if (place.engine === 'chromium')
             found.push(...(await violations(stage.page)).map((line) => `${method} ${lang}: ${line}`));
         }
@@ -100,7 +101,7 @@ inEachEngine(
       assert.deepEqual(found, []);
     });
   },
-  few('chromium', 'webkit'),
+  few('chromium'),
 );
 
 inEachEngine(
@@ -132,13 +133,13 @@ inEachEngine(
       await cast(1);
       await byWire.act('reveal', { item: 'priorities' });
       const stage = await Stage.open(await place.context(t), running);
-      for (const [shape, ...size] of [
+      for (const [step, [shape, ...size]] of [
         ['16:9', 1920, 1080],
         ['laptop', 1366, 768],
         ['4:3', 1024, 768],
-      ]) {
+      ].entries()) {
         await stage.page.viewport(...size);
-        for (const lang of ['ar', 'en', 'fr']) {
+        for (const lang of ['ar', ...rotated(['en', 'fr'], step + 1)]) {
           await stage.setsLanguage(lang);
           for (const points of [3, 2]) {
             await stage.showsCounts(await cast(points));
@@ -255,7 +256,7 @@ inEachEngine(
       );
     });
   },
-  few('firefox'),
+  few('chromium'),
 );
 
 inEachEngine(

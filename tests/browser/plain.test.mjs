@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { engines } from './engines/index.mjs';
 import { agenda } from './room/agenda.mjs';
 import { Person } from './room/person.mjs';
+import { few } from './room/sampling.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
 
 function middleOf(selector) {
@@ -52,7 +52,7 @@ inEachEngine(
     test('joins, votes, changes the vote and shows the receipt', async (t) =>
       takesPart(t, await (await place.context(t, { touch: true })).page(), place.engine));
   },
-  engines,
+  few('chromium'),
   { scripts: false },
 );
 

@@ -13,7 +13,8 @@ import { unzipped } from '../plan/word_file.mjs';
 import { top } from './engines/index.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Desk, Records, Stage } from './room/people.mjs';
-import { few, inEachEngine } from './room/suite.mjs';
+import { few } from './room/sampling.mjs';
+import { inEachEngine } from './room/suite.mjs';
 
 const folder = join(top, 'build/screenshots');
 

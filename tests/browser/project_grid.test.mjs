@@ -7,7 +7,8 @@ import { until } from './engines/index.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { textsOf } from './room/day.mjs';
 import { Desk } from './room/people.mjs';
-import { facilitator, few, inEachEngine, server, voters } from './room/suite.mjs';
+import { few } from './room/sampling.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const agenda = {
   sawt: 1,

@@ -12,7 +12,8 @@ import { agenda } from './room/agenda.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Phone } from './room/people.mjs';
 import { Voter } from './room/clients.mjs';
-import { facilitator, inEachEngine, server } from './room/suite.mjs';
+import { isFull, rotated } from './room/sampling.mjs';
+import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
 
 const folder = join(top, 'build/screenshots');
@@ -29,7 +30,7 @@ async function voted(t, place) {
   const running = await server(t, agenda());
   const desk = await facilitator(t, running);
   const witness = await Witness.open(running.port);
-  t.after(() => witness.close());
+  atEnd(t, () => witness.close());
   await desk.act('open', { item: 'one' });
   const phone = await Phone.open(await place.context(t, { touch: true }), running, {
     port: witness.port,
@@ -153,7 +154,7 @@ inEachEngine('receipts', (place) => {
     const { running, desk, phone } = await voted(t, place);
     const [{ entry }] = await ballots(running);
     const thief = new Voter(running, null);
-    t.after(() => thief.stop());
+    atEnd(t, () => thief.stop());
     thief.token = await phone.page.eval((code) => JSON.parse(localStorage[`sawt.${code}.token`]), running.code);
     await thief.start();
     await until('the thief has a line', () => thief.line);
@@ -272,13 +273,13 @@ inEachEngine(
       await desk.act('close', { item: 'one' });
       await phone.opensReceipts();
       const found = [];
-      for (const state of ['found', 'missing']) {
+      for (const [step, state] of ['found', 'missing'].entries()) {
         witness.lies = state === 'found' ? null : (path, text) => text.replace('"hashes":["', '"hashes":["AAAA');
         assert.deepEqual(
           (await phone.checksAgain()).map(([, verdict]) => verdict),
           [state],
         );
-        for (const lang of ['en', 'fr', 'ar']) {
+        for (const lang of [...rotated(['en', 'fr'], step), 'ar']) {
           await phone.setsLanguage(lang);
           for (const [theme, open] of [
             ['dark', true],
@@ -298,10 +299,11 @@ inEachEngine(
             if (wide > room) found.push(`${state} ${lang}: ${wide} wide at ${room}`);
             await phone.page.viewport(360, 740);
             await settle(phone.page);
-            await phone.page.screenshot(
-              join(folder, `phone-receipts-${state}-${lang}-${theme}${open ? '-open' : ''}.png`),
-              { fullPage: true },
-            );
+            if (isFull)
+              await phone.page.screenshot(
+                join(folder, `phone-receipts-${state}-${lang}-${theme}${open ? '-open' : ''}.png`),
+                { fullPage: true },
+              );
             for (const line of await violations(phone.page)) found.push(`${state} ${lang} ${theme}: ${line}`);
           }
         }

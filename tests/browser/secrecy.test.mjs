@@ -2,16 +2,16 @@
 // kept back while a secret vote goes on; then the pages.
 
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { need } from './engines/packages.mjs';
 import { until } from './engines/until.mjs';
+import { commandOutput } from './room/program.mjs';
 import { readCsv } from './room/recount.mjs';
 import { Desk, Phone, Records, Stage } from './room/people.mjs';
-import { few, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
-import { program } from './room/server.mjs';
+import { few } from './room/sampling.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const { default: readSheets } = need('read-excel-file/node');
 const { unzipSync } = need('fflate');
@@ -230,9 +230,9 @@ test('while a secret vote goes on, no download and no address tells how it stand
   assert.ok(!inside(body, running, 'log.csv').includes('kept,'));
   assert.match(inside(body, running, 'READ-ME.txt'), /This export stops at entry/);
   const [{ log_key }] = running.ready.workshops;
-  const verified = (input) => execFileSync(program, ['verify', '-', '--key', log_key], { input, encoding: 'utf8' });
+  const verified = (input) => commandOutput(['verify', '-', '--key', log_key], { input, encoding: 'utf8' });
   assert.match(verified(log), new RegExp(`: VERIFIED up to entry ${earlier.length},`));
-  const exported = execFileSync(program, ['export', running.code, '--data', join(running.folder, 'data')], {
+  const exported = commandOutput(['export', running.code, '--data', join(running.folder, 'data')], {
     encoding: 'utf8',
   });
   assert.equal(exported, log);
@@ -360,5 +360,5 @@ inEachEngine(
       assert.equal(await records.checks(), 'right', "the page's own count agrees");
     });
   },
-  few('chromium', 'webkit'),
+  few('chromium'),
 );

@@ -9,6 +9,7 @@ import { until } from './engines/index.mjs';
 import { violations } from './room/axe.mjs';
 import { byKeys } from './room/day.mjs';
 import { Phone, Stage } from './room/people.mjs';
+import { sampled } from './room/sampling.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { wordFile } from './room/word_file.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
@@ -49,12 +50,15 @@ inEachEngine(
       );
     });
 
-    for (const count of [1, 60])
+    const templates = ['quick-poll', 'prioritise', 'brainstorm', 'formal-decision', 'participatory-budget'];
+    for (const [count, subset] of [
+      [1, ['quick-poll', 'formal-decision', 'participatory-budget']],
+      [60, ['prioritise', 'brainstorm']],
+    ])
       test(`has short templates that each reach a plan with ${count} simulated participants`, async (t) => {
         const running = await server(t, null);
         const context = await place.context(t);
-        const templates = ['quick-poll', 'prioritise', 'brainstorm', 'formal-decision', 'participatory-budget'];
-        for (const template of templates) {
+        for (const template of sampled(templates, subset)) {
           const desk = await openStartPage(context, running);
           const is_formal = template === 'formal-decision';
           const { code } = await createFromTemplate(

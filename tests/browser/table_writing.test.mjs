@@ -8,7 +8,7 @@ import { until } from './engines/index.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
-import { facilitator, inEachEngine, server } from './room/suite.mjs';
+import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 
 const agenda = {
   sawt: 1,
@@ -45,14 +45,12 @@ const asks = (phone, name) =>
 
 /** What the server has of the table's first project, once it says so. */
 async function has(running, wanted) {
-  let sheet;
-  for (let tries = 0; tries < 100; tries++) {
+  await until('the server has the sheet', async () => {
     const { items } = await running.results();
-    sheet = items[0].rounds[0].result?.sheets['3-1'];
-    if (JSON.stringify(sheet) === JSON.stringify(wanted)) return;
-    await new Promise((done) => setTimeout(done, 200));
-  }
-  assert.deepEqual(sheet, wanted);
+    const sheet = items[0].rounds[0].result?.sheets['3-1'];
+    assert.deepEqual(sheet, wanted);
+    return true;
+  });
 }
 
 inEachEngine('a table that writes', (place) => {
@@ -117,7 +115,7 @@ inEachEngine(
     test('one writes on without a link, one is gone in mid-sentence, and a third ends the sheet by keys in each language', async (t) => {
       const running = await server(t, agenda),
         link = await Link.open({ port: running.port });
-      t.after(() => link.close());
+      atEnd(t, () => link.close());
       await (await facilitator(t, running)).act('open', { item: 'tables' });
       const one = await writer(t, place, running),
         two = await writer(t, place, running, link.port);

@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { Desk, Stage } from './room/people.mjs';
-import { facilitator, few, inEachEngine, server, voters } from './room/suite.mjs';
+import { few } from './room/sampling.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const SPACE = { key: ' ', code: 'Space' };
 const themes = { lab: 'مختبر فحص', school: 'تدريب مهني' };

@@ -7,7 +7,8 @@ import { agenda } from './room/agenda.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
-import { facilitator, few, inEachEngine, server } from './room/suite.mjs';
+import { few, sampled } from './room/sampling.mjs';
+import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 
 /** A workshop with one open vote, and the tablet's address as the desk shows it. */
 async function hall(t, item = 'one') {
@@ -82,7 +83,7 @@ inEachEngine('a tablet that goes round', (place) => {
   test('begins anew where somebody walked away, and is not passed on before the vote is counted', async (t) => {
     const { running, hash } = await hall(t);
     const link = await Link.open({ port: running.port });
-    t.after(() => link.close());
+    atEnd(t, () => link.close());
     const tablet = await tabletAt(place, t, running.address('phone', { port: link.port }) + hash);
     await tablet.joins('tanneries');
     await tablet.marks({ choice: 'lab' });
@@ -163,7 +164,7 @@ inEachEngine(
 inEachEngine(
   'a tablet and axe',
   (place) => {
-    for (const lang of ['ar', 'en', 'fr', 'es'])
+    for (const lang of sampled(['ar', 'en', 'fr', 'es'], ['ar', 'es']))
       test(`has nothing that keeps anybody out (${lang})`, async (t) => {
         const { running, desk, hash } = await hall(t, null);
         const tablet = await tabletAt(place, t, running.address('phone', { lang }) + hash);

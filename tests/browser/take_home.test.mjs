@@ -2,7 +2,6 @@
 // the wall. No page is opened here; the files are read as whoever gets them reads them.
 
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -10,8 +9,8 @@ import { test } from 'node:test';
 import { ballotOf } from '../load/ballots.mjs';
 import { need } from './engines/packages.mjs';
 import { kindsAgenda, optionIds } from './room/kinds.mjs';
+import { commandOutput } from './room/program.mjs';
 import { readCsv } from './room/recount.mjs';
-import { program } from './room/server.mjs';
 import { facilitator, server, voters } from './room/suite.mjs';
 import { bytes, numberOf, readSheets, sheetsOf } from './room/taken_home.mjs';
 
@@ -160,7 +159,7 @@ test('each language has its own sheets and report, and sawt export writes the sa
 
   const written = (format, lang, ...more) => {
     const file = join(running.folder, `out.${format}`);
-    execFileSync(program, [
+    commandOutput([
       'export',
       running.code,
       '--data',
@@ -234,8 +233,7 @@ test('the archive to hand over has all of it, of one moment, and proves itself',
   mkdirSync(folder);
   for (const name of ['log.jsonl', 'log-key.txt', 'checkpoint.txt']) writeFileSync(join(folder, name), inside(name));
   const [{ log_key }] = running.ready.workshops;
-  const verify = (...words) =>
-    execFileSync(program, ['verify', 'log.jsonl', ...words], { cwd: folder, encoding: 'utf8' });
+  const verify = (...words) => commandOutput(['verify', 'log.jsonl', ...words], { cwd: folder, encoding: 'utf8' });
   assert.match(verify('--key', log_key), /: VERIFIED up to entry \d+/);
   // A forger's archive has a key and a checkpoint too, so these are no yardstick, and the archive does not say they were.
   assert.throws(
@@ -245,7 +243,7 @@ test('the archive to hand over has all of it, of one moment, and proves itself',
   const [, named] = readMe.match(/^ {2}sawt (verify .*)$/m);
   assert.doesNotMatch(named, /log-key|checkpoint/);
   assert.throws(
-    () => execFileSync(program, named.split(' '), { cwd: folder, stdio: 'pipe' }),
+    () => commandOutput(named.split(' '), { cwd: folder }),
     ({ status, stderr }) => status === 2 && stderr.includes('is not a check code'),
   );
   writeFileSync(
@@ -258,16 +256,7 @@ test('the archive to hand over has all of it, of one moment, and proves itself',
   );
 
   const out = join(running.folder, 'out.zip');
-  execFileSync(program, [
-    'export',
-    running.code,
-    '--data',
-    join(running.folder, 'data'),
-    '--format',
-    'hand-over',
-    '-o',
-    out,
-  ]);
+  commandOutput(['export', running.code, '--data', join(running.folder, 'data'), '--format', 'hand-over', '-o', out]);
   const exported = unzipSync(readFileSync(out));
   for (const [name, content] of Object.entries(files))
     if (!name.endsWith('.xlsx')) assert.deepEqual(exported[name], content, `${name} is the same without a server`);

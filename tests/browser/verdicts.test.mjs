@@ -1,7 +1,6 @@
 // What was decided is said once and the same everywhere: every verdict with its smallest case, read on the nine places where people meet it.
 
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,10 +8,10 @@ import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 
 import { need, until } from './engines/index.mjs';
+import { commandOutput } from './room/program.mjs';
 import { readCsv } from './room/recount.mjs';
 import { Desk } from './room/people.mjs';
-import { program } from './room/server.mjs';
-import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
+import { atEnd, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const { default: readSheets } = need('read-excel-file/node');
 
@@ -151,7 +150,7 @@ inEachEngine(
       }
 
       const folder = mkdtempSync(join(tmpdir(), 'sawt-verdicts-'));
-      t.after(() => rmSync(folder, { recursive: true, force: true }));
+      atEnd(t, () => rmSync(folder, { recursive: true, force: true }));
       const log = join(folder, 'log.jsonl');
       writeFileSync(log, await running.log('jsonl'));
       const organiser = running.keys.organiser,
@@ -165,7 +164,7 @@ inEachEngine(
       const table = readCsv(await running.log('csv'));
       const { items } = await running.results();
       const verified = plain(
-        execFileSync(program, ['verify', log, '--key', running.ready.workshops[0].log_key], { encoding: 'utf8' }),
+        commandOutput(['verify', log, '--key', running.ready.workshops[0].log_key], { encoding: 'utf8' }),
       );
 
       const checking = await context.page();

@@ -6,7 +6,8 @@ import { test } from 'node:test';
 
 import { agenda } from './room/agenda.mjs';
 import { Desk, Stage } from './room/people.mjs';
-import { facilitator, few, inEachEngine, server, voters } from './room/suite.mjs';
+import { few } from './room/sampling.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 /** More options than a wall holds at once. */
 const long = () => {
@@ -146,5 +147,5 @@ inEachEngine(
       });
     });
   },
-  few('chromium', 'firefox'),
+  few('chromium'),
 );

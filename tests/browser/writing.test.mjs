@@ -6,7 +6,8 @@ import { test } from 'node:test';
 import { violations, settle } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
-import { facilitator, inEachEngine, server } from './room/suite.mjs';
+import { sampled } from './room/sampling.mjs';
+import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 
 const title = {
   ar: 'ما الذي ينقص قطاعنا؟',
@@ -66,7 +67,7 @@ inEachEngine('somebody with an idea', (place) => {
   const accessible = async (phone, where) => {
     if (place.engine === 'chromium') assert.deepEqual(await violations(phone.page), [], where);
   };
-  for (const lang of place.engine === 'chromium' ? ['ar', 'en', 'fr', 'es'] : ['ar'])
+  for (const lang of place.engine === 'chromium' ? sampled(['ar', 'en', 'fr', 'es'], ['ar', 'fr']) : ['ar'])
     test(`writes and is never asked for a vote (${lang})`, async (t) => {
       const { running, desk } = await collecting(t);
       const phone = await Phone.open(await place.context(t), running, { group: 'tanneries', lang });
@@ -124,12 +125,12 @@ inEachEngine('somebody with an idea', (place) => {
   test('keeps it where the network was gone at the end, and can still copy what came too late', async (t) => {
     const { running, desk } = await collecting(t);
     const link = await Link.open({ port: running.port });
-    t.after(() => link.close());
+    atEnd(t, () => link.close());
     const phone = await Phone.open(await place.context(t), running, { port: link.port, group: 'tanneries' });
     await phone.seesPaper();
+    await phone.marks({ words: ['مدرسة للجلود'] });
     await desk.act('countdown', { item: 'ideas', seconds: 5, then: 'close' });
     await phone.sees('the phone knows the time', () => !document.querySelector('[data-time]').hidden);
-    await phone.marks({ words: ['مدرسة للجلود'] });
     link.stall();
     await desk.line.hear(
       'the end of the time',

@@ -1,8 +1,14 @@
 // Debian's Chromium through Playwright. Sees each request a page makes and each error it logs.
 
+import { existsSync } from 'node:fs';
+
 import { lanName, need } from './packages.mjs';
 
 const { chromium } = need('playwright-core');
+
+// The headless shell is the same engine without the browser's own interface, and needs half the CPU time. Debian's wrapper script
+// in /usr/bin does not exec it, so the binary is called directly.
+const headlessShell = '/usr/lib/chromium/chromium-headless-shell';
 
 class Page {
   constructor(page) {
@@ -69,12 +75,13 @@ class Browser {
     this.scripts = scripts;
   }
 
-  /** @param {{dark?: boolean, touch?: boolean}} [look] */
-  async context({ dark = false, touch = false } = {}) {
+  /** @param {{dark?: boolean, touch?: boolean, still?: boolean}} [look] still: with reduced motion */
+  async context({ dark = false, touch = false, still = false } = {}) {
     return new Context(
       await this.raw.newContext({
         locale: 'ar',
         colorScheme: dark ? 'dark' : 'light',
+        reducedMotion: still ? 'reduce' : 'no-preference',
         javaScriptEnabled: this.scripts,
         hasTouch: touch,
         isMobile: touch,
@@ -91,7 +98,7 @@ export async function launch({ scripts = true } = {}) {
   const asRoot = process.getuid() === 0 ? ['--no-sandbox'] : [];
   return new Browser(
     await chromium.launch({
-      executablePath: '/usr/bin/chromium',
+      executablePath: existsSync(headlessShell) ? headlessShell : '/usr/bin/chromium',
       // There is no graphics card here: drawing by the processor at once is quicker than by way of an imitation of one.
       args: [...asRoot, '--disable-gpu', '--disable-dev-shm-usage', `--host-resolver-rules=MAP ${lanName} 127.0.0.1`],
     }),

@@ -115,14 +115,7 @@ const options = {
   },
 };
 
-/** On a busy machine Firefox now and then starts and never answers its first request; started anew it does. */
 export async function launch({ scripts = true } = {}) {
   const extraPrefsFirefox = { ...options.extraPrefsFirefox, 'javascript.enabled': scripts };
-  for (let tries = 3; ; tries--) {
-    try {
-      return new Browser(await puppeteer.launch({ ...options, extraPrefsFirefox }));
-    } catch (error) {
-      if (tries === 1) throw error;
-    }
-  }
+  return new Browser(await puppeteer.launch({ ...options, extraPrefsFirefox }));
 }

@@ -12,12 +12,28 @@ const launchers = {
   webkit: () => import('./webkit.mjs'),
 };
 
-export const engines = (process.env.SAWT_ENGINES ?? Object.keys(launchers).join(',')).split(',');
-
-/** @param {string} engine @param {{scripts?: boolean}} [how] false: switched off, as in the browser's settings */
-export async function launch(engine, how) {
+/** @param {string} engine */
+function known(engine) {
   if (!launchers[engine]) throw new Error(`there is no engine ${engine}: ${Object.keys(launchers).join(', ')}`);
-  return (await launchers[engine]()).launch(how);
+  return engine;
+}
+
+export const engines = (process.env.SAWT_ENGINES || Object.keys(launchers).join(',')).split(',').map(known);
+
+/**
+ * On a busy machine a browser sometimes starts and never answers, so the launch is retried. Nothing else in these tests is.
+ * @param {string} engine
+ * @param {{scripts?: boolean}} [how] false: switched off, as in the browser's settings
+ */
+export async function launch(engine, how) {
+  const launcher = await launchers[known(engine)]();
+  for (let tries = 3; ; tries--) {
+    try {
+      return await launcher.launch(how);
+    } catch (error) {
+      if (tries === 1) throw error;
+    }
+  }
 }
 
 export const axeSource = () => need('axe-core').source;

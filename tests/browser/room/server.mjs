@@ -1,5 +1,5 @@
 // The real program on a free port, with a data folder of its own. It can be killed like a laptop whose battery fails, and
-// started again on the same port with the same data.
+// started again on the same port with the same data. `kill` and `stop` throw if it printed a sanitizer report or had already ended.
 
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -7,9 +7,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
-import { lanName, top } from '../engines/packages.mjs';
+import { lanName } from '../engines/packages.mjs';
+import { failRun, hasSanitizerReport, program } from './program.mjs';
 
-export const program = process.env.SAWT_PROGRAM ?? join(top, 'build/release/sawt');
+export { program };
 
 export class Server {
   #said = [];
@@ -31,7 +32,8 @@ export class Server {
   async #run(port) {
     const words = ['serve', '--data', join(this.folder, 'data'), '--listen', `127.0.0.1:${port}`, ...this.args];
     this.child = spawn(this.build, words, { stdio: ['ignore', 'pipe', 'pipe'] });
-    this.ended = new Promise((done) => this.child.once('exit', (code, signal) => done({ code, signal })));
+    // "close" comes after the last line of output; "exit" may come before it.
+    this.ended = new Promise((done) => this.child.once('close', (code, signal) => done({ code, signal })));
     createInterface(this.child.stderr).on('line', (line) => this.#said.push(line));
     const ready = new Promise((done) => {
       createInterface(this.child.stdout).on('line', (line) => {
@@ -84,18 +86,26 @@ export class Server {
   /** No chance to write anything more. */
   async kill() {
     this.child.kill('SIGKILL');
-    await this.ended;
+    this.#check(await this.ended);
   }
 
   restart = () => this.#run(this.port);
 
   async stop() {
-    this.child.kill('SIGTERM');
+    if (!this.child.killed) this.child.kill('SIGTERM');
     const how = await this.ended;
     process.removeListener('exit', this.forget);
     rmSync(this.folder, { recursive: true, force: true });
-    if (how.code !== 0 && how.signal !== 'SIGKILL')
-      throw new Error(`the server ended badly (${how.code ?? how.signal}):\n${this.#said.join('\n')}`);
+    this.#check(how);
     return how;
+  }
+
+  /** @param {{code: number | null, signal: string | null}} how the process ended */
+  #check({ code, signal }) {
+    const output = this.#said.join('\n');
+    if (hasSanitizerReport(output)) failRun('the server printed a sanitizer report', output);
+    // `killed` is true only if the test sent a signal while the process was running.
+    if (!this.child.killed || (code !== 0 && signal !== 'SIGKILL'))
+      failRun(`the server ended unexpectedly (${code ?? signal})`, output);
   }
 }

@@ -4,18 +4,41 @@ import { after, before, describe } from 'node:test';
 
 import { engines, launch } from '../engines/index.mjs';
 import { Facilitator, Voter } from './clients.mjs';
+import { few } from './sampling.mjs';
 import { Server } from './server.mjs';
 
 // A run that is stopped still ends what it started: the "exit" listeners of server and screen do that.
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1));
 
+const cleanups = new WeakMap();
+
+/**
+ * Like `t.after`, but every cleanup runs. node:test skips the hooks after one that throws, and what stays open keeps the process alive.
+ * @param {import('node:test').TestContext} t
+ * @param {() => unknown} cleanup
+ */
+export function atEnd(t, cleanup) {
+  if (!cleanups.has(t)) {
+    cleanups.set(t, []);
+    t.after(async () => {
+      const errors = [];
+      for (const each of cleanups.get(t))
+        await Promise.resolve()
+          .then(each)
+          .catch((error) => errors.push(error));
+      if (errors.length > 0) throw errors[0];
+    });
+  }
+  cleanups.get(t).push(cleanup);
+}
+
 /**
  * @param {string} subject "a phone that loses the link"
  * @param {(place: {engine: string, browser: any, context: (t: any, look?: object) => Promise<any>}) => void} body holds the tests
- * @param {string[]} [only] these engines alone, for what only they can measure
+ * @param {string[]} [only] the engines: `few(...)` for a sample, or a plain list for what only they can measure
  * @param {object} [how] the browser is launched
  */
-export function inEachEngine(subject, body, only = engines, how) {
+export function inEachEngine(subject, body, only = few('chromium'), how) {
   for (const engine of engines.filter((name) => only.includes(name))) {
     describe(`${subject} (${engine})`, () => {
       const place = {
@@ -23,7 +46,7 @@ export function inEachEngine(subject, body, only = engines, how) {
         /** A visitor with a storage of their own, gone at the end of the test. */
         async context(t, look) {
           const context = await place.browser.context(look);
-          t.after(() => context.close());
+          atEnd(t, () => context.close());
           return context;
         },
       };
@@ -38,25 +61,22 @@ export function inEachEngine(subject, body, only = engines, how) {
   }
 }
 
-/** For what takes long: a few engines in the gate, and all of them in `./dev test everywhere`. */
-export const few = (...names) => (process.env.SAWT_EVERYWHERE ? engines : names);
-
 export async function server(t, agenda, args) {
   const started = await Server.start(agenda, args);
-  t.after(() => started.stop());
+  atEnd(t, () => started.stop());
   return started;
 }
 
 export async function facilitator(t, running) {
   const opened = await Facilitator.open(running);
-  t.after(() => opened.close());
+  atEnd(t, () => opened.close());
   return opened;
 }
 
 /** Voters without a page, one for each group named. */
 export async function voters(t, running, groups) {
   const all = groups.map((group) => new Voter(running, group));
-  t.after(() => all.forEach((voter) => voter.stop()));
+  atEnd(t, () => all.forEach((voter) => voter.stop()));
   await Promise.all(all.map((voter) => voter.start()));
   return all;
 }
