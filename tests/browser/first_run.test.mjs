@@ -54,7 +54,7 @@ inEachEngine(
         const desk = await openStartPage(await place.context(t), running, lang);
         assert.deepEqual(await violations(desk.page), []);
         await createFromTemplate(desk, running, 'quick-poll');
-        const stage = await Stage.open(await place.context(t), running);
+        const stage = await Stage.open(await place.context(t, { still: false }), running);
         const phone = await Phone.open(await place.context(t, { touch: true }), running, { lang });
         await stage.seesLanguage(lang);
         await desk.presses('open');

@@ -52,7 +52,7 @@ inEachEngine(
       const byWire = await facilitator(t, running);
       const crowd = await crowdOf(running, agenda, 3);
       atEnd(t, crowd.leave);
-      const stage = await Stage.open(await place.context(t), running);
+      const stage = await Stage.open(await place.context(t, { still: false }), running);
       const meter = await meterOf(stage.page);
       const tables = () => stage.page.eval(() => document.querySelector('.twin').textContent);
       await stage.shows({ view: 'join' });

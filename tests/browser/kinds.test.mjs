@@ -11,7 +11,7 @@ import { settle, violations } from './room/axe.mjs';
 import { kinds, kindsAgenda } from './room/kinds.mjs';
 import { Phone } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
-import { few, isFull } from './room/sampling.mjs';
+import { few, isFull, sampled } from './room/sampling.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const folder = join(top, 'build/screenshots');
@@ -249,6 +249,20 @@ inEachEngine(
   few('chromium'),
 );
 
+/** Each of these methods has the same ballot paper as one that stays in `distinctKinds`. */
+const similar = [
+  'qa_upvotes',
+  'star',
+  'condorcet',
+  'ranked_pairs',
+  'stv',
+  'concordance',
+  'pb_mes',
+  'seq_pav',
+  'seq_phragmen',
+];
+const distinctKinds = kinds.filter(({ method }) => !similar.includes(method));
+
 inEachEngine(
   'papers and results on a small phone',
   (place) => {
@@ -285,7 +299,7 @@ inEachEngine(
         if (place.engine === 'chromium')
           problems.push(...(await violations(phone.page)).map((line) => `${what}: ${line}`));
       };
-      for (const { method, ballot } of kinds) {
+      for (const { method, ballot } of sampled(kinds, distinctKinds)) {
         await opens(byWire, phone, method, 'ar');
         const made = await makes(phone, ballot);
         await fits(`${method}, marked`);

@@ -14,7 +14,7 @@ import { settle } from './room/axe.mjs';
 import { kindsAgenda } from './room/kinds.mjs';
 import { damagedLetters, farFromNumber } from './room/letters.mjs';
 import { Stage } from './room/people.mjs';
-import { isFull, rotated } from './room/sampling.mjs';
+import { rotated } from './room/sampling.mjs';
 import { atEnd, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 import { walk } from './room/walk.mjs';
 
@@ -76,7 +76,7 @@ inEachEngine(
           running,
           byWire: await facilitator(t, running),
           crowd: await voters(t, running, crowd),
-          context: () => place.context(t, { still: !isFull }),
+          context: () => place.context(t),
         },
         look,
       );
@@ -100,7 +100,7 @@ inEachEngine(
       const running = await server(t, workshop);
       const byWire = await facilitator(t, running);
       const people = await voters(t, running, crowd);
-      const stage = await Stage.open(await place.context(t, { still: !isFull }), running);
+      const stage = await Stage.open(await place.context(t), running);
       const reader = await (await place.context(t)).page();
       const found = [];
       for (const [step, item] of workshop.items.entries()) {

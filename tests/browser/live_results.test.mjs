@@ -31,7 +31,7 @@ inEachEngine(
   (place) => {
     async function openPages(t, agenda) {
       const running = await server(t, agenda),
-        context = await place.context(t);
+        context = await place.context(t, { still: false });
       const desk = await Desk.open(context, running),
         stage = await Stage.open(context, running, { lang: 'en' });
       for (const { page } of [desk, stage]) await page.viewport(1280, 720);

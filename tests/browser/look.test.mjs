@@ -41,7 +41,7 @@ inEachEngine(
       const found = [];
       let states = 0;
       let last;
-      await walk(await room(t, place, { still: !isFull }), async (name, state, person) => {
+      await walk(await room(t, place), async (name, state, person) => {
         states += 1;
         for (const lang of languagesAt(states)) {
           await person.setsLanguage(lang);

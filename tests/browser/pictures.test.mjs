@@ -69,7 +69,7 @@ inEachEngine(
   (place) => {
     test('the numbers of the server, in Arabic and in English, with a table and an explanation', async (t) => {
       const { running, byWire, results } = await room(t);
-      const stage = await Stage.open(await place.context(t, { still: !isFull }), running);
+      const stage = await Stage.open(await place.context(t), running);
       await stage.page.viewport(...wall);
       mkdirSync(folder, { recursive: true });
       const found = [];
@@ -132,7 +132,7 @@ inEachEngine(
       await byWire.act('open', { item: 'priorities' });
       await cast(1);
       await byWire.act('reveal', { item: 'priorities' });
-      const stage = await Stage.open(await place.context(t), running);
+      const stage = await Stage.open(await place.context(t, { still: false }), running);
       for (const [step, [shape, ...size]] of [
         ['16:9', 1920, 1080],
         ['laptop', 1366, 768],

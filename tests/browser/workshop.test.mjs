@@ -43,12 +43,12 @@ async function hold(item, { desk, stage, phones, others }) {
 inEachEngine('a whole workshop', (place) => {
   test('opens, votes, changes, reveals, closes, and its downloads add up', async (t) => {
     const running = await server(t, agenda());
-    const desk = await Desk.open(await place.context(t), running);
-    const stage = await Stage.open(await place.context(t), running);
+    const desk = await Desk.open(await place.context(t, { still: false }), running);
+    const stage = await Stage.open(await place.context(t, { still: false }), running);
     await stage.shows({ view: 'join' });
     const phones = [
-      await Phone.open(await place.context(t), running, { group: 'tanneries' }),
-      await Phone.open(await place.context(t), running, { group: 'designers' }),
+      await Phone.open(await place.context(t, { still: false }), running, { group: 'tanneries' }),
+      await Phone.open(await place.context(t, { still: false }), running, { group: 'designers' }),
     ];
     const others = await voters(t, running, ['tanneries', 'designers', 'showrooms', 'showrooms']);
     const room = { desk, stage, phones, others };
@@ -98,7 +98,7 @@ inEachEngine('a whole workshop', (place) => {
     assert.ok(onStage.includes(again.check('points')), 'the stage shows the check code of the log');
     for (const phone of phones) assert.equal(await phone.checkCode(), again.check('points'), 'and so do the phones');
 
-    const records = await Records.open(await place.context(t), running);
+    const records = await Records.open(await place.context(t, { still: false }), running);
     await records.seesRounds(3);
     assert.equal(await records.checks(), 'right', "the organisers' page counts the log and finds what the wall showed");
     if (place.engine === 'chromium') {

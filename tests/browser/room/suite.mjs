@@ -4,7 +4,7 @@ import { after, before, describe } from 'node:test';
 
 import { engines, launch } from '../engines/index.mjs';
 import { Facilitator, Voter } from './clients.mjs';
-import { few } from './sampling.mjs';
+import { few, isFull } from './sampling.mjs';
 import { Server } from './server.mjs';
 
 // A run that is stopped still ends what it started: the "exit" listeners of server and screen do that.
@@ -43,9 +43,12 @@ export function inEachEngine(subject, body, only = few('chromium'), how) {
     describe(`${subject} (${engine})`, () => {
       const place = {
         engine,
-        /** A visitor with a storage of their own, gone at the end of the test. */
+        /**
+         * A visitor with a storage of their own, gone at the end of the test. Drawing animations in software is costly, so the
+         * default run asks Chromium for reduced motion. A test that involves motion passes `still: false`.
+         */
         async context(t, look) {
-          const context = await place.browser.context(look);
+          const context = await place.browser.context({ still: !isFull, ...look });
           atEnd(t, () => context.close());
           return context;
         },
