@@ -6,7 +6,7 @@ import { test } from 'node:test';
 
 import { settle, violations } from './room/axe.mjs';
 import { byKeys, opensDay, optionsOn, textsOf } from './room/day.mjs';
-import { few } from './room/sampling.mjs';
+import { few, sampled } from './room/sampling.mjs';
 import { facilitator, inEachEngine } from './room/suite.mjs';
 
 const ideas = [
@@ -45,7 +45,7 @@ inEachEngine(
       await asksWhat();
       const [first, ...rest] = await textsOf(desk.page, '.carry-words');
       assert.deepEqual([first, rest.length], ['مختبر فحص', 6]);
-      for (const lang of ['en', 'fr', 'es', 'ar']) {
+      for (const lang of sampled(['en', 'fr', 'es', 'ar'], ['es', 'ar'])) {
         await desk.setsLanguage(lang);
         await settle(desk.page);
         if (place.engine === 'chromium') assert.deepEqual(await violations(desk.page), [], lang);

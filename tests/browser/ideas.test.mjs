@@ -10,7 +10,7 @@ import { top, until } from './engines/index.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { byKeys, optionsOn } from './room/day.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
-import { few } from './room/sampling.mjs';
+import { few, sampled } from './room/sampling.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const agenda = {
@@ -143,7 +143,7 @@ inEachEngine(
 
       await byWire.act('show', { item: 'ideas' });
       await stage.shows({ item: 'ideas' });
-      for (const lang of ['en', 'fr', 'es']) {
+      for (const lang of sampled(['en', 'fr', 'es'], ['fr'])) {
         await desk.setsLanguage(lang);
         await stage.setsLanguage(lang);
         await sits(desk);

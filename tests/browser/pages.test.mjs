@@ -27,49 +27,51 @@ function widths(...texts) {
   return all;
 }
 
-inEachEngine(
-  'every page',
-  (place) => {
-    test('asks only its own server, breaks no policy, and works without a secure context', async (t) => {
-      const running = await server(t, agenda());
-      const byWire = await facilitator(t, running);
-      const witness = await Witness.open(running.port);
-      atEnd(t, () => witness.close());
-      const at = { port: witness.port };
-      const context = await place.context(t);
-      const stage = await Stage.open(context, running, at);
-      const desk = await Desk.open(await place.context(t), running, at);
-      const phone = await Phone.open(await place.context(t), running, { ...at, group: 'tanneries' });
-      const records = await Records.open(await place.context(t), running, at);
-      const people = { stage, desk, phone, records };
-      await byWire.act('open', { item: 'one' });
-      await phone.seesVote('ما الأولوية الأولى؟');
-      await phone.votes({ choice: 'lab' });
-      await byWire.act('reveal', { item: 'one' });
-      await stage.showsCounts({ lab: 1, design: 0, training: 0, export: 0 });
-      await byWire.act('close', { item: 'one' });
-      await phone.seesView('results');
-      await byWire.act('show', { view: 'groups' });
-      await stage.shows({ view: 'groups' });
-      await byWire.act('show', { view: 'item', qr: true });
-      await stage.shows({ view: 'closed' });
-      assert.equal(witness.sockets >= 3, true, 'the sockets came this way too');
-      assert.deepEqual(witness.stopped, [], 'the policy had nothing to stop');
-      for (const [name, { page }] of Object.entries(people)) {
-        assert.equal(await page.eval(() => isSecureContext), false, `${name} is tested as in a hall`);
-        assert.deepEqual(page.errors ?? [], [], `${name} has no script error`);
-        const elsewhere = (page.requests ?? []).filter(
-          (url) => !/^(data|blob|about):/.test(url) && new URL(url).hostname !== lanName,
-        );
-        assert.deepEqual(elsewhere, [], `${name} asks no other host`);
-      }
-      // The witness itself, tested: a picture from elsewhere is stopped, and it hears of that.
-      await phone.page.eval(() => void (new Image().src = 'http://elsewhere.invalid/x.png'));
-      await until('the witness hears of the stopped picture', () =>
-        witness.stopped.some((text) => text.includes('elsewhere.invalid')),
+inEachEngine('every page', (place) => {
+  test('asks only its own server, breaks no policy, and works without a secure context', async (t) => {
+    const running = await server(t, agenda());
+    const byWire = await facilitator(t, running);
+    const witness = await Witness.open(running.port);
+    atEnd(t, () => witness.close());
+    const at = { port: witness.port };
+    const context = await place.context(t);
+    const stage = await Stage.open(context, running, at);
+    const desk = await Desk.open(await place.context(t), running, at);
+    const phone = await Phone.open(await place.context(t), running, { ...at, group: 'tanneries' });
+    const records = await Records.open(await place.context(t), running, at);
+    const people = { stage, desk, phone, records };
+    await byWire.act('open', { item: 'one' });
+    await phone.seesVote('ما الأولوية الأولى؟');
+    await phone.votes({ choice: 'lab' });
+    await byWire.act('reveal', { item: 'one' });
+    await stage.showsCounts({ lab: 1, design: 0, training: 0, export: 0 });
+    await byWire.act('close', { item: 'one' });
+    await phone.seesView('results');
+    await byWire.act('show', { view: 'groups' });
+    await stage.shows({ view: 'groups' });
+    await byWire.act('show', { view: 'item', qr: true });
+    await stage.shows({ view: 'closed' });
+    assert.equal(witness.sockets >= 3, true, 'the sockets came this way too');
+    assert.deepEqual(witness.stopped, [], 'the policy had nothing to stop');
+    for (const [name, { page }] of Object.entries(people)) {
+      assert.equal(await page.eval(() => isSecureContext), false, `${name} is tested as in a hall`);
+      assert.deepEqual(page.errors ?? [], [], `${name} has no script error`);
+      const elsewhere = (page.requests ?? []).filter(
+        (url) => !/^(data|blob|about):/.test(url) && new URL(url).hostname !== lanName,
       );
-    });
+      assert.deepEqual(elsewhere, [], `${name} asks no other host`);
+    }
+    // The witness itself, tested: a picture from elsewhere is stopped, and it hears of that.
+    await phone.page.eval(() => void (new Image().src = 'http://elsewhere.invalid/x.png'));
+    await until('the witness hears of the stopped picture', () =>
+      witness.stopped.some((text) => text.includes('elsewhere.invalid')),
+    );
+  });
+});
 
+inEachEngine(
+  'the text of every page',
+  (place) => {
     test("joins Arabic letters in the page's own font and is mirrored", async (t) => {
       const running = await server(t, agenda());
       const byWire = await facilitator(t, running);
@@ -121,7 +123,7 @@ inEachEngine(
       );
     });
   },
-  few('chromium', 'firefox', 'webkit'),
+  few('chromium', 'webkit'),
 );
 
 inEachEngine(

@@ -25,7 +25,7 @@ const limit_ms = (isFull ? 60 : 15) * 60_000;
 const jobs = Number(process.env.SAWT_JOBS) || Math.ceil(1.5 * availableParallelism());
 
 /** These start first, longest first, so that the run does not end with one long file. */
-const slowest = ['voting', 'look', 'pictures', 'kinds', 'start_page', 'first_run', 'letters', 'pages', 'networks'];
+const slowest = 'voting first_run start_page pages networks kinds letters pictures ideas day look'.split(' ');
 
 /** @param {string} file */
 function rank(file) {
