@@ -7,6 +7,7 @@ import { until } from './engines/index.mjs';
 import { violations } from './room/axe.mjs';
 import { byKeys, optionsOn } from './room/day.mjs';
 import { Phone, Records, Stage } from './room/people.mjs';
+import { isFull } from './room/sampling.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { inEachEngine, server } from './room/suite.mjs';
 import { wordFile } from './room/word_file.mjs';
@@ -53,7 +54,7 @@ inEachEngine(
         const desk = await openStartPage(await place.context(t), running, lang);
         assert.deepEqual(await violations(desk.page), []);
         await createFromTemplate(desk, running, 'quick-poll');
-        const stage = await Stage.open(await place.context(t), running);
+        const stage = await Stage.open(await place.context(t, { still: false }), running);
         const phone = await Phone.open(await place.context(t, { touch: true }), running, { lang });
         await stage.seesLanguage(lang);
         await desk.presses('open');
@@ -72,6 +73,8 @@ inEachEngine(
           [],
         );
       });
+
+      if (lang !== 'ar' && !isFull) continue;
 
       test(`one phone takes the Cluster strategy day to the Word file (${lang})`, async (t) => {
         const running = await server(t, null);

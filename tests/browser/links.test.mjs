@@ -9,7 +9,7 @@ import { agenda, groups, optionIds } from './room/agenda.mjs';
 import { Link } from './room/link.mjs';
 import { Phone, Stage } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
-import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
+import { atEnd, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const titles = Object.fromEntries(agenda().items.map((item) => [item.id, item.title.ar]));
 
@@ -22,7 +22,7 @@ async function openVote(t) {
 
 async function linkTo(t, running) {
   const link = await Link.open({ port: running.port });
-  t.after(() => link.close());
+  atEnd(t, () => link.close());
   return link;
 }
 

@@ -8,7 +8,8 @@ import { test } from 'node:test';
 import { lanName, until } from './engines/index.mjs';
 import { agenda } from './room/agenda.mjs';
 import { Desk, Phone, Records, Stage } from './room/people.mjs';
-import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
+import { few } from './room/sampling.mjs';
+import { atEnd, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
 
 const phoneBytesMax = 32 * 1024; // compressed, both halves with the vote and its paper; the first half has a test of its own
@@ -31,7 +32,7 @@ inEachEngine('every page', (place) => {
     const running = await server(t, agenda());
     const byWire = await facilitator(t, running);
     const witness = await Witness.open(running.port);
-    t.after(() => witness.close());
+    atEnd(t, () => witness.close());
     const at = { port: witness.port };
     const context = await place.context(t);
     const stage = await Stage.open(context, running, at);
@@ -66,56 +67,64 @@ inEachEngine('every page', (place) => {
       witness.stopped.some((text) => text.includes('elsewhere.invalid')),
     );
   });
-
-  test("joins Arabic letters in the page's own font and is mirrored", async (t) => {
-    const running = await server(t, agenda());
-    const byWire = await facilitator(t, running);
-    await byWire.act('open', { item: 'one' });
-    const stage = await Stage.open(await place.context(t), running);
-    const desk = await Desk.open(await place.context(t), running);
-    const phone = await Phone.open(await place.context(t), running, { group: 'tanneries' });
-    await phone.seesVote('ما الأولوية الأولى؟');
-    await stage.shows({ view: 'hidden' });
-    for (const { page } of [stage, desk, phone]) {
-      await until('the font is there', () =>
-        page.eval(() => [...document.fonts].some(({ family, status }) => /cairo/i.test(family) && status === 'loaded')),
-      );
-      const [joined, b, y, lamAlef, lam, alef] = await page.eval(widths, 'بيبيب', 'ب', 'ي', 'لا', 'ل', 'ا');
-      assert.ok(joined < 0.85 * (3 * b + 2 * y), `letters join: ${joined} against ${3 * b + 2 * y}`);
-      assert.ok(lamAlef < lam + alef, 'lam and alef become one');
-      assert.equal(await page.eval(() => getComputedStyle(document.body).direction), 'rtl');
-    }
-    const places = () =>
-      phone.page.eval(() =>
-        ['badge', 'option-name', 'tick-box'].map((name) => {
-          const { left, right } = document.querySelector(`.option .${name}`).getBoundingClientRect();
-          return (left + right) / 2;
-        }),
-      );
-    const [badge, , tick] = await places();
-    assert.ok(badge > tick, 'in Arabic the number stands at the right');
-    await phone.setsLanguage('en');
-    const [englishBadge, , englishTick] = await places();
-    assert.ok(englishBadge < englishTick, 'in English at the left');
-    // A line that mixes scripts keeps the order of its parts: the Latin name reads from left to right inside it.
-    const order = await stage.page.eval(() => {
-      const text = [...document.querySelectorAll('[data-option="lab"] bdi')].find((node) =>
-        node.textContent.includes('ISO'),
-      ).firstChild;
-      const leftOf = (part) => {
-        const range = document.createRange();
-        range.setStart(text, text.data.indexOf(part));
-        range.setEnd(text, text.data.indexOf(part) + part.length);
-        return range.getBoundingClientRect().left;
-      };
-      return [leftOf('مختبر'), leftOf('ISO'), leftOf('17025')];
-    });
-    assert.ok(
-      order[0] > order[1] && order[1] < order[2],
-      `the first Arabic word at the right, ISO before 17025: ${order}`,
-    );
-  });
 });
+
+inEachEngine(
+  'the text of every page',
+  (place) => {
+    test("joins Arabic letters in the page's own font and is mirrored", async (t) => {
+      const running = await server(t, agenda());
+      const byWire = await facilitator(t, running);
+      await byWire.act('open', { item: 'one' });
+      const stage = await Stage.open(await place.context(t), running);
+      const desk = await Desk.open(await place.context(t), running);
+      const phone = await Phone.open(await place.context(t), running, { group: 'tanneries' });
+      await phone.seesVote('ما الأولوية الأولى؟');
+      await stage.shows({ view: 'hidden' });
+      for (const { page } of [stage, desk, phone]) {
+        await until('the font is there', () =>
+          page.eval(() =>
+            [...document.fonts].some(({ family, status }) => /cairo/i.test(family) && status === 'loaded'),
+          ),
+        );
+        const [joined, b, y, lamAlef, lam, alef] = await page.eval(widths, 'بيبيب', 'ب', 'ي', 'لا', 'ل', 'ا');
+        assert.ok(joined < 0.85 * (3 * b + 2 * y), `letters join: ${joined} against ${3 * b + 2 * y}`);
+        assert.ok(lamAlef < lam + alef, 'lam and alef become one');
+        assert.equal(await page.eval(() => getComputedStyle(document.body).direction), 'rtl');
+      }
+      const places = () =>
+        phone.page.eval(() =>
+          ['badge', 'option-name', 'tick-box'].map((name) => {
+            const { left, right } = document.querySelector(`.option .${name}`).getBoundingClientRect();
+            return (left + right) / 2;
+          }),
+        );
+      const [badge, , tick] = await places();
+      assert.ok(badge > tick, 'in Arabic the number stands at the right');
+      await phone.setsLanguage('en');
+      const [englishBadge, , englishTick] = await places();
+      assert.ok(englishBadge < englishTick, 'in English at the left');
+      // A line that mixes scripts keeps the order of its parts: the Latin name reads from left to right inside it.
+      const order = await stage.page.eval(() => {
+        const text = [...document.querySelectorAll('[data-option="lab"] bdi')].find((node) =>
+          node.textContent.includes('ISO'),
+        ).firstChild;
+        const leftOf = (part) => {
+          const range = document.createRange();
+          range.setStart(text, text.data.indexOf(part));
+          range.setEnd(text, text.data.indexOf(part) + part.length);
+          return range.getBoundingClientRect().left;
+        };
+        return [leftOf('مختبر'), leftOf('ISO'), leftOf('17025')];
+      });
+      assert.ok(
+        order[0] > order[1] && order[1] < order[2],
+        `the first Arabic word at the right, ISO before 17025: ${order}`,
+      );
+    });
+  },
+  few('chromium', 'webkit'),
+);
 
 inEachEngine(
   "the phone's page",
@@ -125,7 +134,7 @@ inEachEngine(
       const byWire = await facilitator(t, running);
       await byWire.act('open', { item: 'one' });
       const witness = await Witness.open(running.port);
-      t.after(() => witness.close());
+      atEnd(t, () => witness.close());
       // What is fetched for later never comes: a vote is cast with what the one answer brought.
       witness.loses = (path) => path.startsWith('/m/');
       const phone = await Phone.open(await place.context(t), running, { port: witness.port, group: 'tanneries' });
