@@ -21,15 +21,17 @@ add_library(sawt_net STATIC
   static_site.cpp
   tls.cpp
   typed_address.cpp
-  utf8_check.cpp
+  url.cpp
   websocket.cpp
-  websocket_codec.cpp
+  websocket_protocol.cpp
   wire.cpp
   client_address.cpp
   ${SAWT_WORDS}/transport.cpp)
 add_dependencies(sawt_net sawt_words)
 target_include_directories(sawt_net PUBLIC ${PROJECT_SOURCE_DIR})
+set(Boost_USE_STATIC_LIBS ON)
+find_package(Boost 1.81 REQUIRED CONFIG COMPONENTS url)
 pkg_check_modules(URING REQUIRED IMPORTED_TARGET liburing)
-target_link_libraries(sawt_net PUBLIC sawt_asio sawt::sawt PRIVATE sawt_options PkgConfig::URING)
+target_link_libraries(sawt_net PUBLIC sawt_asio sawt::sawt PRIVATE sawt_options Boost::url PkgConfig::URING)
 # It needs the kernel's own tcp_info, which does not stand beside the C library's.
 set_source_files_properties(socket_options.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -2,9 +2,7 @@
 
 #include "server/net/http_head.hpp"
 
-#include <arpa/inet.h>
-#include <netinet/in.h>
-#include <sys/socket.h>
+#include <boost/asio/ip/address.hpp>
 
 #include <algorithm>
 
@@ -16,36 +14,23 @@ constexpr std::array<unsigned char, 12> ipv4_begins{0, 0, 0, 0, 0, 0, 0, 0, 0, 0
 
 bool is_ipv4(const client_address& of) { return std::equal(ipv4_begins.begin(), ipv4_begins.end(), of.begin()); }
 
-client_address from_ipv4(const void* four) {
-    client_address made{};
-    std::copy(ipv4_begins.begin(), ipv4_begins.end(), made.begin());
-    std::copy_n(static_cast<const unsigned char*>(four), 4, made.begin() + 12);
-    return made;
-}
-
 }  // namespace
 
-client_address address_of(const sockaddr& peer) {
-    client_address made{};
-    if (peer.sa_family == AF_INET) return from_ipv4(&reinterpret_cast<const sockaddr_in&>(peer).sin_addr);
-    if (peer.sa_family == AF_INET6)
-        std::copy_n(reinterpret_cast<const sockaddr_in6&>(peer).sin6_addr.s6_addr, made.size(), made.begin());
-    return made;
+client_address address_of(const boost::asio::ip::address& peer) {
+    namespace ip = boost::asio::ip;
+    return (peer.is_v4() ? ip::make_address_v6(ip::v4_mapped, peer.to_v4()) : peer.to_v6()).to_bytes();
 }
 
 client_address read_address(std::string_view text) {
-    const std::string ended(text);
-    client_address made{};
-    in_addr four{};
-    if (::inet_pton(AF_INET, ended.c_str(), &four) == 1) return from_ipv4(&four);
-    ::inet_pton(AF_INET6, ended.c_str(), made.data());
-    return made;
+    boost::system::error_code wrong;
+    const auto address = boost::asio::ip::make_address(text, wrong);
+    return wrong ? client_address{} : address_of(address);
 }
 
 std::string to_text(const client_address& of) {
-    std::array<char, INET6_ADDRSTRLEN> text{};
-    if (is_ipv4(of)) return ::inet_ntop(AF_INET, of.data() + 12, text.data(), text.size());
-    return ::inet_ntop(AF_INET6, of.data(), text.data(), text.size());
+    namespace ip = boost::asio::ip;
+    const ip::address_v6 address(of);
+    return is_ipv4(of) ? ip::make_address_v4(ip::v4_mapped, address).to_string() : address.to_string();
 }
 
 bool is_private(const client_address& of) {

@@ -9,7 +9,9 @@
 #include <string_view>
 #include <unordered_map>
 
-struct sockaddr;
+namespace boost::asio::ip {
+class address;
+}
 
 namespace sawt::net {
 
@@ -22,7 +24,7 @@ struct address_hash {
     }
 };
 
-client_address address_of(const sockaddr& peer);     // as accept() tells it
+client_address address_of(const boost::asio::ip::address& peer);
 client_address read_address(std::string_view text);  // all zeros where it is none
 std::string to_text(const client_address& of);       // "192.168.1.7"
 bool is_private(const client_address& of);           // this machine, or a network that nobody reaches from outside

@@ -1,6 +1,9 @@
 #include "server/net/http_head.hpp"
 
-#include <openssl/evp.h>
+#include <boost/beast/http/empty_body.hpp>
+#include <boost/beast/http/rfc7230.hpp>
+#include <boost/beast/http/serializer.hpp>
+#include <boost/beast/core/buffers_to_string.hpp>
 
 #include <algorithm>
 #include <array>
@@ -13,38 +16,13 @@ constexpr char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c
 constexpr bool is_digit(char c) { return c >= '0' && c <= '9'; }
 constexpr bool is_letter(char c) { return lower(c) >= 'a' && lower(c) <= 'z'; }
 
-bool same(std::string_view a, std::string_view b) {
-    return std::equal(a.begin(), a.end(), b.begin(), b.end(), [](char x, char y) { return lower(x) == lower(y); });
-}
+bool same(std::string_view a, std::string_view b) { return boost::beast::iequals(a, b); }
 
 bool starts_with(std::string_view text, std::string_view start) { return same(text.substr(0, start.size()), start); }
 
-int hex(char c) {
-    if (is_digit(c)) return c - '0';
-    if (lower(c) >= 'a' && lower(c) <= 'f') return lower(c) - 'a' + 10;
-    return -1;
-}
+constexpr bool is_hex_digit(char c) { return is_digit(c) || (lower(c) >= 'a' && lower(c) <= 'f'); }
 
 bool is_control(char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; }
-
-std::optional<std::string> percent_decoded(std::string_view text) {
-    std::string plain;
-    plain.reserve(text.size());
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        char c = text[i];
-        if (c == '%') {
-            if (i + 2 >= text.size()) return std::nullopt;
-            const int high = hex(text[i + 1]);
-            const int low = hex(text[i + 2]);
-            if (high < 0 || low < 0) return std::nullopt;
-            c = static_cast<char>(high * 16 + low);
-            i += 2;
-        }
-        if (is_control(c)) return std::nullopt;
-        plain += c;
-    }
-    return plain;
-}
 
 // The host and the port of an authority; the port empty where none is written.
 struct host_port {
@@ -59,7 +37,7 @@ std::optional<host_port> split(std::string_view authority) {
         if (end == std::string_view::npos || end < 3) return std::nullopt;
         parts.host = authority.substr(0, end + 1);
         const auto inside = authority.substr(1, end - 1);
-        if (!std::all_of(inside.begin(), inside.end(), [](char c) { return hex(c) >= 0 || c == ':' || c == '.'; }))
+        if (!std::all_of(inside.begin(), inside.end(), [](char c) { return is_hex_digit(c) || c == ':' || c == '.'; }))
             return std::nullopt;
         authority.remove_prefix(end + 1);
     } else {
@@ -112,50 +90,9 @@ std::string_view without_scheme(std::string_view origin) {
     return colon == std::string_view::npos ? origin : origin.substr(colon + 3);
 }
 
-std::string_view phrase(unsigned status) {
-    switch (status) {
-        case 200: return "OK";
-        case 201: return "Created";
-        case 202: return "Accepted";
-        case 204: return "No Content";
-        case 301: return "Moved Permanently";
-        case 302: return "Found";
-        case 303: return "See Other";
-        case 304: return "Not Modified";
-        case 307: return "Temporary Redirect";
-        case 308: return "Permanent Redirect";
-        case 400: return "Bad Request";
-        case 401: return "Unauthorized";
-        case 403: return "Forbidden";
-        case 404: return "Not Found";
-        case 405: return "Method Not Allowed";
-        case 406: return "Not Acceptable";
-        case 408: return "Request Timeout";
-        case 409: return "Conflict";
-        case 411: return "Length Required";
-        case 413: return "Content Too Large";
-        case 415: return "Unsupported Media Type";
-        case 417: return "Expectation Failed";
-        case 421: return "Misdirected Request";
-        case 422: return "Unprocessable Content";
-        case 426: return "Upgrade Required";
-        case 429: return "Too Many Requests";
-        case 431: return "Request Header Fields Too Large";
-        case 500: return "Internal Server Error";
-        case 501: return "Not Implemented";
-        case 503: return "Service Unavailable";
-        case 505: return "HTTP Version Not Supported";
-        default: return "Status";
-    }
-}
-
 // What no value of a field may hold: it would end the field and begin another.
 bool fits_field(std::string_view text) {
     return std::none_of(text.begin(), text.end(), [](char c) { return is_control(c) && c != '\t'; });
-}
-
-void add(std::string& head, std::string_view name, std::string_view value) {
-    head.append(name).append(": ").append(value).append("\r\n");
 }
 
 }  // namespace
@@ -164,31 +101,6 @@ std::string_view trimmed(std::string_view text) {
     while (!text.empty() && (text.front() == ' ' || text.front() == '\t')) text.remove_prefix(1);
     while (!text.empty() && (text.back() == ' ' || text.back() == '\t')) text.remove_suffix(1);
     return text;
-}
-
-std::optional<target_parts> parse_target(std::string_view target) {
-    target_parts parts;
-    const bool plain = starts_with(target, "http://");
-    if (plain || starts_with(target, "https://")) {
-        target.remove_prefix(plain ? 7 : 8);
-        const auto end = std::min(target.find_first_of("/?"), target.size());
-        parts.authority = target.substr(0, end);
-        target.remove_prefix(end);
-        if (!is_host(parts.authority)) return std::nullopt;
-        if (target.empty() || target.front() == '?') {
-            parts.path = "/";
-            parts.query = target.substr(std::min<std::size_t>(1, target.size()));
-            return parts;
-        }
-    }
-    if (target.empty() || target.front() != '/') return std::nullopt;
-    target = target.substr(0, target.find('#'));  // a fragment never belongs here; some clients send it all the same
-    const auto question = target.find('?');
-    auto path = percent_decoded(target.substr(0, question));
-    if (!path) return std::nullopt;
-    parts.path = *std::move(path);
-    if (question != std::string_view::npos) parts.query = target.substr(question + 1);
-    return parts;
 }
 
 bool is_host(std::string_view text) { return text.size() <= 255 && split(text).has_value(); }
@@ -244,7 +156,7 @@ bool names_gzip(std::string_view accept_encoding) { return accepts(accept_encodi
 bool names_html(std::string_view accept) { return accepts(accept, "text/html"); }
 
 bool has_token(std::string_view list, std::string_view token) {
-    return any_of_list(list, [&](std::string_view one) { return same(one, token); });
+    return boost::beast::http::token_list(list).exists(token);
 }
 
 std::string_view bearer_of(std::string_view authorization) {
@@ -256,22 +168,6 @@ bool is_socket_key(std::string_view key) {
     if (key.size() != 24 || key.substr(22) != "==") return false;
     return std::all_of(
         key.begin(), key.begin() + 22, [](char c) { return is_letter(c) || is_digit(c) || c == '+' || c == '/'; });
-}
-
-std::string upgrade_answer(std::string_view key, bool with_protocol) {
-    const std::string salted = std::string(key) + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
-    std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
-    unsigned size = 0;
-    static const EVP_MD* const sha1 = EVP_MD_fetch(nullptr, "SHA1", nullptr);  // else it is looked up each time
-    EVP_Digest(salted.data(), salted.size(), digest.data(), &size, sha1, nullptr);
-    std::array<unsigned char, 32> accepted{};  // 20 bytes are 28 characters, and EVP ends them with a zero
-    const int length = EVP_EncodeBlock(accepted.data(), digest.data(), static_cast<int>(size));
-    std::string answer =
-        "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nServer: Sawt\r\n";
-    if (with_protocol) add(answer, "Sec-WebSocket-Protocol", "sawt.1");
-    add(answer, "Sec-WebSocket-Accept",
-        {reinterpret_cast<const char*>(accepted.data()), static_cast<std::size_t>(length)});
-    return answer.append("\r\n");
 }
 
 bool has_body(unsigned status) { return status >= 200 && status != 204 && status != 304; }
@@ -289,31 +185,28 @@ std::string response_head(const response& answer, const answer_form& form) {
     const auto size = answer.file ? answer.file->size()
         : answer.fixed.empty()    ? answer.body.size()
                                   : answer.fixed.size();
-    std::string head;
-    head.reserve(512);
-    head.append("HTTP/1.1 ")
-        .append(std::to_string(answer.status))
-        .append(" ")
-        .append(phrase(answer.status))
-        .append("\r\n");
+    namespace http = boost::beast::http;
+    http::response<http::empty_body> head;
+    head.result(answer.status);
     if (has_body(answer.status)) {
-        if (!answer.type.empty() && fits_field(answer.type)) add(head, "Content-Type", answer.type);
-        add(head, "Content-Length", std::to_string(size));
+        if (!answer.type.empty() && fits_field(answer.type)) head.set(http::field::content_type, answer.type);
+        head.content_length(size);
     }
     for (const auto& [name, value] : answer.headers)
-        if (fits_field(name) && fits_field(value)) add(head, name, value);
-    for (const auto& [name, value] : usual) {
-        const auto set = [&, usual_name = name](const auto& field) { return same(field.first, usual_name); };
-        if (std::none_of(answer.headers.begin(), answer.headers.end(), set)) add(head, name, value);
-    }
+        if (fits_field(name) && fits_field(value)) head.insert(name, value);
+    for (const auto& [name, value] : usual)
+        if (head.count(name) == 0) head.insert(name, value);
     if (form.secure) {
-        add(head, "Strict-Transport-Security", "max-age=31536000");
-        add(head, "Cross-Origin-Opener-Policy",
-            "same-origin");  // browsers complain of it on plain http, where they ignore it
+        head.set("Strict-Transport-Security", "max-age=31536000");
+        head.set("Cross-Origin-Opener-Policy", "same-origin");  // on plain http browsers ignore it and complain
     }
-    if (!form.keep_alive) add(head, "Connection", "close");
-    if (form.keep_alive && form.old_client) add(head, "Connection", "keep-alive");
-    return head.append("\r\n");
+    if (!form.keep_alive || form.old_client)
+        head.set(http::field::connection, form.keep_alive ? "keep-alive" : "close");
+    std::string text;
+    boost::system::error_code never;  // an empty body has nothing that can fail
+    http::response_serializer<http::empty_body>(head).next(never,
+        [&](boost::system::error_code&, const auto& buffers) { text = boost::beast::buffers_to_string(buffers); });
+    return text;
 }
 
 }  // namespace sawt::net

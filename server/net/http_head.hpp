@@ -10,16 +10,6 @@
 
 namespace sawt::net {
 
-struct target_parts {
-    std::string path;       // percent-decoded
-    std::string query;      // raw
-    std::string authority;  // of an absolute address ("GET http://host/path"), else empty
-};
-
-// Nothing when the target is no address of ours, or a percent sign has no two digits after it, or a control character
-// hides behind one.
-std::optional<target_parts> parse_target(std::string_view target);
-
 // "example.org:8080", "[::1]:80": letters, digits, '.', '-', '_', a port of up to five digits. Empty is not valid.
 bool is_host(std::string_view text);
 
@@ -48,10 +38,6 @@ std::string_view bearer_of(std::string_view authorization);     // "Bearer abc" 
 
 // The 24 characters that a WebSocket client sends: 16 bytes in base 64.
 bool is_socket_key(std::string_view key);
-
-// The whole answer to a good upgrade request with this key (RFC 6455, 4.2.2); `with_protocol` takes the subprotocol
-// sawt.1.
-std::string upgrade_answer(std::string_view key, bool with_protocol);
 
 struct answer_form {
     bool keep_alive = true;

@@ -8,6 +8,7 @@
 #include "server/net/socket_options.hpp"
 #include "server/net/socket_loop.hpp"
 #include "server/net/streams.hpp"
+#include "server/net/url.hpp"
 
 #include <boost/asio/write.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
@@ -249,20 +250,10 @@ private:
 
         stage_ = stage::answering;  // of this object only its end is left
         deadline_ = moment::max();
-        const std::string answer = upgrade_answer(view(head[http::field::sec_websocket_key]), offers_sawt(head));
-        this->home().sockets().take(let_go(), std::move(seat_), answer, asked_);
-    }
-
-    // The connection without Asio, for the core's other sockets. A client says nothing between its request and our
-    // answer, so nothing is left behind in the stream's buffers.
-    wire let_go() {
+        // A client says nothing between its request and our answer, so nothing is left behind in the stream's buffers.
         ssl_st* tls = nullptr;
-        if constexpr (is_tls<Stream>) {
-            tls = stream_.native_handle();
-            SSL_up_ref(tls);
-        }
-        error_code ignored;
-        return {socket().release(ignored), tls};
+        if constexpr (is_tls<Stream>) tls = stream_.native_handle();
+        this->home().sockets().take(wire(std::move(socket()), tls), std::move(seat_), head, asked_);
     }
 
     // ---- answering

@@ -11,7 +11,6 @@ namespace sawt::net {
 namespace asio = boost::asio;
 using boost::system::error_code;
 using tcp = asio::ip::tcp;
-using reuse_port = asio::detail::socket_option::boolean<SOL_SOCKET, SO_REUSEPORT>;
 
 namespace {
 constexpr int backlog = 4096;  // a hall that scans one QR picture; the kernel lowers it to its own limit
@@ -28,11 +27,11 @@ error_code listener::listen(const tcp::endpoint& at, bool shared_port) {
     acceptor_.open(at.protocol(), ec);
     if (ok()) acceptor_.set_option(asio::socket_base::reuse_address(true), ec);
     if (ok() && at.address().is_v6()) acceptor_.set_option(asio::ip::v6_only(false), ec);
-    if (ok() && shared_port) acceptor_.set_option(reuse_port(true), ec);
+    if (ok() && shared_port) share_port(static_cast<int>(acceptor_.native_handle()));
     if (ok()) acceptor_.non_blocking(true, ec);
     // Else Asio passes over a connection that was given up, and blocks until the next one comes.
     if (ok()) acceptor_.set_option(asio::socket_base::enable_connection_aborted(true), ec);
-    if (ok()) send_at_once(acceptor_.native_handle());  // which its connections inherit
+    if (ok()) acceptor_.set_option(tcp::no_delay(true), ec);  // which its connections inherit
     if (ok()) acceptor_.bind(at, ec);
     if (ok()) acceptor_.listen(backlog, ec);
     if (!ok()) {
@@ -71,7 +70,7 @@ void listener::accept() {
         // Out of descriptors or memory: the connection stays in the kernel's queue, and asking again at once would
         // only spin.
         if (ec) return pause();
-        place seat(home_->shared(), address_of(*peer.data()));
+        place seat(home_->shared(), address_of(peer.address()));
         if (!seat.far_over()) serve_connection(home_, std::move(socket), std::move(seat));
     }
     start();

@@ -1,5 +1,7 @@
 #include "server/net/network.hpp"
 
+#include <boost/asio/ip/address_v4.hpp>
+
 #include <arpa/inet.h>
 #include <ifaddrs.h>
 #include <net/if.h>
@@ -53,12 +55,6 @@ way way_to(const adapter& one) {
     return way::other;
 }
 
-std::string text_of(std::uint32_t address) {
-    const in_addr from{htonl(address)};
-    std::array<char, INET_ADDRSTRLEN> text{};
-    return inet_ntop(AF_INET, &from, text.data(), text.size());
-}
-
 // A phone that shares its mobile data is named as a cable is; what drives it tells.
 bool is_modem(const std::filesystem::path& device) {
     constexpr std::array<std::string_view, 5> drivers{"rndis_host", "ipheth", "cdc_mbim", "qmi_wwan", "huawei_cdc_ncm"};
@@ -96,7 +92,8 @@ std::vector<reachable> by_reach(const std::vector<adapter>& all) {
     };
     std::vector<ranked> list{{{"127.0.0.1", "lo", way::nowhere}, false}};
     for (const adapter& one : all)
-        list.push_back({{text_of(one.address), one.name, way_to(one)}, !is_private(one.address)});
+        list.push_back(
+            {{boost::asio::ip::address_v4(one.address).to_string(), one.name, way_to(one)}, !is_private(one.address)});
     // Equals stay in the system's order, so that the address does not change without a reason.
     std::stable_sort(list.begin(), list.end(), [](const ranked& a, const ranked& b) {
         return std::pair(a.place.by, a.is_public) < std::pair(b.place.by, b.is_public);

@@ -1,4 +1,4 @@
-// What the fields of a request say, from Beast's to ours. For http_session.cpp alone, which has Beast already.
+// What the fields of a request say, from Beast's to ours. For server/net alone: Beast stays inside it.
 #pragma once
 
 #include "server/net/http_error.hpp"

@@ -1,14 +1,11 @@
-// All WebSockets of one core, in an epoll set of their own: 10,000 phones at rest cost a few hundred bytes each, no
-// timer, no handler and no buffer. The set's descriptor is one of many that the core's io_context waits for, so the
-// core does everything else in between. Work comes in turns: what was read is handed out first, then whoever has
-// something to send writes it, once.
+// All WebSockets of one core. A socket has no timer of its own: a few of them are checked at each tick of the core.
+// Writes are made in turns, so that everything queued for a client since the last turn goes out in one call.
 #pragma once
 
 #include "server/net/core.hpp"
+#include "server/net/request_fields.hpp"
 #include "server/net/send_burst.hpp"
 #include "server/net/websocket.hpp"
-
-#include <boost/asio/posix/basic_stream_descriptor.hpp>
 
 #include <memory>
 #include <optional>
@@ -28,13 +25,12 @@ struct socket_figures {
 
 class socket_loop {
 public:
-    explicit socket_loop(core& home);
-    ~socket_loop();
+    explicit socket_loop(core& home) : home_(home) {}
     socket_loop(const socket_loop&) = delete;
     socket_loop& operator=(const socket_loop&) = delete;
 
-    // A connection whose upgrade was found good: `answer` is sent first.
-    void take(wire over, place seat, std::string_view answer, const request& asked);
+    // Takes over a connection whose upgrade request was found good, and answers it.
+    void take(wire over, place seat, const request_fields& upgrade, const request& asked);
 
     void look(moment now);  // four times a second
     bool is_empty() const { return sockets_.empty(); }
@@ -45,12 +41,10 @@ private:
     friend class websocket;
 
     struct resident {
-        std::unique_ptr<websocket> socket;
+        std::shared_ptr<websocket> socket;  // the only owner: pending operations hold weak pointers
         place seat;
     };
 
-    void await();
-    void sweep();
     void turn();
     void attend(websocket& one);
     void end(websocket& one);
@@ -59,15 +53,12 @@ private:
     send_burst& burst();
 
     core& home_;
-    boost::asio::posix::basic_stream_descriptor<core_executor> set_;  // the epoll set
-    std::vector<char> buffer_;
     std::vector<resident> sockets_;
     std::vector<websocket*> attended_;
     std::vector<std::unique_ptr<websocket::unsent>> spares_;
     std::optional<send_burst> burst_;
     socket_figures figures_;
     unsigned looks_ = 0;
-    bool awaiting_ = false;
     bool turn_comes_ = false;
 };
 

@@ -15,7 +15,7 @@ void set(int descriptor, int level, int option, int value) {
 
 }  // namespace
 
-void send_at_once(int descriptor) { set(descriptor, IPPROTO_TCP, TCP_NODELAY, 1); }
+void share_port(int descriptor) { set(descriptor, SOL_SOCKET, SO_REUSEPORT, 1); }
 
 void keep_send_queue_short(int descriptor) {
     // Only what waits unsent is limited. A limit on what is on its way (SO_SNDBUF) would slow down whoever is far away.

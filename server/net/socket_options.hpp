@@ -5,8 +5,8 @@
 
 namespace sawt::net {
 
-// Answers go out at once; a hall's round trip must not wait for more bytes.
-void send_at_once(int descriptor);
+// Lets other sockets of this user listen on the same port. If it fails, so does the second bind.
+void share_port(int descriptor);
 
 // Keeps the kernel's queue short, so that a stalled phone has no old tallies waiting for it there.
 void keep_send_queue_short(int descriptor);

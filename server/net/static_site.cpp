@@ -2,6 +2,7 @@
 
 #include "server/net/http_error.hpp"
 #include "server/net/http_head.hpp"
+#include "server/net/url.hpp"
 #include "server/net/pages.hpp"
 
 #include <algorithm>
@@ -28,14 +29,8 @@ bool is_code_under(std::string_view path, std::string_view start) {
 
 // The phone's page comes in one language: that of "?lang=", else the one the browser likes best.
 const page* phone_page(const request& asked) {
-    auto query = std::string_view(asked.query);
-    while (!query.empty()) {
-        const auto end = std::min(query.find('&'), query.size());
-        const auto one = query.substr(0, end);
-        query.remove_prefix(std::min(end + 1, query.size()));
-        if (one.substr(0, 5) == "lang=" && find_language(one.substr(5)))
-            return find_page("phone-" + std::string(one.substr(5)));
-    }
+    for (const auto& [name, value] : parse_fields(asked.query))
+        if (name == "lang" && find_language(value)) return find_page("phone-" + value);
     return find_page("phone-" + std::string(facts_of(wanted_language(asked.accept_language)).code));
 }
 

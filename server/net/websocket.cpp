@@ -3,9 +3,9 @@
 #include "server/net/fan_out.hpp"
 #include "server/net/socket_loop.hpp"
 #include "server/net/socket_options.hpp"
+#include "server/net/websocket_protocol.hpp"
 
-#include <sys/epoll.h>
-
+#include <array>
 #include <utility>
 
 namespace sawt::net {
@@ -15,127 +15,73 @@ namespace {
 using std::chrono::seconds;
 
 constexpr auto goodbye_time = seconds(2);  // chosen: for our last words, and again for the peer's
-constexpr int reads_at_once = 16;          // who talks without end lets others in between
 constexpr std::size_t unsent_bytes_max =
     4 * 1024 * 1024;                                   // of one client's own messages; one large welcome may be more
 constexpr std::size_t sent_bytes_max = 64 * 1024;      // kept of what went out, before it is cut off
 constexpr std::size_t unread_answers_max = 16 * 1024;  // in bytes; who has more waiting is not heard
+constexpr std::size_t discard_bytes = 16 * 1024;       // at a time: a whole TLS record
 constexpr int idle_frames_max = 100;                   // a second; a browser sends a pong for each ping of ours
-
-// How long the first frame of `frames` is. They are ours, so the head is whole and not masked.
-std::size_t first_frame_bytes(std::string_view frames) {
-    const auto byte = [&](std::size_t at) { return static_cast<std::size_t>(static_cast<unsigned char>(frames[at])); };
-    const std::size_t length_bytes = byte(1) == 127 ? 8 : byte(1) == 126 ? 2 : 0;
-    if (length_bytes == 0) return 2 + byte(1);
-    std::size_t length = 0;
-    for (std::size_t i = 0; i < length_bytes; ++i) length = length << 8 | byte(2 + i);
-    return 2 + length_bytes + length;
-}
 
 }  // namespace
 
 websocket::websocket(socket_loop& home, wire over)
-    : home_(home), wire_(std::move(over)), heard_(std::chrono::steady_clock::now()) {}
+    : home_(home),
+      wire_(std::move(over)),
+      protocol_(std::make_unique<websocket_protocol>(*this, home.home_.limits().message_bytes_max)),
+      heard_(std::chrono::steady_clock::now()) {}
 
 websocket::~websocket() = default;
 
 // ---- reading
 // -----------------------------------------------------------------------------------------------------------------------
 
-void websocket::on_ready(std::uint32_t events) {
-    if (stage_ == stage::over) return;
-    if ((events & EPOLLOUT) != 0 && unsent_ != nullptr) write_on();
-    if ((events & (EPOLLIN | EPOLLRDHUP | EPOLLHUP | EPOLLERR)) == 0) return;
-    unread_ = (events & ~(EPOLLIN | EPOLLOUT)) != 0;  // the end stands behind what is to be read, and is told only once
-    read_on();
-}
-
-bool websocket::is_deaf() const {
-    if (!is_open()) return false;  // the peer's goodbye is waited for
-    return held_ || (unsent_ != nullptr && unsent_->own_bytes() > unread_answers_max);
+bool websocket::pause_reading() {
+    // While closing, the peer's close frame is waited for.
+    reading_paused_ = is_open() && (held_ || (unsent_ != nullptr && unsent_->own_bytes() > unread_answers_max));
+    return reading_paused_;
 }
 
 void websocket::go_on() {
     held_ = false;
-    if (unread_) home_.attend(*this);
+    if (reading_paused_) home_.attend(*this);
 }
 
-void websocket::read_on() {
-    if (!is_deaf())
-        if (const auto before = std::exchange(unheard_, nullptr)) take(*before);
-    const std::span<char> buffer(home_.buffer_);
-    for (int reads = 0; stage_ != stage::over && reads < reads_at_once; ++reads) {
-        if (is_deaf()) {
-            unread_ = true;  // read on when it has been answered, or has read
-            return;
-        }
-        const auto got = wire_.read(buffer);
-        if (got < 0) {
-            if (unsent_ != nullptr) write_on();  // it may have ended its side alone, and still read
-            return break_off();
-        }
-        if (got == 0) {
-            unread_ = false;
-            return;
-        }
+std::ptrdiff_t websocket::receive(std::span<char> into) {
+    if (stage_ == stage::over) return -1;
+    const auto got = wire_.read(into);
+    if (got > 0) {
         heard_ = std::chrono::steady_clock::now();
         pinged_ = false;
-        take(buffer.first(static_cast<std::size_t>(got)));
-        // Less than there was room for: the kernel has no more, and says so when more comes.
-        if (!unread_ && wire_.is_plain() && static_cast<std::size_t>(got) < buffer.size()) return;
+    } else if (got < 0) {
+        if (unsent_ != nullptr) write_on();  // it may have ended its side alone, and still read
+        break_off();
     }
-    unread_ = true;
-    home_.attend(*this);
+    return got;
 }
 
-void websocket::take(std::span<char> bytes) {
-    const http_limits& limits = home_.home_.limits();
-    while (!peer_has_left_) {
-        if (is_deaf() && !bytes.empty()) {
-            unheard_ = std::make_unique<std::string>(bytes.data(), bytes.size());
-            unread_ = true;
-            return;
-        }
-        const arrival next = reader_.next(bytes, limits.message_bytes_max);
-        switch (next.what) {
-            case arrival::kind::nothing: return;
-            case arrival::kind::text:
-                if (!is_open()) break;
-                socket_figures::add(home_.figures_.messages, 1);
-                with_->on_text(next.payload);
-                break;
-            case arrival::kind::binary:
-                if (!is_open()) break;
-                if (limits.takes_binary)
-                    with_->on_binary(next.payload);
-                else
-                    refuse(close_code::not_text);
-                break;
-            case arrival::kind::ping:
-            case arrival::kind::pong:
-                if (++idle_frames_ > idle_frames_max) return end_of(close_code::against_policy);
-                if (next.what == arrival::kind::ping) add(opcode::pong, next.payload);
-                break;
-            case arrival::kind::close:
-                peer_has_left_ = true;
-                if (is_open()) part(next.code, {});
-                home_.attend(*this);
-                break;
-            case arrival::kind::fault: return end_of(next.code);
-        }
+void websocket::on_message(std::string_view payload, bool is_text) {
+    if (!is_open()) return;
+    if (!is_text && !home_.home_.limits().takes_binary) return refuse(close_code::not_text);
+    if (is_text) socket_figures::add(home_.figures_.messages, 1);
+    try {
+        is_text ? with_->on_text(payload) : with_->on_binary(payload);
+    } catch (...) {
+        break_off();  // no read follows, so the client has to reconnect
+        throw;
     }
 }
 
-void websocket::end_of(std::uint16_t broken_rule) {
-    peer_has_left_ = broke_rules_ = true;
-    refuse(broken_rule);
-    home_.attend(*this);
-}
+bool websocket::allow_control_frame() { return ++idle_frames_ <= idle_frames_max; }
 
 void websocket::refuse(std::uint16_t code) {
-    if (!is_open()) return;
-    if (code != close_code::protocol_error) with_->on_bad(code);
-    if (is_open()) part(code, {});
+    if (is_open() && code != close_code::protocol_error) with_->on_bad(code);
+    close(code, {});
+}
+
+void websocket::on_peer_finished(bool cleanly) {
+    if (std::exchange(peer_has_left_, true)) return;
+    broke_rules_ = !cleanly;
+    home_.attend(*this);
 }
 
 // ---- writing
@@ -166,6 +112,12 @@ void websocket::send(std::string_view text) {
         return;
     }
     add(opcode::text, text);
+}
+
+void websocket::queue_control_frame(std::string_view bytes) {
+    if (!is_open()) return;
+    std::string& into = outgoing();
+    if (is_open()) into += bytes;
 }
 
 void websocket::send_binary(std::string_view bytes) { add(opcode::binary, bytes); }
@@ -204,6 +156,13 @@ void websocket::give(frame text, std::size_t gone) {
 }
 
 void websocket::wait_for_room() {
+    if (!std::exchange(awaiting_room_, true))
+        wire_.async_wait(plain_stream::wait_write, [weak = weak_from_this()](boost::system::error_code) {
+            const auto self = weak.lock();
+            if (!self || self->stage_ == stage::over) return;
+            self->awaiting_room_ = false;
+            self->write_on();
+        });
     if (std::exchange(unsent_->blocked, true)) return;
     socket_figures::add(home_.figures_.behind, 1);
     if (told_by_ != nullptr) ++told_by_->behind_;
@@ -246,7 +205,7 @@ void websocket::write_on() {
 // -----------------------------------------------------------------------------------------------------------------------
 
 void websocket::close(std::uint16_t code, std::string_view reason) {
-    if (is_open()) part(code, reason);
+    if (begin_closing()) protocol_->close(code, reason);
 }
 
 void websocket::send_away(std::uint16_t code, std::string_view reason) {
@@ -254,23 +213,38 @@ void websocket::send_away(std::uint16_t code, std::string_view reason) {
     close(code, reason);
 }
 
-void websocket::part(std::uint16_t code, std::string_view reason) {
-    std::string& into = outgoing();
-    if (!is_open()) return;  // it was found too far behind just now, and has parted
-    append_close(into, code, reason);
-    stage_ = stage::parting;
+bool websocket::begin_closing() {
+    if (is_open()) outgoing();
+    if (!is_open()) return false;  // it may have been found too far behind just now
+    stage_ = stage::closing;
     deadline_ = std::chrono::steady_clock::now() + 2 * goodbye_time;
     if (told_by_ != nullptr) told_by_->remove(*this);
+    return true;
+}
+
+void websocket::queue_close_frame(std::string_view bytes) {
+    begin_closing();
+    if (stage_ != stage::closing) return;
+    outgoing() += bytes;
+    stage_ = stage::parting;
 }
 
 void websocket::after_writing() {
-    if (unread_) home_.attend(*this);  // it may have been deaf until now
+    if (reading_paused_ && is_open() && !held_) home_.attend(*this);  // it may have been deaf until now
     if (stage_ != stage::parting || (!peer_has_left_ && !hurried_)) return;
     stage_ = stage::leaving;
     wire_.end_sending();
     // Who broke the rules may be talking still. Closing with unread bytes would reset the connection, and our last
     // words might be lost: so the peer has a moment to read them.
-    if (!broke_rules_) break_off();
+    broke_rules_ ? discard_input() : break_off();
+}
+
+void websocket::discard_input() {
+    wire_.async_wait(plain_stream::wait_read, [weak = weak_from_this()](boost::system::error_code) {
+        const auto self = weak.lock();
+        std::array<char, discard_bytes> unwanted;
+        if (self && self->receive(unwanted) >= 0) self->discard_input();
+    });
 }
 
 void websocket::break_off() {
@@ -290,7 +264,7 @@ void websocket::look(moment now) {
     if (now - heard_ >= silence) return break_off();
     if (now - heard_ >= silence / 2 && !pinged_ && unsent_ == nullptr) {
         pinged_ = true;
-        add(opcode::ping, {});
+        protocol_->ping();
     }
     if (is_open()) with_->on_look(now);
 }

@@ -1,9 +1,9 @@
 // One client's WebSocket after the upgrade, and who speaks on it. Everything here happens on the core that accepted the
-// connection.
+// connection. This class has the outgoing queue and the deadlines; websocket_protocol has the framing rules.
 #pragma once
 
 #include "server/net/bulletin.hpp"
-#include "server/net/websocket_codec.hpp"
+#include "server/net/websocket_frame.hpp"
 #include "server/net/wire.hpp"
 
 #include <chrono>
@@ -17,8 +17,7 @@ namespace sawt::net {
 
 class fan_out;
 class socket_loop;
-
-using moment = std::chrono::steady_clock::time_point;
+class websocket_protocol;
 
 // The site's side of a socket. The socket owns it, and lets go of it right after on_closed.
 class conversation {
@@ -34,7 +33,7 @@ public:
     virtual void on_closed() = 0;    // last, once
 };
 
-class websocket {
+class websocket : public std::enable_shared_from_this<websocket> {
 public:
     websocket(socket_loop& home, wire over);  // made by its core's socket_loop alone
     ~websocket();
@@ -67,9 +66,11 @@ public:
 private:
     friend class fan_out;
     friend class socket_loop;
+    friend class websocket_protocol;
 
-    // parting: our close frame is on its way or waits for the peer's. leaving: all is said, and the peer may read it.
-    enum class stage : std::uint8_t { open, parting, leaving, over };
+    // closing: our close frame is not queued yet. parting: it is on its way or waits for the peer's. leaving: all is
+    // said, and the peer may read it.
+    enum class stage : std::uint8_t { open, closing, parting, leaving, over };
 
     // What the kernel has not taken yet. Only who waits for something has one.
     struct unsent {
@@ -83,16 +84,20 @@ private:
         std::size_t own_bytes() const { return own.size() - (begun ? 0 : gone); }
     };
 
-    void on_ready(std::uint32_t events);
-    void read_on();
-    void take(std::span<char> bytes);
-    bool is_deaf() const;
+    // For websocket_protocol.
+    bool pause_reading();  // true if reading has to pause; it is then resumed from here
+    std::ptrdiff_t receive(std::span<char> into);
+    void on_message(std::string_view payload, bool is_text);
+    bool allow_control_frame();
     void refuse(std::uint16_t code);
-    void end_of(std::uint16_t broken_rule);
-    void part(std::uint16_t code, std::string_view reason);
+    void on_peer_finished(bool cleanly);
+    void queue_control_frame(std::string_view bytes);
+    void queue_close_frame(std::string_view bytes);
 
     std::string& outgoing();  // where this client's own frames are put
     void add(opcode what, std::string_view payload);
+    bool begin_closing();
+    void discard_input();
     std::size_t whole_frames_gone() const;
     void give(frame text, std::size_t gone);  // from a fan_out, to somebody for whom nothing waits
     void write_on();
@@ -104,10 +109,9 @@ private:
 
     socket_loop& home_;
     wire wire_;
-    message_reader reader_;
+    std::unique_ptr<websocket_protocol> protocol_;
     std::unique_ptr<conversation> with_;
     std::unique_ptr<unsent> unsent_;
-    std::unique_ptr<std::string> unheard_;  // what was read before it was deaf
     fan_out* told_by_ = nullptr;
     std::uint32_t place_told_ = 0;  // among those that told_by_ tells
     std::uint32_t place_home_ = 0;
@@ -116,7 +120,8 @@ private:
     std::uint16_t idle_frames_ = 0;    // since the last look
     stage stage_ = stage::open;
     bool attended_ = false;  // will be looked after at the end of this turn
-    bool unread_ = false;    // there may be more to read, of which epoll will say nothing
+    bool reading_paused_ = true;
+    bool awaiting_room_ = false;
     bool held_ = false;
     bool peer_has_left_ = false;  // what still comes means nothing: it has said goodbye, or
     bool broke_rules_ = false;

@@ -3,9 +3,7 @@
 #include "server/export/html.hpp"
 #include "server/net/http_head.hpp"
 #include "server/net/typed_address.hpp"
-
-#include <sawt/merkle.hpp>
-#include <sawt/text.hpp>
+#include "server/net/url.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -14,19 +12,11 @@ namespace sawt::plain_form {
 
 namespace {
 
-std::string decoded(std::string_view text) {
-    std::string bytes;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        auto byte = static_cast<unsigned char>(text[i] == '+' ? ' ' : text[i]);
-        const char* const digits = text.data() + i + 1;
-        unsigned char meant = 0;
-        if (byte == '%' && i + 2 < text.size() && std::from_chars(digits, digits + 2, meant, 16).ptr == digits + 2) {
-            byte = meant;
-            i += 2;
-        }
-        if (byte != '\r') bytes += byte < 0x20 ? ' ' : static_cast<char>(byte);
-    }
-    return exporting::fit_for_xml(net::trimmed(bytes));
+std::string as_one_line(std::string text) {
+    std::erase(text, '\r');
+    std::ranges::replace_if(
+        text, [](unsigned char c) { return c < 0x20; }, ' ');
+    return exporting::fit_for_xml(net::trimmed(text));
 }
 
 }  // namespace
@@ -39,14 +29,9 @@ bool is_too_big(std::string_view form) {
 
 fields read_fields(std::string_view encoded, char between) {
     fields all;
-    while (!encoded.empty()) {
-        const std::string_view one = encoded.substr(0, encoded.find(between));
-        encoded.remove_prefix(std::min(one.size() + 1, encoded.size()));
-        const std::size_t cut = one.find('=');
-        if (cut == one.npos) continue;
-        if (std::string value = decoded(one.substr(cut + 1)); !value.empty())
-            all.emplace(decoded(one.substr(0, cut)), std::move(value));
-    }
+    for (auto& [name, text] : net::parse_fields(encoded, between))
+        if (std::string value = as_one_line(std::move(text)); !value.empty())
+            all.emplace(as_one_line(std::move(name)), std::move(value));
     return all;
 }
 
@@ -57,14 +42,8 @@ std::string field(const fields& all, const std::string& name) {
 
 std::string to_query(const fields& all) {
     std::string query;
-    for (const auto& [name, value] : all) {
-        if (value.empty()) continue;
-        query.append(query.empty() ? "?" : "&").append(name).append("=");
-        for (const char c : value) {
-            const auto byte = static_cast<std::uint8_t>(c);
-            query += is_id({&c, 1}) ? std::string(1, c) : "%" + to_hex({&byte, 1});
-        }
-    }
+    for (const auto& [name, value] : all)
+        if (!value.empty()) query.append(query.empty() ? "?" : "&").append(name + "=" + net::percent_encode(value));
     return query;
 }
 

@@ -1,7 +1,6 @@
 # The server's sockets against a client that speaks bytes: what must be answered, refused, closed and survived.
 add_executable(net_tests
   bulletin_test.cpp
-  conformance_cases.cpp
   fake_pages.cpp
   fan_out_test.cpp
   head_test.cpp
@@ -15,7 +14,8 @@ add_executable(net_tests
   tls_client.cpp
   tls_test.cpp
   typed_address_test.cpp
-  websocket_codec_test.cpp
+  url_test.cpp
+  websocket_frame_test.cpp
   websocket_test.cpp)
 target_link_libraries(net_tests PRIVATE sawt_net sawt_catch sawt_options)
 sawt_precompile(net_tests REUSE_FROM sawt_test_headers)

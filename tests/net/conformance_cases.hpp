@@ -1,5 +1,4 @@
-// RFC 6455 as a table: what a client may send to a server that says every message again, and what must come back. The
-// codec is held to it by itself, with the bytes cut in every way, and a real server over a socket.
+// RFC 6455 as a table: what a client may send to a server that says every message again, and what must come back.
 #pragma once
 
 #include <cstdint>
@@ -14,10 +13,9 @@ inline constexpr std::size_t echo_bytes_max = 16 * 1024 * 1024 + 1024;  // of a 
 struct conformance_case {
     std::string name;
     std::string sent;
-    std::string back;           // whole frames, before any close
-    std::uint16_t close = 0;    // the code that the server closes with, 1005 for none; 0: it waits for more
-    std::size_t chop = 0;       // bytes that go out at a time; 0: all at once, and a short case also one by one
-    bool last_decides = false;  // without its last byte the case breaks no rule yet
+    std::string back;         // whole frames, before any close
+    std::uint16_t close = 0;  // the code that the server closes with; 0: it waits for more
+    std::size_t chop = 0;     // bytes that go out at a time; 0: all at once, and a short case also one by one
 };
 
 // One after another, because together they fill 300 MB.

@@ -77,7 +77,7 @@ std::string try_case(std::uint16_t port, const conformance_case& one, std::size_
     const std::string_view sent = one.sent;
     for (std::size_t at = 0; at < sent.size(); at += chop)
         if (!client.send(sent.substr(at, chop))) break;  // refused already
-    const std::size_t close_bytes = one.close == 0 ? 0 : one.close == 1005 ? 2 : 4;
+    const std::size_t close_bytes = one.close == 0 ? 0 : 4;
     std::string got;
     for (bool has_left = false; true;) {
         if (!has_left && got.size() >= one.back.size() + close_bytes) {

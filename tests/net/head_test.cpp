@@ -88,24 +88,6 @@ TEST_CASE("a server with TLS takes pages that came over TLS alone") {
     CHECK_FALSE(is_own_origin("http://hall.example:443", "hall.example:443", true));
 }
 
-TEST_CASE("a request's target is taken apart and decoded") {
-    auto plain = parse_target("/api/x?key=1&q=%20");
-    REQUIRE(plain);
-    CHECK(plain->path == "/api/x");
-    CHECK(plain->query == "key=1&q=%20");
-    CHECK(parse_target("/a%20%C3%A9")->path == "/a é");
-    CHECK(parse_target("/a#b?c")->path == "/a");
-    CHECK(parse_target("http://h.example:80/x?y")->path == "/x");
-    CHECK(parse_target("http://h.example:80/x?y")->authority == "h.example:80");
-    CHECK(parse_target("HTTPS://h.example")->path == "/");
-    CHECK(parse_target("http://h.example?y")->query == "y");
-    for (const char* wrong : {"", "x", "*", "host:443", "/%", "/%4", "/%zz", "/%00", "/%0a", "/a%7f", "http://",
-             "http:///x", "http://a@b/", "ftp://h/x"}) {
-        CAPTURE(wrong);
-        CHECK_FALSE(parse_target(wrong));
-    }
-}
-
 TEST_CASE("a Host is letters, digits and a port") {
     for (const char* good : {"a", "a.b-c_d:1", "192.168.1.7:65535", "[::1]", "[fe80::1]:8080", "[::ffff:1.2.3.4]"})
         CHECK(is_host(good));

@@ -153,10 +153,37 @@ TEST_CASE("messages that break the rules end the socket with their code") {
         CHECK(answer->close_code() == t.code);
         client.send(masked(close_frame, "\x03\xe8"));
         CHECK_FALSE(ws.next());
+        if (&t != &all.front()) client.finish();  // the first one stays, and is dropped at the deadline
         REQUIRE(running.site().wait_until([&](const auto& h) { return h.closed == before.closed + 1; }));
         const auto bad = running.site().seen().bad;
         CHECK(std::vector<int>(bad.begin() + static_cast<std::ptrdiff_t>(before.bad.size()), bad.end()) == t.told);
     }
+}
+
+TEST_CASE("a few empty fragments are accepted in any number of messages") {
+    running_server running;
+    raw_client client(running.port());
+    ws_client ws(client, "/ws/echo");
+    for (int i = 0; i < 300; ++i) {
+        client.send(masked(text, "", false) + masked(more, "", false) + masked(more, "", false) + masked(more, "x"));
+        REQUIRE(ws.next()->payload == "x");
+    }
+}
+
+TEST_CASE("a close that crosses a ping or a broken frame still ends the socket") {
+    running_server running;
+    const std::string before = GENERATE(std::string(), masked(ping, "p"));
+    const std::string after = GENERATE(masked(ping, "p"), masked(3, "x"), masked(text, "\xff"), masked(close_frame, ""),
+        masked(text, std::string(70'000, 'm')));
+    raw_client client(running.port());
+    ws_client ws(client, "/ws/echo");
+    client.send(before + masked(text, "last words") + after + masked(close_frame, "\x11\x4d"));
+    if (!before.empty()) CHECK(ws.next()->opcode == pong);
+    CHECK(ws.next()->payload == "goodbye");
+    CHECK(ws.next()->close_code() == 4429);
+    CHECK_FALSE(ws.next());
+    client.finish();
+    CHECK(running.site().wait_until(all_closed));
 }
 
 TEST_CASE("the owner may say why before a bad message ends the socket") {
