@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 
 import { peers } from './peers.mjs';
 import { sawt } from './sawt.mjs';
-import { ready, start } from './servers.mjs';
+import { freePort, listening, ready, start } from './servers.mjs';
 
 const built = (name) => fileURLToPath(new URL(`../../../build/release/${name}`, import.meta.url));
 export const loadProgram = built('sawt-load');
@@ -14,6 +14,13 @@ export const loadProgram = built('sawt-load');
 async function raw(threads) {
   const server = start(built('raw-server'), ['--threads', String(threads)]);
   return { ...server, port: (await ready(server)).port };
+}
+
+async function beast() {
+  const port = await freePort();
+  const server = start(built('beast-server'), [String(port)]);
+  await listening(server, port);
+  return { ...server, port };
 }
 
 const relays =
@@ -45,6 +52,7 @@ export const contenders = {
   sawt2: { name: '**Sawt, 2 threads**', begin: votes(2) },
   // The phones need a core of their own, which in a hall they have: a server that takes them all only waits for its own guests.
   hall: { name: 'Sawt', begin: votes(Math.max(1, availableParallelism() - 1)) },
+  beast: { name: 'Boost.Beast with async_write, 1 thread', begin: relays(beast, 'relay') },
   nchan: { name: 'nginx with nchan, 1 worker', begin: relays(peers.nchan, 'nchan') },
   nats: { name: 'nats-server, all cores', begin: relays(peers.nats, 'nats') },
   ws: { name: 'node with ws', begin: relays(peers.ws, 'relay') },

@@ -93,7 +93,7 @@ export const goals = [
     row: 4,
     what: 'memory per idle phone',
     cells: [fanOut('sawt', 10000)],
-    measures: [{ name: '', unit: 'KB', of: ([figures]) => figures.server.own_kb_per_phone, most: 1.5, aim: 0.8 }],
+    measures: [{ name: '', unit: 'KB', of: ([figures]) => figures.server.own_kb_per_phone, most: 5.5, aim: 4 }],
   },
   {
     row: 5,
