@@ -70,6 +70,7 @@ void listener::accept() {
         // Out of descriptors or memory: the connection stays in the kernel's queue, and asking again at once would
         // only spin.
         if (ec) return pause();
+        socket.non_blocking(true, ec);  // one system call here saves one in Asio and one at an upgrade
         place seat(home_->shared(), address_of(peer.address()));
         if (!seat.far_over()) serve_connection(home_, std::move(socket), std::move(seat));
     }

@@ -6,12 +6,14 @@
 
 #include <boost/beast/http/fields.hpp>
 #include <boost/beast/http/message.hpp>
+#include <boost/beast/http/string_body.hpp>
 
 #include <optional>
 
 namespace sawt::net {
 
 using request_fields = boost::beast::http::request_header<>;
+using parsed_request = boost::beast::http::request<boost::beast::http::string_body>;
 using http_field = boost::beast::http::field;
 
 inline std::string_view view(boost::beast::string_view text) { return {text.data(), text.size()}; }

@@ -20,7 +20,7 @@ constexpr std::size_t spare_bytes_max = 2 * 1024;
 
 }  // namespace
 
-void socket_loop::take(wire over, place seat, const request_fields& upgrade, const request& asked) {
+void socket_loop::take(wire over, place seat, const parsed_request& upgrade, const request& asked) {
     keep_send_queue_short(over.descriptor());
     auto made = std::make_shared<websocket>(*this, std::move(over));
     websocket& one = *made;

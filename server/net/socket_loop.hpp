@@ -30,7 +30,7 @@ public:
     socket_loop& operator=(const socket_loop&) = delete;
 
     // Takes over a connection whose upgrade request was found good, and answers it.
-    void take(wire over, place seat, const request_fields& upgrade, const request& asked);
+    void take(wire over, place seat, const parsed_request& upgrade, const request& asked);
 
     void look(moment now);  // four times a second
     bool is_empty() const { return sockets_.empty(); }

@@ -6,7 +6,6 @@
 #include <boost/beast/core/buffers_to_string.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/core/saved_handler.hpp>
-#include <boost/beast/http/empty_body.hpp>
 #include <boost/beast/websocket/stream.hpp>
 
 #include <algorithm>
@@ -124,7 +123,7 @@ websocket_protocol::websocket_protocol(websocket& owner, std::size_t message_byt
 
 websocket_protocol::~websocket_protocol() = default;
 
-std::string websocket_protocol::accept(const request_fields& upgrade) {
+std::string websocket_protocol::accept(const parsed_request& upgrade) {
     const auto decorate = [with_protocol = offers_sawt(upgrade)](beast::websocket::response_type& reply) {
         reply.set(http_field::connection, "Upgrade");
         reply.set(http_field::server, "Sawt");
@@ -132,7 +131,7 @@ std::string websocket_protocol::accept(const request_fields& upgrade) {
     };
     state_->stream.set_option(beast::websocket::stream_base::decorator(decorate));
     error_code refused;
-    state_->stream.accept(beast::http::request<beast::http::empty_body>(upgrade), refused);
+    state_->stream.accept(upgrade, refused);
     return refused ? std::string() : state_->stream.next_layer().take_handshake();
 }
 

@@ -20,7 +20,7 @@ public:
     ~websocket_protocol();
 
     // Returns the response to an upgrade request that passed objection_to_upgrade; empty if Beast refuses it.
-    std::string accept(const request_fields& upgrade);
+    std::string accept(const parsed_request& upgrade);
 
     // Starts or resumes reading. It goes on until the owner pauses it or the connection closes.
     void read();

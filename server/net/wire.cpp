@@ -22,7 +22,7 @@ std::ptrdiff_t bytes_moved(std::size_t bytes, const boost::system::error_code& f
 
 wire::wire(plain_stream socket, ssl_st* tls) : socket_(std::move(socket)), tls_(tls, SSL_free) {
     boost::system::error_code ignored;  // fails only on a closed socket, whose next read fails too
-    socket_.non_blocking(true, ignored);
+    if (!socket_.non_blocking()) socket_.non_blocking(true, ignored);
     if (is_plain()) return;
     SSL_up_ref(tls);
     SSL_set_fd(tls, descriptor());
