@@ -1,4 +1,4 @@
-// What the fields of a request say, from Beast's to ours. For http_session.cpp alone, which has Beast already.
+// What the fields of a request say, from Beast's to ours. For server/net alone: Beast stays inside it.
 #pragma once
 
 #include "server/net/http_error.hpp"
@@ -6,12 +6,14 @@
 
 #include <boost/beast/http/fields.hpp>
 #include <boost/beast/http/message.hpp>
+#include <boost/beast/http/string_body.hpp>
 
 #include <optional>
 
 namespace sawt::net {
 
 using request_fields = boost::beast::http::request_header<>;
+using parsed_request = boost::beast::http::request<boost::beast::http::string_body>;
 using http_field = boost::beast::http::field;
 
 inline std::string_view view(boost::beast::string_view text) { return {text.data(), text.size()}; }
