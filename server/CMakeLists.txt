@@ -1,11 +1,15 @@
 find_package(SQLite3 REQUIRED)
 find_package(spdlog REQUIRED)
 
-add_subdirectory(core)
-add_subdirectory(log)
-add_subdirectory(export)
-add_subdirectory(room)
-add_subdirectory(net)
-add_subdirectory(plain)
-add_subdirectory(hall)
-add_subdirectory(cli)
+# A layer: the static library sawt_NAME, built from the sources of the current folder and any that are listed.
+function(sawt_layer name)
+  file(GLOB sources CONFIGURE_DEPENDS *.cpp)
+  add_library(sawt_${name} STATIC ${sources} ${ARGN})
+  target_include_directories(sawt_${name} PUBLIC ${PROJECT_SOURCE_DIR})
+  target_link_libraries(sawt_${name} PRIVATE sawt_options)
+endfunction()
+
+# Lowest first. tests/lint/layers.mjs checks that includes follow this order.
+foreach(layer core export platform export/xlsx auth log downloads room net plain hall api cli)
+  add_subdirectory(${layer})
+endforeach()

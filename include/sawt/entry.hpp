@@ -3,7 +3,7 @@
 #pragma once
 
 #include <sawt/merkle.hpp>
-#include <sawt/prefetch.hpp>
+#include <sawt/detail/prefetch.hpp>
 #include <sawt/text.hpp>
 
 #include <map>

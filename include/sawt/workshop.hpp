@@ -8,9 +8,9 @@
 
 #include <sawt/agenda.hpp>
 #include <sawt/entry.hpp>
-#include <sawt/first_entries.hpp>
-#include <sawt/kept_ballots.hpp>
-#include <sawt/known_readings.hpp>
+#include <sawt/detail/first_entries.hpp>
+#include <sawt/detail/kept_ballots.hpp>
+#include <sawt/detail/known_readings.hpp>
 #include <sawt/merkle_tree.hpp>
 #include <sawt/projects.hpp>
 #include <sawt/refusal.hpp>

@@ -1,8 +1,9 @@
-# Floor 6: the one program.
+# The top layer: the one program.
 find_package(CLI11 REQUIRED)
-add_executable(sawt main.cpp agendas.cpp backup.cpp count.cpp entrances.cpp export.cpp fault_watch.cpp kept_keys.cpp kept_log.cpp keys.cpp serve.cpp take_out.cpp taken_home.cpp terminal.cpp verified.cpp verify.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp)
+add_executable(sawt ${sources})
 target_compile_definitions(sawt PRIVATE SAWT_VERSION="${PROJECT_VERSION}")
-target_link_libraries(sawt PRIVATE sawt_hall sawt_pages sawt_options CLI11::CLI11 spdlog::spdlog PkgConfig::SODIUM)
+target_link_libraries(sawt PRIVATE sawt_api sawt_pages sawt_options CLI11::CLI11 spdlog::spdlog PkgConfig::SODIUM)
 set_target_properties(sawt PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 install(TARGETS sawt)
 

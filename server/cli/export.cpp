@@ -4,7 +4,7 @@
 #include "server/cli/taken_home.hpp"
 #include "server/cli/terminal.hpp"
 
-#include "server/hall/downloads.hpp"
+#include "server/downloads/downloads.hpp"
 #include "server/log/advice.hpp"
 #include "server/net/body_file.hpp"
 

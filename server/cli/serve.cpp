@@ -8,7 +8,7 @@
 #include "server/cli/terminal.hpp"
 
 #include "server/hall/hall.hpp"
-#include "server/hall/porch.hpp"
+#include "server/api/porch.hpp"
 #include "server/net/http_head.hpp"
 #include "server/net/http_server.hpp"
 

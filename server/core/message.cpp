@@ -2,7 +2,7 @@
 
 #include <sawt/agenda.hpp>
 #include <sawt/canonical.hpp>
-#include <sawt/plain_json.hpp>
+#include <sawt/detail/plain_json.hpp>
 
 #include <nlohmann/json.hpp>
 

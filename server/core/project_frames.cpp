@@ -1,7 +1,7 @@
 #include "server/core/project_frames.hpp"
 
 #include "server/core/frames.hpp"
-#include "server/record/project_editing.hpp"
+#include "server/record/state/project_editing.hpp"
 
 #include <sawt/content.hpp>
 

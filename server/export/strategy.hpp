@@ -4,7 +4,7 @@
 #pragma once
 
 #include "server/export/minutes.hpp"
-#include "server/export/report.hpp"
+#include "server/export/html/report.hpp"
 #include "server/export/voice.hpp"
 
 #include <string>

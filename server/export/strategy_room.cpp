@@ -1,6 +1,6 @@
 // What a strategy on paper has beside the plan: ideas that went into no option, and each vote with what it came to.
 #include "server/export/html.hpp"
-#include "server/export/report_parts.hpp"
+#include "server/export/html/report_parts.hpp"
 #include "server/export/sheet_text.hpp"
 #include "server/export/strategy.hpp"
 #include "server/export/words.hpp"

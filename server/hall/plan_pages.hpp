@@ -2,7 +2,7 @@
 // send the address to. One owner at a time.
 #pragma once
 
-#include "server/export/report.hpp"
+#include "server/export/html/report.hpp"
 
 #include <sawt/languages.hpp>
 #include <sawt/workshop.hpp>

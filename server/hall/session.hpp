@@ -3,7 +3,7 @@
 #pragma once
 
 #include "server/core/message.hpp"
-#include "server/hall/letter_box.hpp"
+#include "server/auth/letter_box.hpp"
 #include "server/net/fan_out.hpp"
 #include "server/net/message_window.hpp"
 #include "server/net/websocket.hpp"

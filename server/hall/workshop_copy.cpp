@@ -1,6 +1,6 @@
 #include "server/hall/workshop_copy.hpp"
 
-#include "server/record/agenda_file.hpp"
+#include "server/record/state/agenda_file.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -1,6 +1,6 @@
 #include "server/log/event_log.hpp"
 
-#include <sawt/first_entries.hpp>
+#include <sawt/detail/first_entries.hpp>
 
 #include <algorithm>
 #include <map>

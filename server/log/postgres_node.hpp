@@ -5,7 +5,7 @@
 #include "server/log/postgres_log.hpp"
 #include "server/log/postgres_tables.hpp"
 
-#include <sawt/first_entries.hpp>
+#include <sawt/detail/first_entries.hpp>
 
 #include <mutex>
 

@@ -5,7 +5,7 @@
 #include "server/log/event_log.hpp"
 #include "server/log/sqlite_file.hpp"
 
-#include <sawt/first_entries.hpp>
+#include <sawt/detail/first_entries.hpp>
 
 #include <chrono>
 #include <mutex>

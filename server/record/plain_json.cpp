@@ -1,4 +1,4 @@
-#include <sawt/plain_json.hpp>
+#include <sawt/detail/plain_json.hpp>
 
 #include <algorithm>
 #include <array>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include <sawt/entry.hpp>
-#include <sawt/place_index.hpp>
+#include <sawt/detail/place_index.hpp>
 
 #include <deque>
 

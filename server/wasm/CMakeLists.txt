@@ -15,8 +15,8 @@ endif()
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")  # for size Emscripten inlines nothing, and a log of 100,000 lines then takes 20 s instead of a few
 
 get_filename_component(top ${CMAKE_CURRENT_SOURCE_DIR}/../.. ABSOLUTE)
-file(GLOB sources CONFIGURE_DEPENDS ${top}/server/record/*.cpp ${top}/server/record/counting/*.cpp ${top}/server/record/explain/*.cpp)
-list(REMOVE_ITEM sources ${top}/server/record/count_case.cpp)  # reads case files, and no log has one
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${top}/server/record/*.cpp)
+list(REMOVE_ITEM sources ${top}/server/record/results/count_case.cpp)  # reads case files, and no log has one
 
 # The libraries that are headers alone are this machine's; only they may be found, so each gets a name in a folder of its own.
 set(headers ${CMAKE_CURRENT_BINARY_DIR}/headers)

@@ -2,7 +2,7 @@
 // taken home: once a budget of 400 digits ended the server, and a threshold of 17 the report.
 #include "server/core/shown_result.hpp"
 #include "server/export/csv.hpp"
-#include "server/export/report.hpp"
+#include "server/export/html/report.hpp"
 #include "tests/catch.hpp"
 #include "tests/core/running.hpp"
 #include "tests/counting/method_setups.hpp"

@@ -1,4 +1,4 @@
-#include "server/export/report.hpp"
+#include "server/export/html/report.hpp"
 
 #include "server/export/html.hpp"
 #include "tests/catch.hpp"

@@ -1,4 +1,4 @@
-#include "server/core/once_numbers.hpp"
+#include "server/auth/once_numbers.hpp"
 #include "server/core/shown_key.hpp"
 #include "tests/catch.hpp"
 

@@ -1,5 +1,5 @@
 // The strategy on paper: what people read, in each language and each way it is drawn.
-#include "server/export/document.hpp"
+#include "server/export/docx/document.hpp"
 #include "server/export/html.hpp"
 #include "server/export/strategy.hpp"
 #include "tests/catch.hpp"

@@ -31,7 +31,7 @@ export function cliOptions(...command) {
 
 /** Paths and path prefixes that the routers compare with. */
 export function paths() {
-  const routers = ['hall/api.cpp', 'hall/porch.cpp', 'net/static_site.cpp'].map((file) => read(`server/${file}`));
+  const routers = ['api/api.cpp', 'api/porch.cpp', 'net/static_site.cpp'].map((file) => read(`server/${file}`));
   return [
     ...find(routers.join('\n'), /(?:== |_path = |starts_with\(|is_code_under\(path, )"(\/[^"]*)"/g),
     ...find(read('server/net/internet_check.cpp'), /^ +\{"(\/[^"]+)"/gm),
@@ -41,15 +41,15 @@ export function paths() {
 
 /** What can follow /api/workshops/CODE/. */
 export const workshopRoutes = () => [
-  ...find(read('server/hall/api.cpp'), /\bwhat [=!]= "([^"]+)"/g),
-  ...find(read('server/hall/downloads.cpp'), /download_kind\{download_format::\w+, "[^"]+", "([^"]+)"/g),
+  ...find(read('server/api/api.cpp'), /\bwhat [=!]= "([^"]+)"/g),
+  ...find(read('server/downloads/downloads.cpp'), /download_kind\{download_format::\w+, "[^"]+", "([^"]+)"/g),
 ];
 
 export const exportFormats = () =>
-  find(read('server/hall/downloads.cpp'), /download_kind\{download_format::\w+, "([^"]+)"/g);
+  find(read('server/downloads/downloads.cpp'), /download_kind\{download_format::\w+, "([^"]+)"/g);
 
 export const httpErrors = () => [
-  ...find(sources('hall'), /\berror\(\d+, "([\w-]+)"/g),
+  ...find(sources('api'), /\berror\(\d+, "([\w-]+)"/g),
   ...find(read('server/net/http_error.cpp'), /\{transport_error::\w+, \d+, "([\w-]+)"/g),
 ];
 
@@ -67,10 +67,10 @@ export const serverMessages = () =>
 const SERVER_ONLY = ['refused', 'format'];
 
 export const commands = () =>
-  find(read('server/record/deeds.cpp'), /^ +\{"(\w+)", "/gm).filter((name) => !SERVER_ONLY.includes(name));
+  find(read('server/record/state/deeds.cpp'), /^ +\{"(\w+)", "/gm).filter((name) => !SERVER_ONLY.includes(name));
 
 export const entryTypes = () => [
-  ...new Set([...find(read('server/record/entry.cpp'), /\btype == "(\w+)"/g), ...SERVER_ONLY]),
+  ...new Set([...find(read('server/record/state/entry.cpp'), /\btype == "(\w+)"/g), ...SERVER_ONLY]),
 ];
 
 export const refusals = () => strings(find(read('server/record/refusal.cpp'), /names = \{([^}]+)\}/g)[0]);
@@ -81,7 +81,7 @@ export const closeReasons = () =>
 
 /** The allowed fields of each kind of object in an agenda. */
 export const agendaObjects = () =>
-  find(read('server/record/agenda.cpp'), /(?:is_object_of\(\s*|agenda_members = )\{([^}]+)\}/g).map(strings);
+  find(read('server/record/state/agenda.cpp'), /(?:is_object_of\(\s*|agenda_members = )\{([^}]+)\}/g).map(strings);
 
 /** Each voting method's own parameters, by its name. */
 export const methods = () =>

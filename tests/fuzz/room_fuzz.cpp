@@ -4,8 +4,8 @@
 // vote tells nothing, and the log leads a second reader to the same results.
 #include "server/core/views.hpp"
 #include "server/export/csv.hpp"
-#include "server/export/document.hpp"
-#include "server/export/report.hpp"
+#include "server/export/docx/document.hpp"
+#include "server/export/html/report.hpp"
 #include "server/room/room.hpp"
 #include "tests/counting/random_ballots.hpp"
 

@@ -1,4 +1,4 @@
-#include "server/hall/code_guard.hpp"
+#include "server/api/code_guard.hpp"
 #include "tests/catch.hpp"
 
 #include <cstring>

@@ -1,4 +1,4 @@
-#include "server/hall/turns.hpp"
+#include "server/api/turns.hpp"
 #include "tests/catch.hpp"
 
 #include <stdexcept>

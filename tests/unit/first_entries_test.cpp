@@ -1,6 +1,6 @@
 #include "tests/catch.hpp"
 
-#include <sawt/first_entries.hpp>
+#include <sawt/detail/first_entries.hpp>
 
 #include <map>
 #include <random>

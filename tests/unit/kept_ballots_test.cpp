@@ -1,6 +1,6 @@
 #include "tests/catch.hpp"
 
-#include <sawt/kept_ballots.hpp>
+#include <sawt/detail/kept_ballots.hpp>
 
 #include <map>
 #include <random>

@@ -1,7 +1,7 @@
 #include "tests/catch.hpp"
 
 #include <sawt/canonical.hpp>
-#include <sawt/known_readings.hpp>
+#include <sawt/detail/known_readings.hpp>
 
 #include <nlohmann/json.hpp>
 

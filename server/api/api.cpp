@@ -1,0 +1,360 @@
+#include "server/api/api.hpp"
+
+#include "server/core/frames.hpp"
+#include "server/core/views.hpp"
+#include "server/api/api_requests.hpp"
+#include "server/downloads/downloads.hpp"
+#include "server/hall/session.hpp"
+#include "server/net/static_site.hpp"
+#include "server/net/typed_address.hpp"
+#include "server/plain/errand.hpp"
+
+#include <nlohmann/json.hpp>
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+
+namespace sawt::hall {
+
+namespace {
+
+using nlohmann::json;
+
+constexpr std::string_view workshops_path = "/api/workshops";
+constexpr std::string_view number_path = "/api/number";
+constexpr std::string_view socket_path = "/ws/";
+constexpr std::string_view plan_path = "/plan/";
+
+json keys_json(const core::workshop_keys& keys) {
+    return {{"facilitator", keys.facilitator}, {"stage", keys.stage}, {"organiser", keys.organiser}};
+}
+
+net::response plain(std::string text) {
+    net::response r;
+    r.type = "text/plain; charset=utf-8";
+    r.body = std::move(text);
+    return r;
+}
+
+// The number of an entry or a round in a query; 0, which none has, where it is none.
+std::optional<entry_number> number_in(std::string_view query, std::string_view name) {
+    const auto text = text_in(query, name);
+    if (!text) return std::nullopt;
+    entry_number number = 0;
+    const auto [stopped, failed] = std::from_chars(text->data(), text->data() + text->size(), number);
+    return failed == std::errc{} && stopped == text->data() + text->size() ? number : 0;
+}
+
+core::round_id round_in(std::string_view query) {
+    const auto round = std::min<entry_number>(number_in(query, "round").value_or(1), 0xffffffffu);
+    return {std::string(text_in(query, "item").value_or("")), static_cast<round_number>(round)};
+}
+
+// Answers with what the room has found, or says what it does not know.
+auto if_found(const net::request& asked, const std::function<void(net::response)>& done,
+    const char* otherwise = "unknown-entry") {
+    return [asked, done, otherwise](std::optional<std::string> found) {
+        if (!found) return done(error(404, otherwise, asked));
+        net::response r;
+        r.body = *std::move(found);
+        done(std::move(r));
+    };
+}
+
+// "?lang=ar", else what the browser likes best. A table goes to programs as often as to people, so only who names a
+// language gets another than the usual form.
+std::string_view download_language(const net::request& asked, download_format what) {
+    const auto named = asked.query.starts_with("lang=") ? find_language(asked.query.substr(5)) : std::nullopt;
+    if (!named && what == download_format::csv) return {};
+    return facts_of(named.value_or(language_of(asked))).code;
+}
+
+}  // namespace
+
+api::api(hall& rooms, std::string admin_key, const net::http_server& server)
+    : rooms_(rooms),
+      admin_key_(std::move(admin_key)),
+      numbers_(to_hex(rooms.key_for("numbers"))),
+      exchange_(rooms.key_for("exchange")),
+      server_(server) {}
+
+// A ticket is the number, a dot, and the answer to the number, the method, the address and the body: who hears
+// a request begin can put no other behind its head.
+bool api::shows(const net::request& asked, const std::function<bool(const core::shown_key&)>& fits) {
+    const auto cut = asked.bearer.rfind('.');
+    if (cut == std::string::npos) return fits({asked.bearer, {}, {}});
+    const std::string number = asked.bearer.substr(0, cut);
+    const std::string question = number + "\n" + asked.method + "\n" + asked.path +
+        (asked.query.empty() ? "" : "?" + asked.query) + (asked.body.empty() ? "" : "\n" + asked.body);
+    return numbers_.is_good(number, now_ms()) && fits({{}, question, asked.bearer.substr(cut + 1)}) &&
+        numbers_.use(number, now_ms());
+}
+
+bool api::opens(const net::request& asked, const room_host& host) {
+    return shows(
+        asked, [&](const core::shown_key& key) { return host.identities()->opens(core::role::organiser, key); });
+}
+
+net::response api::with_keys(const net::request& asked, std::string body, unsigned status) {
+    net::response r;
+    r.status = status;
+    r.body = asked.bearer.find('.') == std::string::npos
+        ? std::move(body)
+        : core::veiled_json(body, admin_key_, core::to_text(random_16()));
+    return r;
+}
+
+void api::serve(net::request asked, std::function<void(net::response)> done) {
+    if (serve_first_page(asked, done)) return;
+    net::response page;
+    if (net::serve_page(asked, page)) return done(std::move(page));
+    if (asked.path == number_path && reads(asked)) {
+        net::response r;
+        r.headers.emplace_back("Cache-Control", "no-store");
+        r.body = json{{"number", numbers_.make(random_16(), now_ms())}, {"public", exchange_.public_key()},
+            {"modulus", letters_.modulus()}}
+                     .dump();
+        return done(std::move(r));
+    }
+    if (plain_form::has_address(asked.path)) return serve_plain(asked, done);
+    if (asked.path == "/metrics") return metrics(asked, done);
+    if (asked.path.starts_with(plan_path)) return plan(asked, done);
+    if (asked.path == workshops_path) return serve_workshops(asked, done);
+    if (asked.path.starts_with(workshops_path) && asked.path.size() > workshops_path.size() + 8 &&
+        asked.path[workshops_path.size()] == '/') {
+        const std::string code = asked.path.substr(workshops_path.size() + 1, 6);
+        if (asked.path[workshops_path.size() + 7] == '/')
+            return serve_workshop(asked, code, asked.path.substr(workshops_path.size() + 8), done);
+    }
+    if (net::serve_lost(asked, page)) return done(std::move(page));
+    done(error(404, "not-found", asked));
+}
+
+// How many vote and when is the hall's own affair, so it takes the administrator's key.
+void api::metrics(const net::request& asked, const answer& done) {
+    if (!shows(asked, admin_key_)) return done(error(401, "wrong-key", asked));
+    if (!reads(asked)) return done(error(405, "wrong-method", asked));
+    net::response r = plain(rooms_.measured().text(server_.figures(), rooms_.all().size(), rooms_.saving()));
+    if (const log::shared_log* shared = rooms_.log().shared())
+        r.body += figures::text(shared->condition(), rooms_.writer().unconfirmed_for());
+    r.type = "text/plain; version=0.0.4; charset=utf-8";
+    done(std::move(r));
+}
+
+void api::serve_workshops(const net::request& asked, const answer& done) {
+    if (!shows(asked, admin_key_)) return done(error(401, "wrong-key", asked));
+    if (asked.method == "POST") return found(asked, done);
+    if (!reads(asked)) return done(error(405, "wrong-method", asked));
+    json list = json::array();
+    for (const auto& host : rooms_.all()) {
+        const room_host::label named = host->named();
+        list.push_back({{"code", host->code()}, {"title", to_json(named.title)}, {"sample", named.sample},
+            {"archived", named.archived}, {"created", named.created_at * 1000},
+            {"keys", keys_json(host->identities()->keys())}});
+        if (!named.rehearsal_of.empty()) list.back()["rehearsal_of"] = named.rehearsal_of;
+    }
+    done(with_keys(asked, json{{"workshops", std::move(list)}}.dump(), 200));
+}
+
+void api::found(const net::request& asked, const answer& done) {
+    rooms_.in_background("", [this, asked, done] {
+        if (const auto body = parse_json(asked.body, agenda_limits); body && is_copy_request(*body))
+            return duplicate(asked, *body, done);
+        answer_created(asked, rooms_.found(asked.body, false), done);
+    });
+}
+
+void api::answer_created(const net::request& asked, const hall::founding& made, const answer& done) {
+    if (const auto* why = std::get_if<agenda_problem>(&made))
+        return done(error(400, "bad-agenda", asked, why->path + " " + why->problem));
+    if (const auto* why = std::get_if<problem>(&made)) {
+        spdlog::error("{}", why->text);
+        return done(error(503, "not-saving", asked));
+    }
+    const auto& host = std::get<std::shared_ptr<room_host>>(made);
+    const json told{{"code", host->code()}, {"keys", keys_json(host->identities()->keys())}};
+    done(with_keys(asked, told.dump(), 201));
+}
+
+void api::serve_workshop(
+    const net::request& asked, const std::string& code, const std::string& what, const answer& done) {
+    const auto host = rooms_.find(code);
+    const bool is_known = host != nullptr || rooms_.is_left_out(code);
+    if (!may_ask(asked, code, is_known)) return slow_down(asked, done);
+    if (!is_known) return done(error(404, "unknown-workshop", asked));
+    if (host != nullptr && what == "delete") return delete_workshop(asked, host, done);
+    if (host != nullptr && what == "agenda.json" && asked.method == "POST") return replace_agenda(asked, *host, done);
+    if (host != nullptr && (what == "archive" || what == "unarchive"))
+        return set_archived(asked, *host, what == "archive", done);
+    const download_kind* kind = download_at(what);
+    // Its log is as it was, and can be taken home.
+    if (host == nullptr || (host->has_stopped() && kind == nullptr)) return done(error(503, "workshop-stopped", asked));
+    // A key does in place of the long code. A ticket is good once, so it is left to those that look at it themselves.
+    const bool asks_key =
+        kind != nullptr || what == "keys" || what == "round" || (what == "results" && !asked.bearer.empty());
+    if (!asks_key && lacks_long_code(asked, *host) && !opens(asked, *host))
+        return done(error(403, "wrong-long-code", asked));
+    if ((what == "cast" || what == "hello") && is_one_too_many(asked, *host))
+        return done(error(429, "too-many-messages", asked));
+    if (what == "cast")
+        return asked.method == "POST" ? cast(asked, *host, done) : done(error(405, "wrong-method", asked));
+    if (what == "hello")
+        return asked.method == "POST" ? hello(asked, *host, done) : done(error(405, "wrong-method", asked));
+    if (what == "keys")
+        return asked.method == "POST" ? change_keys(asked, *host, done) : done(error(405, "wrong-method", asked));
+    if (what != "results" && what != "round" && what != "checkpoint" && what != "proof" && what != "consistency" &&
+        kind == nullptr)
+        return done(error(404, "not-found", asked));
+    if (!reads(asked)) return done(error(405, "wrong-method", asked));
+    if (what == "results") return results(asked, *host, done);
+    if (what == "round") return whole_round(asked, *host, done);
+    if (what == "checkpoint") return checkpoint(*host, done);
+    if (what == "proof") return prove(asked, *host, done);
+    if (what == "consistency") return prove_growth(asked, *host, done);
+    download(asked, *host, *kind, done);
+}
+
+void api::change_keys(const net::request& asked, room_host& host, const answer& done) {
+    const auto now = host.identities();
+    if (!shows(asked, [&](const core::shown_key& key) { return now->opens(core::role::facilitator, key); }))
+        return done(error(401, "wrong-key", asked));
+    auto fresh = exchange_.read(asked.body);
+    if (!fresh) return done(error(400, "bad-message", asked));
+    rooms_.in_background(host.code(), [this, asked, done, now, code = host.code(), fresh = *std::move(fresh)] {
+        const auto changed = rooms_.change_keys(code, now->keys().facilitator, fresh);
+        if (const auto* why = std::get_if<problem>(&changed)) {
+            spdlog::error("{}", why->text);
+            return done(error(503, "not-saving", asked));
+        }
+        if (!std::get<bool>(changed)) return done(error(401, "wrong-key", asked));
+        spdlog::info("the keys of workshop {} were changed in the console", code);
+        net::response r;
+        r.body = "{}";
+        done(std::move(r));
+    });
+}
+
+// The strategy for everybody, without a key: it was on the wall.
+void api::plan(const net::request& asked, const answer& done) {
+    const std::string code = asked.path.substr(plan_path.size());
+    const auto host = rooms_.find(code);
+    const bool is_known = host != nullptr || rooms_.is_left_out(code);
+    if (!may_ask(asked, code, is_known)) return slow_down(asked, done);
+    if (!is_known) return done(error(404, "unknown-workshop", asked));
+    if (host == nullptr || host->has_stopped()) return done(error(503, "workshop-stopped", asked));
+    if (!reads(asked)) return done(error(405, "wrong-method", asked));
+    if (lacks_long_code(asked, *host)) return done(error(403, "wrong-long-code", asked));
+    host->plan_page(page_language(asked), [asked, done](std::optional<exporting::report> page) {
+        if (!page) return done(error(404, "not-shown", asked));
+        net::response r;
+        r.type = "text/html; charset=utf-8";
+        r.headers.emplace_back("Cache-Control", "no-cache");
+        r.headers.emplace_back("Content-Security-Policy", page->policy);
+        r.body = std::move(page->html);
+        done(std::move(r));
+    });
+}
+
+void api::results(const net::request& asked, room_host& host, const answer& done) {
+    const bool with_key = opens(asked, host);
+    if (!asked.bearer.empty() && !with_key) return done(error(401, "wrong-key", asked));
+    host.results(with_key, [done, has = asked.if_none_match](const room_host::told_results& told) {
+        net::response r;
+        // So that any proxy can carry the onlookers of an election night.
+        if (!told.tag.empty())
+            r.headers = {{"ETag", told.tag}, {"Cache-Control", "public, max-age=1"}, {"Vary", "Authorization"}};
+        if (!told.tag.empty() && has.find(told.tag) != std::string::npos)
+            r.status = 304;
+        else
+            r.body = told.text;
+        done(std::move(r));
+    });
+}
+
+// A wall may have the desk's key, so it says that it is a wall.
+void api::whole_round(const net::request& asked, room_host& host, const answer& done) {
+    const auto as = text_in(asked.query, "role") == "stage" ? core::role::stage : core::role::organiser;
+    if (!shows(asked, [&](const core::shown_key& key) { return host.identities()->opens(as, key); }))
+        return done(error(401, "wrong-key", asked));
+    host.whole_round(round_in(asked.query), as, if_found(asked, done, "unknown-item"));
+}
+
+// All three tell hashes alone, which say nothing of what was voted; so they ask for no key. A secret ballot is told to
+// whoever has its code: its voter.
+void api::checkpoint(room_host& host, const answer& done) {
+    host.checkpoint([done](std::string note) { done(plain(std::move(note))); });
+}
+
+void api::prove(const net::request& asked, room_host& host, const answer& done) {
+    if (const auto code = text_in(asked.query, "code"))
+        return host.prove_opened(round_in(asked.query), std::string(*code), if_found(asked, done));
+    host.prove(number_in(asked.query, "entry").value_or(0), if_found(asked, done));
+}
+
+void api::prove_growth(const net::request& asked, room_host& host, const answer& done) {
+    host.prove_growth(number_in(asked.query, "from").value_or(0), number_in(asked.query, "to"), if_found(asked, done));
+}
+
+void api::download(const net::request& asked, room_host& host, const download_kind& kind, const answer& done) {
+    if (!opens(asked, host)) return done(error(401, "wrong-key", asked));
+    const auto as = kind.format == download_format::agenda
+        ? agenda_copy_named(text_in(asked.query, "as").value_or("template"))
+        : agenda_copy::as_template;
+    if (!as) return done(error(400, "bad-message", asked, R"(as must be "template" or "repeat")"));
+    auto make = [this, asked, code = host.code(), signer = host.signer(), kind, as = *as, done] {
+        auto made = make_download(
+            rooms_.log(), code, kind.format, {std::string(download_language(asked, kind.format)), &signer, {}, as});
+        if (!made) {
+            spdlog::error("download of {}: {}", code, made.error().message());
+            return done(error(500, "server-error", asked));
+        }
+        net::response r;
+        r.type = kind.type;
+        r.headers.emplace_back(
+            "Content-Disposition", "attachment; filename=\"sawt-" + code + std::string(kind.ending) + "\"");
+        const std::uint64_t size = made->size();
+        r.file = std::make_shared<const net::body_file>(made->release(), size);
+        done(std::move(r));
+    };
+    if (!downloads_.take(host.code(), std::move(make))) done(error(429, "too-many-messages", asked));
+}
+
+bool api::takes_sockets(std::string_view path) const {
+    if (!path.starts_with(socket_path) || path.size() != socket_path.size() + 6) return false;
+    const std::string_view code = path.substr(socket_path.size());
+    return std::all_of(code.begin(), code.end(), [](char c) { return c >= '0' && c <= '9'; });
+}
+
+std::unique_ptr<net::conversation> api::connected(const net::request& asked, net::websocket& socket, std::size_t core) {
+    // A wrong code is answered on the socket, since a browser tells a page nothing of a refused upgrade.
+    const std::string code = asked.path.substr(socket_path.size());
+    auto host = rooms_.find(code);
+    const bool has_stopped = host == nullptr ? rooms_.is_left_out(code) : host->has_stopped();
+    const std::string_view bye = !may_ask(asked, code, host != nullptr || has_stopped) ? "too-many-codes"
+        : has_stopped                                                                  ? "workshop-stopped"
+        : host == nullptr                                                              ? "unknown-workshop"
+                                                                                       : "";
+    if (!bye.empty()) host.reset();
+    const session::terms terms{text_in(asked.query, "number") ? &letters_ : nullptr, asked.late, asked.last,
+        host != nullptr && lacks_long_code(asked, *host), bye, language_of(asked)};
+    return std::make_unique<session>(socket, std::move(host), static_cast<std::uint32_t>(core), terms);
+}
+
+bool api::may_ask(const net::request& asked, const std::string& code, bool is_right) {
+    return guard_.may_ask(asked.from, code, is_right, std::chrono::steady_clock::now());
+}
+
+void api::slow_down(const net::request& asked, const answer& done) {
+    constexpr auto pause = std::chrono::milliseconds(50);  // so that guesses without end cost the server nothing
+    rooms_.after(pause, [asked, done] {
+        net::response r = error(429, "too-many-codes", asked);
+        r.headers.emplace_back("Retry-After", "60");
+        done(std::move(r));
+    });
+}
+
+void api::on_full(const crowd& found) { rooms_.note_full(found); }
+
+}  // namespace sawt::hall

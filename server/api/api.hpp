@@ -1,0 +1,89 @@
+// The server's addresses (PROTOCOL.md, "Addresses"): pages, the JSON interface, downloads, and the door of the
+// WebSocket.
+#pragma once
+
+#include "server/auth/once_numbers.hpp"
+#include "server/api/code_guard.hpp"
+#include "server/downloads/downloads.hpp"
+#include "server/hall/hall.hpp"
+#include "server/auth/key_exchange.hpp"
+#include "server/auth/letter_box.hpp"
+#include "server/api/turns.hpp"
+#include "server/net/http.hpp"
+
+#include <functional>
+#include <memory>
+#include <string>
+
+namespace sawt::hall {
+
+class api : public net::site {
+public:
+    // `server` is asked for its figures alone.
+    api(hall& rooms, std::string admin_key, const net::http_server& server);
+
+    void serve(net::request asked, std::function<void(net::response)> answer) override;
+    bool takes_sockets(std::string_view path) const override;
+    std::unique_ptr<net::conversation> connected(
+        const net::request& asked, net::websocket& socket, std::size_t core) override;
+    void on_full(const crowd& found) override;
+
+private:
+    using answer = std::function<void(net::response)>;
+
+    // Whether the asker shows a key that fits: itself, or by a ticket that is good for this request alone.
+    bool shows(const net::request& asked, const std::function<bool(const core::shown_key&)>& fits);
+    bool shows(const net::request& asked, std::string_view key) {
+        return shows(asked, [key](const core::shown_key& shown) { return shown.is(key); });
+    }
+
+    // The organisers' key of a workshop, or its facilitator's.
+    bool opens(const net::request& asked, const room_host& host);
+
+    // An answer with keys in it, which whoever asked by a ticket reads with the key of the administrator.
+    net::response with_keys(const net::request& asked, std::string body, unsigned status);
+
+    void metrics(const net::request& asked, const answer& done);
+    void serve_workshops(const net::request& asked, const answer& done);
+    void serve_workshop(
+        const net::request& asked, const std::string& code, const std::string& what, const answer& done);
+    void found(const net::request& asked, const answer& done);
+    void answer_created(const net::request& asked, const hall::founding& made, const answer& done);
+    void duplicate(const net::request& asked, const nlohmann::json& body, const answer& done);
+    void replace_agenda(const net::request& asked, room_host& host, const answer& done);
+    void set_archived(const net::request& asked, room_host& host, bool archived, const answer& done);
+    bool is_facilitator(const net::request& asked, const room_host& host);
+    void delete_workshop(const net::request& asked, const std::shared_ptr<room_host>& host, const answer& done);
+
+    bool serve_first_page(const net::request& asked, const answer& done);
+    std::optional<secret_token> voter_in(const net::request& asked);
+    void hello(const net::request& asked, room_host& host, const answer& done);
+    void change_keys(const net::request& asked, room_host& host, const answer& done);
+    void cast(const net::request& asked, room_host& host, const answer& done);
+    void serve_plain(const net::request& asked, const answer& done);
+    void plan(const net::request& asked, const answer& done);
+    void results(const net::request& asked, room_host& host, const answer& done);
+    void whole_round(const net::request& asked, room_host& host, const answer& done);
+    void checkpoint(room_host& host, const answer& done);
+    void prove(const net::request& asked, room_host& host, const answer& done);
+    void prove_growth(const net::request& asked, room_host& host, const answer& done);
+    void download(const net::request& asked, room_host& host, const download_kind& kind, const answer& done);
+
+    bool may_ask(const net::request& asked, const std::string& code, bool is_right);
+    void slow_down(const net::request& asked, const answer& done);
+
+    hall& rooms_;
+    turns downloads_{
+        [this](const std::string& code, turns::work what) { rooms_.in_background(code, std::move(what)); }};
+    static constexpr std::size_t papers_max = 1024;  // chosen: a hall of plain forms that all ask at once
+    turns papers_{
+        [this](const std::string& code, turns::work what) { rooms_.draw_page(code, std::move(what)); }, papers_max};
+    code_guard guard_;
+    std::string admin_key_;
+    core::once_numbers numbers_;
+    key_exchange exchange_;
+    letter_box letters_;
+    const net::http_server& server_;
+};
+
+}  // namespace sawt::hall

@@ -1,0 +1,98 @@
+// The routes that duplicate a workshop, replace its agenda, archive it and delete it.
+#include "server/api/api.hpp"
+
+#include "server/api/api_requests.hpp"
+
+#include <sawt/canonical.hpp>
+
+#include <nlohmann/json.hpp>
+#include <spdlog/spdlog.h>
+
+namespace sawt::hall {
+
+namespace {
+
+// Answers 200 with the receipt, or with the refusal as an error: 503 if it may pass, else 409.
+void run_command(const net::request& asked, room_host& host, deed what, std::string body,
+    const std::function<void(net::response)>& done) {
+    if (host.has_stopped()) return done(error(503, "workshop-stopped", asked));
+    act command;
+    command.what = what;
+    command.id = core::to_text(random_16());
+    command.body = std::move(body);
+    host.run_command(std::move(command), language_of(asked), [done](std::string text) {
+        const auto reply = nlohmann::json::parse(text);
+        net::response r;
+        if (reply.at("type") == "receipt") {
+            r.body = std::move(text);
+        } else {
+            r.status = reply.value("retry", false) ? 503 : 409;
+            r.body = nlohmann::json{{"error", {{"reason", reply.at("reason")}, {"text", reply.at("text")}}}}.dump();
+        }
+        done(std::move(r));
+    });
+}
+
+}  // namespace
+
+void api::duplicate(const net::request& asked, const nlohmann::json& body, const answer& done) {
+    const auto read = read_copy_request(body);
+    if (const auto* why = std::get_if<agenda_problem>(&read))
+        return done(error(400, "bad-message", asked, why->path + " " + why->problem));
+    const auto& wanted = std::get<copy_request>(read);
+    // A repeated request is answered even if the source has been deleted since.
+    if (const auto earlier = rooms_.find_copy(wanted)) return answer_created(asked, earlier, done);
+    const auto source = rooms_.find(wanted.source);
+    if (source == nullptr) return done(error(404, "unknown-workshop", asked));
+    if (source->has_stopped()) return done(error(503, "workshop-stopped", asked));
+    source->read_state([this, asked, wanted, done](const workshop& state) {
+        rooms_.in_background("", [this, asked, wanted, done, agenda = agenda_for_copy(state, wanted)] {
+            answer_created(asked, rooms_.create_copy(agenda, wanted), done);
+        });
+    });
+}
+
+bool api::is_facilitator(const net::request& asked, const room_host& host) {
+    return shows(
+        asked, [&](const core::shown_key& key) { return host.identities()->opens(core::role::facilitator, key); });
+}
+
+// The same as the `agenda` command on a socket, whose messages are too small for a whole file.
+void api::replace_agenda(const net::request& asked, room_host& host, const answer& done) {
+    if (!is_facilitator(asked, host)) return done(error(401, "wrong-key", asked));
+    auto file = read_agenda_file(asked.body);
+    if (const auto* why = std::get_if<agenda_problem>(&file))
+        return done(error(400, "bad-agenda", asked, why->path + " " + why->problem));
+    const std::string changes = canonical(whole_agenda(std::get<nlohmann::json>(std::move(file)))).value();
+    run_command(asked, host, deed::agenda, changes, done);
+}
+
+void api::set_archived(const net::request& asked, room_host& host, bool archived, const answer& done) {
+    if (!is_facilitator(asked, host)) return done(error(401, "wrong-key", asked));
+    if (asked.method != "POST") return done(error(405, "wrong-method", asked));
+    run_command(asked, host, archived ? deed::archive : deed::unarchive, {}, done);
+}
+
+void api::delete_workshop(const net::request& asked, const std::shared_ptr<room_host>& host, const answer& done) {
+    if (!shows(asked, admin_key_)) return done(error(401, "wrong-key", asked));
+    if (asked.method != "POST") return done(error(405, "wrong-method", asked));
+    const auto body = parse_json(asked.body);
+    if (!body || !body->contains("again") || (*body)["again"] != host->code())
+        return done(error(400, "wrong-confirmation", asked));
+    if (const room_host::label is = host->named(); !is.archived && !is.sample)
+        return done(error(409, "not-archived", asked));
+    if (rooms_.log().shared() != nullptr)
+        return done(error(409, "shared-database", asked, "sawt take-out " + host->code()));
+    rooms_.in_background(host->code(), [this, asked, host, done] {
+        if (const auto why = rooms_.delete_workshop(host)) {
+            spdlog::error("{}", why->text);
+            return done(error(503, "not-saving", asked));
+        }
+        spdlog::info("workshop {} was deleted", host->code());
+        net::response r;
+        r.body = "{}";
+        done(std::move(r));
+    });
+}
+
+}  // namespace sawt::hall

@@ -1,0 +1,75 @@
+// What a voter gets without a socket: the page with the first ballot in it, the state of the room, and a receipt.
+#include "server/api/api.hpp"
+
+#include "server/api/api_requests.hpp"
+#include "server/net/static_site.hpp"
+
+#include <algorithm>
+
+namespace sawt::hall {
+
+namespace {
+bool is_sealed(const net::request& asked) { return asked.bearer.size() > 256; }
+}  // namespace
+
+// Whoever may not know of the workshop gets the bare page, which finds out why and says it.
+bool api::serve_first_page(const net::request& asked, const answer& done) {
+    if (asked.path.size() != 7 || !reads(asked)) return false;
+    const std::string code = asked.path.substr(1);
+    if (!std::ranges::all_of(code, [](char c) { return c >= '0' && c <= '9'; })) return false;
+    const auto host = rooms_.find(code);
+    if (!may_ask(asked, code, host != nullptr) || host == nullptr) return false;
+    if (host->has_stopped() || lacks_long_code(asked, *host)) return false;
+    host->first_page(
+        page_language(asked), [asked, done](const net::page& made) { done(net::answer_made_page(made, asked)); });
+    return true;
+}
+
+// The token, or as phones send it where there is no https.
+std::optional<secret_token> api::voter_in(const net::request& asked) {
+    if (!is_sealed(asked)) return token_in(asked.bearer);
+    auto told = letters_.open(asked.bearer, asked.path + "\n" + asked.body);
+    if (!told || !numbers_.is_good(told->number, now_ms()) || !numbers_.use(told->number, now_ms())) return {};
+    return told;
+}
+
+void api::cast(const net::request& asked, room_host& host, const answer& done) {
+    const auto who = host.identities();
+    const secret_token shown = voter_in(asked).value_or(secret_token{});
+    std::string token = who->token_of(shown.token, core::same_key(shown.tablet_key, core::tablet_key(who->keys())));
+    if (!who->is_token(token)) return done(error(401, "wrong-token", asked));
+    auto says = core::read_posted_cast(asked.body);
+    if (const auto* wrong = std::get_if<core::bad_message>(&says))
+        return done(error(400, "bad-message", asked, wrong->problem));
+    host.visit(
+        std::move(token), std::get<core::posted_cast>(std::move(says)), language_of(asked), [done](std::string text) {
+            net::response r;
+            r.body = std::move(text);
+            done(std::move(r));
+        });
+}
+
+void api::hello(const net::request& asked, room_host& host, const answer& done) {
+    auto read = core::read_posted_hello(asked.body);
+    if (const auto* wrong = std::get_if<core::bad_message>(&read))
+        return done(error(400, "bad-message", asked, wrong->problem));
+    auto shown = voter_in(asked);
+    if (!shown || shown->token.empty()) return done(error(401, "wrong-token", asked));
+    auto& says = std::get<core::posted_hello>(read);
+    says.what.token = std::move(shown->token);
+    says.what.key = std::move(shown->tablet_key);
+    says.what.proof.clear();
+    says.what.secretly = true;
+    says.what.late = asked.late;
+    says.what.last = asked.last;
+    // With the number for the next seal, so that a phone need not ask for one each time.
+    std::string next = is_sealed(asked) ? numbers_.make(random_16(), now_ms()) : std::string{};
+    host.poll(std::move(says), [done, next = std::move(next)](std::string text) {
+        net::response r;
+        if (!next.empty()) r.headers.emplace_back("Sawt-Number", next);
+        r.body = std::move(text);
+        done(std::move(r));
+    });
+}
+
+}  // namespace sawt::hall

@@ -1,0 +1,122 @@
+#include "server/api/porch.hpp"
+
+#include "server/hall/lookout.hpp"
+#include "server/net/static_site.hpp"
+#include "server/net/websocket.hpp"
+#include "server/plain/errand.hpp"
+
+namespace sawt::hall {
+
+namespace {
+
+net::response word(unsigned status, std::string text) {
+    net::response r;
+    r.status = status;
+    r.type = "text/plain; charset=utf-8";
+    r.body = std::move(text) + "\n";
+    return r;
+}
+
+net::response later(const net::request& asked) {
+    if (plain_form::has_address(asked.path)) return plain_form::turned_away(asked, 503, "not-saving");
+    net::response r;
+    r.status = 503;
+    r.headers.emplace_back("Retry-After", "2");
+    r.body = core::error_body("not-saving", wanted_language(asked.accept_language), {});
+    return r;
+}
+
+// "/api/workshops/482913/proof", "/plan/482913", "/ws/482913"
+std::string digits_in(const std::string& path) {
+    return path.substr(std::min(path.find_first_of("0123456789"), path.size()), 6);
+}
+
+// A socket for a code that this node has not heard of. Nothing is read from it until a look has said whether another
+// node has; then it gets its session, like any other.
+class stranger final : public net::conversation {
+public:
+    using place = std::unique_ptr<net::conversation>;
+    std::weak_ptr<place> session() const { return session_; }
+
+private:
+    void on_text(std::string_view text) override {
+        if (*session_) (*session_)->on_text(text);
+    }
+    void on_bad(std::uint16_t code) override {
+        if (*session_) (*session_)->on_bad(code);
+    }
+    void on_behind() override {
+        if (*session_) (*session_)->on_behind();
+    }
+    void on_look(net::moment now) override {
+        if (*session_) (*session_)->on_look(now);
+    }
+    void on_closed() override {
+        if (*session_) (*session_)->on_closed();
+    }
+
+    std::shared_ptr<place> session_ = std::make_shared<place>();
+};
+
+}  // namespace
+
+void porch::open(hall& rooms, std::unique_ptr<api> inside) {
+    rooms_ = &rooms;
+    inside_ = std::move(inside);
+    is_open_ = true;
+}
+
+void porch::serve(net::request asked, std::function<void(net::response)> answer) {
+    if (asked.method == "GET" || asked.method == "HEAD") {
+        if (asked.path == "/healthz") return answer(word(200, "ok"));
+        // A balancer that took every node away with the database would show people an error in place of "paused".
+        if (asked.path == "/readyz")
+            return answer(!is_open_ ? word(503, "starting")
+                    : is_stopping_  ? word(503, "stopping")
+                                    : word(200, rooms_->saving() ? "ready" : "ready, not saving"));
+    }
+    if (!is_open_) {
+        net::response page;
+        return answer(net::serve_page(asked, page) ? std::move(page) : later(asked));
+    }
+    const bool is_plan = asked.path.starts_with("/plan/");
+    const bool is_plain = !plain_form::code_in(asked.path).empty();
+    if (rooms_->log().shared() == nullptr || !(is_plan || is_plain || asked.path.starts_with("/api/workshops")))
+        return inside_->serve(std::move(asked), std::move(answer));
+    after_a_look(rooms_->writer(), *cores_[turn_++ % cores_.size()],
+        [this, is_plan, is_plain, asked = std::move(asked), answer = std::move(answer)](bool is_fresh) mutable {
+            const auto host = rooms_->find(digits_in(asked.path));
+            const bool is_voter =
+                host != nullptr && (is_plain || asked.path.ends_with("/cast") || asked.path.ends_with("/hello"));
+            if (is_voter) host->has_looked(is_fresh);  // its room says whether it takes ballots
+            const bool looks_on =
+                host != nullptr && asked.bearer.empty() && (is_plan || asked.path.ends_with("/results"));
+            if (!is_fresh && !is_voter && !looks_on) return answer(later(asked));
+            inside_->serve(std::move(asked), std::move(answer));
+        });
+}
+
+std::unique_ptr<net::conversation> porch::connected(
+    const net::request& asked, net::websocket& socket, std::size_t core) {
+    if (rooms_->log().shared() == nullptr || rooms_->find(digits_in(asked.path)) != nullptr)
+        return inside_->connected(asked, socket, core);
+    auto waiting = std::make_unique<stranger>();
+    socket.hold();
+    after_a_look(
+        rooms_->writer(), *cores_[core], [this, asked, &socket, core, weak = waiting->session()](bool is_fresh) {
+            const auto session = weak.lock();
+            if (session == nullptr || !socket.is_open()) return;
+            if (is_fresh)
+                *session = inside_->connected(asked, socket, core);
+            else
+                socket.close(1013, "not-saving");  // "try again later"
+            socket.go_on();
+        });
+    return waiting;
+}
+
+void porch::on_full(const crowd& found) {
+    if (is_open_) inside_->on_full(found);
+}
+
+}  // namespace sawt::hall

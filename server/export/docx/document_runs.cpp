@@ -1,0 +1,89 @@
+#include "server/export/docx/document_runs.hpp"
+
+#include "server/export/html.hpp"
+
+#include <algorithm>
+#include <optional>
+
+namespace sawt::exporting {
+
+namespace {
+
+std::size_t character_size(char first) {
+    const auto byte = static_cast<unsigned char>(first);
+    if (byte < 0xC0) return 1;
+    return byte < 0xE0 ? 2 : (byte < 0xF0 ? 3 : 4);
+}
+
+// Whether a letter is written from right to left; nothing for digits, spaces and signs.
+std::optional<bool> letter_direction(std::string_view character) {
+    const auto byte = static_cast<unsigned char>(character.front());
+    if ((byte >= 'A' && byte <= 'Z') || (byte >= 'a' && byte <= 'z') || (byte >= 0xC3 && byte <= 0xD5)) return false;
+    const bool is_presentation_form =
+        (character >= "\uFB1D" && character <= "\uFDFF") || (character >= "\uFE70" && character <= "\uFEFC");
+    if ((byte >= 0xD6 && byte <= 0xDF) || is_presentation_form) return true;
+    return std::nullopt;
+}
+
+std::string one_run(std::string_view text, bool right_to_left, std::string_view format) {
+    if (text.empty()) return {};
+    return "<w:r><w:rPr>" + std::string(format) + (right_to_left ? "<w:rtl/><w:cs/>" : "") +
+        "</w:rPr><w:t xml:space=\"preserve\">" + escaped(text) + "</w:t></w:r>";
+}
+
+// A run of the other direction reaches from its first letter to its last, with the digits that follow a Latin word.
+std::string runs_by_direction(std::string_view text, bool right_to_left, std::string_view format) {
+    std::string xml;
+    std::size_t written = 0, other_from = 0, other_to = 0;
+    const auto end_other_run = [&] {
+        if (other_to <= written) return;
+        xml += one_run(text.substr(written, other_from - written), right_to_left, format);
+        xml += one_run(text.substr(other_from, other_to - other_from), !right_to_left, format);
+        written = other_to;
+    };
+    for (std::size_t at = 0; at < text.size(); at += character_size(text[at])) {
+        const std::string_view character = text.substr(at, character_size(text[at]));
+        const auto direction = letter_direction(character);
+        const bool is_digit = text[at] >= '0' && text[at] <= '9';
+        if (direction == right_to_left) end_other_run();
+        if (direction == !right_to_left && other_to <= written) other_from = at;
+        if (direction == !right_to_left || (right_to_left && is_digit && other_to > written))
+            other_to = at + character.size();
+    }
+    end_other_run();
+    return xml + one_run(text.substr(written), right_to_left, format);
+}
+
+}  // namespace
+
+bool runs_right_to_left(std::string_view text) {
+    for (std::size_t at = 0; at < text.size(); at += character_size(text[at]))
+        if (const auto direction = letter_direction(text.substr(at, character_size(text[at])))) return *direction;
+    return false;
+}
+
+// Word has no isolates. An embedding between two marks of the paragraph's direction has the same effect.
+std::string text_runs(std::string_view text, bool right_to_left, std::string_view format) {
+    constexpr std::string_view isolate = "\u2068", end = "\u2069";
+    const std::string_view mark = right_to_left ? "\u200f" : "\u200e";
+    std::string xml, pending;
+    while (!text.empty()) {
+        const std::size_t from = std::min(text.find(isolate), text.size());
+        pending += without_directions(std::string(text.substr(0, from)));
+        text.remove_prefix(std::min(from + isolate.size(), text.size()));
+        const std::size_t to = std::min(text.find(end), text.size());
+        const std::string name = without_directions(std::string(text.substr(0, to)));
+        text.remove_prefix(std::min(to + end.size(), text.size()));
+        if (name.empty() || runs_right_to_left(name) == right_to_left) {
+            pending += name;
+            continue;
+        }
+        xml += runs_by_direction(pending.append(mark), right_to_left, format);
+        xml += right_to_left ? "<w:dir w:val=\"ltr\">" : "<w:dir w:val=\"rtl\">";
+        xml += runs_by_direction(name, !right_to_left, format) + "</w:dir>";
+        pending = mark;
+    }
+    return xml + runs_by_direction(pending, right_to_left, format);
+}
+
+}  // namespace sawt::exporting

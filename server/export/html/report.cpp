@@ -1,0 +1,62 @@
+#include "server/export/html/report.hpp"
+
+#include "server/export/html.hpp"
+#include "server/export/html/report_parts.hpp"
+#include "server/export/strategy.hpp"
+#include "server/export/words.hpp"
+
+#include <algorithm>
+
+namespace sawt::exporting {
+
+std::string left_to_right(std::string_view text) {
+    return "<bdi dir=\"ltr\" class=\"ltr\">" + escaped(text) + "</bdi>";
+}
+
+std::string struck_if(bool is_void, const std::string& html) { return is_void ? "<s>" + html + "</s>" : html; }
+
+std::string report_language(const agenda& plan, std::string_view wanted) {
+    if (plan.languages.empty() ||
+        std::find(plan.languages.begin(), plan.languages.end(), wanted) != plan.languages.end())
+        return std::string(wanted);
+    return plan.languages.front();
+}
+
+report whole_page(const voice& in, std::string_view title, std::string_view style, std::string_view fonts_from,
+    std::string_view body) {
+    report made;
+    made.policy = "default-src 'none'; style-src 'sha256-" + to_base64(sha256(style)) + "'; font-src " +
+        std::string(fonts_from) + "; img-src data:; base-uri 'none'; form-action 'none'";
+    made.html = "<!DOCTYPE html>\n<html lang=\"" + escaped(in.language()) + "\" dir=\"" +
+        (in.is_right_to_left() ? "rtl" : "ltr") +
+        "\">\n<head>\n<meta charset=\"utf-8\">\n<meta http-equiv=\"Content-Security-Policy\" content=\"" +
+        escaped(made.policy) +
+        "\">\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>" + escaped(title) +
+        "</title>\n<style>" + std::string(style) + "</style>\n</head>\n<body>\n<main>\n" + std::string(body) +
+        "\n</main>\n</body>\n</html>\n";
+    return made;
+}
+
+report report_of(const minutes& told, const report_options& options) {
+    const std::string language = report_language(told.plan, options.language);
+    const voice in(language, told.plan.rules.digits == "arab", options.zone);
+    const bool in_arab_digits = in.style().arabic_indic;
+    std::string style(options.font_faces);
+    style += report_style;
+    // Its own rule, since it is the one that depends on the workshop; the code is six digits and the digits one of two
+    // words.
+    style += "@page{@bottom-center{content:\"" + in.digits(told.code) + " \\b7  \" counter(page," +
+        (in_arab_digits ? "arabic-indic" : "decimal") + ") \" / \" counter(pages," +
+        (in_arab_digits ? "arabic-indic" : "decimal") + ")}}";
+    std::string body;
+    body += front_page(in, told) + "\n";
+    if (!told.strategy.plan.objectives.empty()) body += strategy_html(strategy_of(in, told.strategy, true));
+    for (const item& one : told.items)
+        if (one.kind == item_kind::swot) body += board(in, told, one) + "\n";
+    for (const decision& one : told.decisions)
+        if (one.speaks && one.status != item_status::waiting) body += vote_sheet(in, told, one) + "\n";
+    body += appendix(in, told);
+    return whole_page(in, in.text(told.plan.title) + " · " + std::string(in(words::report)), style, "data:", body);
+}
+
+}  // namespace sawt::exporting

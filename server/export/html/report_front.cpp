@@ -1,0 +1,102 @@
+// The first page of the report.
+#include "server/export/html.hpp"
+#include "server/export/html/report_parts.hpp"
+#include "server/export/sheet_text.hpp"
+#include "server/export/words.hpp"
+
+namespace sawt::exporting {
+
+namespace {
+
+std::string held(const voice& in, const minutes& told) {
+    const std::string from = in.date(told.began), to = in.date(told.until);
+    if (from != to) return escaped(from) + " – " + escaped(to);
+    return escaped(from) + " · " + left_to_right(in.clock(told.began) + "–" + in.clock(told.until));
+}
+
+std::string people(const voice& in, const minutes& told) {
+    const std::string all = "<b>" + escaped(in(words::people_joined)) + " " + in.number(told.voters) + "</b>";
+    std::string groups;
+    for (const group_cut& cut : told.joined) {
+        if (cut.voters == 0) continue;
+        groups += (groups.empty() ? "" : " · ") + bdi(group_name(in, told.plan, cut.id)) + " " + in.number(cut.voters);
+        std::string merged;
+        for (const std::string& id : cut.merged)
+            merged.append(merged.empty() ? "" : in(words::and_)).append(bdi(group_name(in, told.plan, id)));
+        if (!merged.empty()) groups += " (" + merged + ")";
+    }
+    return "<p class=\"people\">" + (groups.empty() ? all : in(words::pair, all, groups)) + "</p>";
+}
+
+// One line of the page: what a vote came to, with the numbers that prove it.
+std::string line(const voice& in, const decision& of, const std::string& outcome) {
+    return "<tr data-vote=\"" + escaped(of.plan.id) + "\"><td class=\"num\">" + in.number(of.number) + "</td><td>" +
+        bdi(in.text(of.plan.title)) + "</td><th scope=\"row\">" + outcome + "</th><td class=\"ballots\">" +
+        turnout_text(in, of) + "</td><td>" + (of.check.empty() ? "–" : left_to_right(of.check)) + "</td></tr>";
+}
+
+// Why a vote has no round that stands, or what is missing in the one that does.
+std::string what_is_open(const voice& in, const decision& of) {
+    if (of.status != item_status::closed) return escaped(status_name(in, of.status));
+    std::string html;
+    const std::size_t adopted = of.decided.options.empty() ? 0 : 1;  // its sentence stands among the decisions
+    for (std::size_t i = adopted; i < of.sheet.says.size(); ++i)
+        html += (i > adopted ? escaped(in.sheet("then")) : "") + prose(said(in, of, of.sheet.says[i]));
+    return of.is_void() ? in(words::pair, html, bdi(in.text(of.annulled))) : html;
+}
+
+std::string part(const voice& in, word name, const std::string& lines) {
+    if (lines.empty()) return {};
+    return "<tbody><tr class=\"part\"><th colspan=\"5\" scope=\"rowgroup\">" + escaped(in(name)) + "</th></tr>" +
+        lines + "</tbody>";
+}
+
+std::string outcomes(const voice& in, const minutes& told) {
+    std::string adopted, open, opinions;
+    for (const decision& one : told.decisions) {
+        if (!one.speaks) continue;
+        const bool is_opinion = one.status == item_status::closed && one.decided.is == verdict::kind::opinion;
+        if (is_opinion) {
+            opinions += line(in, one, prose(foremost(in, one)));
+            continue;
+        }
+        if (one.status == item_status::closed && !one.decided.options.empty())
+            adopted += line(in, one, prose(said(in, one, one.sheet.says.front())));
+        if (const std::string missing = what_is_open(in, one); !missing.empty()) open += line(in, one, missing);
+    }
+    std::string html =
+        "<table class=\"outcomes\"><thead><tr><th scope=\"col\">" + escaped(in(words::number_sign)) + "</th>";
+    for (const word head : {words::question, words::result, words::ballots, words::check_code})
+        html += "<th scope=\"col\">" + escaped(in(head)) + "</th>";
+    return html + "</tr></thead>" + part(in, words::decided, adopted) + part(in, words::part_open, open) +
+        part(in, words::part_opinions, opinions) + "</table>";
+}
+
+std::string signatures(const voice& in, const letterhead& paper) {
+    std::string html = "<table class=\"signatures\"><tbody><tr>";
+    for (const local_text& who : paper.signs) html += "<td>" + bdi(in.text(who)) + "</td>";
+    for (int i = 0; paper.signs.empty() && i < 3; ++i) html += "<td>" + escaped(in(words::sign_here)) + "</td>";
+    return html + "</tr></tbody></table>";
+}
+
+}  // namespace
+
+std::string host_html(const std::string& name, const host_logo& logo) {
+    if (name.empty() && logo.empty()) return {};
+    return "<p class=\"host\">" + (logo.empty() ? "" : "<img alt=\"\" height=\"60\" src=\"" + logo.address() + "\">") +
+        bdi(name) + "</p>";
+}
+
+std::string front_page(const voice& in, const minutes& told) {
+    std::string html = "<header class=\"front\"><div class=\"letterhead\">" +
+        host_html(in.text(told.plan.paper.host), told.plan.paper.logo) + "</div><p class=\"kind\">" +
+        escaped(in(words::report)) + "</p><h1>" + bdi(in.text(told.plan.title)) + "</h1><p class=\"held\">" +
+        held(in, told) + "</p>";
+    if (told.plan.sample) html += "<p class=\"sample\">" + escaped(in(words::sample)) + "</p>";
+    if (told.ends_early)
+        html +=
+            "<p class=\"warning\" data-ends-early>" + escaped(in(words::ends_early, in.number(told.entries))) + "</p>";
+    return html + people(in, told) + outcomes(in, told) + signatures(in, told.plan.paper) + "</header>";
+}
+
+}  // namespace sawt::exporting

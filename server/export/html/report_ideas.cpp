@@ -1,0 +1,133 @@
+// The way of an idea: from what somebody wrote to the option that it became part of, and back.
+#include "server/export/html.hpp"
+#include "server/export/html/report_parts.hpp"
+#include "server/export/sheet_text.hpp"
+#include "server/export/words.hpp"
+#include "server/record/state/act_reading.hpp"
+
+#include <algorithm>
+#include <set>
+#include <span>
+
+namespace sawt::exporting {
+
+namespace {
+
+using terms = std::set<std::string, std::less<>>;
+
+// Texts that lie together, the one that speaks first.
+struct idea_stack {
+    std::vector<std::string> texts;
+    rational ideas;
+};
+
+std::vector<idea_stack> stacks_of(const decision& of) {
+    std::vector<idea_stack> all;
+    terms laid;
+    const auto lay = [&](std::span<const std::string> texts) {
+        idea_stack made;
+        for (const std::string& text : texts) {
+            if (!laid.insert(text).second) continue;
+            made.texts.push_back(text);
+            made.ideas += number_in(at(of.result, {"scores", text})).value_or(0);
+        }
+        if (!made.texts.empty()) all.push_back(std::move(made));
+    };
+    for (const auto& together : of.stacks) lay(together);
+    for (const sheet_row& row : of.sheet.tables.front().rows) lay({&row.id, 1});
+    std::stable_sort(
+        all.begin(), all.end(), [](const idea_stack& a, const idea_stack& b) { return a.ideas > b.ideas; });
+    return all;
+}
+
+// "Laboratory, a laboratory for leather 3"
+std::string stack_html(const voice& in, const decision& of, const idea_stack& one) {
+    std::string html;
+    for (const std::string& text : one.texts) html += (html.empty() ? "" : " = ") + bdi(label_of(in, of, text));
+    return "<span data-stack=\"" + std::to_string(one.texts.size()) + "\">" + html + " <b>" + in.number(one.ideas) +
+        "</b></span>";
+}
+
+std::string option_html(const voice& in, const item& vote, std::size_t place) {
+    return "<b><span class=\"n\">" + in.number(std::uint64_t{place + 1}) + "</span> " +
+        bdi(in.text(vote.options[place].text)) + "</b>";
+}
+
+std::string line(const std::string& where, const std::string& head, const std::string& list) {
+    return "<p class=\"terms\" data-into=\"" + escaped(where) + "\">" + head + list + "</p>";
+}
+
+}  // namespace
+
+std::string ideas(const voice& in, const minutes& told, const decision& of) {
+    const std::vector<idea_stack> all = stacks_of(of);
+    std::vector<bool> taken(all.size());
+    const auto list_of = [&](const auto& is_in) {
+        std::string list;
+        for (std::size_t i = 0; i < all.size(); ++i)
+            if (is_in(i)) list += (list.empty() ? "" : " · ") + stack_html(in, of, all[i]);
+        return list;
+    };
+    std::string html;
+    for (const item& vote : told.items)
+        for (std::size_t place = 0; place < vote.options.size(); ++place) {
+            terms from;
+            for (const option_source& source : vote.options[place].from)
+                if (source.item == of.plan.id && source.round == of.round)
+                    for (const std::string& text : source.options) from.insert(term_in(of.plan, text));
+            const std::string list = list_of([&](std::size_t i) {
+                const auto& texts = all[i].texts;
+                const bool is_here = std::any_of(
+                    texts.begin(), texts.end(), [&](const std::string& text) { return from.contains(text); });
+                taken[i] = taken[i] || is_here;
+                return is_here;
+            });
+            if (!list.empty())
+                html += line(vote.id + "/" + vote.options[place].id,
+                    option_html(in, vote, place) + " <small>" + bdi(in.text(vote.title)) + "</small><br>", list);
+        }
+    if (html.empty() && !of.plan.as_cards) return {};
+    const std::string left = list_of([&](std::size_t i) { return !taken[i]; });
+    const std::string head = html.empty() ? "" : "<b>" + escaped(in(words::not_taken)) + "</b><br>";
+    return left.empty() ? html : html + line("", head, left);
+}
+
+std::vector<std::string> left_ideas(const voice& in, const minutes& told, const decision& of) {
+    if (!of.has_result() || !of.plan.options.empty() || of.sheet.tables.empty()) return {};
+    terms taken;
+    for (const item& vote : told.items)
+        for (const option& one : vote.options)
+            for (const option_source& source : one.from)
+                if (source.item == of.plan.id && source.round == of.round)
+                    for (const std::string& text : source.options) taken.insert(term_in(of.plan, text));
+    std::vector<std::string> left;
+    for (const idea_stack& stack : stacks_of(of)) {
+        const auto& texts = stack.texts;
+        if (std::none_of(texts.begin(), texts.end(), [&](const std::string& one) { return taken.contains(one); }))
+            left.push_back(label_of(in, of, texts.front()));
+    }
+    return left;
+}
+
+std::string sources(const voice& in, const minutes& told, const decision& of) {
+    std::string html;
+    for (std::size_t place = 0; place < of.plan.options.size(); ++place) {
+        std::string list;
+        for (const option_source& source : of.plan.options[place].from) {
+            const decision* earlier = told.of(source.item, source.round);
+            if (earlier == nullptr) continue;
+            for (const std::string& one : source.options) {
+                const bool is_text = earlier->plan.options.empty();
+                if (is_text && is_covered(earlier->plan, one)) continue;
+                const std::string name = is_text ? term_in(earlier->plan, one) : one;
+                list += (list.empty() ? "" : " · ") + bdi(label_of(in, *earlier, name));
+            }
+        }
+        if (!list.empty())
+            html += "<p class=\"terms\" data-from=\"" + escaped(of.plan.options[place].id) + "\">" +
+                in(words::pair, option_html(in, of.plan, place), list) + "</p>";
+    }
+    return html.empty() ? html : "<h3>" + escaped(in(words::grew_from)) + "</h3>" + html;
+}
+
+}  // namespace sawt::exporting

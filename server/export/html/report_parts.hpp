@@ -1,0 +1,61 @@
+// The parts of the report, as HTML that stays in order when a word processor opens it: headings, paragraphs and real
+// tables, and no text whose place only the style sheet knows. Pure.
+#pragma once
+
+#include "server/export/minutes.hpp"
+#include "server/export/html/report.hpp"
+#include "server/export/voice.hpp"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace sawt::exporting {
+
+extern const std::string_view report_style;
+
+// The page that could be the only one: who met, what was adopted, what stays open, and where to sign.
+std::string front_page(const voice& in, const minutes& told);
+
+// Logo and name of whoever invited; "" where there is neither.
+std::string host_html(const std::string& name, const host_logo& logo);
+
+// A page that loads nothing but fonts from there, with the policy that says so.
+report whole_page(const voice& in, std::string_view title, std::string_view style, std::string_view fonts_from,
+    std::string_view body);
+
+// A board, with what was adopted for each of its lines.
+std::string board(const voice& in, const minutes& told, const item& of);
+
+// All rounds of one vote, the one that stands in full.
+std::string vote_sheet(const voice& in, const minutes& told, const decision& speaking);
+
+// The tables behind a result, with pictures, and what each stakeholder group said.
+std::string result_tables(const voice& in, const minutes& told, const decision& of);
+
+// What people wrote: each text under the option that it became part of, with those it was put together with, and the
+// rest as not taken up. "" where no option grew from it and it is a cloud of words.
+std::string ideas(const voice& in, const minutes& told, const decision& of);
+
+// Texts that no option grew from, as they were written, those that most people wrote first.
+std::vector<std::string> left_ideas(const voice& in, const minutes& told, const decision& of);
+
+// The other way: which texts and options the options of a vote grew from; "" where from none.
+std::string sources(const voice& in, const minutes& told, const decision& of);
+
+// For the auditor: the log, rounds and codes, parameters, the facilitator's steps, how to verify.
+std::string appendix(const voice& in, const minutes& told);
+
+// A time or a code: from left to right in any text.
+std::string left_to_right(std::string_view text);
+
+// Text that is struck through where it does not stand.
+std::string struck_if(bool is_void, const std::string& html);
+
+// "115 of 120 (96%)"
+std::string turnout_text(const voice& in, const decision& of);
+
+// "43 phones · 12 hands · 5 on the tablet"; "" where all came from phones.
+std::string channels_text(const voice& in, const channels& by);
+
+}  // namespace sawt::exporting

@@ -1,0 +1,162 @@
+// One vote: the question, what was decided and by what numbers, how firmly, and the rule that was declared beforehand.
+// The round that stands is told in full; of the others there is what they came to.
+#include "server/export/annulled.hpp"
+#include "server/export/ballot_cells.hpp"
+#include "server/export/html.hpp"
+#include "server/export/html/report_parts.hpp"
+#include "server/export/sheet_text.hpp"
+#include "server/export/words.hpp"
+
+namespace sawt::exporting {
+
+namespace {
+
+std::string fact(const char* id, std::string_view name, const std::string& html) {
+    return std::string("<span data-fact=\"") + id + "\">" + escaped(name) + " <b>" + html + "</b></span>";
+}
+
+// With the day where the round was not held on the first one.
+std::string moment(const voice& in, const minutes& told, const std::optional<step>& did) {
+    if (!did) return "–";
+    const bool same_day = in.date(did->at) == in.date(told.began);
+    return left_to_right(same_day ? in.clock(did->at) : in.time(did->at));
+}
+
+std::string facts(const voice& in, const minutes& told, const decision& of) {
+    std::vector<std::string> all{fact("ballots", in(words::ballots), turnout_text(in, of))};
+    if (const std::string ways = channels_text(in, of.by_channel); !ways.empty())
+        all.push_back("<span data-fact=\"channels\">" + escaped(ways) + "</span>");
+    const auto count = [&](const char* id, word name, std::string_view member) {
+        if (const auto many = number_in(at(of.result, {"turnout", member})); many && *many > 0)
+            all.push_back(fact(id, in(name), in.number(*many)));
+    };
+    if (!of.speaks) {  // else a sentence has them
+        count("abstained", words::abstentions, "empty");
+        count("invalid", words::invalid, "invalid");
+    }
+    count("superseded", words::replaced, "superseded");
+    if (!of.refused.empty()) all.push_back(fact("refused", in(words::refused), escaped(refused_text(in, of))));
+    all.push_back(fact("opened", in(words::opened), moment(in, told, of.opened)));
+    if (of.closed) all.push_back(fact("closed", in(words::closed), moment(in, told, of.closed)));
+    all.push_back(fact("secrecy", in(words::secrecy), escaped(secrecy_name(in, of.plan.ballots))));
+    if (!of.check.empty()) all.push_back(fact("check", in(words::check_code), left_to_right(of.check)));
+    std::string html = "<p class=\"facts\">";
+    for (const std::string& one : all) html += (&one == &all.front() ? "" : " · ") + one;
+    return html + "</p>";
+}
+
+std::string notes(const voice& in, const minutes& told, const decision& of) {
+    std::string html;
+    for (const void_note& note : void_notes(in, of))
+        html += "<p class=\"void\" data-void=\"" + (note.option.empty() ? "round" : escaped(note.option)) + "\">" +
+            prose(note.text) + "</p>";
+    if (of.status == item_status::open)
+        html += "<p class=\"warning\">" + escaped(in(words::still_open, in.number(told.entries))) + "</p>";
+    for (const amendment& one : of.amended)
+        html +=
+            "<p class=\"amended\">" + left_to_right(in.clock(one.at)) + " " + prose(amendment_text(in, one)) + "</p>";
+    return html;
+}
+
+std::string verdict_html(const voice& in, const decision& of) {
+    const std::string text = verdict_text(in, of);
+    if (text.empty()) return {};
+    return "<p class=\"decided\" data-decided=\"" + std::string(to_text(of.decided.is)) + "\">" + prose(text) + "</p>";
+}
+
+// Who voted what in a vote by name: those together who voted alike. Of a secret one there are the codes.
+std::string by_name(const voice& in, const decision& of) {
+    if (of.by_name.empty()) return {};
+    std::map<std::string, std::vector<std::string>> voters;
+    for (const named_ballot& one : of.by_name) {
+        const reading read = read_as_written(of.plan, one.ballot);
+        voters[read.is == standing::counted ? ballot_words(of.plan, read.says, std::string(in.language()))
+                                            : std::string(in(words::blank_ballot))]
+            .push_back(one.name);
+    }
+    std::string html =
+        "<h3>" + escaped(in(of.plan.ballots == secrecy::secret ? words::by_code : words::by_name)) + "</h3>";
+    for (const auto& [vote, names] : voters) {
+        std::string list;
+        for (const std::string& name : names) list.append(list.empty() ? "" : in(words::and_)).append(bdi(name));
+        html += "<p class=\"by-name\">" +
+            in(words::pair, "<b>" + bdi(vote) + "</b> (" + in.number(names.size()) + ")", list) + "</p>";
+    }
+    return html;
+}
+
+// What decided, and where something was decided how firmly; then the rule, which was there before.
+std::string reasons(const voice& in, const decision& of) {
+    std::string html;
+    const auto tell = [&](const char* id, word name, const std::string& said) {
+        if (!said.empty())
+            html += std::string(html.empty() ? "" : " ") + "<span data-said=\"" + id + "\"><b>" + escaped(in(name)) +
+                "</b> " + said + "</span>";
+    };
+    const auto sentence = [&](const local_text& text) { return prose(in.text(text)); };
+    if (of.has_result()) tell("decided", words::what_decided, sentence(of.why.decided));
+    if (of.decided.is == verdict::kind::adopted || of.decided.is == verdict::kind::tied) {
+        tell("margin", words::margin, sentence(of.why.margin));
+        if (of.decided.is == verdict::kind::tied || !of.decided.ties.empty())
+            tell("tie", words::tie, sentence(of.why.tie));
+        tell("robust", words::robust, sentence(of.why.robust));
+        tell("equal", words::equal_voices, sentence(of.why.equal));
+    }
+    tell("rule", words::rule, escaped(method_name(in, of.plan.method)) + ". " + sentence(of.why.how));
+    return "<p class=\"why\">" + html + "</p>";
+}
+
+std::string section(const decision& of, const char* looks) {
+    return std::string("<section class=\"") + looks + "\" data-item=\"" + escaped(of.plan.id) + "\" data-round=\"" +
+        std::to_string(of.round) + "\">";
+}
+
+std::string round_name(const voice& in, const decision& of) {
+    return escaped(in(words::round, in.number(std::uint64_t{of.round}), in.number(std::uint64_t{of.rounds})));
+}
+
+// A round that is not the vote's result: a line where it had no ballot.
+std::string other_round(const voice& in, const minutes& told, const decision& of) {
+    if (of.status == item_status::waiting) return {};
+    std::string html = section(of, "sheet earlier") + "<h3>" + round_name(in, of) + "</h3>";
+    if (!of.has_result())
+        return html + "<p class=\"facts\">" + prose(verdict_text(in, of)) + " · " +
+            fact("closed", in(words::closed), moment(in, told, of.closed)) + " · " +
+            fact("check", in(words::check_code), left_to_right(of.check)) + "</p>" + notes(in, told, of) + "</section>";
+    return html + verdict_html(in, of) + notes(in, told, of) + facts(in, told, of) + result_tables(in, told, of) +
+        by_name(in, of) + "</section>";
+}
+
+}  // namespace
+
+std::string turnout_text(const voice& in, const decision& of) {
+    if (of.voters == 0) return in.number(of.ballots);
+    const std::optional<rational> cast[] = {rational(of.ballots)};
+    return escaped(in(words::n_of_m, in.number(of.ballots), in.number(of.voters))) + " (" +
+        in.percent(to_percents(cast, rational(of.voters)).front()) + ")";
+}
+
+std::string channels_text(const voice& in, const channels& by) {
+    if (by.hands + by.tablet == 0) return {};
+    std::string text;
+    const auto tell = [&](std::uint64_t many, const std::string& said) {
+        if (many > 0) text.append(text.empty() ? "" : " · ").append(said);
+    };
+    tell(by.phone, in(words::channel_phone, rational(by.phone)));
+    tell(by.hands, in(words::channel_hands, rational(by.hands)));
+    tell(by.tablet, in(words::channel_tablet, in.number(by.tablet)));
+    return text;
+}
+
+std::string vote_sheet(const voice& in, const minutes& told, const decision& of) {
+    std::string html = section(of, "sheet") + "<h2><span class=\"n\">" + in.number(of.number) + "</span> " +
+        struck_if(of.is_void(), bdi(in.text(of.plan.title))) + "</h2>";
+    if (of.rounds > 1) html += "<p class=\"kind\">" + round_name(in, of) + "</p>";
+    html += verdict_html(in, of) + notes(in, told, of) + facts(in, told, of) + result_tables(in, told, of) +
+        sources(in, told, of) + reasons(in, of) + by_name(in, of) + "</section>";
+    for (const decision& one : told.decisions)
+        if (one.plan.id == of.plan.id && one.round != of.round) html += other_round(in, told, one);
+    return html;
+}
+
+}  // namespace sawt::exporting

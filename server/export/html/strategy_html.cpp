@@ -1,0 +1,70 @@
+#include "server/export/html.hpp"
+#include "server/export/html/report_parts.hpp"
+#include "server/export/strategy.hpp"
+
+namespace sawt::exporting {
+
+namespace {
+
+// A sentence runs as its page does, a text of people by itself.
+std::string said_html(const std::string& text) {
+    return text.find("\u2068") == std::string::npos ? bdi(without_directions(text)) : prose(text);
+}
+
+std::string cell_html(const strategy_cell& cell) {
+    const std::string text = struck_if(cell.struck, said_html(cell.text));
+    return (cell.missing ? "<span class=\"missing\">" + text + "</span>" : text) +
+        (cell.beneath.empty() ? "" : "<small>" + said_html(cell.beneath) + "</small>");
+}
+
+std::string table_html(const strategy_table& table) {
+    if (table.rows.empty()) return {};
+    std::string html = "<table class=\"strategy\"><thead><tr>";
+    for (std::size_t i = 0; i < table.heads.size(); ++i)
+        html +=
+            "<th scope=\"col\" class=\"w" + std::to_string(table.widths[i]) + "\">" + escaped(table.heads[i]) + "</th>";
+    html += "</tr></thead><tbody>";
+    for (const auto& row : table.rows) {
+        html += "<tr>";
+        for (std::size_t i = 0; i < row.size(); ++i)
+            html += i == 1 ? "<th scope=\"row\">" + cell_html(row[i]) + "</th>"
+                : row[i].text.empty()
+                ? "<td></td>"
+                : "<td data-head=\"" + escaped(table.heads[i]) + "\">" + cell_html(row[i]) + "</td>";
+        html += "</tr>";
+    }
+    return html + "</tbody></table>";
+}
+
+}  // namespace
+
+std::string strategy_html(const strategy& of) {
+    std::string html;
+    for (const strategy_part& part : of.parts) {
+        html += std::string("<section class=\"strategy-part") + (part.as_cards ? " cards" : "") + "\"><h2>" +
+            prose(part.title) + "</h2>";
+        for (const std::string& text : part.paragraphs) html += "<p>" + prose(text) + "</p>";
+        html += table_html(part.table);
+        if (!part.points.empty()) {
+            html += "<ul>";
+            for (const std::string& point : part.points) html += "<li>" + prose(point) + "</li>";
+            html += "</ul>";
+        }
+        html += "</section>";
+    }
+    return html;
+}
+
+report strategy_page(const voice& in, const strategy& of, std::string_view font_faces) {
+    std::string body = "<header>" + host_html(of.host, of.logo);
+    body += "<p class=\"kind\">" + escaped(of.kind) + "</p><h1>" + bdi(of.title) + "</h1><p class=\"held\">" +
+        bdi(of.held) + "</p>";
+    if (!of.sample.empty()) body += "<p class=\"sample\">" + escaped(of.sample) + "</p>";
+    body += "<p class=\"people\">" + bdi(of.people) + "</p></header>" + strategy_html(of) +
+        "<table class=\"signatures\"><tbody><tr>";
+    for (const std::string& who : of.signatures) body += "<td>" + bdi(who) + "</td>";
+    body += "</tr></tbody></table><p class=\"soft proof\">" + bdi(of.proof) + "</p>";
+    return whole_page(in, of.title, std::string(font_faces) + std::string(report_style), "'self'", body);
+}
+
+}  // namespace sawt::exporting

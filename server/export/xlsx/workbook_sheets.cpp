@@ -1,0 +1,326 @@
+// The sheets of what was decided: decisions, results with their charts, turnout by group, the agenda.
+#include "server/export/annulled.hpp"
+#include "server/export/html.hpp"
+#include "server/export/sheet_text.hpp"
+#include "server/export/strategy.hpp"
+#include "server/export/words.hpp"
+#include "server/export/xlsx/workbook_inside.hpp"
+
+#include <algorithm>
+
+namespace sawt::hall {
+
+namespace {
+
+using namespace exporting;
+
+constexpr double line_height = 15;     // points
+constexpr std::size_t lines_max = 20;  // of one row
+constexpr lxw_row_t chart_rows = 18;   // that a chart covers at the usual height
+constexpr lxw_color_t colour_of_bars = 0x0B5D66;
+
+// From worst to best, as in the report.
+constexpr lxw_color_t tints[] = {
+    0xA8431C, 0xBD6139, 0xCF8159, 0xDFA480, 0xECC9AD, 0xE4E0D5, 0xBCDCD8, 0x8EC6C1, 0x5DADAA, 0x2F8F8F, 0x0B5D66};
+
+// How many lines a wrapped text takes. Nobody measures it for us: programs that open a sheet keep rows at one line
+// unless told.
+std::size_t lines_of(std::string_view text, std::size_t width) {
+    const auto characters = static_cast<std::size_t>(
+        std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xC0) != 0x80; }));
+    return std::max<std::size_t>(
+        1, (characters + characters / 8 + width - 1) / width);  // an eighth more, for words that go over
+}
+
+// A column of the decisions: its head, its width in characters, and whether its texts may take several lines. Only what
+// the first look is for does, so that many decisions stand on one screen.
+struct decision_column {
+    word name;
+    double width;
+    bool wraps = false;
+};
+
+constexpr lxw_col_t printed_last = 6;  // the check code
+
+const decision_column decision_columns[] = {{words::number_sign, 5}, {words::question, 40, true},
+    {words::result, 52, true}, {words::ballots, 9}, {words::could_vote, 11}, {words::turnout, 13},
+    {words::check_code, 17}, {words::round_column, 7}, {words::stands, 9}, {words::state, 12}, {words::opened, 17},
+    {words::closed, 17}, {words::abstentions, 11}, {words::invalid, 11}, {words::counted, 11}, {words::replaced, 11},
+    {words::refused, 11}, {words::weight, 11}, {words::void_column, 30}, {words::secrecy, 15}, {words::method, 22},
+    {words::rule, 40}, {words::what_decided, 40}, {words::margin, 40}, {words::tie, 40}, {words::robust, 40}};
+
+}  // namespace
+
+void workbook::inside::write_decisions() {
+    lxw_worksheet* on = sheet(std::string(in(words::sheet_decisions)));
+    std::vector<std::string> names;
+    for (const decision_column& each : decision_columns) {
+        const auto column = static_cast<lxw_col_t>(names.size());
+        worksheet_set_column(on, column, column, each.width, nullptr);
+        names.emplace_back(in(each.name));
+    }
+    worksheet_freeze_panes(on, 1, 2);
+    worksheet_repeat_rows(on, 0, 0);
+    heads(on, 0, names);
+    lxw_row_t row = 0;
+    for (const decision& one : told.decisions) {
+        ++row;
+        lxw_col_t column = 0;
+        std::size_t lines = 1;
+        const auto say = [&](const std::string& what, lxw_format* as = nullptr) {
+            const decision_column& in_column = decision_columns[column];
+            if (in_column.wraps) lines = std::max(lines, lines_of(what, static_cast<std::size_t>(in_column.width)));
+            text(on, row, column++, without_isolates(what), as);
+        };
+        const auto count = [&](std::uint64_t many) { value(on, row, column++, many); };
+        const auto counted = [&](std::string_view member) {
+            value(on, row, column++, number_in(at(one.result, {"turnout", member})).value_or(0));
+        };
+        const auto when = [&](const std::optional<step>& did) { moment(on, row, column++, did ? did->at : 0); };
+        count(one.number);
+        say(in.text(one.plan.title), one.is_void() ? struck : wrapped);
+        say(outcome_text(in, one), one.stands ? wrapped_strong : wrapped);
+        count(one.ballots);
+        count(one.voters);
+        if (one.voters > 0) share(on, row, column, rational(one.ballots, one.voters));
+        ++column;
+        say(one.check, strong);
+        count(one.round);
+        say(one.stands ? "✓" : "");
+        say(std::string(status_name(in, one.status)));
+        when(one.opened);
+        when(one.closed);
+        for (const char* member : {"empty", "invalid", "counted", "superseded"}) counted(member);
+        count(one.refused_ballots());
+        counted("weight");
+        say(void_text(in, one));
+        say(std::string(secrecy_name(in, one.plan.ballots)));
+        say(std::string(method_name(in, one.plan.method)));
+        for (const local_text* why : {&one.why.how, &one.why.decided, &one.why.margin, &one.why.tie, &one.why.robust})
+            say(in.text(*why));
+        worksheet_set_row(on, row, line_height * static_cast<double>(std::min(lines, lines_max)), nullptr);
+    }
+    worksheet_autofilter(on, 0, 0, row, static_cast<lxw_col_t>(names.size() - 1));
+    worksheet_print_area(on, 0, 0, row, printed_last);  // so many columns on a page nobody could read
+}
+
+// A row for each project, under its objective: what the ministry sorts and the funder adds up.
+void workbook::inside::write_plan() {
+    const strategy_plan plan = translated(in, told.strategy.plan);
+    if (plan.objectives.empty()) return;
+    lxw_worksheet* on = sheet(std::string(in(words::sheet_plan)));
+    constexpr std::pair<word, double> columns[] = {{words::number_sign, 5}, {words::plan_objective, 36},
+        {words::plan_support, 10}, {words::plan_activity, 40}, {words::plan_lead, 24}, {words::plan_with, 24},
+        {words::plan_first_step, 32}, {words::plan_by, 16}, {words::plan_cost, 26}, {words::plan_sign, 32},
+        {words::plan_votes, 9}, {words::plan_chosen, 12}};
+    std::vector<std::string> names;
+    for (const auto& [name, width] : columns) {
+        const auto column = static_cast<lxw_col_t>(names.size());
+        worksheet_set_column(on, column, column, width, nullptr);
+        names.emplace_back(in(name));
+    }
+    worksheet_freeze_panes(on, 1, 2);
+    worksheet_repeat_rows(on, 0, 0);
+    heads(on, 0, names);
+    lxw_row_t row = 0;
+    std::uint64_t number = 0;
+    for (const plan_objective& objective : plan.objectives) {
+        ++number;
+        const auto begin = [&] {
+            ++row;
+            value(on, row, 0, number);
+            text(on, row, 1, in.text(objective.text), objective.annulled.empty() ? wrapped_strong : struck);
+            if (objective.share) share(on, row, 2, *objective.share);
+        };
+        if (objective.projects.empty() || !objective.annulled.empty()) begin();
+        if (!objective.annulled.empty())
+            text(on, row, 3, in(words::plan_annulled, in.text(objective.annulled)), wrapped);
+        for (const plan_project& one : objective.projects) {
+            if (one.is_void) continue;
+            begin();
+            lxw_col_t column = 3;
+            for (const std::string& answer : {one.what, one.lead, one.with, one.step, due_text(in, one.by),
+                     one.cost ? cost_text(in, *one.cost, plan.money) : std::string{}, one.sign})
+                text(on, row, column++, without_directions(answer), wrapped);
+            if (one.votes > 0) value(on, row, column, one.votes);
+            if (one.is_chosen) text(on, row, static_cast<lxw_col_t>(column + 1), "✓");
+        }
+    }
+    worksheet_autofilter(on, 0, 0, row, static_cast<lxw_col_t>(names.size() - 1));
+}
+
+// Each decision as a block: its question, its tables, and a chart beside the first that has one.
+void workbook::inside::write_results() {
+    const std::string name(in(words::sheet_results));
+    lxw_worksheet* on = sheet(name);
+    worksheet_set_column(on, 0, 0, 5, nullptr);
+    worksheet_set_column(on, 1, 1, 40, nullptr);
+    worksheet_set_column(on, 2, 40, 14, nullptr);
+    lxw_row_t row = 0;
+    for (const decision& one : told.decisions) {
+        if (one.status == item_status::waiting) continue;
+        const std::string round = one.rounds > 1
+            ? " · " + in(words::round, in.number(std::uint64_t{one.round}), in.number(std::uint64_t{one.rounds}))
+            : "";
+        text(on, row++, 0, in.number(one.number) + ". " + in.text(one.plan.title) + round,
+            one.is_void() ? struck_title : title);
+        for (const void_note& note : void_notes(in, one)) text(on, row++, 0, without_isolates(note.text), strong);
+        text(on, row++, 0, method_name(in, one.plan.method));
+        if (const std::string outcome = outcome_text(in, one); !outcome.empty())
+            text(on, row++, 0, without_isolates(outcome), strong);
+        if (one.has_result())
+            for (const sheet_table& block : one.sheet.tables) row = write_block(on, row, one, block);
+        ++row;
+    }
+}
+
+lxw_row_t workbook::inside::write_block(
+    lxw_worksheet* on, lxw_row_t row, const decision& one, const sheet_table& block) {
+    const lxw_row_t first = row;
+    std::vector<std::string> names{std::string(in(words::number_sign)), std::string(in(words::option))};
+    for (const sheet_cell& each : block.heads) names.push_back(without_isolates(cell_text(in, one, each)));
+    const auto chosen = static_cast<lxw_col_t>(names.size());
+    names.emplace_back(in(words::chosen));
+    heads(on, row++, names);
+    for (const sheet_row& each : block.rows) {
+        const bool adopted = one.adopts(each.id);
+        if (const std::size_t option = number_of(one, each.id); option > 0)
+            value(on, row, 0, static_cast<std::uint64_t>(option));
+        if (!each.id.empty())
+            text(on, row, 1, marked(in, one, each.id, label_of(in, one, each.id)),
+                one.is_void(each.id) ? struck
+                    : adopted        ? strong
+                                     : plain);
+        for (std::size_t i = 0; i < each.cells.size(); ++i) {
+            const auto column = static_cast<lxw_col_t>(i + 2);
+            if (const auto* exact = std::get_if<rational>(&each.cells[i]))
+                value(on, row, column, *exact);
+            else if (const auto* part = std::get_if<sheet_share>(&each.cells[i]))
+                share(on, row, column, part->of_one);
+            else
+                text(on, row, column, without_isolates(cell_text(in, one, each.cells[i])));
+        }
+        if (adopted) text(on, row, chosen, "✓", strong);
+        ++row;
+    }
+    for (const sheet_words& remark : block.remarks) text(on, row++, 1, without_isolates(said(in, one, remark)));
+    if (block.charted == 0 || block.rows.empty()) return row;
+    chart(on, std::string(in(words::sheet_results)), one, block, first,
+        first + static_cast<lxw_row_t>(block.rows.size()));
+    return std::max(row, first + chart_rows);
+}
+
+void workbook::inside::chart(lxw_worksheet* on, const std::string& name, const decision& one, const sheet_table& block,
+    lxw_row_t first, lxw_row_t last) {
+    const bool stacked = block.charted > 1;
+    lxw_chart* made = workbook_add_chart(book, stacked ? LXW_CHART_BAR_STACKED_PERCENT : LXW_CHART_BAR);
+    const auto shown = static_cast<lxw_row_t>(std::min<std::size_t>(last - first, 20));  // of words, the most frequent
+    for (std::size_t i = 0; i < block.charted; ++i) {
+        const auto column = static_cast<lxw_col_t>(2 + block.charted_from + i);
+        lxw_chart_series* series = chart_add_series(made, nullptr, nullptr);
+        chart_series_set_categories(series, name.c_str(), first + 1, 1, first + shown, 1);
+        chart_series_set_values(series, name.c_str(), first + 1, column, first + shown, column);
+        chart_series_set_name_range(series, name.c_str(), first, column);
+        const std::size_t place = stacks_best_first(block) ? block.charted - 1 - i : i;
+        lxw_chart_fill fill{};
+        fill.color = stacked ? tints[place * 10 / std::max<std::size_t>(1, block.charted - 1)] : colour_of_bars;
+        chart_series_set_fill(series, &fill);
+    }
+    if (stacked)
+        chart_legend_set_position(made, LXW_CHART_LEGEND_BOTTOM);
+    else
+        chart_legend_set_position(made, LXW_CHART_LEGEND_NONE);
+    const std::string asked = cell_text(in.text(one.plan.title));
+    chart_title_set_name(made, (asked.starts_with('=') ? " " + asked : asked).c_str());  // else it would be a formula
+    lxw_chart_font small{};
+    small.size = 11;
+    chart_title_set_name_font(made, &small);
+    // The library's y axis of bars that lie is the one with their names: the first on top. Bars begin where lines of
+    // text begin.
+    chart_axis_set_reverse(made->y_axis);
+    if (in.is_right_to_left()) chart_axis_set_reverse(made->x_axis);
+    lxw_chart_options options{};
+    options.x_scale = 1.2;
+    options.object_position = LXW_OBJECT_MOVE_DONT_SIZE;
+    worksheet_insert_chart_opt(on, first, static_cast<lxw_col_t>(block.heads.size() + 4), made, &options);
+}
+
+void workbook::inside::write_turnout() {
+    lxw_worksheet* on = sheet(std::string(in(words::sheet_turnout)));
+    std::vector<std::string> names;
+    for (const word& each : {words::number_sign, words::question, words::round_column, words::group, words::ballots,
+             words::people_joined, words::turnout})
+        names.emplace_back(in(each));
+    worksheet_set_column(on, 0, 0, 5, nullptr);
+    worksheet_set_column(on, 1, 1, 44, nullptr);
+    worksheet_set_column(on, 2, 2, 8, nullptr);
+    worksheet_set_column(on, 3, 3, 44, nullptr);
+    worksheet_set_column(on, 4, 6, 13, nullptr);
+    worksheet_freeze_panes(on, 1, 0);
+    heads(on, 0, names);
+    lxw_row_t row = 0;
+    const auto write = [&](const decision& one, std::string_view group, std::uint64_t ballots, std::uint64_t voters,
+                           lxw_format* as) {
+        ++row;
+        value(on, row, 0, static_cast<std::uint64_t>(one.number));
+        text(on, row, 1, in.text(one.plan.title), as);
+        value(on, row, 2, std::uint64_t{one.round});
+        text(on, row, 3, group, as);
+        value(on, row, 4, ballots);
+        value(on, row, 5, voters);
+        if (voters > 0) share(on, row, 6, rational(ballots, voters));
+    };
+    for (const decision& one : told.decisions) {
+        if (one.status == item_status::waiting) continue;
+        for (const group_cut& cut : one.groups) {
+            std::string name = group_name(in, told.plan, cut.id), merged;
+            for (const std::string& id : cut.merged)
+                merged += (merged.empty() ? "" : std::string(in(words::and_))) + group_name(in, told.plan, id);
+            write(one, merged.empty() ? name : name + " (" + merged + ")", cut.ballots, cut.voters, plain);
+        }
+        write(one, in(words::everyone), one.ballots, one.voters, strong);
+    }
+}
+
+// Items in their order, and below each vote its options in every language of the workshop.
+void workbook::inside::write_agenda() {
+    lxw_worksheet* on = sheet(std::string(in(words::agenda_title)));
+    std::vector<std::string> names;
+    for (const word& each : {words::number_sign, words::identifier, words::kind, words::method})
+        names.emplace_back(in(each));
+    for (const std::string& language : told.plan.languages) names.push_back(language);
+    names.emplace_back(in(words::parameters));
+    worksheet_set_column(on, 0, 0, 6, nullptr);
+    worksheet_set_column(on, 1, 3, 20, nullptr);
+    worksheet_set_column(on, 4, static_cast<lxw_col_t>(4 + told.plan.languages.size()), 44, nullptr);
+    worksheet_freeze_panes(on, 1, 0);
+    heads(on, 0, names);
+    lxw_row_t row = 0;
+    const auto texts = [&](const local_text& written, lxw_format* as) {
+        for (std::size_t i = 0; i < told.plan.languages.size(); ++i)
+            text(on, row, static_cast<lxw_col_t>(4 + i), written.in(told.plan.languages[i]), as);
+    };
+    std::uint64_t place = 0;
+    for (const item& one : told.items) {
+        ++row;
+        value(on, row, 0, ++place);
+        text(on, row, 1, one.id, strong);
+        text(on, row, 2,
+            in(one.kind == item_kind::vote        ? words::kind_vote
+                    : one.kind == item_kind::swot ? words::kind_swot
+                                                  : words::kind_slide));
+        if (one.kind == item_kind::vote) text(on, row, 3, method_name(in, one.method));
+        texts(one.title, strong);
+        if (one.kind == item_kind::vote)
+            text(on, row, static_cast<lxw_col_t>(4 + told.plan.languages.size()), one.params);
+        for (std::size_t i = 0; i < one.options.size(); ++i) {
+            ++row;
+            text(on, row, 1, one.options[i].id);
+            text(on, row, 2, in(words::option));
+            value(on, row, 3, static_cast<std::uint64_t>(i + 1));
+            texts(one.options[i].text, plain);
+        }
+    }
+}
+
+}  // namespace sawt::hall

@@ -1,0 +1,273 @@
+#include <sawt/plan.hpp>
+
+#include "server/record/counting/exact_json.hpp"
+#include "server/record/results/plan_projects.hpp"
+
+#include <sawt/explain.hpp>
+#include <sawt/verdict.hpp>
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <set>
+
+namespace sawt {
+
+namespace {
+
+using nlohmann::json;
+
+// Its options are projects that tables wrote, or some that were chosen from them.
+bool is_on_projects(const workshop& of, const item& vote, int votes_between = 4) {
+    return std::any_of(vote.options.begin(), vote.options.end(), [&](const option& one) {
+        return std::any_of(one.from.begin(), one.from.end(), [&](const option_source& from) {
+            const item_state* source = of.find(from.item);
+            return source != nullptr &&
+                (is_by_tables(source->plan) ||
+                    (votes_between > 0 && is_on_projects(of, source->plan, votes_between - 1)));
+        });
+    });
+}
+
+// The priorities are what tables work on. Without tables they are the vote that adopted most, of equal ones the first.
+const item_state* priorities_of(const workshop& of) {
+    for (const auto& it : of.items()) {
+        if (!is_by_tables(it->plan)) continue;
+        for (const option& table : it->plan.options)
+            for (const option_source& from : table.from)
+                if (const item_state* source = of.find(from.item); source != nullptr) return source;
+    }
+    const item_state* most = nullptr;
+    std::size_t adopted = 0;
+    for (const auto& it : of.items()) {
+        const bool is_candidate =
+            !it->rounds.empty() && decides(it->plan) && !is_by_tables(it->plan) && !is_on_projects(of, it->plan);
+        const auto vote = is_candidate ? held(of, *it) : std::nullopt;
+        if (!vote || vote->decided.options.size() <= adopted) continue;
+        most = it.get();
+        adopted = vote->decided.options.size();
+    }
+    return most;
+}
+
+std::vector<local_text> answered_lines(const workshop& of, const option& one) {
+    std::vector<local_text> lines;
+    for (const auto& it : of.items())
+        for (const auto* part : {&it->plan.lines.strengths, &it->plan.lines.weaknesses, &it->plan.lines.opportunities,
+                 &it->plan.lines.threats})
+            for (const swot_line& line : *part)
+                if (std::find(one.answers.begin(), one.answers.end(), line.id) != one.answers.end())
+                    lines.push_back(line.text);
+    return lines;
+}
+
+// Held, and nobody voted.
+bool has_no_voter(const item_state& it) {
+    const auto& rounds = it.rounds;
+    return !is_by_tables(it.plan) && !rounds.empty() && rounds.back().status == item_status::closed &&
+        std::none_of(rounds.begin(), rounds.end(), [](const vote_round& one) { return one.has_ballots(); });
+}
+
+class planner {
+public:
+    explicit planner(const workshop& of) : of_(of), tables_(working_tables(of)) {}
+
+    strategy_plan make() {
+        const item_state* priorities = priorities_of(of_);
+        auto vote = priorities == nullptr ? std::nullopt : held(of_, *priorities);
+        if (vote) add_adopted(*vote);
+        add_themes();
+        for (plan_objective& one : plan_.objectives) chosen_first(one.projects);
+        add_costs();
+        add_loose_projects();
+        if (vote) {
+            for (const option& one : priorities->plan.options) add_if_tied(*vote, one);
+            add_contradictions(*vote);
+        }
+        for (const auto& it : of_.items())
+            if (has_no_voter(*it)) leave(plan_loose_end::kind::no_ballots, it->plan.title);
+        add_unanswered();
+        return std::move(plan_);
+    }
+
+private:
+    void add_adopted(const held_vote& vote) {
+        plan_.item = vote.it->plan.id;
+        plan_.round = vote.round->number;
+        plan_.check = vote.round->check;
+        plan_.ballots = vote.counted.cast.ballots;
+        plan_.voters = of_.could_vote(*vote.it, *vote.round).all;
+        plan_.equal = explain(of_.plan(), vote.it->plan, vote.counted).equal;
+        for (const std::string& id : vote.decided.options) add_objective(vote, id);
+    }
+
+    void leave(plan_loose_end::kind is, local_text text) { plan_.open.push_back({is, std::move(text)}); }
+    static local_text name_of(const plan_project& one) {
+        return {{{"", one.what.empty() ? one.step.empty() ? one.id : one.step : one.what}}};
+    }
+
+    void add_objective(const held_vote& vote, const std::string& id) {
+        const auto& ids = vote.it->plan.option_ids;
+        const auto option = static_cast<std::uint32_t>(std::find(ids.begin(), ids.end(), id) - ids.begin());
+        if (option >= vote.it->plan.options.size()) return;  // what people wrote has no threads
+        const sawt::option& one = vote.it->plan.options[option];
+        plan_objective objective;
+        objective.option = id;
+        objective.text = one.text;
+        const method_traits* traits = traits_of(vote.it->plan.method);
+        const auto& scores = vote.counted.total.scores;  // none where a count goes by rounds
+        const auto score = option < scores.size() ? scores[option] : std::nullopt;
+        if (traits->has_shares && score && vote.counted.total.base > 0)
+            objective.share = *score / vote.counted.total.base;
+        objective.people = supporters(vote, option);
+        objective.answers = answered_lines(of_, one);
+        for (const option_source& from : one.from) objective.ideas += from.options.size();
+        for (const working_table& table : tables_)
+            if (grew_from(of_, *table.theme, vote.it->plan.id, id)) take_projects(objective, table);
+        plan_.objectives.push_back(std::move(objective));
+    }
+
+    // Tables that were given a theme by hand work on what no vote has adopted, and yet it is what the room works on. A
+    // theme that came from a vote and was not adopted, or no longer is, is no objective, unless it was annulled
+    // (then it is shown with the reason) or one of its projects was chosen.
+    void add_themes() {
+        for (const working_table& table : tables_) {
+            if (taken_.contains(&table)) continue;
+            const local_text annulled = annulment_of(*table.theme);
+            const bool has_chosen = std::any_of(
+                table.projects.begin(), table.projects.end(), [](const plan_project& one) { return one.is_chosen; });
+            if (!table.theme->from.empty() && annulled.empty() && !has_chosen) {
+                for (const plan_project& one : table.projects) leave(plan_loose_end::kind::no_objective, name_of(one));
+                continue;
+            }
+            auto& all = plan_.objectives;
+            auto same = std::find_if(
+                all.begin(), all.end(), [&](const plan_objective& one) { return one.text == table.theme->text; });
+            if (same == all.end()) {
+                plan_objective& made = all.emplace_back();
+                made.option = voter_of_table(table.theme->id);
+                made.text = table.theme->text;
+                made.answers = answered_lines(of_, *table.theme);
+                made.annulled = annulled;
+                same = all.end() - 1;
+            }
+            take_projects(*same, table);
+        }
+    }
+
+    void take_projects(plan_objective& into, const working_table& table) {
+        taken_.insert(&table);
+        for (const plan_project& one : table.projects) into.projects.emplace_back(one).is_void = !into.annulled.empty();
+    }
+
+    // Why the priority that a table works on was annulled; empty if it was not.
+    local_text annulment_of(const option& theme) const {
+        for (const option_source& from : theme.from) {
+            const item_state* source = of_.find(from.item);
+            const vote_round* round = source == nullptr ? nullptr : source->round(from.round);
+            if (round == nullptr) continue;
+            if (!round->annulled.empty()) return round->annulled;
+            for (const std::string& id : from.options)
+                if (const auto why = round->annulled_options.find(id); why != round->annulled_options.end())
+                    return why->second;
+        }
+        return {};
+    }
+
+    static void chosen_first(std::vector<plan_project>& all) {
+        std::stable_sort(all.begin(), all.end(), [](const plan_project& a, const plan_project& b) {
+            return std::pair(!a.is_chosen, ~a.votes) < std::pair(!b.is_chosen, ~b.votes);
+        });
+    }
+
+    template <class Visit> void each_project(Visit visit) const {
+        for (const plan_objective& objective : plan_.objectives)
+            for (const plan_project& project : objective.projects)
+                if (!project.is_void) visit(project);
+    }
+
+    void add_costs() {
+        for (const auto& it : of_.items())
+            if (is_by_tables(it->plan)) plan_.money = json::parse(it->plan.params).value("money", std::string{});
+        each_project([&](const plan_project& one) { plan_.has_chosen = plan_.has_chosen || one.is_chosen; });
+        each_project([&](const plan_project& one) {
+            if (plan_.has_chosen && !one.is_chosen) return;
+            if (!one.cost) {
+                ++plan_.projects_without_cost;
+                return;
+            }
+            ++plan_.projects_with_cost;
+            const bool is_first = !plan_.cost;
+            cost_band& all = is_first ? plan_.cost.emplace() : *plan_.cost;
+            if (is_first) all.upto = rational(0);
+            all.above += one.cost->above;
+            if (all.upto && one.cost->upto)
+                *all.upto += *one.cost->upto;
+            else
+                all.upto.reset();
+        });
+    }
+
+    bool asks_cost(const plan_project& one) const {
+        return json::parse(of_.find(one.item)->plan.params).contains("costs");
+    }
+
+    void add_loose_projects() {
+        using kind = plan_loose_end::kind;
+        for (const plan_objective& objective : plan_.objectives)
+            if (objective.projects.empty() && objective.annulled.empty()) leave(kind::no_project, objective.text);
+        each_project([&](const plan_project& one) {
+            if (plan_.has_chosen && !one.is_chosen) return;
+            if (one.lead.empty()) leave(kind::no_lead, name_of(one));
+            if (one.by.empty()) leave(kind::no_date, name_of(one));
+            if (!one.cost && asks_cost(one)) leave(kind::no_cost, name_of(one));
+        });
+    }
+
+    void add_if_tied(const held_vote& vote, const option& one) {
+        const auto& open = vote.decided.open;
+        if (std::find(open.begin(), open.end(), one.id) != open.end()) leave(plan_loose_end::kind::tied, one.text);
+    }
+
+    void add_contradictions(const held_vote& priorities) {
+        for (const auto& it : of_.items()) {
+            const auto vote = it->rounds.empty() || it.get() == priorities.it ? std::nullopt : held(of_, *it);
+            if (!vote) continue;
+            for (const option& one : it->plan.options)
+                for (const option& wanted : priorities.it->plan.options)
+                    if (vote->decided.adopts(one.id) && grew_from(of_, one, priorities.it->plan.id, wanted.id) &&
+                        !priorities.decided.adopts(wanted.id))
+                        leave(plan_loose_end::kind::contradiction, one.text);
+        }
+    }
+
+    // Only where options are linked to the SWOT at all. A line that is a question is a prompt, not a finding.
+    void add_unanswered() {
+        const bool is_linked = std::any_of(of_.items().begin(), of_.items().end(), [](const auto& it) {
+            const auto& options = it->plan.options;
+            return std::any_of(options.begin(), options.end(), [](const option& one) { return !one.answers.empty(); });
+        });
+        if (!is_linked) return;
+        const auto is_prompt = [](std::string_view text) { return text.ends_with('?') || text.ends_with("؟"); };
+        std::vector<local_text> answered;
+        for (const plan_objective& one : plan_.objectives)
+            answered.insert(answered.end(), one.answers.begin(), one.answers.end());
+        for (const auto& it : of_.items())
+            for (const auto* part : {&it->plan.lines.weaknesses, &it->plan.lines.threats})
+                for (const swot_line& line : *part)
+                    if (!is_prompt(line.text.in("")) &&
+                        std::find(answered.begin(), answered.end(), line.text) == answered.end())
+                        leave(plan_loose_end::kind::unanswered, line.text);
+    }
+
+    const workshop& of_;
+    const std::vector<working_table> tables_;
+    std::set<const working_table*> taken_;  // tables that belong to an objective
+    strategy_plan plan_;
+};
+
+}  // namespace
+
+strategy_plan plan_of(const workshop& of) { return planner(of).make(); }
+
+}  // namespace sawt

@@ -1,0 +1,71 @@
+// The plan as pages draw it.
+#include <sawt/plan.hpp>
+
+#include "server/record/counting/exact_json.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <array>
+
+namespace sawt {
+
+namespace {
+
+using nlohmann::json;
+
+std::string_view name_of(plan_loose_end::kind is) {
+    constexpr std::array<std::string_view, 11> names = {"tied", "not-adopted", "no-project", "no-lead", "no-date",
+        "no-cost", "not-chosen", "unanswered", "contradiction", "no-ballots", "no-objective"};
+    return names[static_cast<std::size_t>(is)];
+}
+
+json band_json(const cost_band& cost) {
+    json band{{"above", exact_json(cost.above)}};
+    if (cost.upto) band["upto"] = exact_json(*cost.upto);
+    return band;
+}
+
+json project_json(const plan_project& one, bool with_names) {
+    json project{{"item", one.item}, {"id", one.id}, {"table", one.table}};
+    for (const auto& [name, text] : {std::pair{"what", &one.what}, {"lead", &one.lead}, {"with", &one.with},
+             {"step", &one.step}, {"by", &one.by}, {"sign", &one.sign}})
+        if (!text->empty()) project[name] = *text;
+    if (one.cost) project["cost"] = band_json(*one.cost);
+    if (!one.translations.empty()) project["translations"] = one.translations;
+    if (one.is_void) project["void"] = true;
+    if (one.is_chosen) project["chosen"] = true;
+    if (one.votes > 0) project["votes"] = one.votes;
+    if (!one.helpers.empty()) project["helpers"] = one.helpers.size();
+    if (with_names && !one.helpers.empty()) project["names"] = one.helpers;
+    return project;
+}
+
+}  // namespace
+
+json to_json(const strategy_plan& plan, bool with_names) {
+    json told{
+        {"ballots", plan.ballots}, {"voters", plan.voters}, {"objectives", json::array()}, {"open", json::array()}};
+    if (!plan.item.empty()) told.update({{"item", plan.item}, {"round", plan.round}, {"check", plan.check}});
+    if (!plan.money.empty()) told["money"] = plan.money;
+    if (plan.cost) told["cost"] = band_json(*plan.cost);
+    if (plan.projects_without_cost > 0) told["uncosted"] = plan.projects_without_cost;
+    told["covers"] = plan.has_chosen ? "chosen" : "all";
+    told["costed"] = plan.projects_with_cost;
+    if (!plan.equal.empty()) told["equal"] = to_json(plan.equal);
+    for (const plan_objective& one : plan.objectives) {
+        json objective{{"option", one.option}, {"text", to_json(one.text)}, {"projects", json::array()}};
+        if (!one.annulled.empty()) objective["void"] = to_json(one.annulled);
+        if (one.share) objective["share"] = exact_json(*one.share);
+        if (one.people > 0) objective["people"] = one.people;
+        if (one.ideas > 0) objective["ideas"] = one.ideas;
+        for (const local_text& line : one.answers) objective["answers"].push_back(to_json(line));
+        for (const plan_project& project : one.projects)
+            objective["projects"].push_back(project_json(project, with_names));
+        told["objectives"].push_back(std::move(objective));
+    }
+    for (const plan_loose_end& end : plan.open)
+        told["open"].push_back({{"is", name_of(end.is)}, {"text", to_json(end.text)}});
+    return told;
+}
+
+}  // namespace sawt

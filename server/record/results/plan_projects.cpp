@@ -1,0 +1,242 @@
+#include "server/record/results/plan_projects.hpp"
+
+#include "server/record/counting/word_terms.hpp"
+#include "server/record/state/project_editing.hpp"
+
+#include <sawt/content.hpp>
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <array>
+#include <set>
+
+namespace sawt {
+
+namespace {
+
+using nlohmann::json;
+
+bool supports_option(const vote_round& round, const kept_ballot& kept, std::uint32_t option) {
+    const auto read = round.readings.of(round.box->rule(), kept.ballot);
+    return std::any_of(read->says.options.begin(), read->says.options.end(),
+        [&](const mark& one) { return one.option == option && one.value > 0; });
+}
+
+std::string answer_to(const project_answers& answers, const char* question) {
+    const auto found = answers.find(question);
+    return found == answers.end() ? std::string{} : found->second;
+}
+
+// Range "a" is the first: from nothing to the first limit.
+std::optional<cost_band> cost_range(const item& vote, const std::string& letter) {
+    const json bounds = json::parse(vote.params).value("costs", json::array());
+    if (letter.empty() || !bounds.is_array()) return std::nullopt;
+    const auto band = static_cast<std::size_t>(letter.front() - 'a');
+    if (band > bounds.size()) return std::nullopt;
+    cost_band cost;
+    if (band > 0) cost.above = bounds[band - 1].get<std::int64_t>();
+    if (band < bounds.size()) cost.upto = rational(bounds[band].get<std::int64_t>());
+    return cost;
+}
+
+std::set<std::string> title_words(const project_answers& answers) {
+    const std::string title = term_of(answer_to(answers, answers.contains("what") ? "what" : "step")).value_or("");
+    std::set<std::string> words;
+    for (std::size_t from = 0; from < title.size();) {
+        const std::size_t to = std::min(title.find(' ', from), title.size());
+        words.insert(title.substr(from, to - from));
+        from = to + 1;
+    }
+    return words;
+}
+
+// A table may polish a title after the vote. If half of its words or fewer remain, it counts as another project.
+bool is_same_project(const project_answers& voted_on, const project_answers& now) {
+    const auto old_words = title_words(voted_on), new_words = title_words(now);
+    const auto kept = std::count_if(
+        old_words.begin(), old_words.end(), [&](const std::string& word) { return new_words.contains(word); });
+    return old_words.empty() || 2 * static_cast<std::size_t>(kept) > old_words.size();
+}
+
+// Collects the projects of one `sheets` vote.
+class project_collector {
+public:
+    project_collector(const workshop& state, const item_state& it) : state_(state), it_(it) {
+        for (const vote_round& round : it.rounds) written_.push_back(written_projects(round));
+        for (const auto& other : state.items())
+            if (!other->rounds.empty() && !other->plan.options.empty() && other.get() != &it)
+                votes_.push_back(other.get());
+    }
+
+    // Projects of earlier rounds stay in the plan if they were voted on.
+    std::vector<plan_project> of_table(const std::string& table, const vote_round& current) {
+        std::vector<plan_project> projects;
+        for (const vote_round& round : it_.rounds)
+            for (int number = 1; number <= 3; ++number)
+                collect(projects, round, table + "-" + std::to_string(number), &round == &current);
+        return projects;
+    }
+
+private:
+    // An option that was made from a project directly.
+    struct ballot_option {
+        const item_state* vote;
+        const option* one;
+        const carried_project* carried;
+    };
+
+    std::vector<ballot_option> options_from(const vote_round& round, const std::string& id) const {
+        std::vector<ballot_option> found;
+        const std::string key = carried_key({it_.plan.id, round.number, {}}, id);
+        for (const item_state* vote : votes_) {
+            const auto carried = vote->carried.find(key);
+            if (carried == vote->carried.end() || !vote->has_ballots()) continue;
+            for (const option& one : vote->plan.options)
+                if (grew_from(state_, one, it_.plan.id, id, round.number, 0))
+                    found.push_back({vote, &one, &carried->second});
+        }
+        return found;
+    }
+
+    void collect(std::vector<plan_project>& into, const vote_round& round, const std::string& id, bool is_current) {
+        const project_answers& written = written_[round.number - 1][id];
+        const project_answers shown = shown_answers(round, id, written);
+        const auto edit = round.edits.find(id);
+        const bool is_edited = edit != round.edits.end();
+        const bool is_retitled =
+            is_edited && (edit->second.title_entry != 0 || edit->second.hidden_answers.contains("what"));
+        std::vector<ballot_option> same, replaced;
+        for (const ballot_option& one : options_from(round, id))
+            (is_retitled || is_same_project(one.carried->answers, shown) ? same : replaced).push_back(one);
+        if (!replaced.empty())
+            if (auto voted_on = shown_answers(round, id, replaced.front().carried->answers); !voted_on.empty())
+                into.push_back(with_votes(make(id, voted_on), replaced, true));
+        if (shown.empty() || (!is_current && same.empty())) return;
+        plan_project project = make(id, shown);
+        project.translations = shown_translations(round, id, shown);
+        if (is_edited) project.original = original_answers(edit->second, written, shown);
+        project.original_cost = cost_range(it_.plan, answer_to(project.original, "cost"));
+        const bool keeps_title = is_retitled &&
+            (!shown.contains("what") || same.empty() || edit->second.title_entry > same.back().carried->entry);
+        into.push_back(with_votes(std::move(project), same, !keeps_title));
+    }
+
+    static project_answers original_answers(
+        const project_edit& edit, project_answers written, const project_answers& shown) {
+        std::erase_if(written, [&](const auto& one) {
+            return edit.hidden_answers.contains(one.first) || answer_to(shown, one.first.c_str()) == one.second;
+        });
+        return written;
+    }
+
+    plan_project make(const std::string& id, const project_answers& answers) const {
+        const auto answer = [&](const char* question) { return answer_to(answers, question); };
+        return {it_.plan.id, id, table_of_project(id), answer("what"), answer("lead"), answer("with"), answer("step"),
+            answer("by"), answer("sign"), cost_range(it_.plan, answer("cost"))};
+    }
+
+    static void take_wording(plan_project& project, const local_text& text) {
+        const auto& texts = text.by_language;
+        const bool has_it =
+            std::any_of(texts.begin(), texts.end(), [&](const auto& one) { return one.second == project.what; });
+        if (!has_it) project.what = text.in("");
+        for (const auto& [code, words] : texts)
+            if (!code.empty()) project.translations["what"].try_emplace(code, words);
+    }
+
+    const std::optional<held_vote>& result_of(const item_state& vote) {
+        const auto [place, is_new] = results_.try_emplace(&vote);
+        if (is_new) place->second = held(state_, vote);
+        return place->second;
+    }
+
+    plan_project with_votes(plan_project project, const std::vector<ballot_option>& sources, bool as_worded) {
+        for (const item_state* vote : votes_)
+            for (std::uint32_t place = 0; place < vote->plan.options.size(); ++place) {
+                const option& one = vote->plan.options[place];
+                const bool is_linked = std::any_of(sources.begin(), sources.end(), [&](const ballot_option& source) {
+                    return source.one == &one || grew_from(state_, one, source.vote->plan.id, source.one->id);
+                });
+                if (!is_linked) continue;
+                if (const auto& result = result_of(*vote)) take_vote(project, *result, place, as_worded);
+                break;
+            }
+        return project;
+    }
+
+    // A named vote asks who will help; any other vote chooses.
+    void take_vote(plan_project& project, const held_vote& vote, std::uint32_t place, bool as_worded) const {
+        const option& one = vote.it->plan.options[place];
+        if (vote.it->plan.ballots != secrecy::named) {
+            project.is_chosen = project.is_chosen || vote.decided.adopts(one.id);
+            project.votes = supporters(vote, place);
+            if (as_worded) take_wording(project, one.text);
+            return;
+        }
+        vote.round->ballots.each([&](std::string_view voter, const kept_ballot& kept) {
+            const auto who = state_.participants().find(std::string(voter));
+            if (supports_option(*vote.round, kept, place) && who != state_.participants().end())
+                project.helpers.push_back(who->second.name);
+        });
+        std::sort(project.helpers.begin(), project.helpers.end());
+    }
+
+    const workshop& state_;
+    const item_state& it_;
+    std::vector<std::map<std::string, project_answers>> written_;  // by round
+    std::vector<const item_state*> votes_;
+    std::map<const item_state*, std::optional<held_vote>> results_;
+};
+
+}  // namespace
+
+std::optional<held_vote> held(const workshop& of, const item_state& it) {
+    const vote_round* round = it.rounds.empty() ? nullptr : it.standing();
+    if (round == nullptr) return std::nullopt;
+    held_vote vote{&it, round, shown_content(it.plan, *round, of.count(it, *round)), {}};
+    vote.decided = verdict_on(it.plan, *round, vote.counted);
+    return vote;
+}
+
+bool grew_from(const workshop& of, const option& one, std::string_view item, std::string_view of_item,
+    round_number round, int votes_between) {
+    return std::any_of(one.from.begin(), one.from.end(), [&](const option_source& from) {
+        const auto names = [&](std::string_view id) {
+            return std::find(from.options.begin(), from.options.end(), id) != from.options.end();
+        };
+        if (from.item == item) return names(of_item) && (round == 0 || from.round == round);
+        const item_state* source = votes_between == 0 ? nullptr : of.find(from.item);
+        if (source == nullptr) return false;
+        return std::any_of(source->plan.options.begin(), source->plan.options.end(), [&](const option& before) {
+            return names(before.id) && grew_from(of, before, item, of_item, round, votes_between - 1);
+        });
+    });
+}
+
+std::uint64_t supporters(const held_vote& vote, std::uint32_t option) {
+    const method_traits* traits = traits_of(vote.it->plan.method);
+    constexpr std::array says_yes = {
+        ballot_form::choice, ballot_form::approval, ballot_form::dots, ballot_form::points, ballot_form::budget};
+    if (traits == nullptr || std::find(says_yes.begin(), says_yes.end(), traits->ballot) == says_yes.end()) return 0;
+    const auto raised = vote.round->hands.find(vote.it->plan.option_ids[option]);
+    std::uint64_t people = raised == vote.round->hands.end() ? 0 : raised->second;
+    vote.round->ballots.each([&](std::string_view voter, const kept_ballot& kept) {
+        if (!vote.round->excluded.contains(voter) && supports_option(*vote.round, kept, option)) ++people;
+    });
+    return people;
+}
+
+std::vector<working_table> working_tables(const workshop& of) {
+    std::vector<working_table> all;
+    for (const auto& it : of.items()) {
+        if (!is_by_tables(it->plan) || it->rounds.empty()) continue;
+        const vote_round& round = it->standing() != nullptr ? *it->standing() : it->now();
+        if (round.status == item_status::waiting) continue;
+        project_collector collector(of, *it);
+        for (const option& theme : it->plan.options) all.push_back({&theme, collector.of_table(theme.id, round)});
+    }
+    return all;
+}
+
+}  // namespace sawt

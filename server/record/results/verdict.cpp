@@ -1,0 +1,220 @@
+#include <sawt/verdict.hpp>
+
+#include "server/record/counting/exact_json.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+
+namespace sawt {
+
+namespace {
+
+using positions = std::vector<std::uint32_t>;
+
+bool contains(const positions& list, std::uint32_t option) {
+    return std::find(list.begin(), list.end(), option) != list.end();
+}
+
+std::uint32_t seats_of(const item& vote) {
+    const auto params = nlohmann::json::parse(vote.params, nullptr, false);
+    if (!params.is_object()) return 1;
+    const auto seats = params.find("seats");
+    return seats != params.end() && seats->is_number_unsigned() ? seats->get<std::uint32_t>() : 1;
+}
+
+// Votes come in steps: of one ballot, or of a fraction of one where groups weigh fractions. The least number of them
+// that is more than `above`.
+rational least_above(const rational& above, const outcome& total, const group_weighting& weighting) {
+    boost::multiprecision::cpp_int parts = denominator(total.base);
+    for (const auto& score : total.scores)
+        if (score) parts = lcm(parts, denominator(*score));
+    if (weighting.how == group_weighting::mode::multiplier)
+        for (const auto& [group, weight] : weighting.weights) parts = lcm(parts, denominator(weight));
+    const rational steps = above * parts;
+    return rational(numerator(steps) / denominator(steps) + 1, parts);
+}
+
+class judge {
+public:
+    judge(const item& vote, const vote_round& round, const round_result& counted)
+        : vote_(vote), round_(round), total_(counted.total), cast_(counted.cast) {}
+
+    verdict say() {
+        if (!round_.annulled.empty()) return as(verdict::kind::annulled);
+        if (round_.withheld_under > 0) {
+            says_.needed = rational(round_.withheld_under);
+            says_.best = rational(round_.by_voter().size() - round_.excluded.size());
+            return as(verdict::kind::withheld);
+        }
+        if (cast_.counted() == 0) return as(verdict::kind::empty);
+        if (!decides(vote_)) return as(verdict::kind::opinion);
+        if (misses_quorum()) return as(verdict::kind::no_quorum);
+        take_winners();
+        part_with_void();
+        for (const std::uint32_t option : adopted_) says_.options.push_back(id(option));
+        for (const std::uint32_t option : open_) says_.open.push_back(id(option));
+        says_.places = places_;
+        tell_ties();
+        if (is_tied_) return as(verdict::kind::tied);
+        if (!adopted_.empty()) return as(verdict::kind::adopted);
+        return as(lost_to_void_ ? verdict::kind::annulled : verdict::kind::rejected);
+    }
+
+private:
+    verdict as(verdict::kind is) {
+        says_.is = is;
+        return std::move(says_);
+    }
+
+    const std::string& id(std::uint32_t option) const {
+        return total_.terms.empty() ? vote_.option_ids[option] : total_.terms[option];
+    }
+
+    bool is_void(std::uint32_t option) const { return round_.annulled_options.contains(id(option)); }
+
+    bool misses_quorum() {
+        if (!vote_.entitled.eligible || !vote_.entitled.quorum) return false;
+        const rational eligible = *vote_.entitled.eligible, least = *vote_.entitled.quorum * eligible;
+        if (cast_.ballots >= least) return false;
+        says_.needed = rational((numerator(least) + denominator(least) - 1) / denominator(least));
+        says_.best = rational(cast_.ballots);
+        says_.of = eligible;
+        return true;
+    }
+
+    // Places must not be filled with what nobody wanted, and a declared majority must be reached.
+    bool may_pass(std::uint32_t option) const {
+        const auto* traits = traits_of(vote_.method);
+        const auto& score = total_.scores.empty() ? std::optional<rational>() : total_.scores[option];
+        if (traits != nullptr && traits->result == result_form::sums && !(score && *score > 0)) return false;
+        if (traits != nullptr && traits->result == result_form::committee && !score) return false;
+        return !total_.above || (score && *score > *total_.above);
+    }
+
+    void take_winners() {
+        if (total_.above) {
+            says_.needed = least_above(*total_.above, total_, vote_.weighting);
+            says_.of = total_.base;
+            says_.best = rational(0);
+            for (const auto& score : total_.scores)
+                if (score) says_.best = std::max(*says_.best, *score);
+        }
+        if (!total_.circle.empty()) {
+            open_ = total_.circle;
+            places_ = 1;
+        } else if (total_.tied && !total_.as_set && total_.winners.size() > seats_of(vote_)) {
+            open_ = total_.tied->options;
+            places_ = total_.tied->seats;
+        }
+        for (const std::uint32_t option : total_.winners)
+            if (may_pass(option) && !contains(open_, option)) adopted_.push_back(option);
+        std::erase_if(open_, [&](std::uint32_t option) { return !may_pass(option); });
+        if (open_.empty()) places_ = 0;
+    }
+
+    // What is void leaves its place open, and nobody moves up by themselves: who is next is told.
+    void part_with_void() {
+        std::erase_if(open_, [&](std::uint32_t option) { return is_void(option); });
+        if (!open_.empty() && open_.size() <= places_) {
+            adopted_.insert(adopted_.end(), open_.begin(), open_.end());
+            open_.clear();
+        }
+        is_tied_ = !open_.empty();
+        if (!is_tied_) places_ = 0;
+        const auto left = std::erase_if(adopted_, [&](std::uint32_t option) { return is_void(option); });
+        if (left == 0) return;
+        lost_to_void_ = true;
+        places_ += static_cast<std::uint32_t>(left);
+        if (is_tied_ || total_.as_set) return;
+        for (const auto& tier : total_.ranking) {
+            for (const std::uint32_t option : tier)
+                if (may_pass(option) && !is_void(option) && !contains(adopted_, option)) open_.push_back(option);
+            if (open_.size() >= places_) break;
+        }
+    }
+
+    void tell_ties() {
+        for (const parted_tie& tie : total_.parted) tell_tie(tie);
+        if (!total_.tied || is_tied_ || total_.as_set) return;
+        // The last place went by the ballot paper's order, as was declared.
+        positions chosen;
+        for (const std::uint32_t option : total_.tied->options)
+            if (contains(total_.winners, option)) chosen.push_back(option);
+        if (chosen.size() == total_.tied->options.size()) return;
+        for (const std::uint32_t option : total_.tied->options)
+            if (!contains(chosen, option)) tell_tie({option, chosen, parted_tie::rule::order, 0});
+    }
+
+    void tell_tie(const parted_tie& tie) {
+        if (contains(adopted_, tie.option) || contains(open_, tie.option)) return;
+        verdict::parted told{id(tie.option), {}, tie.by, tie.round};
+        for (const std::uint32_t other : tie.with) told.with.push_back(id(other));
+        says_.ties.push_back(std::move(told));
+    }
+
+    const item& vote_;
+    const vote_round& round_;
+    const outcome& total_;
+    const turnout& cast_;
+    verdict says_;
+    positions adopted_, open_;
+    std::uint32_t places_ = 0;
+    bool is_tied_ = false;
+    bool lost_to_void_ = false;
+};
+
+}  // namespace
+
+bool verdict::adopts(std::string_view option) const {
+    return std::find(options.begin(), options.end(), option) != options.end();
+}
+
+std::string_view to_text(verdict::kind is) {
+    switch (is) {
+        case verdict::kind::adopted: return "adopted";
+        case verdict::kind::rejected: return "rejected";
+        case verdict::kind::tied: return "tied";
+        case verdict::kind::no_quorum: return "no-quorum";
+        case verdict::kind::annulled: return "void";
+        case verdict::kind::opinion: return "opinion";
+        case verdict::kind::withheld: return "withheld";
+        case verdict::kind::empty: break;
+    }
+    return "empty";
+}
+
+bool decides(const item& vote) {
+    if (vote.decides) return *vote.decides;
+    const method_traits* traits = traits_of(vote.method);
+    return traits != nullptr && traits->decides;
+}
+
+verdict verdict_on(const item& vote, const vote_round& round, const round_result& counted) {
+    verdict says = judge(vote, round, counted).say();
+    says.excluded = round.excluded.size();
+    return says;
+}
+
+nlohmann::json to_json(const verdict& what) {
+    nlohmann::json object{{"is", to_text(what.is)}};
+    if (!what.options.empty()) object["options"] = what.options;
+    if (!what.open.empty()) object["open"] = what.open;
+    if (what.places > 0) object["places"] = what.places;
+    const auto number = [&](const char* name, const std::optional<rational>& value) {
+        if (value) object[name] = to_text(*value);
+    };
+    if (what.excluded > 0) object["excluded"] = what.excluded;
+    number("needed", what.needed);
+    number("best", what.best);
+    number("of", what.of);
+    for (const verdict::parted& tie : what.ties) {
+        nlohmann::json told{{"option", tie.option}, {"with", tie.with},
+            {"by", tie.by == parted_tie::rule::order ? "order" : "backward"}};
+        if (tie.round > 0) told["round"] = tie.round;
+        object["ties"].push_back(std::move(told));
+    }
+    return object;
+}
+
+}  // namespace sawt

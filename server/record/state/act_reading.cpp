@@ -1,0 +1,27 @@
+#include "server/record/state/act_reading.hpp"
+
+#include "server/record/counting/word_terms.hpp"
+
+#include <sawt/canonical.hpp>
+
+#include <nlohmann/json.hpp>
+
+namespace sawt {
+
+std::variant<item, agenda_problem> item_of(const act& done, const std::vector<stakeholder_group>& groups) {
+    const auto file = parse_json(done.body, {.bytes_max = agenda_bytes_max, .depth_max = 16});
+    if (!file) return agenda_problem{"what", "must be an item {…}"};
+    return read_item(*file, groups);
+}
+
+std::string term_in(const item& vote, const std::optional<std::string>& text) {
+    const method_traits* traits = traits_of(vote.method);
+    if (traits == nullptr || traits->ballot != ballot_form::texts || !text) return {};
+    return term_of(*text).value_or("");  // not through the rule: a term can be longer than a ballot's text may be
+}
+
+bool is_covered(const item& vote, const std::string& text) {
+    return !vote.covered.empty() && vote.covered.contains(term_in(vote, text));
+}
+
+}  // namespace sawt

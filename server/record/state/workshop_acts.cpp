@@ -1,0 +1,318 @@
+// What the facilitator's steps do. Which may happen in which state stands in workshop_objections.cpp.
+#include "server/record/state/act_reading.hpp"
+#include "server/record/state/project_editing.hpp"
+#include "server/record/state/stage_look.hpp"
+
+#include <sawt/workshop.hpp>
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+
+namespace sawt {
+
+void workshop::put_on_stage(stage_view view, item_state& it, round_number round) {
+    // What was frozen was the picture that is now replaced.
+    if (stage_.item != it.plan.id || stage_.round != round) stage_.frozen = false;
+    stage_.view = view;
+    stage_.item = it.plan.id;
+    stage_.round = round;
+    stage_.option.clear();
+    it.shown = true;
+}
+
+namespace {
+
+// Those who chose their group from then on are too new to lift it; nothing where everybody counts. While a hall is
+// still coming in, all of it is new. The log knows whole minutes, so the one before is too new as well.
+std::optional<utc_seconds> too_new_since(const workshop& of, utc_seconds now) {
+    const utc_seconds since = now - 60;
+    const auto newcomers = std::count_if(of.participants().begin(), of.participants().end(),
+        [&](const auto& one) { return utc_seconds{one.second.chose_minute} * 60 >= since; });
+    const bool is_coming_in = of.order().is_open() && 4 * static_cast<std::uint64_t>(newcomers) > of.voters();
+    return is_coming_in ? std::nullopt : std::optional(since);
+}
+
+}  // namespace
+
+void workshop::settle_groups(std::uint64_t heads_for_one, std::optional<utc_seconds> chosen_before) {
+    std::vector<std::string> groups = group_ids();
+    groups.emplace_back();  // those of no group
+    auto people = by_group_;
+    if (chosen_before)
+        for (const auto& [pseudonym, one] : participants_)
+            if (utc_seconds{one.chose_minute} * 60 >= *chosen_before) --people[one.group];
+    for (auto& [group, heads] : people) heads /= heads_for_one;
+    order_.settle(groups, people);
+}
+
+void workshop::take_open(item_state& it, const act& done, const moment& at) {
+    vote_round& round = it.now();
+    // Who comes while people vote does not count for it.
+    if (order_.is_open() && !groups_in(it.plan).empty()) settle_groups(1, too_new_since(*this, at.at));
+    if (round.status == item_status::waiting && done.sealed) {
+        round.is_sealed = true;
+        round.shifts.reset();  // nobody can tell whose answer it was in the round before
+    }
+    if (round.opened == 0) {
+        round.opened = at.number;
+        round.opened_at = at.at;
+    }
+    it.settled = true;
+    settled_.emplace(it.plan.id, it.plan.ballots);
+    if (round.status == item_status::waiting) round.revealed = it.plan.live_results;
+    round.status = item_status::open;
+    round.check.clear();
+    round.could_vote.reset();
+    stage_.frozen = false;
+    put_on_stage(stage_view::item, it, round.number);
+}
+
+void workshop::take_close(item_state& it, const act& done, utc_seconds at) {
+    vote_round& round = it.now();
+    if (round.status == item_status::closed) return;
+    // The hall came while the first vote was open. Nobody knows yet who of them is a person, so two count for one.
+    if (order_.is_open() && !groups_in(it.plan).empty()) settle_groups(2);
+    round.status = item_status::closed;
+    round.closed_at = at;
+    round.seen = round.seen || round.revealed;
+    round.check = short_code(log_.root());
+    round.readings.forget();
+    it.ends.reset();
+    // Logs of before do not tell who was there: all who had joined by now could vote.
+    attendance here = done.voters ? *done.voters : joined(round);
+    // Ballots that were on their way when the server counted heads have come since.
+    std::uint64_t in_groups = 0;
+    for (const auto& [group, ballots] : round.voted) here.by_group[group] = std::max(here.of(group), ballots);
+    for (const auto& [group, people] : here.by_group) in_groups += people;
+    here.all = std::max({here.all, in_groups, std::uint64_t{round.by_voter().size() - round.excluded.size()}});
+    if (it.plan.ballots == secrecy::secret) here.by_group.clear();
+    round.could_vote = std::move(here);
+    if (round.is_sealed) prepare_opening(round);
+}
+
+void workshop::take_amend(item_state& it, const act& done, const moment& at) {
+    local_text* text = &it.plan.title;
+    for (option& one : it.plan.options)
+        if (done.option == one.id) text = &one.text;
+    if (it.has_ballots() && *text != done.text) {
+        const auto voted = std::find_if(
+            it.rounds.rbegin(), it.rounds.rend(), [](const vote_round& round) { return round.has_ballots(); });
+        it.amended.push_back(
+            {at.number, at.at, done.option.value_or(""), *text, done.text, voted->number, voted->ballots_kept()});
+    }
+    *text = done.text;
+}
+
+void workshop::take_show(const act& done) {
+    if (done.qr) stage_.qr = *done.qr;
+    if (done.view == "join") stage_.view = stage_view::join;
+    if (done.view == "black") stage_.view = stage_view::black;
+    if (done.view == "plan") {
+        stage_.view = stage_view::plan;
+        stage_.has_told_plan = true;
+    }
+    item_state* it = to_change(done.item.empty() ? stage_.item : done.item);
+    const bool moves = !done.item.empty() || done.round || done.option || done.view == "item" || done.view == "groups";
+    if (it == nullptr || !moves) return;
+    const round_number newest = it->rounds.empty() ? 0 : it->now().number;
+    const round_number kept = done.item.empty() || done.item == stage_.item ? stage_.round : newest;
+    const bool hides_item = done.view == "join" || done.view == "black" || done.view == "plan";
+    put_on_stage(hides_item         ? stage_.view
+            : done.view == "groups" ? stage_view::groups
+                                    : stage_view::item,
+        *it, done.round.value_or(kept == 0 ? newest : kept));
+    stage_.option = done.option.value_or("");
+}
+
+// Whoever joined since is as if they had never come, and the door stays shut for them too.
+void workshop::take_lock(const act& done, utc_seconds at) {
+    locked_ = done.what == deed::lock;
+    if (locked_ && done.since)
+        std::erase_if(participants_, [&](const auto& one) {
+            if (one.second.came < *done.since || one.second.on_tablet) return false;
+            --by_group_[one.second.group];
+            return true;
+        });
+    // All are there now, says whoever locks it. But a door is also locked because of those who have just come.
+    if (locked_) settle_groups(1, too_new_since(*this, at));
+}
+
+void workshop::take_exclusion(item_state& it, const act& done) {
+    vote_round& round = done.round ? it.rounds[*done.round - 1] : it.now();
+    if (round.is_sealed) return exclude_sealed(round, done);
+    for (const std::string& voter : std::exchange(round.excluded, {})) change_count(it, round, voter, true);
+    if (done.since) round.since = *done.since;
+    round.excluded.insert(done.without.begin(), done.without.end());
+    for (const std::string& voter : round.excluded) change_count(it, round, voter, false);
+}
+
+void workshop::take_cover(item_state& it, const act& done) {
+    const std::string term = term_in(it.plan, done.word);
+    if (done.what == deed::cover)
+        it.plan.covered[term] = done.text;
+    else
+        it.plan.covered.erase(term);
+}
+
+void workshop::take_stacking(item_state& it, const act& done) {
+    text_stacks& stacks = (done.round ? it.rounds[*done.round - 1] : it.now()).stacks;
+    std::vector<std::string> terms;
+    for (const std::string& text : done.texts) terms.push_back(term_in(it.plan, text));
+    if (done.what == deed::merge) return stacks.merge(terms);
+    for (const std::string& term : terms) stacks.part(term);
+}
+
+// What was said of the option before is taken back: the last number counts.
+void workshop::take_hands(item_state& it, const act& done, applied& into) {
+    vote_round& round = it.now();
+    const reading raised = it.plan.rule->read({{"choice", *done.option}});
+    std::uint32_t& now = round.hands[*done.option];
+    round.box->take_back(raised, "", now, 1, false);
+    round.box->add(raised, "", *done.count);
+    now = *done.count;
+    if (now == 0) round.hands.erase(*done.option);
+    into.counted_item = it.plan.id;
+    into.counted_round = round.number;
+}
+
+// Phones are told what an option grew from once they know that result.
+void workshop::touch_what_grew(const std::string& source, applied& into) const {
+    const auto is_from = [&](const option& one) {
+        return std::any_of(
+            one.from.begin(), one.from.end(), [&](const option_source& from) { return from.item == source; });
+    };
+    for (const auto& it : items_)
+        if (it->plan.id != source && std::any_of(it->plan.options.begin(), it->plan.options.end(), is_from))
+            into.items.push_back(it->plan.id);
+}
+
+void workshop::take_item(const act& done, entry_number at, applied& into) {
+    item plan = std::get<item>(item_of(done, plan_.groups));
+    into.items = {plan.id};
+    auto carried = carried_projects(*this, plan, find(plan.id), at);
+    if (done.what == deed::replace) {
+        item_state& it = *to_change(done.item);
+        const bool shown = it.shown;
+        it = std::move(*fresh_state(std::move(plan)));
+        it.shown = shown;
+        it.carried = std::move(carried);
+        it.settled = settled_.contains(it.plan.id);
+        if (stage_.item != done.item) return;
+        stage_.round = it.rounds.empty() ? 0 : 1;
+        stage_.frozen = false;  // that picture was of other options
+        return;
+    }
+    auto place = items_.end();
+    if (done.after)
+        place =
+            std::find_if(items_.begin(), items_.end(), [&](const auto& it) { return it->plan.id == *done.after; }) + 1;
+    auto fresh = fresh_state(std::move(plan));
+    fresh->carried = std::move(carried);
+    fresh->settled = settled_.contains(fresh->plan.id);
+    items_.insert(place, std::move(fresh));
+}
+
+void workshop::take(const act& done, const moment& at, applied& into) {
+    const stage_picture before = picture_on(*this);
+    take_deed(done, at, into);
+    take_look(stage_, *this, done.look, before, at.number);
+}
+
+void workshop::take_deed(const act& done, const moment& at, applied& into) {
+    into.done = done.what;
+    if (!done.item.empty()) into.items = {done.item};
+    item_state* it = to_change(done.item);
+    switch (done.what) {
+        case deed::open: take_open(*it, done, at); break;
+        case deed::close: take_close(*it, done, at.at); break;
+        case deed::reveal:
+        case deed::hide: {
+            vote_round& now = it->now();
+            now.revealed = done.what == deed::reveal;
+            now.seen = now.seen || now.revealed;
+            // A closed round in which nobody voted has nothing to show: what the room sees is the one that stands.
+            if (const vote_round* stands = it->standing();
+                stands != nullptr && now.status == item_status::closed && !now.has_ballots())
+                it->rounds[stands->number - 1].revealed = now.revealed;
+            if (stage_.item == done.item) stage_.frozen = false;
+            touch_what_grew(done.item, into);
+            break;
+        }
+        case deed::show: take_show(done); break;
+        case deed::freeze: {
+            const item_state& on = *find(stage_.item);
+            const vote_round* round = on.round(stage_.round);
+            if (stage_.frozen || round == nullptr) break;
+            frozen_ = votes_of(on, *round);
+            stage_.frozen = true;
+            break;
+        }
+        case deed::thaw: stage_.frozen = false; break;
+        case deed::format:
+            log_format_ = std::max(log_format_, done.version);
+            into.done.reset();  // nothing changes for clients
+            break;
+        case deed::archive:
+        case deed::unarchive: archived_ = done.what == deed::archive; break;
+        case deed::lock:
+        case deed::unlock: take_lock(done, at.at); break;
+        case deed::exclude: take_exclusion(*it, done); break;
+        case deed::cover:
+        case deed::uncover:
+            take_cover(*it, done);
+            touch_what_grew(done.item, into);
+            break;
+        case deed::merge:
+        case deed::part: take_stacking(*it, done); break;
+        case deed::project: apply_project_edit(done, at.number, *it); break;
+        case deed::hands: take_hands(*it, done, into); break;
+        case deed::countdown:
+            it->ends = *done.seconds > 0 ? done.ends : std::nullopt;
+            it->close_at_zero = done.then == "close";
+            break;
+        case deed::round: {
+            vote_round next;
+            next.number = it->now().number + 1;
+            next.box = std::make_unique<ballot_box>(it->plan.rule, it->plan.weighting, it->plan.entitled);
+            next.shifts = it->plan.rule->open_shift();
+            it->rounds.push_back(std::move(next));
+            if (stage_.item == done.item) put_on_stage(stage_.view, *it, it->now().number);
+            break;
+        }
+        case deed::add:
+        case deed::replace: take_item(done, at.number, into); break;
+        case deed::agenda: take_agenda(done, into); break;
+        case deed::move: take_move(done); break;
+        case deed::annul:
+        case deed::restore: {
+            vote_round& round = done.round ? it->rounds[*done.round - 1] : it->now();
+            if (!done.option && done.what == deed::annul && round.status == item_status::open)
+                take_close(*it, done, at.at);  // only the last round can be open
+            if (!done.option)
+                round.annulled = done.what == deed::annul ? done.text : local_text{};
+            else if (done.what == deed::annul)
+                round.annulled_options[*done.option] = done.text;
+            else
+                round.annulled_options.erase(*done.option);
+            break;
+        }
+        case deed::amend: take_amend(*it, done, at); break;
+        case deed::refused:
+            for (const auto& [reason, many] : done.turned_away) it->rounds[*done.round - 1].turned_away[reason] += many;
+            break;
+        case deed::stands: it->named = done.round.value_or(it->now().number); break;
+        case deed::remove:
+            if (stage_.item == done.item) {
+                stage_.view = stage_view::join;
+                stage_.item.clear();
+                stage_.round = 0;
+                stage_.frozen = false;
+            }
+            std::erase_if(items_, [&](const auto& one) { return one->plan.id == done.item; });
+            break;
+    }
+    if (!stage_.frozen) frozen_.reset();
+}
+
+}  // namespace sawt

@@ -1,0 +1,319 @@
+// What each of the facilitator's steps may not do in which state.
+#include "server/record/state/act_reading.hpp"
+#include "server/record/state/project_editing.hpp"
+#include "server/record/state/stage_look.hpp"
+
+#include <sawt/content.hpp>
+#include <sawt/workshop.hpp>
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <iterator>
+
+namespace sawt {
+
+namespace {
+
+constexpr const char* settled_already =
+    "anonymity cannot be changed after a vote was opened; create a new vote with another id";
+
+refusal no(std::string problem) { return refusal{reason::bad_act, "", std::move(problem)}; }
+
+bool is_written(const item& plan) {
+    const method_traits* traits = traits_of(plan.method);
+    return traits != nullptr && traits->ballot == ballot_form::texts;
+}
+
+// How a text or an option of a vote is named in its result.
+std::string name_in(const item& plan, const std::string& option) {
+    return is_written(plan) ? term_in(plan, option) : option;
+}
+
+// All that a round's result has: what voters wrote and may be seen, or the options.
+std::set<std::string, std::less<>> told_in(const item& plan, const vote_round& round) {
+    if (is_by_tables(plan)) {
+        std::set<std::string, std::less<>> projects;
+        for (const auto& [project, unused] : written_projects(round)) projects.insert(project);
+        for (const auto& [project, unused] : round.edits) projects.insert(project);
+        return projects;
+    }
+    if (!is_written(plan)) return {plan.option_ids.begin(), plan.option_ids.end()};
+    auto terms = round.box->count().terms;
+    std::set<std::string, std::less<>> told(
+        std::make_move_iterator(terms.begin()), std::make_move_iterator(terms.end()));
+    for (const auto& [word, why] : plan.covered) told.erase(word);
+    return told;
+}
+
+std::optional<refusal> objection_to_show(
+    const act& done, const item_state* it, const stage_state& stage, const workshop& in) {
+    if (done.view && *done.view != "item" && *done.view != "groups" && *done.view != "join" && *done.view != "black" &&
+        *done.view != "plan")
+        return no("view must be item, groups, plan, join or black");
+    const bool needs_item = done.round || (done.view && (*done.view == "item" || *done.view == "groups"));
+    if (it == nullptr) it = in.find(stage.item);
+    if (needs_item && it == nullptr) return no("show needs an item");
+    if (done.round && it->round(*done.round) == nullptr) return no("the item has no such round");
+    if (done.option && !done.option->empty()) {
+        const vote_round* round = it == nullptr || it->rounds.empty() ? nullptr
+            : done.round                                              ? it->round(*done.round)
+                                                                      : &it->now();
+        if (round == nullptr || !is_by_tables(it->plan) || !told_in(it->plan, *round).contains(*done.option))
+            return no("option must be a working group's project");
+    }
+    if (std::string problem = problem_of(done.look, in.plan().languages); !problem.empty())
+        return no(std::move(problem));
+    return std::nullopt;
+}
+
+std::optional<refusal> objection_to_change(const item_state& it) {
+    if (it.has_ballots()) return refusal{reason::has_ballots, "", {}};
+    if (!it.rounds.empty() && it.now().status == item_status::open) return no("the item is open; close it first");
+    return std::nullopt;
+}
+
+bool has_option(const item& plan, const std::string& option) {
+    return std::find(plan.option_ids.begin(), plan.option_ids.end(), option) != plan.option_ids.end();
+}
+
+// `round` is the round meant, the current one where the act names none.
+std::optional<refusal> objection_to_annulment(const act& done, const item_state& it, const vote_round* round) {
+    if (round == nullptr) return no("the item has no such round");
+    if (done.option && !has_option(it.plan, *done.option)) return no("the item has no such option");
+    if (done.what == deed::restore) {
+        const bool is_void = done.option ? round->annulled_options.contains(*done.option) : !round->annulled.empty();
+        return is_void ? std::nullopt : std::optional(no("it is not annulled"));
+    }
+    if (done.text.empty()) return no("void needs a reason in text");
+    if (round->status == item_status::waiting) return refusal{reason::not_open, "", {}};
+    if (done.option && round->status == item_status::open) return no("close the vote before you annul an option");
+    return std::nullopt;
+}
+
+std::optional<refusal> objection_to_standing(const item_state& it, const vote_round* round) {
+    if (round == nullptr) return no("the item has no such round");
+    if (round->status != item_status::closed) return no("only a closed round can be the official round");
+    if (!round->annulled.empty()) return no("the round is annulled");
+    if (round->box->cast().counted() == 0) return no("the round has no counted ballot");
+    return it.standing() == round && it.named != 0 ? std::optional(no("it is already the official round"))
+                                                   : std::nullopt;
+}
+
+// Without `since` all are counted again.
+std::optional<refusal> objection_to_exclusion(
+    const act& done, const item_state& it, const vote_round* round, std::uint64_t together) {
+    if (round == nullptr) return no("the item has no such round");
+    if (round->is_sealed && round->status == item_status::closed)
+        return no("late joiners must be excluded before a secret vote closes");
+    if (!round->is_sealed && round->status != item_status::closed)
+        return no("close the vote before you exclude late joiners");
+    if (it.now().shifts && round != &it.now()) return no("a later round was compared with this one");
+    if (!done.since) return round->excluded.empty() ? std::optional(no("nobody is excluded")) : std::nullopt;
+    const std::set<std::string_view> voters(done.without.begin(), done.without.end());
+    if (voters.empty()) return no("nobody who joined since then voted in this round");
+    if (std::any_of(voters.begin(), voters.end(), [&](std::string_view one) { return !round->by_voter().find(one); }))
+        return no("without must be voters of the round");
+    if (it.plan.ballots != secrecy::secret || round->is_sealed) return std::nullopt;
+    // What two counts differ by is how those voted whom they differ by.
+    if (round->since != 0 && round->since != *done.since)
+        return no("a secret vote allows only one cut-off time, because two could reveal how people voted");
+    if (voters.size() < together || round->ballots.size() - voters.size() < together)
+        return no("too few ballots would be excluded or left, which could reveal how people voted");
+    return std::nullopt;
+}
+
+// Where a vote grew from texts and options of others, or waits for them, they are there: a thread cannot be invented.
+std::optional<agenda_problem> problem_of_threads(const item& wanted, const workshop& in) {
+    if (const item_state* source = wanted.carries.empty() ? nullptr : in.find(wanted.carries);
+        !wanted.carries.empty() && (source == nullptr || source->rounds.empty() || wanted.carries == wanted.id))
+        return agenda_problem{"what.carries", "must name another vote of this workshop"};
+    std::map<std::pair<std::string, round_number>, std::set<std::string, std::less<>>> results;
+    for (std::size_t i = 0; i < wanted.options.size(); ++i)
+        for (std::size_t k = 0; k < wanted.options[i].from.size(); ++k) {
+            const option_source& from = wanted.options[i].from[k];
+            const std::string path = "what.options[" + std::to_string(i) + "].from[" + std::to_string(k) + "]";
+            const item_state* source = in.find(from.item);
+            const vote_round* round = source == nullptr ? nullptr : source->round(from.round);
+            if (round == nullptr) return agenda_problem{path, "is not a round of a vote"};
+            if (round->status != item_status::closed || !round->annulled.empty())
+                return agenda_problem{path, "refers to a round that is open or annulled; close it first"};
+            const auto [told, is_new] = results.try_emplace({from.item, from.round});
+            if (is_new) told->second = told_in(source->plan, *round);
+            for (std::size_t n = 0; n < from.options.size(); ++n)
+                if (!told->second.contains(name_in(source->plan, from.options[n])))
+                    return agenda_problem{path + ".options[" + std::to_string(n) + "]", "is not in that result"};
+        }
+    return std::nullopt;
+}
+
+// `round` is the round meant, the current one where the act names none.
+std::optional<refusal> objection_to_stacking(const act& done, const item_state& it, const vote_round* round) {
+    constexpr std::size_t texts_max = 100;
+    if (round == nullptr) return no("the item has no such round");
+    if (!is_written(it.plan)) return no("only written responses can be merged");
+    if (round->status != item_status::closed) return no("close the vote before you merge ideas");
+    if (done.texts.size() > texts_max) return no("options must be at most " + std::to_string(texts_max) + " texts");
+    const auto told = told_in(it.plan, *round);
+    std::set<std::string> terms;
+    for (const std::string& text : done.texts) {
+        std::string term = name_in(it.plan, text);
+        if (!told.contains(term)) return no("options must be texts that voters wrote in this round");
+        terms.insert(std::move(term));
+    }
+    if (done.what == deed::merge && terms.size() < 2) return no("merge needs at least two different texts");
+    return terms.empty() ? std::optional(no("part needs a text")) : std::nullopt;
+}
+
+std::optional<refusal> objection_to_hands(const act& done, const item_state& it) {
+    constexpr std::uint32_t hands_max = 100'000;
+    const method_traits* traits = traits_of(it.plan.method);
+    if (traits == nullptr || traits->ballot != ballot_form::choice)
+        return no("a show of hands needs a single-choice vote");
+    if (it.now().status == item_status::closed) return refusal{reason::closed, "", {}};
+    if (it.now().status != item_status::open) return refusal{reason::not_open, "", {}};
+    if (!done.option || !has_option(it.plan, *done.option)) return no("the item has no such option");
+    if (!done.count || *done.count > hands_max)
+        return no("count must be a whole number from 0 to " + std::to_string(hands_max));
+    const reading raised = it.plan.rule->read({{"choice", *done.option}});
+    return it.now().box->objection_to(raised, "").empty()
+        ? std::nullopt
+        : std::optional(no("raised hands have no group, and this vote is weighted by group shares"));
+}
+
+std::optional<refusal> objection_to_cover(const act& done, const item_state& it) {
+    const std::string term = term_in(it.plan, done.word);
+    if (term.empty()) return no("word must be a written response in this vote");
+    if (done.what == deed::cover)
+        return done.text.empty() ? std::optional(no("cover needs a reason in text")) : std::nullopt;
+    return it.plan.covered.contains(term) ? std::nullopt : std::optional(no("it is not hidden"));
+}
+
+}  // namespace
+
+std::optional<refusal> workshop::objection_to(const act& done) const {
+    const item_state* it = find(done.item);
+    const bool names_item = done.what != deed::freeze && done.what != deed::thaw && done.what != deed::add &&
+        done.what != deed::agenda && done.what != deed::lock && done.what != deed::unlock &&
+        done.what != deed::format && done.what != deed::archive && done.what != deed::unarchive &&
+        (done.what != deed::show || !done.item.empty());
+    if (names_item && it == nullptr) return refusal{reason::unknown_item, "", {}};
+    const bool of_votes = done.what == deed::open || done.what == deed::close || done.what == deed::reveal ||
+        done.what == deed::hide || done.what == deed::countdown || done.what == deed::round ||
+        done.what == deed::annul || done.what == deed::restore || done.what == deed::stands ||
+        done.what == deed::refused || done.what == deed::exclude || done.what == deed::cover ||
+        done.what == deed::uncover || done.what == deed::merge || done.what == deed::part || done.what == deed::hands;
+    if (of_votes && it->rounds.empty()) return refusal{reason::not_a_vote, "", {}};
+    // Open and close mean the round they were pressed for: a countdown that ends must not close the round after it.
+    if ((done.what == deed::open || done.what == deed::close) && done.round && *done.round != it->now().number)
+        return refusal{reason::wrong_round, "", {}};
+    switch (done.what) {
+        case deed::open:
+            if (done.sealed && (it->plan.ballots != secrecy::secret || is_by_tables(it->plan)))
+                return no("only the ballots of a secret vote are sealed");
+            if (awaits_options(it->plan))
+                return no("the vote has no options yet: carry them over from another vote, or add them");
+            if (!it->now().annulled.empty()) return no("the round is annulled; start a new round");
+            if (!it->now().excluded.empty()) return no("late joiners are excluded from this round; start a new round");
+            // Its result has been seen: what one more ballot changes in it would say who cast it.
+            if (it->plan.ballots == secrecy::secret && it->now().status == item_status::closed)
+                return no("a secret vote cannot be reopened; start a new round");
+            return std::nullopt;
+        case deed::thaw:
+        case deed::lock:
+        case deed::unlock:
+        case deed::unarchive: return std::nullopt;
+        case deed::archive: return objection_to_archiving();
+        case deed::format:
+            return done.by == "server" ? std::nullopt : std::optional(refusal{reason::not_allowed, "", {}});
+        case deed::exclude:
+            return objection_to_exclusion(
+                done, *it, done.round ? it->round(*done.round) : &it->now(), plan_.rules.group_limit);
+        case deed::cover:
+        case deed::uncover: return objection_to_cover(done, *it);
+        case deed::merge:
+        case deed::part: return objection_to_stacking(done, *it, done.round ? it->round(*done.round) : &it->now());
+        case deed::project: return check_project_edit(done, *it, plan_);
+        case deed::hands: return objection_to_hands(done, *it);
+        case deed::close:
+            return it->now().status == item_status::waiting ? std::optional(refusal{reason::not_open, "", {}})
+                                                            : std::nullopt;
+        case deed::reveal:
+            if (it->is_hidden(it->now())) return no("a secret vote shows nothing before it is closed");
+            [[fallthrough]];
+        case deed::hide:
+            return it->now().status == item_status::waiting ? std::optional(refusal{reason::not_open, "", {}})
+                                                            : std::nullopt;
+        case deed::show: return objection_to_show(done, it, stage_, *this);
+        case deed::freeze: {
+            const item_state* on = find(stage_.item);
+            return on == nullptr || on->rounds.empty() ? std::optional(no("no vote is on the projector"))
+                                                       : std::nullopt;
+        }
+        case deed::countdown:
+            if (!done.seconds) return no("countdown needs seconds");
+            if (*done.seconds > 86400) return no("a countdown has at most 86400 seconds");
+            if (*done.seconds > 0 && !done.ends) return no("countdown needs an end");
+            if (done.then && *done.then != "close" && *done.then != "warn") return no("then must be close or warn");
+            if (it->now().status == item_status::closed) return refusal{reason::closed, "", {}};
+            return it->now().status == item_status::open ? std::nullopt
+                                                         : std::optional(refusal{reason::not_open, "", {}});
+        case deed::round:
+            return it->now().status == item_status::closed ? std::nullopt
+                                                           : std::optional(no("close the item before a new round"));
+        case deed::add: {
+            if (items_.size() >= items_max) return no("the agenda has " + std::to_string(items_max) + " items already");
+            const auto read = item_of(done, plan_.groups);
+            if (const auto* problem = std::get_if<agenda_problem>(&read))
+                return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
+            if (find(std::get<item>(read).id) != nullptr) return no("an item with that id already exists");
+            if (const auto problem = problem_of_threads(std::get<item>(read), *this))
+                return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
+            if (done.after && find(*done.after) == nullptr) return refusal{reason::unknown_item, "", {}};
+            return unsettles(std::get<item>(read)) ? std::optional(no(settled_already)) : std::nullopt;
+        }
+        case deed::replace: {
+            const auto read = item_of(done, plan_.groups);
+            if (const auto* problem = std::get_if<agenda_problem>(&read))
+                return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
+            if (std::get<item>(read).id != done.item) return no("an item's id cannot be changed");
+            if (auto unfit = objection_to_change(*it)) return unfit;
+            if (const auto problem = problem_of_threads(std::get<item>(read), *this))
+                return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
+            return unsettles(std::get<item>(read)) ? std::optional(no(settled_already)) : std::nullopt;
+        }
+        case deed::amend: {
+            if (done.text.empty()) return no("amend needs a text");
+            if (done.option && !has_option(it->plan, *done.option)) return no("the item has no such option");
+            return std::nullopt;
+        }
+        case deed::remove: return objection_to_change(*it);
+        case deed::agenda: return objection_to_agenda(done);
+        case deed::move:
+            if (done.after && find(*done.after) == nullptr) return refusal{reason::unknown_item, "", {}};
+            return done.after == done.item ? std::optional(no("an item cannot be moved after itself")) : std::nullopt;
+        case deed::refused:
+            if (done.by != "server") return refusal{reason::not_allowed, "", {}};
+            return !done.round || it->round(*done.round) == nullptr ? std::optional(no("the item has no such round"))
+                                                                    : std::nullopt;
+        case deed::stands: return objection_to_standing(*it, done.round ? it->round(*done.round) : &it->now());
+        case deed::annul:
+        case deed::restore: return objection_to_annulment(done, *it, done.round ? it->round(*done.round) : &it->now());
+    }
+    return no("unknown command");
+}
+
+std::optional<refusal> workshop::objection_to_archiving() const {
+    for (const auto& it : items_)
+        for (const vote_round& round : it->rounds)
+            if (round.status == item_status::open || round.is_opening())
+                return refusal{reason::bad_act, "vote-open", {}};
+    return std::nullopt;
+}
+
+bool workshop::unsettles(const item& wanted) const {
+    const auto was = settled_.find(wanted.id);
+    return was != settled_.end() && was->second != wanted.ballots;
+}
+
+}  // namespace sawt
