@@ -2,11 +2,11 @@
 // tallies, and turns tallies into a result. Rules are immutable and may be shared between threads; a tally belongs to
 // its owner.
 //
-// To add a method: write server/record/counting/NAME.cpp with a class derived from counting_rule, a `make_NAME` and a
-// `tell_NAME` that says why a result is what it is, and add its line to server/record/counting/methods.inc. Its name
-// goes into the books of words (web/words), and its section into server/record/counting-rules.txt, from which outsiders
-// count, as tests/counting/outsider does. Nothing else changes: agenda, fold, log, pages, report and `sawt count` know
-// a method by the forms that its line names.
+// To add a method: write server/record/counting/NAME.cpp with a class derived from counting_rule and a `make_NAME`, put
+// a `tell_NAME` that says why a result is what it is into server/record/explain, and add the method's line to
+// server/record/counting/methods.inc. Its name goes into the books of words (web/words), and its section into
+// server/record/counting-rules.txt, from which outsiders count, as tests/counting/outsider does. Nothing else changes:
+// agenda, fold, log, pages, report and `sawt count` know a method by the forms that its line names.
 #pragma once
 
 #include <sawt/rational.hpp>

@@ -1,6 +1,6 @@
 // All that is known of a method outside its own file, one line each, in alphabetical order: whoever includes this says
-// what SAWT_METHOD makes of a line. methods.hpp declares from it the two functions that a method's file has, and
-// rules.cpp makes the table.
+// what SAWT_METHOD makes of a line. methods.hpp declares each `make_NAME` from it and explain/telling.hpp each
+// `tell_NAME`; rules.cpp makes the table.
 //
 // SAWT_METHOD(name, form of its ballot, form of its result, what scores count, whether a score is a share of the base,
 //     whether a closed vote adopts its winners, its parameters between blanks, common parameters it has no use for,

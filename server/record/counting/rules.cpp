@@ -12,7 +12,6 @@ namespace {
 struct method {
     method_traits traits;
     std::shared_ptr<const counting_rule> (*make)(const rule_spec&);
-    teller tell;
     std::string_view params;    // the names of its own parameters, each between blanks
     std::string_view without;   // those of all methods that it has no use for
     std::string_view defaults;  // its own, where they are not those of all; a JSON object
@@ -21,9 +20,9 @@ struct method {
 // Parameters that methods take unless they say otherwise.
 constexpr std::string_view common_params = " seats tie_break eligible quorum group_weights group_mode ";
 
-#define SAWT_METHOD(name, ballot, result, unit, has_shares, decides, params, without, defaults)                      \
-    method{{#name, ballot_form::ballot, result_form::result, unit, has_shares, decides}, &make_##name, &tell_##name, \
-        params, without, defaults},
+#define SAWT_METHOD(name, ballot, result, unit, has_shares, is_decision, params, without, defaults)                \
+    method{{#name, ballot_form::ballot, result_form::result, unit, has_shares, is_decision}, &make_##name, params, \
+        without, defaults},
 constexpr std::array methods{
 #include "methods.inc"
 };
@@ -94,11 +93,6 @@ const method_traits* traits_of(std::string_view name) {
     thread_local const method* found = nullptr;  // a ballot asks several times on its way, and the next for the same
     if (found == nullptr || found->traits.name != name) found = find_method(name);
     return found == nullptr ? nullptr : &found->traits;
-}
-
-teller teller_of(std::string_view name) {
-    const method* found = find_method(name);
-    return found == nullptr ? nullptr : found->tell;
 }
 
 std::string_view to_text(ballot_form form) {

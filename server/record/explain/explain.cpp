@@ -20,7 +20,10 @@ local_text in_all_languages(const agenda& of, std::span<const sentence> what) {
 
 telling tell_all(const facts& f) {
     telling t;
-    if (const teller by = teller_of(f.what().method)) by(f, t);
+#define SAWT_METHOD(name, ...) \
+    if (f.what().method == #name) tell_##name(f, t);
+#include "../counting/methods.inc"
+#undef SAWT_METHOD
     tell_turnout(f, t);
     tell_groups(f, t);
     if (f.cast().counted() > 0) return t;

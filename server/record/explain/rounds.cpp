@@ -239,4 +239,21 @@ void tell_stv(const facts& f, telling& t) {
     tell_closest_exit(f, t, rounds);
 }
 
+void tell_star(const facts& f, telling& t) {
+    t.how.push_back({say::star_stars, {{"max", f.number("max").value_or(0)}}});
+    t.how.push_back({say::star_runoff});
+    t.how.push_back({say::star_ties});
+    const auto& winners = f.total().winners;
+    const auto* rounds = f.told({"rounds"});
+    if (winners.size() != 1 || f.order().size() < 2 || rounds == nullptr || rounds->size() < 2) return;
+    const std::uint32_t winner = winners.front(), other = f.order()[1];
+    const auto votes = [&](std::uint32_t option) {
+        return exact_number(find((*rounds)[1], {"votes", f.id(option)})).value_or(0);
+    };
+    const argument a{"a", f.name(winner)}, b{"b", f.name(other)};
+    t.decided.push_back({say::star_won, {a, b, {"x", votes(winner)}, {"y", votes(other)}}});
+    if (votes(winner) > votes(other))
+        t.margin.push_back({say::lead, {a, b, {"gap", rational(votes(winner) - votes(other))}}, "vote"});
+}
+
 }  // namespace sawt

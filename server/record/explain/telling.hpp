@@ -2,7 +2,6 @@
 // says the rules it counts by, what decided, ties and margins; and what is told alike for all of them.
 #pragma once
 
-#include "../counting/methods.hpp"
 #include "facts.hpp"
 
 #include <functional>
@@ -12,6 +11,10 @@ namespace sawt {
 struct telling {
     std::vector<sentence> how, decided, tie, margin, robust, equal;
 };
+
+#define SAWT_METHOD(name, ...) void tell_##name(const facts& f, telling& t);
+#include "../counting/methods.inc"
+#undef SAWT_METHOD
 
 // Weights of groups and quorum as rules; blank and invalid ballots and who took part as what came of them.
 void tell_turnout(const facts& f, telling& t);
