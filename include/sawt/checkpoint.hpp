@@ -3,7 +3,7 @@
 // sawt/CODE, and so is the name of its key.
 #pragma once
 
-#include <sawt/merkle.hpp>
+#include <sawt/merkle_tree.hpp>
 #include <sawt/signed_note.hpp>
 
 namespace sawt {
@@ -20,6 +20,9 @@ std::string log_origin(std::string_view workshop_code);
 // The text of a checkpoint, which is then signed. Further lines are read over, as the specification has it.
 std::string to_text(const checkpoint& point);
 std::variant<checkpoint, note_problem> read_checkpoint(std::string_view text);
+
+// The signed note over the first `size` entries; its origin is the signer's name.
+std::string signed_checkpoint(const merkle_tree& of, std::uint64_t size, const note_signer& by);
 
 // A note with a checkpoint of the log that this key is named after.
 std::variant<checkpoint, note_problem> open_checkpoint(std::string_view note, const note_key& by);

@@ -5,7 +5,6 @@
 #include "server/export/read_me.hpp"
 #include "server/export/html/report.hpp"
 #include "server/hall/plan_pages.hpp"
-#include "server/hall/proofs.hpp"
 #include "server/export/xlsx/workbook.hpp"
 #include "server/downloads/zip_archive.hpp"
 #include "server/log/advice.hpp"

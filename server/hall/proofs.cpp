@@ -22,10 +22,6 @@ nlohmann::json inclusion(const merkle_tree& of, entry_number entry, const note_s
 
 }  // namespace
 
-std::string signed_checkpoint(const merkle_tree& of, entry_number size, const note_signer& by) {
-    return by.sign(to_text(sawt::checkpoint{by.key().name, size, of.root(size)}));
-}
-
 std::optional<std::string> inclusion_json(const merkle_tree& of, entry_number entry, const note_signer& by,
     const std::optional<room::room::later_ballot>& replaced) {
     if (entry == 0 || entry > of.size()) return std::nullopt;

@@ -13,9 +13,6 @@
 
 namespace sawt::hall {
 
-// The signed note over the first `size` entries; its origin is the signer's name.
-std::string signed_checkpoint(const merkle_tree& of, entry_number size, const note_signer& by);
-
 // The answer of GET …/proof; nothing where the log has no such entry. `replaced` is what came in place of the ballot
 // that it holds.
 std::optional<std::string> inclusion_json(const merkle_tree& of, entry_number entry, const note_signer& by,

@@ -30,27 +30,14 @@ public:
     }
 
     reading read(const json& ballot) const override {
-        if (!ballot.is_object()) return invalid_ballot(reasons::wrong_shape);
-        const auto points = ballot.find("points");
-        if (points == ballot.end()) return blank_ballot();
-        if (!points->is_object()) return invalid_ballot(reasons::wrong_shape);
-
-        std::vector<mark> given;
-        std::int64_t left = dots_;
-        for (const auto& [id, value] : points->get_ref<const json::object_t&>()) {
-            const auto option = paper().find(id);
-            if (!option) return invalid_ballot(reasons::unknown_option);
-            const auto on_it = whole_value(value);
-            if (!on_it) return invalid_ballot(reasons::not_whole);
-            if (*on_it < 0) return invalid_ballot(reasons::out_of_range);
-            if (cap_ && *on_it > *cap_) return invalid_ballot(reasons::over_cap);
-            if (*on_it > left) return invalid_ballot(reasons::too_many);
-            left -= *on_it;
-            if (*on_it > 0) given.push_back({.option = *option, .value = *on_it});
-        }
-        if (given.empty()) return blank_ballot();
-        if (use_all_ && left > 0) return invalid_ballot(reasons::too_few);
-        return counted_ballot(std::move(given));
+        return read_points(
+            ballot, dots_, use_all_, [this](std::int64_t points, std::int64_t& left) -> std::string_view {
+                if (points < 0) return reasons::out_of_range;
+                if (cap_ && points > *cap_) return reasons::over_cap;
+                if (points > left) return reasons::too_many;
+                left -= points;
+                return {};
+            });
     }
 
 private:

@@ -24,27 +24,13 @@ public:
     }
 
     reading read(const json& ballot) const override {
-        if (!ballot.is_object()) return invalid_ballot(reasons::wrong_shape);
-        const auto points = ballot.find("points");
-        if (points == ballot.end()) return blank_ballot();
-        if (!points->is_object()) return invalid_ballot(reasons::wrong_shape);
-
-        std::vector<mark> given;
-        std::int64_t left = credits_;
-        for (const auto& [id, value] : points->get_ref<const json::object_t&>()) {
-            const auto option = paper().find(id);
-            if (!option) return invalid_ballot(reasons::unknown_option);
-            const auto votes = whole_value(value);
-            if (!votes) return invalid_ballot(reasons::not_whole);
-            if (*votes < 0 && !negative_) return invalid_ballot(reasons::out_of_range);
+        return read_points(ballot, credits_, false, [this](std::int64_t votes, std::int64_t& left) -> std::string_view {
+            if (votes < 0 && !negative_) return reasons::out_of_range;
             // Nobody has credits for more votes than credits, and what is under them has a square that fits.
-            if (*votes > votes_max || *votes < -votes_max || *votes * *votes > left)
-                return invalid_ballot(reasons::too_many);
-            left -= *votes * *votes;
-            if (*votes != 0) given.push_back({.option = *option, .value = *votes});
-        }
-        if (given.empty()) return blank_ballot();
-        return counted_ballot(std::move(given));
+            if (votes > votes_max || votes < -votes_max || votes * votes > left) return reasons::too_many;
+            left -= votes * votes;
+            return {};
+        });
     }
 
 private:

@@ -57,4 +57,8 @@ std::variant<checkpoint, note_problem> open_checkpoint(std::string_view note, co
     return read;
 }
 
+std::string signed_checkpoint(const merkle_tree& of, std::uint64_t size, const note_signer& by) {
+    return by.sign(to_text(checkpoint{by.key().name, size, of.root(size)}));
+}
+
 }  // namespace sawt
