@@ -3,13 +3,12 @@
 #include "server/cli/terminal.hpp"
 
 #include "server/log/data_folder.hpp"
+#include "server/platform/process.hpp"
 
 #include <sawt/canonical.hpp>
 #include <sawt/merkle.hpp>
 
 #include <nlohmann/json.hpp>
-
-#include <unistd.h>
 
 #include <filesystem>
 #include <iostream>
@@ -71,7 +70,7 @@ std::string listed(const std::vector<std::string>& all) {
 
 // "keep", "new", or "" where nobody can be asked.
 std::string asked_which(const std::string& what) {
-    if (::isatty(STDIN_FILENO) == 0 || ::isatty(STDOUT_FILENO) == 0) return {};
+    if (!platform::is_terminal(platform::stream::input) || !platform::is_terminal(platform::stream::output)) return {};
     std::cout
         << "\n  " << one_line(what)
         << "\n\n    1  keep the existing workshop\n    2  create a new workshop from the file, with a new code\n\n";

@@ -6,11 +6,9 @@
 
 #include "server/downloads/downloads.hpp"
 #include "server/log/advice.hpp"
-#include "server/net/body_file.hpp"
+#include "server/platform/process.hpp"
 
 #include <sawt/checkpoint.hpp>
-
-#include <unistd.h>
 
 #include <algorithm>
 #include <iostream>
@@ -32,7 +30,7 @@ std::variant<std::optional<note_signer>, key_problem> signer_of(const export_opt
     return std::nullopt;
 }
 
-bool copy(const net::body_file& from, std::ostream& to) {
+bool copy(const platform::file& from, std::ostream& to) {
     std::vector<char> piece(256 * 1024);
     for (std::uint64_t done = 0; done < from.size();) {
         const std::size_t bytes = from.read(piece.data(), piece.size(), done);
@@ -52,7 +50,7 @@ bool is_for_people(hall::download_format format) {
 
 int write_export(const export_options& with) {
     const hall::download_format format = hall::download_named(with.format)->format;
-    const bool on_terminal = with.to.empty() && ::isatty(STDOUT_FILENO) != 0;
+    const bool on_terminal = with.to.empty() && platform::is_terminal(platform::stream::output);
     if (on_terminal && !is_for_people(format))
         return fail(2, "a terminal cannot show " + with.format + "; write it to a file with -o");
     if (!with.to.empty())
@@ -87,13 +85,11 @@ int write_export(const export_options& with) {
     if (!made)
         return fail(made.error() == log::needs_newer_version() ? 2 : 1,
             log::sentence("the " + with.format + " cannot be created", made.error()));
-    const std::uint64_t size = made->size();
-    const net::body_file content(made->release(), size);
     if (with.to.empty())
-        return copy(content, on_terminal ? std::cout : terminal::unguarded())
+        return copy(*made, on_terminal ? std::cout : terminal::unguarded())
             ? 0
             : fail(1, "standard output cannot be written");
-    const auto why = write_for_owner(with.to, [&](std::ostream& to) { return copy(content, to); });
+    const auto why = write_for_owner(with.to, [&](std::ostream& to) { return copy(*made, to); });
     return why ? fail(1, *why) : 0;
 }
 

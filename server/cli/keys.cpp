@@ -13,9 +13,6 @@
 #include <cstdlib>
 #include <iostream>
 
-#include <sys/stat.h>
-#include <unistd.h>
-
 namespace sawt::cli {
 
 void print_addresses(
@@ -32,14 +29,6 @@ void print_addresses(
 
 void print_admin_address(const std::string& base, const std::string& admin_key) {
     std::cout << "\n  start page (templates and all workshops):  " << base << "/desk#key=" << admin_key << "\n\n";
-}
-
-// The variable is handed down to programs whose output goes elsewhere, so it is compared (systemd.exec(5)).
-bool prints_into_journal() {
-    const char* const journal = std::getenv("JOURNAL_STREAM");
-    struct stat out {};
-    return journal != nullptr && ::fstat(STDOUT_FILENO, &out) == 0 &&
-        journal == std::to_string(out.st_dev) + ":" + std::to_string(out.st_ino);
 }
 
 int print_keys(const keys_options& with) {

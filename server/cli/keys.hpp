@@ -11,7 +11,4 @@ void print_addresses(
     const std::string& base, const std::string& code, const core::workshop_keys& keys, const note_signer& signer);
 void print_admin_address(const std::string& base, const std::string& admin_key);
 
-// Standard output goes into systemd's journal, which many may read.
-bool prints_into_journal();
-
 }  // namespace sawt::cli

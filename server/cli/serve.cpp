@@ -11,16 +11,13 @@
 #include "server/api/porch.hpp"
 #include "server/net/http_head.hpp"
 #include "server/net/http_server.hpp"
+#include "server/platform/process.hpp"
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/signal_set.hpp>
 #include <nlohmann/json.hpp>
 #include <spdlog/spdlog.h>
-
-#include <pthread.h>
-#include <sys/resource.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <csignal>
@@ -67,30 +64,16 @@ void print_sheet(
 // are kept back: a log that cannot open its files because the hall is full would be the worse trouble. Returns how many
 // may connect.
 std::size_t take_all_descriptors() {
-    constexpr rlim_t kept_back = 128, enough = 5'000;
+    constexpr std::uint64_t kept_back = 128, enough = 5'000;
     constexpr std::size_t connections_max = 200'000;  // chosen: their kernel memory alone is a gigabyte
-    rlimit limit{};
-    if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return enough;
-    limit.rlim_cur = limit.rlim_max;
-    ::setrlimit(RLIMIT_NOFILE, &limit);
-    const rlim_t left = limit.rlim_cur - std::min(limit.rlim_cur / 2, kept_back);
+    const auto limit = platform::raise_open_file_limit();
+    if (!limit) return enough;
+    const std::uint64_t left = *limit - std::min(*limit / 2, kept_back);
     if (left < enough)
         spdlog::warn(
             "at most {} clients can connect, because the open-file limit is {}; to allow more, raise the hard limit (ulimit -Hn)",
-            left, limit.rlim_cur);
-    return static_cast<std::size_t>(std::min<rlim_t>(left, connections_max));
-}
-
-// Whatever the log does. All that was acknowledged is kept already, and nothing else is promised.
-void end_within(unsigned seconds, int status) {
-    static std::atomic<int> ends_with;
-    ends_with = status;
-    std::signal(SIGALRM, [](int) {
-        constexpr std::string_view text = "sawt: timed out waiting for the log; all confirmed votes are saved\n";
-        [[maybe_unused]] const auto written = ::write(STDERR_FILENO, text.data(), text.size());
-        ::_exit(ends_with);
-    });
-    ::alarm(seconds);
+            left, *limit);
+    return static_cast<std::size_t>(std::min<std::uint64_t>(left, connections_max));
 }
 
 void renew_at(asio::signal_set& hangup, net::http_server& server, const net::tls_files& tls) {
@@ -125,7 +108,7 @@ public:
         for (asio::io_context* core : cores) {
             kept_busy_.push_back(asio::make_work_guard(*core));
             workers_.emplace_back([core, name = "sawt core " + std::to_string(workers_.size())] {
-                ::pthread_setname_np(::pthread_self(), name.substr(0, 15).c_str());  // for who looks with top
+                platform::name_this_thread(name);
                 keep_running(*core);
             });
         }
@@ -189,10 +172,9 @@ int serve(const serve_options& with) {
     const auto password = wifi_password_of(with);
     if (!password)
         return fail(2, with.wifi_password_file + " cannot be read; give the file that contains the Wi-Fi password");
-    const bool is_service = with.no_keys || prints_into_journal();
-    if (is_service) std::signal(SIGHUP, SIG_IGN);  // until it serves
-    std::signal(SIGPIPE, SIG_IGN);
-    std::signal(SIGXFSZ, SIG_IGN);  // a limit on the size of files is told by the write that meets it
+    const bool is_service = with.no_keys || platform::prints_into_journal();
+    if (is_service) platform::ignore_reload_signal();  // until it serves
+    platform::ignore_write_signals();
     net::http_limits limits;
     limits.connections_max = take_all_descriptors();
     if (with.log == "memory")
@@ -238,7 +220,9 @@ int serve(const serve_options& with) {
     std::optional<running_cores> running;
     if (kept.shared() != nullptr) running.emplace(cores);
     const auto stop = [&](int status) {
-        end_within(end_within_s, status);
+        // Whatever the log does. All that was acknowledged is kept already, and nothing else is promised.
+        platform::exit_after(
+            end_within_s, status, "sawt: timed out waiting for the log; all confirmed votes are saved\n");
         site.close();
         server.stop_accepting();
         rooms.stop(goodbye_within_s);
@@ -256,7 +240,7 @@ int serve(const serve_options& with) {
     });
     // Else the program ends with its terminal, as any other does.
     if (is_service || !tls.certificate.empty()) {
-        hangup.add(SIGHUP);
+        hangup.add(platform::reload_signal());
         renew_at(hangup, server, tls);
     }
 

@@ -6,18 +6,16 @@
 #include "server/log/advice.hpp"
 #include "server/log/data_folder.hpp"
 #include "server/log/deleted_codes.hpp"
+#include "server/platform/file.hpp"
+#include "server/platform/process.hpp"
 
 #include <sawt/checkpoint.hpp>
 #include <sawt/log_seal.hpp>
 
 #include <algorithm>
-#include <cerrno>
 #include <filesystem>
 #include <iostream>
 #include <limits>
-
-#include <fcntl.h>
-#include <unistd.h>
 
 namespace sawt::cli {
 
@@ -25,54 +23,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// A new file for its owner alone, that is on disk when finish() says so.
-class new_file {
-public:
-    explicit new_file(const fs::path& name)
-        : name_(name), file_(::open(name.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600)) {
-        if (file_ < 0) error_ = errno;
-    }
-    new_file(const new_file&) = delete;
-    new_file& operator=(const new_file&) = delete;
-    ~new_file() {
-        if (file_ >= 0) ::close(file_);
-        if (file_ >= 0 && !finished_) ::unlink(name_.c_str());
-    }
-
-    void write(std::string_view text) {
-        waiting_ += text;
-        if (waiting_.size() >= 1 << 20) flush();
-    }
-    bool finish() {
-        flush();
-        if (error_ == 0 && ::fsync(file_) != 0) error_ = errno;
-        finished_ = error_ == 0 && !log::sync_names(fs::absolute(name_).parent_path());
-        return finished_;
-    }
-    int error() const { return error_; }
-
-private:
-    void flush() {
-        for (std::string_view left = waiting_; error_ == 0 && !left.empty();) {
-            const ssize_t written = ::write(file_, left.data(), left.size());
-            if (written > 0)
-                left.remove_prefix(static_cast<std::size_t>(written));
-            else if (written == 0 || errno != EINTR)
-                error_ = written == 0 ? ENOSPC : errno;
-        }
-        waiting_.clear();
-    }
-
-    fs::path name_;
-    int file_;
-    int error_ = 0;
-    bool finished_ = false;
-    std::string waiting_;
-};
-
 // All of it, also what a download would hold back while a secret vote is open: there is no later here.
 boost::system::error_code write_whole_log(
-    const log::event_log& from, const std::string& code, const std::optional<key_seed>& key, new_file& to) {
+    const log::event_log& from, const std::string& code, const std::optional<key_seed>& key, platform::file to) {
     log_seal end;
     const auto read = from.follow(code, 1, std::numeric_limits<std::int64_t>::max(), [&](log::stored_entry&& one) {
         to.write(one.line);
@@ -81,14 +34,13 @@ boost::system::error_code write_whole_log(
     });
     if (!read) return read.error();
     if (key) to.write(end.lines(note_signer(log_origin(code), *key)));
-    if (!to.finish()) return {to.error() != 0 ? to.error() : EIO, boost::system::generic_category()};
-    return {};
+    return to.sync();
 }
 
 // Whoever means it types the six digits once more.
 bool is_meant(const take_out_options& with) {
     if (!with.again.empty()) return with.again == with.code;
-    if (::isatty(STDIN_FILENO) == 0) return false;
+    if (!platform::is_terminal(platform::stream::input)) return false;
     std::cout << "\n  Workshop " << with.code << " will be permanently deleted from " << place_of(with)
               << ". Its whole log is saved to " << with.to
               << " first.\n  Its links and keys will stop working.\n\n  Type the six-digit code to confirm: "
@@ -121,12 +73,14 @@ int take_out(const take_out_options& with) {
             "nothing was deleted; to delete workshop " + with.code + " from " + place_of(with) +
                 ", confirm its code: --again " + with.code);
 
-    new_file file(with.to);
-    if (file.error() != 0)
-        return fail(
-            1, log::sentence(with.to + " cannot be created", {file.error(), boost::system::generic_category()}));
-    if (const auto why = write_whole_log(from, with.code, std::get<std::optional<key_seed>>(key), file))
-        return fail(1, log::sentence("the log cannot be written to " + with.to + ", so nothing was deleted", why));
+    auto file = platform::file::open(with.to, platform::file::mode::create_new);
+    if (!file) return fail(1, log::sentence(with.to + " cannot be created", file.error()));
+    auto unsaved = write_whole_log(from, with.code, std::get<std::optional<key_seed>>(key), std::move(*file));
+    if (!unsaved) unsaved = platform::sync_folder(fs::absolute(with.to).parent_path());
+    if (unsaved) {
+        fs::remove(with.to, failed);
+        return fail(1, log::sentence("the log cannot be written to " + with.to + ", so nothing was deleted", unsaved));
+    }
     if (const auto why = log::add_deleted_code(with.data, with.code)) return fail(1, why->text);
     if (const auto why = from.take_out(with.code))
         return fail(1, log::sentence("workshop " + with.code + " cannot be deleted; its log is in " + with.to, why));

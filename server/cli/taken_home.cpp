@@ -1,12 +1,9 @@
 #include "server/cli/taken_home.hpp"
 
 #include "server/log/advice.hpp"
-
-#include <fcntl.h>
-#include <unistd.h>
+#include "server/platform/file.hpp"
 
 #include <cerrno>
-#include <cstdlib>
 #include <fstream>
 
 namespace sawt::cli {
@@ -42,26 +39,26 @@ std::optional<std::string> why_not_there(const fs::path& file, const fs::path& d
 std::optional<std::string> write_for_owner(const fs::path& file, const std::function<bool(std::ostream&)>& write) {
     std::error_code failed;
     const bool is_device = fs::exists(file, failed) && !fs::is_regular_file(file, failed);
-    // A file that the caller has opened. Not all under /dev is one: /dev/shm is a folder that everybody reads.
-    const bool is_open = file == "/dev/stdout" || file == "/dev/stderr" || file.parent_path() == "/dev/fd";
-    if (is_device || is_open) {
+    if (is_device || platform::names_open_stream(file)) {
         std::ofstream to(file, std::ios::binary | std::ios::app);
         if (to && write(to)) return std::nullopt;
         return not_written(file, errno != 0 ? errno : EIO);
     }
     const fs::path real = fs::weakly_canonical(fs::absolute(file, failed), failed);
-    std::string fresh = real.string() + ".XXXXXX";
-    const int made = ::mkostemp(fresh.data(), O_CLOEXEC);  // of mode 0600, whatever the umask
-    if (made < 0) return not_written(file, errno);
+    std::string fresh = real.string() + ".";
+    auto made = platform::file::create_unique(fresh);
+    if (!made) return not_written(file, made.error().value());
     errno = 0;
     std::ofstream to(fresh, std::ios::binary);
-    bool written = to && write(to);
+    const bool written = to && write(to);
     to.close();
-    written = written && to && ::fsync(made) == 0 && ::rename(fresh.c_str(), real.c_str()) == 0;
-    const int error = errno != 0 ? errno : EIO;
-    ::close(made);
-    if (written) return std::nullopt;
-    ::unlink(fresh.c_str());
+    int error = written && to ? made->sync().value() : errno != 0 ? errno : EIO;
+    if (error == 0) {
+        fs::rename(fresh, real, failed);
+        error = failed.value();
+    }
+    if (error == 0) return std::nullopt;
+    fs::remove(fresh, failed);
     return not_written(file, error);
 }
 

@@ -4,11 +4,11 @@
 #include "server/export/docx/document.hpp"
 #include "server/export/read_me.hpp"
 #include "server/export/html/report.hpp"
-#include "server/hall/plan_pages.hpp"
 #include "server/export/xlsx/workbook.hpp"
 #include "server/downloads/zip_archive.hpp"
 #include "server/log/advice.hpp"
 #include "server/net/pages.hpp"
+#include "server/platform/clock.hpp"
 
 #include <sawt/log_seal.hpp>
 
@@ -61,7 +61,7 @@ boost::system::error_code fold_public(const log::event_log& from, const std::str
 
 // The first `most` entries.
 boost::system::error_code write_jsonl(const log::event_log& from, const std::string& code, std::uint64_t most,
-    const note_signer* signer, scratch_file& to) {
+    const note_signer* signer, platform::file& to) {
     log_seal end;
     const auto read = from.follow(code, 1, most, [&](log::stored_entry&& one) {
         to.write(one.line);
@@ -74,7 +74,7 @@ boost::system::error_code write_jsonl(const log::event_log& from, const std::str
 }
 
 boost::system::error_code write_csv(const log::event_log& from, const exporting::chronicle& folded,
-    const exporting::minutes& told, std::string_view language, scratch_file& to) {
+    const exporting::minutes& told, std::string_view language, platform::file& to) {
     const char separator = exporting::csv_separator(language);
     const exporting::log_table table(folded, told);
     to.write(exporting::csv_head(table, separator));
@@ -97,13 +97,13 @@ std::string font_faces() {
 
 std::string report_html(const exporting::minutes& told, std::string_view language) {
     const std::string fonts = font_faces();
-    return exporting::report_of(told, {std::string(language), fonts, &local_offset}).html;
+    return exporting::report_of(told, {std::string(language), fonts, &platform::local_offset}).html;
 }
 
 // The strategy as a Word file.
-boost::system::result<scratch_file> make_document(const exporting::minutes& told, std::string_view language) {
+boost::system::result<platform::file> make_document(const exporting::minutes& told, std::string_view language) {
     const exporting::voice in(
-        exporting::report_language(told.plan, language), told.plan.rules.digits == "arab", &local_offset);
+        exporting::report_language(told.plan, language), told.plan.rules.digits == "arab", &platform::local_offset);
     auto archive = zip_archive::make(told.until);
     if (!archive) return archive.error();
     for (const auto& [name, content] : exporting::document_parts(in, exporting::strategy_of(in, told)))
@@ -111,9 +111,9 @@ boost::system::result<scratch_file> make_document(const exporting::minutes& told
     return std::move(*archive).finish();
 }
 
-boost::system::result<scratch_file> make_workbook(const log::event_log& from, const exporting::chronicle& folded,
+boost::system::result<platform::file> make_workbook(const log::event_log& from, const exporting::chronicle& folded,
     const exporting::minutes& told, std::string_view language) {
-    workbook book(folded, told, language, &local_offset);
+    workbook book(folded, told, language, &platform::local_offset);
     if (!book.is_open()) return make_error_code(boost::system::errc::io_error);
     const auto read = from.follow(
         folded.state().code(), 1, folded.state().last(), [&](log::stored_entry&& one) { book.add(one.line); });
@@ -122,21 +122,21 @@ boost::system::result<scratch_file> make_workbook(const log::event_log& from, co
 }
 
 template <class Write> boost::system::error_code add_written(zip_archive& to, const std::string& name, Write write) {
-    auto file = scratch_file::make();
+    auto file = platform::file::scratch();
     if (!file) return file.error();
     if (const auto failed = write(*file)) return failed;
     to.add(name, *file);
     return {};
 }
 
-boost::system::result<scratch_file> make_hand_over(
+boost::system::result<platform::file> make_hand_over(
     const log::event_log& from, const exporting::chronicle& folded, const note_signer* signer) {
     const workshop& state = folded.state();
     const std::string folder = "sawt-" + state.code() + "/";
     auto archive = zip_archive::make(folded.until());
     if (!archive) return archive.error();
     const exporting::minutes told = exporting::minutes_of(folded);
-    archive->add(folder + "READ-ME.txt", exporting::read_me(told, &local_offset, signer != nullptr));
+    archive->add(folder + "READ-ME.txt", exporting::read_me(told, &platform::local_offset, signer != nullptr));
     for (const std::string& language : state.plan().languages) {
         archive->add(folder + "report-" + language + ".html", report_html(told, language));
         const auto sheets = make_workbook(from, folded, told, language);
@@ -147,10 +147,10 @@ boost::system::result<scratch_file> make_hand_over(
         archive->add(folder + "plan-" + language + ".docx", *plan);
     }
     boost::system::error_code failed = add_written(
-        *archive, folder + "log.csv", [&](scratch_file& to) { return write_csv(from, folded, told, "", to); });
+        *archive, folder + "log.csv", [&](platform::file& to) { return write_csv(from, folded, told, "", to); });
     if (!failed)
         failed = add_written(*archive, folder + "log.jsonl",
-            [&](scratch_file& to) { return write_jsonl(from, state.code(), state.last(), signer, to); });
+            [&](platform::file& to) { return write_jsonl(from, state.code(), state.last(), signer, to); });
     if (failed) return failed;
     if (signer != nullptr) {
         archive->add(folder + "checkpoint.txt", signed_checkpoint(state.tree(), state.last(), *signer));
@@ -176,7 +176,7 @@ const download_kind* download_named(std::string_view name) {
     return found == kinds.end() ? nullptr : &*found;
 }
 
-boost::system::result<scratch_file> make_download(
+boost::system::result<platform::file> make_download(
     const log::event_log& from, const std::string& code, download_format format, const download_terms& on) {
     exporting::chronicle folded;
     // An agenda holds no ballots, so an open secret vote need not hold back later edits.
@@ -186,7 +186,7 @@ boost::system::result<scratch_file> make_download(
     if (format == download_format::xlsx) return make_workbook(from, folded, exporting::minutes_of(folded), on.language);
     if (format == download_format::plan) return make_document(exporting::minutes_of(folded), on.language);
     if (format == download_format::hand_over) return make_hand_over(from, folded, on.signer);
-    auto file = scratch_file::make();
+    auto file = platform::file::scratch();
     if (!file) return file.error();
     boost::system::error_code failed;
     if (format == download_format::jsonl) {

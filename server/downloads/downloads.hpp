@@ -2,7 +2,7 @@
 // in a scratch file, entry by entry, so that a log of any length takes no more memory than its fold.
 #pragma once
 
-#include "server/platform/scratch_file.hpp"
+#include "server/platform/file.hpp"
 #include "server/log/event_log.hpp"
 
 #include <sawt/agenda_json.hpp>
@@ -45,7 +45,7 @@ struct download_terms {
 };
 
 // Blocks.
-boost::system::result<scratch_file> make_download(
+boost::system::result<platform::file> make_download(
     const log::event_log& from, const std::string& code, download_format format, const download_terms& on);
 
 }  // namespace sawt::hall

@@ -17,11 +17,11 @@ constexpr std::size_t piece_bytes = 256 * 1024;
 
 void zip_archive::close_archive::operator()(archive* open) const { archive_write_free(open); }
 
-zip_archive::zip_archive(scratch_file file, std::unique_ptr<archive, close_archive> to, utc_seconds at)
+zip_archive::zip_archive(platform::file file, std::unique_ptr<archive, close_archive> to, utc_seconds at)
     : file_(std::move(file)), to_(std::move(to)), at_(at) {}
 
 boost::system::result<zip_archive> zip_archive::make(utc_seconds at) {
-    auto file = scratch_file::make();
+    auto file = platform::file::scratch();
     if (!file) return file.error();
     std::unique_ptr<archive, close_archive> to(archive_write_new());
     if (to == nullptr) return make_error_code(boost::system::errc::not_enough_memory);
@@ -62,7 +62,7 @@ void zip_archive::add(const std::string& name, std::string_view content) {
     if (begin(name, content.size())) write(content.data(), content.size());
 }
 
-void zip_archive::add(const std::string& name, const scratch_file& content) {
+void zip_archive::add(const std::string& name, const platform::file& content) {
     if (!begin(name, content.size())) return;
     std::vector<char> piece(piece_bytes);
     for (std::uint64_t done = 0; done < content.size();) {
@@ -73,7 +73,7 @@ void zip_archive::add(const std::string& name, const scratch_file& content) {
     }
 }
 
-boost::system::result<scratch_file> zip_archive::finish() && {
+boost::system::result<platform::file> zip_archive::finish() && {
     if (!failed_ && archive_write_close(to_.get()) != ARCHIVE_OK) failed(archive_errno(to_.get()));
     to_.reset();
     if (failed_) return failed_;

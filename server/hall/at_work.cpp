@@ -1,9 +1,9 @@
 #include "server/hall/at_work.hpp"
 
-#include <algorithm>
-#include <csignal>
+#include "server/platform/clock.hpp"
+#include "server/platform/process.hpp"
 
-#include <pthread.h>
+#include <algorithm>
 
 namespace sawt::hall {
 
@@ -17,7 +17,7 @@ struct work_place {
     std::atomic<std::uint64_t> turn = 0;  // which piece of work this is
     std::atomic<std::int64_t> patience_s = 0;
     std::atomic<bool> has_clock = false;
-    clockid_t clock{};
+    platform::thread_clock clock{};
     alignas(64) std::array<char, 32 * 1024> stack{};  // for a signal handler, where the thread's own has run out
 };
 
@@ -31,15 +31,11 @@ work_place* place_here() noexcept {
     const std::size_t at = places_taken.fetch_add(1, relaxed);
     if (at >= work_places.size()) return nullptr;
     own_place = &work_places[at];
-    stack_t stack{};
-    if (::sigaltstack(nullptr, &stack) == 0 && (stack.ss_flags & SS_DISABLE) != 0) {  // a sanitizer brings its own
-        stack = {};
-        stack.ss_sp = own_place->stack.data();
-        stack.ss_size = own_place->stack.size();
-        ::sigaltstack(&stack, nullptr);
+    platform::use_crash_stack(own_place->stack);
+    if (const auto clock = platform::this_thread_clock()) {
+        own_place->clock = *clock;
+        own_place->has_clock.store(true, std::memory_order_release);
     }
-    own_place->has_clock.store(
-        ::pthread_getcpuclockid(::pthread_self(), &own_place->clock) == 0, std::memory_order_release);
     return own_place;
 }
 
@@ -78,13 +74,12 @@ std::optional<work_mark> work_watch::endless() {
         const work_place& one = work_places[i];
         const work_mark workshop = one.workshop.load(relaxed);
         const std::uint64_t turn = one.turn.load(relaxed);
-        timespec used{};
-        if (workshop == 0 || !one.has_clock.load(std::memory_order_acquire) || ::clock_gettime(one.clock, &used) != 0)
-            continue;
-        const auto now = std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
+        if (workshop == 0 || !one.has_clock.load(std::memory_order_acquire)) continue;
+        const auto now = platform::time_used(one.clock);
+        if (!now) continue;
         if (seen_[i].turn != turn)
-            seen_[i] = {turn, now};
-        else if (now - seen_[i].began > std::chrono::seconds(one.patience_s.load(relaxed)))
+            seen_[i] = {turn, *now};
+        else if (*now - seen_[i].began > std::chrono::seconds(one.patience_s.load(relaxed)))
             return workshop;
     }
     return std::nullopt;

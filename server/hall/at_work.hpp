@@ -11,8 +11,6 @@
 #include <string>
 #include <string_view>
 
-#include <time.h>
-
 namespace sawt::hall {
 
 // A workshop's code as the bytes it is written with, and 0 for none: all that a signal handler can bear.

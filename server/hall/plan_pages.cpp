@@ -1,8 +1,7 @@
 #include "server/hall/plan_pages.hpp"
 
 #include "server/export/strategy.hpp"
-
-#include <ctime>
+#include "server/platform/clock.hpp"
 
 namespace sawt::hall {
 
@@ -14,18 +13,12 @@ constexpr std::string_view fonts =
 
 }  // namespace
 
-std::int64_t local_offset(utc_seconds at) {
-    const auto when = static_cast<std::time_t>(at);
-    std::tm local{};
-    return localtime_r(&when, &local) == nullptr ? 0 : local.tm_gmtoff;
-}
-
 std::optional<exporting::report> plan_pages::page(const workshop& of, language in) {
     if (!of.stage().has_told_plan) return std::nullopt;
     const std::string language = exporting::report_language(of.plan(), facts_of(in).code);
     kept& last = by_language_[language];
     if (last.entry != of.last()) {
-        const exporting::voice says(language, of.plan().rules.digits == "arab", &local_offset);
+        const exporting::voice says(language, of.plan().rules.digits == "arab", &platform::local_offset);
         const exporting::strategy told = exporting::strategy_of(says, exporting::strategy_record_of(of), false);
         last = {of.last(), exporting::strategy_page(says, told, fonts)};
     }

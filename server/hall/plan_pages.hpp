@@ -13,9 +13,6 @@
 
 namespace sawt::hall {
 
-// As this machine's clock tells the time: seconds to add to UTC then.
-std::int64_t local_offset(utc_seconds at);
-
 class plan_pages {
 public:
     // Nothing before the strategy was on the wall. A hall opens it at the same moment, so it is made once for each

@@ -3,6 +3,7 @@
 #include "server/hall/proofs.hpp"
 #include "server/hall/room_host_turn.hpp"
 #include "server/hall/session.hpp"
+#include "server/platform/clock.hpp"
 
 #include <boost/asio/dispatch.hpp>
 #include <boost/asio/post.hpp>
@@ -13,8 +14,6 @@
 #include <chrono>
 #include <limits>
 
-#include <time.h>
-
 namespace sawt::hall {
 
 namespace asio = boost::asio;
@@ -24,14 +23,9 @@ namespace {
 // Members who came by HTTP have no socket, so they are on no core.
 constexpr std::uint32_t no_core = std::numeric_limits<std::uint32_t>::max();
 
-std::int64_t read_ms(clockid_t clock) {
-    timespec now{};
-    ::clock_gettime(clock, &now);
-    return std::int64_t{now.tv_sec} * 1000 + now.tv_nsec / 1'000'000;
-}
-
 std::atomic<std::int64_t>& boot_ms() {
-    static std::atomic<std::int64_t> at = read_ms(CLOCK_REALTIME) - read_ms(CLOCK_BOOTTIME);
+    static std::atomic<std::int64_t> at =
+        std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1) - platform::uptime_ms();
     return at;
 }
 
@@ -45,9 +39,9 @@ room::random_bytes random_16() {
 
 std::uint32_t random_number(std::uint32_t below) { return randombytes_uniform(below); }
 
-std::int64_t now_ms() { return boot_ms().load(std::memory_order_relaxed) + read_ms(CLOCK_BOOTTIME); }
+std::int64_t now_ms() { return boot_ms().load(std::memory_order_relaxed) + platform::uptime_ms(); }
 
-void set_clock(std::int64_t ms) { boot_ms() = ms - read_ms(CLOCK_BOOTTIME); }
+void set_clock(std::int64_t ms) { boot_ms() = ms - platform::uptime_ms(); }
 
 room_host::room_host(std::vector<asio::io_context*> cores, std::size_t home, log::log_writer& writer,
     log::shared_log* shared, asio::thread_pool& counting, figures& measured, core::identity who_is_who,

@@ -5,18 +5,16 @@
 #include "server/log/deleted_codes.hpp"
 #include "server/log/postgres_tables.hpp"
 #include "server/log/sqlite_file.hpp"
+#include "server/platform/process.hpp"
 
 #include <algorithm>
 #include <cerrno>
-#include <cstdio>
 #include <fstream>
 #include <iterator>
 #include <limits>
 #include <optional>
 #include <string>
 #include <utility>
-
-#include <unistd.h>
 
 namespace sawt::log {
 
@@ -144,12 +142,14 @@ std::variant<backup_content, open_problem> make_backup(const fs::path& folder, c
     const fs::path name = target.has_filename() ? target : target.parent_path();
     if (fs::exists(fs::symlink_status(name, failed)))
         return open_problem{name.string() + " already exists: choose a new folder name"};
-    const fs::path unfinished = name.string() + ".unfinished-" + std::to_string(::getpid());
+    const fs::path unfinished = name.string() + ".unfinished-" + std::to_string(platform::process_id());
     fs::remove_all(unfinished, failed);  // of one that was killed, whose number this process has now
     auto made = fill_backup(folder, unfinished, copy);
-    if (std::holds_alternative<open_problem>(made) || ::rename(unfinished.c_str(), name.c_str()) != 0) {
-        if (std::holds_alternative<backup_content>(made))
-            made = cannot("cannot rename the backup to " + name.string(), errno);
+    if (std::holds_alternative<backup_content>(made)) {
+        fs::rename(unfinished, name, failed);
+        if (failed) made = cannot("cannot rename the backup to " + name.string(), failed.value());
+    }
+    if (std::holds_alternative<open_problem>(made)) {
         fs::remove_all(unfinished, failed);
     } else if (auto why = sync_names(name.parent_path())) {
         made = std::move(*why);

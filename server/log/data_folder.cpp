@@ -1,17 +1,12 @@
 #include "server/log/data_folder.hpp"
 
 #include "server/log/advice.hpp"
+#include "server/platform/process.hpp"
 
 #include <array>
-#include <cerrno>
 #include <string>
 #include <system_error>
 #include <utility>
-
-#include <fcntl.h>
-#include <sys/file.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 namespace sawt::log {
 
@@ -19,15 +14,18 @@ namespace {
 
 namespace fs = std::filesystem;
 
-open_problem problem(const std::string& what_failed, int error) {
-    return {sentence(what_failed, {error, boost::system::generic_category()})};
+open_problem problem(const std::string& what_failed, const boost::system::error_code& why) {
+    return {sentence(what_failed, why)};
+}
+
+boost::system::error_code as_boost(const std::error_code& why) {
+    return {why.value(), boost::system::generic_category()};
 }
 
 // The number of the process that holds the lock, as it wrote it there; for the message only.
-std::string holder(int lock_file) {
+std::string holder(const platform::file& lock_file) {
     std::array<char, 24> text{};
-    const ssize_t length = ::pread(lock_file, text.data(), text.size() - 1, 0);
-    const std::string number(text.data(), length > 0 ? static_cast<std::size_t>(length) : 0);
+    const std::string number(text.data(), lock_file.read(text.data(), text.size() - 1, 0));
     const auto digits = number.find_first_not_of("0123456789");
     return number.substr(0, digits);
 }
@@ -37,45 +35,27 @@ std::string holder(int lock_file) {
 fs::path admin_key_file(const fs::path& folder) { return folder / "admin-key"; }
 
 std::optional<open_problem> sync_names(const fs::path& folder) {
-    const int opened = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (opened < 0) return std::nullopt;  // a folder that we may write into and not read
-    const int error = ::fsync(opened) == 0 || errno == EINVAL ? 0 : errno;  // EINVAL: this file system syncs no folders
-    ::close(opened);
-    if (error != 0) return problem("cannot sync the folder " + folder.string() + " to disk", error);
+    if (const auto failed = platform::sync_folder(folder))
+        return problem("cannot sync the folder " + folder.string() + " to disk", failed);
     return std::nullopt;
-}
-
-folder_lock::~folder_lock() {
-    if (file_ >= 0) ::close(file_);
-}
-
-folder_lock::folder_lock(folder_lock&& from) noexcept : file_(std::exchange(from.file_, -1)) {}
-
-folder_lock& folder_lock::operator=(folder_lock&& from) noexcept {
-    std::swap(file_, from.file_);
-    return *this;
 }
 
 std::optional<open_problem> folder_lock::take(const fs::path& folder) {
     // The file stays when the server ends: taking it away would let a third server lock another file of the same name.
-    const fs::path name = folder / "sawt.lock";
-    const int file = ::open(name.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-    if (file < 0) return problem("cannot write into the data folder " + folder.string(), errno);
-    if (::flock(file, LOCK_EX | LOCK_NB) != 0) {
-        const int error = errno;
-        const std::string process = holder(file);
-        ::close(file);
-        if (error != EWOULDBLOCK) return problem("cannot lock the data folder " + folder.string(), error);
+    auto file = platform::file::open(folder / "sawt.lock", platform::file::mode::open_or_create);
+    if (!file) return problem("cannot write into the data folder " + folder.string(), file.error());
+    if (const auto failed = file->try_lock()) {
+        if (failed != boost::system::errc::operation_would_block)
+            return problem("cannot lock the data folder " + folder.string(), failed);
+        const std::string process = holder(*file);
         return open_problem{"another server is running on the data folder " + folder.string() +
             (process.empty() ? std::string{} : " (process " + process + ")") +
             ": stop it, or choose another folder with --data"};
     }
-    const std::string process = std::to_string(::getpid()) + "\n";
-    if (::ftruncate(file, 0) == 0 && ::pwrite(file, process.data(), process.size(), 0) < 0) {
-        // The number only makes another server's message more helpful: on a full disk the lock is as good without it.
-    }
-    if (file_ >= 0) ::close(file_);
-    file_ = file;
+    // The number only makes another server's message more helpful: on a full disk the lock is as good without it.
+    if (!file->truncate()) file->write(std::to_string(platform::process_id()) + "\n");
+    file->finish();
+    file_ = std::make_unique<platform::file>(std::move(*file));
     return std::nullopt;
 }
 
@@ -83,10 +63,10 @@ std::optional<open_problem> make_folder(const fs::path& folder) {
     std::error_code failed;
     if (fs::is_directory(folder, failed)) return std::nullopt;
     if (folder.has_parent_path()) fs::create_directories(folder.parent_path(), failed);
-    if (failed) return problem("cannot create the folder " + folder.parent_path().string(), failed.value());
-    if (::mkdir(folder.c_str(), 0700) != 0) {
-        const int error = errno;
-        if (error != EEXIST) return problem("cannot create the data folder " + folder.string(), error);
+    if (failed) return problem("cannot create the folder " + folder.parent_path().string(), as_boost(failed));
+    if (const auto error = platform::make_private_folder(folder)) {
+        if (error != boost::system::errc::file_exists)
+            return problem("cannot create the data folder " + folder.string(), error);
         if (!fs::is_directory(folder, failed))
             return open_problem{folder.string() + " is not a folder: choose another with --data"};
     }
@@ -94,29 +74,26 @@ std::optional<open_problem> make_folder(const fs::path& folder) {
 }
 
 std::optional<open_problem> make_private_file(const fs::path& file) {
-    // O_EXCL matters: opening and closing a file that a connection of this process has open would drop that
+    // create_new matters: opening and closing a file that a connection of this process has open would drop that
     // connection's locks.
-    const int made = ::open(file.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    if (made < 0) {
-        if (errno == EEXIST) return std::nullopt;
-        return problem("cannot create " + file.string(), errno);
-    }
-    ::close(made);
+    const auto made = platform::file::open(file, platform::file::mode::create_new);
+    if (made.error() == boost::system::errc::file_exists) return std::nullopt;
+    if (!made) return problem("cannot create " + file.string(), made.error());
     return sync_names(file.parent_path());
 }
 
 std::optional<open_problem> write_private_file(const fs::path& file, std::string_view text) {
     const fs::path fresh = file.string() + ".new";
     const std::string what = "cannot write " + file.string();
-    const int made = ::open(fresh.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-    if (made < 0) return problem(what, errno);
-    errno = ENOSPC;  // what a write that stops half-way means
-    const bool written =
-        ::write(made, text.data(), text.size()) == static_cast<ssize_t>(text.size()) && ::fsync(made) == 0;
-    const int error = errno;
-    ::close(made);
-    if (!written) return problem(what, error);
-    if (::rename(fresh.c_str(), file.c_str()) != 0) return problem(what, errno);
+    if (auto made = platform::file::open(fresh, platform::file::mode::overwrite)) {
+        made->write(text);
+        if (const auto failed = made->sync()) return problem(what, failed);
+    } else {
+        return problem(what, made.error());
+    }
+    std::error_code failed;
+    fs::rename(fresh, file, failed);
+    if (failed) return problem(what, as_boost(failed));
     return sync_names(file.parent_path());
 }
 

@@ -1,10 +1,12 @@
 // The folder a server keeps its workshops in, and the lock by which it has that folder for itself. The lock is the
-// kernel's (flock), so it is gone the moment its process is, however that ended.
+// kernel's, so it is gone the moment its process is, however that ended.
 #pragma once
 
 #include "server/log/sqlite_log.hpp"
+#include "server/platform/file.hpp"
 
 #include <filesystem>
+#include <memory>
 #include <optional>
 #include <string_view>
 
@@ -12,16 +14,11 @@ namespace sawt::log {
 
 class folder_lock {
 public:
-    folder_lock() = default;
-    ~folder_lock();
-    folder_lock(folder_lock&& from) noexcept;
-    folder_lock& operator=(folder_lock&& from) noexcept;
-
     // Why it could not be had; nothing when it is ours now.
     std::optional<open_problem> take(const std::filesystem::path& folder);
 
 private:
-    int file_ = -1;
+    std::unique_ptr<platform::file> file_;
 };
 
 // The key of the whole server stands here from the end of its first start on.

@@ -1,5 +1,7 @@
 #include "server/log/log_writer.hpp"
 
+#include "server/platform/process.hpp"
+
 #include <atomic>
 #include <cassert>
 #include <condition_variable>
@@ -9,8 +11,6 @@
 #include <new>
 #include <thread>
 #include <utility>
-
-#include <pthread.h>
 
 namespace sawt::log {
 
@@ -169,7 +169,7 @@ void log_writer::stop() {
 }
 
 void log_writer::inside::run() {
-    ::pthread_setname_np(::pthread_self(), "sawt log");
+    platform::name_this_thread("sawt log");
     std::vector<waiting> taken;
     for (;;) {
         std::vector<std::function<void(bool)>> first;

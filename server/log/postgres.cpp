@@ -3,11 +3,8 @@
 #include <libpq-fe.h>
 
 #include <algorithm>
-#include <cerrno>
 #include <future>
 #include <optional>
-
-#include <poll.h>
 
 namespace sawt::log::postgres {
 
@@ -89,7 +86,7 @@ connection::connection(const server& to, const std::string& name, const std::str
     const auto until = steady_clock::now() + patience;
     for (auto next = PGRES_POLLING_WRITING; next != PGRES_POLLING_OK; next = PQconnectPoll(link_.get())) {
         if (PQstatus(link_.get()) == CONNECTION_BAD) fail(errc::not_connected, PQerrorMessage(link_.get()));
-        wait(next == PGRES_POLLING_READING ? POLLIN : POLLOUT, until);
+        wait(next == PGRES_POLLING_READING ? platform::ready_for::reading : platform::ready_for::writing, until);
     }
     if (PQserverVersion(link_.get()) < 140000) fail(errc::not_supported, "Sawt needs PostgreSQL 14 or newer");
     PQsetnonblocking(link_.get(), 1);
@@ -119,7 +116,8 @@ rows connection::answer(int sent) {
         const int unsent = PQflush(link_.get());
         if (unsent < 0) fail(errc::not_connected, PQerrorMessage(link_.get()));
         if (unsent > 0 || PQisBusy(link_.get()) != 0) {
-            wait(unsent > 0 ? POLLIN | POLLOUT : POLLIN, steady_clock::now() + patience_);
+            wait(unsent > 0 ? platform::ready_for::either : platform::ready_for::reading,
+                steady_clock::now() + patience_);
             if (PQconsumeInput(link_.get()) == 0) fail(errc::not_connected, PQerrorMessage(link_.get()));
             continue;
         }
@@ -132,14 +130,9 @@ rows connection::answer(int sent) {
     }
 }
 
-void connection::wait(short events, steady_clock::time_point until) const {
-    for (pollfd socket{PQsocket(link_.get()), events, 0};;) {
-        const auto left = std::chrono::ceil<std::chrono::milliseconds>(until - steady_clock::now()).count();
-        const int ready = ::poll(&socket, 1, static_cast<int>(std::max<std::int64_t>(left, 0)));
-        if (ready > 0) return;
-        if (ready == 0 || errno != EINTR)
-            fail(errc::timed_out, "no response; check that it is running and has a standby connected");
-    }
+void connection::wait(platform::ready_for what, steady_clock::time_point until) const {
+    if (!platform::wait_for_socket(PQsocket(link_.get()), what, until))
+        fail(errc::timed_out, "no response; check that it is running and has a standby connected");
 }
 
 void connection::fail(errc::errc_t kind, std::string_view what) const {

@@ -2,6 +2,8 @@
 // What goes wrong is thrown as `failure`, which postgres_log turns into the results of its contract.
 #pragma once
 
+#include "server/platform/socket_wait.hpp"
+
 #include <boost/system/error_code.hpp>
 
 #include <chrono>
@@ -65,7 +67,7 @@ public:
     const server& to() const { return to_; }
 
 private:
-    void wait(short events, std::chrono::steady_clock::time_point until) const;
+    void wait(platform::ready_for what, std::chrono::steady_clock::time_point until) const;
     rows answer(int sent);
     [[noreturn]] void fail(boost::system::errc::errc_t kind, std::string_view what) const;
 

@@ -1,11 +1,10 @@
 #include "server/log/sqlite_file.hpp"
 
 #include "server/log/advice.hpp"
+#include "server/platform/file.hpp"
 
 #include <cerrno>
 #include <string>
-
-#include <unistd.h>
 
 namespace sawt::log {
 
@@ -92,7 +91,7 @@ bool sealed(const fs::path& file) {
     std::error_code ignored;
     const fs::path wal = file.string() + "-wal";
     const bool nothing_left = !fs::exists(wal, ignored) || fs::file_size(wal, ignored) == 0;
-    return ::access(file.parent_path().c_str(), W_OK) != 0 && nothing_left;
+    return !platform::is_writable(file.parent_path()) && nothing_left;
 }
 
 std::string sealed_uri(const fs::path& file) {
@@ -173,7 +172,7 @@ bool disk_full(int result, int system_error) {
     // Full by quota or by a limit on file sizes; or the shared index of the write-ahead log could not grow.
     const bool writing =
         result == SQLITE_IOERR_WRITE || result == SQLITE_IOERR_SHMSIZE || result == SQLITE_IOERR_TRUNCATE;
-    return writing && (system_error == ENOSPC || system_error == EDQUOT || system_error == EFBIG);
+    return writing && platform::is_out_of_space(system_error);
 }
 
 boost::system::error_code meaning(int result) {

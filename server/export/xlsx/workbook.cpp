@@ -4,8 +4,6 @@
 #include "server/export/words.hpp"
 #include "server/export/xlsx/workbook_inside.hpp"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <utility>
@@ -30,9 +28,8 @@ std::string cell_text(std::string_view text) {
 }
 
 void workbook::inside::open() {
-    std::string made = scratch_folder() + "/sawt-XXXXXX";
-    if (::mkdtemp(made.data()) == nullptr) return;
-    folder = made;
+    folder = platform::make_scratch_folder();
+    if (folder.empty()) return;
     path = folder + "/workshop.xlsx";
     lxw_workbook_options options{};
     options.constant_memory = LXW_TRUE;
@@ -153,12 +150,12 @@ void workbook::add(std::string_view line) {
                 worksheet_write_number(on, row, column, std::stod(read.numbers[axis][option]), inside_->number);
 }
 
-boost::system::result<scratch_file> workbook::finish() && {
+boost::system::result<platform::file> workbook::finish() && {
     const std::size_t columns = log_table::columns.size() + inside_->table.option_columns().size();
     worksheet_autofilter(inside_->ballots, 0, 0, inside_->next_ballot - 1, static_cast<lxw_col_t>(columns - 1));
     const lxw_error failed = workbook_close(std::exchange(inside_->book, nullptr));
     if (failed != LXW_NO_ERROR) return make_error_code(boost::system::errc::io_error);
-    return scratch_file::adopt(inside_->path);
+    return platform::file::adopt(inside_->path);
 }
 
 }  // namespace sawt::hall

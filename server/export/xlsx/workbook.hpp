@@ -6,7 +6,7 @@
 #include "server/export/log_table.hpp"
 #include "server/export/minutes.hpp"
 #include "server/export/voice.hpp"
-#include "server/platform/scratch_file.hpp"
+#include "server/platform/file.hpp"
 
 #include <boost/system/result.hpp>
 
@@ -28,7 +28,7 @@ public:
     // The lines of the log that `of` was made of, in order; those that are ballots become rows.
     void add(std::string_view line);
 
-    boost::system::result<scratch_file> finish() &&;
+    boost::system::result<platform::file> finish() &&;
 
 private:
     struct inside;
