@@ -18,13 +18,13 @@ namespace sawt {
 
 namespace {
 
-enum class variant : std::uint8_t { average, zero, modified, dowdall };
+enum class borda_variant : std::uint8_t { average, zero, modified, dowdall };
 
 // Doubled points without `start`. What unranked options get too is added once, for all; ranked ones add only the
 // difference. So a ballot costs what it ranks, not the number of options.
 class borda_tally final : public tally {
 public:
-    borda_tally(std::size_t options, variant how) : options_(options), how_(how), sums_(2 * options + 1) {}
+    borda_tally(std::size_t options, borda_variant how) : options_(options), how_(how), sums_(2 * options + 1) {}
 
     void add(const marks& ballot, const rational& weight) override { change(ballot, weight, 1); }
     void take_back(const marks& ballot, const rational& weight) override { change(ballot, weight, -1); }
@@ -43,9 +43,10 @@ private:
         order_.assign(ballot.options);
         entries_ += sign;
         const auto first_carries =
-            static_cast<std::int64_t>(how_ == variant::modified ? order_.ranked() : options_ - 1);
-        const auto unranked_get = how_ == variant::average ? static_cast<std::int64_t>(options_ - order_.ranked()) - 1
-                                                           : 0;  // doubled, as the points below
+            static_cast<std::int64_t>(how_ == borda_variant::modified ? order_.ranked() : options_ - 1);
+        const auto unranked_get = how_ == borda_variant::average
+            ? static_cast<std::int64_t>(options_ - order_.ranked()) - 1
+            : 0;  // doubled, as the points below
         sums_.change(weight, sign, static_cast<std::int64_t>(2 * options_), [&](auto add) {
             if (unranked_get > 0) add(for_all(), unranked_get);
             for (std::size_t tier = 0; tier < order_.tiers(); ++tier) {
@@ -54,14 +55,14 @@ private:
                 const std::int64_t points = 2 * first_carries - best - worst;
                 for (const std::uint32_t option : order_.tier(tier)) {
                     add(option, points - std::max<std::int64_t>(unranked_get, 0));
-                    if (how_ == variant::zero) add(for_all() + 1 + option, 1);
+                    if (how_ == borda_variant::zero) add(for_all() + 1 + option, 1);
                 }
             }
         });
     }
 
     std::size_t options_;
-    variant how_;
+    borda_variant how_;
     exact_sums sums_;
     std::int64_t entries_ = 0;
     ranking_order order_;  // of the ballot at hand
@@ -78,20 +79,20 @@ public:
         : paper_(spec.options), wanted_(read_places(params(spec.params))), ballot_(params(spec.params)) {
         const params rules(spec.params);
         const auto word = rules.one_of("variant", {"average", "zero", "modified", "dowdall"});
-        how_ = word == "average" ? variant::average
-            : word == "zero"     ? variant::zero
-            : word == "modified" ? variant::modified
-                                 : variant::dowdall;
+        how_ = word == "average" ? borda_variant::average
+            : word == "zero"     ? borda_variant::zero
+            : word == "modified" ? borda_variant::modified
+                                 : borda_variant::dowdall;
         if (const auto start = rules.exact("start", bounds::any,
                 "must be the points of the last place: a whole number, or a text such as \"1/2\" or \"0.5\""))
             start_ = *start;
-        if (how_ == variant::dowdall) refuse_too_many_options(paper_.size());
+        if (how_ == borda_variant::dowdall) refuse_too_many_options(paper_.size());
     }
 
     reading read(const nlohmann::json& ballot) const override { return ballot_.read(paper_, ballot); }
 
     std::unique_ptr<tally> open_tally() const override {
-        if (how_ == variant::dowdall) return std::make_unique<dowdall_tally>(paper_.size());
+        if (how_ == borda_variant::dowdall) return std::make_unique<dowdall_tally>(paper_.size());
         return std::make_unique<borda_tally>(paper_.size(), how_);
     }
 
@@ -101,7 +102,8 @@ public:
         bool any_counted = false;
         for (const weighted_tally& part : parts) {
             result.base += part.weight * part.factor;
-            any_counted = (how_ == variant::dowdall ? enter_dowdall(result, part) : enter(result, part)) || any_counted;
+            any_counted =
+                (how_ == borda_variant::dowdall ? enter_dowdall(result, part) : enter(result, part)) || any_counted;
         }
         rank_by_score(result, wanted_, any_counted);
         return result;
@@ -112,8 +114,8 @@ private:
         const auto& votes = own<borda_tally>(part);
         for (std::size_t option = 0; option < paper_.size(); ++option) {
             rational points = votes.points(option);
-            if (how_ == variant::average) points += start_ * part.weight;
-            if (how_ == variant::zero) points += start_ * votes.ranked(option);
+            if (how_ == borda_variant::average) points += start_ * part.weight;
+            if (how_ == borda_variant::zero) points += start_ * votes.ranked(option);
             *result.scores[option] += points * part.factor;
         }
         return !votes.empty();
@@ -130,7 +132,7 @@ private:
     ballot_paper paper_;
     places wanted_;
     ranking_ballot ballot_;
-    variant how_ = variant::average;
+    borda_variant how_ = borda_variant::average;
     rational start_ = 0;
 };
 

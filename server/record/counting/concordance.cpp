@@ -33,7 +33,7 @@ namespace {
 using boost::multiprecision::cpp_int;
 using nlohmann::json;
 
-constexpr std::size_t options_max = 1'000'000;
+constexpr std::size_t compared_options_max = 1'000'000;
 
 constexpr std::int64_t ties_of(std::size_t size) {
     const auto t = static_cast<std::int64_t>(size);
@@ -89,13 +89,13 @@ private:
 };
 
 // Every option's place among the ranks of a group; equal ranks have the same place.
-struct group_order {
+struct group_ranks {
     std::string name;
     std::vector<std::uint32_t> places;  // empty when the group weighs nothing
 };
 
-group_order order_of(const weighted_tally& part, std::size_t options) {
-    group_order group{std::string(part.group), {}};
+group_ranks order_of(const weighted_tally& part, std::size_t options) {
+    group_ranks group{std::string(part.group), {}};
     if (part.weight * part.factor == 0) return group;
     const rank_tally& votes = rank_tally::of(part);
     std::vector<rational> ranks;
@@ -108,7 +108,7 @@ group_order order_of(const weighted_tally& part, std::size_t options) {
     return group;
 }
 
-json tau_b(const group_order& x, const group_order& y) {
+json tau_b(const group_ranks& x, const group_ranks& y) {
     if (x.places.empty() || y.places.empty()) return nullptr;
     std::int64_t agreeing = 0;  // concordant pairs less discordant ones
     std::int64_t apart_in_x = 0, apart_in_y = 0;
@@ -124,9 +124,9 @@ json tau_b(const group_order& x, const group_order& y) {
     return static_cast<double>(agreeing) / std::sqrt(static_cast<double>(apart_in_x) * static_cast<double>(apart_in_y));
 }
 
-json tau_b_of_all(std::vector<group_order> groups) {
+json tau_b_of_all(std::vector<group_ranks> groups) {
     std::sort(groups.begin(), groups.end(),
-        [](const group_order& left, const group_order& right) { return left.name < right.name; });
+        [](const group_ranks& left, const group_ranks& right) { return left.name < right.name; });
     auto of_pairs = json::object();
     for (std::size_t b = 1; b < groups.size(); ++b)
         for (std::size_t a = 0; a < b; ++a)
@@ -138,8 +138,9 @@ class concordance final : public counting_rule {
 public:
     explicit concordance(const rule_spec& spec)
         : paper_(spec.options), wanted_(read_places(params(spec.params))), ballot_(params(spec.params)) {
-        if (paper_.size() > options_max)
-            throw rule_problem{"options", "must be at most " + std::to_string(options_max) + " for this method"};
+        if (paper_.size() > compared_options_max)
+            throw rule_problem{
+                "options", "must be at most " + std::to_string(compared_options_max) + " for this method"};
     }
 
     reading read(const json& ballot) const override { return ballot_.read(paper_, ballot); }
@@ -149,7 +150,7 @@ public:
         outcome result;
         std::vector<rational> doubled_ranks(paper_.size());
         rational ties = 0;
-        std::vector<group_order> groups;
+        std::vector<group_ranks> groups;
         bool any_counted = false;
         for (const weighted_tally& part : parts) {
             const rank_tally& votes = rank_tally::of(part);

@@ -9,14 +9,14 @@ namespace sawt {
 
 namespace {
 
-using projects = std::vector<std::uint32_t>;
+using project_list = std::vector<std::uint32_t>;
 
 // Buys the project of least cost for its utility, ties in the order of `place`, until nobody can afford anything.
 // Nothing when the purses cannot tell. Projects are looked at by their last offers, which only grow: whatever is dearer
 // by an old one than the best so far need not be asked again in this round.
-template <class Purses> std::optional<projects> buy(const shares_problem& of, Purses& purses) {
-    projects bought = of.free;
-    projects open = of.priced;
+template <class Purses> std::optional<project_list> buy(const shares_problem& of, Purses& purses) {
+    project_list bought = of.free;
+    project_list open = of.priced;
     std::vector<bool> is_closed(of.costs.size());
     for (;;) {
         std::sort(open.begin(), open.end(), [&](auto left, auto right) {
@@ -52,7 +52,7 @@ public:
         : of_(of), share_(of.in_units(share)), step_(of.in_units(increment)) {}
 
     struct rung {
-        projects bought;
+        project_list bought;
         whole_number last;  // the last step, at most the one asked for, that surely buys the same
     };
 
@@ -81,7 +81,7 @@ private:
     whole_number row_ = 1;  // how many steps to try together
 };
 
-rational cost_of(const projects& bought, const project_budget& budget) {
+rational cost_of(const project_list& bought, const project_budget& budget) {
     rational cost;
     for (const std::uint32_t project : bought) cost += budget.costs[project];
     return cost;
@@ -96,7 +96,7 @@ public:
     raising(const shares_problem& of, const project_budget& budget, const equal_shares_rules& rules)
         : of_(of), budget_(budget), rules_(rules) {}
 
-    projects from(const rational& share) const {
+    project_list from(const rational& share) const {
         share_ladder shares(of_, share, rules_.increment);
         // The share of the last step that is tried is the first one above the budget.
         const whole_number last = share > budget_.limit
@@ -113,7 +113,7 @@ public:
     }
 
 private:
-    bool is_complete(const projects& bought) const {
+    bool is_complete(const project_list& bought) const {
         if (bought.size() == of_.free.size() + of_.priced.size()) return true;
         if (!rules_.exhaustive) return false;
         const rational left = budget_.limit - cost_of(bought, budget_);
@@ -135,7 +135,7 @@ funding equal_shares(const approval_profile& ballots, const project_budget& budg
     const rational even = budget.limit * rational(ballots.scale, ballots.all);
     const rational share = rules.add1 && rules.integral ? rational(floor_of(even)) : even;
     const shares_problem problem(ballots, budget, rules.by_cost, std::vector{share, rules.increment}, rules.swapped);
-    projects bought =
+    project_list bought =
         rules.add1 ? raising(problem, budget, rules).from(share) : share_ladder(problem, share, 0).at(0, 0).bought;
     rational spent = cost_of(bought, budget);
     return {std::move(bought), std::move(spent)};

@@ -22,7 +22,7 @@ using nlohmann::json;
 constexpr std::size_t grades_max = 100;
 
 // A text, or an object of texts by language.
-bool is_name(const json& grade) {
+bool is_grade_name(const json& grade) {
     if (grade.is_string()) return true;
     return grade.is_object() && !grade.empty() &&
         std::all_of(grade.begin(), grade.end(), [](const json& text) { return text.is_string(); });
@@ -34,7 +34,7 @@ std::vector<json> read_grades(const params& from) {
     if (!names->is_array() || names->size() < 2 || names->size() > grades_max)
         params::refuse("grades", "must be a list of 2 to " + std::to_string(grades_max) + " names, worst first");
     for (std::size_t i = 0; i < names->size(); ++i)
-        if (!is_name((*names)[i]))
+        if (!is_grade_name((*names)[i]))
             params::refuse("grades[" + std::to_string(i) + "]", "must be a text, or texts by language");
     return names->get<std::vector<json>>();
 }

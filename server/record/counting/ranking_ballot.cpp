@@ -9,7 +9,7 @@ namespace {
 
 using nlohmann::json;
 
-constexpr std::size_t options_max = 1000;
+constexpr std::size_t ranked_options_max = 1000;
 
 }  // namespace
 
@@ -73,8 +73,8 @@ void ranking_order::assign(std::span<const mark> ballot) {
 }
 
 void refuse_too_many_options(std::size_t options) {
-    if (options > options_max)
-        throw rule_problem{"options", "must be at most " + std::to_string(options_max) + " for this method"};
+    if (options > ranked_options_max)
+        throw rule_problem{"options", "must be at most " + std::to_string(ranked_options_max) + " for this method"};
 }
 
 }  // namespace sawt

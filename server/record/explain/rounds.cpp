@@ -50,7 +50,7 @@ std::vector<count_round> rounds_of(const facts& f) {
     return rounds;
 }
 
-argument round_number(std::size_t round) { return {"round", rational(round + 1)}; }
+argument round_argument(std::size_t round) { return {"round", rational(round + 1)}; }
 
 void tell_equal_ranks(const facts& f, telling& t) {
     if (f.flag("strict", false)) return;
@@ -76,7 +76,7 @@ void tell_exit_ties(const facts& f, telling& t, const std::vector<count_round>& 
         ++tied_rounds;
         const bool backward = f.word("tie_break", "order") == "backward";
         last = {backward ? say::tie_in_round_backward : say::tie_in_round_order,
-            {round_number(round), {"names", names_of(f, level)}, {"c", f.name(*at.eliminated)}}};
+            {round_argument(round), {"names", names_of(f, level)}, {"c", f.name(*at.eliminated)}}};
     }
     if (exits > 0 && tied_rounds == 0) last = {say::exit_tie_none};
     t.tie.push_back(std::move(last));
@@ -112,7 +112,7 @@ void tell_closest_exit(const facts& f, telling& t, const std::vector<count_round
     }
     if (nearest)
         t.margin.push_back({say::closest_exit,
-            {round_number(nearest->round), {"c", f.name(nearest->out)}, {"b", f.name(nearest->next)},
+            {round_argument(nearest->round), {"c", f.name(nearest->out)}, {"b", f.name(nearest->next)},
                 {"gap", nearest->gap}}});
 }
 
@@ -132,9 +132,9 @@ void tell_irv_winner(const facts& f, telling& t, std::uint32_t winner, const std
     const rational* votes = last.of(winner);
     if (votes && 2 * *votes > standing)
         t.decided.push_back(
-            {say::irv_majority, {round_number(rounds.size() - 1), a, {"x", *votes}, {"base", standing}}});
+            {say::irv_majority, {round_argument(rounds.size() - 1), a, {"x", *votes}, {"base", standing}}});
     else if (last.votes.size() == 1)
-        t.decided.push_back({say::irv_last_left, {a, round_number(rounds.size() - 1)}});
+        t.decided.push_back({say::irv_last_left, {a, round_argument(rounds.size() - 1)}});
     else
         t.decided.push_back({say::first, {a}});
     if (votes && last.votes.size() > 1) {
@@ -170,7 +170,7 @@ void tell_elected(const facts& f, telling& t, const std::vector<count_round>& ro
     std::vector<bool> listed(f.options(), false);
     for (std::size_t round = 0; round < rounds.size(); ++round)
         for (const std::uint32_t option : rounds[round].elected) {
-            elected.of.push_back({say::name_round, {{"name", f.name(option)}, round_number(round)}});
+            elected.of.push_back({say::name_round, {{"name", f.name(option)}, round_argument(round)}});
             listed[option] = true;
             const rational* votes = rounds[round].of(option);
             if (quota && votes && (more_than ? *votes <= *quota : *votes < *quota))

@@ -24,7 +24,7 @@ constexpr std::string_view case_format = "sawt-count-case/1";
     throw rule_problem{std::move(path), std::move(problem)};
 }
 
-const json& member(const json& file, const char* name) {
+const json& case_member(const json& file, const char* name) {
     const auto found = file.find(name);
     if (found == file.end()) refuse(name, "is missing");
     return *found;
@@ -37,7 +37,7 @@ template <class Result> Result settled(std::variant<Result, rule_problem> read) 
 }
 
 std::vector<std::string> read_options(const json& file) {
-    const json& list = member(file, "options");
+    const json& list = case_member(file, "options");
     if (!list.is_array()) refuse("options", "must be a list of option ids");
     std::vector<std::string> options;
     for (const json& id : list) {
@@ -184,7 +184,7 @@ json count_rounds(const json& file, const std::vector<std::string>& options, con
     };
     const auto list = file.find("rounds");
     if (list == file.end()) {
-        add_round(member(file, "ballots"), "ballots");
+        add_round(case_member(file, "ballots"), "ballots");
     } else {
         if (!list->is_array()) refuse("rounds", "must be a list of rounds such as {\"ballots\": […]}");
         for (std::size_t i = 0; i < list->size(); ++i) {
@@ -213,8 +213,8 @@ json count_rounds(const json& file, const std::vector<std::string>& options, con
 
 json count(const json& file) {
     if (!file.is_object()) refuse("(the file)", "must be an object {…}");
-    if (member(file, "format") != case_format) refuse("format", "must be \"" + std::string(case_format) + "\"");
-    const json& method = member(file, "method");
+    if (case_member(file, "format") != case_format) refuse("format", "must be \"" + std::string(case_format) + "\"");
+    const json& method = case_member(file, "method");
     if (!method.is_string()) refuse("method", "must be the name of a method, a text");
     const auto options = read_options(file);
     const auto found = file.find("params");
@@ -227,7 +227,7 @@ json count(const json& file) {
     if (rule->open_shift()) return count_rounds(file, options, new_box);
     ballot_box box = new_box();
     invalid_ballots invalid;
-    fill(box, member(file, "ballots"), "ballots", invalid);
+    fill(box, case_member(file, "ballots"), "ballots", invalid);
     json result = to_json(box.count(), box.cast(), box.entitled(), options);
     result["invalid"] = invalid.told();
     return result;

@@ -15,7 +15,7 @@ double part(const rational& value, const rational& whole) {
 }
 
 // The place in the group's own ranking; those that tie share it.
-std::vector<group_figure> places(const sheet_reading& in, const std::vector<std::string>& options) {
+std::vector<group_figure> group_places(const sheet_reading& in, const std::vector<std::string>& options) {
     std::vector<group_figure> figures(options.size());
     std::size_t place = 1;
     for (const auto& tier : in.tiers()) {
@@ -68,7 +68,7 @@ bool group_figures_are_places(const item& vote) {
 std::vector<group_figure> group_figures(const item& vote, const json& result) {
     const sheet_reading in(vote, result);
     if (in.number({"turnout", "counted"}).value_or(0) == 0) return std::vector<group_figure>(vote.option_ids.size());
-    if (group_figures_are_places(vote)) return places(in, vote.option_ids);
+    if (group_figures_are_places(vote)) return group_places(in, vote.option_ids);
     std::vector<group_figure> figures;
     for (const std::string& option : vote.option_ids) figures.push_back(figure_of(in, option));
     return figures;

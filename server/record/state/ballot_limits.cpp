@@ -25,12 +25,12 @@ constexpr std::size_t sign_bytes = 6;
 
 // The members of a ballot, and of the objects in its list where it has one, each between blanks. Names of options and
 // axes are for the rule to know.
-struct members {
+struct ballot_members {
     std::string_view own;
     std::string_view listed;
 };
 
-members members_of(ballot_form form) {
+ballot_members members_of(ballot_form form) {
     switch (form) {
         case ballot_form::choice: return {" choice ", {}};
         case ballot_form::approval:
@@ -124,7 +124,7 @@ std::size_t most_ballot_bytes(const item& vote) {
 std::optional<misfit> misfit_in(const item& vote, std::string_view ballot) {
     const method_traits* traits = traits_of(vote.method);
     if (traits == nullptr) return std::nullopt;
-    const members known = members_of(traits->ballot);
+    const ballot_members known = members_of(traits->ballot);
     const bool is_written = traits->ballot == ballot_form::texts;
     const std::size_t text_most = is_written ? text_bytes(vote) : 0;
     std::size_t depth = 0, listed = 0, texts = 0;
