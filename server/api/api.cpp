@@ -22,10 +22,7 @@ namespace {
 
 using nlohmann::json;
 
-constexpr std::string_view workshops_path = "/api/workshops";
-constexpr std::string_view number_path = "/api/number";
 constexpr std::string_view socket_path = "/ws/";
-constexpr std::string_view plan_path = "/plan/";
 
 json keys_json(const core::workshop_keys& keys) {
     return {{"facilitator", keys.facilitator}, {"stage", keys.stage}, {"organiser", keys.organiser}};
@@ -57,9 +54,7 @@ auto if_found(const net::request& asked, const std::function<void(net::response)
     const char* otherwise = "unknown-entry") {
     return [asked, done, otherwise](std::optional<std::string> found) {
         if (!found) return done(error(404, otherwise, asked));
-        net::response r;
-        r.body = *std::move(found);
-        done(std::move(r));
+        done(json_response(*std::move(found)));
     };
 }
 
@@ -92,9 +87,8 @@ bool api::shows(const net::request& asked, const std::function<bool(const core::
         numbers_.use(number, now_ms());
 }
 
-bool api::opens(const net::request& asked, const room_host& host) {
-    return shows(
-        asked, [&](const core::shown_key& key) { return host.identities()->opens(core::role::organiser, key); });
+bool api::opens(const net::request& asked, const room_host& host, core::role as) {
+    return shows(asked, [&](const core::shown_key& key) { return host.identities()->opens(as, key); });
 }
 
 net::response api::with_keys(const net::request& asked, std::string body, unsigned status) {
@@ -106,36 +100,89 @@ net::response api::with_keys(const net::request& asked, std::string body, unsign
     return r;
 }
 
+std::vector<route> api::route_table() {
+    using enum http_method;
+    using enum route_role;
+    const std::string workshop = "/api/workshops/CODE/";
+    std::vector<route> table{
+        {any, "/api/number", anyone, &api::number},
+        {get, "/metrics", admin, &api::metrics},
+        {get, "/plan/CODE", long_code, &api::plan, {.method_first = true}},
+        {get, "/api/workshops", admin, &api::list_workshops},
+        {post, "/api/workshops", admin, &api::found},
+        {post, workshop + "delete", admin, &api::delete_workshop, {.when_stopped = true}},
+        {post, workshop + "agenda.json", facilitator, &api::replace_agenda, {.when_stopped = true}},
+        {post, workshop + "archive", facilitator, &api::set_archived, {.when_stopped = true}},
+        {post, workshop + "unarchive", facilitator, &api::set_archived, {.when_stopped = true}},
+        {post, workshop + "keys", anyone, &api::change_keys},
+        {post, workshop + "hello", voter, &api::hello},
+        {post, workshop + "cast", voter, &api::cast},
+        {get, workshop + "results", onlooker, &api::results},
+        {get, workshop + "round", anyone, &api::whole_round},
+        {get, workshop + "checkpoint", participant, &api::checkpoint},
+        {get, workshop + "proof", participant, &api::prove},
+        {get, workshop + "consistency", participant, &api::prove_growth},
+    };
+    // The log of a stopped workshop is as it was, and can be taken home.
+    for (const download_kind& kind : download_kinds())
+        table.push_back({get, workshop + std::string(kind.path), organiser, &api::download,
+            {.method_first = true, .when_stopped = true}});
+    table.push_back({any, workshop + "*", participant, &api::no_route});
+    return table;
+}
+
 void api::serve(net::request asked, std::function<void(net::response)> done) {
     if (serve_first_page(asked, done)) return;
     net::response page;
     if (net::serve_page(asked, page)) return done(std::move(page));
-    if (asked.path == number_path && reads(asked)) {
-        net::response r;
-        r.headers.emplace_back("Cache-Control", "no-store");
-        r.body = json{{"number", numbers_.make(random_16(), now_ms())}, {"public", exchange_.public_key()},
-            {"modulus", letters_.modulus()}}
-                     .dump();
-        return done(std::move(r));
-    }
     if (plain_form::has_address(asked.path)) return serve_plain(asked, done);
-    if (asked.path == "/metrics") return metrics(asked, done);
-    if (asked.path.starts_with(plan_path)) return plan(asked, done);
-    if (asked.path == workshops_path) return serve_workshops(asked, done);
-    if (asked.path.starts_with(workshops_path) && asked.path.size() > workshops_path.size() + 8 &&
-        asked.path[workshops_path.size()] == '/') {
-        const std::string code = asked.path.substr(workshops_path.size() + 1, 6);
-        if (asked.path[workshops_path.size() + 7] == '/')
-            return serve_workshop(asked, code, asked.path.substr(workshops_path.size() + 8), done);
+    const route_match match = find_route(routes_, asked);
+    if (match.row == nullptr) return no_route(asked, nullptr, done);
+    const route& row = *match.row;
+    const auto host = match.code ? rooms_.find(*match.code) : nullptr;
+    if (match.code) {
+        const bool is_known = host != nullptr || rooms_.is_left_out(*match.code);
+        if (!may_ask(asked, *match.code, is_known)) return slow_down(asked, done);
+        if (!is_known) return done(error(404, "unknown-workshop", asked));
+        if (host == nullptr || (host->has_stopped() && !row.options.when_stopped))
+            return done(error(503, "workshop-stopped", asked));
     }
-    if (net::serve_lost(asked, page)) return done(std::move(page));
-    done(error(404, "not-found", asked));
+    if (auto refused = check_request(row, asked, [&] { return check_role(row.role, asked, host.get()); }))
+        return done(*std::move(refused));
+    (this->*row.handle)(asked, host.get(), done);
+}
+
+// A key does in place of the long code. A ticket is good once, so it is left to those that look at it themselves.
+std::optional<net::response> api::check_role(route_role role, const net::request& asked, const room_host* host) {
+    using enum route_role;
+    if (role == anyone || (role == onlooker && !asked.bearer.empty())) return std::nullopt;
+    if (role == admin || role == facilitator || role == organiser) {
+        const auto as = role == facilitator ? core::role::facilitator : core::role::organiser;
+        if (role == admin ? shows(asked, admin_key_) : opens(asked, *host, as)) return std::nullopt;
+        return error(401, "wrong-key", asked);
+    }
+    if (lacks_long_code(asked, *host) && (role == long_code || !opens(asked, *host)))
+        return error(403, "wrong-long-code", asked);
+    if (role == voter && is_one_too_many(asked, *host)) return error(429, "too-many-messages", asked);
+    return std::nullopt;
+}
+
+void api::no_route(const net::request& asked, room_host*, const answer& done) {
+    net::response page;
+    done(net::serve_lost(asked, page) ? std::move(page) : error(404, "not-found", asked));
+}
+
+void api::number(const net::request& asked, room_host*, const answer& done) {
+    if (!reads(asked)) return no_route(asked, nullptr, done);
+    net::response r = json_response(json{{"number", numbers_.make(random_16(), now_ms())},
+        {"public", exchange_.public_key()},
+        {"modulus", letters_.modulus()}}.dump());
+    r.headers.emplace_back("Cache-Control", "no-store");
+    done(std::move(r));
 }
 
 // How many vote and when is the hall's own affair, so it takes the administrator's key.
-void api::metrics(const net::request& asked, const answer& done) {
-    if (!shows(asked, admin_key_)) return done(error(401, "wrong-key", asked));
-    if (!reads(asked)) return done(error(405, "wrong-method", asked));
+void api::metrics(const net::request& asked, room_host*, const answer& done) {
     net::response r = plain(rooms_.measured().text(server_.figures(), rooms_.all().size(), rooms_.saving()));
     if (const log::shared_log* shared = rooms_.log().shared())
         r.body += figures::text(shared->condition(), rooms_.writer().unconfirmed_for());
@@ -143,10 +190,7 @@ void api::metrics(const net::request& asked, const answer& done) {
     done(std::move(r));
 }
 
-void api::serve_workshops(const net::request& asked, const answer& done) {
-    if (!shows(asked, admin_key_)) return done(error(401, "wrong-key", asked));
-    if (asked.method == "POST") return found(asked, done);
-    if (!reads(asked)) return done(error(405, "wrong-method", asked));
+void api::list_workshops(const net::request& asked, room_host*, const answer& done) {
     json list = json::array();
     for (const auto& host : rooms_.all()) {
         const room_host::label named = host->named();
@@ -158,7 +202,7 @@ void api::serve_workshops(const net::request& asked, const answer& done) {
     done(with_keys(asked, json{{"workshops", std::move(list)}}.dump(), 200));
 }
 
-void api::found(const net::request& asked, const answer& done) {
+void api::found(const net::request& asked, room_host*, const answer& done) {
     rooms_.in_background("", [this, asked, done] {
         if (const auto body = parse_json(asked.body, agenda_limits); body && is_copy_request(*body))
             return duplicate(asked, *body, done);
@@ -178,51 +222,14 @@ void api::answer_created(const net::request& asked, const hall::founding& made, 
     done(with_keys(asked, told.dump(), 201));
 }
 
-void api::serve_workshop(
-    const net::request& asked, const std::string& code, const std::string& what, const answer& done) {
-    const auto host = rooms_.find(code);
-    const bool is_known = host != nullptr || rooms_.is_left_out(code);
-    if (!may_ask(asked, code, is_known)) return slow_down(asked, done);
-    if (!is_known) return done(error(404, "unknown-workshop", asked));
-    if (host != nullptr && what == "delete") return delete_workshop(asked, host, done);
-    if (host != nullptr && what == "agenda.json" && asked.method == "POST") return replace_agenda(asked, *host, done);
-    if (host != nullptr && (what == "archive" || what == "unarchive"))
-        return set_archived(asked, *host, what == "archive", done);
-    const download_kind* kind = download_at(what);
-    // Its log is as it was, and can be taken home.
-    if (host == nullptr || (host->has_stopped() && kind == nullptr)) return done(error(503, "workshop-stopped", asked));
-    // A key does in place of the long code. A ticket is good once, so it is left to those that look at it themselves.
-    const bool asks_key =
-        kind != nullptr || what == "keys" || what == "round" || (what == "results" && !asked.bearer.empty());
-    if (!asks_key && lacks_long_code(asked, *host) && !opens(asked, *host))
-        return done(error(403, "wrong-long-code", asked));
-    if ((what == "cast" || what == "hello") && is_one_too_many(asked, *host))
-        return done(error(429, "too-many-messages", asked));
-    if (what == "cast")
-        return asked.method == "POST" ? cast(asked, *host, done) : done(error(405, "wrong-method", asked));
-    if (what == "hello")
-        return asked.method == "POST" ? hello(asked, *host, done) : done(error(405, "wrong-method", asked));
-    if (what == "keys")
-        return asked.method == "POST" ? change_keys(asked, *host, done) : done(error(405, "wrong-method", asked));
-    if (what != "results" && what != "round" && what != "checkpoint" && what != "proof" && what != "consistency" &&
-        kind == nullptr)
-        return done(error(404, "not-found", asked));
-    if (!reads(asked)) return done(error(405, "wrong-method", asked));
-    if (what == "results") return results(asked, *host, done);
-    if (what == "round") return whole_round(asked, *host, done);
-    if (what == "checkpoint") return checkpoint(*host, done);
-    if (what == "proof") return prove(asked, *host, done);
-    if (what == "consistency") return prove_growth(asked, *host, done);
-    download(asked, *host, *kind, done);
-}
-
-void api::change_keys(const net::request& asked, room_host& host, const answer& done) {
-    const auto now = host.identities();
+// Checks the key itself, because the change must be conditional on the very key that was shown.
+void api::change_keys(const net::request& asked, room_host* host, const answer& done) {
+    const auto now = host->identities();
     if (!shows(asked, [&](const core::shown_key& key) { return now->opens(core::role::facilitator, key); }))
         return done(error(401, "wrong-key", asked));
     auto fresh = exchange_.read(asked.body);
     if (!fresh) return done(error(400, "bad-message", asked));
-    rooms_.in_background(host.code(), [this, asked, done, now, code = host.code(), fresh = *std::move(fresh)] {
+    rooms_.in_background(host->code(), [this, asked, done, now, code = host->code(), fresh = *std::move(fresh)] {
         const auto changed = rooms_.change_keys(code, now->keys().facilitator, fresh);
         if (const auto* why = std::get_if<problem>(&changed)) {
             spdlog::error("{}", why->text);
@@ -230,22 +237,12 @@ void api::change_keys(const net::request& asked, room_host& host, const answer& 
         }
         if (!std::get<bool>(changed)) return done(error(401, "wrong-key", asked));
         spdlog::info("the keys of workshop {} were changed in the console", code);
-        net::response r;
-        r.body = "{}";
-        done(std::move(r));
+        done(json_response("{}"));
     });
 }
 
 // The strategy for everybody, without a key: it was on the wall.
-void api::plan(const net::request& asked, const answer& done) {
-    const std::string code = asked.path.substr(plan_path.size());
-    const auto host = rooms_.find(code);
-    const bool is_known = host != nullptr || rooms_.is_left_out(code);
-    if (!may_ask(asked, code, is_known)) return slow_down(asked, done);
-    if (!is_known) return done(error(404, "unknown-workshop", asked));
-    if (host == nullptr || host->has_stopped()) return done(error(503, "workshop-stopped", asked));
-    if (!reads(asked)) return done(error(405, "wrong-method", asked));
-    if (lacks_long_code(asked, *host)) return done(error(403, "wrong-long-code", asked));
+void api::plan(const net::request& asked, room_host* host, const answer& done) {
     host->plan_page(page_language(asked), [asked, done](std::optional<exporting::report> page) {
         if (!page) return done(error(404, "not-shown", asked));
         net::response r;
@@ -257,10 +254,10 @@ void api::plan(const net::request& asked, const answer& done) {
     });
 }
 
-void api::results(const net::request& asked, room_host& host, const answer& done) {
-    const bool with_key = opens(asked, host);
+void api::results(const net::request& asked, room_host* host, const answer& done) {
+    const bool with_key = opens(asked, *host);
     if (!asked.bearer.empty() && !with_key) return done(error(401, "wrong-key", asked));
-    host.results(with_key, [done, has = asked.if_none_match](const room_host::told_results& told) {
+    host->results(with_key, [done, has = asked.if_none_match](const room_host::told_results& told) {
         net::response r;
         // So that any proxy can carry the onlookers of an election night.
         if (!told.tag.empty())
@@ -274,36 +271,35 @@ void api::results(const net::request& asked, room_host& host, const answer& done
 }
 
 // A wall may have the desk's key, so it says that it is a wall.
-void api::whole_round(const net::request& asked, room_host& host, const answer& done) {
+void api::whole_round(const net::request& asked, room_host* host, const answer& done) {
     const auto as = text_in(asked.query, "role") == "stage" ? core::role::stage : core::role::organiser;
-    if (!shows(asked, [&](const core::shown_key& key) { return host.identities()->opens(as, key); }))
-        return done(error(401, "wrong-key", asked));
-    host.whole_round(round_in(asked.query), as, if_found(asked, done, "unknown-item"));
+    if (!opens(asked, *host, as)) return done(error(401, "wrong-key", asked));
+    host->whole_round(round_in(asked.query), as, if_found(asked, done, "unknown-item"));
 }
 
 // All three tell hashes alone, which say nothing of what was voted; so they ask for no key. A secret ballot is told to
 // whoever has its code: its voter.
-void api::checkpoint(room_host& host, const answer& done) {
-    host.checkpoint([done](std::string note) { done(plain(std::move(note))); });
+void api::checkpoint(const net::request&, room_host* host, const answer& done) {
+    host->checkpoint([done](std::string note) { done(plain(std::move(note))); });
 }
 
-void api::prove(const net::request& asked, room_host& host, const answer& done) {
+void api::prove(const net::request& asked, room_host* host, const answer& done) {
     if (const auto code = text_in(asked.query, "code"))
-        return host.prove_opened(round_in(asked.query), std::string(*code), if_found(asked, done));
-    host.prove(number_in(asked.query, "entry").value_or(0), if_found(asked, done));
+        return host->prove_opened(round_in(asked.query), std::string(*code), if_found(asked, done));
+    host->prove(number_in(asked.query, "entry").value_or(0), if_found(asked, done));
 }
 
-void api::prove_growth(const net::request& asked, room_host& host, const answer& done) {
-    host.prove_growth(number_in(asked.query, "from").value_or(0), number_in(asked.query, "to"), if_found(asked, done));
+void api::prove_growth(const net::request& asked, room_host* host, const answer& done) {
+    host->prove_growth(number_in(asked.query, "from").value_or(0), number_in(asked.query, "to"), if_found(asked, done));
 }
 
-void api::download(const net::request& asked, room_host& host, const download_kind& kind, const answer& done) {
-    if (!opens(asked, host)) return done(error(401, "wrong-key", asked));
+void api::download(const net::request& asked, room_host* host, const answer& done) {
+    const download_kind& kind = *download_at(std::string_view(asked.path).substr(asked.path.rfind('/') + 1));
     const auto as = kind.format == download_format::agenda
         ? agenda_copy_named(text_in(asked.query, "as").value_or("template"))
         : agenda_copy::as_template;
     if (!as) return done(error(400, "bad-message", asked, R"(as must be "template" or "repeat")"));
-    auto make = [this, asked, code = host.code(), signer = host.signer(), kind, as = *as, done] {
+    auto make = [this, asked, code = host->code(), signer = host->signer(), kind, as = *as, done] {
         auto made = make_download(
             rooms_.log(), code, kind.format, {std::string(download_language(asked, kind.format)), &signer, {}, as});
         if (!made) {
@@ -318,7 +314,7 @@ void api::download(const net::request& asked, room_host& host, const download_ki
         r.file = std::make_shared<const net::body_file>(made->release(), size);
         done(std::move(r));
     };
-    if (!downloads_.take(host.code(), std::move(make))) done(error(429, "too-many-messages", asked));
+    if (!downloads_.take(host->code(), std::move(make))) done(error(429, "too-many-messages", asked));
 }
 
 bool api::takes_sockets(std::string_view path) const {

@@ -2,6 +2,7 @@
 // WebSocket.
 #pragma once
 
+#include "server/api/router.hpp"
 #include "server/auth/once_numbers.hpp"
 #include "server/api/code_guard.hpp"
 #include "server/downloads/downloads.hpp"
@@ -37,41 +38,29 @@ private:
         return shows(asked, [key](const core::shown_key& shown) { return shown.is(key); });
     }
 
-    // The organisers' key of a workshop, or its facilitator's.
-    bool opens(const net::request& asked, const room_host& host);
+    // The key of that role in a workshop, or its facilitator's.
+    bool opens(const net::request& asked, const room_host& host, core::role as = core::role::organiser);
 
     // An answer with keys in it, which whoever asked by a ticket reads with the key of the administrator.
     net::response with_keys(const net::request& asked, std::string body, unsigned status);
 
-    void metrics(const net::request& asked, const answer& done);
-    void serve_workshops(const net::request& asked, const answer& done);
-    void serve_workshop(
-        const net::request& asked, const std::string& code, const std::string& what, const answer& done);
-    void found(const net::request& asked, const answer& done);
+    static std::vector<route> route_table();
+    std::optional<net::response> check_role(route_role role, const net::request& asked, const room_host* host);
+
+    route::handler number, metrics, plan, list_workshops, found, no_route;
+    route::handler replace_agenda, set_archived, delete_workshop, change_keys, download;
+    route::handler hello, cast, results, whole_round, checkpoint, prove, prove_growth;
+
     void answer_created(const net::request& asked, const hall::founding& made, const answer& done);
     void duplicate(const net::request& asked, const nlohmann::json& body, const answer& done);
-    void replace_agenda(const net::request& asked, room_host& host, const answer& done);
-    void set_archived(const net::request& asked, room_host& host, bool archived, const answer& done);
-    bool is_facilitator(const net::request& asked, const room_host& host);
-    void delete_workshop(const net::request& asked, const std::shared_ptr<room_host>& host, const answer& done);
-
     bool serve_first_page(const net::request& asked, const answer& done);
     std::optional<secret_token> voter_in(const net::request& asked);
-    void hello(const net::request& asked, room_host& host, const answer& done);
-    void change_keys(const net::request& asked, room_host& host, const answer& done);
-    void cast(const net::request& asked, room_host& host, const answer& done);
     void serve_plain(const net::request& asked, const answer& done);
-    void plan(const net::request& asked, const answer& done);
-    void results(const net::request& asked, room_host& host, const answer& done);
-    void whole_round(const net::request& asked, room_host& host, const answer& done);
-    void checkpoint(room_host& host, const answer& done);
-    void prove(const net::request& asked, room_host& host, const answer& done);
-    void prove_growth(const net::request& asked, room_host& host, const answer& done);
-    void download(const net::request& asked, room_host& host, const download_kind& kind, const answer& done);
 
     bool may_ask(const net::request& asked, const std::string& code, bool is_right);
     void slow_down(const net::request& asked, const answer& done);
 
+    const std::vector<route> routes_ = route_table();
     hall& rooms_;
     turns downloads_{
         [this](const std::string& code, turns::work what) { rooms_.in_background(code, std::move(what)); }};

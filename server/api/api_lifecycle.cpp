@@ -52,30 +52,20 @@ void api::duplicate(const net::request& asked, const nlohmann::json& body, const
     });
 }
 
-bool api::is_facilitator(const net::request& asked, const room_host& host) {
-    return shows(
-        asked, [&](const core::shown_key& key) { return host.identities()->opens(core::role::facilitator, key); });
-}
-
 // The same as the `agenda` command on a socket, whose messages are too small for a whole file.
-void api::replace_agenda(const net::request& asked, room_host& host, const answer& done) {
-    if (!is_facilitator(asked, host)) return done(error(401, "wrong-key", asked));
+void api::replace_agenda(const net::request& asked, room_host* host, const answer& done) {
     auto file = read_agenda_file(asked.body);
     if (const auto* why = std::get_if<agenda_problem>(&file))
         return done(error(400, "bad-agenda", asked, why->path + " " + why->problem));
     const std::string changes = canonical(whole_agenda(std::get<nlohmann::json>(std::move(file)))).value();
-    run_command(asked, host, deed::agenda, changes, done);
+    run_command(asked, *host, deed::agenda, changes, done);
 }
 
-void api::set_archived(const net::request& asked, room_host& host, bool archived, const answer& done) {
-    if (!is_facilitator(asked, host)) return done(error(401, "wrong-key", asked));
-    if (asked.method != "POST") return done(error(405, "wrong-method", asked));
-    run_command(asked, host, archived ? deed::archive : deed::unarchive, {}, done);
+void api::set_archived(const net::request& asked, room_host* host, const answer& done) {
+    run_command(asked, *host, asked.path.ends_with("/archive") ? deed::archive : deed::unarchive, {}, done);
 }
 
-void api::delete_workshop(const net::request& asked, const std::shared_ptr<room_host>& host, const answer& done) {
-    if (!shows(asked, admin_key_)) return done(error(401, "wrong-key", asked));
-    if (asked.method != "POST") return done(error(405, "wrong-method", asked));
+void api::delete_workshop(const net::request& asked, room_host* host, const answer& done) {
     const auto body = parse_json(asked.body);
     if (!body || !body->contains("again") || (*body)["again"] != host->code())
         return done(error(400, "wrong-confirmation", asked));
@@ -83,15 +73,13 @@ void api::delete_workshop(const net::request& asked, const std::shared_ptr<room_
         return done(error(409, "not-archived", asked));
     if (rooms_.log().shared() != nullptr)
         return done(error(409, "shared-database", asked, "sawt take-out " + host->code()));
-    rooms_.in_background(host->code(), [this, asked, host, done] {
+    rooms_.in_background(host->code(), [this, asked, host = host->shared_from_this(), done] {
         if (const auto why = rooms_.delete_workshop(host)) {
             spdlog::error("{}", why->text);
             return done(error(503, "not-saving", asked));
         }
         spdlog::info("workshop {} was deleted", host->code());
-        net::response r;
-        r.body = "{}";
-        done(std::move(r));
+        done(json_response("{}"));
     });
 }
 

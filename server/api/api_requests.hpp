@@ -9,6 +9,12 @@ namespace sawt::hall {
 
 inline language language_of(const net::request& asked) { return wanted_language(asked.accept_language); }
 
+inline net::response json_response(std::string body) {
+    net::response r;
+    r.body = std::move(body);
+    return r;
+}
+
 inline net::response error(
     unsigned status, std::string_view reason, const net::request& asked, std::string_view detail = {}) {
     net::response r;

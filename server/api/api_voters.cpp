@@ -33,23 +33,19 @@ std::optional<secret_token> api::voter_in(const net::request& asked) {
     return told;
 }
 
-void api::cast(const net::request& asked, room_host& host, const answer& done) {
-    const auto who = host.identities();
+void api::cast(const net::request& asked, room_host* host, const answer& done) {
+    const auto who = host->identities();
     const secret_token shown = voter_in(asked).value_or(secret_token{});
     std::string token = who->token_of(shown.token, core::same_key(shown.tablet_key, core::tablet_key(who->keys())));
     if (!who->is_token(token)) return done(error(401, "wrong-token", asked));
     auto says = core::read_posted_cast(asked.body);
     if (const auto* wrong = std::get_if<core::bad_message>(&says))
         return done(error(400, "bad-message", asked, wrong->problem));
-    host.visit(
-        std::move(token), std::get<core::posted_cast>(std::move(says)), language_of(asked), [done](std::string text) {
-            net::response r;
-            r.body = std::move(text);
-            done(std::move(r));
-        });
+    host->visit(std::move(token), std::get<core::posted_cast>(std::move(says)), language_of(asked),
+        [done](std::string text) { done(json_response(std::move(text))); });
 }
 
-void api::hello(const net::request& asked, room_host& host, const answer& done) {
+void api::hello(const net::request& asked, room_host* host, const answer& done) {
     auto read = core::read_posted_hello(asked.body);
     if (const auto* wrong = std::get_if<core::bad_message>(&read))
         return done(error(400, "bad-message", asked, wrong->problem));
@@ -64,7 +60,7 @@ void api::hello(const net::request& asked, room_host& host, const answer& done) 
     says.what.last = asked.last;
     // With the number for the next seal, so that a phone need not ask for one each time.
     std::string next = is_sealed(asked) ? numbers_.make(random_16(), now_ms()) : std::string{};
-    host.poll(std::move(says), [done, next = std::move(next)](std::string text) {
+    host->poll(std::move(says), [done, next = std::move(next)](std::string text) {
         net::response r;
         if (!next.empty()) r.headers.emplace_back("Sawt-Number", next);
         r.body = std::move(text);

@@ -164,6 +164,8 @@ boost::system::result<platform::file> make_hand_over(
 
 }  // namespace
 
+std::span<const download_kind> download_kinds() { return kinds; }
+
 const download_kind* download_at(std::string_view path) {
     const auto found =
         std::find_if(kinds.begin(), kinds.end(), [&](const download_kind& one) { return one.path == path; });

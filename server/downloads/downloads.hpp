@@ -12,6 +12,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -28,6 +29,8 @@ struct download_kind {
     std::string_view ending;
     std::string_view type;
 };
+
+std::span<const download_kind> download_kinds();
 
 // Null for a path that is none.
 const download_kind* download_at(std::string_view path);

@@ -34,6 +34,7 @@ export function paths() {
   const routers = ['api/api.cpp', 'api/porch.cpp', 'net/static_site.cpp'].map((file) => read(`server/${file}`));
   return [
     ...find(routers.join('\n'), /(?:== |_path = |starts_with\(|is_code_under\(path, )"(\/[^"]*)"/g),
+    ...find(read('server/api/api.cpp'), /\{(?:get|post|any), "(\/[^"]*?)(?:CODE)?"/g),
     ...find(read('server/net/internet_check.cpp'), /^ +\{"(\/[^"]+)"/gm),
     '/plain',
   ];
@@ -41,7 +42,7 @@ export function paths() {
 
 /** What can follow /api/workshops/CODE/. */
 export const workshopRoutes = () => [
-  ...find(read('server/api/api.cpp'), /\bwhat [=!]= "([^"]+)"/g),
+  ...find(read('server/api/api.cpp'), /\bworkshop \+ "([^"*]+)"/g),
   ...find(read('server/downloads/downloads.cpp'), /download_kind\{download_format::\w+, "[^"]+", "([^"]+)"/g),
 ];
 
@@ -49,7 +50,7 @@ export const exportFormats = () =>
   find(read('server/downloads/downloads.cpp'), /download_kind\{download_format::\w+, "([^"]+)"/g);
 
 export const httpErrors = () => [
-  ...find(sources('api'), /\berror\(\d+, "([\w-]+)"/g),
+  ...find(sources('api') + read('server/api/router.hpp'), /\berror\(\d+, "([\w-]+)"/g),
   ...find(read('server/net/http_error.cpp'), /\{transport_error::\w+, \d+, "([\w-]+)"/g),
 ];
 
