@@ -50,12 +50,9 @@ core::round_id round_in(std::string_view query) {
 }
 
 // Answers with what the room has found, or says what it does not know.
-auto if_found(const net::request& asked, const std::function<void(net::response)>& done,
-    const char* otherwise = "unknown-entry") {
-    return [asked, done, otherwise](std::optional<std::string> found) {
-        if (!found) return done(error(404, otherwise, asked));
-        done(json_response(*std::move(found)));
-    };
+net::response if_found(
+    std::optional<std::string> found, const net::request& asked, const char* otherwise = "unknown-entry") {
+    return found ? json_response(*std::move(found)) : error(404, otherwise, asked);
 }
 
 // "?lang=ar", else what the browser likes best. A table goes to programs as often as to people, so only who names a
@@ -243,7 +240,8 @@ void api::change_keys(const net::request& asked, room_host* host, const answer& 
 
 // The strategy for everybody, without a key: it was on the wall.
 void api::plan(const net::request& asked, room_host* host, const answer& done) {
-    host->plan_page(page_language(asked), [asked, done](std::optional<exporting::report> page) {
+    host->query([asked, done](room_queries& room) {
+        auto page = room.plan_page(page_language(asked));
         if (!page) return done(error(404, "not-shown", asked));
         net::response r;
         r.type = "text/html; charset=utf-8";
@@ -257,7 +255,7 @@ void api::plan(const net::request& asked, room_host* host, const answer& done) {
 void api::results(const net::request& asked, room_host* host, const answer& done) {
     const bool with_key = opens(asked, *host);
     if (!asked.bearer.empty() && !with_key) return done(error(401, "wrong-key", asked));
-    host->results(with_key, [done, has = asked.if_none_match](const room_host::told_results& told) {
+    host->results(with_key, [done, has = asked.if_none_match](const told_results& told) {
         net::response r;
         // So that any proxy can carry the onlookers of an election night.
         if (!told.tag.empty())
@@ -274,23 +272,30 @@ void api::results(const net::request& asked, room_host* host, const answer& done
 void api::whole_round(const net::request& asked, room_host* host, const answer& done) {
     const auto as = text_in(asked.query, "role") == "stage" ? core::role::stage : core::role::organiser;
     if (!opens(asked, *host, as)) return done(error(401, "wrong-key", asked));
-    host->whole_round(round_in(asked.query), as, if_found(asked, done, "unknown-item"));
+    host->query([asked, done, as](room_queries& room) {
+        done(if_found(room.whole_round(round_in(asked.query), as), asked, "unknown-item"));
+    });
 }
 
 // All three tell hashes alone, which say nothing of what was voted; so they ask for no key. A secret ballot is told to
 // whoever has its code: its voter.
 void api::checkpoint(const net::request&, room_host* host, const answer& done) {
-    host->checkpoint([done](std::string note) { done(plain(std::move(note))); });
+    host->query([done](room_queries& room) { done(plain(room.checkpoint())); });
 }
 
 void api::prove(const net::request& asked, room_host* host, const answer& done) {
-    if (const auto code = text_in(asked.query, "code"))
-        return host->prove_opened(round_in(asked.query), std::string(*code), if_found(asked, done));
-    host->prove(number_in(asked.query, "entry").value_or(0), if_found(asked, done));
+    host->query([asked, done](room_queries& room) {
+        if (const auto code = text_in(asked.query, "code"))
+            return done(if_found(room.prove_opened(round_in(asked.query), std::string(*code)), asked));
+        done(if_found(room.prove(number_in(asked.query, "entry").value_or(0)), asked));
+    });
 }
 
 void api::prove_growth(const net::request& asked, room_host* host, const answer& done) {
-    host->prove_growth(number_in(asked.query, "from").value_or(0), number_in(asked.query, "to"), if_found(asked, done));
+    host->query([asked, done](room_queries& room) {
+        const entry_number from = number_in(asked.query, "from").value_or(0);
+        done(if_found(room.prove_growth(from, number_in(asked.query, "to")), asked));
+    });
 }
 
 void api::download(const net::request& asked, room_host* host, const answer& done) {

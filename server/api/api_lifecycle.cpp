@@ -45,8 +45,8 @@ void api::duplicate(const net::request& asked, const nlohmann::json& body, const
     const auto source = rooms_.find(wanted.source);
     if (source == nullptr) return done(error(404, "unknown-workshop", asked));
     if (source->has_stopped()) return done(error(503, "workshop-stopped", asked));
-    source->read_state([this, asked, wanted, done](const workshop& state) {
-        rooms_.in_background("", [this, asked, wanted, done, agenda = agenda_for_copy(state, wanted)] {
+    source->query([this, asked, wanted, done](room_queries& room) {
+        rooms_.in_background("", [this, asked, wanted, done, agenda = agenda_for_copy(room.state(), wanted)] {
             answer_created(asked, rooms_.create_copy(agenda, wanted), done);
         });
     });

@@ -1,6 +1,5 @@
 #include "server/hall/room_host.hpp"
 
-#include "server/hall/proofs.hpp"
 #include "server/hall/room_host_turn.hpp"
 #include "server/hall/session.hpp"
 #include "server/platform/clock.hpp"
@@ -175,8 +174,8 @@ void room_host::run_command(act command, core::language in, std::function<void(s
     });
 }
 
-void room_host::read_state(std::function<void(const workshop&)> reader) {
-    at_home([reader = std::move(reader)](room_host& self) { reader(self.room_.state()); });
+void room_host::query(std::function<void(room_queries&)> reader) {
+    at_home([reader = std::move(reader)](room_host& self) { reader(self.queries_); });
 }
 
 void room_host::poll(core::posted_hello says, std::function<void(std::string)> done) {
@@ -189,21 +188,10 @@ void room_host::poll(core::posted_hello says, std::function<void(std::string)> d
     });
 }
 
-void room_host::first_page(language in, std::function<void(const net::page&)> done) {
-    at_home([in, done = std::move(done)](room_host& self) { done(self.pages_.page(self.room_, in)); });
-}
-
 void room_host::results(bool with_key, std::function<void(const told_results&)> done) {
     at_home([with_key, done = std::move(done)](room_host& self) {
         if (with_key) return self.tell_results(done, 2);
-        const auto now = std::chrono::steady_clock::now();
-        if (std::exchange(self.onlookers_act_, self.room_.last_act()) != self.room_.last_act() ||
-            now >= self.onlookers_until_) {
-            self.onlookers_.text = self.room_.results(false);
-            self.onlookers_.tag = '"' + to_hex(sha256(self.onlookers_.text)).substr(0, 24) + '"';
-            self.onlookers_until_ = now + std::chrono::milliseconds(500);
-        }
-        done(self.onlookers_);
+        done(self.queries_.public_results());
     });
 }
 
@@ -214,42 +202,6 @@ void room_host::tell_results(const std::function<void(const told_results&)>& don
     if (counts_under_way_ == 0 || counts_to_wait == 0 || stopping_) return done({std::move(text)});
     asio::post(counting_, [self = shared_from_this(), done, counts_to_wait] {
         self->at_home([done, counts_to_wait](room_host& home) { home.tell_results(done, counts_to_wait - 1); });
-    });
-}
-
-void room_host::whole_round(core::round_id of, core::role as, std::function<void(std::optional<std::string>)> done) {
-    at_home(
-        [of = std::move(of), as, done = std::move(done)](room_host& self) { done(self.room_.whole_round(of, as)); });
-}
-
-void room_host::plan_page(language in, std::function<void(std::optional<exporting::report>)> done) {
-    at_home([in, done = std::move(done)](room_host& self) { done(self.plans_.page(self.room_.state(), in)); });
-}
-
-void room_host::checkpoint(std::function<void(std::string)> done) {
-    at_home([done = std::move(done)](room_host& self) {
-        const merkle_tree& log = self.room_.state().tree();
-        done(signed_checkpoint(log, log.size(), self.signer_));
-    });
-}
-
-void room_host::prove(entry_number entry, std::function<void(std::optional<std::string>)> done) {
-    at_home([entry, done = std::move(done)](room_host& self) {
-        done(inclusion_json(self.room_.state().tree(), entry, self.signer_, self.room_.replaced(entry)));
-    });
-}
-
-void room_host::prove_opened(
-    core::round_id of, std::string code, std::function<void(std::optional<std::string>)> done) {
-    at_home([of = std::move(of), code = std::move(code), done = std::move(done)](
-                room_host& self) { done(opened_json(self.room_.state(), of.first, of.second, code, self.signer_)); });
-}
-
-void room_host::prove_growth(
-    entry_number from, std::optional<entry_number> to, std::function<void(std::optional<std::string>)> done) {
-    at_home([from, to, done = std::move(done)](room_host& self) {
-        const merkle_tree& log = self.room_.state().tree();
-        done(consistency_json(log, from, to.value_or(log.size()), self.signer_));
     });
 }
 

@@ -8,8 +8,7 @@
 #include "server/hall/at_work.hpp"
 #include "server/hall/audience.hpp"
 #include "server/hall/figures.hpp"
-#include "server/hall/first_pages.hpp"
-#include "server/hall/plan_pages.hpp"
+#include "server/hall/room_queries.hpp"
 #include "server/log/log_writer.hpp"
 #include "server/room/room.hpp"
 
@@ -92,7 +91,7 @@ public:
     void run_command(act command, core::language in, std::function<void(std::string)> done);
 
     // Calls `reader` on the home core.
-    void read_state(std::function<void(const workshop&)> reader);
+    void query(std::function<void(room_queries&)> reader);
 
     // Stops the room for good and disconnects its clients with this reason.
     void shut_down(const char* reason);
@@ -100,33 +99,12 @@ public:
     // A hello by HTTP; `done` gets a welcome, `room` or a bye, on the home core.
     void poll(core::posted_hello says, std::function<void(std::string)> done);
 
-    // The phone's page with what is open now; `done` is called on the home core.
-    void first_page(language in, std::function<void(const net::page&)> done);
-
-    // The results as they are then; `done` is called on the home core. All who have no key get the same text, which is
-    // made anew after an act, and else twice a second at most.
-    struct told_results {
-        std::string text;
-        std::string tag{};  // an ETag; "" for whoever has a key
-    };
+    // The results as they are then; `done` is called on the home core.
     void results(bool with_key, std::function<void(const told_results&)> done);
-    void whole_round(core::round_id of, core::role as, std::function<void(std::optional<std::string>)> done);
 
     // What other nodes have done; `stored` are the secrets among it. And how a look has ended (lookout.hpp).
     void take_news(log::news news, std::optional<core::workshop_keys> stored);
     void has_looked(bool is_fresh);
-
-    // The strategy as a page for everybody; nothing before it was on the wall.
-    void plan_page(language in, std::function<void(std::optional<exporting::report>)> done);
-
-    // The log as it is then: its signed checkpoint, the proof that an entry is in it, and that it begins with what it
-    // was at `from` entries (up to `to`, else up to its end). Nothing where it has no such entry. `done` is called on
-    // the home core.
-    void checkpoint(std::function<void(std::string)> done);
-    void prove(entry_number entry, std::function<void(std::optional<std::string>)> done);
-    void prove_opened(core::round_id of, std::string code, std::function<void(std::optional<std::string>)> done);
-    void prove_growth(
-        entry_number from, std::optional<entry_number> to, std::function<void(std::optional<std::string>)> done);
 
     void move_to(std::vector<room::way_in> ways);
     void note_full(core::full_house found);
@@ -198,12 +176,8 @@ private:
     std::map<std::uint64_t, std::function<void(std::string)>> visitors_;
     std::uint64_t visits_ = 0;
     entry_number rush_told_ = 0;
-    plan_pages plans_;
-    first_pages pages_;
+    room_queries queries_{room_, signer_};
     std::size_t counts_under_way_ = 0;
-    told_results onlookers_;
-    entry_number onlookers_act_ = 0;
-    std::chrono::steady_clock::time_point onlookers_until_{};
     std::map<room::member_id, std::vector<heard>> held_;  // a hello that waits for a look, and what came behind it
     std::vector<std::vector<saying>> sayings_;            // by core, until the end of the turn
 

@@ -1,0 +1,61 @@
+// Read-only questions to a room: cached pages and results, and proofs (PROTOCOL.md, "Proofs"). Only on the room's home
+// core, through room_host::query.
+#pragma once
+
+#include "server/hall/first_pages.hpp"
+#include "server/hall/plan_pages.hpp"
+#include "server/room/room.hpp"
+
+#include <sawt/signed_note.hpp>
+
+#include <chrono>
+
+namespace sawt::hall {
+
+struct told_results {
+    std::string text;
+    std::string tag{};  // an ETag; "" for whoever has a key
+};
+
+class room_queries {
+public:
+    room_queries(room::room& of, const note_signer& signer) : room_(of), signer_(signer) {}
+
+    const workshop& state() const { return room_.state(); }
+    std::optional<std::string> whole_round(const core::round_id& of, core::role as) {
+        return room_.whole_round(of, as);
+    }
+
+    // The phone's page with what is open now.
+    net::page first_page(language in) { return pages_.page(room_, in); }
+
+    // The strategy as a page for everybody; nothing before it was on the wall.
+    std::optional<exporting::report> plan_page(language in) { return plans_.page(state(), in); }
+
+    // All who have no key get the same text, which is made anew after an act, and else twice a second at most.
+    const told_results& public_results();
+
+    // The signed checkpoint of the whole log.
+    std::string checkpoint() const;
+
+    // The answer of GET …/proof; nothing where the log has no such entry.
+    std::optional<std::string> prove(entry_number entry) const;
+
+    // The same of a ballot of a secret vote that was opened, found by its code, with the line that is its entry.
+    std::optional<std::string> prove_opened(const core::round_id& of, const std::string& code) const;
+
+    // The answer of GET …/consistency: that the log of its first `from` entries is the beginning of that of its first
+    // `upto` (else of all); nothing where it has not as many, or none are asked about.
+    std::optional<std::string> prove_growth(entry_number from, std::optional<entry_number> upto) const;
+
+private:
+    room::room& room_;
+    const note_signer& signer_;
+    plan_pages plans_;
+    first_pages pages_;
+    told_results onlookers_;
+    entry_number onlookers_act_ = 0;
+    std::chrono::steady_clock::time_point onlookers_until_{};
+};
+
+}  // namespace sawt::hall
