@@ -1,6 +1,6 @@
 #include "server/room/counts.hpp"
 
-#include "server/room/room.hpp"
+#include "server/room/room_port.hpp"
 
 #include <limits>
 
@@ -197,30 +197,6 @@ bool counts::take(const count_key& key, const round_result& result, std::int64_t
         if (counted != is) of.entry = 0;  // else what is quick would pass for the newest
     }
     return !key.frozen && of.as_of != is;
-}
-
-// What the room does with them.
-
-std::string room::results(bool with_key) {
-    return core::results_view(
-        state_, with_key, [this](const item_state& it, const vote_round& round, core::picture which) {
-            return which == core::picture::in_steps ? counts_.find_told(it, round, last_act_)
-                                                    : counts_.find_now(it, round);
-        });
-}
-
-std::optional<std::string> room::whole_round(const core::round_id& of, core::role as) {
-    const item_state* it = state_.find(of.first);
-    const vote_round* round = it == nullptr || !core::sees_item(as, *it) ? nullptr : it->round(of.second);
-    if (round == nullptr) return std::nullopt;
-    return core::tally_view(state_, *it, *round, as, find_results_, core::extent::document);
-}
-
-void room::counted(const count_key& of, const round_result& result, std::int64_t took_us) {
-    const bool moved_on = counts_.take(of, result, took_us);
-    welcomes_.after_count();
-    tell_tally(of.item, of.round, false);
-    if (moved_on) moved_.emplace(of.item, of.round);
 }
 
 }  // namespace sawt::room

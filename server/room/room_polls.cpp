@@ -23,14 +23,14 @@ void room::poll(member_id from, core::posted_hello says, std::int64_t now_ms) {
     if (who == nullptr) return;
     if (!posts_.take(who->participant, now_ms)) return send_away(from, "too-many-messages", who->lang);
     who->polls = true;
-    for (const member_id before : std::vector(connected_.at(who->participant).sockets))
+    for (const member_id before : std::vector(members_.sockets_of(who->participant)))
         if (const auto found = polls_.find(before); found != polls_.end() && found->second.is_answered) leave(before);
     join_if_new(*who, now_ms);
     keep_newest(who->participant, says.what.late);
     held_poll& asked =
         polls_[from] = {std::move(says.what.wants), std::move(says.tag), says.entry, now_ms, state_.last()};
     asked.stay_ms = log_.is_shared() ? next_node_ms : says.stays ? paper_ms : next_poll_ms;
-    if (is_outside(*who) || (says.stays && polls_.size() > staying_max)) asked.stay_ms = 0;
+    if (pending_.is_outside(*who) || (says.stays && polls_.size() > staying_max)) asked.stay_ms = 0;
     answer_if_due(from, asked, now_ms);
 }
 
@@ -41,7 +41,7 @@ void room::answer_if_due(member_id id, held_poll& asked, std::int64_t now_ms) {
     asked.looked_ms = now_ms;
     member& who = members_.at(id);
     core::guest guest = voter_as_guest(who, asked.wants);
-    guest.tag = welcomes_.tag() + (here_.saving ? "" : "-");
+    guest.tag = welcomes_.tag() + (saving() ? "" : "-");
     const bool has_voted_since = std::ranges::any_of(guest.voter_of, [&](const auto& one) {
         const auto kept = state_.find(one.first)->now().by_voter().find(one.second);
         return kept && kept->entry > asked.entry;
@@ -50,7 +50,7 @@ void room::answer_if_due(member_id id, held_poll& asked, std::int64_t now_ms) {
     if (!is_behind && (is_urgent || has_voted_since || guest.tag != asked.tag)) {
         out_.reply(id, welcome_of(who, guest, now_ms));
     } else if (is_behind || waited >= (asked.last == state_.last() ? poll_ms : counter_ms)) {
-        out_.reply(id, core::beat_frame(core::room_frame(state_, others_.beside(here_, watched_), who.as), now_ms));
+        out_.reply(id, core::beat_frame(core::room_frame(state_, members_.everybody(), who.as), now_ms));
     } else {
         return;
     }

@@ -1,6 +1,4 @@
-// Secret votes: the keys of their rounds, ballots that are sealed on their way into the log, and how they are opened at
-// the close, also where a crash came between.
-#include "server/room/room.hpp"
+#include "server/room/secret_rounds.hpp"
 
 #include <algorithm>
 
@@ -14,7 +12,7 @@ constexpr std::int64_t try_again_ms = 1000;
 }  // namespace
 
 // In the log a sealed ballot has no id, so a repeat is known by what stands for it.
-std::shared_ptr<const keyed_event> room::asked_as(event ballot, bool is_sealed) const {
+std::shared_ptr<const keyed_event> secret_rounds::asked_as(event ballot, bool is_sealed) const {
     if (!is_sealed) return std::make_shared<const keyed_event>(std::move(ballot));
     const auto& cast = std::get<ballot_cast>(ballot);
     ballot_sealed same;
@@ -24,34 +22,40 @@ std::shared_ptr<const keyed_event> room::asked_as(event ballot, bool is_sealed) 
     return std::make_shared<const keyed_event>(std::move(ballot), once);
 }
 
-void room::propose_sealed(
+void secret_rounds::propose_sealed(
     member_id who, const core::pseudonym& caster, const std::shared_ptr<const keyed_event>& ballot) {
     const auto& cast = std::get<ballot_cast>(ballot->what());
     const item_state& it = *state_.find(cast.item);
     const auto key = keys_.find({cast.item, cast.round});
-    if (key == keys_.end()) return refuse(who, ballot->what(), {reason::not_saving, "", {}});
+    if (key == keys_.end()) return members_.refuse(who, ballot->what(), {reason::not_saving, "", {}});
     core::sealing_nonce nonce;
     const random_bytes first = out_.random(), second = out_.random();
     std::copy(first.begin(), first.end(), nonce.begin());
     std::copy_n(second.begin(), nonce.size() - first.size(), nonce.begin() + first.size());
     flight& sealed =
-        propose(log::keyed(core::seal(it.plan, cast, who_is_who_.once(cast.voter, cast.id), key->second, nonce)), who,
+        pending_.propose(log::keyed(core::seal(it.plan, cast, who_is_who_.once(cast.voter, cast.id), key->second, nonce)), who,
             it.now().opened_at);
     sealed.asked = ballot;
     sealed.caster = caster;
 }
 
+void secret_rounds::unseal(flight& of_another) const {
+    const auto* sealed = std::get_if<ballot_sealed>(&of_another.what->what());
+    const auto key = sealed == nullptr ? keys_.end() : keys_.find({sealed->item, sealed->round});
+    if (key != keys_.end()) of_another.asked = log::keyed(core::unseal(*sealed, key->second));
+}
+
 // A secret round opens once its key is on the disk, so that what is acknowledged can be read after any crash. Until
 // then the act waits, and those behind it.
-bool room::awaits_key(const event& decided, member_id who, const core::act_request& asked) {
+bool secret_rounds::awaits_key(const event& decided, member_id who, const core::act_request& asked) {
     const auto* done = std::get_if<act>(&decided);
     if (done == nullptr || !done->sealed) return false;
     const core::round_id round{done->item, state_.find(done->item)->now().number};
     if (keys_.contains(round)) return false;
     --members_.at(who).waiting;
-    deferred_.push_front({who, asked});
+    pending_.deferred().push_front({who, asked});
     if (new_key_) return true;
-    ++acts_in_flight_;
+    pending_.hold_acts();
     new_key_.emplace(round, core::sealing_key{});
     const random_bytes first = out_.random(), second = out_.random();
     std::copy(second.begin(), second.end(), std::copy(first.begin(), first.end(), new_key_->second.begin()));
@@ -59,32 +63,36 @@ bool room::awaits_key(const event& decided, member_id who, const core::act_reque
     return true;
 }
 
-void room::key_kept(const core::round_id& of, bool done, std::int64_t now_ms) {
+bool secret_rounds::key_kept(const core::round_id& of, bool done, std::int64_t now_ms) {
     if (!new_key_ || new_key_->first != of) {  // it was destroyed
         dropped_.erase(of);
         if (done) keys_.erase(of);
         drop_again_ms_ = done ? 0 : now_ms + try_again_ms;
-        return;
+        return false;
     }
-    --acts_in_flight_;
+    pending_.release_acts();
     if (done) {
         keys_.insert(*new_key_);  // unless another node was first, whose key has come by now
-    } else if (!deferred_.empty()) {
-        const deferred_act first = std::move(deferred_.front());
-        deferred_.pop_front();
-        if (const auto found = members_.find(first.who); found != members_.end()) {
-            ++found->second.waiting;
-            refuse(first.who, first.asked.what, {reason::not_saving, "", {}});
+    } else if (!pending_.deferred().empty()) {
+        const deferred_act first = std::move(pending_.deferred().front());
+        pending_.deferred().pop_front();
+        if (member* who = members_.find(first.who)) {
+            ++who->waiting;
+            members_.refuse(first.who, first.asked.what, {reason::not_saving, "", {}});
         }
     }
     new_key_.reset();
-    if (done) log_.answered();
-    note_saving(now_ms);
-    take_deferred(now_ms);
+    return true;
+}
+
+void secret_rounds::note_landed(const flight& landed) {
+    const auto* one = landed.is_own ? std::get_if<ballot_opened>(&landed.what->what()) : nullptr;
+    const auto round = one == nullptr ? openings_.end() : openings_.find({one->item, one->round});
+    if (round != openings_.end()) --round->second.flying;
 }
 
 // What a closed round has sealed is to be opened, also where it was closed before a restart.
-void room::note_opening(const applied& did) {
+void secret_rounds::note_opening(const applied& did) {
     if (did.opened)
         std::erase_if(openings_, [this](const auto& one) {
             return !one.second.closed_by && !state_.find(one.first.first)->round(one.first.second)->is_opening();
@@ -95,7 +103,7 @@ void room::note_opening(const applied& did) {
 }
 
 // Whether the answer waits: who closes a secret vote is told so when it has its result.
-bool room::opens_by(const flight& what, const log::place& at, const applied& did, std::int64_t now_ms) {
+bool secret_rounds::opens_by(const flight& what, const log::place& at, const applied& did, std::int64_t now_ms) {
     if (const auto* one = std::get_if<ballot_opened>(&what.what->what())) has_landed(*one, now_ms);
     if (did.done != deed::close && did.done != deed::annul) return false;
     const item_state& it = *state_.find(did.items.front());
@@ -107,7 +115,7 @@ bool room::opens_by(const flight& what, const log::place& at, const applied& did
     return waits;
 }
 
-void room::open_more(std::int64_t now_ms) {
+void secret_rounds::open_more(std::int64_t now_ms) {
     for (auto& [id, one] : openings_) {
         const auto key = keys_.find(id);
         if (one.flying > 0 || now_ms < one.again_ms || key == keys_.end()) continue;
@@ -116,16 +124,16 @@ void room::open_more(std::int64_t now_ms) {
         if (one.all.empty()) one.all = core::unseal(it, round, key->second);
         for (std::size_t next = round.ballots.size(); next < one.all.size() && one.flying < opened_at_once; ++next) {
             ++one.flying;
-            propose(log::keyed(one.all[next]), {}, round.closed_at);
+            pending_.propose(log::keyed(one.all[next]), {}, round.closed_at);
         }
     }
 }
 
-void room::open_later(std::int64_t now_ms) {
+void secret_rounds::open_later(std::int64_t now_ms) {
     for (auto& [id, one] : openings_) one.again_ms = now_ms + try_again_ms;
 }
 
-void room::has_landed(const ballot_opened& ballot, std::int64_t now_ms) {
+void secret_rounds::has_landed(const ballot_opened& ballot, std::int64_t now_ms) {
     const auto found = openings_.find({ballot.item, ballot.round});
     if (found == openings_.end()) return drop_keys(now_ms);
     opening& one = found->second;
@@ -135,12 +143,12 @@ void room::has_landed(const ballot_opened& ballot, std::int64_t now_ms) {
     }
     const auto closed_by = std::move(one.closed_by);
     openings_.erase(found);
-    if (closed_by) answer_all(closed_by->first, closed_by->second);
+    if (closed_by) members_.answer_all(closed_by->first, closed_by->second);
     drop_keys(now_ms);
 }
 
 // Of a round that has its result, or will never have one.
-bool room::is_spare(const core::round_id& key) const {
+bool secret_rounds::is_spare(const core::round_id& key) const {
     const item_state* it = state_.find(key.first);
     const vote_round* round = it == nullptr ? nullptr : it->round(key.second);
     return !dropped_.contains(key) &&
@@ -148,13 +156,17 @@ bool room::is_spare(const core::round_id& key) const {
 }
 
 // From then on nobody can find out whose ballot was whose.
-void room::drop_keys(std::int64_t now_ms) {
+void secret_rounds::drop_keys(std::int64_t now_ms) {
     if (now_ms < drop_again_ms_) return;
     for (const auto& [id, key] : keys_)
         if (is_spare(id)) {
             dropped_.insert(id);
             out_.keep_key(id, std::nullopt);
         }
+}
+
+bool secret_rounds::idle() const {
+    return openings_.empty() && std::ranges::none_of(keys_, [this](const auto& one) { return is_spare(one.first); });
 }
 
 }  // namespace sawt::room

@@ -1,6 +1,4 @@
-// The door: who came too late to be counted, a count without those who came after a moment, and ballots that are
-// refused.
-#include "server/room/room.hpp"
+#include "server/room/admission.hpp"
 
 #include "server/core/refusal_text.hpp"
 
@@ -11,49 +9,64 @@ namespace sawt::room {
 
 using core::role;
 
-applied room::replay(const entry& what, const hash& leaf) {
-    const entry_number before = standing_before(what.what);
-    applied did = state_.apply(what, leaf);
-    if (did.is_new) arrivals_.recall(what.number, what.at * 1000);
-    if (did.done || did.opened) last_act_ = what.number;
-    note_opening(did);
-    note_replaced(before, did, {what.number, what.at});
-    return did;
+constexpr std::ptrdiff_t late_pages_max = 6;  // of one role: walls, their pictures on desks, and links that broke unseen
+
+admission::decision admission::check(const core::hello& says, const member* known) const {
+    // A later hello on the same socket brings another group or language, never another role.
+    if (known != nullptr && says.as != known->as) return {"bad-message"};
+    const core::shown_key key{says.key, core::asked_of(says.number, says.as, state_.code()), says.proof};
+    const bool is_tablet = says.as == role::voter && !key.is_none() && key.is(core::tablet_key(who_is_who_.keys()));
+    if (says.as == role::voter ? !key.is_none() && !is_tablet : !who_is_who_.opens(says.as, key))
+        return {"wrong-key"};
+    const std::string shown = who_is_who_.token_of(says.token, is_tablet);
+    if (says.as == role::voter && !shown.empty() && !accepts_token(shown)) return {"wrong-token"};
+    // Nor another voter: a page whose second tab made another one comes back on a new socket.
+    if (known != nullptr && !shown.empty() && shown != known->token.text())
+        return {"another-voter"};
+    // Those who took part may still come in, to read their receipts.
+    if (says.as == role::voter && state_.is_archived() && known == nullptr &&
+        (shown.empty() || !state_.participants().contains(core::to_text(who_is_who_.participant(shown)))))
+        return {"archived"};
+    if (says.late && known == nullptr && !has_kept_place(says, shown, is_tablet)) return {"full"};
+    return {{}, shown, is_tablet};
 }
 
-// Whoever is handed the tablet is in the hall, and counted.
-bool room::is_outside(const member& who) const { return !who.on_tablet && is_outside(who.participant); }
-
-// Whoever was there before comes and goes as before.
-bool room::is_outside(const core::pseudonym& participant) const {
-    if (!state_.is_locked() && !locking_) return false;
-    const auto known = state_.participants().find(core::to_text(participant));
-    if (locking_ && locking_since_)
-        return known == state_.participants().end() || known->second.came >= *locking_since_;
-    return known == state_.participants().end() && !is_joining(participant);
+bool admission::has_kept_place(const core::hello& says, const std::string& token, bool is_tablet) const {
+    if (says.as == core::role::voter) return !says.last && (is_tablet || has_ever_voted(token));
+    return std::ranges::count_if(members_.all(), [&](const auto& one) { return one.second.as == says.as; }) < late_pages_max;
 }
 
-// Those who look on are told so, or join now.
-void room::turn_lock(std::int64_t now_ms) {
-    for (auto& [participant, here] : connected_) here.came = 0;  // who is put outside comes anew
-    for (auto& [id, who] : members_) {
-        if (who.as != role::voter || who.visiting || state_.participants().contains(core::to_text(who.participant)))
-            continue;
-        join_if_new(who, now_ms);
-        if (!who.polls) welcome(id, who, {}, now_ms);
+// Whether a ballot of this voter is in the log.
+bool admission::has_ever_voted(const std::string& token) const {
+    if (token.empty()) return false;
+    return std::any_of(state_.items().begin(), state_.items().end(), [&](const auto& it) {
+        if (it->rounds.empty() || is_by_tables(it->plan)) return false;
+        const std::string voter = core::to_text(who_is_who_.voter_on(it->plan, token));
+        return std::any_of(it->rounds.begin(), it->rounds.end(),
+            [&](const vote_round& round) { return round.by_voter().find(voter).has_value(); });
+    });
+}
+
+void admission::note_entry(const log::placed& place, const applied& did, std::int64_t now_ms) {
+    const auto* done = std::get_if<act>(&place.what->what());
+    if (did.done == deed::exclude && log_.is_shared()) {
+        const core::round_id round{done->item, done->round.value_or(state_.find(done->item)->now().number)};
+        left_out_since_.erase(round);
+        if (done->since) left_out_since_[round] = *done->since;
     }
-    watch(true);
-    tell_room(now_ms, true);
+    // Simulated participants arrive all at once, and nobody needs a warning about them.
+    if (did.is_new && state_.plan().sample) arrivals_.recall(place.at.number, now_ms);
+    if (did.is_new && !state_.plan().sample) arrivals_.join(place.at.number, now_ms);
 }
 
 // The voters of a round with the entry that they joined at, the newest first. Those whose phones have not been here
 // since the server was started anew are not among them: nobody can tell when they came.
-std::vector<std::pair<entry_number, std::string>> room::newcomers_first(const item_state& it, const vote_round& round) {
+std::vector<std::pair<entry_number, std::string>> admission::newcomers_first(const item_state& it, const vote_round& round) {
     std::unordered_map<std::string, entry_number> here;
-    for (auto& [id, who] : members_) {
+    for (auto& [id, who] : members_.all()) {
         if (who.as != role::voter) continue;
         const auto known = state_.participants().find(core::to_text(who.participant));
-        if (known != state_.participants().end()) here.emplace(voter_in(who, it.plan), known->second.came);
+        if (known != state_.participants().end()) here.emplace(members_.voter_in(who, it.plan), known->second.came);
     }
     std::vector<std::pair<entry_number, std::string>> all;
     round.by_voter().each([&](std::string_view voter, const kept_ballot& kept) {
@@ -68,7 +81,7 @@ std::vector<std::pair<entry_number, std::string>> room::newcomers_first(const it
 }
 
 // Ballots do not tell who joined when, so the entry names them.
-core::act_request room::with_newcomers(core::act_request asked) {
+core::act_request admission::with_newcomers(core::act_request asked) {
     act& done = asked.what;
     const item_state* it = state_.find(done.item);
     if (done.what != deed::exclude || !done.since || it == nullptr || it->rounds.empty()) return asked;
@@ -84,7 +97,7 @@ core::act_request room::with_newcomers(core::act_request asked) {
 
 // Whoever the door is locked behind is left out of the secret votes that are open: once their ballots are opened nobody
 // can tell which were theirs. Asked before the lock takes effect, since then they are forgotten.
-std::vector<act> room::leaving_out(const event& lock) {
+std::vector<act> admission::leaving_out(const event& lock) {
     std::vector<act> all;
     const auto* done = std::get_if<act>(&lock);
     if (done == nullptr || done->what != deed::lock || !done->since) return all;
@@ -98,7 +111,7 @@ std::vector<act> room::leaving_out(const event& lock) {
 }
 
 // Leaves out those who came since then, beside those who are left out already.
-act room::without_newcomers(const item_state& it, const vote_round& round, entry_number since) {
+act admission::without_newcomers(const item_state& it, const vote_round& round, entry_number since) {
     act late;
     late.what = deed::exclude;
     late.by = "server";
@@ -115,26 +128,25 @@ act room::without_newcomers(const item_state& it, const vote_round& round, entry
 }
 
 // A node knows the latecomers among its own voters alone. So each adds them, until none of them is counted.
-void room::leave_out_own(std::int64_t now_ms) {
-    if (acts_in_flight_ > 0) return;
+void admission::leave_out_own(std::int64_t now_ms) {
+    if (pending_.has_acts()) return;
     std::erase_if(left_out_since_, [&](const auto& one) {
         const item_state* it = state_.find(one.first.first);
         const vote_round* round = it == nullptr ? nullptr : it->round(one.first.second);
         if (round == nullptr) return true;
         act late = without_newcomers(*it, *round, one.second);
         if (late.without.size() == round->excluded.size() || state_.objection(late)) return true;
-        propose(log::keyed(std::move(late)), {}, whole_minute(now_ms / 1000));
+        pending_.propose(log::keyed(std::move(late)), {}, whole_minute(now_ms / 1000));
         return false;
     });
 }
 
-void room::tell_arrivals(member_id to, const member& who, const core::arrivals_request& asked) {
+std::string admission::arrivals_answer(const member& who, const core::arrivals_request& asked) {
     const item_state* it = state_.find(asked.item);
     const vote_round* round = it == nullptr ? nullptr : it->round(asked.round);
     if (who.as != role::facilitator || round == nullptr)
-        return out_.reply(to,
-            core::refused_frame("", asked.item,
-                {who.as != role::facilitator ? reason::not_allowed : reason::unknown_item, "", {}}, who.lang));
+        return             core::refused_frame("", asked.item,
+                {who.as != role::facilitator ? reason::not_allowed : reason::unknown_item, "", {}}, who.lang);
     std::vector<entry_number> voters, ballots;
     for (const auto& [participant, one] : state_.participants()) voters.push_back(one.came);
     for (const auto& [came, voter] : newcomers_first(*it, *round)) ballots.push_back(came);
@@ -146,16 +158,10 @@ void room::tell_arrivals(member_id to, const member& who, const core::arrivals_r
     std::vector<core::arrival> moments;
     for (const arrivals::moment& one : arrivals_.moments())
         moments.push_back({one.since, one.at_ms, one.is_rush, since(voters, one.since), since(ballots, one.since)});
-    out_.reply(to, core::arrivals_frame(asked.item, asked.round, moments));
+    return core::arrivals_frame(asked.item, asked.round, moments);
 }
 
-void room::note_full(core::full_house found, std::int64_t now_ms) {
-    full_noted_ms_ = now_ms;
-    here_.full = std::move(found);
-    room_moved_ = true;
-}
-
-void room::turn_away(const event& ballot, const refusal& why, std::int64_t now_ms) {
+void admission::turn_away(const event& ballot, const refusal& why, std::int64_t now_ms) {
     constexpr std::size_t seen_max = 10'000;  // of one round; who sends more is no voter
     const auto& cast = std::get<ballot_cast>(ballot);
     const item_state* it = state_.find(cast.item);
@@ -168,7 +174,7 @@ void room::turn_away(const event& ballot, const refusal& why, std::int64_t now_m
     ++at.since[std::string(to_text(why.why))];
 }
 
-void room::tell_turned_away(std::int64_t now_ms) {
+void admission::tell_turned_away(std::int64_t now_ms) {
     for (auto& [round, at] : doors_) {
         if (at.since.empty() || now_ms < at.tell_ms) continue;
         act told;
@@ -179,8 +185,12 @@ void room::tell_turned_away(std::int64_t now_ms) {
         told.turned_away = std::exchange(at.since, {});
         at.pause_ms *= 2;
         if (!state_.objection(told))
-            propose(std::make_shared<const keyed_event>(std::move(told)), {}, whole_minute(now_ms / 1000));
+            pending_.propose(std::make_shared<const keyed_event>(std::move(told)), {}, whole_minute(now_ms / 1000));
     }
+}
+
+bool admission::idle() const {
+    return left_out_since_.empty() && std::ranges::all_of(doors_, [](const auto& one) { return one.second.since.empty(); });
 }
 
 }  // namespace sawt::room

@@ -1,0 +1,172 @@
+#include "server/room/broadcaster.hpp"
+
+#include "server/core/project_frames.hpp"
+#include "server/core/views.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace sawt::room {
+
+using core::role;
+
+namespace {
+
+constexpr std::array all_roles = {role::voter, role::stage, role::facilitator, role::organiser};
+
+std::string subject_of(const std::string& item, round_number round) { return item + "/" + std::to_string(round); }
+
+// From one `room` to the next for phones. In a full hall somebody comes or goes at every moment, which is worth
+// nobody's data plan.
+std::int64_t phone_room_ms(std::uint64_t connected, bool is_calm) {
+    return std::clamp<std::int64_t>(
+        static_cast<std::int64_t>(connected) * 300, broadcaster::room_ms, is_calm ? 30'000 : broadcaster::heartbeat_ms);
+}
+
+}  // namespace
+
+void broadcaster::tell_change(const event& what, const applied& did, std::int64_t now_ms) {
+    if (std::exchange(pictured_, state_.stage().pictured) != state_.stage().pictured) members_.here().shown_ms = now_ms;
+    for (const role to : all_roles)
+        out_.broadcast(to, "",
+            std::make_shared<const std::string>(core::change_frame(state_, did, to, now_ms, members_.here().shown_ms)));
+    // The tallies follow at once: a tally that waits somewhere from before a `hide` must be replaced by one without
+    // results.
+    for (const std::string& id : did.items)
+        if (const item_state* it = state_.find(id); it != nullptr && !it->rounds.empty()) {
+            tell_tally(id, it->now().number, true);
+            if (const vote_round* stands = it->standing(); stands != nullptr && stands != &it->now())
+                tell_tally(id, stands->number, true);
+        }
+    const stage_state& stage = state_.stage();
+    const item_state* on = state_.find(stage.item);
+    if (on != nullptr && on->round(stage.round) != nullptr) tell_tally(stage.item, stage.round, true);
+    tell_plan();
+    rooms_told_[static_cast<std::size_t>(role::voter)].next_ms = 0;  // it may be about another vote now
+    room_moved_ = true;
+    const auto* done = std::get_if<act>(&what);
+    // The round that has changed may be neither the current one, nor the one that stands, nor on the stage.
+    if (const auto* last = std::get_if<ballot_opened>(&what); last != nullptr && did.opened)
+        moved_.emplace(last->item, last->round);
+    if ((did.done == deed::annul || did.done == deed::restore || did.done == deed::exclude ||
+            did.done == deed::project) &&
+        done->round)
+        moved_.emplace(done->item, *done->round);
+}
+
+void broadcaster::note_entry(const event& what, const applied& did, std::int64_t now_ms) {
+    if (!did.counted_item.empty() && has_moved(did.counted_item, did.counted_round))
+        last_ballots_[newest_moved_] = now_ms;
+    tell_table(what, did);
+    room_moved_ = room_moved_ || did.joined || !did.counted_item.empty();
+}
+
+// Ballots come by the thousand between two ticks, nearly all of them to the round of the one before. True for the
+// first.
+bool broadcaster::has_moved(const std::string& item, round_number round) {
+    if (newest_moved_.first == item && newest_moved_.second == round) return false;
+    newest_moved_ = {item, round};
+    moved_.insert(newest_moved_);
+    return true;
+}
+
+void broadcaster::tell_tally(const std::string& item, round_number number, bool view_changed) {
+    const item_state* it = state_.find(item);
+    const vote_round* round = it == nullptr ? nullptr : it->round(number);
+    if (round == nullptr) return;
+    if (is_by_tables(it->plan)) tell_projects(*it, *round);
+    // Also while nobody without a key may look: a step cannot be made up for later.
+    const auto step = core::sees_results(role::facilitator, *it, *round) ? counts_.find_in_steps(*it, *round) : nullptr;
+    const bool has_stepped = std::exchange(steps_told_[{item, number}], step) != step;
+    const auto next = it->plan.batch || step == nullptr ? counts_.next_step(*it, *round) : std::nullopt;
+    const std::uint64_t needs = next && *next > round->ballots_told() ? *next - round->ballots_told() : 0;
+    const bool counts_down = std::exchange(needs_told_[{item, number}], needs) != needs;
+    for (const role to : all_roles) {
+        if (to == role::voter && !view_changed &&
+            !((has_stepped || counts_down) && core::sees_results(to, *it, *round)))
+            continue;  // it would say nothing new
+        if (!it->shown && (to == role::voter || to == role::stage)) continue;
+        out_.broadcast(to, subject_of(item, number),
+            std::make_shared<const std::string>(core::tally_frame(state_, *it, *round, to, find_results_)));
+    }
+}
+
+// While the plan is on the wall, it is told anew whenever something has happened.
+void broadcaster::tell_plan() {
+    if (state_.stage().view != stage_view::plan || planned_ == state_.last()) return;
+    planned_ = state_.last();
+    const auto plan = std::make_shared<const std::string>(core::plan_frame(state_));
+    for (const role to : {role::stage, role::facilitator, role::organiser}) out_.broadcast(to, "plan", plan);
+}
+
+void broadcaster::tell_room(std::int64_t now_ms, bool at_once) {
+    members_.here().behind = out_.behind();
+    members_.here().rush = arrivals_.rush(now_ms);
+    if (now_ms - full_noted_ms_ > full_ms) members_.here().full.reset();
+    members_.watch();
+    const auto last = last_ballots_.find(members_.watched());
+    members_.here().last_ballot_ms = last == last_ballots_.end() ? 0 : last->second;
+    room_moved_ = false;
+    const core::presence everybody = members_.everybody();
+    const bool is_calm = std::ranges::none_of(
+        state_.items(), [](const auto& it) { return !it->rounds.empty() && it->now().status == item_status::open; });
+    for (const role to : all_roles) {
+        told_room& told = rooms_told_[static_cast<std::size_t>(to)];
+        const bool is_phone = to == role::voter;
+        const std::int64_t next_beat_ms = now_ms + (is_phone && is_calm ? calm_heartbeat_ms : heartbeat_ms);
+        const bool is_due = now_ms >= told.beat_ms || told.beat_ms > next_beat_ms;
+        std::string text = core::room_frame(state_, everybody, to);
+        const std::int64_t gap = is_phone ? phone_room_ms(everybody.connected, is_calm) : room_ms;
+        const bool is_news = text != told.text && (now_ms >= told.next_ms || told.next_ms > now_ms + 2 * gap);
+        if (at_once || is_news || (is_due && !is_phone)) {
+            told = {std::move(text), now_ms + gap, next_beat_ms};
+            out_.broadcast(to, "room", std::make_shared<const std::string>(core::beat_frame(told.text, now_ms)));
+            continue;
+        }
+        room_moved_ = room_moved_ || text != told.text;
+        if (!is_due) continue;
+        told.beat_ms = next_beat_ms;
+        out_.broadcast(to, "beat", std::make_shared<const std::string>(core::beat_frame({}, now_ms)));
+    }
+    tell_plan();
+    room_looked_ms_ = now_ms;
+}
+
+// Keeps the console's project grid up to date with the working groups' sheets.
+void broadcaster::tell_projects(const item_state& it, const vote_round& round) {
+    const auto text = std::make_shared<const std::string>(core::projects_frame(state_, it, round));
+    const std::string subject = "projects/" + it.plan.id + "/" + std::to_string(round.number);
+    for (const core::role to : {core::role::facilitator, core::role::organiser}) out_.broadcast(to, subject, text);
+}
+
+// Phones that poll get the sheet with their next welcome.
+void broadcaster::tell_table(const event& what, const applied& did) {
+    const auto* cast = did.counted_item.empty() ? nullptr : std::get_if<ballot_cast>(&what);
+    const auto* command = did.done == deed::project ? std::get_if<act>(&what) : nullptr;
+    if (command == nullptr && (cast == nullptr || !cast->voter.starts_with("table-"))) return;
+    const item_state& it = *state_.find(cast != nullptr ? cast->item : command->item);
+    if (!is_by_tables(it.plan)) return;
+    const std::string table = cast != nullptr ? cast->voter.substr(voter_of_table("").size())
+                                              : table_of_project(command->option.value_or(""));
+    const std::string text = core::sheet_frame(state_, it, table);
+    if (text.empty()) return;
+    for (const auto& [id, who] : members_.all())
+        if (who.table != nullptr && *who.table == table && !who.polls && !who.visiting) out_.reply(id, text);
+}
+
+void broadcaster::note_full(core::full_house found, std::int64_t now_ms) {
+    full_noted_ms_ = now_ms;
+    members_.here().full = std::move(found);
+    room_moved_ = true;
+}
+
+void broadcaster::tick(std::int64_t now_ms) {
+    newest_moved_ = {};
+    for (const count_key& due : counts_.steps_due(now_ms)) moved_.emplace(due.item, due.round);
+    for (const auto& [item, round] : std::exchange(moved_, {})) tell_tally(item, round, false);
+    const std::int64_t since = now_ms - room_looked_ms_;
+    const bool is_time = std::ranges::any_of(rooms_told_, [&](const told_room& one) { return now_ms >= one.beat_ms; });
+    if (is_time || since < 0 || (room_moved_ && since >= room_ms)) tell_room(now_ms, false);
+}
+
+}  // namespace sawt::room

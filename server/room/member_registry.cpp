@@ -1,0 +1,355 @@
+#include "server/room/member_registry.hpp"
+
+#include "server/core/decide.hpp"
+
+#include <algorithm>
+
+namespace sawt::room {
+
+using core::role;
+
+namespace {
+
+// What an answer says of the message it answers.
+core::receipt question_of(const event& asked) {
+    if (const auto* cast = std::get_if<ballot_cast>(&asked)) return {cast->id, cast->item, cast->round, 0, {}};
+    if (const auto* done = std::get_if<act>(&asked)) return {done->id, done->item, 0, 0, {}};
+    return {};
+}
+
+}  // namespace
+
+member& member_registry::enter(member_id from, const core::hello& says, const std::string& shown, bool is_tablet,
+    core::language lang, std::int64_t now_ms) {
+    const auto found = members_.find(from);
+    member fresh;
+    fresh.as = says.as;
+    fresh.lang = lang;
+    fresh.proves = !says.proof.empty() || says.secretly;
+    fresh.has_lang = says.lang.has_value();
+    if (found != members_.end()) {
+        fresh.waiting = found->second.waiting;
+        fresh.proves |= found->second.proves;
+        fresh.has_lang |= found->second.has_lang;
+    }
+    if (says.as == role::voter) {
+        // It is the same voter, whether or not it repeats the token.
+        const std::string token = !shown.empty() ? shown
+            : found != members_.end()            ? found->second.token.text()
+                                                 : who_is_who_.make_token(out_.random(), is_tablet);
+        fresh.token = core::packed_token(token);
+        fresh.on_tablet = who_is_who_.is_of_tablet(token);
+        fresh.participant = who_is_who_.participant(token);
+        // What this socket chose before may not be in the log yet.
+        if (found != members_.end() && found->second.participant == fresh.participant) {
+            fresh.group = found->second.group;
+            fresh.name = std::move(found->second.name);
+            fresh.table = std::move(found->second.table);
+        } else {
+            recall(fresh);
+        }
+        if (says.group) choose_group(fresh, *says.group);
+        if (says.name && !says.name->empty()) fresh.name = std::make_unique<std::string>(*says.name);
+        if (says.table) fresh.table = std::make_unique<std::string>(*says.table);
+    }
+    if (says.as == role::stage && says.screen) {
+        walls_[from] = *says.screen;
+        tell_walls();
+    }
+    if (here_.shown_ms == 0) here_.shown_ms = now_ms;  // as if it came with the first who sees it since the start
+    if (found != members_.end()) count_out(from, found->second);
+    member& place = members_[from];
+    place = std::move(fresh);
+    count_in(from, place);
+    return place;
+}
+
+member& member_registry::add_visitor(member_id from, role as, core::language in) {
+    member& who = members_[from];
+    who.as = as;
+    who.visiting = true;
+    who.lang = in;
+    return who;
+}
+
+bool member_registry::leave(member_id who) {
+    const auto found = members_.find(who);
+    if (found == members_.end()) return false;
+    count_out(who, found->second);
+    members_.erase(found);
+    if (walls_.erase(who) > 0) tell_walls();
+    return true;
+}
+
+member* member_registry::find(member_id id) {
+    const auto found = members_.find(id);
+    return found == members_.end() ? nullptr : &found->second;
+}
+
+const std::vector<member_id>& member_registry::sockets_of(const core::pseudonym& participant) const {
+    static const std::vector<member_id> none;
+    const auto found = connected_.find(participant);
+    return found == connected_.end() ? none : found->second.sockets;
+}
+
+// What the log knows of this voter.
+void member_registry::recall(member& who) const {
+    const auto known = state_.participants().find(core::to_text(who.participant));
+    if (known == state_.participants().end()) return;
+    choose_group(who, known->second.group);
+    if (!known->second.name.empty()) who.name = std::make_unique<std::string>(known->second.name);
+}
+
+std::string member_registry::group_id(std::uint32_t group) const {
+    return group == 0 ? std::string{} : state_.plan().groups[group - 1].id;
+}
+
+// A group that the workshop does not have is not chosen.
+void member_registry::choose_group(member& who, std::string_view group) const {
+    const auto& groups = state_.plan().groups;
+    const auto found =
+        std::find_if(groups.begin(), groups.end(), [&](const stakeholder_group& one) { return one.id == group; });
+    if (found != groups.end()) who.group = static_cast<std::uint32_t>(found - groups.begin()) + 1;
+}
+
+// As whom this voter's ballots on an item are cast.
+std::string member_registry::voter_in(member& who, const item& vote) {
+    if (is_by_tables(vote)) return who.table == nullptr ? std::string{} : voter_of_table(*who.table);
+    if (vote.ballots == secrecy::named) return core::to_text(who.participant);
+    const auto number = votes_.try_emplace(vote.id, static_cast<std::uint32_t>(votes_.size()) + 1).first->second;
+    if (who.voter_in != number) {
+        who.voter = who_is_who_.voter(who.token.text(), vote.id);
+        who.voter_in = number;
+    }
+    return core::to_text(who.voter);
+}
+
+event member_registry::ballot_by(member& who, core::cast asked) {
+    const item_state* it = state_.find(asked.item);
+    core::actor actor{who.as, {}, group_of(who), who.name != nullptr, who.on_tablet};
+    if (who.as == role::voter)
+        actor.voter =
+            it != nullptr ? voter_in(who, it->plan) : core::to_text(who_is_who_.voter(who.token.text(), asked.item));
+    return core::ballot_of(state_, std::move(actor), std::move(asked));
+}
+
+void member_registry::answer(member_id who, const event& asked, const place_or_refusal& with) {
+    const auto found = members_.find(who);
+    if (found == members_.end()) return;
+    --found->second.waiting;
+    core::receipt says = question_of(asked);
+    if (const auto* why = std::get_if<refusal>(&with)) {
+        const auto* cast = why->why == reason::overtaken ? std::get_if<ballot_cast>(&asked) : nullptr;
+        out_.reply(who,
+            core::refused_frame(says.id, says.item, *why, found->second.lang,
+                cast == nullptr ? std::string{} : core::newest_ballot(state_, cast->item, cast->voter)));
+    } else {
+        says.entry = std::get<log::place>(with).number;
+        says.leaf = std::get<log::place>(with).leaf;
+        out_.reply(who, core::receipt_frame(says));
+    }
+    if (found->second.visiting) members_.erase(found);
+}
+
+void member_registry::answer_all(const flight& landed, const place_or_refusal& with) {
+    if (landed.by) answer(*landed.by, landed.question(), with);
+    for (const waiter& one : landed.repeated)
+        for (std::uint32_t i = 0; i < one.times; ++i) answer(one.who, one.asked->what(), with);
+}
+
+void member_registry::tell_walls() {
+    here_.walls.clear();
+    for (const auto& [wall, screen] : walls_) here_.walls.push_back(screen);
+}
+
+void member_registry::count_in(member_id id, member& who) {
+    if (who.as != role::voter || who.visiting) return;
+    const item_state* on = watch();
+    present& here = connected_[who.participant];
+    here.sockets.push_back(id);
+    if (here.sockets.size() == 1) {
+        note_caster(who, true);
+        ++here_.connected;
+    } else {  // the newest hello says which group it is
+        set_missing(here, false);
+        --here_.by_group[group_id(here.group)];
+    }
+    here.group = who.group;
+    ++here_.by_group[group_id(here.group)];
+    set_missing(here, can_vote(who.participant, here.group) && (on == nullptr || !has_voted(who, *on)));
+}
+
+void member_registry::count_out(member_id id, const member& who) {
+    if (who.as != role::voter || who.visiting) return;
+    const auto found = connected_.find(who.participant);
+    if (found == connected_.end()) return;
+    std::erase(found->second.sockets, id);
+    if (!found->second.sockets.empty()) return;
+    note_caster(members_.at(id), false);
+    if (!unjoined_.empty()) unjoined_.erase(core::to_text(who.participant));
+    set_missing(found->second, false);
+    --here_.connected;
+    --here_.by_group[group_id(found->second.group)];
+    connected_.erase(found);
+}
+
+// Whoever has yet to choose a stakeholder group is only looking at the page, and so is who came after the door was
+// locked.
+bool member_registry::can_vote(const core::pseudonym& participant, std::uint32_t group) const {
+    return !lacks_group(group) && !pending_.is_outside(participant);
+}
+
+bool member_registry::lacks_group(std::uint32_t group) const {
+    return group == 0 && !state_.plan().groups.empty() && state_.plan().rules.group_required;
+}
+
+void member_registry::set_missing(present& here, bool missing) {
+    if (here.missing == missing) return;
+    here.missing = missing;
+    here_.missing += missing ? 1 : -1;
+    here_.missing_by_group[group_id(here.group)] += missing ? 1 : -1;
+}
+
+// The workshop has other groups now: who is here stays in theirs, and who chose one that is gone has none.
+void member_registry::regroup(const std::vector<std::string>& before) {
+    const std::vector<std::string> now = state_.group_ids();
+    const auto moved = [&](std::uint32_t group) {
+        const auto place = group == 0 ? now.end() : std::find(now.begin(), now.end(), before[group - 1]);
+        return place == now.end() ? 0 : static_cast<std::uint32_t>(place - now.begin()) + 1;
+    };
+    for (auto& [id, who] : members_) who.group = moved(who.group);
+    here_.by_group.clear();
+    here_.missing_by_group.clear();
+    here_.missing = 0;
+    for (auto& [participant, here] : connected_) {
+        here.group = moved(here.group);
+        here.missing = false;
+        ++here_.by_group[group_id(here.group)];
+    }
+    watch(true);
+}
+
+bool member_registry::has_voted(member& who, const item_state& it) {
+    return !it.rounds.empty() && !it.now().by_voter().empty() &&
+        it.now().by_voter().find(voter_in(who, it.plan)).has_value();
+}
+
+// Who is missing is known of one round at a time, that of the vote on the stage. Whenever it is another one, everybody
+// is looked up once. Null where no vote is on the stage.
+const item_state* member_registry::watch(bool anew) {
+    const item_state* on = state_.find(state_.stage().item);
+    if (on != nullptr && on->rounds.empty()) on = nullptr;
+    std::pair<std::string, round_number> now;
+    if (on != nullptr) now = {on->plan.id, on->now().number};
+    if (now == watched_ && !anew) return on;
+    watched_ = std::move(now);
+    for (auto& [participant, here] : connected_) set_missing(here, can_vote(participant, here.group));
+    if (on != nullptr && !on->now().by_voter().empty())
+        for (auto& [id, who] : members_)
+            if (who.as == role::voter && !who.visiting && has_voted(who, *on)) mark_voted(who.participant);
+    return on;
+}
+
+void member_registry::mark_voted(const core::pseudonym& participant) {
+    if (const auto found = connected_.find(participant); found != connected_.end()) set_missing(found->second, false);
+}
+
+// Who can vote in the current round of an item now: those who have, and those who are here and have not. Nothing where
+// nobody is connected, as right after a start, or where other nodes have not said it: then nobody can tell who is in
+// the hall.
+std::optional<attendance> member_registry::heads_in(const item_state& it) {
+    const vote_round& round = it.now();
+    const core::round_id closing{it.plan.id, round.number};
+    if ((here_.connected == 0 && !others_.have_voters()) || !others_.watch(closing)) return std::nullopt;
+    attendance heads;
+    for (const auto& [group, ballots] : round.voted) heads.by_group[group] = ballots;
+    if (watch() == &it) {
+        for (const auto& [group, missing] : here_.missing_by_group)
+            if (missing > 0) heads.by_group[group] += missing;
+    } else {
+        std::unordered_set<core::pseudonym, key_hash> seen;
+        for (auto& [id, who] : members_)
+            if (who.as == role::voter && !who.visiting && seen.insert(who.participant).second &&
+                can_vote(who.participant, who.group) && !has_voted(who, it))
+                ++heads.by_group[group_of(who)];
+    }
+    // What other nodes say is a moment old: who has voted since must not make more people than have joined.
+    const core::presence elsewhere = others_.beside({}, closing);
+    for (const auto& [group, missing] : elsewhere.missing_by_group)
+        if (const std::uint64_t known = heads.of(group); missing > 0 && known < state_.voters_of(group))
+            heads.by_group[group] = std::min(known + missing, state_.voters_of(group));
+    for (const auto& [group, people] : heads.by_group) heads.all += people;
+    if (elsewhere.missing > 0 && it.plan.ballots == secrecy::secret)
+        heads.all = std::min(heads.all, std::max(state_.voters(), round.ballots_told()));
+    if (it.plan.ballots == secrecy::secret || state_.plan().groups.empty()) heads.by_group.clear();
+    return heads;
+}
+
+// What closes a round says in the log who could have voted in it.
+event member_registry::with_heads(event decided) {
+    auto* done = std::get_if<act>(&decided);
+    const bool closes = done != nullptr && (done->what == deed::close || (done->what == deed::annul && !done->option));
+    const item_state* it = closes ? state_.find(done->item) : nullptr;
+    const bool is_current = it != nullptr && !it->rounds.empty() && done->round.value_or(0) == it->now().number;
+    if (is_current && it->now().status == item_status::open) done->voters = heads_in(*it);
+    return decided;
+}
+
+// A ballot that came by another node may be of somebody who is connected here, and who has voted then.
+bool member_registry::find_caster(flight& of_another) {
+    const auto* cast = std::get_if<ballot_cast>(&of_another.what->what());
+    const auto* sealed = std::get_if<ballot_sealed>(&of_another.what->what());
+    if (cast == nullptr && sealed == nullptr) return false;
+    const item_state* it = state_.find(cast != nullptr ? cast->item : sealed->item);
+    if (it == nullptr || it->rounds.empty() || is_by_tables(it->plan)) return false;
+    const auto [here, is_first] = casters_.try_emplace(it->plan.id);
+    if (is_first)
+        for (const auto& [participant, one] : connected_)
+            here->second.emplace(voter_in(members_.at(one.sockets.front()), it->plan), participant);
+    const auto found = here->second.find(cast != nullptr ? cast->voter : sealed->voter);
+    if (found == here->second.end()) return false;
+    of_another.caster = found->second;
+    return true;
+}
+
+void member_registry::note_caster(member& who, bool is_here) {
+    for (auto& [item, here] : casters_) {
+        const item_state* it = state_.find(item);
+        if (it == nullptr) continue;
+        if (is_here)
+            here.emplace(voter_in(who, it->plan), who.participant);
+        else
+            here.erase(voter_in(who, it->plan));
+    }
+}
+
+// What a counted ballot means for its voter: when they came, that they are not missing, and their other phones.
+// Gives the first of these, 0 where this node cannot tell.
+entry_number member_registry::note_ballot(const flight& cast, const applied& did, const log::place& at) {
+    const auto found = connected_.find(cast.caster);
+    present away;
+    present& here = found == connected_.end() ? away : found->second;
+    if (here.came == 0)
+        if (const auto who = state_.participants().find(core::to_text(cast.caster)); who != state_.participants().end())
+            here.came = static_cast<std::uint32_t>(who->second.came);
+    if (here.missing && did.counted_item == watched_.first) set_missing(here, false);
+    if (std::ranges::any_of(here.sockets, [&](member_id id) { return id != cast.by; }))
+        tell_other_phones(here, cast, did, at.leaf);
+    return here.came;
+}
+
+// Whoever has a voter's token can vote in that name; so a phone never goes on showing a ballot that counts no more. A
+// table's sheets grow under many hands, which is nobody's surprise.
+void member_registry::tell_other_phones(const present& here, const flight& cast, const applied& did, const hash& leaf) {
+    const item_state* it = state_.find(did.counted_item);
+    if (it == nullptr || is_by_tables(it->plan)) return;
+    const auto* said = std::get_if<ballot_cast>(&cast.question());
+    for (const member_id id : here.sockets) {
+        if (id == cast.by || members_.at(id).polls) continue;  // whose next welcome says it
+        const std::string newest =
+            core::newest_ballot(state_, did.counted_item, voter_in(members_.at(id), it->plan), said);
+        if (!newest.empty()) out_.reply(id, core::changed_ballot_frame(did.counted_item, leaf, newest));
+    }
+}
+
+}  // namespace sawt::room

@@ -1,0 +1,64 @@
+// Secret votes: the keys of their rounds, ballots that are sealed on their way into the log, and how they are opened at
+// the close, also where a crash came between.
+#pragma once
+
+#include "server/room/member_registry.hpp"
+
+#include <set>
+
+namespace sawt::room {
+
+class secret_rounds {
+public:
+    secret_rounds(const workshop& state, core::identity& who_is_who, pending_writes& pending, member_registry& members,
+        room_port& out)
+        : state_(state),
+          who_is_who_(who_is_who),
+          pending_(pending),
+          members_(members),
+          out_(out),
+          keys_(who_is_who.take_rounds()) {}
+
+    const std::map<core::round_id, core::sealing_key>& keys() const { return keys_; }
+    void take_keys(std::map<core::round_id, core::sealing_key> stored) { keys_ = std::move(stored); }
+    bool awaits_key(const event& decided, member_id who, const core::act_request& asked);
+    bool is_saving_key() const { return new_key_.has_value(); }
+    bool key_kept(const core::round_id& of, bool done, std::int64_t now_ms);  // true for a new key
+    void drop_keys(std::int64_t now_ms);
+
+    std::shared_ptr<const keyed_event> asked_as(event ballot, bool is_sealed) const;
+    void propose_sealed(member_id who, const core::pseudonym& caster, const std::shared_ptr<const keyed_event>& ballot);
+    void unseal(flight& of_another) const;
+
+    void note_landed(const flight& landed);
+    void note_opening(const applied& did);
+    bool opens_by(const flight& what, const log::place& at, const applied& did, std::int64_t now_ms);
+    void open_more(std::int64_t now_ms);
+    void open_later(std::int64_t now_ms);
+    bool idle() const;
+
+private:
+    // The ballots of a closed secret round on their way into the log, opened.
+    struct opening {
+        std::vector<ballot_opened> all;  // empty until the first of them is proposed
+        std::size_t flying = 0;
+        std::int64_t again_ms = 0;                               // not before, since the log could not save
+        std::optional<std::pair<flight, log::place>> closed_by;  // answered when there is a result
+    };
+
+    void has_landed(const ballot_opened& one, std::int64_t now_ms);
+    bool is_spare(const core::round_id& key) const;
+
+    const workshop& state_;
+    const core::identity& who_is_who_;
+    pending_writes& pending_;
+    member_registry& members_;
+    room_port& out_;
+    std::map<core::round_id, core::sealing_key> keys_;                     // that are on the disk
+    std::optional<std::pair<core::round_id, core::sealing_key>> new_key_;  // on its way there; an `open` waits for it
+    std::set<core::round_id> dropped_;                                     // on their way from there
+    std::int64_t drop_again_ms_ = 0;
+    std::map<core::round_id, opening> openings_;
+};
+
+}  // namespace sawt::room
