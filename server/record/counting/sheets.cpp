@@ -25,7 +25,7 @@ constexpr std::array<std::string_view, 7> answers = {"what", "lead", "with", "st
 constexpr std::uint64_t each_max = 3;
 constexpr std::size_t bands_max = 6;
 constexpr std::size_t answer_bytes_max = 1000;  // the pages let people write 120 letters
-constexpr std::size_t sheets_bytes_max = 8 * 1024;
+constexpr std::size_t table_ballot_bytes_max = 8 * 1024;
 
 // The projects of each table as canonical JSON, and how many ballots say so: it is one, unless ballots come from a
 // file.
@@ -107,7 +107,7 @@ public:
         }
         if (written == 0) return blank_ballot();
         auto text = canonical(kept);
-        if (!text || text->size() > sheets_bytes_max) return invalid_ballot(reasons::too_long);
+        if (!text || text->size() > table_ballot_bytes_max) return invalid_ballot(reasons::too_long);
         reading says = counted_ballot({{*option, 0, written}});
         says.says.words.push_back(*std::move(text));
         return says;

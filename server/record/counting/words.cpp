@@ -23,7 +23,7 @@ namespace {
 using nlohmann::json;
 
 constexpr std::size_t texts_max = 500;
-constexpr std::size_t answer_bytes_max = 1000;
+constexpr std::size_t word_bytes_max = 1000;
 
 // `marks.words` has the terms of a ballot, each followed by its spelling.
 template <class Visit> void for_each_term(const marks& ballot, Visit visit) {
@@ -105,7 +105,7 @@ public:
         for (const json& one : *list) {
             if (!one.is_string()) return invalid_ballot(reasons::wrong_shape);
             const auto& text = one.get_ref<const std::string&>();
-            if (text.size() > answer_bytes_max) return invalid_ballot(reasons::too_long);
+            if (text.size() > word_bytes_max) return invalid_ballot(reasons::too_long);
             auto term = term_of(text);
             if (!term) return invalid_ballot(reasons::wrong_shape);
             if (term->empty() || !seen.insert(*term).second) continue;
