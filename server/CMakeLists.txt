@@ -7,6 +7,9 @@ function(sawt_layer name)
   add_library(sawt_${name} STATIC ${sources} ${ARGN})
   target_include_directories(sawt_${name} PUBLIC ${PROJECT_SOURCE_DIR})
   target_link_libraries(sawt_${name} PRIVATE sawt_options)
+  if(NOT name MATCHES "^(platform|log)$")  # the others all use JSON and large numbers
+    sawt_precompile(sawt_${name} REUSE_FROM sawt_record)
+  endif()
 endfunction()
 
 # Lowest first. tests/lint/layers.mjs checks that includes follow this order.

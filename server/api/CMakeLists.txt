@@ -1,4 +1,3 @@
 # The HTTP routes and their handlers.
 sawt_layer(api)
 target_link_libraries(sawt_api PUBLIC sawt_hall sawt_downloads PRIVATE sawt_plain spdlog::spdlog)
-sawt_precompile(sawt_api REUSE_FROM sawt_record)

@@ -3,7 +3,6 @@
 #include "server/core/frames.hpp"
 #include "server/core/views.hpp"
 #include "server/api/api_requests.hpp"
-#include "server/downloads/downloads.hpp"
 #include "server/hall/session.hpp"
 #include "server/net/static_site.hpp"
 #include "server/net/typed_address.hpp"
@@ -13,7 +12,6 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 
 namespace sawt::hall {
@@ -26,13 +24,6 @@ constexpr std::string_view socket_path = "/ws/";
 
 json keys_json(const core::workshop_keys& keys) {
     return {{"facilitator", keys.facilitator}, {"stage", keys.stage}, {"organiser", keys.organiser}};
-}
-
-net::response plain(std::string text) {
-    net::response r;
-    r.type = "text/plain; charset=utf-8";
-    r.body = std::move(text);
-    return r;
 }
 
 // The number of an entry or a round in a query; 0, which none has, where it is none.
@@ -89,12 +80,8 @@ bool api::opens(const net::request& asked, const room_host& host, core::role as)
 }
 
 net::response api::with_keys(const net::request& asked, std::string body, unsigned status) {
-    net::response r;
-    r.status = status;
-    r.body = asked.bearer.find('.') == std::string::npos
-        ? std::move(body)
-        : core::veiled_json(body, admin_key_, core::to_text(random_16()));
-    return r;
+    if (asked.bearer.find('.') == std::string::npos) return json_response(std::move(body), status);
+    return json_response(core::veiled_json(body, admin_key_, core::to_text(random_16())), status);
 }
 
 std::vector<route> api::route_table() {
@@ -180,7 +167,7 @@ void api::number(const net::request& asked, room_host*, const answer& done) {
 
 // How many vote and when is the hall's own affair, so it takes the administrator's key.
 void api::metrics(const net::request& asked, room_host*, const answer& done) {
-    net::response r = plain(rooms_.measured().text(server_.figures(), rooms_.all().size(), rooms_.saving()));
+    net::response r = text_response(rooms_.measured().text(server_.figures(), rooms_.all().size(), rooms_.saving()));
     if (const log::shared_log* shared = rooms_.log().shared())
         r.body += figures::text(shared->condition(), rooms_.writer().unconfirmed_for());
     r.type = "text/plain; version=0.0.4; charset=utf-8";
@@ -243,11 +230,9 @@ void api::plan(const net::request& asked, room_host* host, const answer& done) {
     host->query([asked, done](room_queries& room) {
         auto page = room.plan_page(page_language(asked));
         if (!page) return done(error(404, "not-shown", asked));
-        net::response r;
-        r.type = "text/html; charset=utf-8";
+        net::response r = text_response(std::move(page->html), 200, "text/html; charset=utf-8");
         r.headers.emplace_back("Cache-Control", "no-cache");
         r.headers.emplace_back("Content-Security-Policy", page->policy);
-        r.body = std::move(page->html);
         done(std::move(r));
     });
 }
@@ -280,7 +265,7 @@ void api::whole_round(const net::request& asked, room_host* host, const answer& 
 // All three tell hashes alone, which say nothing of what was voted; so they ask for no key. A secret ballot is told to
 // whoever has its code: its voter.
 void api::checkpoint(const net::request&, room_host* host, const answer& done) {
-    host->query([done](room_queries& room) { done(plain(room.checkpoint())); });
+    host->query([done](room_queries& room) { done(text_response(room.checkpoint())); });
 }
 
 void api::prove(const net::request& asked, room_host* host, const answer& done) {

@@ -22,14 +22,9 @@ void run_command(const net::request& asked, room_host& host, deed what, std::str
     command.body = std::move(body);
     host.run_command(std::move(command), language_of(asked), [done](std::string text) {
         const auto reply = nlohmann::json::parse(text);
-        net::response r;
-        if (reply.at("type") == "receipt") {
-            r.body = std::move(text);
-        } else {
-            r.status = reply.value("retry", false) ? 503 : 409;
-            r.body = nlohmann::json{{"error", {{"reason", reply.at("reason")}, {"text", reply.at("text")}}}}.dump();
-        }
-        done(std::move(r));
+        if (reply.at("type") == "receipt") return done(json_response(std::move(text)));
+        const nlohmann::json refused{{"error", {{"reason", reply.at("reason")}, {"text", reply.at("text")}}}};
+        done(json_response(refused.dump(), reply.value("retry", false) ? 503 : 409));
     });
 }
 

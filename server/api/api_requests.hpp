@@ -9,17 +9,23 @@ namespace sawt::hall {
 
 inline language language_of(const net::request& asked) { return wanted_language(asked.accept_language); }
 
-inline net::response json_response(std::string body) {
+inline net::response json_response(std::string body, unsigned status = 200) {
     net::response r;
+    r.status = status;
     r.body = std::move(body);
+    return r;
+}
+
+inline net::response text_response(
+    std::string body, unsigned status = 200, const char* type = "text/plain; charset=utf-8") {
+    net::response r = json_response(std::move(body), status);
+    r.type = type;
     return r;
 }
 
 inline net::response error(
     unsigned status, std::string_view reason, const net::request& asked, std::string_view detail = {}) {
-    net::response r;
-    r.status = status;
-    r.body = core::error_body(reason, language_of(asked), detail);
+    net::response r = json_response(core::error_body(reason, language_of(asked), detail), status);
     if (status == 401) r.headers.emplace_back("WWW-Authenticate", "Bearer");
     return r;
 }

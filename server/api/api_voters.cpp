@@ -61,9 +61,8 @@ void api::hello(const net::request& asked, room_host* host, const answer& done) 
     // With the number for the next seal, so that a phone need not ask for one each time.
     std::string next = is_sealed(asked) ? numbers_.make(random_16(), now_ms()) : std::string{};
     host->poll(std::move(says), [done, next = std::move(next)](std::string text) {
-        net::response r;
+        net::response r = json_response(std::move(text));
         if (!next.empty()) r.headers.emplace_back("Sawt-Number", next);
-        r.body = std::move(text);
         done(std::move(r));
     });
 }

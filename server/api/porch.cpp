@@ -1,5 +1,6 @@
 #include "server/api/porch.hpp"
 
+#include "server/api/api_requests.hpp"
 #include "server/hall/lookout.hpp"
 #include "server/net/static_site.hpp"
 #include "server/net/websocket.hpp"
@@ -9,20 +10,12 @@ namespace sawt::hall {
 
 namespace {
 
-net::response word(unsigned status, std::string text) {
-    net::response r;
-    r.status = status;
-    r.type = "text/plain; charset=utf-8";
-    r.body = std::move(text) + "\n";
-    return r;
-}
+net::response word(unsigned status, const std::string& text) { return text_response(text + "\n", status); }
 
 net::response later(const net::request& asked) {
     if (plain_form::has_address(asked.path)) return plain_form::turned_away(asked, 503, "not-saving");
-    net::response r;
-    r.status = 503;
+    net::response r = error(503, "not-saving", asked);
     r.headers.emplace_back("Retry-After", "2");
-    r.body = core::error_body("not-saving", wanted_language(asked.accept_language), {});
     return r;
 }
 
@@ -67,7 +60,7 @@ void porch::open(hall& rooms, std::unique_ptr<api> inside) {
 }
 
 void porch::serve(net::request asked, std::function<void(net::response)> answer) {
-    if (asked.method == "GET" || asked.method == "HEAD") {
+    if (reads(asked)) {
         if (asked.path == "/healthz") return answer(word(200, "ok"));
         // A balancer that took every node away with the database would show people an error in place of "paused".
         if (asked.path == "/readyz")

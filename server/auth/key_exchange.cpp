@@ -6,8 +6,6 @@
 #include <nlohmann/json.hpp>
 #include <sodium.h>
 
-#include <algorithm>
-
 namespace sawt::hall {
 
 namespace {

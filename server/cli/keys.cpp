@@ -10,7 +10,6 @@
 
 #include <sawt/checkpoint.hpp>
 
-#include <cstdlib>
 #include <iostream>
 
 namespace sawt::cli {

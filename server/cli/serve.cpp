@@ -20,8 +20,6 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <csignal>
-#include <filesystem>
 #include <future>
 #include <iostream>
 #include <optional>

@@ -2,4 +2,3 @@
 sawt_layer(core ${SAWT_WORDS}/refusals.cpp)
 target_link_libraries(sawt_core PUBLIC sawt::sawt PRIVATE OpenSSL::Crypto PkgConfig::SODIUM)
 add_dependencies(sawt_core sawt_words)
-sawt_precompile(sawt_core REUSE_FROM sawt_record)

@@ -2,4 +2,3 @@
 pkg_check_modules(ARCHIVE REQUIRED IMPORTED_TARGET libarchive)
 sawt_layer(downloads)
 target_link_libraries(sawt_downloads PUBLIC sawt_log PRIVATE sawt_xlsx PkgConfig::ARCHIVE)
-sawt_precompile(sawt_downloads REUSE_FROM sawt_record)

@@ -7,4 +7,3 @@ sawt_layer(hall)
 target_include_directories(sawt_hall SYSTEM PRIVATE ${QRCODEGEN_INCLUDE})
 target_link_libraries(sawt_hall PUBLIC sawt_room sawt_auth sawt_export sawt_net
                       PRIVATE PkgConfig::SODIUM PkgConfig::PROMETHEUS ${QRCODEGEN_LIBRARY} spdlog::spdlog ZLIB::ZLIB)
-sawt_precompile(sawt_hall REUSE_FROM sawt_record)

@@ -1,5 +1,8 @@
 #include "server/hall/room_queries.hpp"
 
+#include "server/export/strategy.hpp"
+#include "server/platform/clock.hpp"
+
 #include <sawt/checkpoint.hpp>
 
 #include <nlohmann/json.hpp>
@@ -7,6 +10,10 @@
 namespace sawt::hall {
 
 namespace {
+
+constexpr std::string_view fonts =
+    "@font-face{font-family:cairo;font-weight:200 1000;src:url(/fonts/cairo-latin.woff2) format(\"woff2\")}"
+    "@font-face{font-family:cairo;font-weight:200 1000;src:url(/fonts/cairo-arabic.woff2) format(\"woff2\")}";
 
 nlohmann::json texts_of(const std::vector<hash>& hashes) {
     auto texts = nlohmann::json::array();
@@ -21,6 +28,19 @@ nlohmann::json inclusion(const merkle_tree& of, entry_number entry, const note_s
 }
 
 }  // namespace
+
+std::optional<exporting::report> room_queries::plan_page(language in) {
+    const workshop& of = state();
+    if (!of.stage().has_told_plan) return std::nullopt;
+    const std::string language = exporting::report_language(of.plan(), facts_of(in).code);
+    kept_plan& last = plans_[language];
+    if (last.entry != of.last()) {
+        const exporting::voice says(language, of.plan().rules.digits == "arab", &platform::local_offset);
+        const exporting::strategy told = exporting::strategy_of(says, exporting::strategy_record_of(of), false);
+        last = {of.last(), exporting::strategy_page(says, told, fonts)};
+    }
+    return last.page;
+}
 
 const told_results& room_queries::public_results() {
     const auto now = std::chrono::steady_clock::now();

@@ -2,8 +2,8 @@
 // core, through room_host::query.
 #pragma once
 
+#include "server/export/html/report.hpp"
 #include "server/hall/first_pages.hpp"
-#include "server/hall/plan_pages.hpp"
 #include "server/room/room.hpp"
 
 #include <sawt/signed_note.hpp>
@@ -29,8 +29,9 @@ public:
     // The phone's page with what is open now.
     net::page first_page(language in) { return pages_.page(room_, in); }
 
-    // The strategy as a page for everybody; nothing before it was on the wall.
-    std::optional<exporting::report> plan_page(language in) { return plans_.page(state(), in); }
+    // The strategy as a page for everybody; nothing before it was on the wall. A hall opens it at the same moment,
+    // so it is made once for each entry.
+    std::optional<exporting::report> plan_page(language in);
 
     // All who have no key get the same text, which is made anew after an act, and else twice a second at most.
     const told_results& public_results();
@@ -49,9 +50,14 @@ public:
     std::optional<std::string> prove_growth(entry_number from, std::optional<entry_number> upto) const;
 
 private:
+    struct kept_plan {
+        entry_number entry = 0;
+        exporting::report page;
+    };
+
     room::room& room_;
     const note_signer& signer_;
-    plan_pages plans_;
+    std::map<std::string, kept_plan> plans_;  // by language
     first_pages pages_;
     told_results onlookers_;
     entry_number onlookers_act_ = 0;

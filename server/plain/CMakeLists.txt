@@ -2,4 +2,3 @@
 sawt_layer(plain)
 add_dependencies(sawt_plain sawt_words)
 target_link_libraries(sawt_plain PUBLIC sawt_export sawt_net)
-sawt_precompile(sawt_plain REUSE_FROM sawt_record)

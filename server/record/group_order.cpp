@@ -1,7 +1,6 @@
 #include <sawt/group_order.hpp>
 
 #include <algorithm>
-#include <numeric>
 
 namespace sawt {
 

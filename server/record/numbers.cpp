@@ -1,7 +1,5 @@
 #include <sawt/numbers.hpp>
 
-#include <algorithm>
-
 namespace sawt {
 
 namespace {

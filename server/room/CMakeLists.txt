@@ -1,4 +1,3 @@
 # The live workshop, one writer. Pure: sockets, log and clock come in through room_port.
 sawt_layer(room)
 target_link_libraries(sawt_room PUBLIC sawt_core sawt_log)
-sawt_precompile(sawt_room REUSE_FROM sawt_record)

@@ -6,8 +6,6 @@
 
 #include <sawt/text.hpp>
 
-#include <algorithm>
-
 namespace sawt::exporting {
 
 namespace {

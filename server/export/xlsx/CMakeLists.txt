@@ -2,4 +2,3 @@
 pkg_check_modules(XLSXWRITER REQUIRED IMPORTED_TARGET xlsxwriter)
 sawt_layer(xlsx)
 target_link_libraries(sawt_xlsx PUBLIC sawt_export sawt_platform PRIVATE PkgConfig::XLSXWRITER)
-sawt_precompile(sawt_xlsx REUSE_FROM sawt_record)

@@ -1,6 +1,5 @@
 #include "exact_sums.hpp"
 
-#include <limits>
 #include <numeric>
 
 namespace sawt {

@@ -1,7 +1,5 @@
 #include "meek_tree.hpp"
 
-#include <algorithm>
-
 namespace sawt {
 
 template <class Whole> meek_tree<Whole>::meek_tree(const preference_profile<Whole>& profile, std::size_t options)

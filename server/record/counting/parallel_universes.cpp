@@ -5,7 +5,6 @@
 #include "instant_runoff.hpp"
 
 #include <algorithm>
-#include <numeric>
 #include <set>
 
 namespace sawt {

@@ -7,7 +7,6 @@
 #include "committee_rule.hpp"
 #include "methods.hpp"
 
-#include <algorithm>
 #include <set>
 
 namespace sawt {

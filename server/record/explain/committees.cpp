@@ -2,8 +2,6 @@
 // Phragmén's method.
 #include "telling.hpp"
 
-#include <algorithm>
-
 namespace sawt {
 
 namespace {

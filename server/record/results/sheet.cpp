@@ -3,8 +3,6 @@
 
 #include "server/record/counting/exact_json.hpp"
 
-#include <algorithm>
-
 namespace sawt {
 
 using nlohmann::json;

@@ -1,7 +1,6 @@
 #include <sawt/detail/kept_ballots.hpp>
 
 #include <algorithm>
-#include <cstring>
 #include <functional>
 
 namespace sawt {
