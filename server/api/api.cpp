@@ -1,7 +1,6 @@
 #include "server/api/api.hpp"
 
 #include "server/core/frames.hpp"
-#include "server/core/views.hpp"
 #include "server/api/api_requests.hpp"
 #include "server/hall/session.hpp"
 #include "server/net/static_site.hpp"

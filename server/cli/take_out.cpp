@@ -4,7 +4,6 @@
 #include "server/cli/kept_log.hpp"
 
 #include "server/log/advice.hpp"
-#include "server/log/data_folder.hpp"
 #include "server/log/deleted_codes.hpp"
 #include "server/platform/file.hpp"
 #include "server/platform/process.hpp"

@@ -60,10 +60,14 @@ template <class Take> void each_character(std::string_view& text, Take take) {
     }
 }
 
-void append_shown(std::string& to, std::string_view character) {
-    const kind is = character.empty() ? kind::steers : kind_of(value_of(character));
-    if (is == kind::plain) to.append(character);
-    if (is == kind::steers) to.append(character == "\t" ? " " : lost);
+// Consumes the whole characters of `text`. A line break is written as `line_break`.
+void append_shown(std::string& to, std::string_view& text, char line_break) {
+    each_character(text, [&](std::string_view character) {
+        if (character == "\n") return to.push_back(line_break);
+        const kind is = character.empty() ? kind::steers : kind_of(value_of(character));
+        if (is == kind::plain) to.append(character);
+        if (is == kind::steers) to.append(character == "\t" ? " " : lost);
+    });
 }
 
 // The program's own log: a time, and one line that may quote others.
@@ -82,13 +86,7 @@ std::streambuf* real_output = nullptr;
 
 std::string one_line(std::string_view text) {
     std::string shown;
-    each_character(text, [&](std::string_view character) {
-        if (character == "\n") {
-            shown.push_back(' ');
-        } else {
-            append_shown(shown, character);
-        }
-    });
+    append_shown(shown, text, ' ');
     return text.empty() ? shown : shown.append(lost);
 }
 
@@ -121,13 +119,7 @@ protected:
         begun_.append(text, static_cast<std::size_t>(size));
         std::string_view rest = begun_;
         std::string shown;
-        each_character(rest, [&](std::string_view character) {
-            if (character == "\n") {
-                shown.push_back('\n');
-            } else {
-                append_shown(shown, character);
-            }
-        });
+        append_shown(shown, rest, '\n');
         begun_.erase(0, begun_.size() - rest.size());
         const auto length = static_cast<std::streamsize>(shown.size());
         return inner_->sputn(shown.data(), length) == length ? size : 0;

@@ -9,20 +9,19 @@ namespace sawt::room {
 
 using core::role;
 
-constexpr std::ptrdiff_t late_pages_max = 6;  // of one role: walls, their pictures on desks, and links that broke unseen
+constexpr std::ptrdiff_t late_pages_max =
+    6;  // of one role: walls, their pictures on desks, and links that broke unseen
 
 admission::decision admission::check(const core::hello& says, const member* known) const {
     // A later hello on the same socket brings another group or language, never another role.
     if (known != nullptr && says.as != known->as) return {"bad-message"};
     const core::shown_key key{says.key, core::asked_of(says.number, says.as, state_.code()), says.proof};
     const bool is_tablet = says.as == role::voter && !key.is_none() && key.is(core::tablet_key(who_is_who_.keys()));
-    if (says.as == role::voter ? !key.is_none() && !is_tablet : !who_is_who_.opens(says.as, key))
-        return {"wrong-key"};
+    if (says.as == role::voter ? !key.is_none() && !is_tablet : !who_is_who_.opens(says.as, key)) return {"wrong-key"};
     const std::string shown = who_is_who_.token_of(says.token, is_tablet);
     if (says.as == role::voter && !shown.empty() && !accepts_token(shown)) return {"wrong-token"};
     // Nor another voter: a page whose second tab made another one comes back on a new socket.
-    if (known != nullptr && !shown.empty() && shown != known->token.text())
-        return {"another-voter"};
+    if (known != nullptr && !shown.empty() && shown != known->token.text()) return {"another-voter"};
     // Those who took part may still come in, to read their receipts.
     if (says.as == role::voter && state_.is_archived() && known == nullptr &&
         (shown.empty() || !state_.participants().contains(core::to_text(who_is_who_.participant(shown)))))
@@ -33,7 +32,8 @@ admission::decision admission::check(const core::hello& says, const member* know
 
 bool admission::has_kept_place(const core::hello& says, const std::string& token, bool is_tablet) const {
     if (says.as == core::role::voter) return !says.last && (is_tablet || has_ever_voted(token));
-    return std::ranges::count_if(members_.all(), [&](const auto& one) { return one.second.as == says.as; }) < late_pages_max;
+    return std::ranges::count_if(members_.all(), [&](const auto& one) { return one.second.as == says.as; }) <
+        late_pages_max;
 }
 
 // Whether a ballot of this voter is in the log.
@@ -61,7 +61,8 @@ void admission::note_entry(const log::placed& place, const applied& did, std::in
 
 // The voters of a round with the entry that they joined at, the newest first. Those whose phones have not been here
 // since the server was started anew are not among them: nobody can tell when they came.
-std::vector<std::pair<entry_number, std::string>> admission::newcomers_first(const item_state& it, const vote_round& round) {
+std::vector<std::pair<entry_number, std::string>> admission::newcomers_first(
+    const item_state& it, const vote_round& round) {
     std::unordered_map<std::string, entry_number> here;
     for (auto& [id, who] : members_.all()) {
         if (who.as != role::voter) continue;
@@ -145,8 +146,8 @@ std::string admission::arrivals_answer(const member& who, const core::arrivals_r
     const item_state* it = state_.find(asked.item);
     const vote_round* round = it == nullptr ? nullptr : it->round(asked.round);
     if (who.as != role::facilitator || round == nullptr)
-        return             core::refused_frame("", asked.item,
-                {who.as != role::facilitator ? reason::not_allowed : reason::unknown_item, "", {}}, who.lang);
+        return core::refused_frame("", asked.item,
+            {who.as != role::facilitator ? reason::not_allowed : reason::unknown_item, "", {}}, who.lang);
     std::vector<entry_number> voters, ballots;
     for (const auto& [participant, one] : state_.participants()) voters.push_back(one.came);
     for (const auto& [came, voter] : newcomers_first(*it, *round)) ballots.push_back(came);
@@ -184,13 +185,13 @@ void admission::tell_turned_away(std::int64_t now_ms) {
         told.round = round.second;
         told.turned_away = std::exchange(at.since, {});
         at.pause_ms *= 2;
-        if (!state_.objection(told))
-            pending_.propose(std::make_shared<const keyed_event>(std::move(told)), {}, whole_minute(now_ms / 1000));
+        if (!state_.objection(told)) pending_.propose(log::keyed(std::move(told)), {}, whole_minute(now_ms / 1000));
     }
 }
 
 bool admission::idle() const {
-    return left_out_since_.empty() && std::ranges::all_of(doors_, [](const auto& one) { return one.second.since.empty(); });
+    return left_out_since_.empty() &&
+        std::ranges::all_of(doors_, [](const auto& one) { return one.second.since.empty(); });
 }
 
 }  // namespace sawt::room

@@ -45,8 +45,8 @@ add_custom_command(OUTPUT ${words}/explanations.cpp ${words}/languages.inc
   DEPENDS ${books} ${top}/web/build/tables.mjs ${top}/web/build/embed.mjs
   COMMENT "Making the tables of words")
 
-add_executable(record record.cpp ${sources} ${words}/explanations.cpp ${words}/languages.inc ${top}/server/core/views.cpp ${top}/server/core/shown_result.cpp
-  stand_ins/sha256.cpp stand_ins/sodium.cpp stand_ins/utf8proc.cpp ${tables}/unicode_tables.inc)
+set(others ${words}/explanations.cpp ${top}/server/core/views.cpp ${top}/server/core/shown_result.cpp stand_ins/sha256.cpp stand_ins/sodium.cpp stand_ins/utf8proc.cpp)
+add_executable(record record.cpp ${sources} ${others} ${words}/languages.inc ${tables}/unicode_tables.inc)
 target_include_directories(record PRIVATE stand_ins ${tables} ${words} ${headers} ${top}/include ${top})
 # Exceptions of the engine itself: a line that is no entry is told by one, and the page must live on.
 target_compile_options(record PRIVATE -fwasm-exceptions -Wall -Wextra)
@@ -54,13 +54,6 @@ target_compile_options(record PRIVATE -fwasm-exceptions -Wall -Wextra)
 target_link_options(record PRIVATE -fwasm-exceptions --no-entry -sSTANDALONE_WASM -sERROR_ON_UNDEFINED_SYMBOLS=0 -sWARN_ON_UNDEFINED_SYMBOLS=0 -sALLOW_MEMORY_GROWTH -sMAXIMUM_MEMORY=2GB)
 set_target_properties(record PROPERTIES SUFFIX .wasm)
 
-# Compiled by folder, in batches: names that a file keeps to itself differ within one.
-set_target_properties(record PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
-set(nth 0)
-foreach(source ${sources})
-  math(EXPR nth "${nth} + 1")
-  math(EXPR batch "${nth} / 20")
-  get_filename_component(folder ${source} DIRECTORY)
-  get_filename_component(folder ${folder} NAME)
-  set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${folder}_${batch})
-endforeach()
+# The record's own sources are compiled in batches.
+set_target_properties(record PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 20)
+set_source_files_properties(record.cpp ${others} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
