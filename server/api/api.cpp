@@ -165,7 +165,7 @@ void api::number(const net::request& asked, room_host*, const answer& done) {
 }
 
 // How many vote and when is the hall's own affair, so it takes the administrator's key.
-void api::metrics(const net::request& asked, room_host*, const answer& done) {
+void api::metrics(const net::request&, room_host*, const answer& done) {
     net::response r = text_response(rooms_.measured().text(server_.figures(), rooms_.all().size(), rooms_.saving()));
     if (const log::shared_log* shared = rooms_.log().shared())
         r.body += figures::text(shared->condition(), rooms_.writer().unconfirmed_for());

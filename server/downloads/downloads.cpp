@@ -167,14 +167,12 @@ boost::system::result<platform::file> make_hand_over(
 std::span<const download_kind> download_kinds() { return kinds; }
 
 const download_kind* download_at(std::string_view path) {
-    const auto found =
-        std::find_if(kinds.begin(), kinds.end(), [&](const download_kind& one) { return one.path == path; });
+    const auto found = std::ranges::find(kinds, path, &download_kind::path);
     return found == kinds.end() ? nullptr : &*found;
 }
 
 const download_kind* download_named(std::string_view name) {
-    const auto found =
-        std::find_if(kinds.begin(), kinds.end(), [&](const download_kind& one) { return one.name == name; });
+    const auto found = std::ranges::find(kinds, name, &download_kind::name);
     return found == kinds.end() ? nullptr : &*found;
 }
 
