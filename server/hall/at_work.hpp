@@ -8,10 +8,7 @@
 #include <chrono>
 #include <cstdint>
 #include <optional>
-#include <string>
 #include <string_view>
-
-#include <time.h>
 
 namespace sawt::hall {
 
