@@ -4,7 +4,7 @@
 // trips cost more than bytes. The phone's is packed once in each language, and what a phone may need later lies beside it
 // (build/phone.mjs). The page that recounts a log is a file of its own, with font and library inside. OUT_DIR gets the
 // packed files, pages.S (which takes their bytes into the program),
-// pages.cpp (which is server/net/pages.hpp) and pages.d (what all this was made of, for the build). The same sources
+// pages.cpp (which is server/assets/pages.hpp) and pages.d (what all this was made of, for the build). The same sources
 // give the same files, and a file whose content is as before is not touched.
 //
 // With SAWT_FAST_PACK=1, for test builds, zlib compresses everything but the phone's page, whose size is tested.

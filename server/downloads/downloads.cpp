@@ -7,7 +7,7 @@
 #include "server/export/xlsx/workbook.hpp"
 #include "server/downloads/zip_archive.hpp"
 #include "server/log/advice.hpp"
-#include "server/net/pages.hpp"
+#include "server/assets/pages.hpp"
 #include "server/platform/clock.hpp"
 
 #include <sawt/log_seal.hpp>

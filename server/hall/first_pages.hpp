@@ -3,7 +3,7 @@
 // too. One owner at a time.
 #pragma once
 
-#include "server/net/pages.hpp"
+#include "server/assets/pages.hpp"
 #include "server/room/room.hpp"
 
 #include <map>

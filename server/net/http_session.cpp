@@ -5,7 +5,7 @@
 #include "server/net/http_head.hpp"
 #include "server/net/internet_check.hpp"
 #include "server/net/request_fields.hpp"
-#include "server/net/socket_options.hpp"
+#include "server/platform/socket_options.hpp"
 #include "server/net/socket_loop.hpp"
 #include "server/net/streams.hpp"
 #include "server/net/url.hpp"

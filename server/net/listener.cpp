@@ -1,7 +1,7 @@
 #include "server/net/listener.hpp"
 
 #include "server/net/http_session.hpp"
-#include "server/net/socket_options.hpp"
+#include "server/platform/socket_options.hpp"
 
 #include <boost/asio/ip/v6_only.hpp>
 #include <boost/asio/post.hpp>

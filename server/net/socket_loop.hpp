@@ -4,7 +4,7 @@
 
 #include "server/net/core.hpp"
 #include "server/net/request_fields.hpp"
-#include "server/net/send_burst.hpp"
+#include "server/platform/send_burst.hpp"
 #include "server/net/websocket.hpp"
 
 #include <memory>

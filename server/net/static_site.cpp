@@ -3,7 +3,7 @@
 #include "server/net/http_error.hpp"
 #include "server/net/http_head.hpp"
 #include "server/net/url.hpp"
-#include "server/net/pages.hpp"
+#include "server/assets/pages.hpp"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "server/net/http.hpp"
-#include "server/net/pages.hpp"
+#include "server/assets/pages.hpp"
 
 #include <cstdint>
 

@@ -2,7 +2,7 @@
 
 #include "server/net/fan_out.hpp"
 #include "server/net/socket_loop.hpp"
-#include "server/net/socket_options.hpp"
+#include "server/platform/socket_options.hpp"
 #include "server/net/websocket_protocol.hpp"
 
 #include <array>

@@ -16,7 +16,7 @@ import { recount } from './room/recount.mjs';
 import { few } from './room/sampling.mjs';
 import { atEnd, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
-const acts = [...readFileSync(join(top, 'server/record/deeds.cpp'), 'utf8').matchAll(/^ +\{"(\w+)", "/gm)].map(
+const acts = [...readFileSync(join(top, 'server/record/state/deeds.cpp'), 'utf8').matchAll(/^ +\{"(\w+)", "/gm)].map(
   ([, act]) => act,
 );
 const groups = ['tanneries', 'tanneries', 'designers', 'designers', 'showrooms', 'showrooms'];

@@ -1,5 +1,5 @@
 // A small stand-in for the pages that are packed into the program.
-#include "server/net/pages.hpp"
+#include "server/assets/pages.hpp"
 
 #include <array>
 

@@ -30,7 +30,7 @@ export function assembly(files) {
   return lines.join('\n');
 }
 
-/** pages.cpp, the other half of server/net/pages.hpp. */
+/** pages.cpp, the other half of server/assets/pages.hpp. */
 export function table(files) {
   const bytes = (file, form) => (file[form].length > 0 ? `{${symbol(file, form)}, ${file[form].length}}` : '{}');
   const declared = new Set();
@@ -46,7 +46,7 @@ export function table(files) {
     ].join('\n'),
   );
   return `// Made by web/pack.mjs.
-#include "server/net/pages.hpp"
+#include "server/assets/pages.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "server/net/send_burst.hpp"
+#include "server/platform/send_burst.hpp"
 
 #include <liburing.h>
 

@@ -1,4 +1,4 @@
-#include "server/net/socket_options.hpp"
+#include "server/platform/socket_options.hpp"
 
 #include <linux/tcp.h>  // not <netinet/tcp.h>: its tcp_info ends before tcpi_bytes_acked
 #include <netinet/in.h>

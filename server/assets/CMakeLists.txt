@@ -1,0 +1,19 @@
+# The pages, packed into the program. Node only packs them; the program needs none.
+find_program(NODE node REQUIRED)
+file(GLOB_RECURSE web_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/shared/* ${PROJECT_SOURCE_DIR}/web/phone/* ${PROJECT_SOURCE_DIR}/web/stage/*
+  ${PROJECT_SOURCE_DIR}/web/desk/* ${PROJECT_SOURCE_DIR}/web/records/* ${PROJECT_SOURCE_DIR}/web/check/* ${PROJECT_SOURCE_DIR}/web/words/*
+  ${PROJECT_SOURCE_DIR}/web/build/* ${PROJECT_SOURCE_DIR}/web/pack.mjs)
+# The record and the count as WebAssembly, for the page that recounts a log (server/wasm/CMakeLists.txt). It has a compiler of its own, so it is built
+# before, once for all presets; the page is packed without it where it is not there.
+set(SAWT_LIBRARY_WASM ${PROJECT_SOURCE_DIR}/build/wasm/record.wasm CACHE FILEPATH "The library for the page that recounts a log")
+file(GLOB library_wasm CONFIGURE_DEPENDS ${SAWT_LIBRARY_WASM})
+set(packed ${PROJECT_BINARY_DIR}/pages)
+add_custom_command(
+  OUTPUT ${packed}/pages.cpp ${packed}/pages.S
+  COMMAND ${NODE} ${PROJECT_SOURCE_DIR}/web/pack.mjs ${packed} --library ${SAWT_LIBRARY_WASM}
+  COMMAND ${CMAKE_COMMAND} -E touch ${packed}/pages.cpp ${packed}/pages.S
+  DEPENDS ${web_sources} ${library_wasm} ${PROJECT_SOURCE_DIR}/web/package-lock.json ${PROJECT_SOURCE_DIR}/server/record/counting-rules.txt
+  COMMENT "Packing the pages"
+  VERBATIM)
+add_library(sawt_pages OBJECT ${packed}/pages.cpp ${packed}/pages.S)
+target_include_directories(sawt_pages PRIVATE ${PROJECT_SOURCE_DIR})
