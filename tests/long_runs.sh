@@ -83,6 +83,6 @@ bench() {
     install_missing "${build_packages[@]}"
     unpack_peers
     npm_packages build tests/load/compare
-    SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt sawt-load raw-server # the check page takes no part
+    SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt sawt-load raw-server beast-server # the check page takes no part
     exec node tests/load/compare/run.mjs "$@"
 }

@@ -27,7 +27,7 @@ json keys_json(const core::workshop_keys& keys) {
 
 // The number of an entry or a round in a query; 0, which none has, where it is none.
 std::optional<entry_number> number_in(std::string_view query, std::string_view name) {
-    const auto text = text_in(query, name);
+    const auto text = net::query_value(query, name);
     if (!text) return std::nullopt;
     entry_number number = 0;
     const auto [stopped, failed] = std::from_chars(text->data(), text->data() + text->size(), number);
@@ -36,7 +36,7 @@ std::optional<entry_number> number_in(std::string_view query, std::string_view n
 
 core::round_id round_in(std::string_view query) {
     const auto round = std::min<entry_number>(number_in(query, "round").value_or(1), 0xffffffffu);
-    return {std::string(text_in(query, "item").value_or("")), static_cast<round_number>(round)};
+    return {net::query_value(query, "item").value_or(""), static_cast<round_number>(round)};
 }
 
 // Answers with what the room has found, or says what it does not know.
@@ -48,7 +48,7 @@ net::response if_found(
 // "?lang=ar", else what the browser likes best. A table goes to programs as often as to people, so only who names a
 // language gets another than the usual form.
 std::string_view download_language(const net::request& asked, download_format what) {
-    const auto named = asked.query.starts_with("lang=") ? find_language(asked.query.substr(5)) : std::nullopt;
+    const auto named = find_language(net::query_value(asked.query, "lang").value_or(""));
     if (!named && what == download_format::csv) return {};
     return facts_of(named.value_or(language_of(asked))).code;
 }
@@ -254,7 +254,7 @@ void api::results(const net::request& asked, room_host* host, const answer& done
 
 // A wall may have the desk's key, so it says that it is a wall.
 void api::whole_round(const net::request& asked, room_host* host, const answer& done) {
-    const auto as = text_in(asked.query, "role") == "stage" ? core::role::stage : core::role::organiser;
+    const auto as = net::query_value(asked.query, "role") == "stage" ? core::role::stage : core::role::organiser;
     if (!opens(asked, *host, as)) return done(error(401, "wrong-key", asked));
     host->query([asked, done, as](room_queries& room) {
         done(if_found(room.whole_round(round_in(asked.query), as), asked, "unknown-item"));
@@ -269,8 +269,8 @@ void api::checkpoint(const net::request&, room_host* host, const answer& done) {
 
 void api::prove(const net::request& asked, room_host* host, const answer& done) {
     host->query([asked, done](room_queries& room) {
-        if (const auto code = text_in(asked.query, "code"))
-            return done(if_found(room.prove_opened(round_in(asked.query), std::string(*code)), asked));
+        if (const auto code = net::query_value(asked.query, "code"))
+            return done(if_found(room.prove_opened(round_in(asked.query), *code), asked));
         done(if_found(room.prove(number_in(asked.query, "entry").value_or(0)), asked));
     });
 }
@@ -285,7 +285,7 @@ void api::prove_growth(const net::request& asked, room_host* host, const answer&
 void api::download(const net::request& asked, room_host* host, const answer& done) {
     const download_kind& kind = *download_at(std::string_view(asked.path).substr(asked.path.rfind('/') + 1));
     const auto as = kind.format == download_format::agenda
-        ? agenda_copy_named(text_in(asked.query, "as").value_or("template"))
+        ? agenda_copy_named(net::query_value(asked.query, "as").value_or("template"))
         : agenda_copy::as_template;
     if (!as) return done(error(400, "bad-message", asked, R"(as must be "template" or "repeat")"));
     auto make = [this, asked, code = host->code(), signer = host->signer(), kind, as = *as, done] {
@@ -299,8 +299,7 @@ void api::download(const net::request& asked, room_host* host, const answer& don
         r.type = kind.type;
         r.headers.emplace_back(
             "Content-Disposition", "attachment; filename=\"sawt-" + code + std::string(kind.ending) + "\"");
-        const std::uint64_t size = made->size();
-        r.file = std::make_shared<const net::body_file>(made->release(), size);
+        r.file = std::make_shared<const platform::file>(std::move(*made));
         done(std::move(r));
     };
     if (!downloads_.take(host->code(), std::move(make))) done(error(429, "too-many-messages", asked));
@@ -322,7 +321,7 @@ std::unique_ptr<net::conversation> api::connected(const net::request& asked, net
         : host == nullptr                                                              ? "unknown-workshop"
                                                                                        : "";
     if (!bye.empty()) host.reset();
-    const session::terms terms{text_in(asked.query, "number") ? &letters_ : nullptr, asked.late, asked.last,
+    const session::terms terms{net::query_value(asked.query, "number") ? &letters_ : nullptr, asked.late, asked.last,
         host != nullptr && lacks_long_code(asked, *host), bye, language_of(asked)};
     return std::make_unique<session>(socket, std::move(host), static_cast<std::uint32_t>(core), terms);
 }

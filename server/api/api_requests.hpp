@@ -4,6 +4,7 @@
 #include "server/core/frames.hpp"
 #include "server/hall/room_host.hpp"
 #include "server/net/http.hpp"
+#include "server/net/url.hpp"
 
 namespace sawt::hall {
 
@@ -30,21 +31,10 @@ inline net::response error(
     return r;
 }
 
-// A member of a query as it stands there: those that are asked for here need no escapes.
-inline std::optional<std::string_view> text_in(std::string_view query, std::string_view name) {
-    while (!query.empty()) {
-        const auto end = std::min(query.find('&'), query.size());
-        const auto one = query.substr(0, end);
-        query.remove_prefix(std::min(end + 1, query.size()));
-        if (one.substr(0, one.find('=')) == name) return one.substr(std::min(name.size() + 1, one.size()));
-    }
-    return std::nullopt;
-}
-
 inline bool lacks_long_code(const net::request& asked, const room_host& host) {
     const auto who = host.identities();
     const std::string& wanted = who->keys().long_code;
-    return !wanted.empty() && !core::same_key(text_in(asked.query, "long").value_or(""), wanted);
+    return !wanted.empty() && !core::same_key(net::query_value(asked.query, "long").value_or(""), wanted);
 }
 
 // Anybody can make up tokens, so a connection has the limit of a socket whichever it shows.
@@ -56,7 +46,7 @@ inline bool reads(const net::request& asked) { return asked.method == "GET" || a
 
 // Of a page: "?lang=ar", else what the browser likes best.
 inline language page_language(const net::request& asked) {
-    return find_language(text_in(asked.query, "lang").value_or("")).value_or(language_of(asked));
+    return find_language(net::query_value(asked.query, "lang").value_or("")).value_or(language_of(asked));
 }
 
 }  // namespace sawt::hall

@@ -2,7 +2,6 @@
 // small class (websocket.hpp). Beast stays behind this header.
 #pragma once
 
-#include "server/net/body_file.hpp"
 #include "server/net/client_address.hpp"
 #include "server/net/message_window.hpp"
 
@@ -13,6 +12,10 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+
+namespace sawt::platform {
+class file;
+}
 
 namespace sawt::net {
 
@@ -45,8 +48,8 @@ struct response {
     std::vector<std::pair<std::string, std::string>>
         headers;  // besides what the server adds itself: length, date, nosniff, referrer policy, …
     std::string body;
-    std::string_view fixed;                 // used instead of `body` when not empty; lives as long as the program
-    std::shared_ptr<const body_file> file;  // used instead of both when there
+    std::string_view fixed;                      // used instead of `body` when not empty; lives as long as the program
+    std::shared_ptr<const platform::file> file;  // used instead of both when there
 };
 
 // The answerer of all requests. Its members are called on the core of the connection and must not block.

@@ -1,5 +1,7 @@
 #include "server/net/http_head.hpp"
 
+#include "server/platform/file.hpp"
+
 #include <boost/beast/http/empty_body.hpp>
 #include <boost/beast/http/rfc7230.hpp>
 #include <boost/beast/http/serializer.hpp>

@@ -9,6 +9,7 @@
 #include "server/net/socket_loop.hpp"
 #include "server/net/streams.hpp"
 #include "server/net/url.hpp"
+#include "server/platform/file.hpp"
 
 #include <boost/asio/write.hpp>
 #include <boost/beast/core/flat_buffer.hpp>

@@ -68,7 +68,7 @@ std::vector<std::pair<std::string, std::string>> parse_fields(std::string_view e
     urls::encoding_opts as_form;
     as_form.space_as_plus = true;
     for (const auto& param : *params)
-        if (param.has_value) fields.emplace_back(param.key.decode(as_form), param.value.decode(as_form));
+        if (!param.key.empty()) fields.emplace_back(param.key.decode(as_form), param.value.decode(as_form));
     return fields;
 }
 

@@ -20,7 +20,8 @@ struct target_parts {
 // character.
 std::optional<target_parts> parse_target(std::string_view target);
 
-// The decoded names and values of "a=1&b=x+y", in order. A name without `=` is left out; a stray `%` stays as it is.
+// The decoded names and values of "a=1&b=x+y", in order. A name without `=` has an empty value; a stray `%` stays as it
+// is.
 std::vector<std::pair<std::string, std::string>> parse_fields(std::string_view encoded, char separator = '&');
 
 // The first value with this name.

@@ -52,9 +52,6 @@ public:
     int descriptor() const { return descriptor_; }
     error_code measure();
 
-    // Gives the open file away.
-    int release();
-
 private:
     explicit file(int descriptor) : descriptor_(descriptor) {}
 

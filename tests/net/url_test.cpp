@@ -34,13 +34,14 @@ TEST_CASE("form fields are decoded in order") {
     using list = std::vector<std::pair<std::string, std::string>>;
     CHECK(parse_fields("").empty());
     CHECK(parse_fields("b=x+y%2Bz&a=%D8%B5&a=") == list{{"b", "x y+z"}, {"a", "ص"}, {"a", ""}});
-    CHECK(parse_fields("&&bare&=v&k==&") == list{{"", "v"}, {"k", "="}});
+    CHECK(parse_fields("&&bare&=v&k==&") == list{{"bare", ""}, {"k", "="}});
     CHECK(parse_fields("t=100%&u=%4&v=%zz#ص [1]") == list{{"t", "100%"}, {"u", "%4"}, {"v", "%zz#ص [1]"}});
     CHECK(parse_fields("a=1&2; b=%3B", ';') == list{{"a", "1&2"}, {" b", ";"}});
 }
 
 TEST_CASE("a query value is found wherever it is") {
     CHECK(query_value("x=1&lang=fr&lang=en", "lang") == "fr");
+    CHECK(query_value("long=1&number", "number") == "");
     CHECK(query_value("slang=fr", "lang") == std::nullopt);
 }
 

@@ -106,8 +106,6 @@ error_code file::truncate() { return checked(::ftruncate(descriptor_, 0)); }
 
 error_code file::try_lock() { return checked(::flock(descriptor_, LOCK_EX | LOCK_NB)); }
 
-int file::release() { return std::exchange(descriptor_, -1); }
-
 error_code make_private_folder(const std::filesystem::path& folder) { return checked(::mkdir(folder.c_str(), 0700)); }
 
 std::string make_scratch_folder() {
