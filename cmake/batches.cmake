@@ -4,11 +4,7 @@
 # File-local names must differ within a group. If they collide, rename one, or give the file another group here.
 
 function(sawt_batch_group source result)
-  if(source MATCHES "/server/record/.*/(concordance|stv)\\.cpp$")
-    set(group counting_apart)
-  elseif(source MATCHES "/server/record/(.*/)?entry\\.cpp$")
-    set(group entry)
-  elseif(source MATCHES "/server/record/(counting|explain)/")
+  if(source MATCHES "/server/record/(counting|explain)/")
     set(group ${CMAKE_MATCH_1})
   elseif(source MATCHES "/tests/unit/(group_results|pairwise_comparison|pairwise_methods|pb_greedy|pb_mes)_test\\.cpp$")
     set(group second)

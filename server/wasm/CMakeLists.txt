@@ -55,5 +55,5 @@ target_link_options(record PRIVATE -fwasm-exceptions --no-entry -sSTANDALONE_WAS
 set_target_properties(record PROPERTIES SUFFIX .wasm)
 
 # The record's own sources are compiled in batches.
-set_target_properties(record PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 20)
+set_target_properties(record PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 55)
 set_source_files_properties(record.cpp ${others} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -9,7 +9,10 @@ add_test(NAME install COMMAND ${CMAKE_COMMAND}
   -D sanitize=${SAWT_SANITIZE}
   -P ${CMAKE_CURRENT_SOURCE_DIR}/use_installed.cmake)
 
-# Each public header compiles alone.
+# Each public header compiles alone. It takes over a minute and runs no code, so the sanitizer builds leave it out.
+if(SAWT_SANITIZE)
+  return()
+endif()
 file(GLOB_RECURSE public_headers CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/include/sawt/*.hpp)
 get_target_property(boost_headers Boost::headers INTERFACE_INCLUDE_DIRECTORIES)
 get_target_property(json_headers nlohmann_json::nlohmann_json INTERFACE_INCLUDE_DIRECTORIES)

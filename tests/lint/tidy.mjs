@@ -2,8 +2,8 @@
 //
 //   node tests/lint/tidy.mjs BUILD_DIR [FILE ...]
 //
-// clang-tidy spends nearly all its time in library headers, so the files of one unity batch are joined and checked in
-// one run. A header or source that the build does not compile borrows the flags of the nearest source.
+// clang-tidy spends nearly all its time in library headers, so files are joined: one run for the server, and one for
+// each unity batch of tests. A header or source that the build does not compile borrows the flags of the nearest source.
 
 import { execFile, execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -80,6 +80,15 @@ function assign(batches, files) {
   return [...batches, ...extra].filter(({ checked }) => checked.length > 0);
 }
 
+/** The server's layers have namespaces of their own, so they can share a run. @param {Batch[]} batches @returns {Batch[]} */
+function joinServer(batches) {
+  const server = batches.filter(({ checked }) => !checked[0].startsWith(join(top, 'tests/')));
+  if (server.length === 0) return batches;
+  const flags = server.flatMap((batch) => batch.flags);
+  const joined = { flags, sources: [], checked: server.flatMap((batch) => batch.checked) };
+  return [...batches.filter((batch) => !server.includes(batch)), joined];
+}
+
 /**
  * Sources are pasted, not included, because some checks look only at the main file.
  * @param {Batch} batch @param {string} joined where to write the joined file @param {string} headerFilter
@@ -120,7 +129,7 @@ if (!build) {
 const files = named.length > 0 ? named : filesToCheck();
 const headers = files.filter((file) => file.endsWith('.hpp'));
 const headerFilter = `^(${['none', ...headers.map(escaped)].join('|')})$`;
-const queue = assign(batchesOf(build), files);
+const queue = joinServer(assign(batchesOf(build), files));
 const scratch = join(build, 'tidy');
 rmSync(scratch, { recursive: true, force: true });
 mkdirSync(scratch);

@@ -1,14 +1,17 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { count } from '../../records/count.js';
 import { METHODS } from '../../records/read.js';
 import { readRational, written } from '../../records/rational.js';
 
-const folder = new URL('../../../tests/counting/cases/', import.meta.url);
-const cases = readdirSync(folder)
-  .filter((name) => name.endsWith('.json'))
-  .map((name) => ({ name, ...JSON.parse(readFileSync(new URL(name, folder), 'utf8')) }))
+const own = fileURLToPath(new URL('../../../tests/counting/cases', import.meta.url));
+const cases = [own, process.env.SAWT_COUNTING_CASES]
+  .flatMap((folder) => (folder ? readdirSync(folder).map((name) => join(folder, name)) : []))
+  .filter((path) => path.endsWith('.json'))
+  .map((path) => ({ name: basename(path), ...JSON.parse(readFileSync(path, 'utf8')) }))
   .filter(({ method }) => METHODS.includes(method));
 
 /** The ballots that stand: the last one of each voter. @param {any[]} ballots */
