@@ -20,7 +20,7 @@ if(CCACHE AND PROJECT_IS_TOP_LEVEL AND NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
 endif()
 
-# Warnings and sanitizers for our own targets. Each floor is a target, so a wrong include does not compile.
+# Warnings and sanitizers for our own targets.
 add_library(sawt_options INTERFACE)
 target_compile_options(sawt_options INTERFACE -Wall -Wextra -Wpedantic -Wconversion -Wno-sign-conversion -Wshadow -Wnon-virtual-dtor)
 if(SAWT_BATCH)

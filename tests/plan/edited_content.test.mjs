@@ -198,7 +198,7 @@ test('in the Word file no run mixes directions, and project rows may split acros
   await day.whole();
   await edit(day, '1-1', { what: 'مختبر ISO 17025 (testing) مشترك' });
   for (const lang of ['ar', 'fr']) {
-    const xml = unzipped(await day.file(`plan.docx?lang=${lang}`))
+    const xml = unzipped(await day.file(`plan.docx?unused=1&lang=${lang}&last`))
       .get('word/document.xml')
       .toString();
     for (const [run] of xml.matchAll(/<w:r>.*?<\/w:r>/g))
