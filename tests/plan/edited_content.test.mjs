@@ -198,7 +198,7 @@ test('in the Word file no run mixes directions, and project rows may split acros
   await day.whole();
   await edit(day, '1-1', { what: 'مختبر ISO 17025 (testing) مشترك' });
   for (const lang of ['ar', 'fr']) {
-    const xml = unzipped(await day.file(`plan.docx?unused=1&lang=${lang}&last`))
+    const xml = unzipped(await day.file(`plan.docx?lang=${lang}`))
       .get('word/document.xml')
       .toString();
     for (const [run] of xml.matchAll(/<w:r>.*?<\/w:r>/g))
@@ -210,6 +210,15 @@ test('in the Word file no run mixes directions, and project rows may split acros
     assert.ok(rows.some((row) => row.includes('>1-1<')));
     assert.ok(rows.every((row) => !row.includes('<w:cantSplit/>')));
   }
+});
+
+test('a download takes its language from anywhere in the query', async (t) => {
+  const day = await StrategyDay.open(t);
+  for (const lang of ['ar', 'fr'])
+    assert.match(
+      (await day.file(`report.html?unused=1&lang=${lang}&last`)).toString(),
+      new RegExp(`<html[^>]* lang="${lang}"`),
+    );
 });
 
 test('the total says what it covers, and an annulled priority is struck through with its reason', async (t) => {
