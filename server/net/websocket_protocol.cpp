@@ -137,8 +137,10 @@ std::string websocket_protocol::accept(const parsed_request& upgrade) {
 
 void websocket_protocol::read() {
     if (state_->stream.next_layer().resume_read() || !owner_.is_open() || owner_.pause_reading()) return;
-    // The buffer grows with what has arrived, never with the length that a frame header announces.
-    const auto room = state_->message.prepare(std::max(first_read_bytes, state_->message.size()));
+    // The buffer doubles when it is full. The length that a frame header announces reserves nothing.
+    beast::flat_buffer& message = state_->message;
+    const std::size_t free_bytes = message.capacity() - message.size();
+    const auto room = message.prepare(free_bytes > 0 ? free_bytes : std::max(first_read_bytes, message.size()));
     state_->stream.async_read_some(room, [this, owner = owner_.weak_from_this()](error_code failed, std::size_t bytes) {
         if (!owner.expired()) on_read(failed, bytes);
     });

@@ -32,9 +32,9 @@ void secret_rounds::propose_sealed(
     const random_bytes first = out_.random(), second = out_.random();
     std::copy(first.begin(), first.end(), nonce.begin());
     std::copy_n(second.begin(), nonce.size() - first.size(), nonce.begin() + first.size());
-    flight& sealed =
-        pending_.propose(log::keyed(core::seal(it.plan, cast, who_is_who_.once(cast.voter, cast.id), key->second, nonce)), who,
-            it.now().opened_at);
+    flight& sealed = pending_.propose(
+        log::keyed(core::seal(it.plan, cast, who_is_who_.once(cast.voter, cast.id), key->second, nonce)), who,
+        it.now().opened_at);
     sealed.asked = ballot;
     sealed.caster = caster;
 }

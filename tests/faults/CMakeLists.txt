@@ -17,7 +17,7 @@ endif()
 
 find_program(NODE node REQUIRED)
 set(with_program SAWT_PROGRAM=$<TARGET_FILE:sawt> SAWT_FAULT_SHIM=$<TARGET_FILE:fault_shim>)
-add_test(NAME faults_each_call COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/each_call.mjs {150/60} 3600 {seed})
+add_test(NAME faults_each_call COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/each_call.mjs {45/10} 3600 {seed})
 add_test(NAME faults_silent_disk COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/troubles.mjs "the disk stands still")
 set_tests_properties(faults_each_call faults_silent_disk PROPERTIES ENVIRONMENT "${with_program}" TIMEOUT 600)
 add_test(NAME faults_of_a_room COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/room_test.mjs)

@@ -2,6 +2,7 @@
 // is said here once: no false acknowledgement, a stop or a refusal that says what to do, and after a restart all that was acknowledged.
 
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 
 import { Auditor, Ledger } from '../kill/ledger.mjs';
 import { exported, get, Life, scratchFolder, writeAgenda } from '../kill/program.mjs';
@@ -72,7 +73,7 @@ export class Workshop {
     this.desk = await Caller.open(ready, { role: 'facilitator', key: workshop.keys.facilitator }, this.ledger);
     this.voter = await Caller.open(
       ready,
-      { role: 'voter', ...(this.token ? { token: this.token } : { group: 'makers' }) },
+      { role: 'voter', group: 'makers', token: this.token }, // like a phone: the join may not have reached the log
       this.ledger,
     );
     this.token = this.voter.welcome.you.token;
@@ -126,7 +127,7 @@ export class Workshop {
   }
 
   async end(life, signal = 'SIGTERM') {
-    const gone = await Promise.race([life.end(signal), pause(60000)]);
+    const gone = await Promise.race([life.end(signal), setTimeout(60000, null, { ref: false })]);
     must(gone, `told to stop, it did not:\n${life.said}`);
     this.leave();
     must(
@@ -146,7 +147,8 @@ export class Workshop {
     await this.auditServed(ready);
     await this.askAgain();
     await this.act({ do: 'open' }); // refused where it is open already
-    must((await this.cast()).type === 'receipt', 'after the restart a ballot is not acknowledged');
+    const answer = await this.cast();
+    must(answer.type === 'receipt', `after the restart a ballot is not acknowledged: ${JSON.stringify(answer)}`);
     must(
       this.ledger.unknown('voter').length + this.ledger.unknown('desk').length === 0,
       'after the restart some get no answer',

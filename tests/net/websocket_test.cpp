@@ -349,7 +349,7 @@ TEST_CASE("no pongs pile up for who reads nothing: pings wait unread, however sl
 
 TEST_CASE("a silent client is asked, and closed when it does not answer") {
     net::http_limits limits;
-    limits.socket_silence_s = 2;
+    limits.socket_silence_s = 3;  // sockets are checked about once a second, and a ping has to fit in between
     running_server running(limits);
     raw_client mute(running.port());
     ws_client silent(mute, "/ws/echo");
