@@ -21,4 +21,7 @@ inline unsigned seed() {
 
 // NOLINTEND(concurrency-mt-unsafe)
 
+// Whether to run this step of a loop: every step in a full run, else one in `stride`, chosen by the seed.
+inline bool includes(std::size_t step, std::size_t stride) { return is_full() || (step + seed()) % stride == 0; }
+
 }  // namespace sawt::sampling

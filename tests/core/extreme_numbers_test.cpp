@@ -6,6 +6,7 @@
 #include "tests/catch.hpp"
 #include "tests/core/running.hpp"
 #include "tests/counting/method_setups.hpp"
+#include "tests/sampling.hpp"
 
 #include <sawt/canonical.hpp>
 
@@ -144,7 +145,9 @@ struct hall_of_extremes {
 }  // namespace
 
 TEST_CASE("whatever number a rule brings, it is refused with a sentence or counted, shown and taken home") {
+    std::size_t step = 0;
     for (const std::string_view name : counting_methods()) {
+        if (!sampling::includes(step++, 4)) continue;
         const std::string method(name);
         auto hall = std::make_unique<hall_of_extremes>();
         const auto leave = [&] {

@@ -3,6 +3,7 @@
 
 #include "tests/catch.hpp"
 #include "tests/core/every_kind.hpp"
+#include "tests/sampling.hpp"
 
 using namespace sawt;
 using nlohmann::json;
@@ -40,8 +41,10 @@ json whole_of_closed(const tests::running& w) {
 
 // The desk was once sent 67 KB ten times a second.
 TEST_CASE("no tally of a long list is larger than 32 KB") {
-    const std::string method = GENERATE("approval", "score", "majority_judgment", "priority_matrix", "borda");
-    const std::size_t id_letters = GENERATE(0, 61);
+    const std::string methods[] = {"approval", "score", "majority_judgment", "priority_matrix", "borda"};
+    const int step = GENERATE(filter([](int each) { return sampling::includes(each, 3); }, range(0, 10)));
+    const std::string& method = methods[step / 2];
+    const std::size_t id_letters = step % 2 == 0 ? 0 : 61;
     CAPTURE(method, id_letters);
     tests::running w(long_list(method, options_max, id_letters).dump());
     REQUIRE_FALSE(w.acts(deed::open, "priorities").refused);
