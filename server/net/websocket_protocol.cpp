@@ -1,5 +1,6 @@
 #include "server/net/websocket_protocol.hpp"
 
+#include "server/net/inline_executor.hpp"
 #include "server/net/websocket.hpp"
 
 #include <boost/asio/post.hpp>
@@ -106,6 +107,21 @@ private:
     bool drained_ = true;  // the last read emptied the socket
 };
 
+struct websocket_protocol::read_handler {
+    using executor_type = inline_executor;
+    using immediate_executor_type = inline_executor;  // what Beast asks for from Boost 1.82 on
+
+    websocket_protocol* protocol;
+    std::weak_ptr<websocket> owner;
+    inline_executor executor;
+
+    inline_executor get_executor() const noexcept { return executor; }
+    inline_executor get_immediate_executor() const noexcept { return executor; }
+    void operator()(error_code failed, std::size_t bytes) const {
+        if (!owner.expired()) protocol->on_read(failed, bytes);
+    }
+};
+
 struct websocket_protocol::state {
     explicit state(websocket_protocol& protocol) : stream(protocol) {}
 
@@ -141,8 +157,9 @@ void websocket_protocol::read() {
     beast::flat_buffer& message = state_->message;
     const std::size_t free_bytes = message.capacity() - message.size();
     const auto room = message.prepare(free_bytes > 0 ? free_bytes : std::max(first_read_bytes, message.size()));
-    state_->stream.async_read_some(room, [this, owner = owner_.weak_from_this()](error_code failed, std::size_t bytes) {
-        if (!owner.expired()) on_read(failed, bytes);
+    inline_executor::start([&] {
+        state_->stream.async_read_some(
+            room, read_handler{this, owner_.weak_from_this(), inline_executor(owner_.wire_.get_executor())});
     });
 }
 

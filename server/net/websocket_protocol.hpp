@@ -30,6 +30,7 @@ public:
 
 private:
     class queued_stream;
+    struct read_handler;
     struct state;
 
     void on_read(boost::system::error_code failed, std::size_t bytes);
