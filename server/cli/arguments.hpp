@@ -1,0 +1,22 @@
+// Declares the subcommands and their options to the command-line parser. Each subcommand runs during parsing and
+// stores its exit status in `status`.
+#pragma once
+
+#include "server/cli/commands.hpp"
+
+#include <CLI/CLI.hpp>
+
+namespace sawt::cli {
+
+// Lets an environment variable set the option: SAWT_PUBLIC_URL for --public-url.
+void also_from_environment(CLI::Option* option);
+
+// --data, --log and --one-copy.
+void add_log_options(CLI::App& command, log_options& into);
+
+// The program's arguments are needed to remove a password from the process list.
+void add_serve_command(CLI::App& app, int argc, char** argv, int& status);
+void add_count_command(CLI::App& app, int& status);
+void add_export_command(CLI::App& app, int& status);
+
+}  // namespace sawt::cli

@@ -1,0 +1,32 @@
+#include "server/cli/arguments.hpp"
+
+#include <sawt/languages.hpp>
+
+#include <memory>
+
+namespace sawt::cli {
+
+void add_export_command(CLI::App& app, int& status) {
+    const auto kept = std::make_shared<export_options>();
+    auto& exported = *kept;
+    CLI::App* exporting = app.add_subcommand(
+        "export", "Export a workshop's log, workbook, report, action plan or agenda; no running server is needed");
+    exporting->add_option("CODE", exported.code, "The workshop's six-digit code")->required();
+    exporting
+        ->add_option("--format", exported.format,
+            "jsonl, csv, xlsx, report (HTML), plan (Word), hand-over (all results in a ZIP file) or agenda")
+        ->check(CLI::IsMember({"jsonl", "csv", "xlsx", "report", "plan", "hand-over", "agenda"}))
+        ->capture_default_str();
+    exporting
+        ->add_option("--as", exported.as,
+            "For an agenda: template removes options that came from participants, repeat keeps them")
+        ->check(CLI::IsMember({"template", "repeat"}))
+        ->capture_default_str();
+    exporting->add_option("--lang", exported.language, "Language of the export (default: the workshop's first)")
+        ->check(CLI::IsMember(sawt::language_codes()));
+    add_log_options(*exporting, exported);
+    exporting->add_option("-o,--output", exported.to, "File to write (default: standard output)");
+    exporting->callback([kept, &status] { status = write_export(*kept); });
+}
+
+}  // namespace sawt::cli
