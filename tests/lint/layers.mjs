@@ -15,7 +15,7 @@ const publicHeaders = (names) => names.split(' ').map((name) => `include/sawt/${
 const LAYERS = [
   [
     'server/record',
-    ...publicHeaders('canonical group_order languages numbers rational refusal text text_stacks detail/plain_json'),
+    ...publicHeaders('canonical group_order languages numbers rational refusal text text_input text_stacks detail/plain_json'),
   ],
   ['server/record/counting', ...publicHeaders('counting')],
   [
