@@ -1,5 +1,5 @@
 # The pages, packed into the program. Node only packs them; the program needs none.
-find_program(NODE node REQUIRED)
+sawt_require_npm_packages()
 file(GLOB_RECURSE web_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/shared/* ${PROJECT_SOURCE_DIR}/web/phone/* ${PROJECT_SOURCE_DIR}/web/stage/*
   ${PROJECT_SOURCE_DIR}/web/desk/* ${PROJECT_SOURCE_DIR}/web/records/* ${PROJECT_SOURCE_DIR}/web/check/* ${PROJECT_SOURCE_DIR}/web/words/*
   ${PROJECT_SOURCE_DIR}/web/build/* ${PROJECT_SOURCE_DIR}/web/pack.mjs)

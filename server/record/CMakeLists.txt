@@ -7,7 +7,6 @@ add_library(sawt_record STATIC ${sources})
 add_library(sawt::sawt ALIAS sawt_record)
 
 # What is made from the books of words (web/words), for this and the layers above. Node makes it, as it packs the pages.
-find_program(NODE node REQUIRED)
 set(SAWT_WORDS ${PROJECT_BINARY_DIR}/words)
 set(SAWT_WORDS ${SAWT_WORDS} PARENT_SCOPE)
 file(GLOB books CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/words/*.js*)
@@ -50,6 +49,6 @@ install(TARGETS sawt_record EXPORT sawt
   FILE_SET HEADERS COMPONENT library)
 install(EXPORT sawt NAMESPACE sawt:: FILE sawt-targets.cmake DESTINATION ${sawt_package} COMPONENT library)
 configure_package_config_file(sawt-config.cmake.in sawt-config.cmake INSTALL_DESTINATION ${sawt_package})
-write_basic_package_version_file(sawt-config-version.cmake COMPATIBILITY SameMinorVersion)
+write_basic_package_version_file(sawt-config-version.cmake COMPATIBILITY SameMajorVersion)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/sawt-config.cmake ${CMAKE_CURRENT_BINARY_DIR}/sawt-config-version.cmake
   DESTINATION ${sawt_package} COMPONENT library)

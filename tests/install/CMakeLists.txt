@@ -9,6 +9,9 @@ add_test(NAME install COMMAND ${CMAKE_COMMAND}
   -D sanitize=${SAWT_SANITIZE}
   -P ${CMAKE_CURRENT_SOURCE_DIR}/use_installed.cmake)
 
+add_test(NAME plain_cmake COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/plain_cmake.sh ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/plain {0/1})
+set_tests_properties(plain_cmake PROPERTIES TIMEOUT 1200)
+
 # Each public header compiles alone. It takes over a minute and runs no code, so the sanitizer builds leave it out.
 if(SAWT_SANITIZE)
   return()
