@@ -48,6 +48,7 @@ nlohmann::json keys_of(const std::string& admin_key, const std::vector<std::shar
 void print_sheet(
     const std::string& base, const std::string& admin_key, const std::vector<std::shared_ptr<hall::room_host>>& rooms) {
     for (const auto& host : rooms) {
+        if (host->is_dormant()) continue;
         const hall::addresses pages = hall::addresses_of(base, host->code(), host->identities()->keys());
         const auto named = host->named();
         for (const auto& [language, title] : named.title.by_language) std::cout << "\n  " << one_line(title);
@@ -55,6 +56,8 @@ void print_sheet(
         terminal::unguarded() << hall::qr_for_terminal(pages.phone) << std::flush;
         print_addresses(base, host->code(), host->identities()->keys(), host->signer());
     }
+    if (std::ranges::any_of(rooms, [](const auto& host) { return host->is_dormant(); }))
+        std::cout << "\n  Older, finished workshops are on the start page; `sawt keys` prints their links\n";
     print_admin_address(base, admin_key);
 }
 

@@ -3,6 +3,7 @@
 #include "server/cli/kept_keys.hpp"
 #include "server/cli/kept_log.hpp"
 
+#include "server/hall/workshop_index.hpp"
 #include "server/log/advice.hpp"
 #include "server/log/deleted_codes.hpp"
 #include "server/platform/file.hpp"
@@ -84,6 +85,8 @@ int take_out(const take_out_options& with) {
     if (const auto why = from.take_out(with.code))
         return fail(1, log::sentence("workshop " + with.code + " cannot be deleted; its log is in " + with.to, why));
     try_again(with.data, with.code);
+    if (auto index = hall::read_workshop_index(with.data); index.erase(with.code) > 0)
+        hall::write_workshop_index(with.data, index);
     std::cout << "workshop " << with.code << " was deleted from " << place_of(with) << "; its log is in " << with.to
               << "\n";
     return 0;

@@ -32,6 +32,7 @@ const item_state* first_vote(const workshop& of) {
 // countdown, which needs the server's clock.
 json first_state(const workshop& of, language in) {
     json view = core::head_view(of, core::role::voter);
+    view.erase("methods");  // the page does not use them
     view["items"] = json::array();
     if (const item_state* vote = first_vote(of)) {
         view["items"].push_back(core::item_view(of, *vote, core::role::voter));

@@ -16,14 +16,11 @@
 
 #include <algorithm>
 #include <chrono>
-#include <limits>
 #include <thread>
 
 namespace sawt::hall {
 
 namespace {
-
-const boost::system::error_code damage = make_error_code(boost::system::errc::illegal_byte_sequence);
 
 std::string random_text(std::size_t bytes) {
     std::string raw(bytes, '\0');
@@ -65,36 +62,15 @@ hall::hall(std::vector<boost::asio::io_context*> cores, log::event_log& log, hal
 }
 
 hall::~hall() {
+    loading_.join();
     drawing_.join();
     background_.join();
     counting_.join();
     writer_.stop();
+    if (is_ending_) save_index();
     // A request that was never finished may keep its room until its core ends, and cores end one after the other.
     for (const auto& [code, host] : rooms_) host->forget_audiences();
     for (const auto& host : deleted_rooms_) host->forget_audiences();
-}
-
-std::variant<std::size_t, problem> hall::replay_all() {
-    const auto records = log_.workshops();
-    if (!records) return problem{log::sentence("the list of workshops cannot be read", records.error())};
-    for (const log::workshop_record& record : *records) {
-        if (settings_.left_out.contains(record.code)) {
-            leave_out(record.code, "the server crashed while processing it");
-            continue;
-        }
-        try {
-            const auto opened = open_room(record);
-            if (const auto* why = std::get_if<problem>(&opened)) return *why;
-        } catch (const std::exception& fault) {
-            leave_out(record.code, fault.what());
-        }
-    }
-    const std::size_t opened = records->size() - left_out_.size();
-    if (log::shared_log* shared = log_.shared()) {
-        shared->listen({[this](log::news&& heard) { take_news(std::move(heard)); }, &set_clock});
-        writer_.keep_looking();
-    }
-    return opened;
 }
 
 // On the log's thread.
@@ -123,12 +99,7 @@ void hall::leave_out(const std::string& code, std::string_view why) {
     spdlog::error(
         "workshop {0} is quarantined after an internal error ({1}); other workshops are not affected. Its log is intact: sawt export {0} writes it to a file. To reopen it, start with --retry {0}; to delete it, run sawt take-out {0}",
         code, why);
-    prepared was;
-    (void)log_.follow(code, 1, std::numeric_limits<std::int64_t>::max(), [&](log::stored_entry&& one) {
-        const auto read = read_entry(one.line);
-        if (const auto* what = std::get_if<entry>(&read)) was.see(what->what);
-    });
-    prepared_[code] = std::move(was);
+    prepared_[code] = read_prepared(code);
     const std::lock_guard guard(lock_);
     left_out_.insert(code);
 }
@@ -138,61 +109,10 @@ bool hall::is_left_out(const std::string& code) const {
     return left_out_.contains(code);
 }
 
-// Of the entries that came as news, where some did; else they are read.
-std::variant<std::shared_ptr<room_host>, problem> hall::open_room(
-    const log::workshop_record& record, std::span<const log::placed> heard) {
-    const at_work here(record.code, at_work::aside);
-    auto keys = core::read_keys(record.secrets);
-    if (!keys) return problem{log::sentence("the keys of workshop " + record.code + " cannot be read", damage)};
-    // Rooms are spread over the cores by their code, so that a room's home is the same after a restart.
-    const std::size_t home = std::hash<std::string>{}(record.code) % cores_.size();
-    auto host = std::make_shared<room_host>(cores_, home, writer_, log_.shared(), counting_, figures_,
-        core::identity(*std::move(keys)), note_signer(log_origin(record.code), settings_.log_key), settings_.limits);
-    prepared was;
-    std::string trouble;
-    boost::system::error_code why = damage;
-    for (const log::placed& one : heard) {
-        host->replaying().replay({one.at.number, one.time, one.what->what()}, one.at.leaf);
-        was.see(one.what->what());
-    }
-    const auto replayed = log_.follow(
-        record.code, heard.size() + 1, std::numeric_limits<std::int64_t>::max(), [&](log::stored_entry&& one) {
-            const auto read = read_entry(one.line);
-            if (const auto* what = std::get_if<entry>(&read)) {
-                host->replaying().replay(*what, one.leaf);
-                was.see(what->what);
-            } else if (trouble.empty()) {
-                trouble = "entry " + std::to_string(one.number) + ": " + std::get<entry_problem>(read).problem;
-                if (std::get<entry_problem>(read).is_newer) why = log::needs_newer_version();
-            }
-        });
-    if (why == log::needs_newer_version())
-        return problem{log::sentence("workshop " + record.code + " cannot be opened (" + trouble + ")", why)};
-    if (!replayed) {
-        why = replayed.error();
-        trouble = why == damage ? "entry " + std::to_string(host->replaying().state().last() + 1) +
-                " is damaged: it does not match its stored hash"
-                                : why.message();
-    }
-    if (!trouble.empty())
-        return problem{
-            "the log of workshop " + record.code + " cannot be replayed: " + trouble + ": " + log::advice(why)};
-    if (host->replaying().state().code() != record.code)
-        return problem{"the log of workshop " + record.code +
-            " has no valid first entry: if a newer version of Sawt created it, run that version; otherwise " +
-            log::advice(damage)};
-    host->open();
-    const std::lock_guard guard(lock_);
-    host->move_to(ways_in(settings_.entrances, record.code, host->identities()->keys(), settings_.network));
-    rooms_[record.code] = host;
-    prepared_[record.code] = std::move(was);
-    return host;
-}
-
 std::variant<hall::edit, agenda_problem> hall::edit_of(const std::string& code, const std::string& agenda_text) const {
     const auto read = read_agenda_file(agenda_text);
     if (const auto* why = std::get_if<agenda_problem>(&read)) return *why;
-    const prepared& before = prepared_.at(code);
+    const prepared before = prepared_.at(code).has_agenda() ? prepared_.at(code) : read_prepared(code);
     return edit{before.differences(std::get<nlohmann::json>(read)), before.is_untouched()};
 }
 
@@ -202,7 +122,7 @@ std::variant<std::shared_ptr<room_host>, problem> hall::take_edit(
     act edited;
     edited.what = deed::agenda;
     edited.by = "server";
-    edited.body = canonical(whole_agenda(*parse_json(agenda_text, agenda_limits))).value();
+    edited.body = canonical(whole_agenda(std::get<nlohmann::json>(read_agenda_file(agenda_text)))).value();
     room::room& room = host->replaying();
     if (const auto why = room.state().objection(edited))
         return problem{"workshop " + code + " cannot use the edited agenda: " + why->problem};
@@ -250,14 +170,14 @@ hall::founding hall::create(const std::string& agenda_text, bool once, const std
 std::optional<hall::founding> hall::try_to_found(
     const nlohmann::json& file, const std::string& agenda_text, bool once, const std::string& copy) {
     if (auto earlier = find_by_source(copy)) return earlier;
+    const std::string digest = once ? agenda_digest(file) : std::string{};
     if (once)
         for (const auto& [code, agenda] : prepared_)
-            if (agenda.is_of(file)) return find(code);
+            if (agenda.digest() == digest) return find(code);
     core::workshop_keys keys = fresh_keys(agenda_text);
     if (std::get<agenda>(read_agenda(file)).rules.long_code) keys.long_code = random_text(12);
     if (!copy.empty()) keys.source = copy;
-    const log::workshop_record record{
-        free_code(), core::to_json_text(keys), once ? to_hex(sha256(canonical(whole_agenda(file)).value())) : copy};
+    const log::workshop_record record{free_code(), core::to_json_text(keys), once ? digest : copy};
     workshop_made first{record.code, canonical(file).value()};
     first.format = log_format_for(first);
     const auto made = log_.found(record, first, whole_minute(now_ms() / 1000));
@@ -285,6 +205,7 @@ std::optional<problem> hall::delete_workshop(const std::shared_ptr<room_host>& h
         }
         prepared_.erase(code);
         deleted_codes_.insert(code);
+        if (index_.erase(code) > 0) write_workshop_index(settings_.folder, index_);  // it has the title
         const std::lock_guard guard(lock_);
         rooms_.erase(code);
         deleted_rooms_.push_back(host);
@@ -346,7 +267,8 @@ void hall::move_to(std::vector<entrance> entrances) {
     const std::lock_guard guard(lock_);
     settings_.entrances = std::move(entrances);
     for (const auto& [code, host] : rooms_)
-        host->move_to(ways_in(settings_.entrances, code, host->identities()->keys(), settings_.network));
+        if (!host->is_dormant())
+            host->move_to(ways_in(settings_.entrances, code, host->identities()->keys(), settings_.network));
 }
 
 void hall::after(std::chrono::milliseconds time, std::function<void()> work) {
@@ -365,7 +287,8 @@ void hall::note_full(const net::site::crowd& found) {
             "the server is full: {} clients are connected, {} of them from {}; the remaining connections are reserved for organisers and phones that have voted",
             found.connections, found.largest.connections, net::to_text(found.largest.of));
     for (const auto& host : all())
-        host->note_full({found.connections, found.largest.connections, net::to_text(found.largest.of)});
+        if (!host->is_dormant())
+            host->note_full({found.connections, found.largest.connections, net::to_text(found.largest.of)});
 }
 
 void hall::in_background(const std::string& workshop, std::function<void()> work) {
@@ -404,6 +327,7 @@ void hall::stop(int within_s) {
     while (!gone() && std::chrono::steady_clock::now() < until)
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
     is_ending_ = true;
+    loading_.join();
     drawing_.join();
     background_.join();
     counting_.join();

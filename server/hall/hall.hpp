@@ -7,6 +7,7 @@
 #include "server/hall/join_sheet.hpp"
 #include "server/hall/room_host.hpp"
 #include "server/hall/workshop_copy.hpp"
+#include "server/hall/workshop_index.hpp"
 #include "server/log/event_log.hpp"
 #include "server/log/log_writer.hpp"
 
@@ -49,6 +50,7 @@ public:
     ~hall();
 
     // Opens every workshop of the log. Blocks; before listening. One whose replay has a fault is left out, and told.
+    // Finished workshops other than the newest few stay dormant: their logs are replayed on first use.
     std::variant<std::size_t, problem> replay_all();
 
     // It is in the log, and a fault keeps it from being served.
@@ -125,6 +127,14 @@ public:
 private:
     std::variant<std::shared_ptr<room_host>, problem> open_room(
         const log::workshop_record& record, std::span<const log::placed> heard = {});
+    std::shared_ptr<room_host> make_host(const log::workshop_record& record, core::workshop_keys keys);
+    std::optional<problem> replay_log(
+        room_host& host, const std::string& code, std::span<const log::placed> heard, prepared& into) const;
+    void add_room(const std::shared_ptr<room_host>& host, prepared agenda);
+    std::optional<problem> open_old_room(const log::workshop_record& record, const workshop_index& known);
+    void load_dormant(const std::shared_ptr<room_host>& host);
+    prepared read_prepared(const std::string& code) const;
+    void save_index();
     founding create(const std::string& agenda_text, bool once, const std::string& copy);
     std::optional<founding> try_to_found(
         const nlohmann::json& file, const std::string& agenda_text, bool once, const std::string& copy);
@@ -142,6 +152,7 @@ private:
     boost::asio::thread_pool background_{1};
     boost::asio::thread_pool counting_{1};
     boost::asio::thread_pool drawing_{1};
+    boost::asio::thread_pool loading_{1};
     std::atomic<bool> is_ending_ = false;
     std::atomic<std::int64_t> full_told_s_ = 0;
     std::string trouble_;  // that was told last
@@ -150,6 +161,7 @@ private:
     std::set<std::string> left_out_;                           // guarded by lock_
     std::map<std::string, prepared> prepared_;  // by code; the log's thread has it once the server listens
     std::set<std::string> deleted_codes_;       // likewise
+    workshop_index index_;                      // likewise; as it is on disk
 
     // Kept until the cores stop, because their timers and closing sockets still refer to them. Guarded by lock_.
     std::vector<std::shared_ptr<room_host>> deleted_rooms_;

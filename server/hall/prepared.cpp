@@ -2,6 +2,7 @@
 
 #include <sawt/agenda.hpp>
 #include <sawt/canonical.hpp>
+#include <sawt/merkle.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -41,13 +42,14 @@ void compare_items(const json& before, const json& now, std::vector<std::string>
 }  // namespace
 
 std::variant<nlohmann::json, agenda_problem> read_agenda_file(const std::string& agenda_text) {
-    auto file = parse_json(agenda_text, agenda_limits);
-    if (!file) return agenda_problem{"(the file)", parse_problem(agenda_text, agenda_limits)};
+    auto parsed = parse_json_file(agenda_text, agenda_limits);
+    auto* file = std::get_if<json>(&parsed);
+    if (file == nullptr) return agenda_problem{"(the file)", std::get<text_problem>(parsed).text};
     const auto read = read_agenda(*file);
     if (const auto* why = std::get_if<agenda_problem>(&read)) return *why;
     if (!canonical(*file))
         return agenda_problem{"(the file)", "contains a decimal number; write fractions as text, such as \"3/2\""};
-    return *std::move(file);
+    return std::move(*file);
 }
 
 json whole_agenda(json file) {
@@ -71,7 +73,9 @@ void prepared::see(const event& what) {
     }
 }
 
-bool prepared::is_of(const json& file) const { return whole_agenda(json::parse(agenda_)) == whole_agenda(file); }
+std::string agenda_digest(const json& file) { return to_hex(sha256(canonical(whole_agenda(file)).value())); }
+
+std::string prepared::digest() const { return has_agenda() ? agenda_digest(json::parse(agenda_)) : digest_; }
 
 std::vector<std::string> prepared::differences(const json& file) const {
     const json before = whole_agenda(json::parse(agenda_)), now = whole_agenda(file);

@@ -78,6 +78,7 @@ void room_host::shut_down(const char* reason) {
         self->timer_.cancel();
         if (self->shared_ != nullptr) self->shared_->tell_present(self->code_, "");
         self->visitors_.clear();  // which answers them
+        self->waiting_for_load_.clear();
     });
     for (std::uint32_t core = 0; core < cores_.size(); ++core)
         asio::post(
@@ -138,7 +139,7 @@ void room_host::hear(heard&& one) {
 }
 
 void room_host::listen(std::vector<heard> all) {
-    in_room([&] {
+    when_loaded([this, all = std::move(all)]() mutable {
         watch_log();
         if (shared_ != nullptr) hold_hellos(all);
         const std::int64_t now = now_ms();
@@ -237,7 +238,12 @@ void room_host::note_label() {
     if (label_.title == plan().title && label_.sample == plan().sample && label_.archived == state.is_archived())
         return;
     const std::scoped_lock lock(label_lock_);
-    label_ = {plan().title, plan().sample, state.is_archived(), plan().rehearsal_of, state.created_at()};
+    label_ = label_of(state);
+}
+
+room_host::label room_host::label_of(const workshop& state) {
+    const agenda& plan = state.plan();
+    return {plan.title, plan.sample, state.is_archived(), plan.rehearsal_of, state.created_at()};
 }
 
 void room_host::welcome(room::member_id to, core::role as, std::string text) {
@@ -331,6 +337,7 @@ void room_host::tick() {
 }
 
 void room_host::stop() {
+    if (is_dormant()) return shut_down("stopping");
     at_home([](room_host& self) {
         self.stopping_ = true;
         self.room_.end_polls();

@@ -66,6 +66,7 @@ public:
         utc_seconds created_at = 0;
         friend bool operator==(const label&, const label&) = default;
     };
+    static label label_of(const workshop& state);
     label named() const;
     std::shared_ptr<const core::identity> identities() const;  // as they are now
     void take_keys(const core::page_keys& fresh);
@@ -78,6 +79,12 @@ public:
 
     // Called once after replay.
     void open();
+
+    // Instead of replay and open: the room stays dormant until its state is needed. Then `load` is called once, on the
+    // home core, and work waits until another thread has replayed the log and called `activate` (or `shut_down`).
+    void open_dormant(std::string code, label known, std::function<void(std::shared_ptr<room_host>)> load);
+    void activate(std::vector<room::way_in> ways);
+    bool is_dormant() const { return dormant_.load(std::memory_order_acquire); }
 
     // On the session's core. What it says is heard after all that it said before.
     std::uint64_t enter(std::uint32_t core, session& who);
@@ -136,6 +143,8 @@ private:
     template <class Work> void in_room(Work work, std::chrono::seconds patience = at_work::on_a_core) noexcept;
     void break_off(std::string_view fault) noexcept;
     template <class Work> void at_home(Work work);
+    template <class Work> void when_loaded(Work work);
+    void wait_for_load(std::function<void()> work);
     template <class Work> void at_core(std::uint32_t core, Work work);
     void hear(heard&& one);
     void listen(std::vector<heard> all);
@@ -165,6 +174,9 @@ private:
     std::string code_;
 
     // On the home core.
+    bool is_loaded_ = true;  // while false, another thread may be replaying into room_
+    std::function<void(std::shared_ptr<room_host>)> load_;
+    std::vector<std::function<void()>> waiting_for_load_;
     std::vector<log::proposal> batch_;
     bool writing_ = false;
     bool has_failed_ = false;  // the last batch
@@ -188,6 +200,7 @@ private:
     std::atomic<std::size_t> sessions_ = 0;
     std::atomic<bool> saving_ = true;
     std::atomic<bool> stopped_ = false;
+    std::atomic<bool> dormant_ = false;
 
     mutable std::mutex label_lock_;
     label label_;                                     // guarded by label_lock_, as are

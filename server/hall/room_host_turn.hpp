@@ -29,11 +29,17 @@ template <class Work> void room_host::in_room(Work work, std::chrono::seconds pa
     }
 }
 
+// On the home core.
+template <class Work> void room_host::when_loaded(Work work) {
+    if (is_loaded_) return in_room(std::move(work));
+    wait_for_load([kept = std::make_shared<Work>(std::move(work))] { (*kept)(); });
+}
+
 template <class Work> void room_host::at_home(Work work) {
     boost::asio::post(*cores_[home_], [self = shared_from_this(), work = std::move(work)]() mutable {
-        self->in_room([&] {
-            work(*self);
-            self->speak();
+        self->when_loaded([host = self.get(), work = std::move(work)]() mutable {
+            work(*host);
+            host->speak();
         });
     });
 }

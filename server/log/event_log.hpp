@@ -66,6 +66,7 @@ struct workshop_record {
     std::string code;
     std::string secrets;
     std::string once{};  // when it is founded: of nodes that found with the same text here, one succeeds; "" for none
+    entry_number last = 0;  // of a record that `workshops` returns: its newest entry
 };
 
 // What other nodes have done to a workshop, as of one moment. Of a workshop that is new it begins with entry 1.
@@ -83,6 +84,7 @@ public:
     struct listener {
         std::function<void(news&&)> told{};
         std::function<void(std::int64_t ms)> clock{};  // the time that all nodes go by, since 1970, at each connection
+        std::function<bool(const std::string& workshop)> is_dormant{};  // not worth preparing for writes at the start
     };
 
     // From now on every call that writes, and `look`, tells what came before it, and then returns. So whoever makes

@@ -68,7 +68,9 @@ public:
 
     boost::system::result<std::vector<workshop_record>> workshops() const override {
         const std::scoped_lock lock(mutex_);
-        return records_;
+        std::vector<workshop_record> all = records_;
+        for (workshop_record& one : all) one.last = logs_.at(one.code).entries.size();
+        return all;
     }
 
     boost::system::error_code take_out(const std::string& workshop) override {

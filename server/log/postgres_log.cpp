@@ -139,7 +139,7 @@ boost::system::error_code node::take_out(const std::string& workshop) {
 boost::system::result<std::vector<workshop_record>> node::workshops() const {
     const std::scoped_lock knows(knowing_);
     std::vector<workshop_record> all;
-    for (const auto& [code, one] : heads_) all.push_back({code, one.secrets});
+    for (const auto& [code, one] : heads_) all.push_back({code, one.secrets, {}, one.last.number});
     std::ranges::sort(all, {}, [this](const workshop_record& one) { return heads_.at(one.code).founded; });
     return all;
 }

@@ -122,7 +122,8 @@ void node::listen(listener to) {
     }
     // While the node starts: later all its rooms would wait for it. If it fails, the first append makes up for it.
     attempt([&] {
-        for (const auto& [workshop, known] : heads_) read_firsts(workshop);
+        for (const auto& [workshop, known] : heads_)
+            if (!listener_.is_dormant || !listener_.is_dormant(workshop)) read_firsts(workshop);
     });
 }
 

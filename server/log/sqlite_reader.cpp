@@ -17,7 +17,7 @@ constexpr std::size_t helping_bytes_max = 512 * 1024;
 
 std::optional<open_problem> sqlite_reader::open(const std::filesystem::path& file, bool looked_at) {
     if (auto problem = open_to_read(file_, file, looked_at)) return problem;
-    int result = workshops_.prepare(file_.get(), "select code, secrets from workshop order by rowid");
+    int result = workshops_.prepare(file_.get(), "select code, secrets, last from workshop order by rowid");
     if (result == SQLITE_OK)
         result = end_.prepare(file_.get(),
             "select (select last from workshop where code = ?1), (select entry + length(leaf) / 32 - 1 from entry where workshop = ?1 order by entry desc limit 1)");
@@ -39,7 +39,8 @@ boost::system::result<std::vector<workshop_record>> sqlite_reader::workshops() {
     auto rows = workshops_.with();
     int result = rows.step();
     for (; result == SQLITE_ROW; result = rows.step())
-        all.push_back({std::string(rows.bytes(0)), std::string(rows.bytes(1))});
+        all.push_back(
+            {std::string(rows.bytes(0)), std::string(rows.bytes(1)), {}, static_cast<entry_number>(rows.number(2))});
     if (result != SQLITE_DONE) return meaning(result);
     // Entries whose workshop is not there: it was lost, and nobody may take that for a workshop that never was.
     auto orphan = orphans_.with();

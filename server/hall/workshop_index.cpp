@@ -1,0 +1,56 @@
+#include "server/hall/workshop_index.hpp"
+
+#include "server/log/data_folder.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <fstream>
+
+namespace sawt::hall {
+
+namespace {
+
+constexpr const char* index_file_name = "workshop-index";
+
+}  // namespace
+
+bool is_finished(const workshop& state) {
+    const auto is_running = [](const vote_round& round) {
+        return round.status == item_status::open || round.is_opening();
+    };
+    return state.voters() > 0 && std::ranges::none_of(state.items(), [&](const auto& it) {
+        return std::ranges::any_of(it->rounds, is_running);
+    });
+}
+
+workshop_index read_workshop_index(const std::filesystem::path& folder) {
+    std::ifstream file(folder / index_file_name, std::ios::binary);
+    workshop_index index;
+    try {
+        for (const auto& row : nlohmann::json::parse(file)) {
+            workshop_summary& one = index[row.at("code").get<std::string>()];
+            row.at("last").get_to(one.last);
+            row.at("agenda").get_to(one.agenda_digest);
+            row.at("title").get_to(one.label.title.by_language);
+            row.at("sample").get_to(one.label.sample);
+            row.at("archived").get_to(one.label.archived);
+            row.at("rehearsal_of").get_to(one.label.rehearsal_of);
+            row.at("created").get_to(one.label.created_at);
+        }
+    } catch (const nlohmann::json::exception&) {
+        return {};
+    }
+    return index;
+}
+
+void write_workshop_index(const std::filesystem::path& folder, const workshop_index& index) {
+    auto rows = nlohmann::json::array();
+    for (const auto& [code, one] : index)
+        rows.push_back({{"code", code}, {"last", one.last}, {"agenda", one.agenda_digest},
+            {"title", one.label.title.by_language}, {"sample", one.label.sample}, {"archived", one.label.archived},
+            {"rehearsal_of", one.label.rehearsal_of}, {"created", one.label.created_at}});
+    (void)log::write_private_file(folder / index_file_name, rows.dump() + "\n");
+}
+
+}  // namespace sawt::hall
