@@ -79,7 +79,7 @@ struct audit_report {
     std::vector<std::string_view> yardsticks;  // what that was: "key", "checkpoint", "code"
     std::vector<found_code> codes;
     utc_seconds until = -1;          // the time that the proven entries reach, or all where none is; -1: there is none
-    bool is_resaved = false;         // an editor put a byte-order mark or Windows line ends in; read without them
+    bool is_resaved = false;         // an editor changed the encoding or line ends, or added empty lines
     hash root{};                     // of all entries
     std::optional<note_key> key;     // whose signature was found right
     bool key_from_file = false;      // that key came with the log, so it proves nothing about who signed
@@ -100,6 +100,10 @@ struct audit_report {
         std::string text;        // what it has, in English: "log version 3"
     };
     std::optional<newer_content> newer;
+
+    // In both cases the verdict is never `sound`.
+    bool is_cut_off = false;    // the file ends in the middle of a line, as an interrupted download does
+    bool is_not_a_log = false;  // it has lines, and none of them is a line of a log
 };
 
 class audit {
@@ -111,6 +115,14 @@ public:
 
     // One line of the file, without its line feed.
     void add(std::string_view line);
+
+    // For whoever splits the file into lines (log_file_reader.hpp): it was converted from UTF-16, or its incomplete
+    // last line was left out.
+    void note_resaved() { counts_.is_resaved = true; }
+    void note_cut_off() { counts_.is_cut_off = true; }
+
+    // Whether any line so far is an entry or a part of the export trailer.
+    bool has_log_line() const { return has_log_line_; }
 
     audit_report finish() const;
 
@@ -147,9 +159,11 @@ private:
     entry_number last_vote_ = 0;                               // the last entry that bears on what a vote comes to
     std::vector<std::pair<entry_number, utc_seconds>> times_;  // where it became later than ever before
     bool has_windows_ends_ = false;
+    bool has_log_line_ = false;
+    std::uint64_t empty_lines_ = 0;
     std::uint64_t lines_ = 0;
     std::vector<std::pair<entry_number, std::uint64_t>>
-        shifts_;  // from this place on, so many lines of the end stand before
+        shifts_;  // from this place on, so many other lines stand before
     std::uint64_t end_lines_ = 0;
     entry_number after_end_ = 0;  // the first place whose line came after the end had begun
 

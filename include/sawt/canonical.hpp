@@ -2,6 +2,8 @@
 // entries are written in it, since their bytes are what is hashed.
 #pragma once
 
+#include <sawt/text_input.hpp>
+
 #include <nlohmann/json_fwd.hpp>
 
 #include <optional>
@@ -24,5 +26,8 @@ struct json_limits {
 // limit or is not JSON. A discarded reason is not kept: use parse_problem() to tell a person what is wrong and where.
 std::optional<nlohmann::json> parse_json(std::string_view text, const json_limits& limits = {});
 std::string parse_problem(std::string_view text, const json_limits& limits = {});
+
+// The same for a file that a person saved or typed, whose bytes go through text_input.hpp first.
+std::variant<nlohmann::json, text_problem> parse_json_file(std::string bytes, const json_limits& limits = {});
 
 }  // namespace sawt

@@ -1,5 +1,6 @@
 #include "server/cli/agendas.hpp"
 
+#include "server/cli/input_file.hpp"
 #include "server/cli/terminal.hpp"
 
 #include "server/log/data_folder.hpp"
@@ -26,7 +27,9 @@ class known_files {
 public:
     known_files(fs::path folder, bool keeps) : file_(std::move(folder) / "agendas"), keeps_(keeps) {
         if (!keeps_) return;
-        if (const auto text = read_file(file_.string())) all_ = parse_json(*text).value_or(json::object());
+        const auto read = read_text_file(file_.string(), hall::agenda_limits.bytes_max);
+        if (const auto* text = std::get_if<std::string>(&read))
+            all_ = parse_json(*text, hall::agenda_limits).value_or(json::object());
         if (!all_.is_object()) all_ = json::object();
     }
 
@@ -49,7 +52,9 @@ private:
     static std::string name_of(const std::string& path) {
         std::error_code failed;
         const fs::path whole = fs::weakly_canonical(path, failed);
-        return failed ? path : whole.string();
+        const std::string name = failed ? path : whole.string();
+        // JSON holds only UTF-8, and a file name may be in any encoding.
+        return canonical(json(name)) ? name : to_hex(sha256(name));
     }
     std::string member(const std::string& path, const char* name) const {
         const auto file = all_.find(name_of(path));
@@ -88,8 +93,9 @@ public:
         : rooms_(rooms), edited_(with.edited), known_(with.data, with.log == "sqlite") {}
 
     int found(const std::string& path) {
-        const auto text = read_file(path);
-        if (!text) return fail(2, path + " cannot be read; give the path of an agenda file");
+        const auto read = read_file_bytes(path, agenda_bytes_max);
+        const auto* text = std::get_if<std::string>(&read);
+        if (text == nullptr) return fail(2, "the agenda file " + std::get<text_problem>(read).text);
         const std::string code = known_.code_of(path);
         // Its own workshop is left out after a fault: another one of the same agenda is made when somebody says so.
         if (rooms_.is_left_out(code)) {

@@ -32,21 +32,31 @@ std::variant<std::string, text_problem> read_limited(const std::string& path, st
         bytes.append(piece.data(), count);
     }
     if (from.bad()) return text_problem{"cannot be read to its end"};
-    return decode_text(std::move(bytes));
+    return bytes;
 }
 
-}  // namespace
-
-std::variant<std::string, text_problem> read_text_file(const std::string& path, std::size_t bytes_max) {
+std::variant<std::string, text_problem> read_input(const std::string& path, std::size_t bytes_max, bool decodes) {
     std::variant<std::string, text_problem> read;
     try {
         read = read_limited(path, bytes_max);
+        if (auto* bytes = std::get_if<std::string>(&read); bytes != nullptr && decodes)
+            read = decode_text(std::move(*bytes));
     } catch (const std::bad_alloc&) {
         read = text_problem{"does not fit into the available memory"};
     }
     if (auto* problem = std::get_if<text_problem>(&read))
         problem->text.insert(0, (path == "-" ? "standard input" : path) + " ");
     return read;
+}
+
+}  // namespace
+
+std::variant<std::string, text_problem> read_file_bytes(const std::string& path, std::size_t bytes_max) {
+    return read_input(path, bytes_max, false);
+}
+
+std::variant<std::string, text_problem> read_text_file(const std::string& path, std::size_t bytes_max) {
+    return read_input(path, bytes_max, true);
 }
 
 }  // namespace sawt::cli

@@ -72,7 +72,8 @@ int main(int argc, char** argv) {
     verify_options verified;
     CLI::App* verifying = app.add_subcommand("verify",
         "Verify and recount a downloaded log. Exit status: 0 verified, 1 altered, 2 unreadable, not proven or needs a newer version");
-    verifying->add_option("LOG", verified.log, "The log in JSON Lines (- for standard input)")->required();
+    verifying->add_option("LOG", verified.log, "The log in JSON Lines, or a ZIP export (- for standard input)")
+        ->required();
     verifying->add_option("--code", verified.codes,
         "A check code from the projector or the signed report; the last vote's code covers the most");
     verifying->add_option(
@@ -88,8 +89,10 @@ int main(int argc, char** argv) {
         return app.exit(asked);  // --help, --version
     } catch (const CLI::ParseError& wrong) {
         return fail(2, std::string(wrong.what()) + " (try: sawt --help)");
+    } catch (const std::bad_alloc&) {
+        return fail(verifying->parsed() ? 2 : 1, "there is not enough memory for this input");
     } catch (const std::exception& trouble) {
-        return fail(1, trouble.what());
+        return fail(verifying->parsed() ? 2 : 1, trouble.what());  // for `verify`, 1 would mean "altered"
     }
     return status;
 }

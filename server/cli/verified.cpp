@@ -26,8 +26,7 @@ std::string plural(std::uint64_t n, const char* one, const char* many) {
 json count_json(const audit_count& of) { return {{"count", of.many}, {"first", of.first}}; }
 
 constexpr const char* resaved =
-    "  An editor added a byte-order mark or Windows line endings to this file; they were ignored.\n"
-    "  This is not tampering. To verify the log, use the file as it was downloaded.\n";
+    "  An editor changed this file's encoding or line endings, or added empty lines. That is not tampering and was ignored.\n";
 
 constexpr const char* ask_for_code =
     "  To verify it, give a check code from a photo of the projector or from the signed report: --code XXXX-XXXX\n";
@@ -130,8 +129,9 @@ void print_verdict(std::ostream& to, const std::string& file, const audit_report
            << "  This file cannot show whether voting continued after that.\n";
     } else if (found.entries == 0) {
         to << "NOT VERIFIED. The file has no entries.\n";
-    } else if (found.is_resaved) {
-        to << "SAVED BY AN EDITOR. No other problem was found.\n" << resaved;
+    } else if (found.is_cut_off) {
+        to << "INCOMPLETE. The file ends in the middle of a line, after entry " << found.entries
+           << ". Download or copy it again.\n";
     } else if (found.proven > 0) {
         to << "PARTLY VERIFIED, up to " << moment(found, found.proven) << ".\n"
            << "  Later votes are not covered. Give the last vote's check code, or the log key.\n";
@@ -141,6 +141,7 @@ void print_verdict(std::ostream& to, const std::string& file, const audit_report
     } else {
         to << "NOT VERIFIED. The log is not signed, so changes cannot be detected.\n" << ask_for_code;
     }
+    if (found.is_resaved) to << resaved;
     print_yardsticks(to, found, knows);
     to << "  root      " << to_base64(found.root) << "\n";
     if (found.key)
@@ -173,7 +174,7 @@ std::string verdict_json(const audit_report& found, const workshop& state) {
         {"proven", found.proven}, {"until", found.until < 0 ? json(nullptr) : json(to_iso(found.until))},
         {"yardsticks", found.yardsticks}, {"codes", std::move(codes)}, {"saved_by_editor", found.is_resaved},
         {"root", to_base64(found.root)}, {"key_from_file", found.key_from_file},
-        {"kept_checkpoint_matches", found.kept_matches}};
+        {"kept_checkpoint_matches", found.kept_matches}, {"incomplete", found.is_cut_off}};
     out["key"] = found.key ? json(to_text(*found.key)) : json(nullptr);
     out["fault"] = nullptr;
     if (found.fault) {

@@ -1,91 +1,112 @@
 #include "server/cli/commands.hpp"
+#include "server/cli/input_file.hpp"
 #include "server/cli/terminal.hpp"
 #include "server/cli/verified.hpp"
+#include "server/downloads/zip_reader.hpp"
 
-#include <array>
+#include <sawt/log_file_reader.hpp>
+
+#include <filesystem>
 #include <fstream>
 #include <iostream>
+#include <vector>
 
 namespace sawt::cli {
 
 namespace {
 
-// An entry has at most 2 MiB; a longer line is none, and its hash tells as much when only its beginning is taken.
-constexpr std::size_t line_bytes_max = 4 * 1024 * 1024;
-
-// Line by line, so that a log larger than the memory can be audited. False when the reading broke off.
-bool read_lines(std::istream& from, audit& into) {
-    std::array<char, 65536> some{};
-    std::string line;
-    bool begun = false;
-    while (from.read(some.data(), some.size()) || from.gcount() > 0) {
-        std::string_view rest(some.data(), static_cast<std::size_t>(from.gcount()));
-        while (!rest.empty()) {
-            const std::size_t end = rest.find('\n');
-            const std::string_view part = rest.substr(0, end);
-            if (line.size() < line_bytes_max) line.append(part);
-            begun = true;
-            if (end == rest.npos) break;
-            into.add(line);
-            line.clear();
-            begun = false;
-            rest.remove_prefix(end + 1);
-        }
+// A checkpoint is several lines, and ends with a line feed.
+std::string clean_checkpoint(const std::string& pasted) {
+    std::string text;
+    for (std::string_view rest = pasted; !rest.empty();) {
+        const std::size_t end = std::min(rest.find('\n'), rest.size() - 1) + 1;
+        text += clean_pasted(rest.substr(0, end)) + "\n";
+        rest.remove_prefix(end);
     }
-    if (begun) into.add(line);
-    return !from.bad() && from.eof();
+    return clean_pasted(text) + "\n";
 }
 
-std::string trimmed(std::string text) {
-    while (!text.empty() && (text.back() == '\n' || text.back() == '\r' || text.back() == ' ')) text.pop_back();
-    return text;
+// An archive can put a file into any folder, and nothing tells it from one that was kept. So files are compared with
+// the log, and only what is given as text is a trust anchor.
+std::optional<text_problem> read_log_key(const std::string& given, audit_trust& into) {
+    auto key = read_note_key(clean_pasted(given));
+    if (std::error_code unknown;
+        std::holds_alternative<note_problem>(key) && (given == "-" || std::filesystem::exists(given, unknown))) {
+        const auto text = read_text_file(given, small_file_bytes_max);
+        if (const auto* why = std::get_if<text_problem>(&text)) return text_problem{"the key file " + why->text};
+        key = read_note_key(clean_pasted(std::get<std::string>(text)));
+        into.key_came_along = true;
+    }
+    if (const auto* why = std::get_if<note_problem>(&key))
+        return text_problem{"the log key " + why->problem + "; give it as the server printed it, sawt/CODE+ID+KEY"};
+    into.key = std::get<note_key>(key);
+    return std::nullopt;
+}
+
+std::optional<text_problem> read_kept_checkpoint(const std::string& given, audit_trust& into) {
+    into.checkpoint_came_along = given.find('\n') == std::string::npos;
+    const auto text = into.checkpoint_came_along ? read_text_file(given, small_file_bytes_max) : decode_text(given);
+    if (const auto* why = std::get_if<text_problem>(&text)) return text_problem{"the checkpoint " + why->text};
+    into.checkpoint = clean_checkpoint(std::get<std::string>(text));
+    return std::nullopt;
+}
+
+std::variant<audit_trust, text_problem> read_trust_anchors(const verify_options& with) {
+    audit_trust knows;
+    for (const std::string& typed : with.codes) {
+        const auto codes = read_check_codes(typed);
+        if (!codes)
+            return text_problem{typed +
+                " is not a check code; a check code has eight letters and digits, XXXX-XXXX, and is shown on the projector and in the report"};
+        knows.codes.insert(knows.codes.end(), codes->begin(), codes->end());
+    }
+    auto problem = with.key.empty() ? std::nullopt : read_log_key(with.key, knows);
+    if (!problem && !with.checkpoint.empty()) problem = read_kept_checkpoint(with.checkpoint, knows);
+    if (problem) return *std::move(problem);
+    return knows;
+}
+
+std::optional<std::string> read_plain_log(std::istream& from, log_file_reader& into) {
+    std::vector<char> piece(small_file_bytes_max);
+    while (from.read(piece.data(), static_cast<std::streamsize>(piece.size())) || from.gcount() > 0)
+        if (!into.add({piece.data(), static_cast<std::size_t>(from.gcount())})) return std::nullopt;
+    return !from.bad() && from.eof() ? std::nullopt : std::optional<std::string>("cannot be read to its end");
 }
 
 }  // namespace
 
 int verify(const verify_options& with) {
-    audit_trust knows;
-    for (const std::string& typed : with.codes) {
-        const auto codes = read_check_codes(typed);
-        if (!codes)
-            return fail(2,
-                typed +
-                    " is not a check code; a check code has eight letters and digits, XXXX-XXXX, and is shown on the projector and in the report");
-        knows.codes.insert(knows.codes.end(), codes->begin(), codes->end());
-    }
-    // An archive can put a file into any folder, and nothing tells it from one that was kept. So files are compared
-    // with the log, and only what is given as text is a yardstick.
-    if (!with.key.empty()) {
-        auto read = read_note_key(with.key);
-        if (std::holds_alternative<note_problem>(read))
-            if (const auto text = read_file(with.key)) {
-                read = read_note_key(trimmed(*text));
-                knows.key_came_along = true;
-            }
-        if (const auto* why = std::get_if<note_problem>(&read))
-            return fail(2, "the log key " + why->problem + "; give it as the server printed it, sawt/CODE+ID+KEY");
-        knows.key = std::get<note_key>(read);
-    }
-    if (with.checkpoint.find('\n') != std::string::npos) {
-        knows.checkpoint = trimmed(with.checkpoint) + "\n";
-    } else if (!with.checkpoint.empty()) {
-        knows.checkpoint = read_file(with.checkpoint);
-        if (!knows.checkpoint) return fail(2, with.checkpoint + " cannot be read; give the file of a checkpoint");
-        knows.checkpoint_came_along = true;
-    }
-    audit check(knows);
+    const auto anchors = read_trust_anchors(with);
+    if (const auto* why = std::get_if<text_problem>(&anchors)) return fail(2, why->text);
+    const auto& knows = std::get<audit_trust>(anchors);
+
+    const bool is_piped = with.log == "-";
+    const std::string name = is_piped ? "standard input" : with.log;
+    const std::string advice = "; give log.jsonl, or the ZIP archive that contains it";
+    std::error_code unknown;
     std::ifstream file;
-    if (with.log != "-") {
-        file.open(with.log, std::ios::binary);
-        if (!file) return fail(2, with.log + " cannot be read; give the path of a log in JSON Lines");
-    }
-    if (!read_lines(with.log == "-" ? std::cin : file, check)) return fail(2, with.log + " cannot be read to its end");
+    if (!is_piped && !std::filesystem::is_directory(with.log, unknown)) file.open(with.log, std::ios::binary);
+    if (!is_piped && !file.is_open()) return fail(2, name + " cannot be read" + advice);
+    std::istream& from = is_piped ? std::cin : file;
+
+    audit check(knows);
+    log_file_reader reader(check);
+    const bool is_archive = from.peek() == 'P';  // a ZIP archive begins with "PK", and a log with a brace
+    const auto problem = is_archive
+        ? hall::read_zip_member(from, !is_piped && std::filesystem::is_regular_file(with.log, unknown), "log.jsonl",
+              [&](std::string_view piece) { return reader.add(piece); })
+        : read_plain_log(from, reader);
+    if (problem) return fail(2, name + " " + *problem);
+    reader.finish();
 
     const audit_report found = check.finish();
+    if (found.is_not_a_log) return fail(2, name + " is not a Sawt log" + advice);
     if (with.json) {
         std::cout << quoted_json(verdict_json(found, check.state())) << '\n';
     } else {
-        print_verdict(std::cout, with.log == "-" ? "standard input" : with.log, found, knows);
+        print_verdict(std::cout, name, found, knows);
+        if (is_archive)
+            std::cout << "  Only log.jsonl in this archive was checked. Compare its other files with the recount.\n";
         if (found.is != audit_report::verdict::altered && !found.newer && !check.state().code().empty())
             print_recount(std::cout, found, check.state());
     }

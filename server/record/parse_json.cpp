@@ -1,6 +1,8 @@
 // Reading JSON from outside: limits first, then the text itself, strictly.
 #include <sawt/canonical.hpp>
 
+#include "server/record/json_syntax_problem.hpp"
+
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
@@ -14,13 +16,7 @@ namespace {
 
 using nlohmann::json;
 
-std::string place_of(std::string_view text, std::size_t at) {
-    const auto before = text.substr(0, std::min(at, text.size()));
-    const auto line = std::count(before.begin(), before.end(), '\n') + 1;
-    const auto line_start = before.rfind('\n');
-    const auto column = before.size() - (line_start == before.npos ? 0 : line_start + 1) + 1;
-    return "line " + std::to_string(line) + ", column " + std::to_string(column) + ": ";
-}
+std::string place_of(std::string_view text, std::size_t at) { return position_in(text, at) + ": "; }
 
 // Bytes and nesting, without parsing: a parser must not be led into the depth that it is to be kept from. Brackets
 // inside strings do not nest.
@@ -81,16 +77,7 @@ public:
     }
 
     bool parse_error(std::size_t position, const std::string&, const json::exception& error) {
-        std::string said = error.what();
-        // "[json.exception.parse_error.101] parse error at line 1, column 2: syntax error …": the number is the
-        // library's, the place we tell ourselves.
-        if (const auto bracket = said.find("] "); bracket != said.npos) said.erase(0, bracket + 2);
-        if (said.starts_with("parse error"))
-            if (const auto colon = said.find(": "); colon != said.npos) said.erase(0, colon + 2);
-        // It quotes what it read last, which may be half a character.
-        std::replace_if(
-            said.begin(), said.end(), [](char c) { return static_cast<std::uint8_t>(c) >= 0x80; }, '?');
-        problem = place_of(text_, position > 0 ? position - 1 : 0) + said;
+        problem = json_syntax_problem(text_, position > 0 ? position - 1 : 0, error.what());
         return false;
     }
 
@@ -141,6 +128,16 @@ std::string parse_into(json& value, std::string_view text, const json_limits& li
 std::optional<nlohmann::json> parse_json(std::string_view text, const json_limits& limits) {
     std::optional<json> value(std::in_place);
     if (!parse_into(*value, text, limits).empty()) value.reset();
+    return value;
+}
+
+std::variant<nlohmann::json, text_problem> parse_json_file(std::string bytes, const json_limits& limits) {
+    if (bytes.size() > limits.bytes_max) return text_problem{limit_problem(bytes, limits)};
+    auto text = decode_text(std::move(bytes));
+    if (auto* problem = std::get_if<text_problem>(&text)) return std::move(*problem);
+    json value;
+    std::string problem = parse_into(value, blank_invisible_characters(std::get<std::string>(std::move(text))), limits);
+    if (!problem.empty()) return text_problem{std::move(problem)};
     return value;
 }
 

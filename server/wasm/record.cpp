@@ -4,6 +4,7 @@
 #include "server/core/views.hpp"
 
 #include <sawt/audit.hpp>
+#include <sawt/log_file_reader.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -15,8 +16,6 @@ using namespace sawt;
 
 namespace {
 
-constexpr std::size_t line_bytes_max =
-    4 * 1024 * 1024;  // as `sawt verify` has it: a longer line is no entry, and its beginning tells as much
 constexpr std::size_t refusals_told_max = 20;  // of one reason on one item; their number is told in full
 
 struct refused_entries {
@@ -28,8 +27,7 @@ struct recount {
     std::map<std::string, std::map<std::string, refused_entries>>
         refused;  // by item ("" for none) and reason, the detail of an invalid ballot in its place
     audit check;
-    std::string line;
-    bool line_begun = false;
+    log_file_reader reader{check};
 
     explicit recount(audit_trust knows) : check(std::move(knows)) {
         check.watch([this](const entry& what, const applied& did) { note(what, did); });
@@ -50,25 +48,6 @@ struct recount {
         if (const auto* done = std::get_if<act>(&what.what)) item = done->item;
         refused_entries& all = refused[check.state().find(item) == nullptr ? std::string() : item][why];
         if (all.many++ < refusals_told_max) all.first.push_back(what.number);
-    }
-
-    void add(std::string_view some) {
-        while (!some.empty()) {
-            const std::size_t end = some.find('\n');
-            const std::string_view part = some.substr(0, end);
-            if (line.size() < line_bytes_max) line.append(part);
-            line_begun = true;
-            if (end == some.npos) return;
-            end_line();
-            some.remove_prefix(end + 1);
-        }
-    }
-
-    void end_line() {
-        if (!line_begun) return;
-        check.add(line);
-        line.clear();
-        line_begun = false;
     }
 };
 
@@ -125,10 +104,10 @@ const char* begin(const char* key, std::size_t key_size, const char* checkpoint,
     return answer_with(json::object());
 }
 
-SAWT_PAGE("add") void add(const char* some, std::size_t size) { now->add({some, size}); }
+SAWT_PAGE("add") void add(const char* some, std::size_t size) { now->reader.add({some, size}); }
 
 SAWT_PAGE("finish") const char* finish() {
-    now->end_line();
+    now->reader.finish();
     const audit_report found = now->check.finish();
     const workshop& state = now->check.state();
     json codes = json::array();
@@ -138,7 +117,7 @@ SAWT_PAGE("finish") const char* finish() {
         {"proven", found.proven}, {"until", found.until}, {"codes", std::move(codes)}, {"resaved", found.is_resaved},
         {"root", to_base64(found.root)}, {"code", short_code(found.root)},
         {"key", found.key ? json(to_text(*found.key)) : json()}, {"key_from_file", found.key_from_file},
-        {"kept_matches", found.kept_matches}};
+        {"kept_matches", found.kept_matches}, {"cut_off", found.is_cut_off}, {"not_a_log", found.is_not_a_log}};
     if (found.fault)
         told["fault"] = {{"what", to_text(found.fault->what)}, {"entry", found.fault->entry},
             {"line", found.fault->line}, {"text", found.fault->text}};

@@ -61,6 +61,7 @@ const forged = [...turned, ...seal(turned, stranger)];
 const until = (size, by = key) => [...log.slice(0, size), ...seal(log.slice(0, size), by)];
 
 const text = (lines) => `${lines.join('\n')}\n`;
+const utf16 = (content) => Buffer.from(`\ufeff${content.replaceAll('\n', '\r\n')}`, 'utf16le');
 const at = (entry, change) => text(file.map((line, i) => (i === entry - 1 ? change(line) : line)));
 const without = (...places) => text(file.filter((_, i) => !places.includes(i + 1)));
 const put = (line, before) => text([...file.slice(0, before - 1), line, ...file.slice(before - 1)]);
@@ -118,7 +119,6 @@ const rows = [
   ['a ballot made up', put(extra(ballotAt), ballotAt), 'altered', ballotAt],
   ['a ballot made up behind the last entry', put(extra(22), 22), 'altered', 22],
   ['a ballot made up behind the checkpoint', text([...file, extra(22)]), 'altered', 22, { blind: true }],
-  ['an empty line', put('', ballotAt), 'altered', ballotAt, { blind: true }],
   ['a line of nonsense', put('nonsense', ballotAt), 'altered', ballotAt],
   ['a leaf changed in the list', at(22, (line) => line.replace(/(leaves":"..)./, '$1_')), 'altered', null],
   ['another root in the checkpoint', text([...log, list, seal(turned, key)[1]]), 'altered', null],
@@ -172,8 +172,18 @@ const rows = [
   ],
   ['a log cut short, which it cannot tell itself', text(until(13)), 'sound', null, { proven: 13 }],
   ['entries without an end', text(log), 'unproven', null, { knows: {} }],
-  ['a byte-order mark', `\ufeff${text(file)}`, 'unproven', null, { proven: 21 }],
-  ['line ends of Windows', text(file).replaceAll('\n', '\r\n'), 'unproven', null, { proven: 21 }],
+  ['a byte-order mark', `\ufeff${text(file)}`, 'sound', null, { proven: 21 }],
+  ['line ends of Windows', text(file).replaceAll('\n', '\r\n'), 'sound', null, { proven: 21 }],
+  ['an empty line', put('', ballotAt), 'sound', null, { proven: 21 }],
+  ['empty lines at the end', `${text(file)}\n \n`, 'sound', null, { proven: 21 }],
+  ['no line feed at the end', file.join('\n'), 'sound', null, { proven: 21 }],
+  ['UTF-16', utf16(text(file)), 'sound', null, { proven: 21 }],
+  ['UTF-16, big-endian', utf16(text(file)).swap16(), 'sound', null, { proven: 21 }],
+  ['UTF-16, and a vote turned', utf16(at(ballotAt, choice('"choice":"b"'))), 'altered', ballotAt],
+  ['an empty line, and a vote turned', `\n${at(ballotAt, choice('"choice":"b"'))}`, 'altered', ballotAt],
+  ['a download that broke off in an entry', text(log).slice(0, -30), 'unproven', null, { knows: { code: wall } }],
+  ['a download that broke off in the checkpoint', text(file).slice(0, -30), 'unproven', null],
+  ['the same, and a vote turned', at(ballotAt, choice('"choice":"b"')).slice(0, -30), 'altered', ballotAt],
   [
     'line ends of Windows, and a vote turned',
     at(ballotAt, choice('"choice":"b"')).replaceAll('\n', '\r\n'),

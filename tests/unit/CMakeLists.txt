@@ -49,6 +49,7 @@ add_executable(unit_tests
   languages_test.cpp
   known_readings_test.cpp
   secrecy_test.cpp
+  text_input_test.cpp
   text_test.cpp
   workshop_agenda_test.cpp
   workshop_shift_test.cpp

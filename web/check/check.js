@@ -12,7 +12,9 @@ import { words } from '#words/core+result+sheet+pages+costs+plan+records+check';
 import { createI18n, nearestLang } from '../shared/i18n.js';
 import { openStorage } from '../shared/storage.js';
 import { nameTab } from '../shared/tab.js';
+import { cleanPasted } from '../shared/text_input.js';
 import { createTheme } from '../shared/theme.js';
+import { readDropped } from './dropped_file.js';
 import { Unreadable, examine } from './examine.js';
 import { bytesOf, openLibrary } from './library.js';
 import { createPage } from './page.js';
@@ -25,12 +27,11 @@ import { createPage } from './page.js';
  * @property {Note|null} note
  * @property {string} code check codes, as they were typed
  * @property {string} key
- * @property {string} stranger name of a file that is neither
+ * @property {boolean} is_archive the log was taken out of a ZIP archive
+ * @property {{problem: string, name: string} | null} stranger a file that is neither, and the key of the message that says so
  * @property {number} share of the work done
  * @property {import('./examine.js').Examined|null} examined
  */
-
-const NOTE_BYTES_MAX = 64 * 1024;
 
 const storage = openStorage('sawt.check.');
 const theme = createTheme(storage);
@@ -38,7 +39,17 @@ const i18n = createI18n(words);
 const root = /** @type {HTMLElement} */ (document.getElementById('page'));
 
 /** @type {Desk} */
-let desk = { view: 'empty', log: null, note: null, code: '', key: '', stranger: '', share: 0, examined: null };
+let desk = {
+  view: 'empty',
+  log: null,
+  is_archive: false,
+  note: null,
+  code: '',
+  key: '',
+  stranger: null,
+  share: 0,
+  examined: null,
+};
 let run = 0;
 /** @type {Promise<import('./library.js').Library | null> | null} */
 let library = null;
@@ -71,19 +82,15 @@ function set(part) {
   draw();
 }
 
-/** A log begins with an object; a checkpoint is a short text. @param {Iterable<File>} files */
+/** @param {Iterable<File>} files */
 async function take(files) {
   /** @type {Partial<Desk>} */
-  const taken = { stranger: '' };
+  const taken = { stranger: null };
   for (const file of files) {
-    const start = await file
-      .slice(0, 1)
-      .text()
-      .catch(() => '');
-    if (start === '{') taken.log = file;
-    else if (file.size <= NOTE_BYTES_MAX && /\n\n\u2014 /.test(await file.text()))
-      taken.note = { name: file.name, text: await file.text() };
-    else taken.stranger = file.name;
+    const found = await readDropped(file);
+    if ('log' in found) Object.assign(taken, found);
+    else if ('checkpoint' in found) taken.note = { name: file.name, text: found.checkpoint };
+    else taken.stranger = { problem: found.problem, name: file.name };
   }
   set(taken);
   if (taken.log || taken.note) await start();
@@ -98,7 +105,7 @@ async function start() {
     library = library ?? unpack();
     const examined = await examine(
       log,
-      { code: code.trim(), key: key.trim(), checkpoint: note?.text ?? '' },
+      { code: cleanPasted(code), key: cleanPasted(key), checkpoint: note?.text ?? '' },
       await library,
       {
         progress: (share) => mine === run && set({ share }),
@@ -106,6 +113,8 @@ async function start() {
       },
     );
     if (!examined || mine !== run) return;
+    if (examined.end === 'not-a-log')
+      return set({ view: 'empty', log: null, stranger: { problem: 'file_unknown', name: log.name } });
     i18n.setDigits(examined.workshop?.digits ?? 'latn');
     set({ view: 'done', examined });
   } catch (error) {

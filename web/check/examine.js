@@ -4,6 +4,7 @@
 import { compareRounds } from '../records/compare.js';
 import { ballotsOf, channelsOf, countRound, handsOf } from '../records/count.js';
 import { createReplay } from '../records/recount.js';
+import { detectEncoding } from '../shared/text_input.js';
 
 /** @typedef {import('../records/compare.js').Verdict} Verdict */
 /** @typedef {import('../records/recount.js').Recount} Recount */
@@ -12,7 +13,7 @@ import { createReplay } from '../records/recount.js';
 /** @typedef {import('./library.js').Library} Library */
 /**
  * @typedef {object} Examined
- * @property {'done'|'bad-key'|'bad-code'|'failed'} end
+ * @property {'done'|'bad-key'|'bad-code'|'not-a-log'|'failed'} end
  * @property {string} [problem] with the key or the code
  * @property {Finding|null} finding null without the library
  * @property {Recount|null} book of the count in JavaScript
@@ -43,8 +44,8 @@ export async function examine(
   const result = { end: 'done', finding: null, book: null, workshop: null, tallies: [], verdicts: [], took_ms: 0 };
   const begun = library?.begin(knows);
   if (begun?.problem) return { ...result, end: begun.of === 'code' ? 'bad-code' : 'bad-key', problem: begun.problem };
-  const second = createReplay(),
-    decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+  const second = createReplay();
+  let decoder = new TextDecoder();
   let rest = '';
   for (let at = 0; at < log.size; at += PIECE) {
     const bytes = new Uint8Array(
@@ -56,6 +57,7 @@ export async function examine(
         }),
     );
     if (stopped()) return null;
+    if (at === 0) decoder = new TextDecoder(detectEncoding(bytes), { ignoreBOM: true });
     library?.add(bytes);
     const lines = (rest + decoder.decode(bytes, { stream: true })).split('\n');
     rest = lines.pop() ?? '';
@@ -63,9 +65,13 @@ export async function examine(
     progress(0.9 * Math.min(1, (at + PIECE) / log.size));
     await pause();
   }
-  second.add(rest + decoder.decode());
+  rest += decoder.decode();
   result.finding = library?.finish() ?? null;
+  const is_cut_off = result.finding?.cut_off ?? (rest.startsWith('{') && !rest.trimEnd().endsWith('}'));
+  if (!is_cut_off) second.add(rest);
   result.book = second.finish();
+  if (result.finding?.not_a_log ?? (result.book.entries === 0 && result.book.newer === 0 && log.size > 0))
+    return { ...result, end: 'not-a-log' };
   result.workshop = library ? (result.finding?.workshop ?? null) : workshopOf(result.book);
   const items = result.workshop?.items ?? [];
   for (const [index, item] of items.entries()) {

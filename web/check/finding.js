@@ -17,16 +17,16 @@ const newerEntry = ({ finding, book }) =>
 function headline(verdict, finding) {
   if (finding?.fault?.what === 'code') return 'flaw_code';
   if (verdict !== 'unproven' || !finding?.entries) return `is_${verdict}`;
-  if (finding.resaved) return 'is_resaved';
+  if (finding.cut_off) return 'is_cut_off';
   if (finding.proven > 0) return 'is_partly';
   return finding.covered > 0 ? 'is_signed' : 'is_unproven';
 }
 
 /** What else there is to know or to do, of a log that was not altered. @param {Finding} finding @returns {string[]} */
-function advice({ verdict, entries, covered, proven, resaved }) {
+function advice({ verdict, entries, covered, proven, cut_off }) {
   if (entries === 0) return ['is_empty'];
   if (verdict === 'sound') return ['up_to'];
-  if (resaved) return ['resaved_why'];
+  if (cut_off) return ['cut_off_why'];
   if (proven > 0) return ['partly_why'];
   return covered > 0 ? ['ask_code'] : ['unproven_why', 'ask_code'];
 }
@@ -143,6 +143,7 @@ export function createFinding(i18n) {
       twice = verdicts.filter((verdict) => verdict.counted).length;
     return [
       ...advice(finding).map((key) => i18n.t(key)),
+      ...(finding.resaved ? [i18n.t('resaved_why')] : []),
       ...yardsticks(finding),
       ...(wrong ? [i18n.t('twice_wrong')] : twice > 0 ? [i18n.t('twice_right', { n: twice })] : []),
       ...(counts

@@ -15,6 +15,8 @@ import { verifyEd25519 } from '../shared/signed_note.js';
  * @property {number} until the time that those reach, or all where there are none: seconds since 1970, -1 where there is none
  * @property {{code: string, entry: number, receipt: boolean}[]} codes that the reader typed, and where they were found
  * @property {boolean} resaved an editor saved the file anew
+ * @property {boolean} cut_off the file ends in the middle of a line
+ * @property {boolean} not_a_log
  * @property {string} code of the tree of all entries
  * @property {string|null} key whose signature was found right
  * @property {boolean} key_from_file

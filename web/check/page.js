@@ -163,13 +163,14 @@ export function createPage({ i18n, theme, take, bring }) {
       setIcon(dark, theme.current === 'dark' ? 'sun' : 'moon');
       if (document.activeElement !== code) code.value = desk.code;
       if (document.activeElement !== key) key.value = desk.key;
-      setText(stranger, desk.stranger ? i18n.t('file_unknown', { name: desk.stranger }) : '');
+      setText(stranger, desk.stranger ? i18n.t(desk.stranger.problem, { name: desk.stranger.name }) : '');
       setText(bad_code, examined?.end === 'bad-code' ? i18n.t('bad_code') : '');
       setText(bad_key, examined?.end === 'bad-key' ? i18n.t('bad_key') : '');
       keyed(
         files,
         [
           ...(desk.log ? [i18n.t('file_log', { name: desk.log.name })] : []),
+          ...(desk.log && desk.is_archive ? [i18n.t('only_the_log')] : []),
           ...(desk.note ? [i18n.t('file_note', { name: desk.note.name })] : []),
         ],
         (line) => line,

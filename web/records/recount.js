@@ -116,7 +116,7 @@ export function createReplay(upTo = Infinity) {
         line = line.replace(/^\ufeff/, '');
       }
       if (windows) line = line.replace(/\r$/, '');
-      if (line === '' || full) return;
+      if (/^[ \t\r]*$/.test(line) || full) return;
       /** @type {any} */
       let entry;
       try {

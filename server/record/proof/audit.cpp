@@ -29,6 +29,13 @@ bool is_canonical(std::string_view line) {
     return value && canonical(*value) == line;
 }
 
+bool is_log_line(std::string_view line) {
+    if (is_seal_line(line)) return read_seal_line(line).has_value();
+    const auto read = read_entry(line);
+    const auto* why = std::get_if<entry_problem>(&read);
+    return why == nullptr || (why->is_newer && is_canonical(line));
+}
+
 // Of a sentence that may quote the file.
 std::string beginning(const std::string& text) {
     constexpr std::size_t most = 300;  // chosen: a screen has room for it, and a name in a forged file has megabytes
@@ -80,6 +87,12 @@ void audit::add(std::string_view line) {
         counts_.is_resaved |= has_windows_ends_;
     }
     if (has_windows_ends_ && line.ends_with('\r')) line.remove_suffix(1);
+    if (line.find_first_not_of(" \t\r") == std::string_view::npos) {
+        counts_.is_resaved = true;
+        ++empty_lines_;
+        return;
+    }
+    has_log_line_ = has_log_line_ || is_log_line(line);
     if (!is_seal_line(line)) return take_entry(line);
     ++end_lines_;
     const auto read = read_seal_line(line);
@@ -108,7 +121,8 @@ void audit::add(std::string_view line) {
 void audit::take_entry(std::string_view line) {
     const hash leaf = leaf_hash(line);
     const entry_number place = tree().size() + 1;
-    if (end_lines_ != (shifts_.empty() ? 0 : shifts_.back().second)) shifts_.emplace_back(place, end_lines_);
+    const std::uint64_t other_lines = end_lines_ + empty_lines_;
+    if (other_lines != (shifts_.empty() ? 0 : shifts_.back().second)) shifts_.emplace_back(place, other_lines);
     if (end_lines_ != 0 && after_end_ == 0) after_end_ = place;
     if (!broken_ && fold(place, line, leaf)) return;
     // From here on the lines have a tree of their own, which begins with what was folded.
@@ -324,7 +338,7 @@ audit::signed_log audit::read_checkpoints(audit_report& into) const {
                 into.key = key;
             }
         }
-    } else if (end_lines_ != 0) {
+    } else if (end_lines_ != 0 && !counts_.is_cut_off) {
         spoilt(0, "the checkpoint is missing: the file ends without it");
     }
     if (knows_.checkpoint) {
@@ -346,6 +360,8 @@ audit::signed_log audit::read_checkpoints(audit_report& into) const {
 
 audit_report audit::finish() const {
     audit_report report = counts_;
+    report.is_not_a_log = !has_log_line_ && (tree().size() + end_lines_ > 0 || report.is_cut_off);
+    if (report.is_not_a_log) return report;
     report.entries = tree().size();
     report.root = tree().root();
     for (const auto& it : state_.items())
@@ -361,6 +377,7 @@ audit_report audit::finish() const {
         fault = differs_ ? fault_of_entries() : first_of(broken_line(), spoilt_end_);
     }
     if (!fault) fault = points.fault;
+    if (!fault && report.is_cut_off) return report;  // the trust anchors may well be of the missing part
     if (!fault && points.kept) fault = fault_against_kept(*points.kept, points.closing.has_value());
     if (!fault && points.kept) {
         report.kept_matches = true;
@@ -371,9 +388,9 @@ audit_report audit::finish() const {
     if (!fault) measure(points, report);
     if (fault) report.newer.reset();
     const bool reaches = report.proven > 0 && report.proven >= last_vote_ && !report.newer;
-    report.is = fault                   ? audit_report::verdict::altered
-        : reaches && !report.is_resaved ? audit_report::verdict::sound
-                                        : audit_report::verdict::unproven;
+    report.is = fault ? audit_report::verdict::altered
+        : reaches     ? audit_report::verdict::sound
+                      : audit_report::verdict::unproven;
     report.fault = std::move(fault);
     return report;
 }

@@ -3,6 +3,8 @@
 #include <sawt/languages.hpp>
 #include <sawt/merkle.hpp>
 
+#include <algorithm>
+
 namespace sawt {
 
 constexpr std::string_view logo_scheme = "data:image/png;base64,";
@@ -23,6 +25,23 @@ std::string one_text(const node& from) {
     return text;
 }
 
+namespace {
+
+// The key that holds the text in this language: its code, or else a variant such as "AR" or "ar-PS". "" if there is
+// none.
+std::string key_for_language(const nlohmann::json& texts, std::string_view code) {
+    if (texts.contains(code)) return std::string(code);
+    for (const auto& [key, unused] : texts.items()) {
+        std::string base = key.substr(0, key.find_first_of("-_"));
+        for (char& letter : base)
+            if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
+        if (base == code) return key;
+    }
+    return {};
+}
+
+}  // namespace
+
 local_text text(const node& from) {
     local_text t;
     if (from.value.is_string()) {
@@ -34,12 +53,17 @@ local_text text(const node& from) {
     // Our languages in their order first, since the first text is the one shown where a language is missing; then
     // whatever else there is.
     for (const language_facts& known : languages())
-        if (const auto one = from.maybe(known.code)) t.by_language.emplace_back(known.code, one_text(*one));
+        if (const std::string key = key_for_language(from.value, known.code); !key.empty())
+            if (const auto one = from.maybe(key)) t.by_language.emplace_back(known.code, one_text(*one));
     for (const auto& [language, unused] : from.value.items()) {
         if (find_language(language)) continue;
         if (language.size() < 2 || language.size() > 8 || !is_id(language))
             refuse(from.inside(language), "is not a language code such as \"ar\"");
-        t.by_language.emplace_back(language, one_text(from.at(language.c_str())));
+        // A variant that was read as one of our languages keeps its key only if it names a region.
+        const bool is_case_variant = language.size() == 2 &&
+            std::any_of(languages().begin(), languages().end(),
+                [&](const language_facts& known) { return key_for_language(from.value, known.code) == language; });
+        if (!is_case_variant) t.by_language.emplace_back(language, one_text(from.at(language.c_str())));
     }
     return t;
 }

@@ -1,0 +1,65 @@
+// An agenda file as people really save it reads like a clean one, on the command line and through the API.
+
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { Life, program, ran, scratchFolder } from '../kill/program.mjs';
+import { agendaOf, download, poll } from '../lifecycle/api.mjs';
+
+const agenda = agendaOf([poll('one')], { title: { ar: 'ورشة\u200f تجريبية', en: 'Sample' }, languages: ['ar', 'en'] });
+const clean = JSON.stringify(agenda, null, 2);
+const variants = {
+  clean,
+  'byte-order mark and CRLF': `\ufeff${clean.replaceAll('\n', '\r\n')}`,
+  'UTF-16': Buffer.from(`\ufeff${clean}`, 'utf16le'),
+  'UTF-16 without a byte-order mark': Buffer.from(clean, 'utf16le').swap16(),
+  'no-break spaces and direction marks': clean.replaceAll('  ', '\u00a0\u00a0').replaceAll('",', '"\u200e,'),
+};
+const windows1256 = Buffer.concat([
+  Buffer.from('{\n"title": "'),
+  Buffer.from([0xe6, 0xd1, 0xd4, 0xc9]),
+  Buffer.from('"}'),
+]);
+
+test('all variants of a file are one workshop, and give the same agenda through the API', async (t) => {
+  const { path } = scratchFolder(),
+    files = Object.entries(variants).map(
+      ([name, content]) => (writeFileSync(join(path, name), content), join(path, name)),
+    ),
+    life = new Life([...files, '--data', join(path, 'data')]);
+  t.after(() => life.end());
+  const ready = await life.ready,
+    port = ready.listen.split(':')[1];
+  assert.deepEqual(
+    ready.workshops.map(({ title }) => title),
+    [agenda.title],
+  );
+  const expected = await download({ port, ...ready.workshops[0] }),
+    post = async (body) => {
+      const headers = { authorization: `Bearer ${ready.admin_key}`, 'accept-language': 'en' };
+      return (await fetch(`http://${ready.listen}/api/workshops`, { method: 'POST', headers, body })).json();
+    };
+  for (const [name, content] of Object.entries({ ...variants, 'capital letters': clean.replace('"ar":', '"AR":') }))
+    assert.deepEqual(await download({ port, ...(await post(content)) }), expected, name);
+  assert.match((await post(windows1256)).error.text, /line 2, column 11.*save it as UTF-8/);
+});
+
+test('a file in another encoding is refused with its position', async () => {
+  const { path } = scratchFolder();
+  writeFileSync(join(path, 'agenda.json'), windows1256);
+  const { code, said } = await ran(['serve', join(path, 'agenda.json'), '--listen', '127.0.0.1:0', '--data', path]);
+  assert.equal(code, 2);
+  assert.match(said, /line 2, column 11.*save it as UTF-8/);
+});
+
+test('a file whose name is not UTF-8 is served', () => {
+  const { path } = scratchFolder();
+  writeFileSync(Buffer.concat([Buffer.from(`${path}/`), Buffer.from([0xcc, 0xcf]), Buffer.from('.json')]), clean);
+  // Node.js cannot pass such an argument, so a shell finds the file. The missing second file ends the start.
+  const script = 'exec "$0" serve "$1"/*.json "$1/missing" --data "$1/data" --listen 127.0.0.1:0';
+  assert.match(spawnSync('sh', ['-c', script, program, path], { encoding: 'utf8' }).stderr, /missing cannot be read/);
+  assert.match(spawnSync(program, ['keys', '--data', join(path, 'data')], { encoding: 'utf8' }).stdout, /join code/);
+});
