@@ -80,6 +80,10 @@ unpack_peers() {
 }
 
 bench() {
+    if [ "${1:-}" = growth ]; then
+        SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt generate_workshops
+        exec node tests/bench/growth.mjs "${@:2}"
+    fi
     install_missing "${build_packages[@]}"
     unpack_peers
     npm_packages build tests/load/compare

@@ -10,3 +10,6 @@ target_link_libraries(bench_counting PRIVATE sawt::sawt sawt_random_ballots sawt
 
 add_executable(bench_ballots ballots.cpp live_bytes.cpp)
 target_link_libraries(bench_ballots PRIVATE sawt_room sawt_log sawt_options)
+
+add_executable(generate_workshops generate_workshops.cpp)
+target_link_libraries(generate_workshops PRIVATE sawt_core sawt_log sawt_options)

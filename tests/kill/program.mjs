@@ -55,7 +55,7 @@ export class Life {
       child.stdout.setEncoding('utf8').on('data', (text) => {
         if (out === null) return;
         out += text;
-        const line = out.match(/^ready (\{.*\})$/m);
+        const line = out.match(/^ready (\{.*\})\n/m);
         if (!line) return;
         out = null; // nothing more is looked for
         done(JSON.parse(line[1]));
