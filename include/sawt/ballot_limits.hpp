@@ -14,11 +14,15 @@ std::size_t most_ballot_bytes(const item& vote);
 
 // Something in a ballot that its rule does not read, or more than it has use for.
 struct misfit {
-    std::string_view reason;  // as that of an invalid ballot: unknown-member, too-long, too-many
+    std::string_view reason;  // as that of an invalid ballot: unknown-member, too-long
     std::string path;         // "ballot.note"
 };
 
 // `ballot` is one that the vote's rule has read, in canonical form. It takes a glance at each character.
 std::optional<misfit> misfit_in(const item& vote, std::string_view ballot);
+
+// The ballot without the members that its rule does not read. Nothing if it has none, or if dropping them could lose
+// what the voter meant: when no member would be left, as with a misspelt `choice`, and on a working group's sheet.
+std::optional<std::string> without_unknown_members(const item& vote, std::string_view ballot);
 
 }  // namespace sawt

@@ -36,6 +36,11 @@ decimal to_percent(const rational& share);
 // something would show as 0 or 100 that is not. What has no score, and every score of an empty base, is 0.
 std::vector<decimal> to_percents(std::span<const std::optional<rational>> scores, const rational& base);
 
+// The category in one language. plural_of (languages.hpp) serves every language.
+plural arabic_plural(const decimal& shown);
+plural english_plural(const decimal& shown);
+plural french_plural(const decimal& shown);
+
 // How a language writes numbers.
 struct number_style {
     std::string_view thousands;

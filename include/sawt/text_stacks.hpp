@@ -2,6 +2,7 @@
 // changes by it.
 #pragma once
 
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -23,6 +24,7 @@ public:
 
 private:
     std::vector<std::vector<std::string>> all_;
+    std::set<std::string, std::less<>> ever_merged_;  // only these need to be searched for
 };
 
 }  // namespace sawt

@@ -52,6 +52,7 @@ struct round_votes {
     std::vector<std::string> groups;
     group_order order;
     bool closed = false;
+    std::uint64_t group_limit = order.limit;  // a copy for programs written for 0.1; counting uses `order`
 };
 
 round_result count(const round_votes& votes);
@@ -121,6 +122,9 @@ struct vote_round {
     std::uint64_t ballots_told() const { return ballots_kept() - excluded.size(); }
     channels by_channel() const;
     std::unique_ptr<tally> shifts;  // since the round before, where the rule puts a question again
+
+    // Caches the terms of a closed round's written responses, so that a merge needs no recount. Null when unknown.
+    mutable std::shared_ptr<const std::set<std::string, std::less<>>> closed_terms;
 };
 
 // A wording that was changed when people had voted already: they had read the old one.
@@ -233,6 +237,10 @@ public:
         entry_number came = 0;
         bool on_tablet = false;
         std::uint32_t chose_minute = 0;  // that group, since 1970
+
+        friend bool operator==(const participant& left, const participant& right) {
+            return left.group == right.group && left.name == right.name;
+        }
     };
     const std::unordered_map<std::string, participant>& participants() const { return participants_; }
     std::uint64_t voters() const { return participants_.size(); }

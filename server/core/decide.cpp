@@ -80,6 +80,8 @@ event ballot_of(const workshop& state, actor who, cast asked) {
     const item_state* it = state.find(asked.item);
     const bool is_table = it != nullptr && is_by_tables(it->plan);
     if (is_table || (it != nullptr && it->plan.ballots == secrecy::secret)) who.group.clear();
+    if (auto cleaned = it == nullptr ? std::nullopt : without_unknown_members(it->plan, asked.ballot))
+        asked.ballot = *std::move(cleaned);
     if (is_table) who.voter = table_in(asked.ballot);
     return ballot_cast{std::move(asked.id), std::move(asked.item), asked.round, std::move(who.voter),
         std::move(who.group), channel, std::move(asked.ballot)};

@@ -8,11 +8,16 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
+
 namespace sawt::core {
 
 namespace {
 
 using nlohmann::json;
+
+// Enough for all results of an ordinary day. One more tally (32 KB at most) and the links still fit into 200 KB.
+constexpr std::size_t welcome_bytes_budget = 140'000;
 
 // The members of an object's text. A name is ours, an id needs no escape, and JSON text stands as it is.
 void add_json(std::string& into, std::string_view name, std::string_view value) {
@@ -176,13 +181,26 @@ std::string newest_ballot(
     return one + "}";
 }
 
-std::string common_welcome(const workshop& of, role who, const result_finder& results, std::optional<language> in) {
-    std::string tallies = "[";
-    for (const auto& [it, round] : tallies_for(of, who))
-        tallies.append(tallies.size() == 1 ? "" : ",").append(tally_view(of, *it, *round, who, results));
+std::string common_welcome(
+    const workshop& of, role who, const result_finder& results, std::optional<language> in, welcome_scope scope) {
+    const bool with_past_items = scope == welcome_scope::with_past_items;
     std::string common = "{";
-    add_json(common, "workshop", in_language(workshop_view(of, who), in).dump());
+    add_json(common, "workshop", in_language(workshop_view(of, who, with_past_items), in).dump());
+    auto rounds = tallies_for(of, who, with_past_items);
+    if (scope == welcome_scope::within_budget)
+        std::ranges::stable_sort(rounds, std::greater{}, [](const auto& one) { return one.second->opened; });
+    std::string tallies = "[";
+    bool is_partial = false;
+    for (const auto& [it, round] : rounds) {
+        const bool is_needed = scope != welcome_scope::within_budget || round->status == item_status::open ||
+            of.stage().item == it->plan.id;
+        if (is_needed || common.size() + tallies.size() < welcome_bytes_budget)
+            tallies.append(tallies.size() == 1 ? "" : ",").append(tally_view(of, *it, *round, who, results));
+        else
+            is_partial = true;
+    }
     add_json(common, "tallies", tallies + "]");
+    if (is_partial) add_flag(common, "partial", true);
     if (const std::string projects = sees_all(who) ? projects_frames(of) : ""; !projects.empty())
         add_json(common, "projects", projects);
     if (who != role::voter && of.stage().view == stage_view::plan)
@@ -210,14 +228,15 @@ std::string welcome_frame(
     return text.append(1, ',').append(common.substr(1));  // its members and the end
 }
 
-std::string change_frame(const workshop& of, const applied& did, role who, std::int64_t now_ms, std::int64_t shown_ms) {
+std::string change_frame(
+    const workshop& of, const applied& did, role who, std::int64_t now_ms, std::int64_t shown_ms, bool is_compact) {
     json items = json::array();
     for (const std::string& id : did.items)
         if (const item_state* it = of.find(id); it != nullptr && sees_item(who, *it))
             items.push_back(item_view(of, *it, who));
     // Options are most of an item, and phones have had them since it was opened.
     const bool ends = did.opened || did.done == deed::close || did.done == deed::reveal || did.done == deed::hide;
-    if (who == role::voter && ends && !items.empty() && items[0].value("status", "") == "closed")
+    if (who == role::voter && is_compact && ends && !items.empty() && items[0].value("status", "") == "closed")
         items[0].erase("options");
     json change{{"type", "change"}, {"entry", of.last()}, {"now", now_ms},
         {"do", did.done ? to_text(*did.done) : "opened"}, {"items", std::move(items)}, {"order", order_view(of, who)},

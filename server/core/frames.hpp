@@ -68,13 +68,20 @@ struct guest {
 std::string newest_ballot(
     const workshop& of, const std::string& item, const std::string& voter, const ballot_cast* sealed = nullptr);
 
+enum class welcome_scope : std::uint8_t {
+    current,          // voters get the items that are open or on the projector; other roles get all that they may see
+    with_past_items,  // voters too get all that they may see
+    within_budget,    // as `current`, without the oldest tallies if the welcome would be large
+};
+
 // What all of a role are welcomed with alike: the workshop and its tallies, as one object. It is the larger part by
 // far, and stays as it is while nothing moves.
-std::string common_welcome(const workshop& of, role who, const result_finder& results, std::optional<language> in = {});
+std::string common_welcome(const workshop& of, role who, const result_finder& results, std::optional<language> in = {},
+    welcome_scope scope = welcome_scope::current);
 std::string welcome_frame(
     const workshop& of, const guest& who, const presence& here, std::int64_t now_ms, std::string_view common);
-std::string change_frame(
-    const workshop& of, const applied& did, role who, std::int64_t now_ms, std::int64_t shown_ms = 0);
+std::string change_frame(const workshop& of, const applied& did, role who, std::int64_t now_ms,
+    std::int64_t shown_ms = 0, bool is_compact = true);
 std::string tally_frame(
     const workshop& of, const item_state& it, const vote_round& round, role who, const result_finder& results);
 std::string plan_frame(const workshop& of);

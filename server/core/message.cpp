@@ -122,6 +122,8 @@ hello read_hello(const json& from) {
     if (from.contains("also")) h.wants.also = items_of(from, "also");
     if (from.contains("since")) h.wants.since = whole_of(from, "since");
     if (from.contains("screen")) h.screen = read_screen(from["screen"]);
+    if (from.contains("compact") && !from["compact"].is_boolean()) throw wrong{"compact must be true or false"};
+    h.is_compact = from.value("compact", h.as == role::voter && (from.contains("also") || from.contains("since")));
     return h;
 }
 
@@ -243,7 +245,12 @@ std::optional<cast> read_plain_cast(plain_json from) {
 std::optional<hello> read_plain_hello(plain_json from) {
     std::optional<std::string_view> token, sealed, group, lang;
     hello h;
+    bool says_compact = false;
     while (from.take(",")) {
+        if (!says_compact && from.take(R"("compact":true)")) {
+            says_compact = true;
+            continue;
+        }
         if (!h.wants.since && from.take(R"("also":[],"since":)")) {  // as nearly every phone says it
             h.wants.since = from.whole();
             if (!h.wants.since || *h.wants.since > 0xffffffffu) return std::nullopt;
@@ -259,6 +266,7 @@ std::optional<hello> read_plain_hello(plain_json from) {
         if (!into->has_value()) return std::nullopt;
     }
     if (!from.take("}") || !from.at_end()) return std::nullopt;
+    h.is_compact = says_compact || h.wants.since.has_value();
     h.token = token.value_or("");
     h.sealed = sealed.value_or("");
     if (group) h.group.emplace(*group);
@@ -310,6 +318,7 @@ std::variant<posted_hello, bad_message> read_posted_hello(std::string_view text)
     try {
         posted_hello said{read_hello(*from)};
         if (said.what.as != role::voter) throw wrong{"role must be voter: the other pages need a WebSocket"};
+        said.what.is_compact = true;  // protocol 1.0 had no such route
         if (from->contains("tag")) {
             said.tag = id_of(*from, "tag");
             said.entry = whole_of(*from, "entry");

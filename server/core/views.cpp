@@ -113,6 +113,14 @@ json ballots_of(const workshop& of) {
     return forms;
 }
 
+json methods_of(const workshop& of) {
+    json methods = json::array();
+    for (const auto& it : of.items())
+        if (!it->rounds.empty() && std::find(methods.begin(), methods.end(), json(it->plan.method)) == methods.end())
+            methods.push_back(it->plan.method);
+    return methods;
+}
+
 void keep_one(json& text, language in) {
     if (!text.is_object()) return;
     auto found = text.find(facts_of(in).code);
@@ -253,7 +261,8 @@ json head_view(const workshop& of, role who) {
     for (const stakeholder_group& group : plan.groups) groups.push_back(to_json(group));
     json view{{"code", of.code()}, {"title", to_json(plan.title)}, {"sample", plan.sample},
         {"languages", plan.languages}, {"groups", std::move(groups)}, {"group_required", plan.rules.group_required},
-        {"group_limit", plan.rules.group_limit}, {"ballots", ballots_of(of)}, {"digits", plan.rules.digits}};
+        {"group_limit", plan.rules.group_limit}, {"ballots", ballots_of(of)}, {"methods", methods_of(of)},
+        {"digits", plan.rules.digits}};
     if (!plan.rehearsal_of.empty()) view["rehearsal"] = true;
     if (!plan.rehearsal_of.empty() && who == role::facilitator) view["rehearsal_of"] = plan.rehearsal_of;
     if (of.is_archived()) view["archived"] = true;
@@ -261,10 +270,11 @@ json head_view(const workshop& of, role who) {
     return view;
 }
 
-json workshop_view(const workshop& of, role who) {
+json workshop_view(const workshop& of, role who, bool with_past_items) {
     json items = json::array();
     for (const auto& it : of.items())
-        if (is_in_welcome(of, who, *it)) items.push_back(item_view(of, *it, who));
+        if (with_past_items ? sees_item(who, *it) : is_in_welcome(of, who, *it))
+            items.push_back(item_view(of, *it, who));
     json view = head_view(of, who);
     view["items"] = std::move(items);
     view["stage"] = stage_view_of(of, who);
@@ -297,10 +307,11 @@ std::string tally_view(const workshop& of, const item_state& it, const vote_roun
     return to == extent::message ? within_bounds(std::move(view), shown, who) : with_result(view, shown, who);
 }
 
-std::vector<std::pair<const item_state*, const vote_round*>> tallies_for(const workshop& of, role who) {
+std::vector<std::pair<const item_state*, const vote_round*>> tallies_for(
+    const workshop& of, role who, bool with_past_items) {
     std::vector<std::pair<const item_state*, const vote_round*>> all;
     for (const auto& it : of.items()) {
-        if (!is_in_welcome(of, who, *it)) continue;
+        if (with_past_items ? !sees_item(who, *it) : !is_in_welcome(of, who, *it)) continue;
         for (const vote_round& round : it->rounds) {
             const bool on_stage = of.stage().item == it->plan.id && of.stage().round == round.number;
             // Beside the current round the one before it: that comparison is why people vote again. And the one that

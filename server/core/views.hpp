@@ -27,7 +27,7 @@ bool is_in_welcome(const workshop& of, role who, const item_state& it);
 // The workshop itself, without items and stage.
 nlohmann::json head_view(const workshop& of, role who);
 
-nlohmann::json workshop_view(const workshop& of, role who);
+nlohmann::json workshop_view(const workshop& of, role who, bool with_past_items = false);
 nlohmann::json item_view(const workshop& of, const item_state& it, role who);
 nlohmann::json stage_view_of(const workshop& of, role who);
 
@@ -48,7 +48,8 @@ std::string tally_view(const workshop& of, const item_state& it, const vote_roun
 
 // The rounds a newcomer of this role needs: the current ones for voters and stage (and the one re-shown on the stage,
 // and of a Delphi vote the one before), all for the others.
-std::vector<std::pair<const item_state*, const vote_round*>> tallies_for(const workshop& of, role who);
+std::vector<std::pair<const item_state*, const vote_round*>> tallies_for(
+    const workshop& of, role who, bool with_past_items = false);
 
 // The answer of GET …/results.
 std::string results_view(const workshop& of, bool with_key, const result_finder& results);

@@ -129,7 +129,7 @@ struct drawing {
 
     std::string texts() const {
         std::string html;
-        for (std::int64_t n = 0; n < std::min(whole_at(rule, "max_words", texts_max), texts_max); ++n)
+        for (std::int64_t n = 0; n < std::min(whole_at(rule, "max_words", default_texts), texts_max); ++n)
             html += element("label", {{"class", "ask"}},
                 say.counted(verb(vote, words::word_n), n + 1) +
                     line("w:" + std::to_string(n), text_at(vote, "as") == "cards" ? "120" : "80"));

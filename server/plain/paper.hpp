@@ -11,7 +11,8 @@
 
 namespace sawt::plain_form {
 
-inline constexpr std::int64_t texts_max = 20, sheets_max = 3;  // as the rules have them
+inline constexpr std::int64_t sheets_max = 3;                       // as the rule has it
+inline constexpr std::int64_t default_texts = 20, texts_max = 100;  // fields without `max_words`, and with it
 inline constexpr std::pair<const char*, saying> questions[]{{"what", words::write_what}, {"lead", words::write_lead},
     {"with", words::write_with}, {"step", words::write_step}, {"by", words::write_by}, {"cost", words::write_cost},
     {"sign", words::write_sign}};

@@ -21,6 +21,7 @@ void text_stacks::merge(std::span<const std::string> texts) {
     auto place = all_.end();
     for (const std::string& text : texts) {
         take(text);
+        if (ever_merged_.insert(text).second) continue;
         const auto old = std::find_if(all_.begin(), all_.end(), [&](const auto& stack) { return holds(stack, text); });
         if (old == all_.end()) continue;
         std::for_each(old->begin(), old->end(), take);

@@ -29,7 +29,8 @@ void broadcaster::tell_change(const event& what, const applied& did, std::int64_
     if (std::exchange(pictured_, state_.stage().pictured) != state_.stage().pictured) members_.here().shown_ms = now_ms;
     for (const role to : all_roles)
         out_.broadcast(to, "",
-            std::make_shared<const std::string>(core::change_frame(state_, did, to, now_ms, members_.here().shown_ms)));
+            std::make_shared<const std::string>(
+                core::change_frame(state_, did, to, now_ms, members_.here().shown_ms, !members_.has_full_voters())));
     // The tallies follow at once: a tally that waits somewhere from before a `hide` must be replaced by one without
     // results.
     for (const std::string& id : did.items)
@@ -112,11 +113,12 @@ void broadcaster::tell_room(std::int64_t now_ms, bool at_once) {
         state_.items(), [](const auto& it) { return !it->rounds.empty() && it->now().status == item_status::open; });
     for (const role to : all_roles) {
         told_room& told = rooms_told_[static_cast<std::size_t>(to)];
-        const bool is_phone = to == role::voter;
+        // All voters share one broadcast, so all get the full messages while one of them needs those.
+        const bool is_phone = to == role::voter && !members_.has_full_voters();
         const std::int64_t next_beat_ms = now_ms + (is_phone && is_calm ? calm_heartbeat_ms : heartbeat_ms);
         const bool is_due = now_ms >= told.beat_ms || told.beat_ms > next_beat_ms;
         std::string text = core::room_frame(state_, everybody, to);
-        const std::int64_t gap = is_phone ? phone_room_ms(everybody.connected, is_calm) : room_ms;
+        const std::int64_t gap = to == role::voter ? phone_room_ms(everybody.connected, is_calm) : room_ms;
         const bool is_news = text != told.text && (now_ms >= told.next_ms || told.next_ms > now_ms + 2 * gap);
         if (at_once || is_news || (is_due && !is_phone)) {
             told = {std::move(text), now_ms + gap, next_beat_ms};

@@ -44,10 +44,11 @@ struct member {
     bool visiting = false;   // came by HTTP: no socket, one answer
     bool polls = false;      // has no socket either, but is here, and waits for news
     bool has_lang = false;
+    bool is_compact = true;  // as in core::hello
 
-    // A voter who has named a language is told texts in that one alone.
+    // A compact voter who has named a language is told texts in that one alone.
     std::optional<core::language> wording() const {
-        return as == core::role::voter && has_lang ? std::optional(lang) : std::nullopt;
+        return as == core::role::voter && is_compact && has_lang ? std::optional(lang) : std::nullopt;
     }
 };
 

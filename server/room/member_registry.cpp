@@ -27,6 +27,7 @@ member& member_registry::enter(member_id from, const core::hello& says, const st
     fresh.lang = lang;
     fresh.proves = !says.proof.empty() || says.secretly;
     fresh.has_lang = says.lang.has_value();
+    fresh.is_compact = says.is_compact;
     if (found != members_.end()) {
         fresh.waiting = found->second.waiting;
         fresh.proves |= found->second.proves;
@@ -164,6 +165,7 @@ void member_registry::tell_walls() {
 
 void member_registry::count_in(member_id id, member& who) {
     if (who.as != role::voter || who.visiting) return;
+    if (!who.is_compact) ++full_voters_;
     const item_state* on = watch();
     present& here = connected_[who.participant];
     here.sockets.push_back(id);
@@ -181,6 +183,7 @@ void member_registry::count_in(member_id id, member& who) {
 
 void member_registry::count_out(member_id id, const member& who) {
     if (who.as != role::voter || who.visiting) return;
+    if (!who.is_compact) --full_voters_;
     const auto found = connected_.find(who.participant);
     if (found == connected_.end()) return;
     std::erase(found->second.sockets, id);

@@ -21,6 +21,7 @@ public:
     bool leave(member_id who);                                              // false if it was not here
 
     bool empty() const { return members_.empty(); }
+    bool has_full_voters() const { return full_voters_ > 0; }  // voters who did not ask for compact messages
     member* find(member_id id);
     member& at(member_id id) { return members_.at(id); }
     std::unordered_map<member_id, member, key_hash>& all() { return members_; }
@@ -86,6 +87,7 @@ private:
     std::unordered_map<core::pseudonym, present, key_hash> connected_;
     std::unordered_set<std::string> unjoined_;
     std::map<member_id, core::screen_size> walls_;
+    std::size_t full_voters_ = 0;
     core::presence here_;  // participants
     other_nodes others_;
     core::round_id watched_;                                   // the current round of the item on the stage

@@ -134,7 +134,7 @@ core::guest room::voter_as_guest(member& who, const core::wishes& wants) {
     guest.on_tablet = who.on_tablet;
     for (const auto& it : state_.items()) {
         if (!it->shown) continue;
-        const bool is_present = core::is_in_welcome(state_, role::voter, *it);
+        const bool is_present = !who.is_compact || core::is_in_welcome(state_, role::voter, *it);
         bool is_told = is_present || std::ranges::count(wants.also, it->plan.id) > 0;
         if (!it->rounds.empty() && (is_told || wants.since)) {
             std::string voter = members_.voter_in(who, it->plan);
@@ -151,7 +151,7 @@ core::guest room::voter_as_guest(member& who, const core::wishes& wants) {
 }
 
 std::string room::welcome_of(const member& who, const core::guest& guest, std::int64_t now_ms) {
-    const std::string& common = welcomes_.common(who.as, who.wording());
+    const std::string& common = welcomes_.common(who.as, who.wording(), who.is_compact);
     return log_.is_shared() ? core::welcome_frame(state_, guest, members_.everybody(), now_ms, common)
                             : core::welcome_frame(state_, guest, members_.here(), now_ms, common);
 }

@@ -8,9 +8,11 @@ namespace sawt::room {
 
 using core::role;
 
-const std::string& welcomes::common(role to, wording in) {
-    std::string& text = common_[{to, in}];
-    if (text.empty()) text = core::common_welcome(of_, to, results_, in);
+const std::string& welcomes::common(role to, wording in, bool is_compact) {
+    using enum core::welcome_scope;
+    const auto scope = !is_compact ? with_past_items : core::sees_all(to) ? within_budget : current;
+    std::string& text = common_[{to, in, is_compact}];
+    if (text.empty()) text = core::common_welcome(of_, to, results_, in, scope);
     return text;
 }
 
@@ -36,7 +38,7 @@ void welcomes::after_act() {
 
 // Phones that come by the thousand make no use of how many have joined; the others' pages show it.
 void welcomes::after_join() {
-    std::erase_if(common_, [](const auto& one) { return one.first.first != role::voter; });
+    std::erase_if(common_, [](const auto& one) { return std::get<role>(one.first) != role::voter; });
 }
 
 }  // namespace sawt::room

@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <tuple>
 
 namespace sawt::room {
 
@@ -16,7 +17,7 @@ public:
 
     welcomes(const workshop& of, const core::result_finder& results) : of_(of), results_(results) {}
 
-    const std::string& common(core::role to, wording in);
+    const std::string& common(core::role to, wording in, bool is_compact);
 
     // Another one whenever a result that voters see is.
     const std::string& tag();
@@ -34,7 +35,7 @@ public:
 private:
     const workshop& of_;
     const core::result_finder& results_;
-    std::map<std::pair<core::role, wording>, std::string> common_;
+    std::map<std::tuple<core::role, wording, bool>, std::string> common_;
     std::string tag_;
     std::map<std::pair<std::string, wording>, std::string> earlier_;
 };

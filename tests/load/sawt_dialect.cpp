@@ -57,7 +57,7 @@ public:
     std::string headers(bool) const override { return "Sec-WebSocket-Protocol: sawt.1\r\n"; }
 
     std::vector<std::string> greeting(const speaker& who) const override {
-        std::string hello = R"({"type":"hello","role":"voter","lang":"en")";
+        std::string hello = R"({"type":"hello","role":"voter","lang":"en","compact":true)";
         if (!groups_.empty()) hello.append(R"(,"group":")").append(groups_[who.phone % groups_.size()]).append("\"");
         if (!who.token.empty()) hello.append(R"(,"token":")").append(who.token).append("\"");
         return {hello + "}"};

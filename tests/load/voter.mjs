@@ -84,6 +84,7 @@ export class Voter {
     const { lang } = this.#options;
     this.#send({
       type: 'hello',
+      compact: true,
       role: 'voter',
       lang,
       ...(this.#token && { token: this.#token }),

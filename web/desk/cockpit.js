@@ -2,7 +2,7 @@
 // anew when the language changes; everything it shows comes from the state, so nothing is lost by that.
 
 import { el, setAttr, setShown, setText } from '../shared/dom.js';
-import { connectWith } from '../shared/key_socket.js';
+import { connectWith, fetchTally } from '../shared/key_socket.js';
 import { hasNewKeys, takeExpectedKey } from '../shared/page_keys.js';
 import { answerPresses } from '../shared/remote.js';
 import { createStore } from '../shared/store.js';
@@ -15,6 +15,7 @@ import { createCommands } from './commands.js';
 import { createDialogs } from './dialogs.js';
 import { createHeader } from './header.js';
 import { commandOf, steady } from './state/keys.js';
+import { createOlderTallies } from './state/older_tallies.js';
 import { createNotices } from './widgets/notices.js';
 import { createNow } from './live/now.js';
 import { createPanes } from './panes.js';
@@ -56,12 +57,17 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
 
   let arrived = /** @type {(moments: import('./access/latecomers_form.js').Moment[]) => void} */ (() => {});
 
+  const older_tallies = createOlderTallies(
+    (wanted) => fetchTally({ code, key, role: 'facilitator' }, wanted),
+    store.dispatch,
+  );
   const socket = connectWith({
     code,
     key,
     role: 'facilitator',
-    hello: () => ({ lang: i18n.lang }),
+    hello: () => ({ lang: i18n.lang, compact: true }),
     onMessage(message) {
+      older_tallies.hear(message);
       store.dispatch(message);
       if (message.type === WELCOME) welcome();
       if (message.type === PONG && typeof message.t === 'number')
@@ -155,6 +161,7 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
     if (!store.state.welcomed) return drawWaiting(root, i18n, ui.link.lost_ms);
     if (language !== i18n.lang + i18n.digits || parts.length === 0) build();
     follow();
+    older_tallies.load(store.state, currentItem(store.state, ui));
     nameTab(`${i18n.pick(store.state.workshop?.title).text} · ${i18n.t('desk')}`);
     setAttr(document.body, 'data-view', 'cockpit');
     setAttr(document.body, 'data-show', ui.pane);

@@ -10,6 +10,19 @@ import { HELLO } from './wire.js';
 const FETCH_MS = 60000; // a request that a router has forgotten never fails by itself
 
 /**
+ * The complete tally of one round.
+ * @param {{code: string, key: string, role: string}} page
+ * @param {{item: string, round: number}} wanted
+ * @returns {Promise<import('./wire.js').Tally>}
+ */
+export async function fetchTally({ code, key, role }, { item, round }) {
+  const patience = new AbortController(),
+    path = `/api/workshops/${code}/round?role=${role}&item=${item}&round=${round}`;
+  setTimeout(() => patience.abort(), FETCH_MS);
+  return (await fetchWith(key, path, { signal: patience.signal })).json();
+}
+
+/**
  * @param {object} place
  * @param {string} place.code
  * @param {string} place.key
@@ -19,12 +32,7 @@ const FETCH_MS = 60000; // a request that a router has forgotten never fails by 
  * @param {(state: import('./socket.js').State) => void} place.onState
  */
 export function connectWith({ code, key, role, hello, onMessage, onState }) {
-  const results = withWholeResults(onMessage, async ({ item, round }) => {
-    const patience = new AbortController(),
-      path = `/api/workshops/${code}/round?role=${role}&item=${item}&round=${round}`;
-    setTimeout(() => patience.abort(), FETCH_MS);
-    return (await fetchWith(key, path, { signal: patience.signal })).json();
-  });
+  const results = withWholeResults(onMessage, (tally) => fetchTally({ code, key, role }, tally));
   return connect({
     url: `${socketUrl(code)}?number`,
     hello: (asked) => asked && { type: HELLO, role, proof: answerTo(key, asked.number, role, code), ...hello() },

@@ -18,9 +18,9 @@ constexpr std::size_t message_bytes_max = 64 * 1024;
 constexpr std::size_t sheets_bytes_max = 8 * 1024;  // as the rule has it, of all that a table writes
 constexpr std::size_t entry_digits_max = 15;
 
-// As the phone's page has it (web/phone/kinds/texts/typed.js): so many fields, and so many signs in each. A letter with
-// a mark over it has up to six bytes.
-constexpr std::uint64_t fields_max = 20;
+// As the phone's page has it (web/phone/kinds/texts/typed.js): so many fields unless `max_words` is set, and so many
+// signs in each. A letter with a mark over it has up to six bytes.
+constexpr std::uint64_t default_fields = 20;
 constexpr std::size_t sign_bytes = 6;
 
 // The members of a ballot, and of the objects in its list where it has one, each between blanks. Names of options and
@@ -76,7 +76,7 @@ std::size_t axes_bytes(const std::string& given, std::size_t value) {
 
 std::size_t texts_of(const item& vote) {
     const auto from = nlohmann::json::parse(vote.params);
-    return std::min(params(&from).whole("max_words", 1, message_bytes_max).value_or(fields_max), fields_max);
+    return params(&from).whole("max_words", 1, message_bytes_max).value_or(default_fields);
 }
 
 std::size_t text_bytes(const item& vote) { return sign_bytes * (vote.as_cards ? 120 : 80); }
@@ -110,6 +110,11 @@ std::size_t largest(const item& vote, ballot_form form) {
     return size_of(R"({"after":,"seen":,"sheets":,"table":""})") + 2 * entry_digits_max + sheets_bytes_max + longest;
 }
 
+void erase_unknown(nlohmann::json& object, std::string_view known) {
+    for (auto member = object.begin(); member != object.end();)
+        member = has_word(known, member.key()) ? std::next(member) : object.erase(member);
+}
+
 misfit unread(std::string_view inside, std::string_view name) {
     return {"unknown-member", "ballot" + std::string(inside) + "." + (is_id(name) ? std::string(name) : "?")};
 }
@@ -121,13 +126,26 @@ std::size_t most_ballot_bytes(const item& vote) {
     return traits == nullptr ? 0 : std::min(largest(vote, traits->ballot), message_bytes_max);
 }
 
+std::optional<std::string> without_unknown_members(const item& vote, std::string_view ballot) {
+    const auto found = misfit_in(vote, ballot);
+    if (!found || found->reason != "unknown-member" || is_by_tables(vote)) return std::nullopt;
+    auto value = parse_json(ballot);
+    if (!value || !value->is_object()) return std::nullopt;
+    const ballot_members known = members_of(traits_of(vote.method)->ballot);
+    erase_unknown(*value, known.own);
+    if (const auto pairs = value->find("pairs"); pairs != value->end() && pairs->is_array())
+        for (auto& pair : *pairs)
+            if (pair.is_object()) erase_unknown(pair, known.listed);
+    return value->empty() ? std::nullopt : canonical(*value);
+}
+
 std::optional<misfit> misfit_in(const item& vote, std::string_view ballot) {
     const method_traits* traits = traits_of(vote.method);
     if (traits == nullptr) return std::nullopt;
     const ballot_members known = members_of(traits->ballot);
     const bool is_written = traits->ballot == ballot_form::texts;
     const std::size_t text_most = is_written ? text_bytes(vote) : 0;
-    std::size_t depth = 0, listed = 0, texts = 0;
+    std::size_t depth = 0, listed = 0;
     for (std::size_t at = 0; at < ballot.size(); ++at) {
         const char c = ballot[at];
         if (c == '{' || c == '[') {
@@ -146,10 +164,8 @@ std::optional<misfit> misfit_in(const item& vote, std::string_view ballot) {
         if (is_name && depth == 3 && !known.listed.empty() && !has_word(known.listed, text))
             return unread("[" + std::to_string(listed - 1) + "]", text);
         if (is_name || !is_written) continue;
-        ++texts;
         if (text.size() > text_most) return misfit{reasons::too_long, "ballot.words"};
     }
-    if (is_written && texts > texts_of(vote)) return misfit{reasons::too_many, "ballot.words"};
     if (ballot.size() > most_ballot_bytes(vote)) return misfit{reasons::too_long, "ballot"};
     return std::nullopt;
 }

@@ -333,6 +333,7 @@ void workshop::take(const ballot_cast& cast, entry_number at, applied& into) {
 
 // Takes a kept ballot out of the count of a closed round, or back in.
 void workshop::change_count(item_state& it, vote_round& round, const std::string& voter, bool counts) {
+    round.closed_terms.reset();
     const auto kept = round.ballots.find(voter);
     const auto read = round.readings.of(round.box->rule(), kept->ballot);
     const std::string group(kept->group);

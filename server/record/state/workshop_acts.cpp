@@ -48,6 +48,7 @@ void workshop::settle_groups(std::uint64_t heads_for_one, std::optional<utc_seco
 
 void workshop::take_open(item_state& it, const act& done, const moment& at) {
     vote_round& round = it.now();
+    round.closed_terms.reset();
     // Who comes while people vote does not count for it.
     if (order_.is_open() && !groups_in(it.plan).empty()) settle_groups(1, too_new_since(*this, at.at));
     if (round.status == item_status::waiting && done.sealed) {

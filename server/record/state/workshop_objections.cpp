@@ -30,6 +30,18 @@ std::string name_in(const item& plan, const std::string& option) {
     return is_written(plan) ? term_in(plan, option) : option;
 }
 
+using term_set = std::set<std::string, std::less<>>;
+
+// The terms of a round's written responses, hidden ones included.
+std::shared_ptr<const term_set> written_terms(const vote_round& round) {
+    if (round.closed_terms) return round.closed_terms;
+    auto terms = round.box->count().terms;
+    auto all =
+        std::make_shared<const term_set>(std::make_move_iterator(terms.begin()), std::make_move_iterator(terms.end()));
+    if (round.status == item_status::closed && !round.is_opening()) round.closed_terms = all;
+    return all;
+}
+
 // All that a round's result has: what voters wrote and may be seen, or the options.
 std::set<std::string, std::less<>> told_in(const item& plan, const vote_round& round) {
     if (is_by_tables(plan)) {
@@ -39,9 +51,7 @@ std::set<std::string, std::less<>> told_in(const item& plan, const vote_round& r
         return projects;
     }
     if (!is_written(plan)) return {plan.option_ids.begin(), plan.option_ids.end()};
-    auto terms = round.box->count().terms;
-    std::set<std::string, std::less<>> told(
-        std::make_move_iterator(terms.begin()), std::make_move_iterator(terms.end()));
+    term_set told = *written_terms(round);
     for (const auto& [word, why] : plan.covered) told.erase(word);
     return told;
 }
@@ -154,11 +164,12 @@ std::optional<refusal> objection_to_stacking(const act& done, const item_state& 
     if (!is_written(it.plan)) return no("only written responses can be merged");
     if (round->status != item_status::closed) return no("close the vote before you merge ideas");
     if (done.texts.size() > texts_max) return no("options must be at most " + std::to_string(texts_max) + " texts");
-    const auto told = told_in(it.plan, *round);
+    const auto written = written_terms(*round);
     std::set<std::string> terms;
     for (const std::string& text : done.texts) {
         std::string term = name_in(it.plan, text);
-        if (!told.contains(term)) return no("options must be texts that voters wrote in this round");
+        if (!written->contains(term) || it.plan.covered.contains(term))
+            return no("options must be texts that voters wrote in this round");
         terms.insert(std::move(term));
     }
     if (done.what == deed::merge && terms.size() < 2) return no("merge needs at least two different texts");

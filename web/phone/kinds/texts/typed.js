@@ -5,7 +5,8 @@ import { isCards } from '../../../shared/stacks.js';
 /** @typedef {import('../../kinds.js').Item} Item */
 /** @typedef {import('../../kinds.js').Ballot} Ballot */
 
-const FIELDS_MAX = 20;
+const DEFAULT_FIELDS = 20;
+const FIELDS_MAX = 100;
 const SIGN_BYTES = 6; // the server's limit, on average: a letter with a mark; only pictures reach it
 
 /** What a reader sees as one sign: a letter with its marks, a flag, a family. */
@@ -25,7 +26,7 @@ export function fitted(item, text) {
 }
 
 /** @param {Item} item */
-export const most = ({ params }) => Math.min(params?.max_words ?? FIELDS_MAX, FIELDS_MAX);
+export const most = ({ params }) => Math.min(params?.max_words ?? DEFAULT_FIELDS, FIELDS_MAX);
 
 /** @param {Item} item @param {Ballot|null|undefined} ballot @returns {string[]} as typed, with gaps as empty texts */
 export const drafted = (item, ballot) =>

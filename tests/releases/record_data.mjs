@@ -1,0 +1,56 @@
+// Records a release's data folder for data.test.mjs: SAWT_PROGRAM=THAT-RELEASE node record_data.mjs VERSION
+
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+import { scratchFolder } from '../kill/program.mjs';
+import { agendaOf, closedRounds, serve, vote } from './client.mjs';
+
+const beside = (ending) => fileURLToPath(new URL(`data/${process.argv[2]}${ending}`, import.meta.url));
+const pick = (index) => 'aabac'[index % 5];
+const votes = [
+  [vote('named', 'plurality', { secrecy: 'named' }), (index) => ({ choice: pick(index) })],
+  [vote('secret', 'plurality', { secrecy: 'secret' }), (index) => ({ choice: pick(index + 1) })],
+  [
+    vote('weighted', 'dots', { params: { dots: 3, group_weights: { sellers: '3/2' } } }),
+    (index) => ({ points: { [pick(index)]: 3 } }),
+  ],
+  [vote('ranked', 'stv', { params: { seats: 2 } }), (index) => ({ ranking: index % 3 ? ['b', 'a'] : ['c', 'a', 'b'] })],
+  [vote('words', 'words'), (index) => ({ words: [index % 4 ? 'تدريب' : 'مختبر'] })],
+  [vote('open'), (index) => ({ choice: pick(index) })],
+  [vote('open-secret', 'plurality', { secrecy: 'secret' }), (index) => ({ choice: pick(index) })],
+];
+
+const { path } = scratchFolder(),
+  groups = ['makers', 'sellers'].map((id) => ({ id, name: id })),
+  server = await serve(
+    agendaOf(
+      votes.map(([item]) => item),
+      { groups },
+    ),
+    join(path, 'data'),
+  ),
+  desk = await server.facilitator(),
+  voters = [],
+  receipts = {};
+for (let index = 0; index < 10; index++)
+  voters.push(await server.voter({ group: groups[index % 2].id, name: `Sample voter ${index}` }));
+for (const [{ id }, ballotOf] of votes) {
+  await desk.act('open', id);
+  for (const [index, voter] of voters.entries()) receipts[id] = (await voter.cast(id, ballotOf(index))).code;
+  if (!id.startsWith('open')) await desk.act('close', id);
+}
+await desk.act('void', 'words', { text: 'A sample reason' });
+
+const expected = {
+  admin_key: server.ready.admin_key,
+  workshop: server.ready.workshops[0],
+  checkpoint: await server.get('checkpoint'),
+  rounds: closedRounds(await server.get('results')),
+  last_voter: { token: voters[9].welcome.you.token, receipt: receipts.open },
+};
+await server.end('SIGTERM');
+writeFileSync(beside('.json'), `${JSON.stringify(expected, null, 2)}\n`);
+execFileSync('tar', ['-czf', beside('.tar.gz'), '--owner=0', '--group=0', '--numeric-owner', '-C', path, 'data']);
