@@ -1,0 +1,17 @@
+// What the file system under a path does and does not guarantee. Any thread.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string>
+
+namespace sawt::platform {
+
+// The type of the network file system that holds `path`, such as "nfs4". Nothing if it is local or cannot be
+// determined. A path that does not exist yet is judged by its nearest existing parent.
+std::optional<std::string> network_file_system(const std::filesystem::path& path);
+
+// Whether the permissions of the file and of its folder let other users read it. False if it does not exist.
+bool others_can_read(const std::filesystem::path& file);
+
+}  // namespace sawt::platform
