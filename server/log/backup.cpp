@@ -24,8 +24,8 @@ namespace fs = std::filesystem;
 using opened_log = std::variant<std::unique_ptr<event_log>, open_problem>;
 using copier = std::function<std::optional<open_problem>(const fs::path& into)>;
 
-// Without the log-key the copy would sign with another one, and those who know the first could no longer check it.
-constexpr const char* key_files[] = {"admin-key", "log-key", deleted_codes_file};
+// All state of a data folder besides the log itself.
+constexpr const char* state_files[] = {"admin-key", "log-key", "agendas", "left-out", deleted_codes_file};
 
 open_problem cannot(const std::string& what_failed, int error) {
     return {sentence(what_failed, {error, boost::system::generic_category()})};
@@ -95,11 +95,10 @@ std::optional<open_problem> copy_workshops(const event_log& from, opened_log to)
     return std::nullopt;
 }
 
-std::optional<open_problem> copy_keys(const fs::path& folder, const fs::path& into) {
-    for (const char* name : key_files) {
+std::optional<open_problem> copy_state_files(const fs::path& folder, const fs::path& into) {
+    for (const char* name : state_files) {
         std::error_code failed;
-        if (!fs::exists(folder / name, failed) && !failed)
-            continue;  // a folder that was only served by an earlier version
+        if (!fs::exists(folder / name, failed) && !failed) continue;  // each is created when it is first needed
         errno = 0;
         std::ifstream file(folder / name, std::ios::binary);
         const std::string text{std::istreambuf_iterator<char>(file), {}};
@@ -132,7 +131,7 @@ std::variant<backup_content, open_problem> fill_backup(
     const fs::path& folder, const fs::path& into, const copier& copy) {
     if (auto why = make_folder(into)) return std::move(*why);
     if (auto why = copy(into)) return std::move(*why);
-    if (auto why = copy_keys(folder, into)) return std::move(*why);
+    if (auto why = copy_state_files(folder, into)) return std::move(*why);
     return read_again(open_sqlite_log(into, access::write));
 }
 
