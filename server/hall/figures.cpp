@@ -100,7 +100,7 @@ std::string figures::text(const log::shared_log::health& log, std::chrono::milli
         single(MetricType::Gauge, "sawt_log_timeline", "Timeline of the primary; it increases with each failover",
             log.timeline),
         single(MetricType::Gauge, "sawt_clock_difference_seconds",
-            "How far the database's clock was ahead of this machine's when they connected",
+            "How far the database's clock is ahead of this machine's",
             seconds(std::chrono::milliseconds(log.clock_ahead_ms))),
     });
 }

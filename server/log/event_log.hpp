@@ -99,9 +99,10 @@ public:
     struct health {
         std::uint64_t behind = 0;  // entries of others that the last look found
         std::uint32_t timeline = 0;
-        std::int64_t clock_ahead_ms = 0;  // the log's of this machine's
-        std::string trouble;              // why the last call failed, and what to do; "" where it did not
-        bool has_ended = false;           // for good: this node must not serve any more
+        std::int64_t clock_ahead_ms = 0;   // the log's of this machine's
+        std::string trouble;               // why the last call failed, and what to do; "" where it did not
+        bool has_ended = false;            // for good: this node must not serve any more
+        std::vector<std::string> risks{};  // settings of the database under which confirmed entries can be lost
     };
     virtual health condition() const = 0;
 

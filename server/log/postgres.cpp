@@ -1,8 +1,11 @@
 #include "server/log/postgres.hpp"
 
+#include "server/platform/resolver.hpp"
+
 #include <libpq-fe.h>
 
 #include <algorithm>
+#include <array>
 #include <future>
 #include <optional>
 
@@ -31,6 +34,48 @@ std::vector<std::string> between_commas(const std::string& text) {
     return all;
 }
 
+// Takes ownership of libpq's list.
+server options_in(PQconninfoOption* list) {
+    const std::unique_ptr<PQconninfoOption, void (*)(PQconninfoOption*)> owner(list, &PQconninfoFree);
+    server options;
+    for (const PQconninfoOption* one = list; one != nullptr && one->keyword != nullptr; ++one)
+        if (one->val != nullptr) options[one->keyword] = one->val;
+    return options;
+}
+
+// The URL's options, completed from the environment and the service file. libpq does that only for a connection, so
+// this starts one with an invalid sslmode, which fails before it reaches the network.
+server effective_options(const std::string& address) {
+    const std::array<const char*, 3> keywords{"dbname", "sslmode", nullptr}, values{address.c_str(), "none", nullptr};
+    const std::unique_ptr<pg_conn, void (*)(pg_conn*)> unconnected(
+        PQconnectStartParams(keywords.data(), values.data(), 1), &PQfinish);
+    return options_in(PQconninfo(unconnected.get()));
+}
+
+// libpq stops at the first address that answers, which may be a standby's, so each address counts as a server.
+std::vector<server> one_per_address(const std::vector<server>& named) {
+    std::vector<std::future<std::vector<std::string>>> lookups;
+    for (const server& one : named)
+        lookups.push_back(std::async(std::launch::async, [&one] {
+            const std::string& host = one.at("host");
+            const bool is_socket = host.empty() || host.front() == '/' || host.front() == '@';
+            return is_socket || !one.at("hostaddr").empty() ? std::vector<std::string>{} : platform::resolve_host(host);
+        }));
+    std::vector<server> all;
+    for (std::size_t i = 0; i < named.size(); ++i) {
+        const std::vector<std::string> addresses = lookups[i].get();
+        if (addresses.empty()) all.push_back(named[i]);  // libpq reports a failed lookup
+        for (const std::string& address : addresses) all.emplace_back(named[i])["hostaddr"] = address;
+    }
+    return all;
+}
+
+// A prepared statement is missing or already exists only if the session is shared with other clients.
+bool shows_shared_session(const pg_result* error) {
+    const char* const state = PQresultErrorField(error, PG_DIAG_SQLSTATE);
+    return state != nullptr && (std::string_view(state) == "42P05" || std::string_view(state) == "26000");
+}
+
 }  // namespace
 
 rows::rows(pg_result* taken) : result_(taken, &PQclear) {}
@@ -49,17 +94,16 @@ std::uint64_t rows::number(int row, int column) const {
 }
 
 std::vector<server> servers_in(const std::string& address) {
-    const std::unique_ptr<PQconninfoOption, void (*)(PQconninfoOption*)> read(
-        PQconninfoParse(address.c_str(), nullptr), &PQconninfoFree);
+    PQconninfoOption* const read = PQconninfoParse(address.c_str(), nullptr);
     if (read == nullptr)
         throw failure(
             errc::invalid_argument, "the database URL is not valid: write it as postgres://sawt@db1,db2,db3/sawt");
-    server common;
-    for (const PQconninfoOption* one = read.get(); one->keyword != nullptr; ++one)
-        if (one->val != nullptr) common[one->keyword] = one->val;
+    server common = options_in(read);
     if (common.contains("password") || common.contains("sslpassword"))
         throw failure(errc::invalid_argument,
             "other users of this machine can read a password in the database URL: put it in ~/.pgpass, or a file that PGPASSFILE names");
+    for (const auto& [keyword, value] : effective_options(address))
+        if (keyword == "host" || keyword == "hostaddr" || keyword == "port") common[keyword] = value;
     std::vector<server> all(
         std::max(between_commas(common["host"]).size(), between_commas(common["hostaddr"]).size()), common);
     for (const char* list : {"host", "hostaddr", "port"}) {
@@ -125,6 +169,9 @@ rows connection::answer(int sent) {
         if (next == nullptr && !warning_->empty()) fail(errc::connection_aborted, *warning_);
         if (next == nullptr) return last;
         last = rows(next);
+        if (shows_shared_session(next))
+            fail(errc::not_supported,
+                "the database session is shared with other clients: set the connection pooler to session mode, or connect directly");
         if (PQresultStatus(next) != PGRES_COMMAND_OK && PQresultStatus(next) != PGRES_TUPLES_OK)
             fail(errc::connection_aborted, PQresultErrorMessage(next));
     }
@@ -143,8 +190,9 @@ void connection::fail(errc::errc_t kind, std::string_view what) const {
 
 primary newest_primary(
     const std::vector<server>& all, std::uint32_t timeline_min, const std::string& name, const std::string& schema) {
+    const std::vector<server> candidates = one_per_address(all);
     std::vector<std::future<primary>> asked;
-    for (const server& one : all)
+    for (const server& one : candidates)
         asked.push_back(std::async(std::launch::async, [&] {
             connection link(one, name, schema);
             // The name of the file that is being written has the timeline at once; the control file has it later.
@@ -153,6 +201,7 @@ primary newest_primary(
             return primary{std::move(link), static_cast<std::uint32_t>(is.number(0, 0))};
         }));
     std::optional<primary> newest;
+    std::optional<failure> unsupported;  // promoting a standby would not help
     std::string troubles;
     for (auto& answer : asked) {
         try {
@@ -164,8 +213,10 @@ primary newest_primary(
                 newest.emplace(std::move(one));
         } catch (const failure& fault) {
             troubles += std::string("; ") + fault.what();
+            if (fault.why == errc::not_supported) unsupported = fault;
         }
     }
+    if (!newest && unsupported) throw *unsupported;
     if (!newest)
         throw failure(errc::not_connected,
             "no primary is reachable: start it, or promote a standby (" + troubles.substr(2) + ")");

@@ -42,7 +42,8 @@ private:
 // One server, by libpq's own keywords.
 using server = std::map<std::string, std::string>;
 
-// Those that an address names: postgres://sawt@a,b:5433,c/sawt. One with a password in it is refused.
+// Those that an address names, postgres://sawt@a,b:5433,c/sawt, or leaves to PGHOST or a service file. An address with
+// a password in it is refused.
 std::vector<server> servers_in(const std::string& address);
 
 // After a failure it is closed by its owner, and never cancelled: a cancelled wait for the quorum answers "committed".

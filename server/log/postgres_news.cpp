@@ -11,6 +11,8 @@ namespace {
 
 namespace errc = boost::system::errc;
 
+constexpr auto inspect_every = std::chrono::seconds(3);  // more often than metrics are scraped
+
 std::int64_t machine_ms() {
     return std::chrono::floor<std::chrono::milliseconds>(std::chrono::system_clock::now().time_since_epoch()).count();
 }
@@ -33,6 +35,31 @@ placed event_in(const stored_entry& one, const std::string& workshop) {
         "entry " + std::to_string(one.number) + " of workshop " + workshop + " cannot be read (" +
             std::get<entry_problem>(read).problem + "): if a newer version of Sawt wrote it, run that version",
         true);
+}
+
+// How far the database's clock is ahead of this machine's. The fastest of a few queries is the most accurate.
+std::int64_t measure_clock(connection& link) {
+    std::map<std::int64_t, std::int64_t> ahead_by_duration;
+    for (int i = 0; i < 3; ++i) {
+        const std::int64_t before = machine_ms();
+        const auto there = link.ask("select (extract(epoch from clock_timestamp()) * 1000)::bigint").number(0, 0);
+        const std::int64_t took = machine_ms() - before;
+        ahead_by_duration[took] = static_cast<std::int64_t>(there) - before - took / 2;
+    }
+    return ahead_by_duration.begin()->second;
+}
+
+// A wildcard can only be reported: the primary does not say which client confirmed a commit, nor which are standbys.
+std::vector<std::string> risky_settings(connection& link) {
+    const rows settings = link.ask("select current_setting('synchronous_standby_names'), current_setting('fsync')");
+    std::vector<std::string> risks;
+    if (settings.bytes(0, 0).find('*') != std::string_view::npos)
+        risks.emplace_back(
+            "the database's synchronous_standby_names contains *, so a backup tool such as pg_receivewal can confirm ballots that no standby has, and a failover then loses them: name the standbys, as in 'ANY 1 (db1,db2,db3)' (see docs/deployment.md)");
+    if (settings.bytes(0, 1) == "off")
+        risks.emplace_back(
+            "the database runs with fsync = off, so a power failure can lose confirmed ballots or damage the log: set fsync = on");
+    return risks;
 }
 
 void note_first(first_entries& into, const once_digest& once) { into.add(into.find(once) ? once_digest{} : once); }
@@ -95,23 +122,25 @@ void node::connect() {
     for (const auto& [workshop, known] : heads_)
         if (leaf_at(*link_, workshop, known.last.number) != known.last.leaf) throw lost(workshop);
 
-    // Of a few questions for the time, the one that was answered soonest is the least in doubt.
-    std::map<std::int64_t, std::int64_t> ahead_by_doubt;
-    for (int i = 0; i < 3; ++i) {
-        const std::int64_t before = machine_ms();
-        const auto there = link_->ask("select (extract(epoch from clock_timestamp()) * 1000)::bigint").number(0, 0);
-        const std::int64_t took = machine_ms() - before;
-        ahead_by_doubt[took] = static_cast<std::int64_t>(there) - before - took / 2;
-    }
+    inspect_primary();
     {
         const std::scoped_lock knows(knowing_);
         primary_ = link_->to();
         health_.timeline = newest.timeline;
-        health_.clock_ahead_ms = ahead_by_doubt.begin()->second;
     }
     if (listener_.clock) listener_.clock(machine_ms() + health_.clock_ahead_ms);
     said_at_ = {};
     catch_up(true);  // here, where it holds no lock that others wait for
+}
+
+// Clocks drift, and settings change without a new connection.
+void node::inspect_primary() {
+    const std::int64_t ahead_ms = measure_clock(*link_);
+    std::vector<std::string> risks = risky_settings(*link_);
+    inspected_at_ = clock::now();
+    const std::scoped_lock knows(knowing_);
+    health_.clock_ahead_ms = ahead_ms;
+    health_.risks = std::move(risks);
 }
 
 void node::listen(listener to) {
@@ -130,6 +159,7 @@ boost::system::error_code node::look(bool confirm) {
     return attempt([&] {
         catch_up(confirm);
         exchange_present();
+        if (clock::now() - inspected_at_ > inspect_every) inspect_primary();
     });
 }
 
@@ -194,7 +224,7 @@ void node::read_firsts(const std::string& workshop) {
 void node::need_two_disks(std::string_view standby_names) const {
     if (standby_names.empty() && !where_.one_copy)
         throw failure(errc::operation_not_permitted,
-            "the primary would store ballots on one disk only: set its synchronous_standby_names, for example to 'ANY 1 (*)', or allow this with --one-copy");
+            "the primary would store ballots on one disk only: set its synchronous_standby_names, for example to 'ANY 1 (db1,db2,db3)', or allow this with --one-copy");
 }
 
 // Whoever empties the setting lets all commits go that waited, without a word: so it is read after them as well.

@@ -52,6 +52,7 @@ private:
 
     boost::system::error_code attempt(const std::function<void()>& work);
     void connect();
+    void inspect_primary();
     void catch_up(bool confirm);
     step read_news(const rows& workshops, int row);
     void need_two_disks(std::string_view standby_names) const;
@@ -71,6 +72,7 @@ private:
     std::map<std::string, first_entries> firsts_;  // by workshop, once somebody listens or writes
     std::map<std::string, std::string> said_;      // of who is here
     clock::time_point said_at_{};
+    clock::time_point inspected_at_{};
     std::map<std::string, std::vector<std::string>> elsewhere_;
 
     // Never held while the database is asked. Whoever has `writing_` reads all but `present_` without it.

@@ -18,7 +18,7 @@ constexpr const char* tables = R"(
     create table workshop (code text collate "C" primary key, founded bigint generated always as identity, once text unique,
         secrets bytea not null, edition bigint not null default 1, last bigint not null) with (fillfactor = 20);
     create table batch (workshop text collate "C", first bigint, leaves bytea not null,
-        lines bytea compression lz4 not null, primary key (workshop, first));
+        lines bytea not null, primary key (workshop, first));
     alter table batch alter leaves set storage external;
     create unlogged table present (node text, workshop text collate "C", who text not null, said timestamptz not null,
         primary key (workshop, node));
@@ -43,7 +43,14 @@ bool has_tables(connection& in) {
 void make_tables(connection& in, const std::string& schema, const key_seed& log_key) {
     in.run("begin; set local lock_timeout = '30s'; select pg_advisory_xact_lock(hashtext('sawt makes its tables'))");
     if (!has_tables(in)) {
-        in.run("create schema if not exists " + schema + ";" + tables);
+        // "if not exists" would still need the right to create schemas.
+        if (in.ask("select to_regnamespace($1::text) is null", {schema}).number(0, 0) != 0)
+            in.run("create schema " + schema);
+        in.run(tables);
+        // lz4 is faster than the default method, but PostgreSQL can be built without it.
+        if (in.ask("select 'lz4' = any (enumvals) from pg_settings where name = 'default_toast_compression'")
+                .number(0, 0) != 0)
+            in.run("alter table batch alter lines set compression lz4");
         in.ask("insert into log values ($1::text::int, $2::text)",
             {std::to_string(postgres_format), public_half(log_key)});
     }
