@@ -5,6 +5,7 @@
 #include <boost/asio/ip/address.hpp>
 
 #include <algorithm>
+#include <charconv>
 
 namespace sawt::net {
 
@@ -46,10 +47,42 @@ client_address network_of(client_address one) {
     return one;
 }
 
-client_address behind_proxy(const client_address& proxy, std::string_view forwarded_for) {
-    if (forwarded_for.empty() || !is_private(proxy)) return proxy;
-    const client_address named = read_address(trimmed(forwarded_for.substr(forwarded_for.rfind(',') + 1)));
-    return named == client_address{} ? proxy : named;
+bool address_range::contains(const client_address& address) const {
+    const unsigned whole = bits / 8, rest = bits % 8;
+    return std::equal(first.begin(), first.begin() + whole, address.begin()) &&
+        (rest == 0 || (first[whole] ^ address[whole]) >> (8 - rest) == 0);
+}
+
+std::optional<address_range> read_address_range(std::string_view text) {
+    const auto slash = text.find('/');
+    boost::system::error_code wrong;
+    const auto address = boost::asio::ip::make_address(text.substr(0, slash), wrong);
+    if (wrong) return std::nullopt;
+    const unsigned width = address.is_v4() ? 32 : 128;
+    unsigned prefix = width;
+    if (slash != std::string_view::npos) {
+        const char* const end = text.data() + text.size();
+        const auto [stop, error] = std::from_chars(text.data() + slash + 1, end, prefix);
+        if (stop != end || error != std::errc() || prefix > width) return std::nullopt;
+    }
+    return address_range{address_of(address), 128 - width + prefix};
+}
+
+client_address behind_proxy(
+    const client_address& proxy, std::string_view forwarded_for, std::span<const address_range> trusted) {
+    const auto is_trusted = [&](const client_address& address) {
+        return std::ranges::any_of(trusted, [&](const address_range& range) { return range.contains(address); });
+    };
+    client_address client = proxy;
+    for (bool believed = is_private(proxy) || is_trusted(proxy); believed && !forwarded_for.empty();) {
+        const auto comma = forwarded_for.rfind(',');
+        const client_address named = read_address(trimmed(forwarded_for.substr(comma + 1)));
+        if (named == client_address{}) break;
+        client = named;
+        believed = is_trusted(client);
+        forwarded_for = forwarded_for.substr(0, comma == std::string_view::npos ? 0 : comma);
+    }
+    return client;
 }
 
 void guests::enter(const client_address& from) {

@@ -5,6 +5,8 @@
 #include <array>
 #include <cstddef>
 #include <mutex>
+#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -32,8 +34,21 @@ bool is_private(const client_address& of);           // this machine, or a netwo
 // One customer has one IPv4 address, but up to 2^80 of IPv6 (RFC 6177): of those the first 48 bits count.
 client_address network_of(client_address one);
 
-// Who asks through a proxy: the last that `forwarded_for` names, which is the one that the proxy saw itself.
-client_address behind_proxy(const client_address& proxy, std::string_view forwarded_for);
+// The addresses whose first `bits` bits are those of `first`.
+struct address_range {
+    client_address first{};
+    unsigned bits = 128;
+
+    bool contains(const client_address& address) const;
+};
+
+// "203.0.113.7", "100.64.0.0/10" or "2001:db8::/32"; nothing if it is neither an address nor a CIDR range.
+std::optional<address_range> read_address_range(std::string_view text);
+
+// Who asks through a proxy: the last address in `forwarded_for` that is not in `trusted`. Only a proxy that is private
+// or in `trusted` is believed.
+client_address behind_proxy(
+    const client_address& proxy, std::string_view forwarded_for, std::span<const address_range> trusted = {});
 
 // Any thread.
 class guests {

@@ -1,5 +1,6 @@
 #include "server/net/http_head.hpp"
 
+#include "server/net/url.hpp"
 #include "server/platform/file.hpp"
 
 #include <boost/beast/http/empty_body.hpp>
@@ -153,6 +154,20 @@ bool is_public_origin(std::string_view origin, std::string_view public_origin) {
         is_own_origin(origin, without_scheme(public_origin), starts_with(public_origin, "https://"));
 }
 
+bool is_monitoring_path(std::string_view path) { return path == "/healthz" || path == "/readyz" || path == "/metrics"; }
+
+response redirect_to_https(const request& asked) {
+    std::string location =
+        asked.public_origin.starts_with("https://") ? std::string(asked.public_origin) : "https://" + asked.host;
+    for (const char c : asked.path) location += c == '/' ? std::string("/") : percent_encode({&c, 1});
+    if (!asked.query.empty()) location += "?" + asked.query;
+    response answer;
+    answer.status = 307;  // not permanent: a laptop may serve plain HTTP on the same port another day
+    answer.type.clear();
+    answer.headers.emplace_back("Location", std::move(location));
+    return answer;
+}
+
 bool names_gzip(std::string_view accept_encoding) { return accepts(accept_encoding, "gzip"); }
 
 bool names_html(std::string_view accept) { return accepts(accept, "text/html"); }
@@ -198,6 +213,7 @@ std::string response_head(const response& answer, const answer_form& form) {
         if (fits_field(name) && fits_field(value)) head.insert(name, value);
     for (const auto& [name, value] : usual)
         if (head.count(name) == 0) head.insert(name, value);
+    if (!form.date.empty()) head.set(http::field::date, form.date);
     if (form.secure) {
         head.set("Strict-Transport-Security", "max-age=31536000");
         head.set("Cross-Origin-Opener-Policy", "same-origin");  // on plain http browsers ignore it and complain

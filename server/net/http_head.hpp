@@ -30,6 +30,13 @@ bool is_public_origin(std::string_view origin, std::string_view public_origin);
 // without a dot ("localhost", what a proxy calls us), endings of local networks ("laptop.local"); and `public_origin`.
 bool is_own_host(std::string_view host, std::string_view public_origin);
 
+// Monitors and load balancers ask for these paths under the node's own DNS name, so any Host will do. The answers are
+// public or need a key.
+bool is_monitoring_path(std::string_view path);
+
+// Sends a plain HTTP request to the same path and query over HTTPS: at the public origin, or else at its own Host.
+response redirect_to_https(const request& asked);
+
 std::string_view trimmed(std::string_view text);                // without the spaces and tabs around it
 bool names_gzip(std::string_view accept_encoding);              // and does not refuse it with q=0
 bool names_html(std::string_view accept);                       // as browsers do where a person will read the answer
@@ -43,6 +50,7 @@ struct answer_form {
     bool keep_alive = true;
     bool old_client = false;  // HTTP/1.0, which has to be told that the connection stays
     bool secure = false;
+    std::string_view date{};  // empty for none
 };
 
 // Status line and header fields with the empty line; adds what every response of the server carries.

@@ -29,7 +29,8 @@ struct http_limits {
     int body_timeout_s = 20;
     int keep_alive_s = 30;
     int socket_silence_s = 60;
-    int write_stall_s = 20;  // without one byte acknowledged by the peer
+    int write_stall_s = 20;                        // without one byte acknowledged by the peer
+    std::vector<address_range> trusted_proxies{};  // besides private addresses; their clients are limited separately
 };
 
 // The WebSockets of all cores together.
@@ -52,7 +53,7 @@ public:
     ~http_server();
 
     // Binds and listens on "HOST:PORT" ("[::]:8080" too; port 0 picks one). Returns the real "HOST:PORT", or the
-    // problem in one sentence.
+    // problem in one sentence. May be called again for another port. Once TLS is on, every port redirects plain HTTP.
     struct listen_problem {
         std::string text;
     };

@@ -1,6 +1,7 @@
 #include "server/net/http_session.hpp"
 
 #include "server/net/answer_once.hpp"
+#include "server/net/http_date.hpp"
 #include "server/net/http_error.hpp"
 #include "server/net/http_head.hpp"
 #include "server/net/internet_check.hpp"
@@ -37,6 +38,7 @@ constexpr std::size_t slack_bytes = 8 * 1024;  // what may wait unparsed besides
 constexpr std::size_t head_read_bytes = 4 * 1024;  // most heads fit
 constexpr std::size_t body_read_bytes = 32 * 1024;
 constexpr std::size_t file_piece_bytes = 64 * 1024;  // of a body in a file, at a time
+constexpr unsigned char tls_handshake_record = 22;   // the first byte that every TLS client sends
 
 // idle: between requests. answering: the site has the request. lingering: our side is closed, theirs may still be
 // talking.
@@ -52,12 +54,19 @@ public:
     void start() {
         if constexpr (is_tls<Stream>) {
             enter(stage::handshake, seconds(this->home().limits().head_timeout_s));
-            stream_.async_handshake(asio::ssl::stream_base::server, [self = this->shared_from_this()](error_code ec) {
-                if (!ec) self->await_request();
-            });
+            socket().async_receive(asio::buffer(&first_byte_, 1), plain_stream::message_peek,
+                [self = this->shared_from_this()](error_code ec, std::size_t) {
+                    if (!ec) self->on_first_byte();
+                });
         } else {
             await_request();
         }
+    }
+
+    // For a plain connection to a server that uses TLS: its one request is answered with a redirect.
+    void start_redirecting() {
+        redirects_ = true;
+        await_request();
     }
 
     void look(moment now) override {
@@ -96,6 +105,19 @@ private:
     void close() {
         error_code ignored;
         socket().close(ignored);
+    }
+
+    // Someone who types an address without a scheme may arrive with plain HTTP.
+    void on_first_byte() {
+        if (!socket().is_open()) return;
+        if (first_byte_ != tls_handshake_record) {
+            std::make_shared<http_session<plain_stream>>(this->shared_home(), std::move(socket()), std::move(seat_))
+                ->start_redirecting();
+            return;
+        }
+        stream_.async_handshake(asio::ssl::stream_base::server, [self = this->shared_from_this()](error_code ec) {
+            if (!ec) self->await_request();
+        });
     }
 
     // A slow download is served as long as the peer keeps taking bytes.
@@ -200,8 +222,9 @@ private:
         read_fields(head, asked_);
         asked_.secure = is_tls<Stream>;
         asked_.public_origin = here.public_origin;
-        asked_.from =
-            here.public_origin.empty() ? seat_.from() : behind_proxy(seat_.from(), last_of(head, "X-Forwarded-For"));
+        asked_.from = here.public_origin.empty()
+            ? seat_.from()
+            : behind_proxy(seat_.from(), last_of(head, "X-Forwarded-For"), limits().trusted_proxies);
         asked_.late = seat_.late();
         asked_.last = seat_.last();
         if (asked_.late) this->home().shared()->note_full(std::chrono::steady_clock::now());
@@ -215,9 +238,10 @@ private:
         if (!has_plain_length(head)) return fail(transport_error::bad_request), false;
         asked_.path = std::move(target->path);
         asked_.query = std::move(target->query);
+        if (redirects_) return redirect(), false;
         // Over TLS the certificate has proven the name.
         if (!asked_.secure && !asked_.host.empty() && !is_own_host(asked_.host, asked_.public_origin) &&
-            !answer_internet_check(asked_.path))
+            !is_monitoring_path(asked_.path) && !answer_internet_check(asked_.path))
             return fail(transport_error::foreign_host), false;
 
         if (has_token(view(head[http::field::upgrade]), "websocket") &&
@@ -272,6 +296,12 @@ private:
             std::move(asked_), [promise](response answer) { promise->give(std::move(answer)); });
     }
 
+    void redirect() {
+        if (asked_.host.empty()) return fail(transport_error::no_host);
+        keep_alive_ = false;
+        write(redirect_to_https(asked_));
+    }
+
     // What cannot be understood, or is refused before it has been read, ends the connection.
     void fail(transport_error what) {
         keep_alive_ = false;
@@ -282,7 +312,7 @@ private:
         if (!socket().is_open()) return;
         if (stopping()) keep_alive_ = false;
         answer_ = std::move(answer);
-        head_out_ = response_head(answer_, {keep_alive_, old_client_, is_tls<Stream>});
+        head_out_ = response_head(answer_, {keep_alive_, old_client_, is_tls<Stream>, current_http_date()});
         std::string_view body = answer_.fixed.empty() ? std::string_view(answer_.body) : answer_.fixed;
         const bool is_head_alone = !has_body(answer_.status) || parser_->get().method() == http::verb::head;
         if (is_head_alone) answer_.file.reset();
@@ -356,6 +386,8 @@ private:
     bool head_done_ = false;
     bool keep_alive_ = false;
     bool old_client_ = false;
+    bool redirects_ = false;
+    unsigned char first_byte_ = 0;
     std::size_t head_bytes_ = 0;
     std::uint64_t acknowledged_ = 0;
     boost::beast::flat_buffer in_;

@@ -147,6 +147,24 @@ TEST_CASE("where a client comes from is known, also behind a proxy, and not beli
     CHECK(net::behind_proxy(at("9.9.9.9"), "8.8.8.8") == at("9.9.9.9"));
 }
 
+TEST_CASE("a proxy with a public address is believed only if it is listed") {
+    const auto at = [](const char* text) { return net::read_address(text); };
+    std::vector<net::address_range> trusted;
+    for (const char* text : {"100.64.0.0/10", "203.0.113.7", "2001:db8::/32"})
+        trusted.push_back(net::read_address_range(text).value());
+    for (const char* proxy : {"100.64.0.0", "100.127.255.255", "203.0.113.7", "2001:db8:ffff::1", "10.0.0.1"})
+        CHECK(net::behind_proxy(at(proxy), "198.51.100.1", trusted) == at("198.51.100.1"));
+    for (const char* proxy : {"100.63.255.255", "100.128.0.0", "203.0.113.6", "2001:db9::1"})
+        CHECK(net::behind_proxy(at(proxy), "198.51.100.1", trusted) == at(proxy));
+    // Listed proxies in a chain are skipped. What a client wrote before its own address is not read.
+    CHECK(net::behind_proxy(at("127.0.0.1"), "192.0.2.1, 10.0.0.9, 203.0.113.7", trusted) == at("10.0.0.9"));
+    CHECK(net::behind_proxy(at("127.0.0.1"), "203.0.113.7", trusted) == at("203.0.113.7"));
+    for (const char* wrong : {"", "proxy", "10.0.0.0/", "10.0.0.0/33", "10.0.0.0/-1", "10.0.0.0/8x", "::/129", "/8"}) {
+        CAPTURE(wrong);
+        CHECK_FALSE(net::read_address_range(wrong));
+    }
+}
+
 TEST_CASE("a server out of descriptors waits without spinning and goes on") {
     running_server running;
     rlimit before{};

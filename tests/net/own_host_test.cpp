@@ -1,3 +1,4 @@
+#include "server/net/http_date.hpp"
 #include "server/net/http_head.hpp"
 #include "tests/catch.hpp"
 #include "tests/net/raw_client.hpp"
@@ -65,6 +66,31 @@ TEST_CASE("a page whose own name was pointed at this machine learns nothing") {
             ask(running.port(), "/482913", host, "Accept: text/html,*/*;q=0.8\r\nAccept-Language: ar\r\n");
         CHECK(page.field("Content-Type") == "text/html; charset=utf-8");
         CHECK(page.body.find(R"(<html lang="ar" dir="rtl">)") != std::string::npos);
+    }
+}
+
+TEST_CASE("monitors may use any name for the node, on their three paths only") {
+    running_server running;
+    for (const char* path : {"/healthz", "/readyz", "/metrics"}) {
+        CAPTURE(path);
+        CHECK(ask(running.port(), path, "node1.example.org:8080").status ==
+            ask(running.port(), path, "localhost").status);
+        CHECK(ask(running.port(), path + std::string("/../echo"), "node1.example.org:8080").status == 421);
+    }
+}
+
+TEST_CASE("responses carry the date, errors included") {
+    CHECK(net::http_date(std::chrono::sys_seconds(std::chrono::seconds(784111777))) == "Sun, 06 Nov 1994 08:49:37 GMT");
+    CHECK(
+        net::http_date(std::chrono::sys_seconds(std::chrono::seconds(1709251199))) == "Thu, 29 Feb 2024 23:59:59 GMT");
+    running_server running;
+    for (const char* host : {"localhost", "evil.example"}) {
+        const auto now = [] { return std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now()); };
+        auto second = now();
+        const std::string date = ask(running.port(), "/echo", host).field("Date");
+        const auto last = now();
+        while (second < last && net::http_date(second) != date) second += std::chrono::seconds(1);
+        CHECK(date == net::http_date(second));
     }
 }
 

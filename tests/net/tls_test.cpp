@@ -1,3 +1,4 @@
+#include "server/net/http_head.hpp"
 #include "tests/catch.hpp"
 #include "tests/net/running_server.hpp"
 #include "tests/net/tls_client.hpp"
@@ -44,7 +45,7 @@ TEST_CASE("TLS serves pages and sockets") {
     CHECK(last.closed());
 }
 
-TEST_CASE("old versions of TLS are refused, and so is plain text") {
+TEST_CASE("old versions of TLS are refused, and so is silence") {
     const tls_folder folder;
     const net::tls_files files{folder.file("cert.pem"), folder.file("key.pem")};
     net::http_limits limits;
@@ -52,12 +53,38 @@ TEST_CASE("old versions of TLS are refused, and so is plain text") {
     running_server running(limits, 1, &files);
     CHECK_FALSE(tls_client(running.port(), TLS1_1_VERSION).shaken());
     CHECK_FALSE(tls_client(running.port(), TLS1_VERSION).shaken());
-    raw_client plain(running.port());
-    plain.send(get("/echo"));
-    CHECK_FALSE(http_reader(plain).next());
     raw_client mute(running.port());
     CHECK(mute.read_some().empty());  // says nothing, and is closed in time
     CHECK(tls_client(running.port(), TLS1_3_VERSION).shaken());
+}
+
+TEST_CASE("plain HTTP on a TLS port is redirected and never served") {
+    const tls_folder folder;
+    const net::tls_files files{folder.file("cert.pem"), folder.file("key.pem")};
+    running_server running({}, 1, &files);
+    const auto ask = [&](const std::string& head) {
+        raw_client plain(running.port());
+        plain.send(head);
+        http_reader reader(plain);
+        auto answer = reader.next().value_or(http_answer{});
+        CHECK(reader.closed());
+        return answer;
+    };
+    const auto answer = ask("GET /echo/a%20b%3F?long=X%26 HTTP/1.1\r\nHost: vote.example.org:8443\r\n\r\n");
+    CHECK(answer.status == 307);
+    CHECK(answer.field("Location") == "https://hall.example/echo/a%20b%3F?long=X%26");
+    CHECK(answer.field("Strict-Transport-Security").empty());
+    CHECK(answer.body.empty());
+    CHECK(ask(get("/ws/echo",
+                  "Upgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n"
+                  "Sec-WebSocket-Version: 13\r\n"))
+              .status == 307);
+    CHECK(ask("GET /echo HTTP/1.0\r\n\r\n").status == 400);
+
+    net::request without_public_url;
+    without_public_url.host = "192.168.1.7:8443";
+    without_public_url.path = "/482913";
+    CHECK(net::redirect_to_https(without_public_url).headers.at(0).second == "https://192.168.1.7:8443/482913");
 }
 
 TEST_CASE("a server over TLS drains as well") {
