@@ -2,13 +2,18 @@
 
 #include "server/api/api_requests.hpp"
 #include "server/hall/lookout.hpp"
+#include "server/net/http_error.hpp"
 #include "server/net/static_site.hpp"
 #include "server/net/websocket.hpp"
 #include "server/plain/errand.hpp"
 
+#include <utility>
+
 namespace sawt::hall {
 
 namespace {
+
+constexpr std::size_t posted_query_bytes_max = 1024;  // an item id, a round and two codes
 
 net::response word(unsigned status, const std::string& text) { return text_response(text + "\n", status); }
 
@@ -22,6 +27,18 @@ net::response later(const net::request& asked) {
 // "/api/workshops/482913/proof", "/plan/482913", "/ws/482913"
 std::string digits_in(const std::string& path) {
     return path.substr(std::min(path.find_first_of("0123456789"), path.size()), 6);
+}
+
+// Proxies log URLs, and the query of a proof identifies a ballot. So phones post it as the body instead.
+bool is_posted_query(const net::request& asked) {
+    return asked.method == "POST" && asked.path.starts_with("/api/workshops") &&
+        (asked.path.ends_with("/proof") || asked.path.ends_with("/consistency"));
+}
+
+void turn_into_get(net::request& asked) {
+    asked.method = "GET";
+    if (!asked.query.empty() && !asked.body.empty()) asked.query += '&';
+    asked.query += std::exchange(asked.body, {});
 }
 
 // A socket for a code that this node has not heard of. Nothing is read from it until a look has said whether another
@@ -60,6 +77,11 @@ void porch::open(hall& rooms, std::unique_ptr<api> inside) {
 }
 
 void porch::serve(net::request asked, std::function<void(net::response)> answer) {
+    if (is_posted_query(asked)) {
+        if (asked.body.size() > posted_query_bytes_max)
+            return answer(net::error_response(net::transport_error::body_too_big, asked.accept_language, false));
+        turn_into_get(asked);
+    }
     if (reads(asked)) {
         if (asked.path == "/healthz") return answer(word(200, "ok"));
         // A balancer that took every node away with the database would show people an error in place of "paused".

@@ -70,6 +70,25 @@ test('the tablet needs no seal where there is https, since each node has another
   assert.equal(await fromTablet(), true);
 });
 
+test('the query of a proof can be posted, long code included, so that no URL holds it', async () => {
+  const ask = async (path, body) => {
+    const answer = await fetch(`http://127.0.0.1:${running.port}${at}/${path}`, body && { method: 'POST', body });
+    return [answer.status, await answer.text()];
+  };
+  for (const [route, query, status] of [
+    ['proof', `entry=1&${long}`, 200],
+    ['proof', `item=one&round=1&code=7K2M-94QD&${long}`, 404],
+    ['proof', 'entry=1', 403],
+    ['consistency', `from=1&to=2&${long}`, 200],
+  ]) {
+    const posted = await ask(route, query);
+    assert.equal(posted[0], status, query);
+    assert.deepEqual(posted, await ask(`${route}?${query}`));
+  }
+  assert.equal((await ask(`proof?${long}`, 'entry=1'))[0], 200);
+  assert.equal((await ask('proof', 'x'.repeat(2000)))[0], 413);
+});
+
 test('who guesses behind a proxy is not another one for a line of their own in the head', async () => {
   const guess = (own, real) =>
     new Promise((done, failed) => {
