@@ -22,6 +22,9 @@ struct serve_options : log_options {
     std::string listen = "0.0.0.0:8080";
     std::string tls_certificate;
     std::string tls_key;
+    std::string redirect_listen;  // a second HOST:PORT, for plain HTTP; "" for none
+    std::vector<std::string> trusted_proxies;
+    bool allow_network_folder = false;
     bool no_keys = false;  // are printed
     unsigned threads = 0;  // 0: one a core
     int phone_tallies = 3;
