@@ -11,6 +11,10 @@ namespace sawt::cli {
 // Lets an environment variable set the option: SAWT_PUBLIC_URL for --public-url.
 void also_from_environment(CLI::Option* option);
 
+// Sets those options of the chosen subcommand that the command line left out. Call it after parsing and before the
+// subcommand runs. Throws CLI::ValidationError for an invalid value.
+void read_environment(CLI::App& app);
+
 // --data, --log and --one-copy.
 void add_log_options(CLI::App& command, log_options& into);
 

@@ -39,6 +39,7 @@ int main(int argc, char** argv) {
             std::to_string(sawt::log::sqlite_format) + ", databases up to format " +
             std::to_string(sawt::log::postgres_format));
     app.require_subcommand(1);
+    app.parse_complete_callback([&app] { read_environment(app); });
     int status = 0;
 
     add_serve_command(app, argc, argv, status);

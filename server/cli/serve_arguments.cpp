@@ -1,5 +1,6 @@
 #include "server/cli/arguments.hpp"
 #include "server/log/postgres_log.hpp"
+#include "server/net/client_address.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -18,13 +19,11 @@ void take_from_process_list(int argc, char** argv, std::string_view secret) {
     }
 }
 
-}  // namespace
-
-void also_from_environment(CLI::Option* option) {
-    std::string name = "SAWT_" + option->get_lnames().front();
-    for (char& letter : name) letter = letter == '-' ? '_' : static_cast<char>(std::toupper(letter));
-    option->envname(name);
+std::string check_address_range(const std::string& text) {
+    return net::read_address_range(text) ? "" : text + " is neither an IP address nor a range such as 100.64.0.0/10";
 }
+
+}  // namespace
 
 void add_log_options(CLI::App& command, log_options& into) {
     const bool serves = command.get_name() == "serve";
@@ -60,8 +59,18 @@ void add_serve_command(CLI::App& app, int argc, char** argv, int& status) {
     serving->add_option("--listen", served.listen, "Address to listen on, HOST:PORT (port 0 picks a free port)")
         ->capture_default_str();
     add_log_options(*serving, served);
+    serving->add_flag("--allow-network-folder", served.allow_network_folder,
+        "Create the log even if the data folder is on a network share, where it can be damaged");
     serving->add_option("--tls-cert", served.tls_certificate, "Certificate chain (PEM) for HTTPS");
     serving->add_option("--tls-key", served.tls_key, "Private key (PEM) for HTTPS");
+    serving->add_option("--redirect-listen", served.redirect_listen,
+        "With --tls-cert, a second address that redirects HTTP to the public URL, such as 0.0.0.0:80");
+    serving
+        ->add_option("--trusted-proxy", served.trusted_proxies,
+            "Addresses or ranges of proxies outside private networks whose X-Forwarded-For is trusted, separated by commas")
+        ->delimiter(',')
+        ->allow_extra_args(false)
+        ->check(check_address_range);
     serving->add_option("--threads", served.threads, "Number of threads (default: one per core)")
         ->check(CLI::Range(1, 256));
     serving->add_flag(
