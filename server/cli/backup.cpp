@@ -1,7 +1,10 @@
 #include "server/cli/commands.hpp"
+#include "server/cli/folder_checks.hpp"
 #include "server/cli/kept_log.hpp"
+#include "server/cli/terminal.hpp"
 
 #include "server/log/backup.hpp"
+#include "server/log/deleted_codes.hpp"
 
 #include <iostream>
 
@@ -29,11 +32,14 @@ int back_up(const backup_options& with) {
     const auto& content = std::get<log::backup_content>(made);
     std::cout << with.to << " holds " << content.workshops << (content.workshops == 1 ? " workshop" : " workshops")
               << ", " << content.entries << " entries, all verified";
-    if (log::is_database(with.to))
-        std::cout << ". Give each node the files log-key and admin-key of " << with.data << ", and --log " << with.to
-                  << "\n";
-    else
-        std::cout << ", and the keys. To restore it: sawt serve --data " << with.to << "\n";
+    if (log::is_database(with.to)) {
+        std::cout << ". Give each node the files " << (log::deleted_codes(with.data).empty() ? "" : "deleted-codes, ")
+                  << "log-key and admin-key of " << with.data << ", and --log " << with.to << "\n";
+        return 0;
+    }
+    std::cout << ", and the keys. To restore it: sawt serve --data " << with.to << "\n";
+    if (const auto warning = check_key_permissions(with.to))
+        std::cerr << "sawt: warning: " << one_line(*warning) << '\n';
     return 0;
 }
 

@@ -23,6 +23,8 @@ entrances::entrances(const serve_options& with, std::string listening, boost::as
       port_(listening.substr(listening.rfind(':'))),
       timer_(core) {
     if (told_.empty() && !is_everywhere(listening.substr(0, listening.rfind(':')))) told_ = scheme_ + listening;
+    if (told_.empty() && with.tls_certificate.empty())
+        local_url_ = scheme_ + (listening.starts_with('[') ? "[::1]" : "127.0.0.1") + port_;
 }
 
 std::vector<hall::entrance> entrances::now() const {

@@ -21,6 +21,10 @@ public:
     // The public address or the one that was listened on, else this machine's in its networks; the best first.
     std::vector<hall::entrance> now() const;
 
+    // The loopback URL for pages that are opened on this machine, or empty if they should use the same URL as phones.
+    // Unlike a plain HTTP address on the network, it survives a change of network and lets a page keep the screen on.
+    const std::string& local_url() const { return local_url_; }
+
     // One sentence for whoever prepares the hall; empty where there is a public address.
     std::string advice() const;
 
@@ -32,6 +36,7 @@ private:
     bool is_public_;
     std::string scheme_;
     std::string port_;  // ":8080"
+    std::string local_url_;
     net::network machine_;
     boost::asio::steady_timer timer_;
     std::function<void()> moved_;

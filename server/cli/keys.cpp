@@ -14,14 +14,15 @@
 
 namespace sawt::cli {
 
-void print_addresses(
-    const std::string& base, const std::string& code, const core::workshop_keys& keys, const note_signer& signer) {
+void print_addresses(const std::string& base, const std::string& local_base, const std::string& code,
+    const core::workshop_keys& keys, const note_signer& signer) {
     const hall::addresses pages = hall::addresses_of(base, code, keys);
+    const hall::addresses local = hall::addresses_of(local_base, code, keys);
     std::cout << "\n"
               << "  join code  " << code << "\n"
               << "  phones     " << pages.phone << "\n"
-              << "  projector  " << pages.stage << "\n"
-              << "  console    " << pages.desk << "\n"
+              << "  projector  " << local.stage << "\n"
+              << "  console    " << local.desk << "\n"
               << "  results    " << pages.records << "\n"
               << "  log key    " << to_text(signer.key()) << "\n";
 }
@@ -44,7 +45,7 @@ int print_keys(const keys_options& with) {
     for (const log::workshop_record& one : *records) {
         const auto keys = core::read_keys(one.secrets);
         if (!keys) return fail(1, "the keys of workshop " + one.code + " are damaged: restore a backup");
-        print_addresses(base, one.code, *keys, note_signer(log_origin(one.code), *seed));
+        print_addresses(base, base, one.code, *keys, note_signer(log_origin(one.code), *seed));
     }
     print_admin_address(base, admin_key->substr(0, admin_key->find('\n')));
     return 0;

@@ -2,6 +2,7 @@
 #include "server/cli/commands.hpp"
 #include "server/cli/entrances.hpp"
 #include "server/cli/fault_watch.hpp"
+#include "server/cli/folder_checks.hpp"
 #include "server/cli/kept_keys.hpp"
 #include "server/cli/kept_log.hpp"
 #include "server/cli/keys.hpp"
@@ -12,6 +13,7 @@
 #include "server/net/http_head.hpp"
 #include "server/net/http_server.hpp"
 #include "server/platform/process.hpp"
+#include "server/platform/sleep_inhibitor.hpp"
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
@@ -45,17 +47,19 @@ nlohmann::json keys_of(const std::string& admin_key, const std::vector<std::shar
     return {{"admin_key", admin_key}, {"workshops", std::move(workshops)}};
 }
 
-void print_sheet(
-    const std::string& base, const std::string& admin_key, const std::vector<std::shared_ptr<hall::room_host>>& rooms) {
+void print_sheet(const std::string& base, const std::string& local_url, const std::string& admin_key,
+    const std::vector<std::shared_ptr<hall::room_host>>& rooms) {
+    const std::string& local_base = local_url.empty() ? base : local_url;
     for (const auto& host : rooms) {
         const hall::addresses pages = hall::addresses_of(base, host->code(), host->identities()->keys());
         const auto named = host->named();
         for (const auto& [language, title] : named.title.by_language) std::cout << "\n  " << one_line(title);
         std::cout << (named.sample ? "  [تجريبي / sample]" : "") << "\n\n" << std::flush;
         terminal::unguarded() << hall::qr_for_terminal(pages.phone) << std::flush;
-        print_addresses(base, host->code(), host->identities()->keys(), host->signer());
+        print_addresses(base, local_base, host->code(), host->identities()->keys(), host->signer());
     }
-    print_admin_address(base, admin_key);
+    print_admin_address(local_base, admin_key);
+    if (local_base != base) std::cout << "  on another device, replace " << local_base << " with " << base << "\n\n";
 }
 
 // Each phone is a descriptor, and many systems give a program 1,024 of them until it asks for what it may have. Some
@@ -148,6 +152,14 @@ bool sound_options(const serve_options& with) {
             "--public-url must be http:// or https:// and a host, such as https://vote.example.org; a path is not supported, so use a separate host name");
         return false;
     }
+    if (!with.redirect_listen.empty() && (with.tls_certificate.empty() || !with.public_url.starts_with("https://"))) {
+        fail(2, "--redirect-listen needs --tls-cert and an https:// address in --public-url");
+        return false;
+    }
+    if (!with.trusted_proxies.empty() && with.public_url.empty()) {
+        fail(2, "--trusted-proxy needs the proxy's address in --public-url");
+        return false;
+    }
     if (with.wifi_name.empty() && !(with.wifi_password.empty() && with.wifi_password_file.empty())) {
         fail(2, "a Wi-Fi password needs the network's name: --wifi-name");
         return false;
@@ -163,6 +175,22 @@ std::optional<std::string> wifi_password_of(const serve_options& with) {
     return text;
 }
 
+// Phones connect straight to this computer, which may be a laptop that sleeps when nobody touches it.
+bool serves_a_room(const serve_options& with) {
+    const bool is_loopback =
+        with.listen.starts_with("127.") || with.listen.starts_with("[::1]") || with.listen.starts_with("localhost:");
+    return !is_loopback && !log::is_database(with.log);
+}
+
+// Warns of each risky database setting once, and again if it comes back. `known` holds those already reported.
+void warn_of_risks(log::event_log& kept, std::vector<std::string>& known) {
+    if (kept.shared() == nullptr) return;
+    std::vector<std::string> risks = kept.shared()->condition().risks;
+    for (const std::string& risk : risks)
+        if (std::ranges::find(known, risk) == known.end()) spdlog::warn("{}", risk);
+    known = std::move(risks);
+}
+
 }  // namespace
 
 int serve(const serve_options& with) {
@@ -173,7 +201,15 @@ int serve(const serve_options& with) {
     const bool is_service = with.no_keys || platform::prints_into_journal();
     if (is_service) platform::ignore_reload_signal();  // until it serves
     platform::ignore_write_signals();
+    if (const auto share = check_network_folder(with)) {
+        if (share->is_refused) return fail(2, share->text);
+        spdlog::warn("{}", share->text);
+    }
+    std::optional<platform::sleep_inhibitor> awake;
+    if (!is_service && serves_a_room(with)) awake.emplace("Serving a workshop");
     net::http_limits limits;
+    for (const std::string& range : with.trusted_proxies)
+        limits.trusted_proxies.push_back(net::read_address_range(range).value());
     limits.connections_max = take_all_descriptors();
     if (with.log == "memory")
         spdlog::warn("--log memory saves nothing: all workshops and votes are lost when the server stops");
@@ -184,6 +220,9 @@ int serve(const serve_options& with) {
     if (const auto* why = std::get_if<key_problem>(&admin_key)) return fail(1, why->text);
     const auto log_key = log_key_of(with.data);
     if (const auto* why = std::get_if<key_problem>(&log_key)) return fail(1, why->text);
+    if (const auto warning = check_key_permissions(with.data)) spdlog::warn("{}", *warning);
+    std::vector<std::string> risks;
+    warn_of_risks(kept, risks);
 
     const unsigned threads = with.threads != 0 ? with.threads : std::max(1u, std::thread::hardware_concurrency());
     std::vector<std::unique_ptr<asio::io_context>> contexts;
@@ -198,6 +237,11 @@ int serve(const serve_options& with) {
     const net::tls_files tls{with.tls_certificate, with.tls_key};
     const auto listening = server.listen(with.listen, with.tls_certificate.empty() ? nullptr : &tls);
     if (const auto* why = std::get_if<net::http_server::listen_problem>(&listening)) return fail(2, why->text);
+    if (!with.redirect_listen.empty()) {
+        const auto second = server.listen(with.redirect_listen);
+        if (const auto* why = std::get_if<net::http_server::listen_problem>(&second))
+            return fail(2, "--redirect-listen: " + why->text);
+    }
     const std::string where = std::get<std::string>(listening);
     entrances ways(with, where, *cores.front());
     const std::string base = ways.now().front().url;
@@ -252,15 +296,20 @@ int serve(const serve_options& with) {
     if (is_service) {
         std::cout << "Run `sawt keys` to print the workshops' links\n";
     } else {
-        print_sheet(base, std::get<std::string>(admin_key), rooms.all());
+        print_sheet(base, ways.local_url(), std::get<std::string>(admin_key), rooms.all());
         if (const std::string advice = ways.advice(); !advice.empty()) std::cout << "  " << advice << "\n\n";
         ready.update(keys_of(std::get<std::string>(admin_key), rooms.all()));
     }
+    if (awake && !awake->problem().empty())
+        spdlog::warn(
+            "cannot keep this computer awake ({}); turn off automatic sleep, because voting stops while it sleeps",
+            awake->problem());
     std::cout << "ready " << quoted_json(ready.dump()) << std::endl;
     if (!running) running.emplace(cores);
 
     for (auto asked = stop_asked.get_future(); asked.wait_for(std::chrono::seconds(1)) != std::future_status::ready;) {
         if (watching) watching->look();
+        warn_of_risks(kept, risks);
         if (const auto why = rooms.tell_trouble()) return stop(fail(3, why->text));
     }
     spdlog::info("stopping: finishing pending writes");

@@ -11,6 +11,9 @@ find_program(NODE node REQUIRED)
 add_test(NAME network COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/network_test.mjs)
 set_tests_properties(network PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt> TIMEOUT 300)
 
+add_test(NAME machine COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/machine_test.mjs)
+set_tests_properties(machine PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)
+
 add_test(NAME edited_agenda COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/edited_agenda_test.mjs)
 set_tests_properties(edited_agenda PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)
 
