@@ -2,9 +2,9 @@
 // standby. Each can be killed, frozen and cut off, and a standby is promoted as docs/backup-and-recovery.md says.
 
 import { execFile, spawn } from 'node:child_process';
-import { appendFileSync, chownSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, chownSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 
 import { until } from '../browser/engines/until.mjs';
@@ -35,6 +35,9 @@ export async function freePort() {
   return isFree ? port : freePort();
 }
 
+/** As docs/deployment.md has it. A standby connects under its cluster_name. */
+export const standbyNames = 'ANY 1 (db1,db2,db3)';
+
 const running = new Set();
 process.prependOnceListener('exit', () => running.forEach((server) => server.signal('SIGKILL')));
 
@@ -60,10 +63,14 @@ class Database {
   }
 
   #spawn() {
-    this.child = spawn(join(programs, 'postgres'), ['-D', this.folder, '-p', this.port], {
-      ...as,
-      stdio: ['ignore', 'ignore', 'pipe'],
-    });
+    this.child = spawn(
+      join(programs, 'postgres'),
+      ['-D', this.folder, '-p', this.port, '-c', `cluster_name=${basename(this.folder)}`],
+      {
+        ...as,
+        stdio: ['ignore', 'ignore', 'pipe'],
+      },
+    );
     this.child.stderr.on('data', (text) => (this.said = (this.said + text).slice(-2000)));
     running.add(this);
     this.ended = new Promise((done) => this.child.once('close', () => done(running.delete(this))));
@@ -119,7 +126,7 @@ export class Databases {
     if (as.uid) chownSync(its.#folder.path, nobody, nobody);
     for (let i = 0; i < servers; i++) {
       const port = await freePort();
-      its.all.push(new Database(join(its.#folder.path, `db${i}`), port, await Link.open({ port })));
+      its.all.push(new Database(join(its.#folder.path, `db${i + 1}`), port, await Link.open({ port })));
     }
     const first = (its.primary = its.all[0]);
     await tool(
@@ -139,7 +146,7 @@ export class Databases {
       join(first.folder, 'postgresql.conf'),
       `listen_addresses = '127.0.0.1'\nunix_socket_directories = ''\nshared_buffers = ${measured ? 128 : 8}MB\nfsync = ${measured}
        dynamic_shared_memory_type = mmap\nwal_keep_size = 256MB\nwal_retrieve_retry_interval = 200ms
-       synchronous_standby_names = '${servers > 1 ? 'ANY 1 (*)' : ''}'\n`,
+       synchronous_standby_names = '${servers > 1 ? standbyNames : ''}'\n`,
     );
     await first.start();
     await tool(
@@ -171,8 +178,20 @@ export class Databases {
   whole = () =>
     this.primary.says(
       'all standbys follow',
-      `select count(*) = ${this.standbys.length} from pg_stat_replication where state = 'streaming'`,
+      `select count(*) = ${this.standbys.length} from pg_stat_replication where state = 'streaming' and application_name like 'db_'`,
     );
+
+  /** Connects a replication client that is not a standby, and that confirms every commit. It ends with the primary. */
+  async attachArchiver() {
+    const folder = mkdtempSync(join(this.#folder.path, 'archive-'));
+    if (as.uid) chownSync(folder, nobody, nobody);
+    const words = [...this.primary.words, '--synchronous', '--no-loop', '-D', folder];
+    spawn(join(programs, 'pg_receivewal'), words, { ...as, stdio: 'ignore' });
+    await this.primary.says(
+      'the archiver follows',
+      `select count(flush_lsn) = 1 from pg_stat_replication where application_name = 'pg_receivewal'`,
+    );
+  }
 
   /** As a standby, from nothing. */
   async rebuild(one) {

@@ -1,12 +1,13 @@
 // What a person was told is saved survives the loss of any machine, and no node shows what could still vanish. Three database servers
-// and three nodes go through one fault after another while a hall votes; after each, all is audited. At the end two controls must fail.
+// and three nodes go through one fault after another while a hall votes; after each, all is audited. At the end the controls must fail.
 //
-//   fault_run.mjs [FAULTS [SEED [VOTERS]]]     without a number each kind once
+//   fault_run.mjs [FAULTS [SEED [VOTERS]]]     without a number each kind once, and no wildcard control
 
 import { until } from '../browser/engines/until.mjs';
 import { chances } from '../kill/chance.mjs';
 import { ran } from '../kill/program.mjs';
 import { Broken, pause } from '../kill/season.mjs';
+import { standbyNames } from './databases.mjs';
 import { Evening } from './evening.mjs';
 
 const mend = (links) => links.forEach((one) => (one.cut(), one.mend()));
@@ -95,7 +96,7 @@ const faults = {
     await databases.primary.set('synchronous_standby_names', '');
     await until('a node says why it does not save', () => /one disk only.*\n$/.test(nodes[0].life.said));
     if (ledger.newest !== newest) throw new Broken('a ballot was acknowledged that one disk alone has');
-    await databases.primary.set('synchronous_standby_names', 'ANY 1 (*)');
+    await databases.primary.set('synchronous_standby_names', standbyNames);
     await Promise.all(databases.standbys.map((one) => one.start()));
   },
   'the primary is killed': (evening) => losing(evening, (old) => old.kill()),
@@ -112,17 +113,24 @@ const faults = {
       (old) => mend(waysTo(evening, old)),
     ),
   'the old primary lives on beside the new one': (evening) => losing(evening, () => {}),
-  'waiting sessions are ended, and the primary is lost': (evening) =>
-    losing(evening, (old) => endWaitingSessions(evening, old)),
+  async 'only a WAL archiver follows, waiting sessions are ended, and the primary is lost'(evening) {
+    await evening.databases.attachArchiver();
+    await losing(evening, (old) => endWaitingSessions(evening, old));
+  },
 };
 
 const hasty = `create function sawt.hasty() returns trigger language plpgsql
   as $$ begin perform set_config('synchronous_commit', 'off', false); return null; end $$;
   create trigger hasty after insert on sawt.batch execute function sawt.hasty();`;
 const unconfirmed = 'create or replace function sawt.confirm() returns void language plpgsql as $$ begin end $$;';
+async function wildcard(databases) {
+  await databases.primary.set('synchronous_standby_names', 'ANY 1 (*)');
+  await databases.attachArchiver();
+}
 const controls = {
-  'no confirmation before showing': [unconfirmed, /a checkpoint is of no log/],
-  'synchronous_commit = off': [hasty, /was acknowledged as entry/],
+  'no confirmation before showing': [({ primary }) => primary.sql(unconfirmed), /a checkpoint is of no log/],
+  'synchronous_commit = off': [({ primary }) => primary.sql(hasty), /was acknowledged as entry/],
+  ...(process.argv.length > 2 && { 'a wildcard standby list': [wildcard, /was acknowledged as entry/] }),
 };
 
 /** Whether the audit finds what comes of a database that was spoilt so. Where nobody votes at the right moment, nothing does. */
@@ -131,7 +139,7 @@ async function isCaught(chance, [spoil, finding]) {
     { databases, nodes } = evening,
     { code } = nodes[0].workshop;
   try {
-    await databases.primary.sql(spoil);
+    await spoil(databases);
     await endWaitingSessions(evening, databases.primary);
     await evening.empty();
     await databases.failOver();
@@ -184,6 +192,6 @@ await Promise.all(
   }),
 );
 console.log(
-  `${many} faults, ${receipts} receipts, lost 0; ${signed} checkpoints, all of the log; both controls were caught`,
+  `${many} faults, ${receipts} receipts, lost 0; ${signed} checkpoints, all of the log; ${Object.keys(controls).length} controls were caught`,
 );
 process.exit(0);

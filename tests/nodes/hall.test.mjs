@@ -3,6 +3,8 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { createHmac } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { promisify } from 'node:util';
 
@@ -10,9 +12,9 @@ import { until } from '../browser/engines/until.mjs';
 import { raceForKeys } from '../cli/key_race.mjs';
 import { Caller } from '../faults/caller.mjs';
 import { entriesOf, Ledger } from '../kill/ledger.mjs';
-import { agenda, get } from '../kill/program.mjs';
+import { agenda, get, ran, scratchFolder } from '../kill/program.mjs';
 import { Visitor } from '../plain/visitor.mjs';
-import { Databases, tool } from './databases.mjs';
+import { Databases, standbyNames, tool } from './databases.mjs';
 import { deskAt, startNodes, stopNodes, voterAt } from './nodes.mjs';
 
 describe('three nodes', () => {
@@ -61,6 +63,32 @@ describe('three nodes', () => {
       has = (text) => dump.includes(text) || dump.includes(Buffer.from(text).toString('hex'));
     assert.equal(has(agenda.title), true);
     assert.deepEqual(Object.values(nodes[0].workshop.keys).filter(has), []);
+  });
+
+  test('find the primary in a host list from the environment or a service file', async () => {
+    const ports = [...databases.standbys, databases.primary].map(({ port }) => port).join(),
+      hosts = '127.0.0.1,127.0.0.1',
+      services = join(scratchFolder().path, 'services');
+    writeFileSync(services, `[votes]\nhost=${hosts}\nport=${ports}\n`);
+    for (const [query, env] of [
+      ['', { PGHOST: hosts, PGPORT: ports }],
+      ['?service=votes', { PGSERVICEFILE: services }],
+    ]) {
+      const { code, said } = await ran(
+        ['keys', '--data', nodes[0].data, '--log', `postgres://sawt@/sawt${query}`],
+        env,
+      );
+      assert.equal(code, 0, said);
+    }
+  });
+
+  test('warn when a wildcard replaces the names of the standbys, and go on saving', async () => {
+    const warned = () => /synchronous_standby_names contains \*/.test(nodes[0].life.said);
+    assert.equal(warned(), false);
+    await databases.primary.set('synchronous_standby_names', 'ANY 1 (*)');
+    await until('a node warns', warned);
+    await nodes[0].saves();
+    await databases.primary.set('synchronous_standby_names', standbyNames);
   });
 
   test('serve the plain form in turns', async (t) => {

@@ -5,6 +5,8 @@ import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import http from 'node:http';
+import https from 'node:https';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
@@ -15,8 +17,11 @@ import { gunzipSync } from 'node:zlib';
 import { until } from '../browser/engines/until.mjs';
 import { entriesOf } from '../kill/ledger.mjs';
 import { get, Life, ran, scratchFolder, writeAgenda } from '../kill/program.mjs';
-import { Databases, freePort } from './databases.mjs';
+import { Databases, freePort, tool } from './databases.mjs';
 import { deskAt, Node, publicUrl, startNodes, stopNodes, voterAt } from './nodes.mjs';
+import { checkCodesAt, recordedKeysIn } from './recorded.mjs';
+
+process.setMaxListeners(0); // each scratch folder has one
 
 const WebSocket = createRequire(new URL('../../web/package.json', import.meta.url))('ws');
 const inTree = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
@@ -38,6 +43,16 @@ function certificate(folder, name = 'vote.example.org') {
     { stdio: 'ignore' },
   );
   return file;
+}
+
+/** The status and headers of a request for vote.example.org at a local port. */
+async function head(protocol, port, path, tls) {
+  const headers = { host: 'vote.example.org' };
+  const [answer] = await once(
+    protocol.get({ host: '127.0.0.1', port, path, headers, agent: false, ...tls }),
+    'response',
+  );
+  return answer.resume();
 }
 
 async function succeeds(...words) {
@@ -131,6 +146,68 @@ describe('an operator', () => {
       );
     });
 
+  // record_release.mjs makes these files.
+  for (const name of readdirSync(inTree('tests/nodes/earlier')).filter((file) => file.endsWith('.sql.gz')))
+    test(`restores the database of an earlier version, and finishes its open votes: ${name}`, async (t) => {
+      const { path } = scratchFolder(),
+        { address } = await database(),
+        kept = (ending) => readFileSync(inTree(`tests/nodes/earlier/${name.replace('.sql.gz', ending)}`)),
+        entries = String(gunzipSync(kept('.sql.jsonl.gz'))),
+        { checkCodes, logKey, keys } = JSON.parse(kept('.sql.json'));
+      chmodSync(path, 0o755);
+      writeFileSync(join(path, 'dump.sql'), gunzipSync(kept('.sql.gz')));
+      await tool('psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', join(path, 'dump.sql'), address);
+      const node = await served(t, ['--log', address, '--one-copy'], recordedKeysIn(join(path, 'data')));
+      assert.deepEqual([node.workshop.log_key, node.workshop.keys], [logKey, keys]);
+      assert.equal(entriesOf((await node.read('log.jsonl')).text), entries);
+      assert.deepEqual(await checkCodesAt(node), checkCodes);
+
+      const desk = await deskAt(t, node);
+      for (const item of ['open', 'open-secret']) {
+        assert.equal((await (await voterAt(t, node)).cast(item, { choice: 'b' })).type, 'receipt');
+        await desk.act('close', item);
+        await until('the vote has a check code', async () => (await checkCodesAt(node))[item]);
+        const { items } = JSON.parse((await node.read('results')).text);
+        assert.deepEqual(items.find(({ id }) => id === item).rounds[0].result.scores, { a: 3, b: 2, c: 1 });
+      }
+      writeFileSync(join(path, 'log.jsonl'), (await node.read('log.jsonl')).text);
+      const codes = Object.values(checkCodes).flatMap((code) => ['--code', code]);
+      await succeeds('verify', join(path, 'log.jsonl'), '--key', logKey, ...codes);
+    });
+
+  test('is warned of database settings that can lose ballots, and sees clocks drift', async (t) => {
+    const { name, address } = await database(),
+      inside = (sql) => tool('psql', ...databases.primary.words, '-Xq', '-d', name, '-c', sql);
+    await inside(`create table public.drift as select interval '0' as ahead; grant select on public.drift to sawt;
+      alter function pg_catalog.clock_timestamp rename to real_clock;
+      create function pg_catalog.clock_timestamp() returns timestamptz language sql
+        as 'select real_clock() + ahead from public.drift'`);
+    const node = await served(t, ['--log', address, '--one-copy'], join(scratchFolder().path, 'data'));
+    await until('it warns of fsync', () => /fsync = off/.test(node.life.said));
+    await inside(`update public.drift set ahead = '30 s'`);
+    await until('the gauge follows', async () => {
+      const { text } = await get(node.ready, '/metrics', node.ready.admin_key);
+      return text.match(/^sawt_clock_difference_seconds (\S+)/m)[1] > 25;
+    });
+    assert.equal(node.life.said.match(/fsync = off/g).length, 1);
+    assert.doesNotMatch(node.life.said, /synchronous_standby_names/);
+  });
+
+  test('uses a prepared schema without the right to create one, and is told when sessions are shared', async (t) => {
+    const inside = (sql) => tool('psql', ...databases.primary.words, '-Xq', '-d', 'managed', '-c', sql),
+      words = ['--log', databases.address(databases.all, 'managed'), '--one-copy'],
+      data = join(scratchFolder().path, 'data');
+    await databases.primary.sql('create database managed');
+    await inside('create schema sawt authorization sawt');
+    await (await served(t, words, data)).end();
+    // As with a pooler in transaction mode, the next transaction finds none of the prepared statements.
+    await inside(`create or replace function sawt.confirm() returns void language plpgsql
+      as $$ begin execute 'deallocate all'; end $$`);
+    const life = new Life([...words, '--data', data, '--public-url', publicUrl]);
+    t.after(() => life.end());
+    await until('it names the cause', () => /pooler to session mode/.test(life.said));
+  });
+
   test('has a service that is told by its environment, prints no key, and takes a new certificate', async (t) => {
     const { path } = scratchFolder(),
       file = certificate(path, 'old'),
@@ -140,6 +217,7 @@ describe('an operator', () => {
         SAWT_PUBLIC_URL: publicUrl,
         SAWT_TLS_CERT: file,
         SAWT_TLS_KEY: `${file}.key`,
+        SAWT_REDIRECT_LISTEN: `127.0.0.1:${await freePort()}`,
       },
       life = new Life([writeAgenda(path)], env);
     let printed = '';
@@ -152,6 +230,8 @@ describe('an operator', () => {
       keys.filter((key) => (printed + life.said).includes(key)),
       [],
     );
+    for (const plain of [port, env.SAWT_REDIRECT_LISTEN.split(':')[1]])
+      assert.equal((await head(http, plain, '/482913?lang=ar')).headers.location, `${publicUrl}/482913?lang=ar`);
     const shown = async () => {
       const socket = connect({ host: '127.0.0.1', port, rejectUnauthorized: false });
       await once(socket, 'secureConnect');
@@ -184,7 +264,7 @@ describe('an operator', () => {
   for (const [balancer, wordsFor] of Object.entries(balancers))
     test(`puts ${balancer} before two nodes, and phones come in while one is away`, async (t) => {
       const { path } = scratchFolder(),
-        port = await freePort(),
+        [port, plainPort] = [await freePort(), await freePort()],
         file = certificate(path),
         site = join(path, 'site'),
         nodes = await startNodes(databases, 2, { ...(await database()), words: ['--one-copy'] }),
@@ -196,33 +276,50 @@ describe('an operator', () => {
         serviceFile(`${balancer}.conf`)
           .replace(/node(\d):8080/g, (_, n) => nodes[n - 1].ready.listen)
           .replace('*:443', `127.0.0.1:${port}`)
+          .replace('*:80', `127.0.0.1:${plainPort}`)
           .replaceAll('/etc/ssl/private', path)
           .replaceAll('/var/cache', path)
           .replace(/^ *(user|group) .*/gm, ''),
       );
       const env = { PATH: `${inTree('build/balancers/usr/sbin')}:/usr/sbin:${process.env.PATH}` },
-        running = spawn(balancer, wordsFor(path, site), { env, stdio: ['ignore', 'ignore', 'inherit'] });
+        running = spawn(balancer, wordsFor(path, site), { env, stdio: ['ignore', 'pipe', 'pipe'] });
+      let logged = '';
+      for (const stream of [running.stdout, running.stderr]) stream.on('data', (text) => (logged += text));
       t.after(() => running.kill('SIGKILL'));
       const comesIn = () =>
-        until('a phone is welcomed', async () => {
-          const socket = new WebSocket(`wss://127.0.0.1:${port}/ws/${code}`, 'sawt.1', {
-            origin: publicUrl,
-            servername: 'vote.example.org',
-            ca: readFileSync(file),
-          });
-          await once(socket, 'open');
-          socket.on('error', () => {}).send('{"type":"hello","role":"voter"}');
-          t.after(() => socket.terminate());
-          return JSON.parse((await once(socket, 'message'))[0]).type === 'welcome';
-        });
+        until(
+          'a phone is welcomed',
+          async () => {
+            const socket = new WebSocket(`wss://127.0.0.1:${port}/ws/${code}`, 'sawt.1', {
+              origin: publicUrl,
+              servername: 'vote.example.org',
+              ca: readFileSync(file),
+            });
+            await once(socket, 'open');
+            socket.on('error', () => {}).send('{"type":"hello","role":"voter"}');
+            t.after(() => socket.terminate());
+            return JSON.parse((await once(socket, 'message'))[0]).type === 'welcome';
+          },
+          { tell: async () => logged },
+        );
       const figures = async ({ ready }) => (await get(ready, '/metrics', ready.admin_key)).text;
       for (let i = 0; i < 4; i++) await comesIn();
       for (const node of nodes) assert.match(await figures(node), /^sawt_connections [1-9]/m);
       await nodes[0].end('SIGTERM');
       for (let i = 0; i < 4; i++) await comesIn();
 
+      const proof = `/api/workshops/${code}/proof?item=one&round=1&code=7K2M-94QD`;
+      for (let i = 0; i < 4; i++) {
+        const { statusCode, headers } = await head(https, port, proof, { ca: readFileSync(file) });
+        assert.deepEqual([statusCode, headers['strict-transport-security']], [404, 'max-age=31536000']);
+      }
+      assert.equal((await head(http, plainPort, proof)).headers.location, publicUrl + proof);
+
       const told = await figures(nodes[1]);
       for (const name of (serviceFile('alerts.yml') + serviceFile('dashboard.json')).match(/sawt_\w+/g))
         assert.match(told, new RegExp(`^${name}\\b`, 'm'), `alerts or dashboard ask for ${name}`);
+      running.kill('SIGKILL');
+      await once(running, 'close');
+      assert.doesNotMatch(logged, /7K2M/, 'a ballot code is in no log');
     });
 });

@@ -1,0 +1,62 @@
+// Runs a small workshop on PostgreSQL with a released program, and saves its dump, log and check codes in earlier/.
+// operator.test.mjs then restores every dump there. Run it once for each release:
+//
+//   SAWT_PROGRAM=path/to/released/sawt node tests/nodes/record_release.mjs
+
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+
+import { until } from '../browser/engines/until.mjs';
+import { entriesOf } from '../kill/ledger.mjs';
+import { agenda, ran, scratchFolder } from '../kill/program.mjs';
+import { Databases, tool } from './databases.mjs';
+import { deskAt, Node, voterAt } from './nodes.mjs';
+import { checkCodesAt, recordedKeysIn } from './recorded.mjs';
+
+// Five voters, because a secret vote with fewer is not counted.
+const choices = [...'aaabc'].map((choice) => ({ choice }));
+const rankings = ['abc', 'bca', 'acb', 'cab', 'bac'].map((order) => ({ ranking: [...order] }));
+const votes = [
+  [{ id: 'one', method: 'plurality' }, choices],
+  [{ id: 'ranked', method: 'irv' }, rankings],
+  [{ id: 'several', method: 'approval' }, ['ab', 'b', 'bc', 'a', 'abc'].map((ids) => ({ approve: [...ids] }))],
+  [{ id: 'secret', method: 'borda', secrecy: 'secret' }, rankings],
+  [{ id: 'open', method: 'plurality' }, choices],
+  [{ id: 'open-secret', method: 'plurality', secrecy: 'secret' }, choices],
+];
+const options = [
+  { id: 'a', text: 'مختبر مشترك' },
+  { id: 'b', text: 'Training' },
+  { id: 'c', text: 'Exportación' },
+];
+
+const { path } = scratchFolder();
+const items = votes.map(([vote]) => ({ kind: 'vote', title: vote.id, options, ...vote }));
+writeFileSync(join(path, 'agenda.json'), JSON.stringify({ ...agenda, title: 'ورشة', sample: false, items }));
+const databases = await Databases.start({ servers: 1 });
+const words = [join(path, 'agenda.json'), '--log', databases.address(), '--one-copy'];
+const node = await new Node(words, recordedKeysIn(join(path, 'data'))).start();
+
+const untilExit = { after() {} };
+const desk = await deskAt(untilExit, node);
+const voters = await Promise.all(choices.map(() => voterAt(untilExit, node)));
+for (const [{ id }, ballots] of votes) {
+  await desk.act('open', id);
+  for (const [i, voter] of voters.entries()) assert.equal((await voter.cast(id, ballots[i])).type, 'receipt', id);
+  if (!id.startsWith('open')) await desk.act('close', id);
+}
+await until('the closed votes have check codes', async () => Object.keys(await checkCodesAt(node)).length === 4);
+const entries = entriesOf((await node.read('log.jsonl')).text);
+const expected = { logKey: node.workshop.log_key, keys: node.workshop.keys, checkCodes: await checkCodesAt(node) };
+await node.end('SIGTERM');
+const dump = await tool('pg_dump', '--no-owner', databases.address());
+await databases.stop();
+
+const version = (await ran(['--version'])).text.split(/\s/)[1];
+const save = (ending, content) => writeFileSync(new URL(`earlier/${version}${ending}`, import.meta.url), content);
+save('.sql.gz', gzipSync(`${dump.replace(/^\\(un)?restrict .*$/gm, '')}\n`)); // older versions of psql lack these commands
+save('.sql.jsonl.gz', gzipSync(entries));
+save('.sql.json', `${JSON.stringify(expected, null, 2)}\n`);
+process.exit(0);
