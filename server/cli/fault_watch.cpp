@@ -1,6 +1,6 @@
 #include "server/cli/fault_watch.hpp"
 
-#include "server/cli/commands.hpp"
+#include "server/cli/input_file.hpp"
 #include "server/log/data_folder.hpp"
 #include "server/platform/process.hpp"
 
@@ -89,7 +89,9 @@ std::vector<std::string> words_for(const std::string& listening) {
 
 std::set<std::string> left_out_in(const fs::path& folder) {
     std::set<std::string> all;
-    std::istringstream lines(read_file((folder / list_name).string()).value_or(""));
+    const auto read = read_text_file((folder / list_name).string(), small_file_bytes_max);
+    if (!std::holds_alternative<std::string>(read)) return all;
+    std::istringstream lines(std::get<std::string>(read));
     for (std::string code; std::getline(lines, code);)
         if (!code.empty()) all.insert(code);
     return all;

@@ -1,6 +1,6 @@
 #include "server/cli/kept_keys.hpp"
 
-#include "server/cli/commands.hpp"
+#include "server/cli/input_file.hpp"
 #include "server/core/identity.hpp"
 #include "server/log/advice.hpp"
 #include "server/log/data_folder.hpp"
@@ -19,9 +19,11 @@ namespace {
 namespace fs = std::filesystem;
 
 std::optional<std::string> first_line(const fs::path& file) {
-    auto text = read_file(file.string());
-    if (text) text->resize(std::min(text->find('\n'), text->size()));
-    return text;
+    auto read = read_file_bytes(file.string(), small_file_bytes_max);
+    if (!std::holds_alternative<std::string>(read)) return std::nullopt;
+    read = decode_text(std::get<std::string>(std::move(read)));
+    const auto* text = std::get_if<std::string>(&read);
+    return text == nullptr ? "" : clean_pasted(text->substr(0, text->find('\n')));
 }
 
 std::optional<key_problem> keep(const fs::path& file, const std::string& secret) {

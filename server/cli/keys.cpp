@@ -1,5 +1,6 @@
 #include "server/cli/keys.hpp"
 
+#include "server/cli/input_file.hpp"
 #include "server/cli/kept_keys.hpp"
 #include "server/cli/kept_log.hpp"
 #include "server/cli/terminal.hpp"
@@ -39,15 +40,17 @@ int print_keys(const keys_options& with) {
     const auto log_key = log_key_in(with.data);
     if (const auto* why = std::get_if<key_problem>(&log_key)) return fail(1, why->text);
     const auto& seed = std::get<std::optional<key_seed>>(log_key);
-    const auto admin_key = read_file(log::admin_key_file(with.data).string());
-    if (!seed || !admin_key) return fail(2, "there are no keys in " + with.data + " yet: `sawt serve` creates them");
+    const auto read = read_text_file(log::admin_key_file(with.data).string(), small_file_bytes_max);
+    const auto* admin_key = std::get_if<std::string>(&read);
+    if (!seed || admin_key == nullptr)
+        return fail(2, "there are no keys in " + with.data + " yet: `sawt serve` creates them");
     const std::string base = net::read_origin(with.public_url).value_or("");
     for (const log::workshop_record& one : *records) {
         const auto keys = core::read_keys(one.secrets);
         if (!keys) return fail(1, "the keys of workshop " + one.code + " are damaged: restore a backup");
         print_addresses(base, base, one.code, *keys, note_signer(log_origin(one.code), *seed));
     }
-    print_admin_address(base, admin_key->substr(0, admin_key->find('\n')));
+    print_admin_address(base, clean_pasted(admin_key->substr(0, admin_key->find('\n'))));
     return 0;
 }
 

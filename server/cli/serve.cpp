@@ -3,6 +3,7 @@
 #include "server/cli/entrances.hpp"
 #include "server/cli/fault_watch.hpp"
 #include "server/cli/folder_checks.hpp"
+#include "server/cli/input_file.hpp"
 #include "server/cli/kept_keys.hpp"
 #include "server/cli/kept_log.hpp"
 #include "server/cli/keys.hpp"
@@ -171,11 +172,15 @@ bool sound_options(const serve_options& with) {
 }
 
 // The file's first line, where one was given.
-std::optional<std::string> wifi_password_of(const serve_options& with) {
+std::variant<std::string, text_problem> wifi_password_of(const serve_options& with) {
+    for (const std::string& given : {with.wifi_name, with.wifi_password})
+        if (std::holds_alternative<text_problem>(decode_text(given)))
+            return text_problem{"the Wi-Fi name or password is not UTF-8 text; set the terminal's encoding to UTF-8"};
     if (with.wifi_password_file.empty()) return with.wifi_password;
-    auto text = read_file(with.wifi_password_file);
-    if (text) text->resize(std::min(text->find_first_of("\r\n"), text->size()));
-    return text;
+    const auto read = read_text_file(with.wifi_password_file, small_file_bytes_max);
+    if (const auto* why = std::get_if<text_problem>(&read)) return text_problem{"the Wi-Fi password file " + why->text};
+    const auto& text = std::get<std::string>(read);
+    return text.substr(0, text.find('\n'));
 }
 
 // Phones connect straight to this computer, which may be a laptop that sleeps when nobody touches it.
@@ -198,9 +203,9 @@ void warn_of_risks(log::event_log& kept, std::vector<std::string>& known) {
 
 int serve(const serve_options& with) {
     if (!sound_options(with)) return 2;
-    const auto password = wifi_password_of(with);
-    if (!password)
-        return fail(2, with.wifi_password_file + " cannot be read; give the file that contains the Wi-Fi password");
+    const auto wifi_password = wifi_password_of(with);
+    const auto* password = std::get_if<std::string>(&wifi_password);
+    if (password == nullptr) return fail(2, std::get<text_problem>(wifi_password).text);
     const bool is_service = with.no_keys || platform::prints_into_journal();
     if (is_service) platform::ignore_reload_signal();  // until it serves
     platform::ignore_write_signals();

@@ -70,8 +70,7 @@ export async function examine(
   const is_cut_off = result.finding?.cut_off ?? (rest.startsWith('{') && !rest.trimEnd().endsWith('}'));
   if (!is_cut_off) second.add(rest);
   result.book = second.finish();
-  if (result.finding?.not_a_log ?? (result.book.entries === 0 && result.book.newer === 0 && log.size > 0))
-    return { ...result, end: 'not-a-log' };
+  if (result.finding?.not_a_log ?? (!result.book.entries && log.size > 0)) return { ...result, end: 'not-a-log' };
   result.workshop = library ? (result.finding?.workshop ?? null) : workshopOf(result.book);
   const items = result.workshop?.items ?? [];
   for (const [index, item] of items.entries()) {
