@@ -55,12 +55,13 @@ std::string_view download_language(const net::request& asked, download_format wh
 
 }  // namespace
 
-api::api(hall& rooms, std::string admin_key, const net::http_server& server)
+api::api(hall& rooms, std::string admin_key, const net::http_server& server, desktop::app* app)
     : rooms_(rooms),
       admin_key_(std::move(admin_key)),
       numbers_(to_hex(rooms.key_for("numbers"))),
       exchange_(rooms.key_for("exchange")),
-      server_(server) {}
+      server_(server),
+      app_(app) {}
 
 // A ticket is the number, a dot, and the answer to the number, the method, the address and the body: who hears
 // a request begin can put no other behind its head.
@@ -93,6 +94,13 @@ std::vector<route> api::route_table() {
         {get, "/plan/CODE", long_code, &api::plan, {.method_first = true}},
         {get, "/api/workshops", admin, &api::list_workshops},
         {post, "/api/workshops", admin, &api::found},
+        {get, "/api/app", admin, &api::app_status, {.desktop_only = true}},
+        {get, "/api/app/open", anyone, &api::app_open, {.desktop_only = true}},
+        {post, "/api/app/quit", admin, &api::app_quit, {.desktop_only = true}},
+        {get, "/api/app/backup.zip", admin, &api::app_backup, {.desktop_only = true}},
+        {post, "/api/app/restore/upload", admin, &api::app_upload, {.desktop_only = true}},
+        {post, "/api/app/restore/check", admin, &api::app_check, {.desktop_only = true}},
+        {post, "/api/app/restore/apply", admin, &api::app_restore, {.desktop_only = true}},
         {post, workshop + "delete", admin, &api::delete_workshop, {.when_stopped = true}},
         {post, workshop + "agenda.json", facilitator, &api::replace_agenda, {.when_stopped = true}},
         {post, workshop + "archive", facilitator, &api::set_archived, {.when_stopped = true}},
@@ -122,6 +130,8 @@ void api::serve(net::request asked, std::function<void(net::response)> done) {
     const route_match match = find_route(routes_, asked);
     if (match.row == nullptr) return no_route(asked, nullptr, done);
     const route& row = *match.row;
+    if (row.options.desktop_only && (app_ == nullptr || asked.from != net::read_address("127.0.0.1")))
+        return no_route(asked, nullptr, done);
     const auto host = match.code ? rooms_.find(*match.code) : nullptr;
     if (match.code) {
         const bool is_known = host != nullptr || rooms_.is_left_out(*match.code);

@@ -5,6 +5,7 @@
 #include "server/api/router.hpp"
 #include "server/auth/once_numbers.hpp"
 #include "server/api/code_guard.hpp"
+#include "server/desktop/app.hpp"
 #include "server/downloads/downloads.hpp"
 #include "server/hall/hall.hpp"
 #include "server/auth/key_exchange.hpp"
@@ -20,8 +21,8 @@ namespace sawt::hall {
 
 class api : public net::site {
 public:
-    // `server` is asked for its figures alone.
-    api(hall& rooms, std::string admin_key, const net::http_server& server);
+    // `server` is asked for its figures alone. `app` is null unless this is the desktop app.
+    api(hall& rooms, std::string admin_key, const net::http_server& server, desktop::app* app = nullptr);
 
     void serve(net::request asked, std::function<void(net::response)> answer) override;
     bool takes_sockets(std::string_view path) const override;
@@ -50,6 +51,7 @@ private:
     route::handler number, metrics, plan, list_workshops, found, no_route;
     route::handler replace_agenda, set_archived, delete_workshop, change_keys, download;
     route::handler hello, cast, results, whole_round, checkpoint, prove, prove_growth;
+    route::handler app_open, app_status, app_quit, app_backup, app_upload, app_check, app_restore;
 
     void answer_created(const net::request& asked, const hall::founding& made, const answer& done);
     void duplicate(const net::request& asked, const nlohmann::json& body, const answer& done);
@@ -73,6 +75,7 @@ private:
     key_exchange exchange_;
     letter_box letters_;
     const net::http_server& server_;
+    desktop::app* app_;
 };
 
 }  // namespace sawt::hall

@@ -28,6 +28,7 @@ struct route_options {
     std::size_t body_bytes_max = std::numeric_limits<std::size_t>::max();  // the server's own limit applies first
     bool method_first = false;  // a wrong method is reported before a wrong role
     bool when_stopped = false;  // also served for a workshop that a fault has stopped
+    bool desktop_only = false;  // exists only in the desktop app, and only for clients on the same computer
 };
 
 struct route {

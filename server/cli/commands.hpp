@@ -3,9 +3,14 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
+
+namespace sawt::desktop {
+struct app;
+}
 
 namespace sawt::cli {
 
@@ -36,7 +41,17 @@ struct serve_options : log_options {
     std::vector<std::string> retry;  // workshops that were left out after a fault
 };
 
-int serve(const serve_options& with);
+// How the desktop app runs the server.
+struct desktop_hooks {
+    desktop::app& app;
+    std::vector<std::string> other_addresses;                    // tried in turn if `listen` is taken
+    std::function<void(const std::string& local_url)> on_ready;  // replaces the printed links
+};
+
+int serve(const serve_options& with, const desktop_hooks* desktop = nullptr);
+
+// `sawt` without arguments.
+int run_desktop_app();
 
 struct keys_options : log_options {
     std::string public_url;  // "" gives the addresses from their path on
@@ -86,5 +101,8 @@ std::optional<std::string> read_file(const std::string& path);
 
 // Prints "sawt: …" on standard error.
 int fail(int status, const std::string& text);
+
+// The text that `fail` was last given. Main thread only.
+std::string& last_failure();
 
 }  // namespace sawt::cli

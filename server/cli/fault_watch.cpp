@@ -74,6 +74,7 @@ std::vector<std::string> words_for(const std::string& listening) {
     constexpr std::array left_away = {"--listen", "--retry", "--wifi-password", "--wifi-password-file"};
     std::vector<std::string> all;
     const std::vector<std::string> said = platform::command_line();
+    if (said.size() == 1) return said;  // the desktop app remembers its port
     for (std::size_t i = 0; i < said.size(); ++i) {
         const std::string& word = said[i];
         const std::string name = word.substr(0, word.find('='));
@@ -110,6 +111,7 @@ fault_watch::fault_watch(const fs::path& folder, const std::string& listening, c
     if (!wifi_password.empty()) platform::set_environment("SAWT_WIFI_PASSWORD", wifi_password);
     list_file = fs::absolute(folder / list_name).string();
     own_words = words_for(listening);
+    arguments.clear();
     for (std::string& word : own_words) arguments.push_back(word.data());
     arguments.push_back(nullptr);
     began = std::chrono::steady_clock::now();

@@ -20,8 +20,7 @@ void try_again(const std::filesystem::path& folder, const std::string& code);
 class fault_watch {
 public:
     // From now on. `listening` is the real HOST:PORT, which the program takes again; the Wi-Fi's password no longer
-    // stands among the words that it was called with. There is one watch for each process, made before there are
-    // threads.
+    // stands among the words that it was called with. There is one watch at a time, made before the server's threads.
     fault_watch(const std::filesystem::path& folder, const std::string& listening, const std::string& wifi_password);
 
     // To be called about once a second.

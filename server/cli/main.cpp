@@ -21,7 +21,13 @@ std::optional<std::string> read_file(const std::string& path) {
     return std::move(text).str();
 }
 
+std::string& last_failure() {
+    static std::string text;
+    return text;
+}
+
 int fail(int status, const std::string& text) {
+    last_failure() = text;
     std::cerr << "sawt: " << one_line(text) << '\n';
     return status;
 }
@@ -32,12 +38,14 @@ int main(int argc, char** argv) {
     using namespace sawt::cli;
     const terminal shown;
     if (sodium_init() < 0) return fail(1, "the system's random number generator is not available");
+    if (argc == 1) return run_desktop_app();
 
     CLI::App app{"Sawt: live voting for workshops, with a ballot log that anyone can verify.", "sawt"};
     app.set_version_flag("--version",
         "sawt " SAWT_VERSION "\nreads agendas and messages of version 1, data folders up to format " +
             std::to_string(sawt::log::sqlite_format) + ", databases up to format " +
             std::to_string(sawt::log::postgres_format));
+    app.footer("Without arguments, sawt starts the desktop app and opens it in your browser.");
     app.require_subcommand(1);
     app.parse_complete_callback([&app] { read_environment(app); });
     int status = 0;

@@ -201,7 +201,8 @@ void warn_of_risks(log::event_log& kept, std::vector<std::string>& known) {
 
 }  // namespace
 
-int serve(const serve_options& with) {
+int serve(const serve_options& with, const desktop_hooks* desktop) {
+    desktop::app* const app = desktop == nullptr ? nullptr : &desktop->app;
     if (!sound_options(with)) return 2;
     const auto wifi_password = wifi_password_of(with);
     const auto* password = std::get_if<std::string>(&wifi_password);
@@ -214,7 +215,8 @@ int serve(const serve_options& with) {
         spdlog::warn("{}", share->text);
     }
     std::optional<platform::sleep_inhibitor> awake;
-    if (!is_service && serves_a_room(with)) awake.emplace("Serving a workshop");
+    if (app != nullptr || (!is_service && serves_a_room(with))) awake.emplace("Serving a workshop");
+    if (app != nullptr) app->keeps_awake = awake->problem().empty();
     net::http_limits limits;
     for (const std::string& range : with.trusted_proxies)
         limits.trusted_proxies.push_back(net::read_address_range(range).value());
@@ -243,7 +245,10 @@ int serve(const serve_options& with) {
     hall::porch site(cores);
     net::http_server server(cores, site, limits, net::read_origin(with.public_url).value_or(""));
     const net::tls_files tls{with.tls_certificate, with.tls_key};
-    const auto listening = server.listen(with.listen, with.tls_certificate.empty() ? nullptr : &tls);
+    auto listening = server.listen(with.listen, with.tls_certificate.empty() ? nullptr : &tls);
+    if (desktop != nullptr)
+        for (const std::string& other : desktop->other_addresses)
+            if (!std::holds_alternative<std::string>(listening)) listening = server.listen(other);
     if (const auto* why = std::get_if<net::http_server::listen_problem>(&listening)) return fail(2, why->text);
     if (!with.redirect_listen.empty()) {
         const auto second = server.listen(with.redirect_listen);
@@ -271,8 +276,9 @@ int serve(const serve_options& with) {
     if (kept.shared() != nullptr) running.emplace(cores);
     const auto stop = [&](int status) {
         // Whatever the log does. All that was acknowledged is kept already, and nothing else is promised.
-        platform::exit_after(
-            end_within_s, status, "sawt: timed out waiting for the log; all confirmed votes are saved\n");
+        if (app == nullptr || app->wanted != desktop::request::restore)
+            platform::exit_after(
+                end_within_s, status, "sawt: timed out waiting for the log; all confirmed votes are saved\n");
         site.close();
         server.stop_accepting();
         rooms.stop(goodbye_within_s);
@@ -281,7 +287,7 @@ int serve(const serve_options& with) {
     if (const auto replayed = rooms.replay_all(); const auto* why = std::get_if<hall::problem>(&replayed))
         return running ? stop(fail(1, why->text)) : fail(1, why->text);
     if (const int status = found_all(rooms, with); status != 0) return running ? stop(status) : status;
-    site.open(rooms, std::make_unique<hall::api>(rooms, std::get<std::string>(admin_key), server));
+    site.open(rooms, std::make_unique<hall::api>(rooms, std::get<std::string>(admin_key), server, app));
 
     signals.add(SIGTERM);
     signals.add(SIGINT);
@@ -301,7 +307,9 @@ int serve(const serve_options& with) {
     });
 
     nlohmann::json ready{{"listen", where}, {"url", base}};
-    if (is_service) {
+    if (desktop != nullptr) {
+        desktop->on_ready(ways.local_url());
+    } else if (is_service) {
         std::cout << "Run `sawt keys` to print the workshops' links\n";
     } else {
         print_sheet(base, ways.local_url(), std::get<std::string>(admin_key), rooms.all());
@@ -312,10 +320,12 @@ int serve(const serve_options& with) {
         spdlog::warn(
             "cannot keep this computer awake ({}); turn off automatic sleep, because voting stops while it sleeps",
             awake->problem());
-    std::cout << "ready " << quoted_json(ready.dump()) << std::endl;
+    if (app == nullptr || !platform::is_terminal(platform::stream::output))
+        std::cout << "ready " << quoted_json(ready.dump()) << std::endl;
     if (!running) running.emplace(cores);
 
     for (auto asked = stop_asked.get_future(); asked.wait_for(std::chrono::seconds(1)) != std::future_status::ready;) {
+        if (app != nullptr && app->wanted != desktop::request::none) break;
         if (watching) watching->look();
         warn_of_risks(kept, risks);
         if (const auto why = rooms.tell_trouble()) return stop(fail(3, why->text));

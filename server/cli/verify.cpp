@@ -66,11 +66,12 @@ std::variant<audit_trust, text_problem> read_trust_anchors(const verify_options&
     return knows;
 }
 
-std::optional<std::string> read_plain_log(std::istream& from, log_file_reader& into) {
+// False if reading fails.
+bool read_plain_log(std::istream& from, log_file_reader& into) {
     std::vector<char> piece(small_file_bytes_max);
     while (from.read(piece.data(), static_cast<std::streamsize>(piece.size())) || from.gcount() > 0)
-        if (!into.add({piece.data(), static_cast<std::size_t>(from.gcount())})) return std::nullopt;
-    return !from.bad() && from.eof() ? std::nullopt : std::optional<std::string>("cannot be read to its end");
+        if (!into.add({piece.data(), static_cast<std::size_t>(from.gcount())})) return true;
+    return !from.bad() && from.eof();
 }
 
 }  // namespace
@@ -92,11 +93,14 @@ int verify(const verify_options& with) {
     audit check(knows);
     log_file_reader reader(check);
     const bool is_archive = from.peek() == 'P';  // a ZIP archive begins with "PK", and a log with a brace
-    const auto problem = is_archive
-        ? hall::read_zip_member(from, !is_piped && std::filesystem::is_regular_file(with.log, unknown), "log.jsonl",
-              [&](std::string_view piece) { return reader.add(piece); })
-        : read_plain_log(from, reader);
-    if (problem) return fail(2, name + " " + *problem);
+    if (is_archive) {
+        const bool is_seekable = !is_piped && std::filesystem::is_regular_file(with.log, unknown);
+        const auto take = [&](std::string_view piece) { return reader.add(piece); };
+        if (const auto why = hall::read_zip_member(from, is_seekable, "log.jsonl", take))
+            return fail(2, name + " " + why->text);
+    } else if (!read_plain_log(from, reader)) {
+        return fail(2, name + " cannot be read to its end");
+    }
     reader.finish();
 
     const audit_report found = check.finish();

@@ -50,15 +50,15 @@ bool pass_on_member(archive* zip, const std::function<bool(std::string_view)>& t
 
 }  // namespace
 
-std::optional<std::string> read_zip_member(std::istream& archive_bytes, bool is_seekable, std::string_view name,
+std::optional<zip_problem> read_zip_member(std::istream& archive_bytes, bool is_seekable, std::string_view name,
     const std::function<bool(std::string_view)>& take) {
     zip_source source{archive_bytes};
     const std::unique_ptr<archive, int (*)(archive*)> zip(archive_read_new(), &archive_read_free);
     if (!zip) throw std::bad_alloc();
     const auto damaged = [&] {
         const char* detail = archive_error_string(zip.get());
-        return "is not a complete, readable ZIP archive" + (detail == nullptr ? "" : " (" + std::string(detail) + ")") +
-            "; download it again";
+        return zip_problem{"is not a complete, readable ZIP archive" +
+            (detail == nullptr ? "" : " (" + std::string(detail) + ")") + "; download it again"};
     };
     // Programs that unpack archives go by the directory at the end, which only the seekable reader sees.
     if (is_seekable) {
@@ -75,11 +75,12 @@ std::optional<std::string> read_zip_member(std::istream& archive_bytes, bool is_
         if (status == ARCHIVE_EOF) break;
         if (status < ARCHIVE_WARN) return damaged();
         if (!has_file_name(entry, name)) continue;
-        if (is_found) return "has more than one " + std::string(name) + "; unpack it and choose one";
+        if (is_found) return zip_problem{"has more than one " + std::string(name) + "; unpack it and choose one"};
         is_found = true;
         if (!pass_on_member(zip.get(), take)) return damaged();
     }
-    return is_found ? std::nullopt : std::optional("is a ZIP archive without a " + std::string(name));
+    if (is_found) return std::nullopt;
+    return zip_problem{"is a ZIP archive without a " + std::string(name), true};
 }
 
 }  // namespace sawt::hall

@@ -2,7 +2,6 @@
 
 #include "server/log/advice.hpp"
 #include "server/log/data_folder.hpp"
-#include "server/log/deleted_codes.hpp"
 #include "server/log/postgres_tables.hpp"
 #include "server/log/sqlite_file.hpp"
 #include "server/platform/process.hpp"
@@ -23,9 +22,6 @@ namespace {
 namespace fs = std::filesystem;
 using opened_log = std::variant<std::unique_ptr<event_log>, open_problem>;
 using copier = std::function<std::optional<open_problem>(const fs::path& into)>;
-
-// All state of a data folder besides the log itself.
-constexpr const char* state_files[] = {"admin-key", "log-key", "agendas", "left-out", deleted_codes_file};
 
 open_problem cannot(const std::string& what_failed, int error) {
     return {sentence(what_failed, {error, boost::system::generic_category()})};

@@ -2,13 +2,19 @@
 // laptop to many nodes and back. Entries keep their bytes, so receipts and checkpoints hold. Blocks.
 #pragma once
 
+#include "server/log/deleted_codes.hpp"
 #include "server/log/postgres_log.hpp"
 
+#include <array>
 #include <cstdint>
 #include <filesystem>
 #include <variant>
 
 namespace sawt::log {
+
+// All state of a data folder besides the log itself.
+inline constexpr std::array<const char*, 5> state_files{
+    "admin-key", "log-key", "agendas", "left-out", deleted_codes_file};
 
 struct backup_content {
     std::uint64_t workshops = 0;

@@ -28,3 +28,6 @@ set_tests_properties(strangers PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE
 
 add_test(NAME input_files COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/agenda_files_test.mjs ${CMAKE_CURRENT_SOURCE_DIR}/verify_files_test.mjs)
 set_tests_properties(input_files PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)
+
+add_test(NAME desktop COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/desktop_test.mjs)
+set_tests_properties(desktop PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)

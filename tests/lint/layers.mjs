@@ -15,7 +15,9 @@ const publicHeaders = (names) => names.split(' ').map((name) => `include/sawt/${
 const LAYERS = [
   [
     'server/record',
-    ...publicHeaders('canonical group_order languages numbers rational refusal text text_input text_stacks detail/plain_json'),
+    ...publicHeaders(
+      'canonical group_order languages numbers rational refusal text text_input text_stacks detail/plain_json',
+    ),
   ],
   ['server/record/counting', ...publicHeaders('counting')],
   [
@@ -36,6 +38,7 @@ const LAYERS = [
   ['server/export/xlsx'],
   ['server/log'],
   ['server/downloads'],
+  ['server/desktop'],
   ['server/room'],
   ['server/net'],
   ['server/plain'],

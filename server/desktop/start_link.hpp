@@ -1,0 +1,37 @@
+// The link that opens the start page. Other users of a computer can read a browser's command line, so the link holds a
+// short-lived token instead of the admin key. It is kept in a file that only the owner can read, where a second start
+// of the program finds it. Any thread.
+#pragma once
+
+#include <chrono>
+#include <filesystem>
+#include <mutex>
+#include <string>
+#include <string_view>
+
+namespace sawt::desktop {
+
+class start_link {
+public:
+    explicit start_link(std::filesystem::path file) : file_(std::move(file)) {}
+
+    // Writes a new link to the server at `base_url`, and returns it.
+    std::string publish(const std::string& base_url);
+    void withdraw() const;
+
+    // The link of the running program; empty if it has published none.
+    std::string read() const;
+
+    // Whether the token is valid. Its first use replaces the link, and it expires ten seconds later.
+    bool redeem(std::string_view token, std::chrono::steady_clock::time_point now);
+
+private:
+    std::string renew();
+
+    std::filesystem::path file_;
+    std::mutex lock_;
+    std::string base_url_, token_, used_token_;
+    std::chrono::steady_clock::time_point used_until_;
+};
+
+}  // namespace sawt::desktop

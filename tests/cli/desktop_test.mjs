@@ -1,0 +1,127 @@
+// `sawt` without arguments: the desktop app.
+
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { request } from 'node:http';
+import { createRequire } from 'node:module';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { until } from '../browser/engines/until.mjs';
+import { get, Life } from '../kill/program.mjs';
+import { agendaOf, create, poll } from '../lifecycle/api.mjs';
+import { computer } from './desktop_app.mjs';
+
+const { unzipSync, zipSync } = createRequire(new URL('../../web/package.json', import.meta.url))('fflate');
+
+const json = async (answer) => (await answer).json();
+const titles = async (app) => (await json(app.call('/api/workshops'))).workshops.map(({ title }) => title);
+const add = (app, title) => create(app, agendaOf([poll('one')], { title }));
+const backUp = async (app) => Buffer.from(await (await app.call('/api/app/backup.zip')).arrayBuffer());
+
+async function check(app, backup) {
+  const half = backup.length >> 1;
+  await app.call('/api/app/restore/upload?offset=0', backup.subarray(0, half));
+  await app.call(`/api/app/restore/upload?offset=${half}`, backup.subarray(half));
+  return json(app.call('/api/app/restore/check', ''));
+}
+
+async function restore(app) {
+  const { restores } = await json(app.call('/api/app'));
+  assert.equal((await app.call('/api/app/restore/apply', '')).status, 200);
+  let status;
+  await until('the server is back', async () => {
+    status = await json(app.call('/api/app')).catch(() => null);
+    return status?.restores > restores;
+  });
+  return status;
+}
+
+test('it opens the start page, a second start opens the same one, and Quit keeps data and port', async (t) => {
+  const mine = computer(t),
+    app = await mine.open();
+  assert.ok(!app.link.includes(app.key) && !app.output.includes(app.key), 'the key is in no command line or output');
+  assert.equal(statSync(join(mine.folder, 'start-link')).mode & 0o077, 0);
+  assert.equal((await json(app.call('/api/app'))).data_folder, join(mine.folder, 'data'));
+  await add(app, 'Kept');
+
+  const second = await mine.open();
+  assert.equal(await second.ended, 0);
+  assert.deepEqual([second.origin, second.key], [app.origin, app.key]);
+  assert.notEqual(second.link, app.link);
+  assert.equal((await fetch(app.link, { redirect: 'manual' })).headers.get('location'), '/desk', 'a used link expires');
+
+  assert.equal((await fetch(`${app.origin}/api/app/quit`, { method: 'POST' })).status, 401);
+  const headers = { authorization: `Bearer ${app.key}` },
+    [from_elsewhere] = await once(
+      request(`${app.origin}/api/app`, { headers, localAddress: '127.0.0.2' }).end(),
+      'response',
+    );
+  assert.equal(from_elsewhere.resume().statusCode, 404);
+  await app.call('/api/app/quit', '');
+  assert.equal(await app.ended, 0);
+
+  const again = await mine.open();
+  assert.deepEqual([again.port, await titles(again)], [app.port, ['Kept']]);
+  again.child.kill('SIGKILL');
+  await again.ended;
+  const squatter = createServer().listen(app.port, '127.0.0.1');
+  t.after(() => squatter.close());
+  await once(squatter, 'listening');
+  const moved = await mine.open();
+  assert.notEqual(moved.port, app.port);
+  assert.deepEqual(await titles(moved), ['Kept']);
+});
+
+test('a backup is restored on another computer, whose own data is kept', async (t) => {
+  const [here, there] = [await computer(t).open(), await computer(t).open()],
+    { code } = await add(here, 'Backed up'),
+    checkpoint = async (app) => (await app.call(`/api/workshops/${code}/checkpoint`)).text(),
+    backup = await backUp(here);
+  await add(there, 'Replaced');
+
+  const files = unzipSync(backup),
+    without_key = Object.fromEntries(Object.entries(files).filter(([name]) => !name.endsWith('log-key'))),
+    damaged = Buffer.from(files['sawt-backup/sawt.db']);
+  damaged[damaged.indexOf('Backed up')] ^= 1;
+  for (const [bad, cause] of [
+    [Buffer.from('not an archive'), /ZIP archive/],
+    [backup.subarray(0, -50), /ZIP archive/],
+    [zipSync(without_key), /without a log-key/],
+    [zipSync({ ...files, 'sawt-backup/sawt.db': damaged }), /damaged/],
+  ]) {
+    assert.match((await check(there, bad)).error.text, cause);
+    assert.equal((await there.call('/api/app/restore/apply', '')).status, 409);
+  }
+  assert.equal((await there.call('/api/app/restore/upload?offset=7', 'x')).status, 409);
+
+  await check(there, zipSync({ ...files, 'sawt-backup/log-key': Buffer.from('no key') }));
+  assert.match((await restore(there)).restore_problem, /log-key is damaged/);
+  assert.deepEqual(await titles(there), ['Replaced']);
+
+  assert.deepEqual(await check(there, backup), { workshops: 1, entries: 1 });
+  const { replaced_data, restore_problem } = await restore(there);
+  assert.deepEqual([restore_problem, await titles(there)], [undefined, ['Backed up']]);
+  assert.equal(await checkpoint(there), await checkpoint(here));
+
+  const old = new Life(['--data', replaced_data]);
+  t.after(() => old.end());
+  const ready = await old.ready;
+  assert.deepEqual(
+    ready.workshops.map(({ title }) => title),
+    ['Replaced'],
+  );
+  assert.equal((await get(ready, '/api/app', ready.admin_key)).status, 404, '`sawt serve` has no such routes');
+});
+
+test('a start-up error is shown in the browser', async (t) => {
+  const mine = computer(t);
+  mkdirSync(join(mine.folder, 'data'));
+  writeFileSync(join(mine.folder, 'data/sawt.db'), 'not a database, but long enough to be read as one '.repeat(20));
+  const run = await mine.start();
+  assert.notEqual(await run.ended, 0);
+  assert.ok(existsSync(run.link));
+  assert.match(readFileSync(run.link, 'utf8'), /تعذّر[^]*Sawt could not start[^]*sawt\.db/);
+});
