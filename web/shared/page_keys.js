@@ -2,6 +2,7 @@
 // address at once: what is mirrored to a projector has its address bar on the wall. So a reload and the printed address both work.
 
 import { openStorage } from './storage.js';
+import { cleanPasted } from './text_input.js';
 
 const kept = openStorage('sawt.key.');
 
@@ -11,7 +12,8 @@ const placeOf = (path) => path.replace(/\/$/, '');
 /** The key of this page, "" where there is none. */
 export function keyOfPage() {
   const { pathname, search, hash } = location,
-    given = new URLSearchParams(hash.slice(1)).get('key'),
+    pasted = new URLSearchParams(hash.slice(1)).get('key'),
+    given = pasted && cleanPasted(pasted),
     place = placeOf(pathname);
   if (given && given !== kept.get(place)) kept.set(place, given);
   // Where the browser keeps nothing, a reload needs the key in the address.

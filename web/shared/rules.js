@@ -71,7 +71,8 @@ export function ruleParts(i18n, { method, form = {}, params = {} }) {
   if (form.ballot === 'ranking' || NAMED.includes(form.result) || !parts.some(Boolean))
     parts.push(methodName(i18n, method));
   if ((params.seats ?? 1) > 1) parts.push(i18n.t('rule_seats', { n: params.seats ?? 1 }));
-  if (params.group_weights) parts.push(i18n.t(params.group_mode === 'share' ? 'rule_shares' : 'rule_weighted'));
+  if (Object.keys(params.group_weights ?? {}).length > 0)
+    parts.push(i18n.t(params.group_mode === 'share' ? 'rule_shares' : 'rule_weighted'));
   return parts.filter((part) => typeof part === 'string' && part !== '').map(String);
 }
 

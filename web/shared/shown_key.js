@@ -37,9 +37,17 @@ export function unveiled(key, value) {
   return bytes ? JSON.parse(new TextDecoder().decode(change(key, value.number, bytes))) : value;
 }
 
+/** A body is signed as the bytes that are sent, since a file need not be UTF-8. @param {string} key @param {string[]} lines @param {RequestInit['body']} body */
+function answerToRequest(key, lines, body) {
+  const bytes = body instanceof Uint8Array ? body : encoder.encode(String(body ?? ''));
+  if (bytes.length === 0) return answerTo(key, ...lines);
+  const head = encoder.encode(`${lines.join('\n')}\n`);
+  return toBase64url(hmac.create(sha256, encoder.encode(key)).update(head).update(bytes).digest());
+}
+
 /** A request that shows a key by a ticket, which is good for it alone. @param {string} key @param {string} path @param {RequestInit} [init] */
 export async function fetchWith(key, path, init = {}) {
   const { number } = await (await fetch('/api/number', { cache: 'no-store', signal: init.signal })).json(),
-    ticket = `${number}.${answerTo(key, number, init.method ?? 'GET', path, ...(init.body ? [String(init.body)] : []))}`;
+    ticket = `${number}.${answerToRequest(key, [number, init.method ?? 'GET', path], init.body)}`;
   return fetch(path, { cache: 'no-store', ...init, headers: { ...init.headers, Authorization: `Bearer ${ticket}` } });
 }
