@@ -4,7 +4,7 @@
 import { linesIn, rowsIn } from './cells.js';
 import { splitCosts } from './costs.js';
 import { numberingOf } from './numbering.js';
-import { sameForm } from '../../shared/same_form.js';
+import { isSameWording, spellingOf } from './spelling.js';
 
 /**
  * @typedef {object} Line
@@ -64,14 +64,16 @@ export function readList(text, reading = {}) {
 
 /** @param {Line[]} lines @param {(index: number) => boolean} stays whoever wrote it wants it @returns {Line[]} */
 function withTwins(lines, stays) {
-  /** @type {Map<string, number>} */
-  const first = new Map();
+  const spellings = lines.map(({ text }) => spellingOf(text));
+  /** The first line with each wording, by its loose form. @type {Map<string, number[]>} */
+  const firsts = new Map();
   return lines.map((line, index) => {
     if (line.left !== '') return line;
     // Real budgets have projects of one name with different costs.
-    const form = `${sameForm(line.text)}\n${line.cost ?? ''}`,
-      sameAs = first.get(form);
-    if (sameAs === undefined) first.set(form, index);
+    const form = `${spellings[index].form}\n${line.cost ?? ''}`,
+      similar = firsts.get(form) ?? [],
+      sameAs = similar.find((other) => isSameWording(spellings[other], spellings[index]));
+    if (sameAs === undefined) firsts.set(form, [...similar, index]);
     return sameAs === undefined || stays(index) ? line : { ...line, sameAs, left: 'twin' };
   });
 }

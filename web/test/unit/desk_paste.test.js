@@ -257,6 +257,13 @@ test('lines of an older vote stand as they are among new ones', () => {
   assert.deepEqual(options('1. one\n- three\n- four', { own }), ['1. one', 'three', 'four']);
 });
 
+test('words that differ in their vowel marks are different options', () => {
+  assert.deepEqual(
+    readList('جِلْد\nجَلَد\nجَلَد\nجلد').lines.map(({ sameAs }) => sameAs),
+    [null, null, 1, 0],
+  );
+});
+
 test('projects of one name are twins only where they cost the same', () => {
   const { lines } = readList('Playground; 4000\nPlayground; 9000\nPlayground; 4000', { costs: true, titled: true });
   assert.deepEqual(
