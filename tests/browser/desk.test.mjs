@@ -7,7 +7,8 @@ import { test } from 'node:test';
 import { until } from './engines/index.mjs';
 import { agenda } from './room/agenda.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
-import { inEachEngine, server, voters } from './room/suite.mjs';
+import { few } from './room/sampling.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 inEachEngine('the desk', (place) => {
   test('obeys a clicker, and letters by their place on an Arabic board', async (t) => {
@@ -249,3 +250,32 @@ inEachEngine('the desk', (place) => {
     }
   });
 });
+
+inEachEngine(
+  'two consoles',
+  (place) => {
+    test('keep each other’s changes, and the later one is asked about a conflict', async (t) => {
+      const running = await server(t, agenda());
+      const desk = await Desk.open(await place.context(t), running),
+        other = await facilitator(t, running);
+      await desk.selects('one');
+      await desk.click('[data-act="edit"]');
+      await desk.page.type('[data-field="question"]', '!');
+      await desk.page.type('[data-field="options"]', '\nFair');
+      await other.act('amend', { item: 'one', option: 'lab', text: 'Their lab' });
+      await other.act('amend', { item: 'one', text: 'Their question' });
+      await desk.sees('the changes have arrived', () =>
+        document.querySelector('.now').textContent.includes('Their question'),
+      );
+      await desk.click('[data-dialog="vote"] [data-act="save"]');
+      await desk.click('[data-act="conflict-theirs"]');
+      await desk.sees('the form is closed', () => !document.querySelector('dialog[open]'));
+      const { what } = JSON.parse((await running.log('jsonl')).trim().split('\n').pop());
+      assert.deepEqual(
+        [what.title, what.options[0].text, what.options.pop().text],
+        ['Their question', 'Their lab', 'Fair'],
+      );
+    });
+  },
+  few('chromium'),
+);

@@ -241,7 +241,9 @@ function show() {
   (turns || late.get('results'))?.showBetween(between, context, state, { quiet, shown: item?.id, name: view.name });
   const name = failed ? 'failed' : receipts ? 'receipts' : view.name === 'waiting' && item ? 'soon' : view.name;
   mount(
-    failed || receipts ? name : `${name}/${item?.id ?? ''}/${view.round}/${item?.method ?? ''}`,
+    failed || receipts
+      ? name
+      : `${name}/${item?.id ?? ''}/${view.round}/${item?.method}/${item?.options?.map((/** @type {{id: string}} */ { id }) => id)}`,
     () => (VIEWS[name] ?? turns.createTurn)(context, voting, /** @type {any} */ (item)),
     (it) =>
       it.update(state, view, clock, {

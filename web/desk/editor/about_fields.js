@@ -17,6 +17,7 @@ export function createAboutFields(i18n, draft, items, onChange) {
     'data-field': 'note',
     oninput: () => {
       draft.note = note.value;
+      onChange();
     },
   });
   note.value = draft.note;

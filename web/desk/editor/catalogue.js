@@ -221,6 +221,9 @@ export const ELECTORATE = [
   choice('quorum', ['', '1/3', '1/2', '2/3']),
 ];
 
+/** Parameters that belong to no method, and so stay when the method changes. */
+export const COMMON_PARAMS = ['eligible', 'quorum', 'group_weights', 'group_mode'];
+
 const KINDS = new Map(
   FAMILIES.flatMap((family) =>
     family.kinds.map((kind) => /** @type {const} */ ([kind.method, { ...kind, family: family.family }])),

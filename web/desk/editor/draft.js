@@ -1,11 +1,13 @@
 // A vote while it is being written: from an item to the fields of the form, and from the fields to an item as the agenda
-// file has it, with everything that is still wrong. Words that were not touched keep their other languages. Pure.
+// file has it, with everything that is still wrong. Pure.
 
 import { ELECTORATE, METHODS, hasCosts, hasOptions, kindOf } from './catalogue.js';
 import { trimmed } from '../paste/cells.js';
 import { wireCost, withCost } from '../paste/costs.js';
 import { headingOf, isChanged, readList } from '../paste/paste.js';
 import { firstValues, paramsOf, valuesOf } from './draft_rule.js';
+import { suffixFor, withIds } from './ids.js';
+import { createReviser, oneLine } from './revision.js';
 import { isWeighted } from '../../shared/result_status.js';
 import { secrecyOf } from '../../shared/secrecy.js';
 
@@ -20,6 +22,7 @@ import { secrecyOf } from '../../shared/secrecy.js';
  * @property {string} note under the question
  * @property {About[]} about what was changed of single options
  * @property {string} text one option a line; "project; cost" for a budget
+ * @property {Record<string, boolean>} same whether a rewritten line is still the same entry, where the facilitator said so
  * @property {string[]} kept lines that would be left out, and are wanted all the same
  * @property {boolean} plain lines are taken as they are
  * @property {string} lifted the heading of the list that went up into the question
@@ -52,6 +55,7 @@ export function blank() {
     note: '',
     about: [],
     text: '',
+    same: {},
     kept: [],
     plain: false,
     lifted: '',
@@ -83,7 +87,7 @@ export const isDeciding = ({ decides, method }, item) => decides ?? !kindOf(meth
 export function draftOf(item, pick) {
   const { params = {}, method = '' } = item,
     kind = kindOf(method, item);
-  const names = (item.options ?? []).map((option) => pick(option.text));
+  const names = (item.options ?? []).map((option) => oneLine(pick(option.text)));
   const lines = (item.options ?? []).map((option, index) =>
     hasCosts(kind) ? withCost(names[index], params.costs?.[option.id]) : names[index],
   );
@@ -125,7 +129,7 @@ function ownLines(item, pick) {
   const { options = [], method = '', params = {} } = item ?? {};
   return new Map(
     options.map((option) => {
-      const name = pick(option.text),
+      const name = oneLine(pick(option.text)),
         cost = hasCosts(kindOf(method, item)) ? params.costs?.[option.id] : undefined;
       return [trimmed(withCost(name, cost)), { name, cost: cost === undefined ? null : String(cost) }];
     }),
@@ -148,20 +152,24 @@ export function liftHeading({ question, lifted }, { question: found, lines }) {
 
 /**
  * @param {Draft} draft @param {string} id of the item @param {Item | null} item what it replaces @param {Pick} pick
- * @returns {{what: Record<string, unknown>, wrong: Wrong[]}}
+ * @param {string} [suffix] of new options' ids
+ * @returns {{what: Record<string, any>, wrong: Wrong[], notices: import('./revision.js').Notice[]}}
  */
-export function voteOf(draft, id, item, pick) {
+export function voteOf(draft, id, item, pick, suffix = suffixFor(item)) {
   const { lines, question, point } = linesOf(draft, item, pick),
     { method } = draft,
     kind = kindOf(method, item);
   const kept = hasOptions(kind) ? lines.filter((line) => isKept(draft, line)) : [];
   const title = draft.question.trim() || (question === draft.lifted ? '' : (question ?? ''));
-  const options = optionsOf(
+  const reviser = createReviser(pick, draft.same),
+    old = item?.options ?? [];
+  const revised = reviser.list(
+    'options',
+    old,
     kept.map((line) => line.text),
-    item,
-    pick,
-  ).map((option) => withAbout(option, draft.about, pick));
-  const note = reworded(item?.note, draft.note, pick);
+  );
+  const options = withIds(revised, old, 'o', suffix).map((option) => withAbout(option, draft.about, pick, reviser));
+  const note = reviser.text(item?.note, draft.note);
   /** @type {Wrong[]} */
   const wrong = [];
   if (title === '') wrong.push({ at: 'question' });
@@ -171,22 +179,22 @@ export function voteOf(draft, id, item, pick) {
   const bare = kept.find((line) => line.cost === null);
   if (hasCosts(kind) && bare) wrong.push(wrongCost(bare));
   // Of a list that is still to grow nobody knows how long it will be.
-  const around = { item, many: waits ? Infinity : kept.length, pick, point };
+  const around = { item, many: waits ? Infinity : kept.length, pick, point, reviser };
   const { params, wrong: of_rule } = paramsOf(kind, { ...rulesOf(draft, pick), ...draft.electorate }, around);
   if (hasCosts(kind))
     params.costs = Object.fromEntries(options.map((option, index) => [option.id, wireCost(kept[index].cost ?? '0')]));
   if (draft.secrecy === 'secret' && isWeighted({ params }, [])) wrong.push({ at: 'secrecy', key: 'secret_no_weights' });
   const batch = draft.secrecy === 'secret' ? null : draft.batch;
   if (batch === 0) wrong.push({ at: 'batch', key: 'wrong_number', args: BATCH_SIZES });
-  const same = item && title === pick(item.title);
   return {
+    notices: reviser.notices,
     wrong: [...wrong, ...of_rule],
     what: {
       ...(note ? { note } : {}),
       ...(draft.seconds > 0 ? { seconds: draft.seconds, then: draft.closes ? 'close' : 'warn' } : {}),
       id,
       kind: 'vote',
-      title: same ? item.title : title,
+      title: title && reviser.text(item?.title, title),
       ...(hasOptions(kind) ? { options } : {}),
       method,
       params,
@@ -200,13 +208,10 @@ export function voteOf(draft, id, item, pick) {
   };
 }
 
-/** The old text with all its languages where the words are still the same. @param {T | undefined} old @param {string} now @param {Pick} pick */
-export const reworded = (old, now, pick) => (old !== undefined && now.trim() === pick(old).trim() ? old : now.trim());
-
-/** @param {import('../../shared/wire.js').Option} option @param {About[]} about @param {Pick} pick */
-function withAbout({ detail: old_detail, answers: old_answers, ...option }, about, pick) {
+/** @param {import('../../shared/wire.js').Option} option @param {About[]} about @param {Pick} pick @param {import('./revision.js').Reviser} reviser */
+function withAbout({ detail: old_detail, answers: old_answers, ...option }, about, pick, reviser) {
   const said = about.find(({ text }) => text === pick(option.text)),
-    detail = said?.detail === undefined ? old_detail : reworded(old_detail, said.detail, pick),
+    detail = said?.detail === undefined ? old_detail : reviser.text(old_detail, said.detail),
     answers = said?.answers ?? old_answers ?? [];
   return { ...option, ...(detail ? { detail } : {}), ...(answers.length > 0 ? { answers } : {}) };
 }
@@ -225,27 +230,4 @@ export function isLive({ live, secrecy }) {
 /** Once voting on it was open, a vote keeps its secrecy. @param {Item | null} item */
 export function isSecrecyLocked(item) {
   return item !== null && (item.settled === true || item.status !== 'waiting' || item.round > 1);
-}
-
-/**
- * Options keep their id, detail, languages and sources where their words are the old ones; the others get fresh numbers.
- * @param {string[]} texts @param {Item | null} item @param {Pick} pick
- */
-function optionsOf(texts, item, pick) {
-  const old = [...(item?.options ?? [])];
-  const found = texts.map((text) => {
-    const at = old.findIndex((option) => pick(option.text) === text);
-    return at < 0 ? null : old.splice(at, 1)[0];
-  });
-  const taken = new Set(found.map((option) => option?.id));
-  let next = 0;
-  const fresh = () => {
-    do next += 1;
-    while (taken.has(`o${next}`));
-    return `o${next}`;
-  };
-  return texts.map((text, index) => {
-    const { id = fresh(), ...same } = found[index] ?? { text };
-    return { id, ...same };
-  });
 }

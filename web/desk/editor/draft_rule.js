@@ -1,8 +1,9 @@
 // The rule of a draft: from parameters to the values of fields and back, with what is wrong about them. Pure.
 
-import { ELECTORATE, FIRST_AXES, FIRST_GRADES, METHODS } from './catalogue.js';
+import { COMMON_PARAMS, ELECTORATE, FIRST_AXES, FIRST_GRADES, METHODS } from './catalogue.js';
 import { linesIn } from '../paste/cells.js';
 import { isOpen, readAmount, wireCost } from '../paste/costs.js';
+import { createReviser } from './revision.js';
 
 /** @typedef {import('./catalogue.js').Field} Field */
 /** @typedef {import('./catalogue.js').Kind} Kind */
@@ -12,10 +13,8 @@ import { isOpen, readAmount, wireCost } from '../paste/costs.js';
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../../shared/wire.js').T} T */
 /** @typedef {{name: string, low: string, high: string}} AxisWords */
-/** @typedef {{item: Item | null, pick: Pick, point: import('../paste/costs.js').Point}} Around `point`: the sign before a fraction in the costs */
-
-/** What belongs to no method stays when the method changes. */
-const COMMON = ['group_weights', 'group_mode'];
+/** @typedef {{item: Item | null, pick: Pick, point: import('../paste/costs.js').Point, reviser?: Reviser}} Around `point`: the sign before a fraction in the costs */
+/** @typedef {import('./revision.js').Reviser} Reviser */
 
 /** @param {Kind} kind @param {Pick} pick @returns {Values} of a new vote */
 export function firstValues(kind, pick) {
@@ -62,7 +61,7 @@ function axesWords(axes, pick) {
  * @param {Kind} kind @param {Values} values @param {Around & {many: number}} around `many` options
  * @returns {{params: Record<string, any>, wrong: Wrong[]}}
  */
-export function paramsOf(kind, values, { item, many, pick, point }) {
+export function paramsOf(kind, values, { item, many, pick, point, reviser }) {
   const fields = [...kind.fields, ...ELECTORATE],
     own = new Set(fields.map((field) => field.name)),
     same = item?.method === kind.method;
@@ -70,14 +69,14 @@ export function paramsOf(kind, values, { item, many, pick, point }) {
   const params = Object.fromEntries(
     Object.entries(item?.params ?? {}).filter(
       ([name]) =>
-        name !== 'costs' && !own.has(name) && (same || COMMON.includes(name) || !METHODS.includes(kind.method)),
+        name !== 'costs' && !own.has(name) && (same || COMMON_PARAMS.includes(name) || !METHODS.includes(kind.method)),
     ),
   );
   Object.assign(params, kind.fixed);
   /** @type {Wrong[]} */
   const wrong = [];
   for (const field of fields) {
-    const value = valueOf(field, values[field.name], wrong, { item: same ? item : null, pick, point });
+    const value = valueOf(field, values[field.name], wrong, { item: same ? item : null, pick, point, reviser });
     if (value !== undefined && value !== '' && value !== field.plain) params[field.name] = value;
   }
   if (String(params.completion).startsWith('add1') && typeof values.budget === 'string')
@@ -91,7 +90,7 @@ export function paramsOf(kind, values, { item, many, pick, point }) {
  * @param {Field} field @param {any} value as the form holds it @param {Wrong[]} wrong @param {Around} around
  * @returns {any} as the server takes it; undefined where nothing is to be said
  */
-function valueOf(field, value, wrong, { item, pick, point }) {
+function valueOf(field, value, wrong, { item, pick, point, reviser = createReviser(pick) }) {
   const { name, type, least = 0, most = 0 } = field;
   switch (type) {
     case 'number':
@@ -122,28 +121,34 @@ function valueOf(field, value, wrong, { item, pick, point }) {
         .map((line) => line.trim())
         .filter((line) => line !== '');
       if (lines.length < 2 || new Set(lines).size < lines.length) wrong.push({ at: name });
-      const known = [...(item?.params?.grades ?? []), ...FIRST_GRADES];
-      return lines.reverse().map((line) => known.find((grade) => pick(grade) === line) ?? line);
+      const grades = reviser.texts(name, item?.params?.grades ?? FIRST_GRADES, lines.reverse());
+      return grades.map((grade) => FIRST_GRADES.find((known) => pick(known) === grade) ?? grade);
     }
     case 'axes':
       if (value.words.some((/** @type {AxisWords} */ axis) => axis.name.trim() === '')) wrong.push({ at: name });
       if (!(value.steps >= 2 && value.steps <= 10))
         wrong.push({ at: 'steps', key: 'wrong_number', args: { least: 2, most: 10 } });
-      return axesOf(value, item?.params?.axes ?? FIRST_AXES, pick);
+      return axesOf(value, item?.params?.axes, pick, reviser);
     default:
       return value;
   }
 }
 
-/** @param {{steps: number, words: AxisWords[]}} value @param {import('../../shared/wire.js').Axis[]} old @param {Pick} pick */
-function axesOf({ steps, words }, old, pick) {
+/** @param {{steps: number, words: AxisWords[]}} value @param {import('../../shared/wire.js').Axis[] | undefined} saved @param {Pick} pick @param {Reviser} reviser */
+function axesOf({ steps, words }, saved, pick, reviser) {
+  // The suggested axes' translations are of no use to an axis with other words.
   const kept = (/** @type {string} */ now, /** @type {T | undefined} */ before) =>
-    before !== undefined && pick(before) === now.trim() ? before : now.trim();
+    saved || pick(before) === now.trim() ? reviser.text(before, now) : now.trim();
   return words.map((axis, index) => {
-    const before = old[index];
-    const { threshold, ...rest } = before;
-    const low = kept(axis.low, before.low),
-      high = kept(axis.high, before.high);
+    const before = (saved ?? FIRST_AXES)[index];
+    const {
+      threshold,
+      low: old_low,
+      high: old_high,
+      ...rest
+    } = /** @type {import('../../shared/wire.js').Axis} */ (before);
+    const low = kept(axis.low, old_low),
+      high = kept(axis.high, old_high);
     return {
       ...rest,
       name: kept(axis.name, before.name),

@@ -3,6 +3,9 @@
 
 import { LANGS } from '../../shared/i18n.js';
 import { westernDigits } from '../../shared/numbers.js';
+import { randomSuffix, withIds } from './ids.js';
+import { isEqual } from './merge_edit.js';
+import { createReviser, oneLine } from './revision.js';
 
 /** @typedef {import('../../shared/wire.js').Lang} Lang */
 /** @typedef {import('../../shared/wire.js').T} T */
@@ -24,7 +27,9 @@ import { westernDigits } from '../../shared/numbers.js';
  * @property {string} [place]
  * @property {string} [signs] who signs, one a line
  * @property {string} [logo] a PNG as a data address
+ * @property {Record<string, boolean>} [same] whether a rewritten line is still the same entry, where the facilitator said so
  */
+/** @typedef {import('./revision.js').Reviser} Reviser */
 /** @typedef {{at: string, key: string}} Wrong */
 
 /** As the server takes them where nothing is said. */
@@ -54,17 +59,38 @@ export function headDraft(head, pick) {
     limit: String(head.group_limit ?? LIMIT),
     host: pick(head.letterhead?.host),
     place: pick(head.letterhead?.place),
-    signs: (head.letterhead?.signs ?? []).map(pick).join('\n'),
+    signs: (head.letterhead?.signs ?? []).map((sign) => oneLine(pick(sign))).join('\n'),
+    same: {},
     logo: head.letterhead?.logo ?? '',
   };
 }
 
+/** The workshop's own fields as an agenda file has them. @param {Head | null} head @returns {Record<string, any>} */
+export const agendaFields = (head) => ({
+  title: head?.title,
+  languages: head?.languages,
+  groups: head?.groups ?? [],
+  settings: {
+    digits: head?.digits ?? 'latn',
+    group_limit: head?.group_limit ?? LIMIT,
+    group_required: head?.group_required !== false,
+  },
+  letterhead: head?.letterhead ?? {},
+});
+
+/** @param {Record<string, any>} now @param {Record<string, any>} before */
+export const changedFields = (now, before) =>
+  Object.fromEntries(Object.entries(now).filter(([name, value]) => !isEqual(value, before[name])));
+
 /**
  * @param {HeadDraft} draft @param {Head | null} old null for a new workshop @param {(text: T | undefined) => import('../../shared/dom.js').Words} pick
- * @returns {{what: Record<string, unknown>, wrong: Wrong[]}} the members of an agenda file that are other than before
+ * @param {string} [suffix] of new groups' ids
+ * @returns {{what: Record<string, unknown>, wrong: Wrong[], notices: import('./revision.js').Notice[]}} `what`: the members of an agenda file that are other than before
  */
-export function headOf(draft, old, pick) {
-  const groups = groupsOf(draft, old?.groups ?? [], pick),
+export function headOf(draft, old, pick, suffix = old ? randomSuffix() : '') {
+  const reviser = createReviser((text) => pick(text).text, draft.same);
+  const title = draft.title.trim() && reviser.text(old?.title, draft.title),
+    groups = groupsOf(draft, old?.groups ?? [], reviser, suffix),
     limit = Number(westernDigits(draft.limit.trim()));
   /** @type {Wrong[]} */
   const wrong = [];
@@ -74,64 +100,32 @@ export function headOf(draft, old, pick) {
   if (groups.some(({ weight }) => weight !== undefined && !/^\d{1,6}([./]\d{1,6})?$/u.test(String(weight))))
     wrong.push({ at: 'weight', key: 'wrong_weight' });
   if (!(Number.isInteger(limit) && limit >= 1 && limit <= 1000)) wrong.push({ at: 'limit', key: 'wrong_limit' });
-  const letterhead = letterheadOf(draft, old?.letterhead ?? {}, pick);
+  const letterhead = letterheadOf(draft, old?.letterhead ?? {}, reviser);
   if ((letterhead.signs ?? []).length > SIGNS) wrong.push({ at: 'signs', key: 'wrong_signs' });
   const settings = { digits: draft.digits, group_limit: limit, group_required: draft.required };
-  const before = {
-    title: old?.title,
-    languages: old?.languages,
-    groups: old?.groups ?? [],
-    settings: {
-      digits: old?.digits ?? 'latn',
-      group_limit: old?.group_limit ?? LIMIT,
-      group_required: old?.group_required !== false,
-    },
-    letterhead: old?.letterhead ?? {},
-  };
-  const title = renamed(old?.title, draft.title, pick),
-    now = { title, languages: draft.languages, groups, settings, letterhead };
-  const changed = Object.entries(now).filter(
-    ([name, value]) => JSON.stringify(value) !== JSON.stringify(before[/** @type {keyof typeof now} */ (name)]),
-  );
-  return { what: Object.fromEntries(changed), wrong };
+  const now = { title, languages: draft.languages, groups, settings, letterhead };
+  return { what: changedFields(now, agendaFields(old)), wrong, notices: reviser.notices };
 }
 
-/** The words of one language are others now; those of the other languages stay. @param {T | undefined} old @param {string} now @param {(text: T | undefined) => import('../../shared/dom.js').Words} pick @returns {T} */
-export function renamed(old, now, pick) {
-  const text = now.trim();
-  if (old === undefined || typeof old === 'string') return text;
-  const { text: before, lang } = pick(old);
-  return text === before || lang === '' ? old : { ...old, [lang]: text };
-}
-
-/** What is empty is left out. @param {HeadDraft} draft @param {Letterhead} old @param {(text: T | undefined) => import('../../shared/dom.js').Words} pick @returns {Letterhead} */
-function letterheadOf({ host = '', place = '', signs = '', logo = '' }, old, pick) {
-  const all = signs
-    .split('\n')
-    .filter((line) => line.trim() !== '')
-    .map((line) => old.signs?.find((one) => pick(one).text === line) ?? line.trim());
+/** What is empty is left out. @param {HeadDraft} draft @param {Letterhead} old @param {Reviser} reviser @returns {Letterhead} */
+function letterheadOf(draft, old, reviser) {
+  const host = reviser.text(old.host, draft.host ?? ''),
+    place = reviser.text(old.place, draft.place ?? ''),
+    signs = reviser.texts('signs', old.signs ?? [], (draft.signs ?? '').split('\n').map(oneLine).filter(Boolean));
   return {
-    ...(host.trim() ? { host: renamed(old.host, host, pick) } : {}),
-    ...(logo ? { logo } : {}),
-    ...(place.trim() ? { place: renamed(old.place, place, pick) } : {}),
-    ...(all.length > 0 ? { signs: all } : {}),
+    ...(host ? { host } : {}),
+    ...(draft.logo ? { logo: draft.logo } : {}),
+    ...(place ? { place } : {}),
+    ...(signs.length > 0 ? { signs } : {}),
   };
 }
 
-/** Rows without a name are none. @param {HeadDraft} draft @param {Group[]} old @param {(text: T | undefined) => import('../../shared/dom.js').Words} pick @returns {Group[]} */
-function groupsOf({ groups, weigh }, old, pick) {
-  const taken = new Set(old.map(({ id }) => id));
-  let next = 0;
-  return groups
-    .filter(({ name }) => name.trim() !== '')
-    .map(({ id, name, weight }) => {
-      if (id === '') {
-        do next += 1;
-        while (taken.has(`g${next}`));
-        id = `g${next}`;
-      }
-      const was = old.find((group) => group.id === id),
-        number = westernDigits(weight.trim()).replace(/[,٫]/u, '.');
-      return { id, name: renamed(was?.name, name, pick), ...(weigh && number !== '' ? { weight: number } : {}) };
-    });
+/** Rows without a name are none. @param {HeadDraft} draft @param {Group[]} old @param {Reviser} reviser @param {string} suffix @returns {Group[]} */
+function groupsOf({ groups, weigh }, old, reviser, suffix) {
+  const named = groups.filter(({ name }) => name.trim() !== '');
+  return withIds(named, old, 'g', suffix).map(({ id, name, weight }) => {
+    const was = old.find((group) => group.id === id),
+      number = westernDigits(weight.trim()).replace(/[,٫]/u, '.');
+    return { id, name: reviser.text(was?.name, name), ...(weigh && number !== '' ? { weight: number } : {}) };
+  });
 }

@@ -1,14 +1,22 @@
 // Turns an item as the server reports it back into its agenda definition, for `add` and `replace`. Pure.
 
+import { kindOf } from './catalogue.js';
+
 /** @typedef {import('../../shared/wire.js').Item} Item */
 
+/** The fields of an agenda item. The server refuses any other, such as `status`. */
 const MEMBERS = new Set([
-  ...['id', 'kind', 'title', 'note', 'options', 'method', 'params', 'secrecy', 'results', 'batch', 'decides'],
+  ...['id', 'kind', 'title', 'note', 'lines', 'options', 'method', 'params', 'secrecy', 'results', 'batch', 'decides'],
   ...['shuffle', 'seconds', 'then', 'as', 'carries'],
 ]);
 
-/** @param {Item} item @param {Partial<Item>} [changes] an undefined value removes the member @returns {Record<string, unknown>} */
-export const definitionOf = (item, changes) =>
-  Object.fromEntries(
-    Object.entries({ ...item, ...changes }).filter(([name, value]) => MEMBERS.has(name) && value !== undefined),
+/** @param {Item} item @param {Partial<Item>} [changes] an undefined value removes the member @returns {Record<string, any>} */
+export function definitionOf(item, changes) {
+  // The server always reports `decides`. It is a rule of this vote only where it differs from the method's default.
+  const decides = item.decides === !kindOf(item.method ?? '', item).asks ? undefined : item.decides;
+  return Object.fromEntries(
+    Object.entries({ ...item, decides, ...changes }).filter(
+      ([name, value]) => MEMBERS.has(name) && value !== undefined,
+    ),
   );
+}

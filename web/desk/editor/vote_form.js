@@ -13,8 +13,12 @@ import { PRESETS } from '../widgets/countdown.js';
 import { openDialog } from '../widgets/dialog.js';
 import { createDisplayFields } from './display_fields.js';
 import { blank, draftOf, isDeciding, isSecrecyLocked, liftHeading, linesOf, voteOf } from './draft.js';
+import { createEditSession } from './edit_session.js';
+import { suffixFor, withSafeIds } from './ids.js';
+import { definitionOf } from './item_definition.js';
 import { createKindFields, wrongWords } from './kind_fields.js';
 import { createReadingFields } from './reading_fields.js';
+import { createRevisionNotices } from './revision_notices.js';
 import { createSecrecyFields } from './secrecy_fields.js';
 import { createSketch } from './sketch.js';
 import { createThreadFields } from './thread_fields.js';
@@ -37,6 +41,9 @@ export function openVoteForm(desk, old, after) {
     item ? draftOf(item, pick) : blank(),
   );
   const { draft } = begun;
+  // `item` differs from this where it brings options that were carried over and still need costs.
+  const saved = is_new ? undefined : desk.state.items[id],
+    suffix = suffixFor(saved);
   let tried = false,
     is_sure = false;
 
@@ -88,10 +95,18 @@ export function openVoteForm(desk, old, after) {
   const reading = createReadingFields(i18n, draft, update);
   const others = itemsInOrder(desk.state).filter(({ kind, id: other }) => kind === 'vote' && other !== id),
     thread = createThreadFields(i18n, draft, others, update);
+  const revisions = createRevisionNotices(i18n, draft.same, update);
   const list_label = el('label', { for: list.id }),
     list_field = el('div', { class: 'field field-list' }, list_label, list, reading.root, thread.carries);
   const wrong = el('p', { class: 'wrong', role: 'alert' }),
     adopted = el('span', { class: 'soft', 'data-adopted': '' });
+  const session = createEditSession(desk, {
+    saved: () => (saved && desk.state.items[id] ? definitionOf(desk.state.items[id]) : undefined),
+    untouched: saved && voteOf(draftOf(saved, pick), id, saved, pick).what,
+    commands: (what) => [is_new ? { do: 'add', what, ...placeAfter() } : replacement(what)],
+    problem: wrong,
+    retry: () => submit(false),
+  });
   const weighted = isWeighted(item, desk.state.workshop?.groups ?? []);
   const secrecy = createSecrecyFields(i18n, draft, { locked: isSecrecyLocked(item), weighted }, update);
   const display = createDisplayFields(i18n, draft, { limit: desk.state.workshop?.group_limit ?? 1, weighted }, update);
@@ -154,9 +169,11 @@ export function openVoteForm(desk, old, after) {
         el(
           'div',
           { class: 'vote-write' },
+          session.root,
           display.root,
           el('div', { class: 'field field-question' }, el('label', { for: question.id }, i18n.t('question')), question),
           list_field,
+          revisions.root,
           kinds.root,
           thread.as,
           decides,
@@ -168,17 +185,17 @@ export function openVoteForm(desk, old, after) {
       ),
     ],
     answers: !is_new
-      ? [{ act: 'save', label: i18n.t('save'), tone: 'act', run: () => submit('replace', false) }]
+      ? [{ act: 'save', label: i18n.t('save'), tone: 'act', run: () => submit(false) }]
       : [
           { act: 'discard', label: i18n.t('discard'), run: discard },
-          { act: 'save', label: i18n.t('save_vote'), run: () => submit('add', false) },
-          { act: 'save-open', label: i18n.t('save_open'), tone: 'act', run: () => submit('add', true) },
+          { act: 'save', label: i18n.t('save_vote'), run: () => submit(false) },
+          { act: 'save-open', label: i18n.t('save_open'), tone: 'act', run: () => submit(true) },
         ],
   });
   dialog.addEventListener('keydown', (event) => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
-    submit(is_new ? 'add' : 'replace', is_new);
+    submit(is_new);
   });
   const discards = dialog.querySelector('[data-act="discard"]'),
     foot = wrong.parentElement;
@@ -203,26 +220,28 @@ export function openVoteForm(desk, old, after) {
     return was_sure;
   }
 
-  /** @param {'add'|'replace'} does @param {boolean} open @returns {false} the dialog shuts when the server has agreed */
-  function submit(does, open) {
+  /** @param {boolean} open @returns {false} the dialog shuts when the server has agreed */
+  function submit(open) {
     tried = true;
     update();
-    const { what, wrong: mistakes } = voteOf(draft, id, item, pick);
+    const { what, wrong: mistakes } = voteOf(draft, id, item, pick, suffix);
     if (mistakes.length > 0)
       /** @type {HTMLElement | null} */ (dialog.querySelector(`[data-field="${mistakes[0].at}"]`))?.focus();
-    else send(does, what, open);
+    else send(what, open);
     return false;
   }
 
-  /** @param {'add'|'replace'} does @param {Record<string, unknown>} what @param {boolean} open */
-  async function send(does, what, open) {
-    const buttons = dialog.querySelectorAll('.dialog-foot button');
-    for (const button of buttons) setAttr(button, 'disabled', true);
-    const answer = await desk.ask(
-      does === 'replace' ? { do: does, item: id, what } : { do: does, what, ...placeAfter() },
-    );
-    for (const button of buttons) setAttr(button, 'disabled', false);
-    if (!answer.done) return setText(wrong, answer.text ?? i18n.t('no_answer'));
+  /** @param {Record<string, any>} merged @returns {import('../state/acts.js').Act} */
+  function replacement(merged) {
+    // One console may have made the vote secret while the other chose live results.
+    const what = merged.secrecy === 'secret' ? { ...merged, results: 'hidden', batch: undefined } : merged,
+      current = desk.state.items[id];
+    return { do: 'replace', item: id, what: current ? withSafeIds(what, current) : what };
+  }
+
+  /** @param {Record<string, unknown>} what @param {boolean} open */
+  async function send(what, open) {
+    if (!(await session.save(what))) return;
     begun.forget();
     close();
     // A secret vote with too few participants waits, so that its warning is read while it can still be changed.
@@ -256,13 +275,14 @@ export function openVoteForm(desk, old, after) {
       [decides.children[1], !isDeciding(draft, item)],
     ]))
       setAttr(button, 'aria-pressed', String(on));
-    const { what, wrong: mistakes } = voteOf(draft, id, item, pick);
+    const { what, wrong: mistakes, notices } = voteOf(draft, id, item, pick, suffix);
+    revisions.update(item ? notices : []);
     kinds.update(tried ? mistakes : []);
     thread.update();
     secrecy.update();
     display.update();
-    sketch.update(draft, kind, draft.question.trim(), pasted.lines, /** @type {any} */ (what).params);
-    const { options = [], params } = /** @type {any} */ (what),
+    sketch.update(draft, kind, draft.question.trim(), pasted.lines, what.params);
+    const { options = [], params } = what,
       { seats = 1 } = params;
     about.update(options);
     const adopts = options.length > 0 && seats > 0 && kind.fields.some(({ name }) => name === 'seats');

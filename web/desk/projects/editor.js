@@ -3,7 +3,7 @@
 import { el, setShown, setText } from '../../shared/dom.js';
 import { LANGUAGES } from '../../shared/i18n.js';
 import { setButtons } from '../widgets/button.js';
-import { openDialog } from '../widgets/dialog.js';
+import { openDialog, whileSaving } from '../widgets/dialog.js';
 import { LENGTH_MAX, changesOf, commandFor, conflicts } from './changes.js';
 import { answerLabel, answerText, createChoiceField, createTextField, isText } from './fields.js';
 import { projectAt } from './model.js';
@@ -153,7 +153,7 @@ export function openEditor(desk, place, name, title) {
       return setText(error, i18n.t('project_too_long', { most: LENGTH_MAX }));
     setText(error, '');
     is_saving = true;
-    const is_saved = Object.keys(wanted).length === 0 || (await send(wanted));
+    const is_saved = Object.keys(wanted).length === 0 || (await whileSaving(error, send(wanted)));
     is_saving = false;
     if (is_saved && dialog.open) close();
     update();

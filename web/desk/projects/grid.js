@@ -37,11 +37,17 @@ export function createProjectGrid(desk) {
     editor = openEditor(desk, place, name, `${tableName(place.project.slice(0, at))} · ${project}`);
   }
 
+  /** Projects whose hiding or showing waits for the server. @type {Set<string>} */
+  const toggling = new Set();
+
   /** @param {Place} place @param {Project} project */
-  function toggleHidden(place, { base, hidden }) {
-    if (desk.pending('project', place.item)) return;
+  async function toggleHidden({ item, round, project: option }, { base, hidden }) {
+    const key = `${item}/${round}/${option}`;
+    if (toggling.has(key)) return;
+    toggling.add(key);
     const set = { hidden: !hidden }; // answers that were hidden on their own stay hidden
-    desk.perform({ do: 'project', item: place.item, round: place.round, option: place.project, base, set, was: {} });
+    await desk.perform({ do: 'project', item, round, option, base, set, was: {} });
+    toggling.delete(key);
   }
 
   /** @param {Table} table */

@@ -3,6 +3,7 @@
 import { el } from '../../shared/dom.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { randomId } from '../../shared/random_id.js';
+import { reworded } from '../editor/revision.js';
 import { openActionDialog } from './action_dialog.js';
 import { openWorkshop } from './admin_api.js';
 
@@ -28,7 +29,8 @@ export function openDuplicateDialog(i18n, api, workshop) {
   const name = el('input', { class: 'input', dir: 'auto', 'data-field': 'title', value: old_title });
   async function run() {
     const typed = name.value.trim();
-    const title = typed === '' || typed === old_title ? undefined : typed;
+    const title =
+      typed === '' || typed === old_title ? undefined : reworded(workshop.title, typed, (text) => i18n.pick(text).text);
     openWorkshop(await api.copy({ copy: workshop.code, id, as: choice.value(), title }));
   }
   openActionDialog(i18n, {

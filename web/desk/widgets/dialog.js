@@ -69,6 +69,22 @@ export function openDialog(i18n, { name, title, body, answers = [], wide = false
   return { dialog, close };
 }
 
+/**
+ * Dims a dialog's fields and blocks input until the server has answered: whatever was typed meanwhile would be lost when it closes.
+ * @template Result @param {Element} part of the dialog @param {Promise<Result>} saving @returns {Promise<Result>}
+ */
+export async function whileSaving(part, saving) {
+  const focused = document.activeElement,
+    blocked = part.closest('dialog')?.querySelectorAll('.dialog-body, .dialog-foot button') ?? [];
+  for (const each of blocked) each.toggleAttribute('inert', true);
+  try {
+    return await saving;
+  } finally {
+    for (const each of blocked) each.toggleAttribute('inert', false);
+    if (focused instanceof HTMLElement) focused.focus();
+  }
+}
+
 function blurFocused() {
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
 }

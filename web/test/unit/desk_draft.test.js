@@ -187,8 +187,8 @@ test('an untouched item comes back whole, with all its languages', () => {
 
 test('only the line that was rewritten loses its other languages', () => {
   const draft = { ...draftOf(item, pick), text: 'Brand\nTesting laboratory\nLaboratory' };
-  const options = /** @type {any} */ (voteOf(draft, 'first', item, pick).what).options;
-  assert.deepEqual(options, [item.options?.[1], { id: 'o1', text: 'Testing laboratory' }, item.options?.[0]]);
+  const options = /** @type {any} */ (voteOf(draft, 'first', item, pick, '_x').what).options;
+  assert.deepEqual(options, [item.options?.[1], { id: 'o1_x', text: 'Testing laboratory' }, item.options?.[0]]);
 });
 
 test('another method drops the limits of the old one and keeps the quorum', () => {
@@ -222,9 +222,9 @@ test('costs and a budget that nobody touched come back as they were, however exa
   const options = ['a', 'b', 'c'].map((id) => ({ id, text: `${id}; 2` }));
   const old = /** @type {Item} */ ({ ...item, method: 'pb_greedy', params, options });
   const draft = draftOf(old, pick);
-  const { what, wrong } = voteOf({ ...draft, text: `${draft.text}\nd; 1.5k` }, 'first', old, pick);
+  const { what, wrong } = voteOf({ ...draft, text: `${draft.text}\nd; 1.5k` }, 'first', old, pick, '_x');
   assert.deepEqual(wrong, []);
-  assert.deepEqual(what.params, { budget: '1234.567', costs: { a: '7/2', b: '1.234', c: 5, o1: 1500 } });
+  assert.deepEqual(what.params, { budget: '1234.567', costs: { a: '7/2', b: '1.234', c: 5, o1_x: 1500 } });
   assert.deepEqual(/** @type {any} */ (what.options).slice(0, 3), options);
 });
 
@@ -275,7 +275,7 @@ test('texts stand as cards where the form says so', () => {
 test('options keep what they came from, and those from another vote get an id', () => {
   const from = [{ item: 'ideas', round: 1, options: ['lab'] }];
   const old = { ...item, options: [{ id: 'o1', text: 'Brand' }, /** @type {any} */ ({ text: 'Lab', from })] };
-  const { what } = voteOf({ ...draftOf(old, pick), text: 'Lab\nBrand\nFair' }, 'v1', old, pick);
+  const { what } = voteOf({ ...draftOf(old, pick), text: 'Lab\nBrand\nFair' }, 'v1', old, pick, '');
   assert.deepEqual(what.options, [
     { id: 'o2', text: 'Lab', from },
     { id: 'o1', text: 'Brand' },
@@ -283,12 +283,12 @@ test('options keep what they came from, and those from another vote get an id', 
   ]);
 });
 
-test('a note keeps its languages until it is reworded, and what is said of an option can be taken back', () => {
+test('a note keeps its languages when it is reworded, and what is said of an option can be taken back', () => {
   const old = { ...item, note: { ar: 'ملاحظة', en: 'Note' } },
     saved = (changes) => voteOf({ ...draftOf(old, pick), ...changes }, old.id, old, pick).what;
   assert.deepEqual(
     [saved({}).note, saved({ note: 'New' }).note, saved({ note: '' }).note],
-    [old.note, 'New', undefined],
+    [old.note, { ...old.note, en: 'New' }, undefined],
   );
   const [lab] = saved({ about: [{ text: 'Laboratory', detail: '', answers: ['w1'] }] }).options;
   assert.deepEqual(lab, { id: 'lab', text: item.options[0].text, answers: ['w1'] });

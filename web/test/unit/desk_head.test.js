@@ -25,6 +25,7 @@ test('a new workshop has what was typed, and groups with ids of their own', () =
   draft.groups = ['Tanneries', ' ', 'Designers'].map((name) => ({ id: '', name, weight: '' }));
   assert.deepEqual(headOf(draft, null, pick), {
     wrong: [],
+    notices: [],
     what: {
       title: 'Small producers',
       languages: ['en', 'ar'],
@@ -37,7 +38,7 @@ test('a new workshop has what was typed, and groups with ids of their own', () =
 });
 
 test('what was not touched is not sent', () => {
-  assert.deepEqual(headOf(headDraft(old, words), old, pick), { what: {}, wrong: [] });
+  assert.deepEqual(headOf(headDraft(old, words), old, pick), { what: {}, wrong: [], notices: [] });
 });
 
 test('a changed text keeps its other languages, and a group its id', () => {
@@ -46,12 +47,12 @@ test('a changed text keeps its other languages, and a group its id', () => {
   draft.groups[0].name = 'Leather';
   draft.groups[1].weight = '٢٫٥';
   draft.groups.push({ id: '', name: 'Showrooms', weight: '' });
-  assert.deepEqual(headOf(draft, old, pick).what, {
+  assert.deepEqual(headOf(draft, old, pick, '_x').what, {
     title: { ar: 'ورشة', en: 'Strategy' },
     groups: [
       { id: 'tanneries', name: { ar: 'المدابغ', en: 'Leather' } },
       { id: 'g1', name: 'Designers', weight: '2.5' },
-      { id: 'g2', name: 'Showrooms' },
+      { id: 'g1_x', name: 'Showrooms' },
     ],
   });
 });

@@ -1,0 +1,158 @@
+// The form for a slide or a SWOT board.
+
+import { el, setAttr, setShown, setText } from '../../shared/dom.js';
+import { randomId } from '../../shared/random_id.js';
+import { createBegun } from './begun.js';
+import { openDialog } from '../widgets/dialog.js';
+import { createEditSession } from './edit_session.js';
+import { randomSuffix, withIds } from './ids.js';
+import { definitionOf } from './item_definition.js';
+import { createReviser, oneLine } from './revision.js';
+import { createRevisionNotices } from './revision_notices.js';
+import { FIELDS } from '../widgets/preview.js';
+import { currentItem } from '../state/ui.js';
+
+/** @typedef {import('../state/context.js').Desk} Desk */
+/** @typedef {import('../../shared/wire.js').Item} Item */
+/** @typedef {import('../../shared/wire.js').T} T */
+
+/** A slide or an analysis, new or to be changed. @param {Desk} desk @param {Item} [item] */
+export function openSlideForm(desk, item) {
+  const { i18n } = desk;
+  const words = (/** @type {T | undefined} */ text) => i18n.pick(text).text;
+  const id = item?.id ?? `slide-${randomId().slice(0, 8)}`;
+  const suffix = item ? randomSuffix() : '';
+  const first = {
+    title: words(item?.title),
+    note: words(item?.note),
+    swot: item?.kind === 'swot',
+    lines: Object.fromEntries(
+      FIELDS.map((field) => [field, (item?.lines?.[field] ?? []).map((line) => oneLine(words(line.text))).join('\n')]),
+    ),
+    same: /** @type {Record<string, boolean>} */ ({}),
+  };
+  const untouched = slideOf(first).what,
+    begun = createBegun(['slide', desk.state.workshop?.code, item?.id].join('.'), first);
+  const { draft } = begun;
+  const title = el('input', {
+    class: 'input',
+    id: 'slide-title',
+    dir: 'auto',
+    autocomplete: 'off',
+    'data-field': 'title',
+    placeholder: ' ',
+    value: draft.title,
+  });
+  const note = el('textarea', {
+    class: 'input',
+    id: 'slide-note',
+    dir: 'auto',
+    rows: 4,
+    placeholder: ' ',
+    'data-field': 'note',
+  });
+  note.value = draft.note;
+  const wrong = el('p', { class: 'wrong', role: 'alert' });
+  const fields = FIELDS.map((field) => ({
+    field,
+    input: el('textarea', {
+      class: 'input',
+      id: `swot-${field}`,
+      dir: 'auto',
+      rows: 4,
+      placeholder: ' ',
+      'data-field': field,
+    }),
+  }));
+  for (const { field, input } of fields) input.value = draft.lines[field];
+  const board = el(
+    'div',
+    { class: 'board-form', hidden: !draft.swot },
+    ...fields.map(({ field, input }) =>
+      el('div', { class: 'field' }, el('label', { for: input.id }, i18n.t(field)), input),
+    ),
+  );
+  const swot = el('input', {
+    type: 'checkbox',
+    checked: draft.swot,
+    'data-act': 'toggle-swot',
+    onchange: () => setShown(board, swot.checked),
+  });
+  const revisions = createRevisionNotices(i18n, draft.same, update);
+  const session = createEditSession(desk, {
+    saved: () => (item && desk.state.items[id] ? definitionOf(desk.state.items[id]) : undefined),
+    untouched,
+    commands(what) {
+      const before = currentItem(desk.state, desk.ui);
+      return [item ? { do: 'replace', item: id, what } : { do: 'add', what, ...(before ? { after: before.id } : {}) }];
+    },
+    problem: wrong,
+    retry: submit,
+  });
+  const { dialog, close } = openDialog(i18n, {
+    name: 'slide',
+    wide: item?.kind !== 'slide',
+    title: i18n.t(item ? 'edit_slide' : 'new_slide'),
+    foot: wrong,
+    body: [
+      session.root,
+      el('div', { class: 'field' }, el('label', { for: title.id }, i18n.t('slide_title')), title),
+      el('div', { class: 'field' }, el('label', { for: note.id }, i18n.t('slide_note')), note),
+      item ? null : el('label', { class: 'check' }, swot, el('span', null, i18n.t('kind_swot'))),
+      board,
+      revisions.root,
+    ],
+    answers: [{ act: 'save', label: i18n.t('save'), tone: 'act', run: submit }],
+  });
+  dialog.addEventListener('input', ({ target }) => {
+    // Only the field that was typed in is read: an input would drop the line breaks of an untouched title.
+    if (target === title) draft.title = title.value;
+    if (target === note) draft.note = note.value;
+    draft.swot = swot.checked;
+    for (const { field, input } of fields) draft.lines[field] = input.value;
+    begun.keep(draft);
+    update();
+  });
+  update();
+  title.focus();
+
+  function update() {
+    revisions.update(slideOf(draft).notices);
+  }
+
+  /** @param {typeof first} typed */
+  function slideOf(typed) {
+    const reviser = createReviser(words, typed.same),
+      old = FIELDS.flatMap((field) => item?.lines?.[field] ?? []);
+    /** @param {(typeof FIELDS)[number]} field */
+    function linesOf(field) {
+      const lines = typed.lines[field].split('\n').map(oneLine).filter(Boolean);
+      return withIds(reviser.list(field, item?.lines?.[field] ?? [], lines), old, field[0], suffix);
+    }
+    const text = reviser.text(item?.note, typed.note);
+    const what = {
+      id,
+      kind: typed.swot ? 'swot' : 'slide',
+      title: typed.title.trim() && reviser.text(item?.title, typed.title),
+      ...(text ? { note: text } : {}),
+      ...(typed.swot ? { lines: Object.fromEntries(FIELDS.map((field) => [field, linesOf(field)])) } : {}),
+    };
+    return { what, notices: reviser.notices };
+  }
+
+  function submit() {
+    setAttr(title, 'aria-invalid', title.value.trim() === '' ? 'true' : null);
+    if (title.value.trim() === '') {
+      setText(wrong, i18n.t('wrong_title'));
+      title.focus();
+    } else send();
+    return false;
+  }
+
+  async function send() {
+    if (!(await session.save(slideOf(draft).what))) return;
+    begun.forget();
+    close();
+    desk.change({ selected: id, round: null });
+  }
+}
