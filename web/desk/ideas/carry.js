@@ -7,8 +7,11 @@ import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { FIRST_QUESTION, hasCosts, kindOf } from '../editor/catalogue.js';
 import { OPTIONS_MAX, blank } from '../editor/draft.js';
 import { firstValues, paramsOf } from '../editor/draft_rule.js';
-import { renamed } from '../editor/head_draft.js';
+import { derivedVote } from '../editor/derived_vote.js';
+import { withSafeIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
+import { reworded as inOneLanguage } from '../editor/revision.js';
+import { isSameWording, spellingOf } from '../paste/spelling.js';
 import { projectOptions } from '../projects/options.js';
 import { sameForm } from '../../shared/same_form.js';
 import { isWaitingForOptions } from '../state/steps.js';
@@ -190,7 +193,8 @@ export function rowsOf(state, carry, pick) {
   const rows = outcomes.map((outcome, index) => {
     const mark = carry.marks[outcome.id] ?? {};
     const same = there.filter(
-      ({ text, from }) => !from && sameForm(pick(text).text) === sameForm(pick(outcome.option.text).text),
+      ({ text, from }) =>
+        !from && isSameWording(spellingOf(pick(text).text), spellingOf(pick(outcome.option.text).text)),
     );
     const own = came[index].length > 0 ? came[index] : same.slice(0, 1),
       [first] = own;
@@ -211,11 +215,13 @@ export function rowsOf(state, carry, pick) {
  * @param {State} state @param {Carry} carry @param {Pick} pick @returns {Partial<Carry>}
  */
 export function runOff(state, carry, pick) {
-  const { rows, places } = rowsOf(state, carry, pick);
+  const { rows, places } = rowsOf(state, carry, pick),
+    { title, params } = state.items[carry.item];
   return {
     into: '',
-    title: state.items[carry.item].title,
-    method: places > 1 ? 'approval' : 'plurality',
+    title,
+    // Only a single-choice vote can require a majority.
+    method: places > 1 && params?.majority === undefined ? 'approval' : 'plurality',
     seats: places,
     marks: Object.fromEntries(rows.map(({ id, asked }) => [id, { ...carry.marks[id], ticked: asked }])),
   };
@@ -228,7 +234,7 @@ function isOlder({ said = [], option }, words, pick) {
 }
 
 /** The words as they were changed in one language; the others go along. @param {Row} row @param {string} words @param {Pick} pick @returns {T} */
-export const reworded = ({ option }, words, pick) => renamed(option.text, words, pick);
+export const reworded = ({ option }, words, pick) => inOneLanguage(option.text, words, (text) => pick(text).text);
 
 /**
  * The options of a ballot after this: those it has keep their ids and places, two that mean the same now are one, and new ones stand at the end.
@@ -274,33 +280,28 @@ export function ballotOf(state, carry, id, pick) {
   const sources = options.flatMap(({ from = [] }) => from.flatMap((source) => source.options)).length;
   if (sources > SOURCES_MAX)
     wrong.push({ at: 'ticked', key: 'carry_too_many', args: { n: sources, most: SOURCES_MAX } });
-  if (into) return { what: { ...definitionOf(into, { params: fittedParams(into, options.length) }), options }, wrong };
+  if (into) {
+    const what = { ...definitionOf(into, { params: fittedParams(into, options.length) }), options };
+    // The vote form gives ids to options that still need costs.
+    return { what: needsCosts(state, carry) ? what : /** @type {typeof what} */ (withSafeIds(what, into)), wrong };
+  }
   if (isBare(carry.title)) wrong.push({ at: 'question' });
-  const rule = ruleOf(carry, options.length, pick);
-  const what = {
-    id,
-    kind: 'vote',
-    title: carry.title,
-    options,
-    method: carry.method,
-    params: rule.params,
-    ...displayAfter(state.items[carry.item]),
-    carries: carry.item,
-  };
-  return { what, wrong: [...wrong, ...rule.wrong] };
+  const rule = ruleOf(carry, options.length, pick),
+    { seats, ...defaults } = rule.params;
+  const vote = derivedVote(
+    state.items[carry.item],
+    { id, title: carry.title, options, method: carry.method, params: seats ? { seats } : {}, carries: carry.item },
+    { groups: state.workshop?.groups, defaults },
+  );
+  const params = fittedParams({ params: vote.params, form: kindOf(carry.method) }, options.length);
+  return { what: { ...vote, options, params }, wrong: [...wrong, ...rule.wrong] };
 }
 
-/** A rule that was planned for a longer list must not ask for more than the options allow. @param {Item} item @param {number} count of options */
-function fittedParams({ params, form }, count) {
+/** A rule that was planned for a longer list must not ask for more than the options allow. @param {{params?: Record<string, any>, form?: {ballot?: string}}} vote @param {number} count of options */
+export function fittedParams({ params, form }, count) {
   const { dots = 0, cap = dots, use_all, min = 0 } = params ?? {};
   if (use_all && cap * count < dots) return { ...params, use_all: false };
   return form?.ballot === 'approval' && min > count ? { ...params, min: count } : params;
-}
-
-/** A follow-up or run-off shows its results as its source did. After ideas or projects it shows every vote, like any new one. @param {Item} source */
-function displayAfter({ results = 'hidden', batch, form }) {
-  if (batch !== undefined) return { results, batch };
-  return form?.ballot === 'texts' || form?.ballot === 'sheets' ? { results: 'live', batch: 1 } : { results };
 }
 
 /** @param {T} text */
@@ -312,7 +313,11 @@ function ruleOf({ method, seats }, many, pick) {
   const kind = kindOf(method),
     words = (/** @type {T | undefined} */ text) => pick(text).text;
   const values = { ...firstValues(kind, words), ...blank().electorate, seats: seats ?? seatsFor(many) };
-  return paramsOf(kind, values, { item: null, many, pick: words, point: '' });
+  const { params, wrong } = paramsOf(kind, values, { item: null, many, pick: words, point: '' });
+  // The budget is asked for together with the costs.
+  if (!hasCosts(kind)) return { params, wrong };
+  delete params.budget;
+  return { params, wrong: wrong.filter(({ at }) => at !== 'budget') };
 }
 
 /** Chosen: five priorities are a strategy that people remember; of a short list, half of it. @param {number} many */

@@ -3,6 +3,8 @@
 import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { isByTables } from '../../shared/projects.js';
+import { ruleParts } from '../../shared/rules.js';
+import { secrecyOf } from '../../shared/secrecy.js';
 import { FAMILIES, hasOptions, kindOf } from '../editor/catalogue.js';
 import { ballotOf, ballotsFor, reworded, rowsOf, runOff, seatsFor } from './carry.js';
 import { wrongWords } from '../editor/kind_fields.js';
@@ -41,7 +43,7 @@ export function createCarryView(desk) {
       el(
         'optgroup',
         { label: i18n.t(`family_${family}`) },
-        ...kinds.map((kind) => el('option', { value: kind.method }, i18n.t(`kind_${kind.method}`))),
+        ...kinds.filter(hasOptions).map((kind) => el('option', { value: kind.method }, i18n.t(`kind_${kind.method}`))),
       ),
     ),
   );
@@ -62,6 +64,7 @@ export function createCarryView(desk) {
     el('div', { class: 'field' }, el('label', { for: input.id }, i18n.t(label)), input);
   const seats_field = field(seats, 'field_seats'),
     fresh = el('div', { class: 'carry-fresh' }, field(title, 'question'), field(method, 'carry_kind'), seats_field);
+  const rules = el('p', { class: 'small soft', 'data-part': 'carry-rules' });
   const asks = el('p'),
     answer = (/** @type {string} */ act, /** @type {string} */ label, /** @type {boolean} */ ticked) =>
       el(
@@ -104,6 +107,7 @@ export function createCarryView(desk) {
     heading,
     el('div', { class: 'carry-into' }, el('label', { for: into.id }, i18n.t('carry_into')), into),
     fresh,
+    rules,
     wrong,
     asking,
     there_part,
@@ -152,6 +156,9 @@ export function createCarryView(desk) {
     setText(heading, i18n.t(isByTables(target) ? 'carry_title_tables' : 'carry_title'));
     setAttr(root, 'aria-label', heading.textContent);
     setShown(fresh, !target);
+    const vote = /** @type {import('../../shared/wire.js').Item} */ (/** @type {unknown} */ (what));
+    setShown(rules, !target);
+    setText(rules, target ? '' : `${i18n.t('carry_rules')} ${rulesOf(vote).join(' · ')}`);
     if (document.activeElement !== title) title.value = i18n.pick(carry.title).text;
     method.value = carry.method;
     setShown(
@@ -182,6 +189,16 @@ export function createCarryView(desk) {
     if (carry.tried !== tried && faulty)
       /** @type {HTMLElement | null} */ (root.querySelector(`[data-field="${CSS.escape(faulty)}"]`))?.focus();
     tried = carry.tried;
+  }
+
+  /** @param {import('../../shared/wire.js').Item} vote */
+  function rulesOf(vote) {
+    const display = vote.results !== 'live' ? 'hidden' : vote.batch === 1 ? 'every' : 'batches';
+    return [
+      i18n.t(`secrecy_${secrecyOf(vote)}`),
+      i18n.t(`display_${display}`),
+      ...ruleParts(i18n, { method: vote.method, form: kindOf(vote.method ?? ''), params: vote.params }),
+    ];
   }
 
   /** @param {Carry} carry @param {import('../../shared/wire.js').Item[]} votes */

@@ -2,6 +2,7 @@
 
 import { randomId } from '../../shared/random_id.js';
 import { itemsInOrder } from '../../shared/store.js';
+import { derivedVote } from '../editor/derived_vote.js';
 import { definitionOf } from '../editor/item_definition.js';
 import { hasBallots } from '../state/ui.js';
 
@@ -18,7 +19,11 @@ export function askAgainActs(state, item, id) {
   );
   return [
     ...(item.status === 'open' ? [{ do: 'close', item: item.id }] : []),
-    { do: 'add', after: item.id, what: definitionOf(item, { id, secrecy: 'pseudonymous' }) },
+    {
+      do: 'add',
+      after: item.id,
+      what: derivedVote(item, { id, secrecy: 'pseudonymous' }, { groups: state.workshop?.groups }),
+    },
     ...dependants.map((other) => ({ do: 'replace', item: other.id, what: definitionOf(other, { carries: id }) })),
   ];
 }

@@ -1,15 +1,18 @@
-// The privacy warning under the next-step button: what will happen, and the alternatives, one click each.
+// The warning under the next-step button: what will happen, and the alternatives, one click each.
 
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { tallyOf } from '../../shared/store.js';
 import { askAgain } from './ask_again.js';
 import { setButtons } from '../widgets/button.js';
 import { isSecrecyLocked } from '../editor/draft.js';
+import { withSafeIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
+import { fittedParams } from '../ideas/carry.js';
 import { rareWeights } from '../state/rare_weights.js';
 import { leftOpen } from './still_open.js';
 import { currentItem, hasBallots, isArmed } from '../state/ui.js';
 import { warningFor } from '../state/warnings.js';
+import { withdrawnOptions } from '../state/withdrawn.js';
 
 /** @typedef {import('../widgets/button.js').Button} Button */
 /** @typedef {import('../state/warnings.js').Warning} Warning */
@@ -55,8 +58,15 @@ export function createWarningView(desk) {
   function alternatives(warning) {
     const { kind, item } = warning;
     const replace = (/** @type {Partial<Warning['item']>} */ changes) => () =>
-      desk.perform({ do: 'replace', item: item.id, what: definitionOf(item, changes) });
+      desk.perform({ do: 'replace', item: item.id, what: withSafeIds(definitionOf(item, changes), item) });
     const again = (/** @type {string} */ label) => button('ask-again', label, () => askAgain(desk, item));
+    if (kind === 'withdrawn') {
+      const gone = withdrawnOptions(desk.state, item),
+        options = (item.options ?? []).filter((option) => !gone.includes(option)),
+        carries = item.carries ?? (options.length === 0 ? gone[0].from?.[0].item : undefined);
+      const changes = { options, carries, params: fittedParams(item, options.length) };
+      return [button('remove-withdrawn', 'remove_withdrawn', replace(changes))];
+    }
     if (kind === 'withheld') return [again('ask_again')];
     if (kind === 'secret_open')
       return [
@@ -92,6 +102,9 @@ export function createWarningView(desk) {
       needed: state.workshop?.group_limit ?? 1,
       joined: state.room.voters,
       received: tallyOf(state, item.id)?.ballots ?? 0,
+      options: withdrawnOptions(state, item)
+        .map((option) => i18n.number((item.options ?? []).indexOf(option) + 1))
+        .join(' · '),
       groups: rareWeights(state, item)
         .map(({ name }) => i18n.pick(name).text)
         .join(' · '),

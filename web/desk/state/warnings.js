@@ -1,16 +1,18 @@
-// Which privacy warning applies to a vote: a secret one whose responses would stay hidden, or a live one that could expose a ballot. Pure.
+// Which warning applies to a vote: a secret one whose responses would stay hidden, a live one that could expose a ballot, or one whose
+// options come from something annulled or hidden. Pure.
 
 import { isByTables } from '../../shared/projects.js';
 import { isWithheld } from '../../shared/result_status.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { rareWeights } from './rare_weights.js';
 import { isWaitingForOptions } from './steps.js';
+import { withdrawnOptions } from './withdrawn.js';
 
 /** @typedef {import('../../shared/store.js').State} State */
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /**
  * @typedef {object} Warning
- * @property {'secret_open'|'secret_close'|'secret_timer'|'withheld'|'live_weight'|'live_small'} kind
+ * @property {'secret_open'|'secret_close'|'secret_timer'|'withheld'|'live_weight'|'live_small'|'withdrawn'} kind
  * @property {Item} item the vote that it is about
  */
 
@@ -31,7 +33,11 @@ export function warningFor(state, item, closing) {
   const source = isWaitingForOptions(item) ? state.items[item.carries ?? ''] : undefined;
   if (source && needsAskingAgain(state, source)) return { kind: 'withheld', item: source };
   if (item.kind !== 'vote') return null;
-  const kind = item.secrecy === 'secret' ? secretWarning(state, item, closing) : liveWarning(state, item);
+  const is_secret = item.secrecy === 'secret',
+    has_withdrawn = item.status === 'waiting' && item.round === 1 && withdrawnOptions(state, item).length > 0;
+  const kind =
+    (is_secret ? secretWarning(state, item, closing) : null) ??
+    (has_withdrawn ? 'withdrawn' : is_secret ? null : liveWarning(state, item));
   return kind && { kind, item };
 }
 

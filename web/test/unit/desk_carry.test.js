@@ -96,7 +96,10 @@ test('carrying on again, after more was joined, brings the newer words and doubl
     ...priorities,
     options: [{ id: 'own', text: { ar: 'Typed before', en: 'In English' } }],
   });
-  const options = sent(first, begun(first)).what.options.map((option, index) => ({ id: `o${index}`, ...option }));
+  const options = sent(first, begun(first)).what.options.map((option, index) => ({
+    ...option,
+    id: index ? `o${index}` : option.id,
+  }));
   assert.deepEqual(
     options.map(({ id }) => id),
     ['own', 'o1', 'o2', 'o3'],
@@ -291,12 +294,18 @@ test('a result that is still on its way is not passed over', () => {
   assert.equal(isToCarry(stateOf({ item, tally: Object.assign(tally, { short: true }) }, priorities), item), true);
 });
 
-test('a vote that takes options keeps its batch, and a new one follows its source or shows every vote', () => {
+test('a vote that takes options keeps its batch, and a new one follows its source', () => {
   const display = (state, carry) => [sent(state, carry).what.results, sent(state, carry).what.batch];
   const two = ideas({ export: 3, lab: 2 }),
     waiting = stateOf(two, { ...priorities, results: 'live', batch: 7 });
   assert.deepEqual(display(waiting, begun(waiting)), ['live', 7]);
-  assert.deepEqual(display(stateOf(two), begun(stateOf(two))), ['live', 1]);
+  for (const [results, batch] of [
+    ['live', 1],
+    ['hidden', undefined],
+  ]) {
+    const state = stateOf({ ...two, item: { ...two.item, results } });
+    assert.deepEqual(display(state, begun(state)), [results, batch]);
+  }
   const options = ['a', 'b'].map((id) => ({ id, text: id })),
     tie = { ranking: [['a', 'b']], decision: { is: 'tied', open: ['a', 'b'], places: 1 } };
   for (const [results, batch] of [
@@ -308,6 +317,23 @@ test('a vote that takes options keeps its batch, and a new one follows its sourc
       carry = begun(state);
     assert.deepEqual(display(state, { ...carry, ...runOff(state, carry, pick) }), [results, batch]);
   }
+});
+
+test('a runoff keeps the rules of the tied vote, also for several places', () => {
+  const params = { majority: '1/2', eligible: 40, quorum: '1/2', seats: 3 },
+    rules = { secrecy: 'secret', shuffle: true, seconds: 60, then: 'close', note: 'Article 7' };
+  const tie = {
+    ranking: ['a', ['b', 'c', 'd']],
+    decision: { is: 'tied', options: ['a'], open: ['b', 'c', 'd'], places: 2 },
+  };
+  const state = stateOf(closed(vote('ideas', 'plurality', { options, params, ...rules }), tie)),
+    { what } = sent(state, { ...begun(state), ...runOff(state, begun(state), pick) });
+  assert.deepEqual(what, { ...what, ...rules, method: 'plurality', params: { ...params, seats: 2 } });
+});
+
+test('an option carried to a ballot that had others never gets one of their ids', () => {
+  const state = stateOf(ideas({ lab: 2, export: 1 }), { ...priorities, settled: true });
+  for (const { id } of sent(state, begun(state)).what.options) assert.match(id, /^o\d_\w{8}$/u);
 });
 
 test('one idea goes on a ballot whose rule was planned for more', () => {

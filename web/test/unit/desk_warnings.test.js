@@ -3,6 +3,7 @@ import { test } from 'node:test';
 
 import { askAgainActs } from '../../desk/live/ask_again.js';
 import { warningFor } from '../../desk/state/warnings.js';
+import { withdrawnOptions } from '../../desk/state/withdrawn.js';
 
 const vote = (more) => ({ id: 'v', kind: 'vote', title: 'Q', status: 'waiting', round: 1, options: [], ...more });
 const secret = (more) => vote({ secrecy: 'secret', ...more });
@@ -50,7 +51,7 @@ test('asking again closes the vote, adds an anonymous copy and points waiting vo
   assert.deepEqual(add, {
     do: 'add',
     after: 'v',
-    what: { id: 'copy', kind: 'vote', title: 'Q', options: [], secrecy: 'pseudonymous', as: 'cards' },
+    what: { id: 'copy', kind: 'vote', title: 'Q', options: [], params: {}, secrecy: 'pseudonymous', as: 'cards' },
   });
   assert.deepEqual([replace.item, replace.what.carries, replace.what.batch], ['next', 'copy', 1]);
 });
@@ -73,4 +74,29 @@ test('a live vote warns of a very small group or a rare weight, unless the serve
     { status: 'open', revealed: false },
   ])
     assert.equal(kindOf({ ...live, ...more }, { voters: 21, groups }), undefined);
+});
+
+test('a waiting vote warns of options whose source was annulled or hidden after they were carried', () => {
+  const round = (more) => ({ status: 'closed', rounds: [{ round: 1, status: 'closed', ...more }] });
+  const sources = [
+    vote({ id: 'annulled', ...round({ void: 'wrong' }) }),
+    vote({ id: 'choice', ...round({ void_options: { a: 'wrong' } }) }),
+    vote({ id: 'ideas', covered: [{ word: 'rude' }], ...round() }),
+    vote({ id: 'tables', form: { ballot: 'sheets' }, ...round({ void_options: { 1: 'joke' } }) }),
+  ];
+  const projects = {
+    'tables/1': { '2-1': { hidden: true }, '2-2': { hidden: ['what'] }, '2-3': { hidden: ['lead'] } },
+  };
+  const withdrawn = ['annulled a', 'choice a', 'tables 1-1', 'tables 2-1', 'tables 2-2'];
+  const options = [...withdrawn, 'choice b', 'ideas fine', 'tables 2-3'].map((id) => {
+    const [item, ...names] = id.split(' ');
+    return { id, from: [{ item, round: 1, options: names }] };
+  });
+  const next = vote({ carries: 'ideas', options: [...options, { id: 'hidden idea', text: 'Rude!' }] }),
+    state = { ...stateOf([...sources, next]), projects };
+  assert.deepEqual(
+    withdrawnOptions(state, next).map(({ id }) => id),
+    [...withdrawn, 'hidden idea'],
+  );
+  assert.equal(warningFor(state, next, false).kind, 'withdrawn');
 });
