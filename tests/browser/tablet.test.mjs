@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { until } from './engines/index.mjs';
 import { agenda } from './room/agenda.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
@@ -134,6 +135,41 @@ inEachEngine('a tablet that goes round', (place) => {
 inEachEngine(
   'paper slips',
   (place) => {
+    test('are all counted while the server is slow, numbered, and the last one can be typed again', async (t) => {
+      const { running, desk, hash } = await hall(t);
+      const link = await Link.open({ port: running.port });
+      atEnd(t, () => link.close());
+      const tablet = await tabletAt(place, t, running.address('phone', { port: link.port }) + hash);
+      const types = async (keys) => {
+        for (const key of keys.split(' ')) await tablet.page.press(key);
+      };
+      const rests = (count) =>
+        tablet.sees(
+          `${count} slips are recorded, and the next can begin`,
+          (n) =>
+            document.querySelector('[data-slips]').textContent.endsWith(` ${n}`) &&
+            !!document.querySelector('[data-view="group"]'),
+          count,
+        );
+      await tablet.seesView('group');
+      link.stall();
+      await types('1 1 Enter Enter 2 2 Enter 1 3 Enter Enter');
+      link.flow();
+      await rests(3);
+      assert.deepEqual(await countsOf(running, 'one'), { lab: 1, design: 1, training: 1, export: 0 });
+      await types('Backspace 2 4 Enter Enter');
+      await until('the correction is counted', async () => (await countsOf(running, 'one')).export === 1);
+      await rests(3);
+      assert.deepEqual(await countsOf(running, 'one'), { lab: 1, design: 1, training: 0, export: 1 });
+
+      link.stall();
+      await types('1 1 Enter Enter 1 2 Enter');
+      await desk.act('close', { item: 'one' });
+      await desk.act('open', { item: 'several' });
+      link.flow();
+      await tablet.sees('entry has stopped', () => !!document.querySelector('[data-action="resume"]').offsetParent);
+    });
+
     // A digit once chose by place: on a shuffled paper another option than the slip's, and "12" was the first and the second.
     test('are counted for the number on the wall, on a long and shuffled paper too', async (t) => {
       const { running, desk, hash } = await hall(t, null);

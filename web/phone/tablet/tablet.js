@@ -4,7 +4,10 @@
 
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { itemsInOrder } from '../../shared/store.js';
-import { layPaper, press } from './keys.js';
+import { keyOf } from '../drafts.js';
+import { openVotes } from '../view.js';
+import { beginSlip, hold, isTyping, layPaper, press, queue } from './keys.js';
+import { ballotsRecorded, countBallots, lastSlip, rememberSlip, restoreSlip } from './slips.js';
 
 export { words } from '#words/phone/tablet';
 
@@ -13,6 +16,7 @@ export { words } from '#words/phone/tablet';
 /** @typedef {import('../view.js').View} View */
 
 const DONE = 'done'; // this person has voted, however many votes open before the tablet is passed on
+const CORRECTION = 'correction'; // the last slip is typed again: `asked` until its voter has reconnected, then `begun`
 
 /** Where each vote stands for the person who has the tablet; what tables write is not for one person. @param {Session} session */
 const standings = ({ state, voting }) =>
@@ -23,6 +27,7 @@ const standings = ({ state, voting }) =>
 /** What the tablet shows in place of what a phone would: `pass` it on, `rest` until a vote opens, or the next open vote. @param {any} view @param {Session} session @returns {View | {name: 'pass'|'rest', item: null, round: 0}} */
 export function turnOf(view, session) {
   if (!session.state.welcomed) return view;
+  if (session.storage.get(CORRECTION) === 'asked') return { name: 'waiting', item: null, round: 0 };
   if (session.storage.get(DONE)) return { name: 'pass', item: null, round: 0 };
   // What is on its way, or came too late, stays with whoever cast it; what they wrote can still be read.
   const all = standings(session),
@@ -36,9 +41,53 @@ export function turnOf(view, session) {
 
 /** Everything of this person goes, and the next one comes in by a connection of their own. @param {Context} context */
 function forget({ session, again }) {
+  rememberSlip(session, isTyping());
   session.storage.clear();
-  layPaper([]);
+  beginSlip();
   again();
+}
+
+/** @param {Context} context */
+function correct({ session, again }) {
+  const slip = lastSlip(session, isTyping());
+  if (!slip) return;
+  rememberSlip(session, isTyping());
+  session.storage.clear();
+  restoreSlip(session, slip);
+  session.storage.set(CORRECTION, 'asked');
+  beginSlip();
+  again();
+}
+
+/** The slip is typed again from its group on, and its earlier choices are never shown. @param {Context} context */
+function beginCorrection({ session, changeGroup }) {
+  if (session.storage.get(CORRECTION) !== 'asked') return;
+  session.storage.set(CORRECTION, 'begun');
+  for (const item of openVotes(session.state)) session.voting.change(item, undefined);
+  changeGroup();
+}
+
+/** Whether keys can act on what is shown. @param {Session} session @param {string} name of the view @param {string} shown the item @returns {import('./key_queue.js').Status['page']} */
+function pageStatus(session, name, shown) {
+  if (session.connection.phase === 'ended' || name === 'rest') return 'failed';
+  if (name === 'group' || name === 'pass') return 'ready';
+  const standing = standings(session).find(({ item }) => item.id === shown);
+  if (standing?.name === 'refused') return 'failed';
+  return name === 'vote' && standing?.name === 'draft' ? 'ready' : 'waiting';
+}
+
+/** @param {Session} session @param {string} name of the view @param {string} shown the item */
+function updateKeys(session, name, shown) {
+  if (!session.heard) return queue.wait();
+  queue.update({
+    page: pageStatus(session, name, shown),
+    votes: openVotes(session.state)
+      .map((item) => keyOf(item, item.round))
+      .join(),
+    typing: isTyping() && name !== 'pass',
+  });
+  // By then the view is in place.
+  queueMicrotask(() => (document.querySelector('[data-paper="coming"]') ? queue.wait() : queue.drain()));
 }
 
 /** "Thank you, pass it on", or that the tablet waits for a vote. @param {Context} context */
@@ -75,23 +124,66 @@ export function showBetween(place, context, state, { name, shown = '' }) {
     late = name === 'closed',
     ids = (state.items[shown]?.options ?? []).map(({ id }) => id);
   layPaper(ids);
+  countBallots(session);
+  if (session.heard && session.storage.get(CORRECTION) === 'asked') queueMicrotask(() => beginCorrection(context));
+  updateKeys(session, name, shown);
+  const button = (/** @type {string} */ action) =>
+    el('button', { class: 'button button-quiet', type: 'button', 'data-action': action });
   if (!place.firstElementChild)
     place.append(
       el('strong'),
       el('span', { class: 'small soft turn-keys' }),
-      el('button', { class: 'button button-quiet', type: 'button', 'data-action': 'begin-anew' }),
+      button('begin-anew'),
+      el('span', { class: 'turn-slips' }, el('span', { class: 'num', 'data-slips': '' }), button('correct')),
+      el('p', { class: 'turn-halt', role: 'alert' }, el('b'), button('resume')),
     );
   place.className = 'turn';
-  const [turn, keys, anew] = /** @type {HTMLElement[]} */ ([...place.children]);
-  setShown(place, barred || name === 'group' || name === 'vote' || name === 'closed');
-  setText(turn, i18n.t(barred ? 'tablet_barred' : waits ? 'tablet_hold' : late ? 'tablet_late' : 'tablet_turn'));
+  const [turn, keys, anew, slips, halt] = /** @type {HTMLElement[]} */ ([...place.children]),
+    has_turn = barred || name === 'group' || name === 'vote' || name === 'closed',
+    corrects = name !== 'pass' && !!session.storage.get(CORRECTION),
+    recorded = ballotsRecorded(session, state.items[shown]);
+  setShown(place, has_turn || recorded > 0 || queue.halted);
+  setShown(turn, has_turn);
+  const says = corrects ? 'tablet_correcting' : 'tablet_turn';
+  setText(turn, i18n.t(barred ? 'tablet_barred' : waits ? 'tablet_hold' : late ? 'tablet_late' : says));
+  showSlips(slips, context, recorded, !waits && !barred && !corrects);
+  showHalt(halt, context);
   setText(keys, i18n.t(ids.length < 10 ? 'tablet_keys' : 'tablet_long_keys'));
-  setShown(keys, !waits && !barred && !late);
+  setShown(keys, has_turn && !waits && !barred && !late);
   setAttr(anew, 'data-action', late ? 'next-person' : 'begin-anew');
   setText(anew, i18n.t(late ? 'tablet_next' : 'tablet_anew'));
-  setShown(anew, !waits && !barred && name !== 'group');
+  setShown(anew, has_turn && !waits && !barred && name !== 'group');
   anew.onclick = () => forget(context);
 }
 
+/** @param {HTMLElement} part @param {Context} context @param {number} recorded @param {boolean} is_idle */
+function showSlips(part, context, recorded, is_idle) {
+  const [count, button] = /** @type {HTMLElement[]} */ ([...part.children]);
+  setShown(part, recorded > 0 || queue.halted);
+  setText(count, context.i18n.t('tablet_count', { count: recorded }));
+  setShown(button, is_idle && lastSlip(context.session, isTyping()) !== null);
+  setText(button, context.i18n.t('tablet_correct'));
+  button.onclick = () => {
+    button.blur(); // or the next Enter would press it again
+    correct(context);
+  };
+}
+
+/** @param {HTMLElement} part @param {Context} context */
+function showHalt(part, { i18n, refresh }) {
+  const [text, button] = /** @type {HTMLElement[]} */ ([...part.children]);
+  setShown(part, queue.halted);
+  setText(text, i18n.t('tablet_halted'));
+  setText(button, i18n.t('tablet_resume'));
+  button.onclick = () => {
+    queue.resume();
+    button.blur();
+    refresh();
+  };
+}
+
 /** For paper slips. */
-export const arrive = () => document.addEventListener('keydown', press);
+export function arrive() {
+  document.addEventListener('keydown', hold, { capture: true });
+  document.addEventListener('keydown', press);
+}
