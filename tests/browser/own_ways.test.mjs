@@ -103,8 +103,9 @@ inEachEngine(
       await page.open(running.address('join'));
       await page.type('#code', '١٢945');
       assert.equal(await after('ArrowLeft ArrowLeft ArrowLeft Backspace 3'), '123 45');
-      assert.equal(await after('Delete Delete'), '123 5');
-      assert.equal(await after('Backspace Backspace 7'), '127 5');
+      assert.equal(await after('Delete'), '123 5');
+      assert.equal(await after('ArrowRight Backspace'), '125');
+      assert.equal(await after('7'), '127 5');
     });
 
     test('people read a translation, which no page undoes', async (t) => {

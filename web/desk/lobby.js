@@ -5,6 +5,7 @@ import { el, setAttr } from '../shared/dom.js';
 import { icon } from '../shared/icons.js';
 import { markElement } from '../shared/mark.js';
 import { nameTab } from '../shared/tab.js';
+import { cleanPasted } from '../shared/text_input.js';
 import { createAdminApi } from './start/admin_api.js';
 import { createNewWorkshopForm } from './start/new_workshop.js';
 import { createWorkshopList } from './start/workshop_list.js';
@@ -93,7 +94,8 @@ export function openLobby({ root, key, i18n, theme }) {
         class: 'lobby-new card',
         onsubmit: (/** @type {Event} */ event) => {
           event.preventDefault();
-          location.hash = `key=${field.value.trim()}`;
+          // The whole link may be pasted too.
+          location.hash = `key=${cleanPasted(field.value).replace(/^.*#key=/u, '')}`;
         },
       },
       el('label', { for: field.id }, el('h2', null, i18n.t('admin_key'))),

@@ -2,16 +2,17 @@
 
 import { LANGS } from '../shared/i18n.js';
 import { openStorage } from '../shared/storage.js';
+import { cleanPasted } from '../shared/text_input.js';
 
 const query = new URLSearchParams(location.search);
 
 /** What the QR picture held besides the six digits, as the end of a query. */
-export const long_code = query.get('long') ? `&long=${query.get('long')}` : '';
+export const long_code = query.get('long') ? `&long=${cleanPasted(query.get('long') ?? '')}` : '';
 
 /** Languages and the like, the same for all workshops. */
 export const settings = openStorage('sawt.');
 
-export const tabletOfAddress = () => new URLSearchParams(location.hash.slice(1)).get('tablet') ?? '';
+export const tabletOfAddress = () => cleanPasted(new URLSearchParams(location.hash.slice(1)).get('tablet') ?? '');
 
 /** The key of a tablet that goes round: it votes for one person after the other. */
 export const tablet = tabletOfAddress();

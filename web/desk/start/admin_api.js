@@ -10,6 +10,7 @@ import { fetchWith, unveiled } from '../../shared/shown_key.js';
 /** @typedef {'template' | 'repeat'} CopyAs whether options that came from participants are removed or kept */
 /** @typedef {{code: string, keys: Record<string, string>}} Access */
 /** @typedef {Access & {title: T, sample: boolean, archived: boolean, created: number, rehearsal_of?: string}} Listed */
+/** @typedef {string | Uint8Array<ArrayBuffer>} Body */
 /** @typedef {ReturnType<typeof createAdminApi>} AdminApi */
 
 export class ApiError extends Error {
@@ -22,7 +23,7 @@ export class ApiError extends Error {
 
 /** @param {import('../../shared/i18n.js').I18n} i18n @param {string} admin_key */
 export function createAdminApi(i18n, admin_key) {
-  /** @param {string} key @param {string} path under /api/workshops @param {string} [body] makes it a POST */
+  /** @param {string} key @param {string} path under /api/workshops @param {Body} [body] makes it a POST */
   async function request(key, path, body) {
     const headers = { 'Accept-Language': i18n.lang, 'Content-Type': 'application/json' };
     const init = body === undefined ? { headers } : { headers, method: 'POST', body };
@@ -35,7 +36,7 @@ export function createAdminApi(i18n, admin_key) {
     throw new ApiError(error?.text ?? i18n.t('no_answer'), error?.reason);
   }
 
-  /** @param {string} [body] @returns {Promise<any>} */
+  /** @param {Body} [body] @returns {Promise<any>} */
   const asAdmin = async (body) => unveiled(admin_key, await (await request(admin_key, '', body)).json());
   /** @param {Access} workshop @param {string} path @param {string} [body] */
   const asFacilitator = ({ code, keys }, path, body) => request(keys.facilitator, `/${code}/${path}`, body);
@@ -43,7 +44,7 @@ export function createAdminApi(i18n, admin_key) {
   return {
     /** @returns {Promise<Listed[]>} the newest first */
     list: async () => /** @type {Listed[]} */ ((await asAdmin()).workshops).sort((a, b) => b.created - a.created),
-    /** @param {string} agenda the text of an agenda file @returns {Promise<Access>} */
+    /** @param {Body} agenda JSON text, or a file's bytes for the server to decode @returns {Promise<Access>} */
     create: (agenda) => asAdmin(agenda),
     /** @param {{copy: string, id: string, as?: CopyAs, title?: T, rehearsal?: boolean}} wanted @returns {Promise<Access>} */
     copy: (wanted) => asAdmin(JSON.stringify(wanted)),

@@ -8,10 +8,12 @@ import { createHeadFields, createTitleField } from '../editor/head_fields.js';
 import { openWorkshop } from './admin_api.js';
 import { fillTemplate } from './fill_template.js';
 import { TEMPLATES } from './templates.js';
-import { readTextFile } from './text_file.js';
 
 /** @typedef {import('./templates.js').Template} Template */
 /** @typedef {import('./templates.js').Field} Field */
+
+/** The server's limit. A larger file is not even read. */
+const AGENDA_BYTES_MAX = 1024 * 1024;
 
 /**
  * @param {import('../../shared/i18n.js').I18n} i18n @param {import('./admin_api.js').AdminApi} api
@@ -91,13 +93,14 @@ export function createNewWorkshopForm(i18n, api, is_first) {
   function importTile() {
     const file = el('input', {
       type: 'file',
+      id: 'agenda-file',
       accept: '.json,application/json',
       'data-act': 'agenda-file',
       async onchange() {
         const chosen = file.files?.[0];
-        const text = chosen && (await readTextFile(chosen));
-        if (text === null) setText(problem, i18n.t('import_encoding'));
-        else if (text !== undefined) await create(() => text);
+        if (!chosen) return;
+        if (chosen.size > AGENDA_BYTES_MAX) setText(problem, i18n.t('import_too_big'));
+        else await create(async () => new Uint8Array(await chosen.arrayBuffer()));
         file.value = ''; // so that the corrected file can be chosen again
       },
     });
@@ -159,13 +162,13 @@ export function createNewWorkshopForm(i18n, api, is_first) {
     return field?.focus();
   }
 
-  /** @param {() => string} agendaText */
-  async function create(agendaText) {
+  /** @param {() => string | Promise<Uint8Array<ArrayBuffer>>} agenda */
+  async function create(agenda) {
     if (submit.hasAttribute('aria-busy')) return;
     setAttr(submit, 'aria-busy', 'true');
     setText(problem, '');
     try {
-      const workshop = await api.create(agendaText());
+      const workshop = await api.create(await agenda());
       saved.forget();
       openWorkshop(workshop);
     } catch (error) {

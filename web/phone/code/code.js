@@ -4,13 +4,15 @@
 import { rewrite } from '../../shared/caret.js';
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { westernDigits } from '../../shared/numbers.js';
+import { cleanPasted } from '../../shared/text_input.js';
 import { createLanguages } from '../group-view.js';
 
 export { words } from '#words/phone/code';
 
-/** The digits in what a person typed, whatever the numerals, spaces and marks. @param {string} typed */
+/** The digits in what a person typed, whatever the numerals, spaces and marks. Of a pasted join address, only the code counts. @param {string} typed */
 export function codeDigits(typed) {
-  return westernDigits(typed).replace(/\D/g, '').slice(0, 6);
+  const text = westernDigits(cleanPasted(typed));
+  return /\/(\d{6})(?!\d)/.exec(text)?.[1] ?? text.replace(/\D/g, '').slice(0, 6);
 }
 
 /** As the wall groups them. @param {string} digits */
@@ -45,15 +47,21 @@ export function createCodeForm({ i18n, setLang, enter }) {
     el('div', { class: 'question' }, title, hint),
     form,
   );
-  let short = false,
+  let shown = input.value,
+    short = false,
     wrong = '';
 
   input.addEventListener('input', (event) => {
-    const digits = codeDigits(input.value);
-    const ahead = codeDigits(input.value.slice(0, input.selectionEnd ?? undefined));
-    // The space cannot be taken away: Delete steps over it, as Backspace does.
-    const over = ahead.length === 3 && /** @type {InputEvent} */ (event).inputType === 'deleteContentForward';
-    rewrite(input, grouped(digits), grouped(ahead).length + Number(over));
+    let digits = codeDigits(input.value),
+      ahead = codeDigits(input.value.slice(0, input.selectionEnd ?? undefined));
+    // The space is not the user's, so a key that would delete only the space deletes the digit beyond it.
+    const direction = /^deleteContent(Backward|Forward)$/.exec(/** @type {InputEvent} */ (event).inputType)?.[1];
+    if (direction && digits === codeDigits(shown)) {
+      if (direction === 'Backward') ahead = ahead.slice(0, -1);
+      digits = ahead + digits.slice(ahead.length + 1);
+    }
+    shown = grouped(digits);
+    rewrite(input, shown, grouped(ahead).length);
     short = false;
     wrong = '';
     update();
@@ -86,7 +94,7 @@ export function createCodeForm({ i18n, setLang, enter }) {
     update(unknown) {
       if (unknown && unknown !== wrong) {
         wrong = unknown;
-        input.value = '';
+        input.value = shown = '';
       }
       update();
     },
