@@ -78,6 +78,7 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
   });
   const acts = createActs({ send: socket.send, now: () => Date.now(), onChange: store.schedule });
   const notices = createNotices(i18n, () => Date.now());
+  const wake = keepAwake(storage, store.schedule);
   const simulation = createSimulation(code, i18n, () => store.state);
 
   /** @type {Desk} */
@@ -131,9 +132,12 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
     language = i18n.lang + i18n.digits;
     const head = createHeader(desk),
       bars = [createRehearsalBar(desk, code, simulation), createArchivedBar(desk)],
-      columns = [createAgenda(desk), createNow(desk), createRoom(desk)],
+      room = createRoom(desk),
+      wake_hint = wake.createHint(i18n),
+      columns = [createAgenda(desk), createNow(desk), room],
       panes = createPanes(desk);
-    parts = [head, ...bars, ...columns, panes];
+    room.root.append(wake_hint.root);
+    parts = [head, ...bars, ...columns, panes, wake_hint];
     root.replaceChildren(
       el(
         'div',
@@ -186,7 +190,6 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
   setInterval(() => socket.send({ type: PING, t: performance.now() }), PING_EVERY_MS);
   const obey = listenToKeys(desk);
   answerPresses(code, obey);
-  keepAwake();
   draw();
 }
 

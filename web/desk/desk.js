@@ -16,7 +16,8 @@
 //                 sort-ideas, sort-join, sort-part, sort-part-text, sort-speak, sort-cover, sort-next, sort-back, sort-finish;
 //                 carry (what goes on the next ballot), carry-tick, carry-none, carry-all, carry-take, carry-pass; hands, tablet; as-cards, as-cloud;
 //                 merge-skip; project-add, project-hide, project-show, project-save, project-restore, project-translate,
-//                 project-hide-answer, project-mine, project-theirs; links;
+//                 project-hide-answer, project-mine, project-theirs; links; conflict-mine, conflict-theirs, same-entry, dismiss-wake,
+//                 remove-withdrawn;
 //                 the start page: a template's id (quick-poll, cluster-day, blank, …), new-workshop, agenda-file, unlock, enter, rehearse,
 //                 duplicate, download-agenda, archive, unarchive, delete; a rehearsal: add-simulated, stop-simulated, keep-edits, discard-rehearsal
 //   [data-field]  question, options, title, note, and the parameters of the chosen method by their names
