@@ -270,7 +270,11 @@ inEachEngine(
       await desk.click('[data-dialog="vote"] [data-act="save"]');
       await desk.click('[data-act="conflict-theirs"]');
       await desk.sees('the form is closed', () => !document.querySelector('dialog[open]'));
-      const { what } = JSON.parse((await running.log('jsonl')).trim().split('\n').pop());
+      const entries = (await running.log('jsonl'))
+        .trim()
+        .split('\n')
+        .map((line) => JSON.parse(line));
+      const { what } = entries.find(({ type }) => type === 'replace');
       assert.deepEqual(
         [what.title, what.options[0].text, what.options.pop().text],
         ['Their question', 'Their lab', 'Fair'],

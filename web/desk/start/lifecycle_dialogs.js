@@ -3,7 +3,6 @@
 import { el } from '../../shared/dom.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { randomId } from '../../shared/random_id.js';
-import { reworded } from '../editor/revision.js';
 import { openActionDialog } from './action_dialog.js';
 import { openWorkshop } from './admin_api.js';
 
@@ -29,8 +28,7 @@ export function openDuplicateDialog(i18n, api, workshop) {
   const name = el('input', { class: 'input', dir: 'auto', 'data-field': 'title', value: old_title });
   async function run() {
     const typed = name.value.trim();
-    const title =
-      typed === '' || typed === old_title ? undefined : reworded(workshop.title, typed, (text) => i18n.pick(text).text);
+    const title = typed === '' || typed === old_title ? undefined : typed;
     openWorkshop(await api.copy({ copy: workshop.code, id, as: choice.value(), title }));
   }
   openActionDialog(i18n, {
