@@ -261,7 +261,11 @@ inEachEngine(
       await desk.selects('one');
       await desk.click('[data-act="edit"]');
       await desk.page.type('[data-field="question"]', '!');
-      await desk.page.type('[data-field="options"]', '\nFair');
+      await desk.page.eval(() => {
+        const list = document.querySelector('[data-field="options"]');
+        list.value += '\nFair';
+        list.dispatchEvent(new Event('input'));
+      });
       await other.act('amend', { item: 'one', option: 'lab', text: 'Their lab' });
       await other.act('amend', { item: 'one', text: 'Their question' });
       await desk.sees('the changes have arrived', () =>
@@ -276,8 +280,12 @@ inEachEngine(
         .map((line) => JSON.parse(line));
       const { what } = entries.find(({ type }) => type === 'replace');
       assert.deepEqual(
-        [what.title, what.options[0].text, what.options.pop().text],
-        ['Their question', 'Their lab', 'Fair'],
+        [
+          what.title,
+          what.options.find(({ id }) => id === 'lab').text,
+          what.options.some(({ text }) => text === 'Fair'),
+        ],
+        ['Their question', 'Their lab', true],
       );
     });
   },

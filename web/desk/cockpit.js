@@ -133,7 +133,7 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
     const head = createHeader(desk),
       bars = [createRehearsalBar(desk, code, simulation), createArchivedBar(desk)],
       room = createRoom(desk),
-      wake_hint = wake.createHint(i18n),
+      wake_hint = wake.createHint(desk),
       columns = [createAgenda(desk), createNow(desk), room],
       panes = createPanes(desk);
     room.root.append(wake_hint.root);

@@ -1,5 +1,5 @@
 // Keeps the facilitator's screen on. Browsers allow that only over https or on localhost, and may refuse on a low battery; the
-// console then says so until the hint is dismissed.
+// console then says so while people join, until the hint is dismissed.
 
 import { el, setShown } from '../shared/dom.js';
 
@@ -22,9 +22,10 @@ export function keepAwake(storage, onChange) {
   request();
 
   return {
-    /** @param {import('../shared/i18n.js').I18n} i18n @returns {import('./state/context.js').Part} */
-    createHint(i18n) {
-      const update = () => setShown(root, has_failed && !storage.get(DISMISSED));
+    /** @param {import('./state/context.js').Desk} desk @returns {import('./state/context.js').Part} */
+    createHint(desk) {
+      // Later, the side panel needs its height for the vote.
+      const update = () => setShown(root, has_failed && desk.state.stage.view === 'join' && !storage.get(DISMISSED));
       const dismiss = el(
         'button',
         {
@@ -36,12 +37,12 @@ export function keepAwake(storage, onChange) {
             update();
           },
         },
-        i18n.t('wake_dismiss'),
+        desk.i18n.t('wake_dismiss'),
       );
       const root = el(
         'div',
         { class: 'room-part', 'data-part': 'wake-hint' },
-        el('p', { class: 'small soft' }, i18n.t('wake_hint')),
+        el('p', { class: 'small soft' }, desk.i18n.t('wake_hint')),
         dismiss,
       );
       return { root, update };
