@@ -41,6 +41,7 @@ class note_signer {
 public:
     // The name must be one that a key may have.
     note_signer(std::string name, const key_seed& seed);
+    note_signer(std::string name, const note_signer& same_key);  // spares deriving the key again
     ~note_signer();
     note_signer(const note_signer&) = default;
     note_signer& operator=(const note_signer&) = default;

@@ -148,7 +148,8 @@ private:
     log::event_log& log_;
     figures figures_;
     log::log_writer writer_;
-    hall_settings settings_;  // its entrances are guarded by lock_
+    hall_settings settings_;                                   // its entrances are guarded by lock_
+    const note_signer any_signer_{"sawt", settings_.log_key};  // all logs have the same key, under their own names
     boost::asio::thread_pool background_{1};
     boost::asio::thread_pool counting_{1};
     boost::asio::thread_pool drawing_{1};

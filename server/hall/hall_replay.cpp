@@ -69,7 +69,7 @@ std::shared_ptr<room_host> hall::make_host(const log::workshop_record& record, c
     // Rooms are spread over the cores by their code, so that a room's home is the same after a restart.
     const std::size_t home = std::hash<std::string>{}(record.code) % cores_.size();
     return std::make_shared<room_host>(cores_, home, writer_, log_.shared(), counting_, figures_,
-        core::identity(std::move(keys)), note_signer(log_origin(record.code), settings_.log_key), settings_.limits);
+        core::identity(std::move(keys)), note_signer(log_origin(record.code), any_signer_), settings_.limits);
 }
 
 // Replays the entries that came as news, then those that follow them in the log.

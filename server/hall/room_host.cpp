@@ -56,10 +56,14 @@ room_host::room_host(std::vector<asio::io_context*> cores, std::size_t home, log
       room_(std::move(who_is_who), *this, limits.messages_in_10_s_max),
       timer_(*cores_[home_]),
       sayings_(cores_.size()),
+      audiences_(cores_.size()),
       heard_(cores_.size()),
       behind_(cores_.size()),
-      identity_(std::make_shared<const core::identity>(room_.identities())) {
-    for (std::size_t core = 0; core < cores_.size(); ++core) audiences_.emplace_back(limits.phone_tallies_a_second);
+      identity_(std::make_shared<const core::identity>(room_.identities())) {}
+
+audience& room_host::audience_at(std::uint32_t core) {
+    if (!audiences_[core]) audiences_[core] = std::make_unique<audience>(limits_.phone_tallies_a_second);
+    return *audiences_[core];
 }
 
 // Nobody touches the room again, since nobody knows what state it is in; the log is as sound as ever. Should this fail
@@ -81,8 +85,9 @@ void room_host::shut_down(const char* reason) {
         self->waiting_for_load_.clear();
     });
     for (std::uint32_t core = 0; core < cores_.size(); ++core)
-        asio::post(
-            *cores_[core], [self = shared_from_this(), core, reason] { self->audiences_[core].dismiss_all(reason); });
+        asio::post(*cores_[core], [self = shared_from_this(), core, reason] {
+            if (self->audiences_[core]) self->audiences_[core]->dismiss_all(reason);
+        });
 }
 
 // The end of a turn at home: what the room wants written goes to the log, what it says to the cores, and what has moved
@@ -113,12 +118,12 @@ void room_host::open() {
 
 std::uint64_t room_host::enter(std::uint32_t core, session& who) {
     sessions_.fetch_add(1, std::memory_order_relaxed);
-    return audiences_[core].enter(who);
+    return audience_at(core).enter(who);
 }
 
 void room_host::leave(room::member_id who) {
     sessions_.fetch_sub(1, std::memory_order_relaxed);
-    audiences_[who.core].leave(who.number);
+    audience_at(who.core).leave(who.number);
     hear({who});
 }
 

@@ -146,6 +146,7 @@ private:
     template <class Work> void when_loaded(Work work);
     void wait_for_load(std::function<void()> work);
     template <class Work> void at_core(std::uint32_t core, Work work);
+    audience& audience_at(std::uint32_t core);
     void hear(heard&& one);
     void listen(std::vector<heard> all);
     void speak();
@@ -194,7 +195,7 @@ private:
     std::vector<std::vector<saying>> sayings_;            // by core, until the end of the turn
 
     // Each touched by its own core only.
-    std::vector<audience> audiences_;
+    std::vector<std::unique_ptr<audience>> audiences_;  // null until the room is used there
     std::vector<std::vector<heard>> heard_;
     std::vector<std::atomic<std::size_t>> behind_;  // clients there that do not take what waits for them
     std::atomic<std::size_t> sessions_ = 0;

@@ -47,7 +47,7 @@ template <class Work> void room_host::at_home(Work work) {
 // At once when called on that core.
 template <class Work> void room_host::at_core(std::uint32_t core, Work work) {
     boost::asio::dispatch(*cores_[core], [self = shared_from_this(), core, work = std::move(work)]() mutable {
-        self->in_room([&] { work(self->audiences_[core]); });
+        self->in_room([&] { work(self->audience_at(core)); });
     });
 }
 

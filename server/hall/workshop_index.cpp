@@ -28,7 +28,8 @@ workshop_index read_workshop_index(const std::filesystem::path& folder) {
     std::ifstream file(folder / index_file_name, std::ios::binary);
     workshop_index index;
     try {
-        for (const auto& row : nlohmann::json::parse(file)) {
+        for (std::string line; std::getline(file, line);) {
+            const auto row = nlohmann::json::parse(line);
             workshop_summary& one = index[row.at("code").get<std::string>()];
             row.at("last").get_to(one.last);
             row.at("agenda").get_to(one.agenda_digest);
@@ -45,12 +46,15 @@ workshop_index read_workshop_index(const std::filesystem::path& folder) {
 }
 
 void write_workshop_index(const std::filesystem::path& folder, const workshop_index& index) {
-    auto rows = nlohmann::json::array();
+    std::string lines;
     for (const auto& [code, one] : index)
-        rows.push_back({{"code", code}, {"last", one.last}, {"agenda", one.agenda_digest},
-            {"title", one.label.title.by_language}, {"sample", one.label.sample}, {"archived", one.label.archived},
-            {"rehearsal_of", one.label.rehearsal_of}, {"created", one.label.created_at}});
-    (void)log::write_private_file(folder / index_file_name, rows.dump() + "\n");
+        lines +=
+            nlohmann::json{{"code", code}, {"last", one.last}, {"agenda", one.agenda_digest},
+                {"title", one.label.title.by_language}, {"sample", one.label.sample}, {"archived", one.label.archived},
+                {"rehearsal_of", one.label.rehearsal_of}, {"created", one.label.created_at}}
+                .dump() +
+            "\n";
+    (void)log::write_private_file(folder / index_file_name, lines);
 }
 
 }  // namespace sawt::hall

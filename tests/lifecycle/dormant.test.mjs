@@ -27,7 +27,11 @@ const socket = ({ code }, hello) => connect(`ws://${running.ready.listen}/ws/${c
 const deskOf = (workshop) => socket(workshop, { role: 'facilitator', key: workshop.keys.facilitator });
 const listed = async () => (await request(running, '', running.ready.admin_key)).body.workshops;
 const titleOf = async ({ code }) => (await listed()).find((one) => one.code === code).title;
-const indexed = () => JSON.parse(readFileSync(index_file));
+const indexed = () =>
+  readFileSync(index_file, 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
 
 async function hold(workshop, { closes = true } = {}) {
   const [desk, voter] = [await deskOf(workshop), await socket(workshop, { role: 'voter' })];
@@ -57,7 +61,7 @@ test('old workshops', async (t) => {
       [from_file, renamed, doomed].map(({ code }) => code).sort(),
     );
     assert.ok(!indexed().some(({ code }) => code === unfinished.code));
-    writeFileSync(index_file, '[{"code": 7');
+    writeFileSync(index_file, '{"code": 7');
     await restart('SIGKILL');
     assert.deepEqual(await listed(), before);
   });

@@ -129,6 +129,11 @@ note_signer::note_signer(std::string name, const key_seed& seed) {
     crypto_sign_seed_keypair(key_.key.data(), secret_.data(), seed.data());
 }
 
+note_signer::note_signer(std::string name, const note_signer& same_key) : note_signer(same_key) {
+    assert(is_key_name(name));
+    key_.name = std::move(name);
+}
+
 note_signer::~note_signer() { sodium_memzero(secret_.data(), secret_.size()); }
 
 std::string note_signer::sign(std::string_view text) const {
