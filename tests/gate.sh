@@ -41,7 +41,7 @@ lint() {
     check "scripts" node web/$bin/eslint --config web/eslint.config.js --max-warnings 0 web tests
     check "style sheets" env -C web $bin/stylelint --max-warnings 0 '{phone,stage,desk,records,check,shared}/**/*.css'
     check "pages" env -C web $bin/html-validate '{phone,stage,desk,records,check}/**/*.html'
-    check "shell" shellcheck dev tests/*.sh tests/install/*.sh .ci/run server/service/package
+    check "shell" shellcheck dev tests/*.sh tests/install/*.sh tests/package/*.sh .ci/run packaging/*.sh packaging/debian/{package,man_page,completion.bash}
     check "C++ lint" node tests/lint/tidy.mjs build/asan
     report_checks
 }
@@ -259,6 +259,7 @@ run_tests() {
     case "$*" in
     "") test_tiers static asan browser ;;
     full) SAWT_FULL=1 test_tiers static asan browser unit tsan ;;
+    package) test_package ;;
     quick | "quick "*) test_quick "${@:2}" ;;
     *) test_tiers "$@" ;;
     esac

@@ -45,7 +45,6 @@ int main(int argc, char** argv) {
         "sawt " SAWT_VERSION "\nreads agendas and messages of version 1, data folders up to format " +
             std::to_string(sawt::log::sqlite_format) + ", databases up to format " +
             std::to_string(sawt::log::postgres_format));
-    app.footer("Without arguments, sawt starts the desktop app and opens it in your browser.");
     app.require_subcommand(1);
     app.parse_complete_callback([&app] { read_environment(app); });
     int status = 0;
@@ -91,6 +90,9 @@ int main(int argc, char** argv) {
         "A checkpoint that you saved separately, as text; a file is compared but not trusted");
     verifying->add_flag("--json", verified.json, "Print the result as JSON");
     verifying->callback([&] { status = verify(verified); });
+
+    // After the subcommands, which would inherit it.
+    app.footer("Without arguments, sawt starts the desktop app and opens it in your browser.");
 
     try {
         app.parse(argc, argv);

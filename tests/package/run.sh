@@ -1,0 +1,63 @@
+# shellcheck shell=bash disable=SC2154,SC2317 # ./dev has the helper functions; `check` calls functions by name
+# ./dev test package: what ./dev package has built works outside the checkout, for a user who is not root.
+
+# workshop_in ROOT PROGRAM: the tests' files go to ROOT/var/tmp, and a wrapper runs the program inside ROOT as nobody.
+workshop_in() {
+    local root=$1 wrapper=$1.wrapper
+    install -d -m 1777 "$root/var/tmp"
+    cat >"$wrapper" <<TEXT
+#!/usr/bin/env bash
+chown -R 65534:65534 '$root/var/tmp'
+exec env -i "\$(type -P chroot)" --userspec=65534:65534 '$root' '$2' "\${@/#'$root'/}"
+TEXT
+    chmod 755 "$wrapper"
+    TMPDIR=$root/var/tmp SAWT_PROGRAM=$wrapper node_tests "workshop in $root" tests/package/workshop.test.mjs
+}
+
+static_in_empty_root() {
+    install -D -m 755 "$package_dir/sawt" "$1/static/sawt"
+    workshop_in "$1/static" /sawt
+}
+
+debian_in_fresh_root() {
+    local root=$1/debian mirror release
+    # shellcheck disable=SC2016 # apt expands these
+    read -r mirror release < <(apt-get indextargets --format '$(REPO_URI) $(RELEASE)' 'Label: Debian' 'Component: main' | sort -u)
+    debootstrap --variant=minbase "$release" "$root" "$mirror" >"$1/debootstrap.log" || { tail "$1/debootstrap.log" && return 1; }
+    cp "$package_dir"/sawt_*.deb "$root/sawt.deb"
+    chroot "$root" sh -ec 'apt-get update -qq
+        DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends /sawt.deb >/dev/null 2>&1
+        id sawt' || return 1
+    desktop-file-validate "$root/usr/share/applications/sawt.desktop" &&
+        zcat "$root/usr/share/man/man1/sawt.1.gz" | groff -k -man -Tutf8 -ww -P-cbu | grep -e '--public-url' >/dev/null &&
+        test -f "$root/usr/share/doc/sawt/docs/running-a-workshop.ar.md" &&
+        completes "$root" && workshop_in "$root" /usr/bin/sawt
+}
+
+completes() {
+    # shellcheck disable=SC2016 # the inner shell expands these
+    chroot "$1" bash -ec '. /usr/share/bash-completion/completions/sawt
+        try() { COMP_WORDS=(sawt "${@:2}") COMP_CWORD=$(($# - 1)); _sawt sawt "${@: -1}" "${@: -2:1}"; [ "${COMPREPLY[*]}" = "$1" ]; }
+        try verify ver
+        try --listen serve --lis
+        try xlsx export --format xl'
+}
+
+single_files_are_small() {
+    [ "$(find "$package_dir" \( -name sawt -o -name sawt.exe \) -size -25000001c | wc -l)" -eq 2 ]
+}
+
+test_package() {
+    local scratch failed_checks=()
+    [ "$(id -u)" -eq 0 ] || fail "needs root, for chroot"
+    [ -f "$package_dir/SHA256SUMS" ] || fail "run ./dev package first"
+    install_missing debootstrap desktop-file-utils groff-base
+    npm_packages all
+    scratch=$(mktemp -d -p /var/tmp)
+    check "checksums" env -C "$package_dir" sha256sum --check --quiet SHA256SUMS
+    check "both single files are at most 25 MB" single_files_are_small
+    check "the static executable in an empty root" static_in_empty_root "$scratch"
+    check "the Debian package in a fresh root" debian_in_fresh_root "$scratch"
+    rm -rf --one-file-system "$scratch"
+    report_checks
+}

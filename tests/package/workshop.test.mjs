@@ -1,0 +1,38 @@
+// A packaged program holds a whole workshop, survives a kill, and exports and verifies it. See run.sh.
+
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { program } from '../browser/room/server.mjs';
+import { StrategyDay } from '../plan/strategy_day.mjs';
+
+const { strFromU8, unzipSync } = createRequire(new URL('../../web/package.json', import.meta.url))('fflate');
+
+test('a strategy day, from the first idea to the verified ZIP export', async (t) => {
+  const day = await StrategyDay.open(t),
+    { running } = day;
+  await day.whole();
+  await running.kill();
+  await running.restart();
+  const { items } = await running.results();
+  assert.deepEqual(items.find(({ id }) => id === 'first').rounds[0].result.winners, ['p1', 'p4']);
+  assert.match(await running.get('/desk'), /cluster-day/, 'the templates are inside');
+
+  const archive = await day.file('hand-over.zip'),
+    files = unzipSync(archive),
+    inside = (name) => files[`sawt-${running.code}/${name}`];
+  assert.match(strFromU8(inside('check.html')), /id="library">H4sI/, 'the WebAssembly library is inside');
+  assert.match(strFromU8(unzipSync(inside('plan-ar.docx'))['word/document.xml']), /شراء جهاز فحص/);
+  assert.ok(unzipSync(inside('sheets-ar.xlsx'))['xl/workbook.xml']);
+
+  const exported = join(running.folder, 'كل النتائج.zip'),
+    run = (...words) => execFileSync(program, words, { encoding: 'utf8' });
+  run('export', running.code, '--data', join(running.folder, 'data'), '--format', 'hand-over', '-o', exported);
+  assert.ok(readFileSync(exported).equals(archive));
+  assert.match(run('verify', exported, '--key', running.ready.workshops[0].log_key), /VERIFIED/);
+  assert.match(run('backup', join(running.folder, 'copy'), '--data', join(running.folder, 'data')), /all verified/);
+});
