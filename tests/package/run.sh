@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154,SC2317 # ./dev has the helper functions; `check` calls functions by name
+# shellcheck shell=bash disable=SC2034,SC2154,SC2317 # ./dev has the helper functions; `check` calls functions by name
 # ./dev test package: what ./dev package has built works outside the checkout, for a user who is not root.
 
 # workshop_in ROOT PROGRAM: the tests' files go to ROOT/var/tmp, and a wrapper runs the program inside ROOT as nobody.
