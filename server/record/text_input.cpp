@@ -1,0 +1,159 @@
+#include <sawt/text_input.hpp>
+
+#include "server/record/utf8.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace sawt {
+
+namespace {
+
+constexpr std::string_view utf8_byte_order_mark = "\xEF\xBB\xBF";
+
+struct utf8_character {
+    char32_t value = 0;
+    std::size_t bytes = 0;  // 0: not valid UTF-8
+};
+
+utf8_character first_character(std::string_view text) {
+    const auto lead = static_cast<std::uint8_t>(text.front());
+    if (lead < 0x80) return {lead, 1};
+    const std::size_t bytes = 2U + (lead >= 0xE0 ? 1U : 0U) + (lead >= 0xF0 ? 1U : 0U);
+    if (!is_utf8(text.substr(0, bytes))) return {};
+    char32_t value = lead & (0x7FU >> bytes);
+    for (const char next : text.substr(1, bytes - 1)) value = value << 6U | (static_cast<std::uint8_t>(next) & 0x3FU);
+    return {value, bytes};
+}
+
+void append_character(char32_t value, std::string& into) {
+    constexpr std::array<char32_t, 4> leads = {0, 0xC0, 0xE0, 0xF0};
+    unsigned rest = (value >= 0x80 ? 1U : 0U) + (value >= 0x800 ? 1U : 0U) + (value >= 0x10000 ? 1U : 0U);
+    into.push_back(static_cast<char>(leads.at(rest) | value >> (6 * rest)));
+    while (rest-- > 0) into.push_back(static_cast<char>(0x80U | ((value >> (6 * rest)) & 0x3FU)));
+}
+
+// The soft hyphen, zero-width characters, and direction marks, embeddings and isolates.
+bool is_invisible_character(char32_t c) {
+    return c == 0xAD || c == 0x61C || (c >= 0x200B && c <= 0x200F) || (c >= 0x202A && c <= 0x202E) || c == 0x2060 ||
+        (c >= 0x2066 && c <= 0x2069) || c == 0xFEFF;
+}
+
+bool is_unicode_space(char32_t c) {
+    return c == ' ' || (c >= '\t' && c <= '\r') || c == 0xA0 || c == 0x1680 || (c >= 0x2000 && c <= 0x200A) ||
+        c == 0x2028 || c == 0x2029 || c == 0x202F || c == 0x205F || c == 0x3000;
+}
+
+void normalize_line_ends(std::string& text) {
+    std::size_t kept = text.find('\r');
+    if (kept == std::string::npos) return;
+    for (std::size_t at = kept; at < text.size(); ++at) {
+        const bool is_return = text[at] == '\r';
+        if (is_return && at + 1 < text.size() && text[at + 1] == '\n') continue;
+        text[kept++] = is_return ? '\n' : text[at];
+    }
+    text.resize(kept);
+}
+
+// The length of the part before the first invalid or zero byte.
+std::size_t valid_text_length(std::string_view text) {
+    text = text.substr(0, text.find('\0'));
+    if (is_utf8(text)) return text.size();
+    std::size_t at = 0;
+    while (const std::size_t bytes = first_character(text.substr(at)).bytes) at += bytes;
+    return at;
+}
+
+}  // namespace
+
+std::string position_in(std::string_view text, std::size_t offset) {
+    const std::string_view before = text.substr(0, offset);
+    const std::string_view line = before.substr(before.rfind('\n') + 1);  // npos + 1 is 0
+    const auto starts_character = [](char byte) { return (static_cast<std::uint8_t>(byte) & 0xC0U) != 0x80; };
+    return "line " + std::to_string(std::count(before.begin(), before.end(), '\n') + 1) + ", column " +
+        std::to_string(std::count_if(line.begin(), line.end(), starts_character) + 1);
+}
+
+text_encoding detect_encoding(std::string_view first_bytes) {
+    if (first_bytes.size() < 2) return text_encoding::utf8;
+    if (first_bytes.starts_with("\xFF\xFE")) return text_encoding::utf16_little_endian;
+    if (first_bytes.starts_with("\xFE\xFF")) return text_encoding::utf16_big_endian;
+    const auto is_ascii = [](char byte) { return byte != 0 && static_cast<std::uint8_t>(byte) < 0x80; };
+    if (is_ascii(first_bytes[0]) && first_bytes[1] == 0) return text_encoding::utf16_little_endian;
+    if (first_bytes[0] == 0 && is_ascii(first_bytes[1])) return text_encoding::utf16_big_endian;
+    return text_encoding::utf8;
+}
+
+std::size_t append_utf16(std::string_view bytes, text_encoding encoding, std::string& into) {
+    const std::size_t high = encoding == text_encoding::utf16_big_endian ? 0 : 1;
+    const auto unit = [&](std::size_t at) {
+        return static_cast<char32_t>(static_cast<std::uint8_t>(bytes[at + high])) << 8U |
+            static_cast<std::uint8_t>(bytes[at + 1 - high]);
+    };
+    std::size_t at = 0;
+    for (; at + 2 <= bytes.size(); at += 2) {
+        char32_t value = unit(at);
+        if (value >= 0xD800 && value <= 0xDFFF) {
+            if (value >= 0xDC00 || at + 4 > bytes.size() || (unit(at + 2) & 0xFC00U) != 0xDC00) break;
+            at += 2;
+            value = 0x10000 + ((value - 0xD800) << 10U) + (unit(at) - 0xDC00);
+        }
+        append_character(value, into);
+    }
+    return at;
+}
+
+std::variant<std::string, text_problem> decode_text(std::string bytes) {
+    bool is_complete = true;
+    if (const text_encoding encoding = detect_encoding(bytes); encoding != text_encoding::utf8) {
+        std::string decoded;
+        is_complete = append_utf16(bytes, encoding, decoded) == bytes.size();
+        bytes = std::move(decoded);
+    }
+    if (bytes.starts_with(utf8_byte_order_mark)) bytes.erase(0, utf8_byte_order_mark.size());
+    normalize_line_ends(bytes);
+    const std::size_t valid = valid_text_length(bytes);
+    if (is_complete && valid == bytes.size()) return bytes;
+    return text_problem{"is not UTF-8 text (" + position_in(bytes, valid) + "); save it as UTF-8"};
+}
+
+std::string blank_invisible_characters(std::string json_text) {
+    std::size_t kept = 0;
+    bool in_string = false;
+    bool is_escaped = false;
+    for (std::size_t at = 0; at < json_text.size();) {
+        const char byte = json_text[at];
+        if (!in_string && static_cast<std::uint8_t>(byte) >= 0x80) {
+            const utf8_character next = first_character(std::string_view(json_text).substr(at));
+            if (is_invisible_character(next.value) || is_unicode_space(next.value)) {
+                json_text[kept++] = ' ';
+                at += next.bytes;
+                continue;
+            }
+        }
+        if (byte == '"' && !is_escaped) in_string = !in_string;
+        is_escaped = in_string && byte == '\\' && !is_escaped;
+        json_text[kept++] = json_text[at++];
+    }
+    json_text.resize(kept);
+    return json_text;
+}
+
+std::string clean_pasted(std::string_view text) {
+    std::string cleaned;
+    std::size_t trimmed_size = 0;
+    while (!text.empty()) {
+        const utf8_character next = first_character(text);
+        const std::size_t bytes = std::max<std::size_t>(next.bytes, 1);
+        const bool is_space = is_unicode_space(next.value);
+        if (!is_invisible_character(next.value) && !(is_space && cleaned.empty())) {
+            cleaned.append(text.substr(0, bytes));
+            if (!is_space) trimmed_size = cleaned.size();
+        }
+        text.remove_prefix(bytes);
+    }
+    cleaned.resize(trimmed_size);
+    return cleaned;
+}
+
+}  // namespace sawt
