@@ -8,5 +8,8 @@ target_link_libraries(bench_audit PRIVATE sawt::sawt sawt_options)
 add_executable(bench_counting counting.cpp live_bytes.cpp)
 target_link_libraries(bench_counting PRIVATE sawt::sawt sawt_random_ballots sawt_options)
 
+add_executable(bench_equal_shares equal_shares.cpp)
+target_link_libraries(bench_equal_shares PRIVATE sawt::sawt sawt_options)
+
 add_executable(bench_ballots ballots.cpp live_bytes.cpp)
 target_link_libraries(bench_ballots PRIVATE sawt_room sawt_log sawt_options)

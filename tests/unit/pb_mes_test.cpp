@@ -1,6 +1,7 @@
 // Equal Shares against a naive count that shares nothing with it: fractions, one share after another, every project
 // asked in every round.
 #include "tests/catch.hpp"
+#include "tests/sampling.hpp"
 #include "tests/unit/elections.hpp"
 
 #include <algorithm>
@@ -15,6 +16,9 @@ namespace {
 struct voter {
     rational weight;
     std::vector<bool> approves;
+    std::vector<int> points{};  // by project; empty: 1 for each that is approved
+
+    int points_for(std::size_t project) const { return points.empty() ? 1 : points[project]; }
 };
 
 struct election {
@@ -28,7 +32,7 @@ struct election {
     rational votes(std::size_t project) const {
         rational sum;
         for (const voter& v : voters)
-            if (v.approves[project]) sum += v.weight;
+            if (v.approves[project]) sum += v.weight * v.points_for(project);
         return sum;
     }
     rational cost(const positions& bought) const {
@@ -51,11 +55,12 @@ positions naive_purchases(const election& e, const rational& share) {
         for (std::size_t project = 0; project < e.costs.size(); ++project) {
             const rational votes = e.votes(project);
             if (holds(bought, project) || votes == 0) continue;
-            std::vector<std::pair<rational, rational>> purses;  // money, weight
+            std::vector<std::pair<rational, rational>> purses;  // money for each point, weight times points
             rational held;
             for (std::size_t v = 0; v < e.voters.size(); ++v) {
                 if (!e.voters[v].approves[project]) continue;
-                purses.emplace_back(money[v], e.voters[v].weight);
+                const int points = e.voters[v].points_for(project);
+                purses.emplace_back(money[v] / points, e.voters[v].weight * points);
                 held += money[v] * e.voters[v].weight;
             }
             if (held < e.costs[project]) continue;
@@ -82,7 +87,8 @@ positions naive_purchases(const election& e, const rational& share) {
         }
         if (!best) return bought;
         for (std::size_t v = 0; v < e.voters.size(); ++v)
-            if (e.voters[v].approves[*best]) money[v] -= std::min(money[v], best_payment);
+            if (e.voters[v].approves[*best])
+                money[v] -= std::min<rational>(money[v], best_payment * e.voters[v].points_for(*best));
         bought.push_back(static_cast<std::uint32_t>(*best));
     }
 }
@@ -130,16 +136,20 @@ outcome counted(const election& e, const rational& money = 1) {
         options.push_back("p" + std::to_string(project));
         costs[options.back()] = to_text(e.costs[project] * money);
     }
-    const json params{{"budget", to_text(e.budget * money)}, {"costs", costs},
-        {"increment", to_text(e.increment * money)}, {"completion", e.completion},
+    const bool has_points = !e.voters.empty() && !e.voters[0].points.empty();
+    const json params{{"ballot", has_points ? "points" : "approve"}, {"budget", to_text(e.budget * money)},
+        {"costs", costs}, {"increment", to_text(e.increment * money)}, {"completion", e.completion},
         {"utility", e.by_cost ? "cost" : "cardinality"}, {"integral", e.integral}, {"exhaustive", e.exhaustive}};
     const auto by = rule("pb_mes", params.dump(), options);
     ballot_box box(by, {}, {});
     for (const voter& v : e.voters) {
-        auto approve = json::array();
-        for (std::size_t project = 0; project < options.size(); ++project)
-            if (v.approves[project]) approve.push_back(options[project]);
-        box.add(by->read({{"approve", approve}}), "", 1, v.weight);
+        auto approve = json::array(), points = json::object();
+        for (std::size_t project = 0; project < options.size(); ++project) {
+            if (!v.approves[project]) continue;
+            approve.push_back(options[project]);
+            points[options[project]] = v.points_for(project);
+        }
+        box.add(by->read({{"approve", approve}, {"points", points}}), "", 1, v.weight);
     }
     return box.count();
 }
@@ -175,6 +185,29 @@ public:
         e.increment = exact(std::vector<std::string>{"1", "1/2", "0.3", "2"}[below(4)]);
         return e;
     }
+
+    // Enough projects and steps that purses run empty, rates tie, and rows of steps must be halved.
+    election make_long_ladder() {
+        election e;
+        const std::size_t projects = 10 + below(5), prices = 1 + below(8);
+        for (auto left = 6 + below(5); left > 0; --left) {
+            voter& v = e.voters.emplace_back(voter{1 + below(4) / 3, {true}});
+            const std::size_t density = below(4);
+            while (v.approves.size() < projects) v.approves.push_back(below(5) < density);
+        }
+        while (e.costs.size() < projects) e.budget += e.costs.emplace_back(20 + 13 * below(prices));
+        e.budget /= 2;
+        e.by_cost = below(3) != 0;
+        e.exhaustive = below(2) == 0;
+        e.completion = "add1";
+        return e;
+    }
+
+    void give_points(election& e) {
+        for (voter& v : e.voters)
+            while (v.points.size() < e.costs.size()) v.points.push_back(1 + static_cast<int>(below(3)));
+    }
+
     std::size_t below(std::size_t end) { return chance_() % end; }
 
 private:
@@ -200,6 +233,30 @@ TEST_CASE("equal shares buys what a naive count of fractions buys") {
                << ", budget " << e.budget);
         REQUIRE(result.winners == naive_count(e));
         REQUIRE(json::parse(result.more)["spent"] == json::parse(counted(e).more)["spent"]);
+    }
+}
+
+TEST_CASE("equal shares with points buys what a naive count buys") {
+    election_maker maker(sampling::seed());
+    const rational huge(boost::multiprecision::pow(boost::multiprecision::cpp_int(10), 120));
+    for (int i = 0; i < 150; ++i) {
+        election e = maker.make();
+        maker.give_points(e);
+        e.integral = false;
+        const auto expected = naive_count(e);
+        INFO(i);
+        REQUIRE(counted(e).winners == expected);
+        REQUIRE(counted(e, huge).winners == expected);
+    }
+}
+
+TEST_CASE("add1 over many steps buys what trying every step buys") {
+    election_maker maker(sampling::seed());
+    for (int i = 0; i < (sampling::is_full() ? 600 : 24); ++i) {
+        election e = maker.make_long_ladder();
+        if (i % 3 == 0) maker.give_points(e);
+        INFO(i);
+        REQUIRE(counted(e).winners == naive_count(e));
     }
 }
 

@@ -32,7 +32,10 @@ approval_profile::approval_profile(std::span<const weighted_tally> parts, std::s
                 of_pile.rest ? numerator(rational(of_pile.total() * times)) : whole_number(times * of_pile.whole);
             if (scaled == 0) return;
             if (common != 1) common = gcd(common, scaled);
-            for (const mark& m : says) approved.push_back(m.option);
+            for (const mark& m : says) {
+                approved.push_back(m.option);
+                points.push_back(static_cast<std::uint32_t>(m.value));
+            }
             first.push_back(approved.size());
             weights.push_back(std::move(scaled));
         });
@@ -46,7 +49,12 @@ approval_profile::approval_profile(std::span<const weighted_tally> parts, std::s
     }
     for (std::size_t ballot = 0; ballot < weights.size(); ++ballot) {
         all += weights[ballot];
-        for (const std::uint32_t option : approved_by(ballot)) votes[option] += weights[ballot];
+        for (std::size_t i = first[ballot]; i < first[ballot + 1]; ++i) {
+            if (points[i] == 1)
+                votes[approved[i]] += weights[ballot];
+            else
+                votes[approved[i]] += weights[ballot] * points[i];
+        }
     }
 }
 

@@ -19,9 +19,10 @@ struct approval_profile {
     rational votes_of(std::size_t option) const { return rational(votes[option], scale); }
 
     std::vector<std::uint32_t> approved;  // the options of all ballots, one ballot after another
+    std::vector<std::uint32_t> points;    // for each entry of `approved`: 1, unless a budget ballot gives points
     std::vector<std::size_t> first;       // where the options of each ballot begin, and the end
     std::vector<whole_number> weights;    // of each ballot, times `scale`
-    std::vector<whole_number> votes;      // of each option, times `scale`
+    std::vector<whole_number> votes;      // of each option: weight times points, times `scale`
     whole_number all = 0;                 // the weight of all ballots, times `scale`
     whole_number scale = 1;
     bool any_counted = false;  // also by ballots of weight 0

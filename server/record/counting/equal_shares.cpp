@@ -11,41 +11,48 @@ namespace {
 
 using project_list = std::vector<std::uint32_t>;
 
+// The purchases so far, and the projects that may still be affordable.
+struct progress {
+    project_list bought;  // without the free ones
+    project_list open;
+};
+
 // Buys the project of least cost for its utility, ties in the order of `place`, until nobody can afford anything.
-// Nothing when the purses cannot tell. Projects are looked at by their last offers, which only grow: whatever is dearer
-// by an old one than the best so far need not be asked again in this round.
-template <class Purses> std::optional<project_list> buy(const shares_problem& of, Purses& purses) {
-    project_list bought = of.free;
-    project_list open = of.priced;
+// False when the purses cannot tell; `done` then has what is certain. Projects are looked at by their last offers,
+// which only grow: whatever is dearer by an old one than the best so far need not be asked again in this round.
+template <class Purses> bool buy(const shares_problem& of, Purses& purses, progress& done) {
     std::vector<bool> is_closed(of.costs.size());
+    const auto is_cheaper = [&](auto left, auto right) { return purses.hint(left) < purses.hint(right); };
     for (;;) {
-        std::sort(open.begin(), open.end(), [&](auto left, auto right) {
-            return std::pair(purses.hint(left), of.place[left]) < std::pair(purses.hint(right), of.place[right]);
-        });
+        // Few offers change in a round, so insertion is the quickest way to sort.
+        for (auto next = done.open.begin(); next != done.open.end(); ++next)
+            if (next != done.open.begin() && is_cheaper(*next, *(next - 1)))
+                std::rotate(std::upper_bound(done.open.begin(), next, *next, is_cheaper), next, next + 1);
         std::optional<std::uint32_t> best;
-        for (const std::uint32_t project : open) {
+        for (const std::uint32_t project : done.open) {
             if (best && purses.is_dearer(project, *best)) continue;
-            const offer_order offered = purses.offer(project);
-            if (offered == offer_order::unsure) return std::nullopt;
+            const offer_order offered = purses.offer(project, best);
+            if (offered == offer_order::unsure) return false;
             if (offered == offer_order::less) {
                 is_closed[project] = true;  // money only shrinks
                 continue;
             }
             const offer_order against = best ? purses.compare(project, *best) : offer_order::less;
-            if (against == offer_order::unsure) return std::nullopt;
+            if (against == offer_order::unsure) return false;
             if (against == offer_order::less || (against == offer_order::equal && of.place[project] < of.place[*best]))
                 best = project;
         }
-        if (!best) return bought;
+        if (!best) return true;
         purses.pay(*best);
-        bought.push_back(*best);
+        done.bought.push_back(*best);
         is_closed[*best] = true;
-        std::erase_if(open, [&](auto project) { return is_closed[project]; });
+        std::erase_if(done.open, [&](auto project) { return is_closed[project]; });
     }
 }
 
 // The first share and its raises, tried one after another. What a share buys is often bought by the next ones as well,
-// so rows of them are tried together where that can be told.
+// so rows of them are tried together. A row that cannot be decided is halved, and its halves go on from
+// the purchases that were certain.
 class share_ladder {
 public:
     share_ladder(const shares_problem& of, const rational& share, const rational& increment)
@@ -56,29 +63,50 @@ public:
         whole_number last;  // the last step, at most the one asked for, that surely buys the same
     };
 
+    // Steps must be asked for in ascending order.
     rung at(const whole_number& step, const whole_number& last) {
+        while (!rows_.empty() && rows_.back().end < step) rows_.pop_back();
         for (;;) {
-            const whole_number end = std::min<whole_number>(step + row_ - 1, last);
+            const whole_number end = row_end(step, last);
             range_purses purses(of_, share_ + step * step_, share_ + end * step_);
-            if (auto bought = buy(of_, purses)) {
-                row_ *= 2;
-                return {std::move(*bought), end};
-            }
+            if (!purses.is_usable()) break;
+            progress done = rows_.empty() ? progress{{}, of_.priced} : rows_.back().done;
+            if (!rows_.empty()) purses.resume(rows_.back().offers, done.bought);
+            if (buy(of_, purses, done)) return {with_free(done.bought), end};
             if (end == step) break;
-            row_ = std::max<whole_number>(row_ / 4, 1);
+            rows_.push_back({purses.offers(), std::move(done), end});
         }
-        row_ = 1;
         exact_purses purses(of_, share_ + step * step_, step == last ? whole_number(0) : step_);
-        auto bought = buy(of_, purses);
+        progress done{{}, of_.priced};
+        buy(of_, purses, done);
         const auto& steady = purses.steady_steps();
-        return {std::move(*bought), steady ? std::min<whole_number>(step + *steady, last) : last};
+        return {with_free(done.bought), steady ? std::min<whole_number>(step + *steady, last) : last};
     }
 
 private:
+    // Steps up to `end` that begin with the same purchases, and then differ or cannot be told apart.
+    struct row {
+        std::vector<range_purses::offered> offers;
+        progress done;
+        whole_number end;
+    };
+
+    // Half of what is left of the narrowest undecided row. Outside any, rows double in length.
+    whole_number row_end(const whole_number& step, const whole_number& last) const {
+        if (rows_.empty()) return std::min<whole_number>(2 * step, last);
+        return step + (rows_.back().end - step) / 2;
+    }
+
+    project_list with_free(const project_list& bought) const {
+        project_list all = of_.free;
+        all.insert(all.end(), bought.begin(), bought.end());
+        return all;
+    }
+
     const shares_problem& of_;
     whole_number share_;
     whole_number step_;
-    whole_number row_ = 1;  // how many steps to try together
+    std::vector<row> rows_;  // each within the one before it
 };
 
 rational cost_of(const project_list& bought, const project_budget& budget) {

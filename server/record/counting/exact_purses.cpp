@@ -19,10 +19,6 @@ double roughly(const whole_number& above, const whole_number& below) {
     return std::ldexp(quotient, of_above - of_below);
 }
 
-offer_order verdict_of(const whole_number& left, const whole_number& right) {
-    return left < right ? offer_order::less : left == right ? offer_order::equal : offer_order::greater;
-}
-
 }  // namespace
 
 exact_purses::exact_purses(const shares_problem& of, const whole_number& share, const whole_number& step)
@@ -39,11 +35,11 @@ void exact_purses::set_hint(std::uint32_t project) {
     mine.hint = roughly(mine.sum.now, mine.by * fineness_ * of_.utilities[project]);
 }
 
-offer_order exact_purses::offer(std::uint32_t project) {
+offer_order exact_purses::offer(std::uint32_t project, std::optional<std::uint32_t>) {
     const auto supporters = of_.supporters(project);
     const whole_number cost = of_.costs[project] * fineness_;
     amount all;
-    for (const std::uint32_t ballot : supporters) {
+    for (const auto& [ballot, points] : supporters) {
         all.now += of_.weights[ballot] * purses_[ballot].now;
         if (has_steps_) all.step += of_.weights[ballot] * purses_[ballot].step;
     }
@@ -59,19 +55,19 @@ offer_order exact_purses::offer(std::uint32_t project) {
     for (bool found = true; found;) {
         found = false;
         for (std::size_t i = 0; i < supporters.size(); ++i) {
-            const amount& purse = purses_[supporters[i]];
-            if (gives_all[i] || purse.now * by >= left.now) continue;
+            const amount& purse = purses_[supporters[i].ballot];
+            if (gives_all[i] || purse.now * by >= left.now * supporters[i].points) continue;
             gives_all[i] = 1;
             found = true;
-            const whole_number& weight = of_.weights[supporters[i]];
+            const whole_number& weight = of_.weights[supporters[i].ballot];
             left.now -= weight * purse.now;
             left.step -= weight * purse.step;
-            by -= weight;
+            by -= weight * supporters[i].points;
         }
     }
     if (has_steps_)
-        for (const std::uint32_t ballot : supporters)
-            keep_steady({purses_[ballot].now * by, purses_[ballot].step * by}, left);
+        for (const auto& [ballot, points] : supporters)
+            keep_steady({purses_[ballot].now * by, purses_[ballot].step * by}, {left.now * points, left.step * points});
     const bool is_even = by == of_.votes[project];
     offers_[project] = {std::move(left), std::move(by), is_even};
     set_hint(project);
@@ -89,10 +85,10 @@ exact_purses::amount exact_purses::rate_against(
 offer_order exact_purses::compare(std::uint32_t left, std::uint32_t right) {
     const offered& of_left = offers_[left];
     const offered& of_right = offers_[right];
-    if (of_left.is_even && of_right.is_even) return verdict_of(of_.even_place[left], of_.even_place[right]);
+    if (of_left.is_even && of_right.is_even) return order_of(of_.even_place[left], of_.even_place[right]);
     const amount rate_left = rate_against(of_left, of_right, right), rate_right = rate_against(of_right, of_left, left);
     keep_steady(rate_left, rate_right);
-    return verdict_of(rate_left.now, rate_right.now);
+    return order_of(rate_left.now, rate_right.now);
 }
 
 bool exact_purses::is_dearer(std::uint32_t left, std::uint32_t right) {
@@ -122,11 +118,11 @@ void exact_purses::pay(std::uint32_t project) {
     each.now /= common;
     each.step /= common;
     refine(offers_[project].by / common);
-    for (const std::uint32_t ballot : of_.supporters(project)) {
+    for (const auto& [ballot, points] : of_.supporters(project)) {
         amount& purse = purses_[ballot];
-        const bool has_enough = purse.now >= each.now;
-        purse.now = has_enough ? whole_number(purse.now - each.now) : whole_number(0);
-        purse.step = has_enough ? whole_number(purse.step - each.step) : whole_number(0);
+        purse.now -= each.now * points;
+        purse.step -= each.step * points;
+        if (purse.now < 0) purse = {};
     }
 }
 

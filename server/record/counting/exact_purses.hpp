@@ -12,14 +12,18 @@ namespace sawt {
 
 enum class offer_order : std::uint8_t { less, equal, greater, unsure };
 
+template <class Number> offer_order order_of(const Number& left, const Number& right) {
+    return left < right ? offer_order::less : left == right ? offer_order::equal : offer_order::greater;
+}
+
 class exact_purses {
 public:
     // Everybody has `share` for each unit of weight, and `step` more at each step.
     exact_purses(const shares_problem& of, const whole_number& share, const whole_number& step);
 
     // Finds what each supporter would pay for the project at most: less when they cannot afford it, greater when they
-    // can.
-    offer_order offer(std::uint32_t project);
+    // can. `best` is the cheapest project of this round so far, which only range_purses needs.
+    offer_order offer(std::uint32_t project, std::optional<std::uint32_t> best);
 
     // Compares what two projects cost for their utility by their last offers; and whether the first surely costs more.
     // Offers only grow, so an old one is a bound from below. Before its first offer a project costs what it would if
@@ -41,7 +45,7 @@ private:
         whole_number step;
     };
 
-    // Each pays amount / by, or all one has if that is less.
+    // Each pays amount / by for each point, or all one has if that is less.
     struct offered {
         amount sum;
         whole_number by;

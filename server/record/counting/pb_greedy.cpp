@@ -2,9 +2,10 @@
 // funded if it still fits. Parameters: `budget` and `costs`; `by`: `votes` (default) or `votes_per_cost`; `skip`: pass
 // over what does not fit (default), or end there. Ties go to the project earlier on the ballot paper, whatever
 // `tie_break` says, so no tie is reported; the ranking is by votes and shows them. Projects without a vote are never
-// funded. A project that costs nothing always fits, and comes first when votes are divided by costs.
+// funded. A project that costs nothing always fits, and comes first when votes are divided by costs. Where
+// ballots give points (budget_ballot.hpp), each point is a vote.
 #include "additive.hpp"
-#include "approval_ballot.hpp"
+#include "budget_ballot.hpp"
 #include "methods.hpp"
 #include "project_budget.hpp"
 
@@ -16,13 +17,14 @@ namespace {
 
 class pb_greedy final : public additive_rule {
 public:
-    explicit pb_greedy(const rule_spec& spec) : additive_rule(spec), budget_(params(spec.params), paper()) {
+    explicit pb_greedy(const rule_spec& spec)
+        : additive_rule(spec), budget_(params(spec.params), paper()), ballot_(params(spec.params), paper()) {
         const params rules(spec.params);
         per_cost_ = rules.one_of("by", {"votes", "votes_per_cost"}) == "votes_per_cost";
         skip_ = rules.yes_or_no("skip", true);
     }
 
-    reading read(const nlohmann::json& ballot) const override { return read_approvals(paper(), ballot); }
+    reading read(const nlohmann::json& ballot) const override { return ballot_.read(paper(), ballot); }
 
 private:
     void complete(outcome& result) const override {
@@ -51,6 +53,7 @@ private:
     }
 
     project_budget budget_;
+    budget_ballot ballot_;
     bool per_cost_ = false;
     bool skip_ = true;
 };

@@ -6,7 +6,9 @@
 // (then add by votes what fits), `add1` (shares start at a whole number, unless `integral` is false, and are raised by
 // `increment`, 1 by default, while what is bought costs no more than the budget; with `exhaustive`, the default, until
 // nothing more fits), `add1_greedy` (both). Scores are the votes, and the ranking is by votes. Exact throughout.
-#include "approval_ballot.hpp"
+// Where ballots give points (budget_ballot.hpp), each point is a vote, and supporters pay in proportion to their
+// points.
+#include "budget_ballot.hpp"
 #include "equal_shares.hpp"
 #include "methods.hpp"
 #include "ranking.hpp"
@@ -20,7 +22,10 @@ namespace {
 class pb_mes final : public counting_rule {
 public:
     explicit pb_mes(const rule_spec& spec)
-        : paper_(spec.options), wanted_(read_places(params(spec.params))), budget_(params(spec.params), paper_) {
+        : paper_(spec.options),
+          wanted_(read_places(params(spec.params))),
+          budget_(params(spec.params), paper_),
+          ballot_(params(spec.params), paper_) {
         const params from(spec.params);
         rules_.by_cost = from.one_of("utility", {"cost", "cardinality"}) == "cost";
         const auto completion = from.one_of("completion", {"none", "greedy", "add1", "add1_greedy"});
@@ -33,7 +38,7 @@ public:
             rules_.increment = *increment;
     }
 
-    reading read(const nlohmann::json& ballot) const override { return read_approvals(paper_, ballot); }
+    reading read(const nlohmann::json& ballot) const override { return ballot_.read(paper_, ballot); }
 
     std::unique_ptr<tally> open_tally() const override { return std::make_unique<ballot_pile>(); }
 
@@ -94,6 +99,7 @@ private:
     ballot_paper paper_;
     places wanted_;
     project_budget budget_;
+    budget_ballot ballot_;
     equal_shares_rules rules_;
     bool greedy_ = false;
 };

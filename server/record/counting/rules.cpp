@@ -1,3 +1,4 @@
+#include "budget_ballot.hpp"
 #include "exact_json.hpp"
 #include "methods.hpp"
 #include "priority_axes.hpp"
@@ -153,6 +154,9 @@ nlohmann::json parameters_in_force(std::string_view of_method, const nlohmann::j
     };
     for_each_word(common_params, tell);
     if (found != nullptr) for_each_word(found->params, tell);
+    if (given != nullptr && given->is_object())
+        for (const auto& [name, value] : given->items())
+            if (is_case_only_parameter(of_method, name)) in_force[name] = value;
     if (const auto axes = in_force.find("axes"); axes != in_force.end()) {
         const auto read = read_axes(from);
         for (std::size_t i = 0; i < read.size(); ++i)

@@ -4,9 +4,9 @@
 
 namespace sawt {
 
-shares_problem::shares_problem(const approval_profile& ballots, const project_budget& budget, bool by_cost,
+shares_problem::shares_problem(const approval_profile& ballots, const project_budget& budget, bool utility_is_cost,
     std::span<const rational> shares, const std::optional<std::pair<std::uint32_t, std::uint32_t>>& swapped)
-    : weights(ballots.weights), votes(ballots.votes) {
+    : weights(ballots.weights), votes(ballots.votes), by_cost(utility_is_cost) {
     const std::size_t projects = budget.costs.size();
     whole_number smallest = 1;
     for (const rational& share : shares) smallest = lcm(smallest, denominator(share));
@@ -23,7 +23,8 @@ shares_problem::shares_problem(const approval_profile& ballots, const project_bu
     supporter.resize(ballots.approved.size());
     std::vector<std::size_t> next(first.begin(), first.end() - 1);
     for (std::uint32_t ballot = 0; ballot < ballots.ballots(); ++ballot)
-        for (const std::uint32_t project : ballots.approved_by(ballot)) supporter[next[project]++] = ballot;
+        for (std::size_t i = ballots.first[ballot]; i < ballots.first[ballot + 1]; ++i)
+            supporter[next[ballots.approved[i]]++] = {ballot, ballots.points[i]};
 
     std::vector<std::uint32_t> order;
     for (std::uint32_t project = 0; project < projects; ++project)

@@ -23,6 +23,9 @@ std::optional<std::uint32_t> next_unfunded(const facts& f) {
     return next;
 }
 
+// The sentences about approvals and votes would be wrong for the points and ranks that a count case may have.
+bool has_approvals(const facts& f) { return f.word("ballot", "approve") == "approve"; }
+
 void tell_funding(const facts& f, telling& t) {
     const auto budget = f.number("budget"), spent = exact_number(f.told({"spent"}));
     if (!budget || !spent) return;
@@ -42,7 +45,7 @@ void tell_funding(const facts& f, telling& t) {
     }
     const auto* costs = f.rule("costs");
     const auto cost = costs ? exact_number(find(*costs, {f.id(*next)})) : std::nullopt;
-    if (!cost) return;
+    if (!cost || !has_approvals(f)) return;
     const argument a{"a", f.name(*next)}, x{"x", *f.score(*next)};
     // Without a completion shares alone decide, and money that nobody may use can be left.
     const bool by_shares_alone = f.what().method == "pb_mes" && !f.word("completion", "none").ends_with("greedy");
@@ -53,7 +56,8 @@ void tell_funding(const facts& f, telling& t) {
 }
 
 void tell_budget_rule(const facts& f, telling& t) {
-    if (const auto budget = f.number("budget")) t.how.push_back({say::approve_projects, {{"budget", *budget}}});
+    if (const auto budget = f.number("budget"); budget && has_approvals(f))
+        t.how.push_back({say::approve_projects, {{"budget", *budget}}});
 }
 
 }  // namespace

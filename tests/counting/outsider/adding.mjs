@@ -16,6 +16,7 @@ const pointed = (given) => [...given].map(([option, points]) => [option, whole(p
 const all = (scores) => sum([...scores.values()]);
 
 export const approved = (vote) => added(vote, marked);
+export const pointsGiven = (vote) => added(vote, pointed);
 
 export function plurality(vote) {
   const scores = added(vote, marked);

@@ -56,6 +56,15 @@ function ranking(ballot, options, { strict = false, max_ranked }) {
   return tiers;
 }
 
+/** The points that a ballot of a budget gives to projects. */
+function projectPoints(ballot, options, params) {
+  if (params.ballot === 'points') return points(ballot, options, (value) => value >= 0 && value <= 1e9);
+  if (params.ballot !== 'ranking') return new Map(approvals(ballot, options).map((project) => [project, 1]));
+  const max_ranked = params.max_ranked ?? options.length;
+  const tiers = ranking(ballot, options, { strict: true, max_ranked });
+  return new Map(tiers.map(([project], place) => [project, max_ranked - place]));
+}
+
 function pairs(ballot, options) {
   const alone = ['winner', 'loser', 'tie', 'skip'].some((member) => member in ballot);
   if (!alone && !('pairs' in ballot)) return [];
@@ -125,7 +134,8 @@ const readers = {
   words: (ballot, options, params) => termsOf(ballot, params, need),
   sheets: (ballot, options, params) => sheetsOf(ballot, options, params, need),
 };
-for (const method of ['qa_upvotes', 'pb_greedy', 'pb_mes', 'seq_pav', 'seq_phragmen']) readers[method] = approvals;
+for (const method of ['pb_greedy', 'pb_mes']) readers[method] = projectPoints;
+for (const method of ['qa_upvotes', 'seq_pav', 'seq_phragmen']) readers[method] = approvals;
 for (const method of ['score', 'agreement', 'delphi', 'star']) readers[method] = scores;
 for (const method of ['borda', 'condorcet', 'schulze', 'ranked_pairs', 'irv', 'stv', 'concordance'])
   readers[method] = ranking;

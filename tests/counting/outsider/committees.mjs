@@ -1,5 +1,5 @@
 // The methods of counting-rules.txt that choose a set from approvals: pb_greedy, pb_mes, seq_pav, seq_phragmen.
-import { approved } from './adding.mjs';
+import { approved, pointsGiven } from './adding.mjs';
 import { least, one, read, sum, whole, zero } from './fraction.mjs';
 import { byScore } from './places.mjs';
 
@@ -33,7 +33,7 @@ function addWhatFits(bought, order, { budget, costs }, skip = true) {
 
 export function pb_greedy(vote) {
   const { options, params } = vote;
-  const votes = approved(vote);
+  const votes = pointsGiven(vote);
   const withVotes = options.filter((project) => isMore(votes.get(project), zero));
   const cost = (project) => read(params.costs[project]);
   const free = withVotes.filter((project) => cost(project).equals(zero));
@@ -49,7 +49,7 @@ export function pb_greedy(vote) {
 function buy({ counted, options, params }, votes, b) {
   const cost = new Map(options.map((project) => [project, read(params.costs[project])]));
   const purses = counted.map(({ says, weight }) => ({ says, weight, money: b }));
-  const supporters = (project) => purses.filter(({ says, weight }) => says.includes(project) && isMore(weight, zero));
+  const supporters = (project) => purses.filter(({ says, weight }) => says.has(project) && isMore(weight, zero));
   const withVotes = options.filter((project) => isMore(votes.get(project), zero));
   const bought = sorted(
     withVotes.filter((project) => cost.get(project).equals(zero)),
@@ -61,14 +61,16 @@ function buy({ counted, options, params }, votes, b) {
     (project) => zero.minus(cost.get(project)),
     (project) => votes.get(project),
   );
+  const pointsOf = (purse, project) => whole(purse.says.get(project));
   const priceOf = (project) => {
     let needed = cost.get(project);
     let weight = votes.get(project);
-    for (const purse of supporters(project).sort((a, c) => a.money.compare(c.money))) {
+    const perPoint = (purse) => purse.money.over(pointsOf(purse, project));
+    for (const purse of supporters(project).sort((a, c) => perPoint(a).compare(perPoint(c)))) {
       const each = needed.over(weight);
-      if (purse.money.compare(each) >= 0) return each;
+      if (perPoint(purse).compare(each) >= 0) return each;
       needed = needed.minus(purse.money.times(purse.weight));
-      weight = weight.minus(purse.weight);
+      weight = weight.minus(purse.weight.times(pointsOf(purse, project)));
       if (weight.equals(zero)) break;
     }
     return null;
@@ -84,7 +86,8 @@ function buy({ counted, options, params }, votes, b) {
       if (!best || rate.compare(best.rate) < 0) best = { project, price, rate };
     }
     if (!best) return bought;
-    for (const purse of supporters(best.project)) purse.money = purse.money.minus(least(purse.money, best.price));
+    for (const purse of supporters(best.project))
+      purse.money = purse.money.minus(least(purse.money, best.price.times(pointsOf(purse, best.project))));
     bought.push(best.project);
     open = affordable.filter((project) => project !== best.project);
   }
@@ -92,7 +95,7 @@ function buy({ counted, options, params }, votes, b) {
 
 export function pb_mes(vote) {
   const { counted, options, params, weight } = vote;
-  const votes = approved(vote);
+  const votes = pointsGiven(vote);
   const { completion = 'none', integral = true, exhaustive = true } = params;
   const budget = read(params.budget);
   const costs = (list) => sum(list.map((project) => read(params.costs[project])));

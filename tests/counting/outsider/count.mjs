@@ -38,7 +38,7 @@ function plain(value) {
 }
 
 export function count({ params, ...rest }) {
-  const file = { ...rest, params: params ?? {} };
+  const file = { ...rest, params: { ballot: rest.ballot, ...params } };
   if (file.method !== 'delphi') return plain(countList(file, file.ballots).result);
   const rounds = (file.rounds ?? [file]).map(({ ballots }) => countList(file, ballots));
   const last = rounds.at(-1) ?? countList(file, []);
