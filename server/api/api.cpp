@@ -2,6 +2,7 @@
 
 #include "server/core/frames.hpp"
 #include "server/api/api_requests.hpp"
+#include "server/export/csv.hpp"
 #include "server/hall/session.hpp"
 #include "server/net/static_site.hpp"
 #include "server/net/typed_address.hpp"
@@ -105,6 +106,7 @@ std::vector<route> api::route_table() {
         {get, workshop + "checkpoint", participant, &api::checkpoint},
         {get, workshop + "proof", participant, &api::prove},
         {get, workshop + "consistency", participant, &api::prove_growth},
+        {get, workshop + "ballots", organiser, &api::download_ballots, {.method_first = true, .when_stopped = true}},
     };
     // The log of a stopped workshop is as it was, and can be taken home.
     for (const download_kind& kind : download_kinds())
@@ -288,9 +290,14 @@ void api::download(const net::request& asked, room_host* host, const answer& don
         ? agenda_copy_named(net::query_value(asked.query, "as").value_or("template"))
         : agenda_copy::as_template;
     if (!as) return done(error(400, "bad-message", asked, R"(as must be "template" or "repeat")"));
-    auto make = [this, asked, code = host->code(), signer = host->signer(), kind, as = *as, done] {
-        auto made = make_download(
-            rooms_.log(), code, kind.format, {std::string(download_language(asked, kind.format)), &signer, {}, as});
+    const auto delimiter_name =
+        kind.format == download_format::csv ? net::query_value(asked.query, "delimiter") : std::nullopt;
+    const auto delimiter = exporting::csv_delimiter_named(delimiter_name.value_or(""));
+    if (delimiter_name && !delimiter)
+        return done(error(400, "bad-message", asked, "delimiter must be comma, semicolon or tab"));
+    auto make = [this, asked, code = host->code(), signer = host->signer(), kind, as = *as, delimiter, done] {
+        auto made = make_download(rooms_.log(), code, kind.format,
+            {std::string(download_language(asked, kind.format)), &signer, {}, as, delimiter});
         if (!made) {
             spdlog::error("download of {}: {}", code, made.error().message());
             return done(error(500, "server-error", asked));

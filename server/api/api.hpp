@@ -48,7 +48,7 @@ private:
     std::optional<net::response> check_role(route_role role, const net::request& asked, const room_host* host);
 
     route::handler number, metrics, plan, list_workshops, found, no_route;
-    route::handler replace_agenda, set_archived, delete_workshop, change_keys, download;
+    route::handler replace_agenda, set_archived, delete_workshop, change_keys, download, download_ballots;
     route::handler hello, cast, results, whole_round, checkpoint, prove, prove_growth;
 
     void answer_created(const net::request& asked, const hall::founding& made, const answer& done);

@@ -41,14 +41,15 @@ struct keys_options : log_options {
 
 int print_keys(const keys_options& with);
 
-int count(const std::vector<std::string>& case_files);
-
 struct export_options : log_options {
     std::string code;
-    std::string format = "jsonl";
+    std::string format;           // "" to go by the extension of `to`
     std::string as = "template";  // of an agenda
     std::string language;         // of the report and the sheets; "" for the first of the workshop's
     std::string to;               // "" for standard output
+    std::string delimiter;        // of a CSV file; "" for that of the language
+    std::string item;             // the vote whose ballots are exported
+    std::uint32_t round = 0;      // of that vote; 0 for the official one
 };
 
 int write_export(const export_options& with);

@@ -1,10 +1,13 @@
 #include "server/cli/commands.hpp"
+#include "server/cli/export_format.hpp"
 #include "server/cli/kept_keys.hpp"
 #include "server/cli/kept_log.hpp"
 #include "server/cli/taken_home.hpp"
 #include "server/cli/terminal.hpp"
 
 #include "server/downloads/downloads.hpp"
+#include "server/downloads/round_download.hpp"
+#include "server/export/csv.hpp"
 #include "server/log/advice.hpp"
 #include "server/platform/process.hpp"
 
@@ -46,13 +49,58 @@ bool is_for_people(hall::download_format format) {
         format == hall::download_format::report || format == hall::download_format::agenda;
 }
 
+int fail_to_create(const std::string& format, const boost::system::error_code& why) {
+    return fail(why == log::needs_newer_version() ? 2 : 1, log::sentence("the " + format + " cannot be created", why));
+}
+
+int deliver(const export_options& with, const std::function<bool(std::ostream&)>& write) {
+    if (!with.to.empty()) {
+        const auto why = write_for_owner(with.to, write);
+        return why ? fail(1, *why) : 0;
+    }
+    const bool on_terminal = platform::is_terminal(platform::stream::output);
+    return write(on_terminal ? std::cout : terminal::unguarded()) ? 0 : fail(1, "standard output cannot be written");
+}
+
+int export_round(const log::event_log& from, const export_options& with, const formats::ballot_format& format) {
+    const auto made = hall::make_round_download(from, with.code, {with.item, with.round, with.language}, format);
+    if (!made) return fail_to_create(std::string(format.name), made.error());
+    if (const auto* why = std::get_if<formats::export_refusal>(&*made)) return fail(2, why->text);
+    const auto& file = std::get<formats::written_file>(*made);
+    if (format.name == "preflib" && formats::format_by_extension(with.to) == &format &&
+        !with.to.ends_with(file.extension))
+        fail(0, "warning: other programs will expect the extension " + file.extension + " for these ballots");
+    return deliver(with, [&](std::ostream& to) { return static_cast<bool>(to << file.text << std::flush); });
+}
+
+int export_workshop(const log::event_log& from, const export_options& with, const hall::download_kind& kind) {
+    std::optional<note_signer> signer;
+    if (kind.format == hall::download_format::jsonl || kind.format == hall::download_format::hand_over) {
+        auto found = signer_of(with);
+        if (const auto* why = std::get_if<key_problem>(&found)) return fail(1, why->text);
+        signer = std::get<std::optional<note_signer>>(std::move(found));
+    }
+    auto made = hall::make_download(from, with.code, kind.format,
+        {with.language, signer ? &*signer : nullptr,
+            [](entry_number upto) {
+                fail(0,
+                    "a secret vote is open, so this export ends at entry " + std::to_string(upto) +
+                        ", before the vote began; export again after it closes");
+            },
+            agenda_copy_named(with.as).value(), exporting::csv_delimiter_named(with.delimiter)});
+    if (!made) return fail_to_create(std::string(kind.name), made.error());
+    return deliver(with, [&](std::ostream& to) { return copy(*made, to); });
+}
+
 }  // namespace
 
 int write_export(const export_options& with) {
-    const hall::download_format format = hall::download_named(with.format)->format;
+    const std::string format = export_format_of(with);
+    if (const auto why = export_option_problem(with, format)) return fail(2, *why);
+    const hall::download_kind* kind = hall::download_named(format);
     const bool on_terminal = with.to.empty() && platform::is_terminal(platform::stream::output);
-    if (on_terminal && !is_for_people(format))
-        return fail(2, "a terminal cannot show " + with.format + "; write it to a file with -o");
+    if (on_terminal && kind != nullptr && !is_for_people(kind->format))
+        return fail(2, "a terminal cannot show " + format + "; write it to a file with -o");
     if (!with.to.empty())
         if (const auto why = why_not_there(with.to, with.data)) return fail(2, *why);
     auto opened = open_log(with, log::access::read_only);
@@ -68,29 +116,8 @@ int write_export(const export_options& with) {
             "there is no workshop " + with.code + " in " + place_of(with) +
                 (codes.empty() ? "; it has no workshops" : "; its workshops are " + codes));
     }
-    std::optional<note_signer> signer;
-    if (format == hall::download_format::jsonl || format == hall::download_format::hand_over) {
-        auto found = signer_of(with);
-        if (const auto* why = std::get_if<key_problem>(&found)) return fail(1, why->text);
-        signer = std::get<std::optional<note_signer>>(std::move(found));
-    }
-    auto made = hall::make_download(from, with.code, format,
-        {with.language, signer ? &*signer : nullptr,
-            [](entry_number upto) {
-                fail(0,
-                    "a secret vote is open, so this export ends at entry " + std::to_string(upto) +
-                        ", before the vote began; export again after it closes");
-            },
-            agenda_copy_named(with.as).value()});
-    if (!made)
-        return fail(made.error() == log::needs_newer_version() ? 2 : 1,
-            log::sentence("the " + with.format + " cannot be created", made.error()));
-    if (with.to.empty())
-        return copy(*made, on_terminal ? std::cout : terminal::unguarded())
-            ? 0
-            : fail(1, "standard output cannot be written");
-    const auto why = write_for_owner(with.to, [&](std::ostream& to) { return copy(*made, to); });
-    return why ? fail(1, *why) : 0;
+    return kind != nullptr ? export_workshop(from, with, *kind)
+                           : export_round(from, with, *formats::format_named(format));
 }
 
 }  // namespace sawt::cli

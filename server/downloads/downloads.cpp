@@ -6,7 +6,7 @@
 #include "server/export/html/report.hpp"
 #include "server/export/xlsx/workbook.hpp"
 #include "server/downloads/zip_archive.hpp"
-#include "server/log/advice.hpp"
+#include "server/downloads/log_replay.hpp"
 #include "server/assets/pages.hpp"
 #include "server/platform/clock.hpp"
 
@@ -16,13 +16,10 @@
 
 #include <algorithm>
 #include <array>
-#include <limits>
 
 namespace sawt::hall {
 
 namespace {
-
-constexpr std::uint64_t all = std::numeric_limits<std::int64_t>::max();
 
 constexpr std::array kinds{
     download_kind{download_format::jsonl, "jsonl", "log.jsonl", ".jsonl", "application/jsonl; charset=utf-8"},
@@ -35,29 +32,6 @@ constexpr std::array kinds{
     download_kind{download_format::hand_over, "hand-over", "hand-over.zip", ".zip", "application/zip"},
     download_kind{download_format::agenda, "agenda", "agenda.json", "-agenda.json", "application/json; charset=utf-8"},
 };
-
-boost::system::error_code damaged() { return make_error_code(boost::system::errc::illegal_byte_sequence); }
-
-boost::system::error_code fold(
-    const log::event_log& from, const std::string& code, std::uint64_t most, exporting::chronicle& into) {
-    bool sound = true;
-    const auto read =
-        from.follow(code, 1, most, [&](log::stored_entry&& one) { sound = sound && into.add(one.line, one.leaf); });
-    if (!read) return read.error();
-    if (into.needs_newer_version()) return log::needs_newer_version();
-    return sound ? boost::system::error_code() : damaged();
-}
-
-// All that may be given away now: the whole log, or as much of it as nobody can tell from how a secret vote stands that
-// goes on.
-boost::system::error_code fold_public(const log::event_log& from, const std::string& code, exporting::chronicle& into) {
-    if (const auto failed = fold(from, code, all, into)) return failed;
-    const entry_number upto = into.state().last_public();
-    if (upto == into.state().last()) return {};
-    into = exporting::chronicle();
-    into.end_early();
-    return fold(from, code, upto, into);
-}
 
 // The first `most` entries.
 boost::system::error_code write_jsonl(const log::event_log& from, const std::string& code, std::uint64_t most,
@@ -74,8 +48,7 @@ boost::system::error_code write_jsonl(const log::event_log& from, const std::str
 }
 
 boost::system::error_code write_csv(const log::event_log& from, const exporting::chronicle& folded,
-    const exporting::minutes& told, std::string_view language, platform::file& to) {
-    const char separator = exporting::csv_separator(language);
+    const exporting::minutes& told, char separator, platform::file& to) {
     const exporting::log_table table(folded, told);
     to.write(exporting::csv_head(table, separator));
     const auto read = from.follow(folded.state().code(), 1, folded.state().last(),
@@ -147,7 +120,7 @@ boost::system::result<platform::file> make_hand_over(
         archive->add(folder + "plan-" + language + ".docx", *plan);
     }
     boost::system::error_code failed = add_written(
-        *archive, folder + "log.csv", [&](platform::file& to) { return write_csv(from, folded, told, "", to); });
+        *archive, folder + "log.csv", [&](platform::file& to) { return write_csv(from, folded, told, ',', to); });
     if (!failed)
         failed = add_written(*archive, folder + "log.jsonl",
             [&](platform::file& to) { return write_jsonl(from, state.code(), state.last(), signer, to); });
@@ -181,7 +154,8 @@ boost::system::result<platform::file> make_download(
     exporting::chronicle folded;
     // An agenda holds no ballots, so an open secret vote need not hold back later edits.
     const bool is_agenda = format == download_format::agenda;
-    if (const auto failed = is_agenda ? fold(from, code, all, folded) : fold_public(from, code, folded)) return failed;
+    if (const auto failed = is_agenda ? replay_all(from, code, folded) : replay_public(from, code, folded))
+        return failed;
     if (folded.ends_early() && on.held_back) on.held_back(folded.state().last());
     if (format == download_format::xlsx) return make_workbook(from, folded, exporting::minutes_of(folded), on.language);
     if (format == download_format::plan) return make_document(exporting::minutes_of(folded), on.language);
@@ -192,7 +166,8 @@ boost::system::result<platform::file> make_download(
     if (format == download_format::jsonl) {
         failed = write_jsonl(from, code, folded.state().last(), on.signer, *file);
     } else if (format == download_format::csv) {
-        failed = write_csv(from, folded, exporting::minutes_of(folded), on.language, *file);
+        const char delimiter = on.delimiter.value_or(exporting::csv_separator(on.language));
+        failed = write_csv(from, folded, exporting::minutes_of(folded), delimiter, *file);
     } else {
         file->write(is_agenda ? agenda_json(folded.state(), on.as).dump(2) + "\n"
                               : report_html(exporting::minutes_of(folded), on.language));

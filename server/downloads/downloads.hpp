@@ -12,6 +12,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -45,6 +46,7 @@ struct download_terms {
     std::function<void(entry_number upto)>
         held_back{};  // told when a secret vote is open, so that the download ends before its opening
     agenda_copy as = agenda_copy::as_template;  // of the agenda
+    std::optional<char> delimiter{};            // of the CSV file, in place of the language's
 };
 
 // Blocks.

@@ -26,6 +26,13 @@ char csv_separator(std::string_view language) {
     return known && facts_of(*known).numbers.point == "," ? ';' : ',';
 }
 
+std::optional<char> csv_delimiter_named(std::string_view name) {
+    if (name == "comma" || name == ",") return ',';
+    if (name == "semicolon" || name == ";") return ';';
+    if (name == "tab" || name == "\t" || name == "\\t") return '\t';
+    return std::nullopt;
+}
+
 std::string csv_cell(std::string_view written) {
     const std::string cleaned = without_overrides(std::string(written));
     const std::string_view text = cleaned;
@@ -33,7 +40,7 @@ std::string csv_cell(std::string_view written) {
     if (!text.empty() && std::string_view("\t\r").find(text.front()) != std::string_view::npos) safe.push_back('\'');
     // Whatever program opens it may part cells at a comma, a semicolon or a tab, and takes no quotes that do not begin
     // a cell of its own: so each place where a cell might begin is guarded.
-    bool may_begin = !(text.starts_with('-') && is_id(text));
+    bool may_begin = true;
     for (std::size_t i = 0; i < text.size(); ++i) {
         if (may_begin && begins_formula(text.substr(i))) safe.push_back('\'');
         safe.push_back(text[i]);

@@ -5,6 +5,7 @@
 
 #include "server/export/log_table.hpp"
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -12,6 +13,9 @@ namespace sawt::exporting {
 
 // What spreadsheets in this language part cells with: a semicolon where the comma is the point of a number.
 char csv_separator(std::string_view language);
+
+// For "comma", "semicolon", "tab", or one of those characters. csv_cell guards cells against these three only.
+std::optional<char> csv_delimiter_named(std::string_view name);
 
 // The first line, with the byte-order mark before it.
 std::string csv_head(const log_table& of, char separator = ',');
@@ -21,8 +25,7 @@ std::string csv_line(const log_table& of, std::string_view line, char separator 
 
 // One cell as RFC 4180 writes it, also with quotes where it holds a semicolon or a tab, since some programs split
 // there. Formula characters (= + - @, tab, carriage return, NUL) are neutralised by an apostrophe at its start and
-// wherever such a program would see a cell begin; an id that begins with "-" can do nothing and stays as the log has
-// it.
+// wherever such a program would see a cell begin. Every text in every CSV file that Sawt writes passes through here.
 std::string csv_cell(std::string_view text);
 
 }  // namespace sawt::exporting

@@ -174,8 +174,8 @@ TEST_CASE("a spreadsheet finds no formula in a cell") {
     CHECK(csv_cell("x;\"=1+1\"") == "\"x;\"\"'=1+1\"\"\"");
     CHECK(csv_cell("x\ty") == "\"x\ty\"");
     CHECK(csv_cell("two - or = three; four") == "\"two - or = three; four\"");
-    // An id is no formula, and must be that of the log.
-    CHECK(csv_cell("-Ab_9") == "-Ab_9");
+    // Pseudonyms and ballot ids can begin with a minus sign too.
+    CHECK(csv_cell("-Ab_9") == "'-Ab_9");
     CHECK(csv_cell("-1+cmd|x") == "'-1+cmd|x");
     running w;
     w.acts(deed::open, "priorities");

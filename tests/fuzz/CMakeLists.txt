@@ -27,6 +27,9 @@ endif()
 sawt_fuzz_target(count count count_fuzz.cpp)
 target_link_libraries(${target} PRIVATE sawt::sawt)
 
+sawt_fuzz_target(formats formats formats_fuzz.cpp)
+target_link_libraries(${target} PRIVATE sawt_formats)
+
 sawt_fuzz_target(request requests request_fuzz.cpp ${PROJECT_SOURCE_DIR}/tests/net/fake_pages.cpp)
 target_link_libraries(${target} PRIVATE sawt_net sawt_options)
 

@@ -15,7 +15,9 @@ const publicHeaders = (names) => names.split(' ').map((name) => `include/sawt/${
 const LAYERS = [
   [
     'server/record',
-    ...publicHeaders('canonical group_order languages numbers rational refusal text text_stacks detail/plain_json'),
+    ...publicHeaders(
+      'canonical group_order languages numbers rational refusal text text_input text_stacks detail/plain_json',
+    ),
   ],
   ['server/record/counting', ...publicHeaders('counting')],
   [
@@ -30,6 +32,7 @@ const LAYERS = [
   ['server/wasm', 'server/wasm/stand_ins', 'server/wasm/stand_ins/openssl'],
   ['server/export', 'server/export/html'],
   ['server/export/docx'],
+  ['server/formats'],
   ['server/auth'],
   ['server/platform', 'server/platform/posix', 'server/platform/linux'],
   ['server/assets'],

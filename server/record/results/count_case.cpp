@@ -1,16 +1,18 @@
 // `sawt count`: one file with rules and ballots in, one result out. It goes through the same ballot box as a live
 // workshop.
-#include <sawt/ballot_box.hpp>
+#include "count_case.hpp"
 
+#include "server/record/counting/budget_ballot.hpp"
 #include "server/record/counting/exact_json.hpp"
 #include "server/record/counting/params.hpp"
+
+#include <sawt/detail/kept_ballots.hpp>
 
 #include <nlohmann/json.hpp>
 
 #include <limits>
 #include <map>
 #include <set>
-#include <unordered_map>
 
 namespace sawt {
 
@@ -53,12 +55,8 @@ struct cast_ballots {
     std::string group;
     std::uint64_t n = 1;
     rational weight = 1;
-    standing is = standing::invalid;  // in the box
-    std::size_t place = 0;            // in its list
+    std::size_t place = 0;  // in its list
 };
-
-// The ballot that counts for each voter with an id.
-using ballots_by_voter = std::unordered_map<std::string, cast_ballots>;
 
 std::string read_id(const json& entry, const char* name, const std::string& path) {
     const auto found = entry.find(name);
@@ -86,6 +84,14 @@ cast_ballots read_ballots(
     }
     cast.group = read_id(entry, "group", path);
     cast.ballot = rule.read(entry);
+    return cast;
+}
+
+// The ballot that counts for each voter with an id is kept as CBOR, since a file may have millions of them.
+cast_ballots read_again(const kept_ballot& kept, const counting_rule& rule) {
+    weights_together unused;
+    cast_ballots cast = read_ballots(json::from_cbor(kept.ballot), rule, "", unused);
+    cast.place = kept.entry;
     return cast;
 }
 
@@ -123,9 +129,10 @@ private:
     std::map<std::string_view, of_reason> by_reason_;
 };
 
-ballots_by_voter fill(ballot_box& box, const json& list, const std::string& list_path, invalid_ballots& invalid) {
+kept_ballots fill(ballot_box& box, const json& list, const std::string& list_path, const ballot_source& more,
+    invalid_ballots& invalid) {
     if (!list.is_array()) refuse(list_path, "must be a list of ballots");
-    ballots_by_voter last_of_voter;
+    kept_ballots last_of_voter;
     invalid.begin_list(list_path);
     const auto look_at = [&](const cast_ballots& cast) {
         if (const auto why = box.objection_to(cast.ballot, cast.group, cast.weight); !why.empty())
@@ -133,54 +140,61 @@ ballots_by_voter fill(ballot_box& box, const json& list, const std::string& list
     };
     std::uint64_t total = 0;
     weights_together together;
-    for (std::size_t i = 0; i < list.size(); ++i) {
-        const std::string path = list_path + "[" + std::to_string(i) + "]";
-        cast_ballots cast = read_ballots(list[i], box.rule(), path, together);
+    const ballot_visitor add = [&](const json& entry, std::size_t place) {
+        const std::string path = list_path + "[" + std::to_string(place) + "]";
+        cast_ballots cast = read_ballots(entry, box.rule(), path, together);
         if (cast.n > std::numeric_limits<std::uint64_t>::max() - total)
             refuse(path + ".n", "makes more ballots than 64 bits can number");
         total += cast.n;
-        cast.place = i;
-        cast.is = box.add(cast.ballot, cast.group, cast.n, cast.weight);
+        cast.place = place;
+        const standing is = box.add(cast.ballot, cast.group, cast.n, cast.weight);
 
-        const std::string voter = read_id(list[i], "voter", path);
-        if (voter.empty()) {
-            look_at(cast);
-            continue;
-        }
-        const auto [kept, is_first] = last_of_voter.try_emplace(voter);
-        if (!is_first)
-            box.take_back(kept->second.ballot, kept->second.group, kept->second.n, kept->second.weight, true);
-        kept->second = std::move(cast);
-    }
-    for (const auto& [voter, cast] : last_of_voter) look_at(cast);  // those that were superseded are no ballots
+        const std::string voter = read_id(entry, "voter", path);
+        if (voter.empty()) return look_at(cast);
+        std::string packed;
+        json::to_cbor(entry, packed);
+        const auto before = last_of_voter.put(voter, {place, is == standing::invalid ? "invalid" : "", packed, ""});
+        if (!before) return;
+        const cast_ballots old = read_again(*before, box.rule());
+        box.take_back(old.ballot, old.group, old.n, old.weight, true);
+    };
+    for (std::size_t i = 0; i < list.size(); ++i) add(list[i], i);
+    if (more) more(list_path, add);
+    // Superseded ballots are not reported as invalid.
+    last_of_voter.each([&](std::string_view, const kept_ballot& kept) {
+        if (kept.id == "invalid") look_at(read_again(kept, box.rule()));
+    });
     return last_of_voter;
 }
 
 struct case_round {
     ballot_box box;
-    ballots_by_voter voters;
+    kept_ballots voters;
 };
 
 json shift_of(const case_round& before, const case_round& now) {
     const counting_rule& rule = now.box.rule();
-    const auto counted = [](const cast_ballots& cast) { return cast.is == standing::counted && cast.n > 0; };
+    const auto counted = [&](const cast_ballots& cast) {
+        return now.box.stands(cast.ballot, cast.group, cast.weight) == standing::counted && cast.n > 0;
+    };
     const auto shifts = rule.open_shift();
-    for (const auto& [voter, cast] : now.voters) {
-        const auto then = before.voters.find(voter);
-        if (then == before.voters.end() || !counted(then->second) || !counted(cast)) continue;
-        shifts->add(rule.shift_between(then->second.ballot.says, cast.ballot.says), 1);
-    }
+    now.voters.each([&](std::string_view voter, const kept_ballot& kept) {
+        const auto earlier = before.voters.find(voter);
+        if (!earlier) return;
+        const cast_ballots then = read_again(*earlier, rule), cast = read_again(kept, rule);
+        if (counted(then) && counted(cast)) shifts->add(rule.shift_between(then.ballot.says, cast.ballot.says), 1);
+    });
     return json::parse(now.box.shift_since(before.box, *shifts));
 }
 
 // A question that was put several times: the common keys are those of the last round.
-template <class NewBox>
-json count_rounds(const json& file, const std::vector<std::string>& options, const NewBox& new_box) {
+template <class NewBox> json count_rounds(
+    const json& file, const std::vector<std::string>& options, const NewBox& new_box, const ballot_source& more) {
     std::vector<case_round> rounds;
     invalid_ballots invalid;
     const auto add_round = [&](const json& ballots, const std::string& path) {
         case_round& round = rounds.emplace_back(case_round{new_box(), {}});
-        round.voters = fill(round.box, ballots, path, invalid);
+        round.voters = fill(round.box, ballots, path, more, invalid);
     };
     const auto list = file.find("rounds");
     if (list == file.end()) {
@@ -211,23 +225,33 @@ json count_rounds(const json& file, const std::vector<std::string>& options, con
     return result;
 }
 
-json count(const json& file) {
+// The parameters of a case. A budget rule also learns the form of its ballots from the case's own member `ballot`.
+json case_parameters(const json& file, const std::string& method) {
+    json rules = file.value("params", json());
+    const json form = file.value("ballot", json());
+    if (is_case_only_parameter(method, "ballot") && (form == "points" || form == "ranking") &&
+        (rules.is_null() || rules.is_object()))
+        rules.emplace("ballot", form);
+    return rules;
+}
+
+json count(const json& file, const ballot_source& more) {
     if (!file.is_object()) refuse("(the file)", "must be an object {…}");
     if (case_member(file, "format") != case_format) refuse("format", "must be \"" + std::string(case_format) + "\"");
     const json& method = case_member(file, "method");
     if (!method.is_string()) refuse("method", "must be the name of a method, a text");
     const auto options = read_options(file);
-    const auto found = file.find("params");
-    const json* rules = found == file.end() ? nullptr : &*found;
+    const json given = case_parameters(file, method.get<std::string>());
+    const json* rules = &given;
 
     const auto rule = settled(make_rule({method.get_ref<const std::string&>(), rules, options}));
     const auto weighting = settled(read_weighting(rules));
     const auto entitled = settled(read_electorate(rules));
     const auto new_box = [&] { return ballot_box(rule, weighting, entitled); };
-    if (rule->open_shift()) return count_rounds(file, options, new_box);
+    if (rule->open_shift()) return count_rounds(file, options, new_box, more);
     ballot_box box = new_box();
     invalid_ballots invalid;
-    fill(box, case_member(file, "ballots"), "ballots", invalid);
+    fill(box, case_member(file, "ballots"), "ballots", more, invalid);
     json result = to_json(box.count(), box.cast(), box.entitled(), options);
     result["invalid"] = invalid.told();
     return result;
@@ -235,9 +259,11 @@ json count(const json& file) {
 
 }  // namespace
 
-std::variant<nlohmann::json, rule_problem> count_case(const nlohmann::json& file) {
+std::variant<nlohmann::json, rule_problem> count_case(const nlohmann::json& file) { return count_case(file, {}); }
+
+std::variant<nlohmann::json, rule_problem> count_case(const nlohmann::json& file, const ballot_source& more) {
     try {
-        return count(file);
+        return count(file, more);
     } catch (rule_problem& problem) {
         return std::move(problem);
     }

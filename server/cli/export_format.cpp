@@ -1,0 +1,34 @@
+#include "server/cli/export_format.hpp"
+
+#include "server/export/csv.hpp"
+#include "server/formats/ballot_format.hpp"
+#include "server/formats/reading.hpp"
+
+#include <array>
+
+namespace sawt::cli {
+
+std::string export_format_of(const export_options& with) {
+    if (!with.format.empty()) return with.format;
+    if (const auto* format = formats::format_by_extension(with.to)) return std::string(format->name);
+    // Any other ".json" is left to the log, which scripts have always got under that name.
+    constexpr auto endings = std::to_array<std::pair<const char*, const char*>>({{".csv", "csv"}, {".xlsx", "xlsx"},
+        {".html", "report"}, {".htm", "report"}, {".docx", "plan"}, {".zip", "hand-over"}, {"agenda.json", "agenda"}});
+    const std::string path = formats::lower_case(with.to);
+    for (const auto& [ending, format] : endings)
+        if (path.ends_with(ending)) return format;
+    return "jsonl";
+}
+
+std::optional<std::string> export_option_problem(const export_options& with, const std::string& format) {
+    const bool is_of_round = formats::format_named(format) != nullptr;
+    if (is_of_round && with.item.empty()) return format + " holds the ballots of one vote; name it with --item";
+    if (!is_of_round && (!with.item.empty() || with.round != 0))
+        return "--item and --round need --format blt, preflib, pabulib or abif";
+    if (with.delimiter.empty()) return std::nullopt;
+    if (format != "csv") return "--delimiter needs --format csv";
+    if (!exporting::csv_delimiter_named(with.delimiter)) return "--delimiter must be comma, semicolon or tab";
+    return std::nullopt;
+}
+
+}  // namespace sawt::cli

@@ -1,0 +1,14 @@
+// Settles what `sawt export` writes.
+#pragma once
+
+#include "server/cli/commands.hpp"
+
+namespace sawt::cli {
+
+// --format, or else the format that the extension of -o stands for, or else "jsonl".
+std::string export_format_of(const export_options& with);
+
+// What is wrong with the options that apply to some formats only.
+std::optional<std::string> export_option_problem(const export_options& with, const std::string& format);
+
+}  // namespace sawt::cli
