@@ -104,6 +104,7 @@ inEachEngine('a whole workshop', (place) => {
     if (place.engine === 'chromium') {
       for (const form of ['jsonl', 'csv'])
         assert.equal(await records.downloads(form), await running.log(form), `the page hands out log.${form} as it is`);
+      assert.match(await records.downloads('blt'), /^4 1\n\d \d 0\n/, 'and the ballots of the single-choice vote');
     }
 
     const csv = await running.log('csv');

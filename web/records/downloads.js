@@ -20,13 +20,16 @@ const FILES = {
 
 /** @param {{code: string, key: string, i18n: import('../shared/i18n.js').I18n}} place */
 export function createDownloads({ code, key, i18n }) {
-  /** @param {string} name of the address under the workshop @returns {Promise<Blob | string>} the content, or what went wrong */
+  /** @param {string} name of the address under the workshop @returns {Promise<File | string>} the content under the server's name for it, or what went wrong */
   async function request(name) {
     try {
       const answer = await fetchWith(key, `/api/workshops/${code}/${name}`, {
         headers: { 'Accept-Language': i18n.lang },
       });
-      return answer.ok ? await answer.blob() : (problemIn(await answer.text()) ?? i18n.t('download_failed'));
+      if (!answer.ok) return problemIn(await answer.text()) ?? i18n.t('download_failed');
+      const content = await answer.blob();
+      const [, file_name = name] = /filename="(.+)"/.exec(answer.headers.get('Content-Disposition') ?? '') ?? [];
+      return new File([content], file_name, { type: content.type });
     } catch {
       return i18n.t('download_failed');
     }
@@ -44,6 +47,14 @@ export function createDownloads({ code, key, i18n }) {
       const got = await request(addressIn(i18n.lang));
       if (typeof got === 'string') return got;
       saveFile(got, fileName(code, ending, open, new Date()));
+      return '';
+    },
+    /** @param {string} format @param {string} item @param {number} round @returns {Promise<string>} what went wrong, or nothing */
+    async saveBallots(format, item, round) {
+      const got = await request(`ballots?${new URLSearchParams({ format, item, round: `${round}`, lang: i18n.lang })}`);
+      if (typeof got === 'string') return got;
+      // Not as text, so that no browser adds ".txt" to the name.
+      saveFile(new Blob([got], { type: 'application/octet-stream' }), got.name);
       return '';
     },
   };

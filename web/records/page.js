@@ -9,6 +9,7 @@ import { isSealed } from '../shared/secrecy.js';
 import { itemsInOrder } from '../shared/store.js';
 import { nameTab } from '../shared/tab.js';
 import { showSampleLabel } from '../shared/sample_label.js';
+import { createBallotFiles } from './ballot_files.js';
 import { createRoundCard } from './round_card.js';
 import { createVerdict } from './verdict.js';
 
@@ -186,7 +187,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
         items.flatMap((item) => roundsOf(item).map((round) => ({ item, round }))),
         ({ item, round }) => `${item.id}/${round}`,
         () => {
-          const card = createRoundCard(i18n);
+          const card = createRoundCard(i18n, createBallotFiles(i18n, downloads));
           cards.set(card.root, card);
           return card.root;
         },

@@ -18,8 +18,11 @@ import { createWritten, isGroupWork, isWritten } from './written.js';
 /** @typedef {import('../shared/i18n.js').I18n} I18n */
 /** @typedef {import('../shared/wire.js').Item} Item */
 
-/** @param {I18n} i18n */
-export function createRoundCard(i18n) {
+/**
+ * @param {I18n} i18n
+ * @param {ReturnType<typeof import('./ballot_files.js').createBallotFiles>} [files] absent on a page without a server
+ */
+export function createRoundCard(i18n, files) {
   const title = el('bdi'),
     status = el('span', { class: 'chip' }),
     number = el('span', { class: 'chip' }),
@@ -60,6 +63,7 @@ export function createRoundCard(i18n) {
     by_group,
     uncut,
     verdict,
+    files?.root ?? null,
   );
 
   /** @param {import('../shared/store.js').State} state @param {Item} plan @param {number} round @param {import('./checker.js').Check} check */
@@ -153,6 +157,7 @@ export function createRoundCard(i18n) {
         known: state.workshop?.groups ?? [],
         caption: `${i18n.pick(item.title).text}: ${i18n.t('by_group')}`,
       });
+    files?.update(item, round, state_of === 'closed' && counted);
     drawVerdict(check, item.id, round, cast);
     if (group_work && verdict.dataset.verdict !== 'wrong') setShown(verdict, false);
   }
