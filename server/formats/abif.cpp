@@ -202,6 +202,11 @@ private:
     bool is_approval_ = false;
 };
 
+// ABIF has no way to escape a bracket, and other readers take any "#" for the start of a comment.
+std::string abif_text(std::string_view text) {
+    return replaced(replaced(replaced(single_line(text), "[", "("), "]", ")"), "#", "＃");
+}
+
 std::string abif_metadata(const char* key, const nlohmann::json& value) {
     return "{\"" + std::string(key) + "\": " + value.dump() + "}\n";
 }
@@ -220,7 +225,7 @@ std::vector<preference> approvals_as_ratings(const election& of, const ballot_li
 election read_abif(std::string_view text, const ballot_sink& each) { return abif_reader(text, each).read(); }
 
 written_file write_abif(const election& of, std::span<const ballot_line> ballots) {
-    std::string text = abif_metadata("title", single_line(of.title));
+    std::string text = abif_metadata("title", abif_text(of.title));
     const bool is_approval = of.kind == ballot_kind::approvals;
     text += abif_metadata("ballot_type",
         is_approval                          ? "choose_many"
@@ -233,9 +238,7 @@ written_file write_abif(const election& of, std::span<const ballot_line> ballots
     if (of.scale_max) text += abif_metadata("max_rating", *of.scale_max);
     text += rule_comments(of);
     for (std::size_t i = 0; i < of.candidates.size(); ++i) {
-        // ABIF has no way to escape a bracket.
-        const std::string name = replaced(replaced(single_line(of.candidates[i].name), "[", "("), "]", ")");
-        text += "=c" + std::to_string(i + 1) + ":[" + name + "]\n";
+        text += "=c" + std::to_string(i + 1) + ":[" + abif_text(of.candidates[i].name) + "]\n";
     }
     for (const ballot_line& ballot : ballots) {
         if (std::ranges::any_of(ballot.preferences, [](const preference& one) { return one.points.value_or(0) < 0; }))

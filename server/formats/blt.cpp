@@ -78,6 +78,9 @@ private:
 
     // False for the line that ends the ballots.
     bool read_ballot_line(std::string_view line) {
+        if (line.starts_with('[') || line.starts_with("/*"))
+            fail_at(
+                lines_.number(), "options in brackets and /* comments */ are not supported; remove " + excerpt(line));
         const bool has_id = line.starts_with('(');
         if (has_id) take_until(line, ")");
         std::string_view word = take_word(line);

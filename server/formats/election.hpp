@@ -35,6 +35,8 @@ struct preference {
     std::uint32_t candidate = 0;  // index into election::candidates
     std::uint32_t tier = 0;       // 0 is the best; candidates of one tier are equal
     std::optional<std::int64_t> points{};
+
+    // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 mistakes the generated comparison with 0 for a pointer
     friend auto operator<=>(const preference&, const preference&) = default;
 };
 

@@ -144,6 +144,8 @@ private:
         std::uint64_t votes = 0;
         for (; rows_.next(row_); ++votes) {
             if (row_.size() > columns) fail_for_extra_cells();
+            // Python programs write an empty cell as "None".
+            if (!index_.find("None")) std::ranges::replace(row_, std::string("None"), std::string());
             ballot_line ballot = read_projects_of_vote(cell(vote));
             if (has_points) read_points_of_vote(cell(points), ballot);
             if (!cell(weight).empty()) ballot.weight = read_decimal(cell(weight), "a vote's weight", ballot.line);

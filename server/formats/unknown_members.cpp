@@ -89,7 +89,7 @@ void unknown_members::check_ballot(const json& ballot, const std::string& list_p
     if (!ballot.is_object() || warnings_.size() > warnings_max) return;
     for (const auto& [name, unused] : ballot.get_ref<const json::object_t&>())
         if (ballot_members_.insert(name).second)
-            warn(list_path + "[" + std::to_string(place) + "]." + name,
+            warn((list_path + "[").append(std::to_string(place)).append("].").append(name),
                 "is not part of a ballot for the method \"" + method_ + "\" with these parameters");
 }
 

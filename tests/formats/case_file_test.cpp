@@ -47,7 +47,7 @@ TEST_CASE("a syntax error in a long case is reported at its true place") {
     const std::string text = long_case("score").dump(GENERATE(-1, 1));
     std::vector<std::string> damaged{text.substr(0, text.size() / 2), text + "}", text.substr(0, text.size() - 1)};
     for (const char* insertion : {",", "}", "]", "[", "\"", "x", "{},,"}) {
-        const auto at = text.find("{", chance() % (text.size() - 3000));
+        const auto at = text.find('{', chance() % (text.size() - 3000));
         damaged.push_back(std::string(text).insert(
             text.rfind(',', at) == std::string::npos ? 1 : text.rfind("\"scores", at + 30), insertion));
     }

@@ -60,6 +60,7 @@ TEST_CASE("Pabulib votes are approvals, points or ranks") {
     CHECK(points["winners"] == json{"7", "9"});
     CHECK(points["spent"] == "1999/2");
     CHECK(points["option_names"]["7"] == "The \"new\" library; east wing");
+    CHECK(result_by(changed_sample("district.pb", "4;8;2", "4;None;None"))["turnout"]["empty"] == 1);
     CHECK(result_by(changed_sample("district.pb", "399.5", "399,5")) == points);
     CHECK(result_by(changed_sample("district.pb", "\n", ";;\n")) == points);
     CHECK(result_by(changed_sample("district.pb", ";", "\t"))["scores"] == points["scores"]);
@@ -103,6 +104,7 @@ TEST_CASE("a wrong file is refused with its line and the cause") {
         {"board.blt", "4 2\n", "4000000000 2\n",
             "line 1: the number of candidates must be a whole number from 1 to 1000"},
         {"board.blt", "-4", "-5", "line 2: a candidate must be a whole number from 1 to 4"},
+        {"board.blt", "-4", "[tie 1 2]", "line 2: options in brackets"},
         {"board.blt", "5 1 2 0", "5 1 2", "line 3: the ballot does not end with 0"},
         {"board.blt", "5 1", "99999999999999999999 1", "line 3: the number of ballots must be"},
         {"board.blt", "5 1", "1000000000000 1", "line 4: a file may have at most 1000000000000 ballots"},

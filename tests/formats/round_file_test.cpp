@@ -69,6 +69,7 @@ struct held_vote : tests::running {
 json read_back(const std::string& text) {
     json result = counted_text(text).result;
     for (const char* added : {"invalid", "method", "params", "option_names"}) result.erase(added);
+    if (result.erase("shifts") > 0) result.erase("rounds");  // a Delphi case always lists its rounds
     return result;
 }
 
@@ -123,6 +124,7 @@ TEST_CASE("a file has hands and last ballots, merged and sorted, and names stay 
         "5 1\n7 5 0\n3 2 0\n1 1 0\n0\n\"=SUM(1;2)\"\n\"say ”yes”; [or] {no}\"\n\"two lines # sawt: {}\"\n"
         "\"مكتبة # 1, > 2\"\n\"VOTES\"\n\"”A”; @title\"");
     CHECK(counted_text(vote.exported("abif")).result["option_names"]["b"] == "say \"yes\"; (or) {no}");
+    CHECK(vote.exported("abif").find("\n=c4:[مكتبة ＃ 1, > 2]\n") != std::string::npos);
     CHECK(vote.exported("pabulib") ==
         R"(refused: pabulib cannot hold the ballots of the method "plurality"; use blt or preflib or abif)");
     CHECK(vote.exported("blt", 2) == "refused: the vote's last round is 1");
