@@ -32,6 +32,7 @@ const LAYERS = [
   ['server/wasm', 'server/wasm/stand_ins', 'server/wasm/stand_ins/openssl'],
   ['server/export', 'server/export/html'],
   ['server/export/docx'],
+  ['server/formats'],
   ['server/auth'],
   ['server/platform', 'server/platform/posix', 'server/platform/linux'],
   ['server/assets'],
