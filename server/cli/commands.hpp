@@ -97,9 +97,6 @@ struct verify_options {
 // 0 sound, 1 altered, 2 cannot be read, or nothing from elsewhere speaks for all of it.
 int verify(const verify_options& with);
 
-// The whole text of a file ("-": standard input); nothing when it cannot be read.
-std::optional<std::string> read_file(const std::string& path);
-
 // Prints "sawt: …" on standard error.
 int fail(int status, const std::string& text);
 

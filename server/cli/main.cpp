@@ -4,22 +4,9 @@
 
 #include <sodium.h>
 
-#include <fstream>
 #include <iostream>
-#include <iterator>
-#include <sstream>
 
 namespace sawt::cli {
-
-std::optional<std::string> read_file(const std::string& path) {
-    if (path == "-") return std::string(std::istreambuf_iterator<char>(std::cin), {});
-    std::ifstream file(path, std::ios::binary);
-    if (!file) return std::nullopt;
-    std::ostringstream text;
-    text << file.rdbuf();
-    if (!file && !file.eof()) return std::nullopt;
-    return std::move(text).str();
-}
 
 std::string& last_failure() {
     static std::string text;

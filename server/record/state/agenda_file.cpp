@@ -55,7 +55,8 @@ local_text text(const node& from) {
     for (const language_facts& known : languages())
         if (const std::string key = key_for_language(from.value, known.code); !key.empty())
             if (const auto one = from.maybe(key)) t.by_language.emplace_back(known.code, one_text(*one));
-    for (const auto& [language, unused] : from.value.items()) {
+    for (const auto& member : from.value.items()) {
+        const std::string& language = member.key();
         if (find_language(language)) continue;
         if (language.size() < 2 || language.size() > 8 || !is_id(language))
             refuse(from.inside(language), "is not a language code such as \"ar\"");
