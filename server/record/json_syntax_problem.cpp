@@ -98,8 +98,6 @@ syntax_cause character_cause(std::string_view text, std::size_t offset) {
     for (const std::string_view zero : {std::string_view("٠"), std::string_view("۰")})
         if (rest.size() >= 2 && rest[0] == zero[0] && rest[1] >= zero[1] && rest[1] <= zero[1] + 9)
             return {offset, "write numbers with the digits 0 to 9"};
-    // The parser stops in the middle of a word that begins like true, false or null.
-    while (offset > 0 && text[offset - 1] >= 'a' && text[offset - 1] <= 'z') --offset;
     return {offset,
         "unexpected " + quoted_word(text.substr(offset)) +
             R"(; put text in quotation marks, and write \" for a quotation mark inside a text)"};
@@ -126,6 +124,9 @@ syntax_cause find_syntax_cause(std::string_view text, std::size_t offset, std::s
     // The token that the parser quotes is the user's text, and must not be taken for a part of the message.
     const std::string_view kind = message.substr(0, std::min(message.find("; last read"), message.find(" parsing '")));
     const auto says = [&](std::string_view part) { return kind.find(part) != std::string_view::npos; };
+    // The parser stops in the middle of a word that begins like true, false or null.
+    if (says("invalid literal"))
+        while (offset > 0 && text[offset - 1] >= 'a' && text[offset - 1] <= 'z') --offset;
     const string_extent string = last_string_before(text, offset);
     const bool is_bad_word = says("invalid literal") || says("invalid number") || says("invalid BOM");
     if (is_bad_word || says("invalid string"))

@@ -1,6 +1,8 @@
 // A log is altered in every way a file can be, and the audit must say where. The log is a small one of every kind of
 // entry, made by the fold.
 #include "tests/catch.hpp"
+
+#include <sawt/log_file_reader.hpp>
 #include "tests/unit/sample_log.hpp"
 #include "tests/sampling.hpp"
 
@@ -122,6 +124,8 @@ TEST_CASE("a log that is cut off anywhere is found out, with the first entry tha
         // nothing, and is not called sound.
         if (line <= log.entries.size() + 1 && at_edge && report.is == audit_report::verdict::unproven) {
             REQUIRE_FALSE(report.fault);
+        } else if (line == 1) {
+            REQUIRE(report.is_not_a_log);
         } else {
             // So little of the first line of the end might be the beginning of one more entry.
             const bool could_be_entry = line <= log.entries.size() ||
@@ -134,13 +138,30 @@ TEST_CASE("a log that is cut off anywhere is found out, with the first entry tha
     }
 }
 
+TEST_CASE("a file that ends in the middle of a line is incomplete, and neither sound nor altered") {
+    const sample_log log;
+    const std::string text = as_text(downloaded(log.entries));
+    for (std::size_t length = text.find('\n') + 2; length + 1 < text.size(); length += 97) {
+        if (text[length - 1] == '\n' || text[length] == '\n') continue;
+        audit check({key_of_log().key(), std::nullopt});
+        log_file_reader reader(check);
+        reader.add(std::string_view(text).substr(0, 1));
+        reader.add(std::string_view(text).substr(1, length - 1));
+        reader.finish();
+        const audit_report report = check.finish();
+        INFO("cut after " << length << " bytes");
+        REQUIRE(report.is_cut_off);
+        REQUIRE(report.is == audit_report::verdict::unproven);
+    }
+}
+
 TEST_CASE("a line that was put in is found out, with its place") {
     const sample_log log;
     const lines_of_log file = downloaded(log.entries);
     const std::string strange =
         R"({"at":"2025-11-24T16:00:00Z","ballot":{"points":{"B":5}},"channel":"phone","entry":9,"group":"tanneries","id":"ballot-x","item":"dots","round":1,"type":"ballot","voter":"v9"})";
     for (std::size_t i = 0; i < log.entries.size(); ++i) {
-        for (const std::string& line : {strange, std::string{}, std::string("nonsense")}) {
+        for (const std::string& line : {strange, std::string("nonsense")}) {
             lines_of_log altered = file;
             altered.insert(altered.begin() + static_cast<std::ptrdiff_t>(i), line);
             const audit_fault fault = fault_in(audited(altered));

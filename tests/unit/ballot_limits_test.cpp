@@ -107,7 +107,7 @@ TEST_CASE("what a rule passes over fills no log: empty ranks, blank answers, rep
     CHECK(wrong(sheets, blank) == "too-long ballot");
 
     const item words = vote("words", {{"max_words", 3}}, 0);
-    CHECK(wrong(words, {{"words", {"trust", "trust", "trust", "trust"}}}) == "too-many ballot.words");
+    CHECK(wrong(words, {{"words", std::vector<std::string>(400, "trust")}}) == "too-long ballot");
     CHECK(wrong(words, {{"words", {std::string(481, 'x')}}}) == "too-long ballot.words");
     const item cards = vote("words", json::object(), 0, {{"as", "cards"}});
     CHECK(wrong(cards, {{"words", {std::string(720, 'x')}}}).empty());

@@ -113,7 +113,7 @@ TEST_CASE("a log that an editor saved is told apart from one that was altered") 
             const audit_report report = audited(saved, knows);
             CHECK_FALSE(report.fault);
             CHECK(report.is_resaved == (mark || windows));
-            CHECK(is_sound(report) == !report.is_resaved);
+            CHECK(is_sound(report));
             saved[7].replace(saved[7].find("\"A\":3"), 5, "\"A\":2");
             CHECK(fault_in(audited(saved, knows)).entry == 8);
         }
