@@ -13,22 +13,6 @@ using qrcodegen::QrCode;
 // Level M: read from the back row over a projector's blur, without more modules than needed.
 QrCode qr_of(const std::string& text) { return QrCode::encodeText(text.c_str(), QrCode::Ecc::MEDIUM); }
 
-// Rows of dark modules as one SVG path of 1-high strips.
-json qr_json(const std::string& text) {
-    const QrCode qr = qr_of(text);
-    std::string path;
-    for (int y = 0; y < qr.getSize(); ++y)
-        for (int x = 0; x < qr.getSize(); ++x) {
-            int run = 0;
-            while (x + run < qr.getSize() && qr.getModule(x + run, y)) ++run;
-            if (run == 0) continue;
-            path.append("M").append(std::to_string(x)).append(" ").append(std::to_string(y));
-            path.append("h").append(std::to_string(run)).append("v1h-").append(std::to_string(run)).append("z");
-            x += run;
-        }
-    return {{"size", qr.getSize()}, {"path", std::move(path)}};
-}
-
 // The escapes of the `WIFI:` text that phones' cameras read.
 std::string wifi_escaped(const std::string& text) {
     std::string out;
@@ -60,6 +44,21 @@ json join_json(const entrance& by, const std::string& url, const wifi& network) 
 }
 
 }  // namespace
+
+json qr_json(const std::string& text) {
+    const QrCode qr = qr_of(text);
+    std::string path;
+    for (int y = 0; y < qr.getSize(); ++y)
+        for (int x = 0; x < qr.getSize(); ++x) {
+            int run = 0;
+            while (x + run < qr.getSize() && qr.getModule(x + run, y)) ++run;
+            if (run == 0) continue;
+            path.append("M").append(std::to_string(x)).append(" ").append(std::to_string(y));
+            path.append("h").append(std::to_string(run)).append("v1h-").append(std::to_string(run)).append("z");
+            x += run;
+        }
+    return {{"size", qr.getSize()}, {"path", std::move(path)}};
+}
 
 addresses addresses_of(const std::string& base, const std::string& code, const core::workshop_keys& keys) {
     return {base + "/" + code + (keys.long_code.empty() ? "" : "?long=" + keys.long_code),

@@ -6,6 +6,8 @@
 #include "server/net/network.hpp"
 #include "server/room/room.hpp"
 
+#include <nlohmann/json_fwd.hpp>
+
 #include <string>
 #include <vector>
 
@@ -27,6 +29,9 @@ struct entrance {
 struct addresses {
     std::string phone, stage, desk, records;
 };
+
+// A QR code for a page: {"size", "path"}, with the rows of dark modules as one SVG path.
+nlohmann::json qr_json(const std::string& text);
 
 // `base` without a slash at its end: "http://192.168.1.7:8080".
 addresses addresses_of(const std::string& base, const std::string& code, const core::workshop_keys& keys);
