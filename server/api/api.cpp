@@ -94,6 +94,8 @@ std::vector<route> api::route_table() {
         {get, "/plan/CODE", long_code, &api::plan, {.method_first = true}},
         {get, "/api/workshops", admin, &api::list_workshops},
         {post, "/api/workshops", admin, &api::found},
+        {get, "/api/connection", admin, &api::connection_status},
+        {get, "/test", anyone, &api::connection_test},
         {get, "/api/app", admin, &api::app_status, {.desktop_only = true}},
         {get, "/api/app/open", anyone, &api::app_open, {.desktop_only = true}},
         {post, "/api/app/quit", admin, &api::app_quit, {.desktop_only = true}},
@@ -122,6 +124,10 @@ std::vector<route> api::route_table() {
     return table;
 }
 
+bool api::is_desktop_client(const net::request& asked) const {
+    return app_ != nullptr && asked.from == net::read_address("127.0.0.1");
+}
+
 void api::serve(net::request asked, std::function<void(net::response)> done) {
     if (serve_first_page(asked, done)) return;
     net::response page;
@@ -130,8 +136,7 @@ void api::serve(net::request asked, std::function<void(net::response)> done) {
     const route_match match = find_route(routes_, asked);
     if (match.row == nullptr) return no_route(asked, nullptr, done);
     const route& row = *match.row;
-    if (row.options.desktop_only && (app_ == nullptr || asked.from != net::read_address("127.0.0.1")))
-        return no_route(asked, nullptr, done);
+    if (row.options.desktop_only && !is_desktop_client(asked)) return no_route(asked, nullptr, done);
     const auto host = match.code ? rooms_.find(*match.code) : nullptr;
     if (match.code) {
         const bool is_known = host != nullptr || rooms_.is_left_out(*match.code);
@@ -192,7 +197,9 @@ void api::list_workshops(const net::request& asked, room_host*, const answer& do
             {"keys", keys_json(host->identities()->keys())}});
         if (!named.rehearsal_of.empty()) list.back()["rehearsal_of"] = named.rehearsal_of;
     }
-    done(with_keys(asked, json{{"workshops", std::move(list)}}.dump(), 200));
+    const json listed{{"workshops", std::move(list)}, {"desktop_app", is_desktop_client(asked)},
+        {"connection_check", asked.public_origin.empty()}};
+    done(with_keys(asked, listed.dump(), 200));
 }
 
 void api::found(const net::request& asked, room_host*, const answer& done) {
@@ -322,6 +329,7 @@ bool api::takes_sockets(std::string_view path) const {
 }
 
 std::unique_ptr<net::conversation> api::connected(const net::request& asked, net::websocket& socket, std::size_t core) {
+    if (asked.public_origin.empty()) rooms_.connection().note_visit(asked.host, asked.from);
     // A wrong code is answered on the socket, since a browser tells a page nothing of a refused upgrade.
     const std::string code = asked.path.substr(socket_path.size());
     auto host = rooms_.find(code);

@@ -46,11 +46,13 @@ private:
     net::response with_keys(const net::request& asked, std::string body, unsigned status);
 
     static std::vector<route> route_table();
+    bool is_desktop_client(const net::request& asked) const;
     std::optional<net::response> check_role(route_role role, const net::request& asked, const room_host* host);
 
     route::handler number, metrics, plan, list_workshops, found, no_route;
     route::handler replace_agenda, set_archived, delete_workshop, change_keys, download;
     route::handler hello, cast, results, whole_round, checkpoint, prove, prove_growth;
+    route::handler connection_status, connection_test;
     route::handler app_open, app_status, app_quit, app_backup, app_upload, app_check, app_restore;
 
     void answer_created(const net::request& asked, const hall::founding& made, const answer& done);

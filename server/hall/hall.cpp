@@ -266,6 +266,7 @@ std::vector<std::shared_ptr<room_host>> hall::all() const {
 void hall::move_to(std::vector<entrance> entrances) {
     const std::lock_guard guard(lock_);
     settings_.entrances = std::move(entrances);
+    connection_.reset(settings_.entrances);
     for (const auto& [code, host] : rooms_)
         if (!host->is_dormant())
             host->move_to(ways_in(settings_.entrances, code, host->identities()->keys(), settings_.network));

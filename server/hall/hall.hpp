@@ -2,6 +2,7 @@
 // up takes a lock for a moment when a client connects; nothing on the way of a ballot or a tally does.
 #pragma once
 
+#include "server/hall/connection_check.hpp"
 #include "server/hall/figures.hpp"
 #include "server/hall/prepared.hpp"
 #include "server/hall/join_sheet.hpp"
@@ -90,6 +91,8 @@ public:
     // The machine has other addresses now: every wall and desk is told.
     void move_to(std::vector<entrance> entrances);
 
+    connection_check& connection() { return connection_; }
+
     const figures& measured() const { return figures_; }
 
     // For who must wait. Not called any more once the cores have stopped.
@@ -149,6 +152,7 @@ private:
     figures figures_;
     log::log_writer writer_;
     hall_settings settings_;  // its entrances are guarded by lock_
+    connection_check connection_{settings_.entrances};
     boost::asio::thread_pool background_{1};
     boost::asio::thread_pool counting_{1};
     boost::asio::thread_pool drawing_{1};
