@@ -33,11 +33,11 @@ export function keyOfPage() {
  */
 export function nearby(address) {
   if (!address) return null;
-  const { pathname, hash } = new URL(address, location.href),
+  const { pathname, search, hash } = new URL(address, location.href),
     key = new URLSearchParams(hash.slice(1)).get('key'),
     place = placeOf(pathname);
   if (key && key !== kept.get(place)) kept.set(place, key);
-  return kept.durable ? pathname : pathname + hash;
+  return pathname + search + (kept.durable ? '' : hash);
 }
 
 /** @returns {string} the admin key, if this browser has opened the start page; else "" */
