@@ -151,7 +151,8 @@ private:
     log::event_log& log_;
     figures figures_;
     log::log_writer writer_;
-    hall_settings settings_;  // its entrances are guarded by lock_
+    hall_settings settings_;                                   // its entrances are guarded by lock_
+    const note_signer any_signer_{"sawt", settings_.log_key};  // all logs have the same key, under their own names
     connection_check connection_{settings_.entrances};
     boost::asio::thread_pool background_{1};
     boost::asio::thread_pool counting_{1};
