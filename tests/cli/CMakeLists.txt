@@ -31,3 +31,6 @@ set_tests_properties(input_files PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FI
 
 add_test(NAME desktop COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/desktop_test.mjs)
 set_tests_properties(desktop PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)
+
+add_test(NAME connection_check COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/connection_test.mjs)
+set_tests_properties(connection_check PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)

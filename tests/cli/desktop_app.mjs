@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { request } from 'node:http';
 import { join } from 'node:path';
 
 import { until } from '../browser/engines/until.mjs';
@@ -45,3 +46,14 @@ export function computer(t) {
 
   return { folder, opened, start, open };
 }
+
+/** Opens `url` over loopback, from the address `client`. */
+export async function visitFrom(client, url, headers = {}) {
+  const { host, port, pathname, search } = new URL(url),
+    options = { localAddress: client, agent: false, headers: { host, ...headers } },
+    [answer] = await once(request(`http://127.0.0.1:${port}${pathname}${search}`, options).end(), 'response');
+  return { status: answer.statusCode, headers: answer.headers, text: Buffer.concat(await answer.toArray()).toString() };
+}
+
+/** No adapter has this address, so the server takes it for another device. */
+export const PHONE = '127.0.0.2';

@@ -10,7 +10,8 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
-import { program, scratchFolder } from '../kill/program.mjs';
+import { get, program, scratchFolder } from '../kill/program.mjs';
+import { PHONE, visitFrom } from './desktop_app.mjs';
 
 const WebSocket = createRequire(new URL('../../web/package.json', import.meta.url))('ws');
 const inside = 'in a network of its own';
@@ -75,9 +76,19 @@ async function comeAndGo() {
   assert.equal((await wall.next()).join.alone, true);
   await desk.next();
 
+  const reached = async () =>
+    JSON.parse((await get({ listen: '127.0.0.1:8080' }, '/api/connection', ready.admin_key)).text).addresses.map(
+      (address) => address.reached,
+    );
+  assert.deepEqual(await reached(), []);
+
   plug('eth0', '10.1.2.3/24');
   await hears(wall, '10.1.2.3');
   await hears(desk, '10.1.2.3');
+  await visitFrom('10.1.2.3', 'http://10.1.2.3:8080/test');
+  assert.deepEqual(await reached(), [false], 'the laptop itself is not a phone');
+  await visitFrom(PHONE, 'http://10.1.2.3:8080/test');
+  assert.deepEqual(await reached(), [true]);
   // What a laptop has besides, each with its own address, which no phone in the hall can reach.
   const others = [
     ['docker0', 'hidden', bridge],
@@ -102,6 +113,7 @@ async function comeAndGo() {
   plug('wlp3s0', '10.42.0.1/24'); // the laptop's own hotspot
   await hears(wall, '10.42.0.1');
   const { pages } = await hears(desk, '10.42.0.1');
+  assert.deepEqual(await reached(), [false, false], 'a change of network resets the connection check');
   assert.match(pages.phone, /^http:\/\/10\.42\.0\.1:8080\/\d{6}$/);
   assert.deepEqual(
     pages.hosts.map(({ host, by }) => [host, by]),

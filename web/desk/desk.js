@@ -1,7 +1,7 @@
 // The facilitator's page. /desk/482913#key=… runs one workshop, /desk#key=… lists them and makes a new one.
 //
 // Hooks that tests and other programs may rely on:
-//   [data-view]   on <body>: connecting, cockpit, ended, lobby
+//   [data-view]   on <body>: connecting, cockpit, ended, lobby, stopped
 //   [data-entry]  on <body>: the log's entry that this page has come to
 //   [data-item]   ID of the item of an agenda entry; [data-item-now] on .now: the item in the middle
 //   [data-pane]   agenda, now, room
@@ -19,7 +19,10 @@
 //                 project-hide-answer, project-mine, project-theirs; links; conflict-mine, conflict-theirs, same-entry, dismiss-wake,
 //                 remove-withdrawn;
 //                 the start page: a template's id (quick-poll, cluster-day, blank, …), new-workshop, agenda-file, unlock, enter, rehearse,
-//                 duplicate, download-agenda, archive, unarchive, delete; a rehearsal: add-simulated, stop-simulated, keep-edits, discard-rehearsal
+//                 duplicate, download-agenda, archive, unarchive, delete; a rehearsal: add-simulated, stop-simulated, keep-edits, discard-rehearsal;
+//                 the connection check: test-connection, test-address, connection-help, next-cause, previous-cause;
+//                 the desktop app: backup, backup-sure, restore, restore-choose, restore-sure, quit, quit-sure
+//   [data-connection] result of the connection check: untested, reached, offline, local
 //   [data-field]  question, options, title, note, and the parameters of the chosen method by their names
 //   [data-project] TABLE-NUMBER in the project grid; [data-answer] one of its answers, with data-gap, data-hidden
 //   [data-since]  while the stage is frozen: ballots that came since

@@ -3,6 +3,7 @@
 import { languageSelect } from '../shared/controls.js';
 import { el, setAttr } from '../shared/dom.js';
 import { markElement } from '../shared/mark.js';
+import { savedAdminKey } from '../shared/page_keys.js';
 import { nameTab } from '../shared/tab.js';
 
 /** @param {HTMLElement} root @param {import('../shared/i18n.js').I18n} i18n @param {{reason?: string, text?: string}} link */
@@ -25,6 +26,8 @@ export function drawEnded(root, i18n, { reason = '', text }) {
           { type: 'button', class: 'button button-act', 'data-act': 'again', onclick: () => location.reload() },
           i18n.t('try_again'),
         ),
+        savedAdminKey() !== '' &&
+          el('a', { class: 'button', href: '/desk', 'data-act': 'all-workshops' }, i18n.t('all_workshops')),
         languageSelect(i18n),
       ),
     ),

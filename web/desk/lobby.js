@@ -1,13 +1,17 @@
-// The start page: the workshops on this server, and the form that creates one. It needs the admin key.
+// The start page: the workshops on this server, the form that creates one, the connection check and the desktop app's
+// controls. It needs the admin key.
 
 import { languageSelect } from '../shared/controls.js';
-import { el, setAttr } from '../shared/dom.js';
+import { el, setAttr, setShown, setText } from '../shared/dom.js';
 import { icon } from '../shared/icons.js';
 import { markElement } from '../shared/mark.js';
 import { nameTab } from '../shared/tab.js';
 import { cleanPasted } from '../shared/text_input.js';
 import { createAdminApi } from './start/admin_api.js';
+import { createConnectionBar } from './start/connection_bar.js';
+import { createAppButtons, createAppFooter, createStoppedPage } from './start/desktop_app.js';
 import { createNewWorkshopForm } from './start/new_workshop.js';
+import { watchServer } from './start/server_watch.js';
 import { createWorkshopList } from './start/workshop_list.js';
 
 /**
@@ -21,21 +25,77 @@ export function openLobby({ root, key, i18n, theme }) {
   const api = createAdminApi(i18n, key);
   /** @type {import('./start/admin_api.js').Listed[] | null} */
   let workshops = null;
+  /** @type {import('./start/admin_api.js').AppStatus | null} */
+  let app = null;
+  /** @type {import('./start/admin_api.js').Connection | null} */
+  let connection = null;
+  /** @type {ReturnType<typeof createConnectionBar> | null} */
+  let connection_bar = null;
+  /** @type {(() => void) | null} */
+  let stopWatching = null;
   let problem = '';
+  let is_gone = false;
+  let has_quit = false;
+  const gone = el('p', { class: 'wrong', role: 'alert', 'data-part': 'server-gone' });
 
   async function load() {
     problem = key === '' ? i18n.t('lobby_key') : '';
     try {
-      if (key !== '') workshops = await api.list();
+      if (key !== '') await fetchAll();
     } catch (error) {
       problem = /** @type {Error} */ (error).message;
     }
     draw();
   }
 
+  async function fetchAll() {
+    const overview = await api.overview();
+    [app, connection] = await Promise.all([
+      overview.desktop_app ? api.app.status() : null,
+      overview.connection_check ? api.connection() : null,
+    ]);
+    ({ workshops } = overview);
+    if (connection) stopWatching ??= watchServer(api, { onStatus, onGone });
+  }
+
+  /** @param {import('./start/admin_api.js').Connection} status */
+  function onStatus(status) {
+    connection = status;
+    connection_bar?.update(status);
+  }
+
+  /** @param {boolean} now */
+  function onGone(now) {
+    is_gone = now;
+    // Nothing in this dialog is true any more, and it would cover the message.
+    if (is_gone)
+      /** @type {HTMLDialogElement | null} */ (document.querySelector('[data-dialog="connection"]'))?.close();
+    showGone();
+    if (!is_gone) void load();
+  }
+
+  function showGone() {
+    setText(gone, is_gone ? i18n.t('server_gone') : '');
+    if (connection_bar) setShown(connection_bar.root, !is_gone);
+  }
+
+  function onQuit() {
+    has_quit = true;
+    stopWatching?.();
+    draw();
+    // Once the dialog has closed, so that a screen reader announces the heading.
+    setTimeout(() => root.querySelector('h1')?.focus());
+  }
+
   function draw() {
-    setAttr(document.body, 'data-view', 'lobby');
-    nameTab(i18n.t('lobby'));
+    setAttr(document.body, 'data-view', has_quit ? 'stopped' : 'lobby');
+    nameTab(i18n.t(has_quit ? 'app_stopped' : 'lobby'));
+    if (has_quit) {
+      root.replaceChildren(createStoppedPage(i18n));
+      return;
+    }
+    connection_bar = connection && createConnectionBar(i18n, connection);
+    showGone();
     const shows_archived = root.querySelector('[data-part="archived"][open]') !== null;
     root.replaceChildren(
       el(
@@ -46,6 +106,7 @@ export function openLobby({ root, key, i18n, theme }) {
           { class: 'lobby-head' },
           markElement(),
           el('h1', null, i18n.t('lobby')),
+          app && createAppButtons(i18n, api, { onQuit, onRestored: load }),
           el(
             'div',
             { class: 'head-end' },
@@ -70,10 +131,13 @@ export function openLobby({ root, key, i18n, theme }) {
           'main',
           { class: 'lobby-main' },
           el('p', { class: 'wrong', role: 'alert' }, problem),
+          gone,
+          connection_bar?.root,
           workshops === null && unlock(),
           !!workshops?.length && createWorkshopList({ i18n, api, reload: load }, workshops, shows_archived),
           workshops && createNewWorkshopForm(i18n, api, workshops.length === 0),
         ),
+        app && createAppFooter(i18n, app),
       ),
     );
   }
@@ -105,6 +169,7 @@ export function openLobby({ root, key, i18n, theme }) {
         field,
         el('button', { class: 'button button-act', type: 'submit', 'data-act': 'unlock' }, i18n.t('unlock')),
       ),
+      location.hostname === '127.0.0.1' && el('p', null, i18n.t('unlock_desktop')),
     );
   }
 

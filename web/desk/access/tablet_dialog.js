@@ -12,7 +12,7 @@ import { openDialog } from '../widgets/dialog.js';
 export function openTabletDialog({ i18n, state }) {
   const tablet = state.pages?.tablet;
   if (!tablet) return;
-  const { pathname, hash } = new URL(tablet.url);
+  const { pathname, search, hash } = new URL(tablet.url);
   openDialog(i18n, {
     name: 'tablet',
     title: i18n.t('tablet_title'),
@@ -28,7 +28,7 @@ export function openTabletDialog({ i18n, state }) {
             type: 'button',
             class: 'button',
             'data-act': 'slips',
-            onclick: () => open(pathname + hash, '_blank', 'noopener'),
+            onclick: () => open(pathname + search + hash, '_blank', 'noopener'),
           },
           i18n.t('tablet_here'),
           icon('out'),

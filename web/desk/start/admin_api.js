@@ -1,5 +1,5 @@
-// The HTTP requests that create, copy, archive and delete workshops. Each rejects with an ApiError whose message is
-// in the page's language.
+// The start page's HTTP requests: workshops, the connection check and the desktop app. Each rejects with an ApiError
+// whose message is in the page's language.
 
 import { nearby } from '../../shared/page_keys.js';
 import { callWalls } from '../../shared/remote.js';
@@ -12,6 +12,23 @@ import { fetchWith, unveiled } from '../../shared/shown_key.js';
 /** @typedef {Access & {title: T, sample: boolean, archived: boolean, created: number, rehearsal_of?: string}} Listed */
 /** @typedef {string | Uint8Array<ArrayBuffer>} Body */
 /** @typedef {ReturnType<typeof createAdminApi>} AdminApi */
+/** @typedef {{workshops: Listed[], desktop_app?: boolean, connection_check?: boolean}} Overview */
+/**
+ * @typedef {object} Connection
+ * @property {'windows' | 'macos' | 'linux'} system
+ * @property {{url: string, qr: import('../../shared/wire.js').Qr, adapter: string, by: string, reached: boolean}[]} addresses
+ */
+/**
+ * @typedef {object} AppStatus
+ * @property {string} data_folder
+ * @property {number} connected
+ * @property {boolean} keeps_awake
+ * @property {number} restores
+ * @property {string} [replaced_data]
+ * @property {string} [restore_problem]
+ */
+
+const STATUS_WITHIN_MS = 5000;
 
 export class ApiError extends Error {
   /** @param {string} message @param {string} [reason] the server's stable reason; empty if it did not answer */
@@ -23,11 +40,11 @@ export class ApiError extends Error {
 
 /** @param {import('../../shared/i18n.js').I18n} i18n @param {string} admin_key */
 export function createAdminApi(i18n, admin_key) {
-  /** @param {string} key @param {string} path under /api/workshops @param {Body} [body] makes it a POST */
-  async function request(key, path, body) {
+  /** @param {string} key @param {string} path under /api @param {Body} [body] makes it a POST @param {AbortSignal} [signal] */
+  async function call(key, path, body, signal) {
     const headers = { 'Accept-Language': i18n.lang, 'Content-Type': 'application/json' };
     const init = body === undefined ? { headers } : { headers, method: 'POST', body };
-    const answer = await fetchWith(key, `/api/workshops${path}`, init).catch(() => {
+    const answer = await fetchWith(key, `/api${path}`, { ...init, signal }).catch(() => {
       throw new ApiError(i18n.t('no_answer'));
     });
     if (answer.ok) return answer;
@@ -36,14 +53,46 @@ export function createAdminApi(i18n, admin_key) {
     throw new ApiError(error?.text ?? i18n.t('no_answer'), error?.reason);
   }
 
+  /** @param {string} key @param {string} path under /api/workshops @param {Body} [body] */
+  const request = (key, path, body) => call(key, `/workshops${path}`, body);
+  /** @param {string} path @returns {Promise<any>} */
+  async function readStatus(path) {
+    const timeout = new AbortController();
+    setTimeout(() => timeout.abort(), STATUS_WITHIN_MS);
+    return (await call(admin_key, path, undefined, timeout.signal)).json();
+  }
   /** @param {Body} [body] @returns {Promise<any>} */
   const asAdmin = async (body) => unveiled(admin_key, await (await request(admin_key, '', body)).json());
   /** @param {Access} workshop @param {string} path @param {string} [body] */
   const asFacilitator = ({ code, keys }, path, body) => request(keys.facilitator, `/${code}/${path}`, body);
 
+  /** @returns {Promise<Overview>} with the newest workshop first */
+  async function overview() {
+    const found = /** @type {Overview} */ (await asAdmin());
+    found.workshops.sort((a, b) => b.created - a.created);
+    return found;
+  }
+
   return {
-    /** @returns {Promise<Listed[]>} the newest first */
-    list: async () => /** @type {Listed[]} */ ((await asAdmin()).workshops).sort((a, b) => b.created - a.created),
+    overview,
+    list: async () => (await overview()).workshops,
+    /** @returns {Promise<Connection>} */
+    connection: () => readStatus('/connection'),
+    app: {
+      /** @returns {Promise<AppStatus>} */
+      status: () => readStatus('/app'),
+      quit: () => call(admin_key, '/app/quit', ''),
+      async downloadBackup() {
+        const answer = await call(admin_key, '/app/backup.zip');
+        const name = /filename="(.+)"/.exec(answer.headers.get('Content-Disposition') ?? '')?.[1];
+        saveFile(await answer.blob(), name ?? 'sawt-backup.zip');
+      },
+      /** @param {number} offset @param {Uint8Array<ArrayBuffer>} piece */
+      upload: (offset, piece) => call(admin_key, `/app/restore/upload?offset=${offset}`, piece),
+      /** @returns {Promise<{workshops: number, entries: number}>} */
+      checkUpload: async () => (await call(admin_key, '/app/restore/check', '')).json(),
+      restore: () => call(admin_key, '/app/restore/apply', ''),
+    },
     /** @param {Body} agenda JSON text, or a file's bytes for the server to decode @returns {Promise<Access>} */
     create: (agenda) => asAdmin(agenda),
     /** @param {{copy: string, id: string, as?: CopyAs, title?: T, rehearsal?: boolean}} wanted @returns {Promise<Access>} */
