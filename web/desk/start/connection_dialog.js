@@ -33,26 +33,28 @@ export function openConnectionDialog(i18n, first_status) {
   const instruction = el('p');
   const other_address = el('p', { class: 'start-warning' }, i18n.t('conn_other'));
   const help = createConnectionHelp(i18n, status.system, portOf(status.addresses[0]?.url ?? location.href));
-  const ask = el(
-    'button',
-    {
-      type: 'button',
-      class: 'button',
-      'data-act': 'connection-help',
-      onclick() {
-        showHelp();
-        help.focus();
-      },
+  const ask = el('button', {
+    type: 'button',
+    class: 'button',
+    'data-act': 'connection-help',
+    onclick() {
+      showHelp();
+      help.focus();
     },
-    i18n.t('conn_help'),
+  });
+  const done = el(
+    'button',
+    { type: 'button', class: 'button button-act', 'data-act': 'ok', onclick: () => dialog.close() },
+    i18n.t('app_ok'),
   );
+  const buttons = el('div', { class: 'row' }, done, ask);
   const side = el(
     'div',
     { class: 'connection-side', tabindex: '-1' },
     result.root,
     instruction,
     other_address,
-    ask,
+    buttons,
     help.root,
   );
   const { dialog } = openDialog(i18n, {
@@ -98,7 +100,9 @@ export function openConnectionDialog(i18n, first_status) {
     setShown(figure, can_test);
     setShown(instruction, can_test && !wants_help);
     setShown(other_address, can_test && address.reached && address !== status.addresses[0]);
-    setShown(ask, can_test && !wants_help);
+    setText(ask, i18n.t(address?.reached ? 'conn_help_other' : 'conn_help'));
+    setShown(done, address?.reached === true);
+    setShown(buttons, can_test && !wants_help);
     setShown(help.root, can_test && wants_help);
     if (had_focus && document.activeElement?.closest('[hidden]')) side.focus();
   }
