@@ -133,6 +133,8 @@ export function openLobby({ root, key, i18n, theme }) {
           el('p', { class: 'wrong', role: 'alert' }, problem),
           gone,
           connection_bar?.root,
+          app?.keeps_awake === false &&
+            el('p', { class: 'start-warning small', 'data-part': 'may-sleep' }, i18n.t('app_may_sleep')),
           workshops === null && unlock(),
           !!workshops?.length && createWorkshopList({ i18n, api, reload: load }, workshops, shows_archived),
           workshops && createNewWorkshopForm(i18n, api, workshops.length === 0),

@@ -64,7 +64,6 @@ export function createAppFooter(i18n, app) {
   return el(
     'footer',
     { class: 'start-footer small' },
-    !app.keeps_awake && el('p', { class: 'start-warning', 'data-part': 'may-sleep' }, i18n.t('app_may_sleep')),
     el('p', null, i18n.t('app_keeps_running')),
     el('p', null, i18n.t('app_data')),
     createFolderPath(i18n, 'data-folder', app.data_folder),
