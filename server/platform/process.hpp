@@ -18,7 +18,7 @@ void name_this_thread(const std::string& name);                    // as tools s
 // Raises the limit on open files as far as is allowed, and returns it.
 std::optional<std::uint64_t> raise_open_file_limit();
 
-enum class stream : std::uint8_t { input, output };
+enum class stream : std::uint8_t { input, output, errors };
 bool is_terminal(stream which);
 
 // Standard output goes into systemd's journal, which many may read.

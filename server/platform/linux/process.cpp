@@ -54,7 +54,10 @@ std::optional<std::uint64_t> raise_open_file_limit() {
     return limit.rlim_cur;
 }
 
-bool is_terminal(stream which) { return ::isatty(which == stream::input ? STDIN_FILENO : STDOUT_FILENO) != 0; }
+bool is_terminal(stream which) {
+    if (which == stream::errors) return ::isatty(STDERR_FILENO) != 0;
+    return ::isatty(which == stream::input ? STDIN_FILENO : STDOUT_FILENO) != 0;
+}
 
 // The variable is handed down to programs whose output goes elsewhere, so it is compared (systemd.exec(5)).
 bool prints_into_journal() {
