@@ -1,5 +1,6 @@
 #include "server/cli/commands.hpp"
 #include "server/cli/export_format.hpp"
+#include "server/cli/export_progress.hpp"
 #include "server/cli/kept_keys.hpp"
 #include "server/cli/kept_log.hpp"
 #include "server/cli/taken_home.hpp"
@@ -80,14 +81,18 @@ int export_workshop(const log::event_log& from, const export_options& with, cons
         if (const auto* why = std::get_if<key_problem>(&found)) return fail(1, why->text);
         signer = std::get<std::optional<note_signer>>(std::move(found));
     }
+    export_progress progress;
     auto made = hall::make_download(from, with.code, kind.format,
         {with.language, signer ? &*signer : nullptr,
-            [](entry_number upto) {
+            [&](entry_number upto) {
+                progress.erase();
                 fail(0,
                     "a secret vote is open, so this export ends at entry " + std::to_string(upto) +
                         ", before the vote began; export again after it closes");
             },
-            agenda_copy_named(with.as).value(), exporting::csv_delimiter_named(with.delimiter)});
+            agenda_copy_named(with.as).value(), exporting::csv_delimiter_named(with.delimiter),
+            [&](int percent) { progress.show(percent); }});
+    progress.erase();
     if (!made) return fail_to_create(std::string(kind.name), made.error());
     return deliver(with, [&](std::ostream& to) { return copy(*made, to); });
 }

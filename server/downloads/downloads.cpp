@@ -4,7 +4,7 @@
 #include "server/export/docx/document.hpp"
 #include "server/export/read_me.hpp"
 #include "server/export/html/report.hpp"
-#include "server/export/xlsx/workbook.hpp"
+#include "server/downloads/workbook_file.hpp"
 #include "server/downloads/zip_archive.hpp"
 #include "server/downloads/log_replay.hpp"
 #include "server/assets/pages.hpp"
@@ -33,27 +33,51 @@ constexpr std::array kinds{
     download_kind{download_format::agenda, "agenda", "agenda.json", "-agenda.json", "application/json; charset=utf-8"},
 };
 
-// The first `most` entries.
-boost::system::error_code write_jsonl(const log::event_log& from, const std::string& code, std::uint64_t most,
-    const note_signer* signer, platform::file& to) {
-    log_seal end;
-    const auto read = from.follow(code, 1, most, [&](log::stored_entry&& one) {
+// The second pass over the log, which feeds every file that has a line or row for each entry.
+struct entry_pass {
+    const log::event_log& from;
+    const exporting::chronicle& folded;
+    progress_meter& progress;
+
+    boost::system::error_code run(const std::function<void(const log::stored_entry&)>& take) const {
+        progress.begin_pass(folded.state().last(), 99);
+        const auto read = from.follow(folded.state().code(), 1, folded.state().last(), [&](log::stored_entry&& one) {
+            take(one);
+            progress.step();
+        });
+        return read ? boost::system::error_code() : read.error();
+    }
+};
+
+// Writes log.jsonl to a file or a compressor.
+template <class Output> struct jsonl_writer {
+    Output& to;
+    const note_signer* signer;
+    log_seal seal{};
+
+    void add(const log::stored_entry& one) {
         to.write(one.line);
         to.write("\n");
-        if (signer != nullptr) end.add(one.leaf);
-    });
-    if (!read) return read.error();
-    if (signer != nullptr) to.write(end.lines(*signer));
+        if (signer != nullptr) seal.add(one.leaf);
+    }
+    void end() {
+        if (signer != nullptr) to.write(seal.lines(*signer));
+    }
+};
+
+boost::system::error_code write_jsonl(const entry_pass& entries, const note_signer* signer, platform::file& to) {
+    jsonl_writer<platform::file> lines{to, signer};
+    if (const auto failed = entries.run([&](const log::stored_entry& one) { lines.add(one); })) return failed;
+    lines.end();
     return to.finish();
 }
 
-boost::system::error_code write_csv(const log::event_log& from, const exporting::chronicle& folded,
-    const exporting::minutes& told, char separator, platform::file& to) {
-    const exporting::log_table table(folded, told);
+boost::system::error_code write_csv(const entry_pass& entries, char separator, platform::file& to) {
+    const exporting::log_table table(entries.folded, exporting::minutes_of(entries.folded));
     to.write(exporting::csv_head(table, separator));
-    const auto read = from.follow(folded.state().code(), 1, folded.state().last(),
-        [&](log::stored_entry&& one) { to.write(exporting::csv_line(table, one.line, separator)); });
-    return read ? to.finish() : read.error();
+    const auto failed =
+        entries.run([&](const log::stored_entry& one) { to.write(exporting::csv_line(table, one.line, separator)); });
+    return failed ? failed : to.finish();
 }
 
 // The font that the pages have, so that the report looks the same years later and without this server.
@@ -84,47 +108,47 @@ boost::system::result<platform::file> make_document(const exporting::minutes& to
     return std::move(*archive).finish();
 }
 
-boost::system::result<platform::file> make_workbook(const log::event_log& from, const exporting::chronicle& folded,
-    const exporting::minutes& told, std::string_view language) {
-    workbook book(folded, told, language, &platform::local_offset);
-    if (!book.is_open()) return make_error_code(boost::system::errc::io_error);
-    const auto read = from.follow(
-        folded.state().code(), 1, folded.state().last(), [&](log::stored_entry&& one) { book.add(one.line); });
-    if (!read) return read.error();
-    return std::move(book).finish();
+boost::system::result<platform::file> make_workbook(const entry_pass& entries, std::string_view language) {
+    const exporting::minutes told = exporting::minutes_of(entries.folded);
+    const exporting::log_table table(entries.folded, told);
+    workbook_file book(told, table, &platform::local_offset);
+    if (const auto failed = entries.run([&](const log::stored_entry& one) { book.add(table.read(one.line)); }))
+        return failed;
+    return book.make(language);
 }
 
-template <class Write> boost::system::error_code add_written(zip_archive& to, const std::string& name, Write write) {
-    auto file = platform::file::scratch();
-    if (!file) return file.error();
-    if (const auto failed = write(*file)) return failed;
-    to.add(name, *file);
-    return {};
-}
+boost::system::result<platform::file> make_hand_over(const entry_pass& entries, const note_signer* signer) {
+    const exporting::minutes told = exporting::minutes_of(entries.folded);
+    const exporting::log_table table(entries.folded, told);
+    workbook_file book(told, table, &platform::local_offset);
+    deflated_text csv(deflated_text::effort::fast), jsonl(deflated_text::effort::fast);
+    jsonl_writer<deflated_text> lines{jsonl, signer};
+    csv.write(exporting::csv_head(table));
+    const auto failed = entries.run([&](const log::stored_entry& one) {
+        const exporting::log_row row = table.read(one.line);
+        book.add(row);
+        csv.write(exporting::csv_line(table, row));
+        lines.add(one);
+    });
+    if (failed) return failed;
+    lines.end();
 
-boost::system::result<platform::file> make_hand_over(
-    const log::event_log& from, const exporting::chronicle& folded, const note_signer* signer) {
-    const workshop& state = folded.state();
+    const workshop& state = entries.folded.state();
     const std::string folder = "sawt-" + state.code() + "/";
-    auto archive = zip_archive::make(folded.until());
+    auto archive = zip_archive::make(entries.folded.until());
     if (!archive) return archive.error();
-    const exporting::minutes told = exporting::minutes_of(folded);
     archive->add(folder + "READ-ME.txt", exporting::read_me(told, &platform::local_offset, signer != nullptr));
     for (const std::string& language : state.plan().languages) {
         archive->add(folder + "report-" + language + ".html", report_html(told, language));
-        const auto sheets = make_workbook(from, folded, told, language);
+        const auto sheets = book.make(language);
         if (!sheets) return sheets.error();
-        archive->add(folder + "sheets-" + language + ".xlsx", *sheets);
+        archive->add_stored(folder + "sheets-" + language + ".xlsx", *sheets);
         const auto plan = make_document(told, language);
         if (!plan) return plan.error();
-        archive->add(folder + "plan-" + language + ".docx", *plan);
+        archive->add_stored(folder + "plan-" + language + ".docx", *plan);
     }
-    boost::system::error_code failed = add_written(
-        *archive, folder + "log.csv", [&](platform::file& to) { return write_csv(from, folded, told, ',', to); });
-    if (!failed)
-        failed = add_written(*archive, folder + "log.jsonl",
-            [&](platform::file& to) { return write_jsonl(from, state.code(), state.last(), signer, to); });
-    if (failed) return failed;
+    archive->add_deflated(folder + "log.csv", {&csv});
+    archive->add_deflated(folder + "log.jsonl", {&jsonl});
     if (signer != nullptr) {
         archive->add(folder + "checkpoint.txt", signed_checkpoint(state.tree(), state.last(), *signer));
         archive->add(folder + "log-key.txt", to_text(signer->key()) + "\n");
@@ -133,6 +157,50 @@ boost::system::result<platform::file> make_hand_over(
     if (const net::page* rules = net::find_page("counting-rules.txt"))
         archive->add(folder + "counting-rules.txt", rules->plain);
     return std::move(*archive).finish();
+}
+
+boost::system::result<platform::file> make_file(
+    const entry_pass& entries, download_format format, const download_terms& on) {
+    const exporting::chronicle& folded = entries.folded;
+    if (format == download_format::xlsx) return make_workbook(entries, on.language);
+    if (format == download_format::plan) return make_document(exporting::minutes_of(folded), on.language);
+    if (format == download_format::hand_over) return make_hand_over(entries, on.signer);
+    auto file = platform::file::scratch();
+    if (!file) return file.error();
+    boost::system::error_code failed;
+    if (format == download_format::jsonl) {
+        failed = write_jsonl(entries, on.signer, *file);
+    } else if (format == download_format::csv) {
+        failed = write_csv(entries, on.delimiter.value_or(exporting::csv_separator(on.language)), *file);
+    } else {
+        file->write(format == download_format::agenda ? agenda_json(folded.state(), on.as).dump(2) + "\n"
+                                                      : report_html(exporting::minutes_of(folded), on.language));
+        failed = file->finish();
+    }
+    if (failed) return failed;
+    return file;
+}
+
+// Roughly the percentage of an export's time that the replay takes.
+int replay_share(download_format format) {
+    switch (format) {
+        case download_format::hand_over: return 20;
+        case download_format::xlsx: return 30;
+        case download_format::csv: return 45;
+        case download_format::jsonl: return 80;
+        case download_format::report:
+        case download_format::plan:
+        case download_format::agenda: break;
+    }
+    return 99;
+}
+
+// 0 if the log cannot be read, which the replay then reports.
+entry_number stored_entries(const log::event_log& from, const std::string& code) {
+    const auto records = from.workshops();
+    if (!records) return 0;
+    const auto found = std::ranges::find(*records, code, &log::workshop_record::code);
+    return found == records->end() ? 0 : found->last;
 }
 
 }  // namespace
@@ -151,30 +219,16 @@ const download_kind* download_named(std::string_view name) {
 
 boost::system::result<platform::file> make_download(
     const log::event_log& from, const std::string& code, download_format format, const download_terms& on) {
+    progress_meter progress(on.progress);
+    if (on.progress) progress.begin_pass(stored_entries(from, code), replay_share(format));
     exporting::chronicle folded;
     // An agenda holds no ballots, so an open secret vote need not hold back later edits.
-    const bool is_agenda = format == download_format::agenda;
-    if (const auto failed = is_agenda ? replay_all(from, code, folded) : replay_public(from, code, folded))
-        return failed;
+    const auto replay = format == download_format::agenda ? &replay_all : &replay_public;
+    if (const auto failed = replay(from, code, folded, &progress)) return failed;
     if (folded.ends_early() && on.held_back) on.held_back(folded.state().last());
-    if (format == download_format::xlsx) return make_workbook(from, folded, exporting::minutes_of(folded), on.language);
-    if (format == download_format::plan) return make_document(exporting::minutes_of(folded), on.language);
-    if (format == download_format::hand_over) return make_hand_over(from, folded, on.signer);
-    auto file = platform::file::scratch();
-    if (!file) return file.error();
-    boost::system::error_code failed;
-    if (format == download_format::jsonl) {
-        failed = write_jsonl(from, code, folded.state().last(), on.signer, *file);
-    } else if (format == download_format::csv) {
-        const char delimiter = on.delimiter.value_or(exporting::csv_separator(on.language));
-        failed = write_csv(from, folded, exporting::minutes_of(folded), delimiter, *file);
-    } else {
-        file->write(is_agenda ? agenda_json(folded.state(), on.as).dump(2) + "\n"
-                              : report_html(exporting::minutes_of(folded), on.language));
-        failed = file->finish();
-    }
-    if (failed) return failed;
-    return file;
+    auto made = make_file({from, folded, progress}, format, on);
+    if (made) progress.finish();
+    return made;
 }
 
 }  // namespace sawt::hall

@@ -45,8 +45,9 @@ struct download_terms {
                                           // its entries alone, and the archive has no checkpoint
     std::function<void(entry_number upto)>
         held_back{};  // told when a secret vote is open, so that the download ends before its opening
-    agenda_copy as = agenda_copy::as_template;  // of the agenda
-    std::optional<char> delimiter{};            // of the CSV file, in place of the language's
+    agenda_copy as = agenda_copy::as_template;    // of the agenda
+    std::optional<char> delimiter{};              // of the CSV file, in place of the language's
+    std::function<void(int percent)> progress{};  // called with rising values, and with 100 once the file is complete
 };
 
 // Blocks.

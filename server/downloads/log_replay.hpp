@@ -1,15 +1,17 @@
-// Replays a workshop's stored log for a download. Both functions block.
+// Replays a workshop's stored log for a download. Both functions block, and step `progress` once for each entry.
 #pragma once
 
+#include "server/downloads/progress.hpp"
 #include "server/export/chronicle.hpp"
 #include "server/log/event_log.hpp"
 
 namespace sawt::hall {
 
-boost::system::error_code replay_all(const log::event_log& from, const std::string& code, exporting::chronicle& into);
+boost::system::error_code replay_all(const log::event_log& from, const std::string& code, exporting::chronicle& into,
+    progress_meter* progress = nullptr);
 
 // Stops before the opening of a secret vote that is still open, so that nobody can tell how it stands.
-boost::system::error_code replay_public(
-    const log::event_log& from, const std::string& code, exporting::chronicle& into);
+boost::system::error_code replay_public(const log::event_log& from, const std::string& code, exporting::chronicle& into,
+    progress_meter* progress = nullptr);
 
 }  // namespace sawt::hall

@@ -19,6 +19,12 @@ bool begins_formula(std::string_view text) {
     return std::any_of(signs.begin(), signs.end(), [&](std::string_view one) { return text.starts_with(one); });
 }
 
+// A fast test for the usual cell, which csv_cell would leave as it is. 0xE2 begins the direction overrides.
+bool is_plain_cell(std::string_view text) {
+    const auto needs_care = [](unsigned char c) { return c < ' ' || c == '"' || c == ',' || c == ';' || c == 0xE2; };
+    return text.empty() || (std::ranges::none_of(text, needs_care) && !begins_formula(text));
+}
+
 }  // namespace
 
 char csv_separator(std::string_view language) {
@@ -68,20 +74,29 @@ std::string csv_head(const log_table& of, char separator) {
 }
 
 std::string csv_line(const log_table& of, std::string_view line, char separator) {
-    const log_row row = of.read(line);
+    return csv_line(of, of.read(line), separator);
+}
+
+std::string csv_line(const log_table& of, const log_row& row, char separator) {
     std::string text = std::to_string(row.entry);
-    for (const std::string& cell :
-        {to_iso(row.at), row.event, row.item, row.title, row.round == 0 ? std::string{} : std::to_string(row.round),
-            row.round_status, row.state, row.reason, row.ballot_id, row.voter, row.name, row.group, row.channel, row.by,
-            row.choices, row.annulled, row.verdict})
-        text.append(1, separator).append(csv_cell(cell));
+    const auto add = [&](std::string_view cell) {
+        text.push_back(separator);
+        if (is_plain_cell(cell))
+            text.append(cell);
+        else
+            text.append(csv_cell(cell));
+    };
+    add(to_iso(row.at));
+    for (const std::string* cell : {&row.event, &row.item, &row.title}) add(*cell);
+    add(row.round == 0 ? std::string{} : std::to_string(row.round));
+    for (const std::string* cell : row.after_round()) add(*cell);
     for (std::size_t axis = 0; axis < of.options_by_axis().size(); ++axis)
         for (std::size_t option = 0; option < of.options_by_axis()[axis]; ++option) {
             text.push_back(separator);
-            if (axis < row.numbers.size() && option < row.numbers[axis].size())
-                text.append(row.numbers[axis][option]);  // whole, so it needs no point of any language
+            text.append(row.number(axis, option));  // whole, so it needs no point of any language
         }
-    return text + "\r\n";
+    text.append("\r\n");
+    return text;
 }
 
 }  // namespace sawt::exporting

@@ -22,6 +22,7 @@ std::string csv_head(const log_table& of, char separator = ',');
 
 // The row of one of the log's lines.
 std::string csv_line(const log_table& of, std::string_view line, char separator = ',');
+std::string csv_line(const log_table& of, const log_row& row, char separator = ',');
 
 // One cell as RFC 4180 writes it, also with quotes where it holds a semicolon or a tab, since some programs split
 // there. Formula characters (= + - @, tab, carriage return, NUL) are neutralised by an apostrophe at its start and

@@ -40,6 +40,17 @@ struct log_row {
     std::vector<std::vector<std::string>> numbers;  // [axis][option], as ballot_numbers; empty but for ballots
 
     bool is_cast() const { return event == "ballot" || event == "hands"; }
+
+    // The text cells between the round's number and the option columns, in column order.
+    std::array<const std::string*, 12> after_round() const {
+        return {&round_status, &state, &reason, &ballot_id, &voter, &name, &group, &channel, &by, &choices, &annulled,
+            &verdict};
+    }
+
+    // A whole number, or "" for a blank cell.
+    std::string_view number(std::size_t axis, std::size_t option) const {
+        return axis < numbers.size() && option < numbers[axis].size() ? numbers[axis][option] : std::string_view();
+    }
 };
 
 class log_table {

@@ -234,7 +234,9 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
     all.kind = in(words::plan_title);
     all.title = in.text(told.title);
     all.held = in.text(told.paper.place);
-    if (told.held > 0) all.held += (all.held.empty() ? "" : " · ") + in.date(told.held);
+    if (told.held > 0)
+        all.held +=
+            (all.held.empty() ? "" : " · ") + in.date(told.held) + " " + isolated("(" + in.zone(told.held) + ")");
     all.people = in(words::pair, in(words::people_joined), in.number(told.voters));
     if (told.is_sample) all.sample = in(words::sample);
     if (plan.has_chosen) all.parts.push_back(chosen_projects(in, plan));

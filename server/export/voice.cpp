@@ -54,16 +54,15 @@ std::string voice::percent(const decimal& share) const { return written(share, s
 
 std::string voice::time(utc_seconds at) const {
     if (at <= 0) return "–";
-    std::string iso = to_iso(local(at)).substr(0, 16);
-    iso[10] = ' ';
-    const std::int64_t east = (zone_ ? zone_(at) : 0) / 60;
-    iso += " UTC";
-    if (east != 0) {
-        const std::int64_t size = std::abs(east);
-        iso += (east < 0 ? "\u2212" : "+") + std::to_string(size / 60);
-        if (size % 60 != 0) iso += ":" + std::to_string(size % 60);
-    }
-    return digits(iso);
+    return digits(to_iso(local(at)).substr(0, 10)) + " " + clock(at);
+}
+
+std::string voice::zone(utc_seconds at) const {
+    const std::int64_t east = (local(at) - at) / 60, size = std::abs(east);
+    std::string name = "UTC";
+    if (east != 0) name += (east < 0 ? "\u2212" : "+") + std::to_string(size / 60);
+    if (size % 60 != 0) name += (size % 60 < 10 ? ":0" : ":") + std::to_string(size % 60);
+    return digits(name);
 }
 
 std::string voice::date(utc_seconds at) const {
@@ -78,7 +77,12 @@ std::string voice::date(utc_seconds at) const {
     }));
 }
 
-std::string voice::clock(utc_seconds at) const { return digits(to_iso(local(at)).substr(11, 5)); }
+std::string voice::clock(utc_seconds at) const { return digits(to_iso(local(at)).substr(11, 5)) + " " + zone(at); }
+
+std::string voice::clock_range(utc_seconds from, utc_seconds to) const {
+    const std::string start = clock(from);
+    return (zone(from) == zone(to) ? start.substr(0, start.find(' ')) : start) + "–" + clock(to);
+}
 
 std::string group_name(const voice& in, const agenda& of, std::string_view id) {
     if (id == "others") return std::string(in(words::other_groups));

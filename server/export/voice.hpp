@@ -70,9 +70,11 @@ public:
     std::string percent(const decimal& share) const;
     std::string digits(std::string_view plain) const { return in_digits(plain, style_); }
 
-    std::string time(utc_seconds at) const;   // "2026-11-24 10:00 UTC+2"
-    std::string date(utc_seconds at) const;   // "Tuesday, 24 November 2026"
-    std::string clock(utc_seconds at) const;  // "10:00"
+    std::string time(utc_seconds at) const;                           // "2026-11-24 10:00 UTC+2"
+    std::string date(utc_seconds at) const;                           // "Tuesday, 24 November 2026"
+    std::string clock(utc_seconds at) const;                          // "10:00 UTC+2"
+    std::string zone(utc_seconds at) const;                           // "UTC+2"
+    std::string clock_range(utc_seconds from, utc_seconds to) const;  // "10:00–12:30 UTC+2"
     utc_seconds local(utc_seconds at) const { return at + (zone_ ? zone_(at) : 0); }
 
     const number_style& style() const { return style_; }

@@ -284,6 +284,9 @@ TEST_CASE("figures come in the digits of the workshop, and times in the zone of 
     CHECK(arabic.find("١٠٠٪") != std::string::npos);
     const std::string english = report_of(minutes_of(all), {"en", {}, in_hebron}).html;
     CHECK(english.find("2026-11-24 10:00 UTC+2") != std::string::npos);
+    CHECK(english.find("10:00–10:00 UTC+2") != std::string::npos);
+    for (auto at = english.find("10:00"); at != std::string::npos; at = english.find("10:00", at + 1))
+        CHECK((english.substr(at).starts_with("10:00 UTC+2") || english.substr(at).starts_with("10:00–")));
     CHECK(english.find("24 November 2026") != std::string::npos);
     CHECK(arabic.find("٢٤ تشرين الثاني ٢٠٢٦") != std::string::npos);
     CHECK(english.find("<td class=\"num\">12</td>") != std::string::npos);

@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { projectsOf } from '../../web/shared/projects.js';
 import { stacksOf } from '../../web/shared/stacks.js';
 import { Facilitator, Voter } from '../browser/room/clients.mjs';
+import { sheetsOf } from '../browser/room/taken_home.mjs';
 import { StrategyDay, written } from './strategy_day.mjs';
 import { paragraphsOf, unzipped } from './word_file.mjs';
 
@@ -16,6 +17,7 @@ const wordFile = async (day, lang = 'en') =>
       .get('word/document.xml')
       .toString(),
   );
+const sheetText = async (day, name) => withoutMarkup((await sheetsOf(day.running)).get(name).flat().join('\n'));
 const publicText = async ({ running }, path) => (await fetch(`http://127.0.0.1:${running.port}${path}`)).text();
 const edit = (day, option, set, base = 0) => day.desk.act('project', { item: 'tables', option, base, set });
 
@@ -50,10 +52,7 @@ const outputs = {
   report: async (day) => withoutMarkup((await day.file('report.html?lang=en')).toString()),
   'Word file': async (day) =>
     (await wordFile(day)).flatMap(({ text, under }) => (under.startsWith('Annex') ? [] : text)).join('\n'),
-  workbook: async (day) => {
-    const sheets = [...unzipped(await day.file('log.xlsx?lang=en'))].filter(([name]) => /sheet\d+\.xml$/.test(name));
-    return withoutMarkup(sheets.map(([, xml]) => xml.toString()).find((xml) => xml.includes('Success indicator')));
-  },
+  workbook: (day) => sheetText(day, 'Plan'),
 };
 
 const changes = [
@@ -125,8 +124,7 @@ test('merged ideas lead in every output, as they were written, however long they
       stacksOf(result).map(({ text, count }) => `${text} ${count}`),
       ['Raise pay by 3% 3', 'Training 2'],
     );
-  const workbook = [...unzipped(await day.file('log.xlsx?lang=en'))].find(([name]) => name.endsWith('sheet1.xml'));
-  const summaries = [await outputs.report(day), await outputs['Word file'](day), withoutMarkup(workbook[1].toString())];
+  const summaries = [await outputs.report(day), await outputs['Word file'](day), await sheetText(day, 'Decisions')];
   for (const text of summaries) assert.equal(/Training|Raise pay by 3%?/.exec(text)[0], 'Raise pay by 3%');
   const options = [{ id: 'a', text: 'Pay', from: [{ item: 'ideas', options: terms }] }];
   await day.add({ id: 'next', kind: 'vote', title: 'Next', method: 'approval', options });

@@ -31,7 +31,11 @@ struct part_kind {
     std::string_view is;    // its relation to the document, and its type of content
 };
 constexpr std::array beside{part_kind{"styles.xml", "styles"}, part_kind{"numbering.xml", "numbering"},
-    part_kind{"header1.xml", "header"}, part_kind{"footer1.xml", "footer"}};
+    part_kind{"header1.xml", "header"}, part_kind{"footer1.xml", "footer"}, part_kind{"settings.xml", "settings"}};
+
+// Without this, Word opens the file in Compatibility Mode.
+constexpr std::string_view word_2013_mode =
+    R"(<w:compat><w:compatSetting w:name="compatibilityMode" w:uri="http://schemas.microsoft.com/office/word" w:val="15"/></w:compat>)";
 
 std::string content_types() {
     const auto word = [](std::string_view name, std::string_view is) {
@@ -152,6 +156,7 @@ std::vector<std::pair<std::string, std::string>> framed_document(const document_
         {"word/document.xml", xml_part("document", "<w:body>" + of.body + page_shape(of) + "</w:body>")},
         {"word/styles.xml", styles(of.language)}, {"word/numbering.xml", xml_part("numbering", bullets)},
         {"word/header1.xml", xml_part("hdr", of.letterhead)}, {"word/footer1.xml", xml_part("ftr", page_numbers(of))},
+        {"word/settings.xml", xml_part("settings", word_2013_mode)},
         {"word/_rels/document.xml.rels", relations(to_beside)}};
     if (!of.logo_png.empty()) {
         parts.emplace_back("word/media/logo.png", of.logo_png);

@@ -10,8 +10,8 @@ namespace {
 
 std::string held(const voice& in, const minutes& told) {
     const std::string from = in.date(told.began), to = in.date(told.until);
-    if (from != to) return escaped(from) + " – " + escaped(to);
-    return escaped(from) + " · " + left_to_right(in.clock(told.began) + "–" + in.clock(told.until));
+    if (from != to) return escaped(from) + " – " + escaped(to) + " " + left_to_right("(" + in.zone(told.until) + ")");
+    return escaped(from) + " · " + left_to_right(in.clock_range(told.began, told.until));
 }
 
 std::string people(const voice& in, const minutes& told) {

@@ -2,6 +2,7 @@
 
 #include "server/export/html.hpp"
 #include "server/export/words.hpp"
+#include "server/export/xlsx/ballot_rows.hpp"
 #include "server/export/xlsx/workbook_inside.hpp"
 
 #include <algorithm>
@@ -14,7 +15,6 @@ namespace {
 
 using namespace exporting;
 
-constexpr lxw_row_t rows_max = 1'048'576;     // of one sheet, by the file format; a longer log goes on in another
 constexpr std::size_t text_bytes_max = 8000;  // of one cell; the format allows 32,767 characters
 constexpr lxw_color_t colour_of_act = 0x0B5D66, colour_of_heads = 0x55606B, colour_of_lines = 0xD8D2C6;
 
@@ -27,20 +27,35 @@ std::string cell_text(std::string_view text) {
     return exporting::fit_for_xml(exporting::without_overrides(std::string(text.substr(0, size))));
 }
 
-void workbook::inside::open() {
+bool workbook::inside::open() {
     folder = platform::make_scratch_folder();
-    if (folder.empty()) return;
+    if (folder.empty()) return false;
     path = folder + "/workshop.xlsx";
     lxw_workbook_options options{};
-    options.constant_memory = LXW_TRUE;
     options.tmpdir = folder.data();
-    options.use_zip64 = LXW_TRUE;
     book = workbook_new_opt(path.c_str(), &options);
-    if (book == nullptr) return;
+    if (book == nullptr) return false;
+    add_formats();
+    lxw_doc_properties about{};
+    std::string name = cell_text(in.text(told.plan.title));
+    about.title = name.data();                                                  // copied
+    about.created = static_cast<time_t>(std::max<utc_seconds>(told.until, 1));  // 0 would mean the time of export
+    workbook_set_properties(book, &about);
+    // The library numbers formats in the order in which it is first asked for them.
+    return lxw_format_get_xf_index(number) == ballot_rows::number_style &&
+        lxw_format_get_xf_index(date) == ballot_rows::date_style &&
+        lxw_format_get_xf_index(plain) == ballot_rows::text_style;
+}
+
+void workbook::inside::add_formats() {
     head = format(true, true);
-    format_set_font_color(head, colour_of_heads);
-    format_set_bottom(head, LXW_BORDER_THIN);
-    format_set_bottom_color(head, colour_of_lines);
+    // The format shows the zone after the heading, so that programs still find the column by its name.
+    time_head = format(true, true, ("@\" (" + in.zone(told.until) + ")\"").c_str());
+    for (lxw_format* each : {head, time_head}) {
+        format_set_font_color(each, colour_of_heads);
+        format_set_bottom(each, LXW_BORDER_THIN);
+        format_set_bottom_color(each, colour_of_lines);
+    }
     title = format(true, false);
     format_set_font_color(title, colour_of_act);
     format_set_font_size(title, 13);
@@ -53,19 +68,10 @@ void workbook::inside::open() {
     struck_title = format(true, false);
     format_set_font_size(struck_title, 13);
     format_set_font_strikeout(struck_title);
-    number = format(false, false, "#,##0.##");
+    number = format(false, false, "#,##0");
+    fraction = format(false, false, "#,##0.0#");
     percent = format(false, false, "0.0%");
     date = format(false, false, "yyyy-mm-dd hh:mm");
-    lxw_doc_properties about{};
-    std::string name = cell_text(in.text(told.plan.title));
-    about.title = name.data();  // copied
-    workbook_set_properties(book, &about);
-    write_decisions();
-    write_results();
-    write_plan();
-    write_turnout();
-    write_agenda();
-    next_ballot_sheet();
 }
 
 lxw_format* workbook::inside::format(bool bold, bool wrap, const char* numbers) {
@@ -80,6 +86,7 @@ lxw_format* workbook::inside::format(bool bold, bool wrap, const char* numbers) 
 
 lxw_worksheet* workbook::inside::sheet(const std::string& name) {
     lxw_worksheet* made = workbook_add_worksheet(book, name.c_str());
+    ++sheets;
     if (in.is_right_to_left()) worksheet_right_to_left(made);
     worksheet_set_landscape(made);
     worksheet_set_paper(made, 9);  // A4
@@ -96,11 +103,10 @@ void workbook::inside::heads(lxw_worksheet* on, lxw_row_t row, const std::vector
 }
 
 // The columns of the CSV, in its order and in the reader's words.
-void workbook::inside::next_ballot_sheet() {
+void workbook::inside::write_ballot_sheet(std::size_t index, std::uint32_t last_row) {
     std::string name(in(words::ballots));
-    if (++ballot_sheets > 1) name += " " + std::to_string(ballot_sheets);
-    ballots = sheet(name);
-    next_ballot = 1;
+    if (index > 0) name += " " + std::to_string(index + 1);
+    lxw_worksheet* ballots = sheet(name);
     worksheet_freeze_panes(ballots, 1, 0);
     worksheet_set_column(ballots, 0, 0, 9, nullptr);
     worksheet_set_column(ballots, 1, 1, 17, nullptr);
@@ -114,13 +120,13 @@ void workbook::inside::next_ballot_sheet() {
     for (const word& each : columns) names.emplace_back(in(each));
     for (std::string& each : table.option_columns()) names.push_back(std::move(each));
     heads(ballots, 0, names);
+    text(ballots, 0, 1, names[1], time_head);
+    worksheet_autofilter(ballots, 0, 0, last_row - 1, static_cast<lxw_col_t>(names.size() - 1));
 }
 
-workbook::workbook(const exporting::chronicle& of, const exporting::minutes& told, std::string_view language,
-    exporting::time_zone zone)
-    : inside_(std::make_unique<inside>(of, told, language, std::move(zone))) {
-    inside_->open();
-}
+workbook::workbook(const exporting::minutes& told, const exporting::log_table& table, std::string_view language,
+    std::int64_t utc_offset)
+    : inside_(std::make_unique<inside>(told, table, language, utc_offset)) {}
 
 workbook::~workbook() {
     if (inside_->book != nullptr) workbook_close(inside_->book);
@@ -128,34 +134,23 @@ workbook::~workbook() {
     if (!inside_->folder.empty()) std::filesystem::remove_all(inside_->folder, ignored);
 }
 
-bool workbook::is_open() const { return inside_->book != nullptr; }
-
-void workbook::add(std::string_view line) {
-    const log_row read = inside_->table.read(line);
-    if (!read.is_cast()) return;
-    if (inside_->next_ballot == rows_max) inside_->next_ballot_sheet();
-    lxw_worksheet* on = inside_->ballots;
-    const lxw_row_t row = inside_->next_ballot++;
-    inside_->value(on, row, 0, read.entry);
-    inside_->moment(on, row, 1, read.at);
-    lxw_col_t column = 2;
-    for (const std::string& cell : {read.event, read.item, read.title}) inside_->text(on, row, column++, cell);
-    inside_->value(on, row, column++, std::uint64_t{read.round});
-    for (const std::string& cell : {read.round_status, read.state, read.reason, read.ballot_id, read.voter, read.name,
-             read.group, read.channel, read.by, read.choices, read.annulled, read.verdict})
-        inside_->text(on, row, column++, cell);
-    for (std::size_t axis = 0; axis < inside_->table.options_by_axis().size(); ++axis)
-        for (std::size_t option = 0; option < inside_->table.options_by_axis()[axis]; ++option, ++column)
-            if (axis < read.numbers.size() && option < read.numbers[axis].size() && !read.numbers[axis][option].empty())
-                worksheet_write_number(on, row, column, std::stod(read.numbers[axis][option]), inside_->number);
-}
-
-boost::system::result<platform::file> workbook::finish() && {
-    const std::size_t columns = log_table::columns.size() + inside_->table.option_columns().size();
-    worksheet_autofilter(inside_->ballots, 0, 0, inside_->next_ballot - 1, static_cast<lxw_col_t>(columns - 1));
+boost::system::result<workbook_frame> workbook::finish(std::span<const std::uint32_t> last_rows) && {
+    if (!inside_->open()) return make_error_code(boost::system::errc::io_error);
+    inside_->write_decisions();
+    inside_->write_results();
+    inside_->write_plan();
+    inside_->write_turnout();
+    inside_->write_agenda();
+    std::vector<std::string> ballot_parts;
+    for (const std::uint32_t last_row : last_rows) {
+        inside_->write_ballot_sheet(ballot_parts.size(), last_row);
+        ballot_parts.push_back("xl/worksheets/sheet" + std::to_string(inside_->sheets) + ".xml");
+    }
     const lxw_error failed = workbook_close(std::exchange(inside_->book, nullptr));
     if (failed != LXW_NO_ERROR) return make_error_code(boost::system::errc::io_error);
-    return platform::file::adopt(inside_->path);
+    auto file = platform::file::adopt(inside_->path);
+    if (!file) return file.error();
+    return workbook_frame{*std::move(file), std::move(ballot_parts)};
 }
 
 }  // namespace sawt::hall

@@ -1,6 +1,6 @@
-// The workshop as a spreadsheet: decisions, results with native charts, turnout by group, the agenda, and every ballot.
-// It is written row by row (libxlsxwriter's constant memory), so a log of any length passes through. Its files are the
-// one place that knows libxlsxwriter, which writes files. Blocks.
+// The workshop as a spreadsheet: decisions, results with native charts, turnout by group, the agenda, and the headings
+// of the ballot sheets. Their rows (ballot_rows.hpp) are added afterwards, so that a log of any length fits in memory.
+// Wraps libxlsxwriter, which writes files. Blocks.
 #pragma once
 
 #include "server/export/log_table.hpp"
@@ -11,24 +11,30 @@
 #include <boost/system/result.hpp>
 
 #include <memory>
+#include <span>
 #include <string_view>
 
 namespace sawt::hall {
 
+// Characters that XML cannot hold are left out, and what is too long for a cell is cut.
+std::string cell_text(std::string_view text);
+
+// An Excel file without its ballot rows.
+struct workbook_frame {
+    platform::file file;
+    std::vector<std::string> ballot_parts;  // the names of the ballot sheets within the ZIP file
+};
+
 class workbook {
 public:
-    // `of` and its minutes must outlive the workbook, and have the whole log. In the workshop's first language where it
-    // does not have `language`.
-    workbook(const exporting::chronicle& of, const exporting::minutes& told, std::string_view language,
-        exporting::time_zone zone);
+    // `told` and `table` must outlive the workbook. In the workshop's first language where it does not have
+    // `language`. Times are `utc_offset` seconds ahead of UTC.
+    workbook(const exporting::minutes& told, const exporting::log_table& table, std::string_view language,
+        std::int64_t utc_offset);
     ~workbook();
 
-    bool is_open() const;
-
-    // The lines of the log that `of` was made of, in order; those that are ballots become rows.
-    void add(std::string_view line);
-
-    boost::system::result<platform::file> finish() &&;
+    // Adds one ballot sheet for each of `last_rows`, the number of the last row that it will have.
+    boost::system::result<workbook_frame> finish(std::span<const std::uint32_t> last_rows) &&;
 
 private:
     struct inside;

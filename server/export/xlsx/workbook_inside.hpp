@@ -1,5 +1,5 @@
 // What the files of the workbook share: the book being written, its formats, and how a cell is filled. workbook.cpp
-// makes the book and its ballots, workbook_sheets.cpp what was decided. The other headers know nothing of
+// makes the book and its ballot sheets, workbook_sheets.cpp what was decided. The other headers know nothing of
 // libxlsxwriter.
 #pragma once
 
@@ -8,6 +8,7 @@
 
 #include <xlsxwriter.h>
 
+#include <cmath>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -15,37 +16,35 @@
 
 namespace sawt::hall {
 
-// Characters that XML cannot hold are left out, and what is too long for a cell is cut.
-std::string cell_text(std::string_view text);
-
 struct workbook::inside {
     const exporting::minutes& told;
     exporting::voice in;
-    exporting::log_table table;
+    const exporting::log_table& table;
     std::string folder;
     std::string path;
     lxw_workbook* book = nullptr;
-    lxw_worksheet* ballots = nullptr;
-    lxw_row_t next_ballot = 0;
-    int ballot_sheets = 0;
+    int sheets = 0;
 
     lxw_format *head = nullptr, *title = nullptr, *plain = nullptr, *wrapped = nullptr, *strong = nullptr,
                *wrapped_strong = nullptr, *struck = nullptr, *struck_title = nullptr, *number = nullptr,
-               *percent = nullptr, *date = nullptr;
+               *fraction = nullptr, *percent = nullptr, *date = nullptr, *time_head = nullptr;
 
-    inside(const exporting::chronicle& from, const exporting::minutes& of, std::string_view language,
-        exporting::time_zone zone)
+    inside(const exporting::minutes& of, const exporting::log_table& rows, std::string_view language,
+        std::int64_t utc_offset)
         : told(of),
-          in(exporting::report_language(told.plan, language), told.plan.rules.digits == "arab", std::move(zone)),
-          table(from, of) {}
+          in(exporting::report_language(told.plan, language), told.plan.rules.digits == "arab",
+              [utc_offset](utc_seconds) { return utc_offset; }),
+          table(rows) {}
 
-    void open();
+    bool open();
+    void add_formats();
     lxw_format* format(bool bold, bool wrap, const char* numbers = nullptr);
     lxw_worksheet* sheet(const std::string& name);
     void heads(lxw_worksheet* on, lxw_row_t row, const std::vector<std::string>& names);
     void text(lxw_worksheet* on, lxw_row_t row, lxw_col_t column, std::string_view what, lxw_format* as = nullptr);
     void value(lxw_worksheet* on, lxw_row_t row, lxw_col_t column, const rational& what) {
-        worksheet_write_number(on, row, column, to_double(what), number);
+        const double rounded = to_double(what);
+        worksheet_write_number(on, row, column, rounded, rounded == std::floor(rounded) ? number : fraction);
     }
     void value(lxw_worksheet* on, lxw_row_t row, lxw_col_t column, std::uint64_t what) {
         worksheet_write_number(on, row, column, static_cast<double>(what), number);
@@ -66,7 +65,7 @@ struct workbook::inside {
     void write_plan();
     void write_turnout();
     void write_agenda();
-    void next_ballot_sheet();
+    void write_ballot_sheet(std::size_t index, std::uint32_t last_row);
 };
 
 }  // namespace sawt::hall

@@ -38,16 +38,18 @@ struct decision_column {
     word name;
     double width;
     bool wraps = false;
+    bool is_time = false;
 };
 
 constexpr lxw_col_t printed_last = 6;  // the check code
 
 const decision_column decision_columns[] = {{words::number_sign, 5}, {words::question, 40, true},
     {words::result, 52, true}, {words::ballots, 9}, {words::could_vote, 11}, {words::turnout, 13},
-    {words::check_code, 17}, {words::round_column, 7}, {words::stands, 9}, {words::state, 12}, {words::opened, 17},
-    {words::closed, 17}, {words::abstentions, 11}, {words::invalid, 11}, {words::counted, 11}, {words::replaced, 11},
-    {words::refused, 11}, {words::weight, 11}, {words::void_column, 30}, {words::secrecy, 15}, {words::method, 22},
-    {words::rule, 40}, {words::what_decided, 40}, {words::margin, 40}, {words::tie, 40}, {words::robust, 40}};
+    {words::check_code, 17}, {words::round_column, 7}, {words::stands, 9}, {words::state, 12},
+    {words::opened, 17, false, true}, {words::closed, 17, false, true}, {words::abstentions, 11}, {words::invalid, 11},
+    {words::counted, 11}, {words::replaced, 11}, {words::refused, 11}, {words::weight, 11}, {words::void_column, 30},
+    {words::secrecy, 15}, {words::method, 22}, {words::rule, 40}, {words::what_decided, 40}, {words::margin, 40},
+    {words::tie, 40}, {words::robust, 40}};
 
 }  // namespace
 
@@ -61,7 +63,8 @@ void workbook::inside::write_decisions() {
     }
     worksheet_freeze_panes(on, 1, 2);
     worksheet_repeat_rows(on, 0, 0);
-    heads(on, 0, names);
+    for (std::size_t i = 0; i < names.size(); ++i)
+        text(on, 0, static_cast<lxw_col_t>(i), names[i], decision_columns[i].is_time ? time_head : head);
     lxw_row_t row = 0;
     for (const decision& one : told.decisions) {
         ++row;

@@ -1,0 +1,148 @@
+#include "server/downloads/progress.hpp"
+#include "server/downloads/workbook_file.hpp"
+#include "server/downloads/zip_archive.hpp"
+#include "server/downloads/zip_reader.hpp"
+#include "server/export/csv.hpp"
+#include "tests/catch.hpp"
+#include "tests/core/running.hpp"
+
+#include <sstream>
+
+using namespace sawt;
+
+namespace {
+
+std::string bytes_of(const boost::system::result<platform::file>& file) {
+    REQUIRE(file.has_value());
+    std::string bytes(file->size(), '\0');
+    REQUIRE(file->read(bytes.data(), bytes.size(), 0) == bytes.size());
+    return bytes;
+}
+
+// Read by libarchive, which checks sizes and checksums.
+std::string member_of(const std::string& zip, std::string_view name, bool is_seekable = true) {
+    std::istringstream from(zip, std::ios::binary);
+    std::string content;
+    const auto problem = hall::read_zip_member(from, is_seekable, name, [&](std::string_view piece) {
+        content.append(piece);
+        return true;
+    });
+    if (problem) FAIL(name << " " << problem->text);
+    return content;
+}
+
+// What stands between each `before` and the next `after`.
+std::vector<std::string> texts_between(const std::string& xml, const std::string& before, const std::string& after) {
+    std::vector<std::string> found;
+    for (std::size_t at = xml.find(before); at != std::string::npos; at = xml.find(before, at)) {
+        at += before.size();
+        found.push_back(xml.substr(at, xml.find(after, at) - at));
+    }
+    return found;
+}
+
+using texts = std::vector<std::string>;
+
+// A closed vote with five ballots, in entries 3 to 7.
+struct voted_workshop {
+    tests::running workshop;
+    exporting::chronicle folded;
+
+    voted_workshop() {
+        workshop.acts(deed::open, "priorities");
+        for (int i = 0; i < 5; ++i) workshop.votes("v" + std::to_string(i), R"({"scores":{"a":3}})");
+        workshop.acts(deed::close, "priorities");
+        for (const std::string& line : workshop.lines) REQUIRE(folded.add(line, leaf_hash(line)));
+    }
+
+    std::string workbook(std::uint32_t rows_max = hall::workbook_file::excel_rows_max) const {
+        const exporting::minutes told = exporting::minutes_of(folded);
+        const exporting::log_table table(folded, told);
+        const exporting::time_zone kathmandu = [](utc_seconds) { return 5 * 3600 + 45 * 60; };
+        hall::workbook_file book(told, table, kathmandu, rows_max);
+        for (const std::string& line : workshop.lines) book.add(table.read(line));
+        return bytes_of(book.make("en"));
+    }
+};
+
+}  // namespace
+
+TEST_CASE("a ZIP archive reads back whole, with and without ZIP64, from a file and from a pipe") {
+    const std::uint32_t zip64_from = GENERATE(0U, 100U, 0xFFFFFFFFU);
+    const bool is_seekable = GENERATE(true, false);
+    std::string long_text;
+    for (unsigned i = 0; long_text.size() < 300'000; ++i) long_text += std::to_string(i * 2'654'435'761U);
+    auto file = platform::file::scratch();
+    REQUIRE(file.has_value());
+    file->write(long_text);
+    REQUIRE(!file->finish());
+    using enum hall::deflated_text::effort;
+    hall::deflated_text first(normal), empty(fast), repeated(fast);
+    first.write("first");
+    repeated.write(long_text);
+
+    auto archive = hall::zip_archive::make(1795507200, zip64_from);
+    REQUIRE(archive.has_value());
+    archive->add("folder/empty", "");
+    archive->add("folder/file", *file);
+    archive->add_stored("folder/stored", *file);
+    archive->add_deflated("folder/joined", {&first, &repeated, &empty, &repeated});
+    const std::string zip = bytes_of(std::move(*archive).finish());
+
+    CHECK(member_of(zip, "empty", is_seekable).empty());
+    CHECK((member_of(zip, "file", is_seekable) == long_text));
+    CHECK((member_of(zip, "stored", is_seekable) == long_text));
+    CHECK((member_of(zip, "joined", is_seekable) == "first" + long_text + long_text));
+}
+
+TEST_CASE("the CSV columns and the sheets keep the order of release 0.2.0, so new ones can only be appended") {
+    const voted_workshop voted;
+    const exporting::log_table table(voted.folded, exporting::minutes_of(voted.folded));
+    CHECK(exporting::csv_head(table).substr(3).starts_with(
+        "entry,time,event,item,title,round,round status,state,reason,ballot id,voter,name,group,channel,by,choices,"
+        "void,verdict,1,2"));
+    texts sheets = texts_between(member_of(voted.workbook(), "workbook.xml"), "<sheet name=\"", "\"");
+    sheets.resize(6);
+    CHECK(sheets == texts{"Decisions", "Results", "Plan", "Turnout by group", "Agenda", "Ballots"});
+}
+
+TEST_CASE("ballots that do not fit on one sheet continue on the next, each with its headings and filter") {
+    const std::string book = voted_workshop().workbook(4);
+    const std::string first = member_of(book, "sheet6.xml"), second = member_of(book, "sheet7.xml");
+    CHECK(texts_between(first, "<row r=\"", "\"") == texts{"1", "2", "3", "4"});
+    CHECK(texts_between(second, "<row r=\"", "\"") == texts{"1", "2", "3"});
+    CHECK(texts_between(second, " ref=\"", "\"") == texts{"A1:T3", "A1:T3"});
+    CHECK(texts_between(first, R"(<c r="A4" s="1"><v>)", "<") == texts{"5"});
+    CHECK(texts_between(second, R"(<c r="A2" s="1"><v>)", "<") == texts{"6"});
+}
+
+TEST_CASE("a workbook names its time zone, has chart values, and has no trace of when it was exported") {
+    const std::string book = voted_workshop().workbook();
+    CHECK(texts_between(member_of(book, "styles.xml"), "formatCode=\"@", "\"") == texts{"&quot; (UTC+5:45)&quot;"});
+    const texts times = texts_between(member_of(book, "sheet6.xml"), R"(<c r="B2" s="2"><v>)", "<");
+    CHECK(times == texts{"46350.57291666666"});  // 24 November 2026, 13:45
+    CHECK(member_of(book, "chart1.xml").find("<c:v>15</c:v>") != std::string::npos);
+    CHECK(texts_between(member_of(book, "core.xml"), "W3CDTF\">", "<") == texts(2, "2026-11-24T08:00:00Z"));
+}
+
+TEST_CASE("progress only rises, and stays within a pass that is longer than expected") {
+    std::vector<int> reported;
+    hall::progress_meter meter([&](int percent) { reported.push_back(percent); });
+    meter.step();
+    meter.begin_pass(2, 20);
+    for (int i = 0; i < 5; ++i) meter.step();
+    meter.begin_pass(1000, 22);
+    for (int i = 0; i < 1000; ++i) meter.step();
+    meter.finish();
+    CHECK(reported == std::vector{10, 20, 21, 22, 100});
+}
+
+TEST_CASE("an export is listed only while it runs") {
+    hall::progress_board board;
+    auto running = board.add("a");
+    *running = 40;
+    CHECK(board.find("a") == 40);
+    CHECK(!board.find("b"));
+    running.reset();
+    CHECK(!board.find("a"));
+}
