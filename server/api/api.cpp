@@ -115,6 +115,7 @@ std::vector<route> api::route_table() {
         {get, workshop + "proof", participant, &api::prove},
         {get, workshop + "consistency", participant, &api::prove_growth},
         {get, workshop + "ballots", organiser, &api::download_ballots, {.method_first = true, .when_stopped = true}},
+        {get, workshop + "export-progress", anyone, &api::export_progress, {.when_stopped = true}},
     };
     // The log of a stopped workshop is as it was, and can be taken home.
     for (const download_kind& kind : download_kinds())
@@ -305,9 +306,14 @@ void api::download(const net::request& asked, room_host* host, const answer& don
     const auto delimiter = exporting::csv_delimiter_named(delimiter_name.value_or(""));
     if (delimiter_name && !delimiter)
         return done(error(400, "bad-message", asked, "delimiter must be comma, semicolon or tab"));
-    auto make = [this, asked, code = host->code(), signer = host->signer(), kind, as = *as, delimiter, done] {
+    std::function<void(int)> progress;
+    if (const auto id = net::query_value(asked.query, "progress")) {
+        if (!is_id(*id)) return done(error(400, "bad-message", asked, "progress must be an id"));
+        progress = [shown = exports_.add(host->code() + *id)](int percent) { *shown = percent; };
+    }
+    auto make = [this, asked, code = host->code(), signer = host->signer(), kind, as = *as, delimiter, progress, done] {
         auto made = make_download(rooms_.log(), code, kind.format,
-            {std::string(download_language(asked, kind.format)), &signer, {}, as, delimiter});
+            {std::string(download_language(asked, kind.format)), &signer, {}, as, delimiter, progress});
         if (!made) {
             spdlog::error("download of {}: {}", code, made.error().message());
             return done(error(500, "server-error", asked));
@@ -320,6 +326,17 @@ void api::download(const net::request& asked, room_host* host, const answer& don
         done(std::move(r));
     };
     if (!downloads_.take(host->code(), std::move(make))) done(error(429, "too-many-messages", asked));
+}
+
+// The id is known only to whoever asked for the download, so no key is needed. A node that does not have the export
+// answers late: the open connection steers a balancer that counts connections to another node for the next request.
+void api::export_progress(const net::request& asked, room_host* host, const answer& done) {
+    constexpr auto pause = std::chrono::milliseconds(1500);
+    const auto percent = exports_.find(host->code() + net::query_value(asked.query, "id").value_or(""));
+    net::response r = json_response(json{{"percent", percent ? json(*percent) : json()}}.dump());
+    r.headers.emplace_back("Cache-Control", "no-store");
+    if (percent) return done(std::move(r));
+    rooms_.after(pause, [r = std::move(r), done] { done(r); });
 }
 
 bool api::takes_sockets(std::string_view path) const {

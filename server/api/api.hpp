@@ -7,6 +7,7 @@
 #include "server/api/code_guard.hpp"
 #include "server/desktop/app.hpp"
 #include "server/downloads/downloads.hpp"
+#include "server/downloads/progress.hpp"
 #include "server/hall/hall.hpp"
 #include "server/auth/key_exchange.hpp"
 #include "server/auth/letter_box.hpp"
@@ -50,6 +51,7 @@ private:
 
     route::handler number, metrics, plan, list_workshops, found, no_route;
     route::handler replace_agenda, set_archived, delete_workshop, change_keys, download, download_ballots;
+    route::handler export_progress;
     route::handler hello, cast, results, whole_round, checkpoint, prove, prove_growth;
     route::handler app_open, app_status, app_quit, app_backup, app_upload, app_check, app_restore;
 
@@ -64,6 +66,7 @@ private:
 
     const std::vector<route> routes_ = route_table();
     hall& rooms_;
+    progress_board exports_;
     turns downloads_{
         [this](const std::string& code, turns::work what) { rooms_.in_background(code, std::move(what)); }};
     static constexpr std::size_t papers_max = 1024;  // chosen: a hall of plain forms that all ask at once
