@@ -2,6 +2,7 @@
 // the wall. No page is opened here; the files are read as whoever gets them reads them.
 
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -9,7 +10,7 @@ import { test } from 'node:test';
 import { ballotOf } from '../load/ballots.mjs';
 import { need } from './engines/packages.mjs';
 import { kindsAgenda, optionIds } from './room/kinds.mjs';
-import { commandOutput } from './room/program.mjs';
+import { commandOutput, program, runCommand } from './room/program.mjs';
 import { readCsv } from './room/recount.mjs';
 import { facilitator, server, voters } from './room/suite.mjs';
 import { bytes, numberOf, readSheets, sheetsOf } from './room/taken_home.mjs';
@@ -259,7 +260,21 @@ test('the archive to hand over has all of it, of one moment, and proves itself',
   commandOutput(['export', running.code, '--data', join(running.folder, 'data'), '--format', 'hand-over', '-o', out]);
   const exported = unzipSync(readFileSync(out));
   for (const [name, content] of Object.entries(files))
-    if (!name.endsWith('.xlsx')) assert.deepEqual(exported[name], content, `${name} is the same without a server`);
+    assert.deepEqual(exported[name], content, `${name} is the same without a server`);
+
+  const again = ['export', running.code, '--data', 'data', '-o', 'out.zip'];
+  assert.equal(String(runCommand(again, { cwd: running.folder }).stderr), '', 'no progress without a terminal');
+  const onTerminal = execFileSync('script', ['-qec', `"$SAWT" ${again.join(' ')} >/dev/null`, '/dev/null'], {
+    cwd: running.folder,
+    env: { ...process.env, SAWT: program },
+  });
+  assert.match(String(onTerminal), /^(\rExporting: \d\d?%)+\rExporting: 100%\r {15}\r$/);
+
+  const at = `http://127.0.0.1:${running.port}/api/workshops/${running.code}`;
+  assert.ok((await bytes(running, 'hand-over.zip?progress=an-id')).body.equals(archive.body), 'the same bytes again');
+  assert.deepEqual(await (await fetch(`${at}/export-progress?id=unknown`)).json(), { percent: null });
+  const headers = { authorization: `Bearer ${running.keys.organiser}` };
+  assert.equal((await fetch(`${at}/log.csv?progress=no%20id`, { headers })).status, 400);
 });
 
 test('what is void is told with its reason in report, sheets and table, and its numbers stay', async (t) => {
@@ -309,6 +324,25 @@ test('what is void is told with its reason in report, sheets and table, and its 
     );
   assert.deepEqual(told(round), new Set(['round: Guests voted']));
   assert.deepEqual(told(single), new Set(['option 1: Withdrawn']));
+});
+
+test('markup in an option stays text in the sheets, the ballot rows and the values of a chart', async (t) => {
+  const plan = kindsAgenda(),
+    text = '<r><t>a & b</t></r>',
+    item = plan.items.find(({ id }) => id === 'plurality');
+  plan.items = [item];
+  item.options[0].text = text;
+  const running = await server(t, plan);
+  const desk = await facilitator(t, running);
+  const [voter] = await voters(t, running, ['tanneries']);
+  await desk.act('open', { item: item.id });
+  voter.cast(item.id, { choice: item.options[0].id });
+  await voter.settled();
+  await desk.act('close', { item: item.id });
+  const sheets = await sheetsOf(running);
+  for (const name of ['Results', 'Agenda', 'Ballots']) assert.ok(sheets.get(name).flat().includes(text), name);
+  const chart = unzipSync((await bytes(running, 'log.xlsx?lang=en')).body)['xl/charts/chart1.xml'];
+  assert.ok(Buffer.from(chart).includes('<c:v>&lt;r&gt;&lt;t&gt;a &amp; b&lt;/t&gt;&lt;/r&gt;</c:v>'));
 });
 
 test('a pasted character that XML cannot hold leaves every sheet readable, and its place marked', async (t) => {

@@ -40,6 +40,19 @@ async function hold(item, { desk, stage, phones, others }) {
   assert.deepEqual(await stage.counts(), {}, 'nothing on the wall tells the numbers before the reveal');
 }
 
+/** The download is held back, and the first answer about its progress comes from a node that does not have it. */
+async function showsProgress(records, running) {
+  const { raw } = records.page,
+    held = new Promise((resolve) => raw.route(/log\.csv.*progress=/, resolve));
+  let polls = 0;
+  await raw.route(/export-progress/, (route) => route.fulfill({ json: { percent: polls++ === 0 ? null : 42 } }));
+  const saved = records.downloads('csv');
+  await records.sees('the progress', () => document.querySelector('[data-part="progress"] [value="42"]') !== null);
+  await (await held).continue();
+  assert.equal(await saved, await running.log('csv'));
+  await records.sees('no progress', () => document.querySelector('[data-part="progress"]:not([hidden])') === null);
+}
+
 inEachEngine('a whole workshop', (place) => {
   test('opens, votes, changes, reveals, closes, and its downloads add up', async (t) => {
     const running = await server(t, agenda());
@@ -105,6 +118,7 @@ inEachEngine('a whole workshop', (place) => {
       for (const form of ['jsonl', 'csv'])
         assert.equal(await records.downloads(form), await running.log(form), `the page hands out log.${form} as it is`);
       assert.match(await records.downloads('blt'), /^4 1\n\d \d 0\n/, 'and the ballots of the single-choice vote');
+      await showsProgress(records, running);
     }
 
     const csv = await running.log('csv');

@@ -3,8 +3,10 @@
 
 import { saveFile } from '../shared/save_file.js';
 import { fetchWith } from '../shared/shown_key.js';
+import { progressId, receive, watchPreparation } from './download_progress.js';
 
 /** @typedef {'jsonl'|'csv'|'xlsx'|'report'|'plan'|'archive'|'agenda'} Format */
+/** @typedef {(progress: import('./download_progress.js').Progress) => void} Report */
 /** @typedef {{ok: true, text: string} | {ok: false, problem: string}} Fetched */
 
 /** The report and the sheets come in the language of the page, as far as the workshop has it. @type {Record<Format, {address: (lang: string) => string, ending: string}>} */
@@ -20,14 +22,22 @@ const FILES = {
 
 /** @param {{code: string, key: string, i18n: import('../shared/i18n.js').I18n}} place */
 export function createDownloads({ code, key, i18n }) {
-  /** @param {string} name of the address under the workshop @returns {Promise<File | string>} the content under the server's name for it, or what went wrong */
-  async function request(name) {
+  /** Resolves once the server has prepared the file. @param {string} name @param {Report} [report] */
+  async function prepare(name, report) {
+    const base = `/api/workshops/${code}`,
+      init = { headers: { 'Accept-Language': i18n.lang } };
+    if (!report) return fetchWith(key, `${base}/${name}`, init);
+    const id = progressId(),
+      stop = watchPreparation(`${base}/export-progress?id=${id}`, report);
+    return fetchWith(key, `${base}/${name}${name.includes('?') ? '&' : '?'}progress=${id}`, init).finally(stop);
+  }
+
+  /** @param {string} name of the address under the workshop @param {Report} [report] @returns {Promise<File | string>} the content under the server's name for it, or what went wrong */
+  async function request(name, report) {
     try {
-      const answer = await fetchWith(key, `/api/workshops/${code}/${name}`, {
-        headers: { 'Accept-Language': i18n.lang },
-      });
+      const answer = await prepare(name, report);
       if (!answer.ok) return problemIn(await answer.text()) ?? i18n.t('download_failed');
-      const content = await answer.blob();
+      const content = await (report ? receive(answer, report) : answer.blob());
       const [, file_name = name] = /filename="(.+)"/.exec(answer.headers.get('Content-Disposition') ?? '') ?? [];
       return new File([content], file_name, { type: content.type });
     } catch {
@@ -41,10 +51,10 @@ export function createDownloads({ code, key, i18n }) {
       const got = await request(name);
       return typeof got === 'string' ? { ok: false, problem: got } : { ok: true, text: await got.text() };
     },
-    /** @param {Format} format @param {boolean} open a round is open just now @returns {Promise<string>} what went wrong, or nothing */
-    async save(format, open) {
+    /** @param {Format} format @param {boolean} open a round is open just now @param {Report} [report] @returns {Promise<string>} what went wrong, or nothing */
+    async save(format, open, report) {
       const { address: addressIn, ending } = FILES[format];
-      const got = await request(addressIn(i18n.lang));
+      const got = await request(addressIn(i18n.lang), report);
       if (typeof got === 'string') return got;
       saveFile(got, fileName(code, ending, open, new Date()));
       return '';

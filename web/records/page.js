@@ -10,6 +10,7 @@ import { itemsInOrder } from '../shared/store.js';
 import { nameTab } from '../shared/tab.js';
 import { showSampleLabel } from '../shared/sample_label.js';
 import { createBallotFiles } from './ballot_files.js';
+import { fileButton } from './file_button.js';
 import { createRoundCard } from './round_card.js';
 import { createVerdict } from './verdict.js';
 
@@ -109,25 +110,10 @@ export function createPage({ i18n, theme, downloads, checker }) {
 
   /** @param {import('./downloads.js').Format} format */
   function file(format) {
-    return el(
-      'button',
-      {
-        type: 'button',
-        class: 'button take-file',
-        'data-act': `download-${format}`,
-        onclick: async () => {
-          setText(failed, '');
-          setText(failed, await downloads.save(format, anyOpen()));
-        },
-      },
-      icon('save'),
-      el(
-        'span',
-        null,
-        el('b', null, i18n.t(`file_${format}`)),
-        el('span', { class: 'small soft' }, i18n.t(`file_${format}_is`)),
-      ),
-    );
+    return fileButton(i18n, format, async (report) => {
+      setText(failed, '');
+      setText(failed, await downloads.save(format, anyOpen(), report));
+    });
   }
 
   /** The page that recounts a log, as a file: for a stick, or to be opened here. */
@@ -173,7 +159,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
         i18n.t('as_of', {
           time: new Intl.DateTimeFormat(`${i18n.lang}-u-nu-${i18n.digits}`, {
             dateStyle: 'long',
-            timeStyle: 'short',
+            timeStyle: 'long',
           }).format(Date.now()),
         }),
       );

@@ -64,7 +64,7 @@ export function createVerdict(i18n, checker) {
         ? [
             i18n.t('checked_lines', { n: book.entries }),
             i18n.t('refusals', { n: book.refusals.length }),
-            new Intl.DateTimeFormat(`${i18n.lang}-u-nu-${i18n.digits}`, { timeStyle: 'medium' }).format(check.at),
+            new Intl.DateTimeFormat(`${i18n.lang}-u-nu-${i18n.digits}`, { timeStyle: 'long' }).format(check.at),
           ].join(' · ')
         : '',
     );
