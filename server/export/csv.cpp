@@ -14,6 +14,7 @@ namespace {
 // The wide forms too, which East Asian spreadsheets take for the same.
 bool begins_formula(std::string_view text) {
     constexpr std::array<std::string_view, 8> signs = {"=", "+", "-", "@", "＝", "＋", "－", "＠"};
+    if (text.empty() || std::string_view(" =+-@\xEF").find(text.front()) == text.npos) return false;
     // Some programs are set to take blanks away first.
     if (const auto first = text.find_first_not_of(' '); first != text.npos && text[first] == '=') return true;
     return std::any_of(signs.begin(), signs.end(), [&](std::string_view one) { return text.starts_with(one); });

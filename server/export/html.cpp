@@ -24,9 +24,10 @@ std::string fit_for_xml(std::string_view text) {
         const std::size_t size = first < 0xE0 ? 2 : first < 0xF0 ? 3 : 4;
         const std::string_view character = text.substr(i, size);
         const bool is_text = character.size() == size && is_utf8(character);
-        const bool is_none = character == "\xEF\xBF\xBE" || character == "\xEF\xBF\xBF";
-        const bool is_mark =
-            (character >= "\u0300" && character <= "\u036F") || (character >= "\u064B" && character <= "\u065F");
+        const bool is_none = size == 3 && (character == "\xEF\xBF\xBE" || character == "\xEF\xBF\xBF");
+        const unsigned code =
+            is_text && size == 2 ? (first & 0x1FU) << 6U | (static_cast<unsigned char>(character[1]) & 0x3FU) : 0;
+        const bool is_mark = (code >= 0x0300 && code <= 0x036F) || (code >= 0x064B && code <= 0x065F);
         marks = is_mark ? marks + 1 : 0;
         if (marks <= marks_max) fit.append(is_text && !is_none ? character : lost);
         i += is_text ? size : 1;

@@ -122,6 +122,7 @@ TEST_CASE("a workbook names its time zone, has chart values, and has no trace of
     const texts times = texts_between(member_of(book, "sheet6.xml"), R"(<c r="B2" s="2"><v>)", "<");
     CHECK(times == texts{"46350.57291666666"});  // 24 November 2026, 13:45
     CHECK(member_of(book, "chart1.xml").find("<c:v>15</c:v>") != std::string::npos);
+    CHECK(texts_between(member_of(book, "chart1.xml"), "<c:min val=\"", "\"") == texts{"0"});
     CHECK(texts_between(member_of(book, "core.xml"), "W3CDTF\">", "<") == texts(2, "2026-11-24T08:00:00Z"));
 }
 

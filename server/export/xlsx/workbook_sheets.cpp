@@ -32,6 +32,14 @@ std::size_t lines_of(std::string_view text, std::size_t width) {
         1, (characters + characters / 8 + width - 1) / width);  // an eighth more, for words that go over
 }
 
+bool has_negative_bar(const sheet_table& block) {
+    return std::ranges::any_of(block.rows, [&](const sheet_row& row) {
+        if (block.charted_from >= row.cells.size()) return false;
+        const auto* value = std::get_if<rational>(&row.cells[block.charted_from]);
+        return value != nullptr && to_double(*value) < 0;
+    });
+}
+
 // A column of the decisions: its head, its width in characters, and whether its texts may take several lines. Only what
 // the first look is for does, so that many decisions stand on one screen.
 struct decision_column {
@@ -242,6 +250,8 @@ void workbook::inside::chart(lxw_worksheet* on, const std::string& name, const d
     // text begin.
     chart_axis_set_reverse(made->y_axis);
     if (in.is_right_to_left()) chart_axis_set_reverse(made->x_axis);
+    // An automatic axis may start near the smallest value, which makes a close result look like a landslide.
+    if (!stacked && !has_negative_bar(block)) chart_axis_set_min(made->x_axis, 0);
     lxw_chart_options options{};
     options.x_scale = 1.2;
     options.object_position = LXW_OBJECT_MOVE_DONT_SIZE;
