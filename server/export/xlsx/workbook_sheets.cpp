@@ -32,22 +32,32 @@ std::size_t lines_of(std::string_view text, std::size_t width) {
         1, (characters + characters / 8 + width - 1) / width);  // an eighth more, for words that go over
 }
 
+bool has_negative_bar(const sheet_table& block) {
+    return std::ranges::any_of(block.rows, [&](const sheet_row& row) {
+        if (block.charted_from >= row.cells.size()) return false;
+        const auto* value = std::get_if<rational>(&row.cells[block.charted_from]);
+        return value != nullptr && to_double(*value) < 0;
+    });
+}
+
 // A column of the decisions: its head, its width in characters, and whether its texts may take several lines. Only what
 // the first look is for does, so that many decisions stand on one screen.
 struct decision_column {
     word name;
     double width;
     bool wraps = false;
+    bool is_time = false;
 };
 
 constexpr lxw_col_t printed_last = 6;  // the check code
 
 const decision_column decision_columns[] = {{words::number_sign, 5}, {words::question, 40, true},
     {words::result, 52, true}, {words::ballots, 9}, {words::could_vote, 11}, {words::turnout, 13},
-    {words::check_code, 17}, {words::round_column, 7}, {words::stands, 9}, {words::state, 12}, {words::opened, 17},
-    {words::closed, 17}, {words::abstentions, 11}, {words::invalid, 11}, {words::counted, 11}, {words::replaced, 11},
-    {words::refused, 11}, {words::weight, 11}, {words::void_column, 30}, {words::secrecy, 15}, {words::method, 22},
-    {words::rule, 40}, {words::what_decided, 40}, {words::margin, 40}, {words::tie, 40}, {words::robust, 40}};
+    {words::check_code, 17}, {words::round_column, 7}, {words::stands, 9}, {words::state, 12},
+    {words::opened, 17, false, true}, {words::closed, 17, false, true}, {words::abstentions, 11}, {words::invalid, 11},
+    {words::counted, 11}, {words::replaced, 11}, {words::refused, 11}, {words::weight, 11}, {words::void_column, 30},
+    {words::secrecy, 15}, {words::method, 22}, {words::rule, 40}, {words::what_decided, 40}, {words::margin, 40},
+    {words::tie, 40}, {words::robust, 40}};
 
 }  // namespace
 
@@ -61,7 +71,8 @@ void workbook::inside::write_decisions() {
     }
     worksheet_freeze_panes(on, 1, 2);
     worksheet_repeat_rows(on, 0, 0);
-    heads(on, 0, names);
+    for (std::size_t i = 0; i < names.size(); ++i)
+        text(on, 0, static_cast<lxw_col_t>(i), names[i], decision_columns[i].is_time ? time_head : head);
     lxw_row_t row = 0;
     for (const decision& one : told.decisions) {
         ++row;
@@ -239,6 +250,8 @@ void workbook::inside::chart(lxw_worksheet* on, const std::string& name, const d
     // text begin.
     chart_axis_set_reverse(made->y_axis);
     if (in.is_right_to_left()) chart_axis_set_reverse(made->x_axis);
+    // An automatic axis may start near the smallest value, which makes a close result look like a landslide.
+    if (!stacked && !has_negative_bar(block)) chart_axis_set_min(made->x_axis, 0);
     lxw_chart_options options{};
     options.x_scale = 1.2;
     options.object_position = LXW_OBJECT_MOVE_DONT_SIZE;
