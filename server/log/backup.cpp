@@ -3,9 +3,11 @@
 #include "server/log/advice.hpp"
 #include "server/log/data_folder.hpp"
 #include "server/log/deleted_codes.hpp"
-#include "server/log/postgres_tables.hpp"
 #include "server/log/sqlite_file.hpp"
 #include "server/platform/process.hpp"
+#ifdef SAWT_POSTGRES
+#include "server/log/postgres_tables.hpp"
+#endif
 
 #include <algorithm>
 #include <cerrno>
@@ -172,6 +174,7 @@ std::variant<backup_content, open_problem> back_up(const event_log& from, const 
         keys, to, [&](const fs::path& into) { return copy_workshops(from, open_sqlite_log(into, access::write)); });
 }
 
+#ifdef SAWT_POSTGRES
 // It gets its name when it is whole, so no node ever serves half of it.
 std::variant<backup_content, open_problem> back_up(const event_log& from, const database& to) {
     database unfinished = to;
@@ -192,5 +195,6 @@ std::variant<backup_content, open_problem> back_up(const event_log& from, const 
         return open_problem{fault.what()};
     }
 }
+#endif
 
 }  // namespace sawt::log

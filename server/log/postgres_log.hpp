@@ -30,6 +30,9 @@ struct database {
     std::string schema = "sawt";  // a plain name
 };
 
+// A problem if this build leaves PostgreSQL out.
+std::optional<open_problem> check_postgres_support();
+
 // Makes the tables when they are not there and access is `write`. It has what was confirmed at that moment, until it
 // writes or looks. A workshop is taken out only while no other node is connected (errc::device_or_resource_busy).
 std::variant<std::unique_ptr<event_log>, open_problem> open_postgres_log(const database& where, access how);

@@ -139,13 +139,3 @@ std::string unsealed(std::string_view bytes, const std::string& workshop, const 
 }
 
 }  // namespace sawt::log::postgres
-
-namespace sawt::log {
-
-hash common_key(const key_seed& log_key, std::string_view purpose) {
-    hash key{};
-    crypto_auth_hmacsha256(key.data(), postgres::raw(purpose), purpose.size(), log_key.data());
-    return key;
-}
-
-}  // namespace sawt::log

@@ -15,6 +15,8 @@ int open(connection& into, const std::string& file, int flags) {
     sqlite3_db_config(opened, SQLITE_DBCONFIG_TRUSTED_SCHEMA, 0, nullptr);
     if (result == SQLITE_OK)
         result = run(opened, "pragma cell_size_check = on");  // damaged pages are reported, not read past
+    // On macOS a plain sync leaves the data in the drive's cache. Other systems ignore these.
+    if (result == SQLITE_OK) result = run(opened, "pragma fullfsync = on; pragma checkpoint_fullfsync = on");
     return result;
 }
 

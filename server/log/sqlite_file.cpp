@@ -2,6 +2,7 @@
 
 #include "server/log/advice.hpp"
 #include "server/platform/file.hpp"
+#include "server/platform/file_system.hpp"
 
 #include <cerrno>
 #include <string>
@@ -95,8 +96,10 @@ bool sealed(const fs::path& file) {
 }
 
 std::string sealed_uri(const fs::path& file) {
-    std::string uri = "file:";
-    for (const char c : file.string()) {
+    const std::string name = file.generic_string();
+    // An empty host, so that neither a drive letter nor a network path is taken for something else.
+    std::string uri = name.starts_with('/') ? "file://" : file.has_root_name() ? "file:///" : "file:";
+    for (const char c : name) {
         if (c == '%')
             uri += "%25";
         else if (c == '?')
@@ -151,6 +154,7 @@ std::optional<open_problem> open_to_write(sqlite::connection& into, const fs::pa
         result = sqlite::run(into.get(), mark_format().c_str());
     if (result == SQLITE_OK) result = bring_to_disk(into.get());
     if (result != SQLITE_OK) return trouble(into, file, errno);
+    platform::match_permissions(file.string() + "-wal", file);
     return std::nullopt;
 }
 

@@ -12,6 +12,7 @@
 #include <atomic>
 #include <chrono>
 #include <memory>
+#include <mutex>
 #include <utility>
 
 namespace boost::asio::ssl {
@@ -26,12 +27,29 @@ using plain_stream = boost::asio::basic_stream_socket<boost::asio::ip::tcp, core
 using core_timer = boost::asio::basic_waitable_timer<std::chrono::steady_clock,
     boost::asio::wait_traits<std::chrono::steady_clock>, core_executor>;
 
+// The TLS context for new connections; null without TLS. Thread-safe. libc++ has no atomic shared_ptr.
+class current_tls {
+public:
+    std::shared_ptr<boost::asio::ssl::context> load() const {
+        const std::lock_guard lock(mutex_);
+        return context_;
+    }
+    void store(std::shared_ptr<boost::asio::ssl::context> context) {
+        const std::lock_guard lock(mutex_);
+        context_.swap(context);
+    }
+
+private:
+    mutable std::mutex mutex_;
+    std::shared_ptr<boost::asio::ssl::context> context_;
+};
+
 // What all cores share.
 struct house {
     site& target;
     const http_limits limits;
-    const std::string public_origin;                              // as of http_server
-    std::atomic<std::shared_ptr<boost::asio::ssl::context>> tls;  // for new connections; null without TLS
+    const std::string public_origin;  // as of http_server
+    current_tls tls;
     std::atomic<std::size_t> connections = 0;
     std::atomic<bool> stopping = false;
     guests here{};

@@ -5,10 +5,12 @@
 #include "server/net/listener.hpp"
 #include "server/net/socket_loop.hpp"
 #include "server/net/tls.hpp"
+#include "server/platform/socket_options.hpp"
 
 #include <boost/asio/dispatch.hpp>
 
 #include <charconv>
+#include <span>
 
 namespace sawt::net {
 
@@ -43,8 +45,10 @@ std::variant<tcp::endpoint, http_server::listen_problem> endpoint_of(
     if (const auto address = asio::ip::make_address(host, ec); !ec)
         return tcp::endpoint(address, static_cast<std::uint16_t>(port));
     const auto found = tcp::resolver(context).resolve(host, std::to_string(port), tcp::resolver::passive, ec);
-    if (ec || found.empty()) return problem{"cannot listen on " + where + ": unknown host"};
-    return found.begin()->endpoint();
+    if (!ec && !found.empty()) return found.begin()->endpoint();
+    // A bare container has no hosts file.
+    if (host == "localhost") return tcp::endpoint(asio::ip::address_v4::loopback(), static_cast<std::uint16_t>(port));
+    return problem{"cannot listen on " + where + ": unknown host"};
 }
 
 }  // namespace
@@ -73,17 +77,23 @@ std::variant<std::string, http_server::listen_problem> http_server::listen(
     if (tls != nullptr)
         if (auto wrong = renew(*tls)) return *wrong;
 
-    const bool shared_port = inside_->cores.size() > 1;
+    const bool shared_port = inside_->cores.size() > 1 && can_share_ports();
     error_code ec;
+    const auto try_alone = [&](const tcp::endpoint& trial_at) {
+        const auto trial = std::make_shared<listener>(inside_->cores.front());
+        const error_code failed = trial->listen(trial_at, false);
+        trial->close();
+        return failed;
+    };
     // A shared port would let a second server in by mistake and halve the hall between the two. A first listener that
     // shares with nobody finds out; it makes way at once.
-    if (shared_port && endpoint.port() != 0) {
-        const auto trial = std::make_shared<listener>(inside_->cores.front());
-        ec = trial->listen(endpoint, false);
-        trial->stop();
-    }
+    if (shared_port && endpoint.port() != 0) ec = try_alone(endpoint);
+    // Windows and macOS grant "all addresses" even if another program has that port on loopback, and gets our links.
+    if (!ec && endpoint.port() != 0 && endpoint.address().is_unspecified() &&
+        try_alone({asio::ip::address_v4::loopback(), endpoint.port()}) == asio::error::address_in_use)
+        ec = asio::error::address_in_use;
     std::vector<std::shared_ptr<listener>> listeners;
-    for (const auto& home : inside_->cores) {
+    for (const auto& home : std::span(inside_->cores).first(shared_port ? inside_->cores.size() : 1)) {
         if (ec) break;
         listeners.push_back(std::make_shared<listener>(home));
         ec = listeners.back()->listen(endpoint, shared_port);
@@ -92,7 +102,7 @@ std::variant<std::string, http_server::listen_problem> http_server::listen(
     if (ec == asio::error::address_in_use)
         return listen_problem{"cannot listen on " + where +
             ": the port is already in use; choose another with --listen HOST:PORT, such as --listen 0.0.0.0:8081"};
-    if (ec == asio::error::access_denied)
+    if (ec == asio::error::access_denied && endpoint.port() < 1024)
         return listen_problem{"cannot listen on " + where +
             ": ports below 1024 need administrator rights; choose another with --listen HOST:PORT"};
     if (ec) return listen_problem{"cannot listen on " + where + ": " + ec.message()};
@@ -106,7 +116,7 @@ std::variant<std::string, http_server::listen_problem> http_server::listen(
 std::optional<http_server::listen_problem> http_server::renew(const tls_files& tls) {
     auto made = make_tls(tls);
     if (auto* wrong = std::get_if<listen_problem>(&made)) return *wrong;
-    inside_->shared->tls = std::get<0>(made);
+    inside_->shared->tls.store(std::get<0>(made));
     return std::nullopt;
 }
 
@@ -127,10 +137,7 @@ socket_totals http_server::figures() const {
 void http_server::stop_accepting() {
     if (inside_->shared->stopping.exchange(true)) return;
     for (const auto& home : inside_->cores) asio::dispatch(home->context(), [home] { home->wind_up(); });
-    for (std::size_t i = 0; i < inside_->listeners.size(); ++i) {
-        const auto& home = inside_->cores[i % inside_->cores.size()];
-        asio::dispatch(home->context(), [one = inside_->listeners[i]] { one->stop(); });
-    }
+    for (const auto& one : inside_->listeners) one->stop();
 }
 
 }  // namespace sawt::net

@@ -54,10 +54,7 @@ public:
     void start() {
         if constexpr (is_tls<Stream>) {
             enter(stage::handshake, seconds(this->home().limits().head_timeout_s));
-            socket().async_receive(asio::buffer(&first_byte_, 1), plain_stream::message_peek,
-                [self = this->shared_from_this()](error_code ec, std::size_t) {
-                    if (!ec) self->on_first_byte();
-                });
+            await_first_byte();
         } else {
             await_request();
         }
@@ -107,6 +104,15 @@ private:
         socket().close(ignored);
     }
 
+    // Windows cannot peek asynchronously.
+    void await_first_byte() {
+        socket().async_wait(plain_stream::wait_read, [self = this->shared_from_this()](error_code ec) {
+            if (!ec) self->socket().receive(asio::buffer(&self->first_byte_, 1), plain_stream::message_peek, ec);
+            if (ec == asio::error::would_block) return self->await_first_byte();
+            if (!ec) self->on_first_byte();
+        });
+    }
+
     // Someone who types an address without a scheme may arrive with plain HTTP.
     void on_first_byte() {
         if (!socket().is_open()) return;
@@ -120,9 +126,13 @@ private:
         });
     }
 
+    std::uint64_t bytes_taken() {
+        return bytes_acknowledged(static_cast<int>(socket().native_handle())).value_or(written_);
+    }
+
     // A slow download is served as long as the peer keeps taking bytes.
     bool still_moving(moment now) {
-        const auto acknowledged = bytes_acknowledged(socket().native_handle());
+        const auto acknowledged = bytes_taken();
         if (acknowledged == acknowledged_) return false;
         acknowledged_ = acknowledged;
         deadline_ = now + seconds(limits().write_stall_s);
@@ -320,9 +330,17 @@ private:
         sent_of_file_ = 0;
         const std::array<asio::const_buffer, 2> all{asio::buffer(head_out_), asio::buffer(body.data(), body.size())};
         enter(stage::writing, seconds(limits().write_stall_s));
-        acknowledged_ = bytes_acknowledged(socket().native_handle());
-        asio::async_write(
-            stream_, all, [self = this->shared_from_this()](error_code ec, std::size_t) { self->on_written(ec); });
+        acknowledged_ = bytes_taken();
+        send(all);
+    }
+
+    template <class Buffers> void send(const Buffers& bytes) {
+        const auto count_progress = [this, before = written_](error_code ec, std::size_t done) {
+            written_ = before + done;
+            return asio::transfer_all()(ec, done);
+        };
+        asio::async_write(stream_, bytes, count_progress,
+            [self = this->shared_from_this()](error_code ec, std::size_t) { self->on_written(ec); });
     }
 
     void on_written(error_code ec) {
@@ -343,8 +361,7 @@ private:
         if (bytes == 0) return close();
         sent_of_file_ += bytes;
         enter(stage::writing, seconds(limits().write_stall_s));
-        asio::async_write(stream_, asio::buffer(piece_.data(), bytes),
-            [self = this->shared_from_this()](error_code ec, std::size_t) { self->on_written(ec); });
+        send(asio::buffer(piece_.data(), bytes));
     }
 
     // ---- the end
@@ -390,6 +407,7 @@ private:
     unsigned char first_byte_ = 0;
     std::size_t head_bytes_ = 0;
     std::uint64_t acknowledged_ = 0;
+    std::uint64_t written_ = 0;
     boost::beast::flat_buffer in_;
     std::optional<parser> parser_;
     message_window window_;

@@ -3,6 +3,7 @@
 #include "server/net/http_session.hpp"
 #include "server/platform/socket_options.hpp"
 
+#include <boost/asio/dispatch.hpp>
 #include <boost/asio/ip/v6_only.hpp>
 #include <boost/asio/post.hpp>
 
@@ -25,7 +26,7 @@ error_code listener::listen(const tcp::endpoint& at, bool shared_port) {
     error_code ec;
     const auto ok = [&] { return !ec; };
     acceptor_.open(at.protocol(), ec);
-    if (ok()) acceptor_.set_option(asio::socket_base::reuse_address(true), ec);
+    if (ok()) allow_rebinding(static_cast<int>(acceptor_.native_handle()));
     if (ok() && at.address().is_v6()) acceptor_.set_option(asio::ip::v6_only(false), ec);
     if (ok() && shared_port) share_port(static_cast<int>(acceptor_.native_handle()));
     if (ok()) acceptor_.non_blocking(true, ec);
@@ -51,6 +52,10 @@ void listener::start() {
 }
 
 void listener::stop() {
+    asio::dispatch(home_->context(), [self = shared_from_this()] { self->close(); });
+}
+
+void listener::close() {
     error_code ignored;
     acceptor_.close(ignored);
     timer_.cancel();
@@ -60,21 +65,31 @@ void listener::accept() {
     if (!acceptor_.is_open()) return;
     for (int taken = 0; taken < accepts_at_once; ++taken) {
         plain_stream socket(home_->context());
-        tcp::endpoint peer;
         error_code ec;
-        acceptor_.accept(socket, peer, ec);
-        if (ec == asio::error::would_block)
-            return acceptor_.async_wait(
-                asio::socket_base::wait_read, [self = shared_from_this()](error_code) { self->accept(); });
-        if (ec == asio::error::connection_aborted) continue;
-        // Out of descriptors or memory: the connection stays in the kernel's queue, and asking again at once would
-        // only spin.
-        if (ec) return pause();
-        socket.non_blocking(true, ec);  // one system call here saves one in Asio and one at an upgrade
-        place seat(home_->shared(), address_of(peer.address()));
-        if (!seat.far_over()) serve_connection(home_, std::move(socket), std::move(seat));
+        acceptor_.accept(socket, peer_, ec);
+        if (ec == asio::error::would_block) return wait();
+        if (!admit(ec, std::move(socket))) return pause();
     }
     start();
+}
+
+// Not async_wait, which does not work on a listening socket on Windows.
+void listener::wait() {
+    acceptor_.async_accept(peer_, [self = shared_from_this()](error_code ec, plain_stream socket) {
+        if (!self->acceptor_.is_open()) return;
+        self->admit(ec, std::move(socket)) ? self->accept() : self->pause();
+    });
+}
+
+// False when out of descriptors or memory: the connection stays in the kernel's queue, and asking again at once would
+// only spin.
+bool listener::admit(error_code accepted, plain_stream socket) {
+    if (accepted) return accepted == asio::error::connection_aborted || accepted == asio::error::connection_reset;
+    error_code ignored;
+    socket.non_blocking(true, ignored);  // one system call here saves one in Asio and one at an upgrade
+    place seat(home_->shared(), address_of(peer_.address()));
+    if (!seat.far_over()) serve_connection(home_, std::move(socket), std::move(seat));
+    return true;
 }
 
 void listener::pause() {

@@ -1,4 +1,5 @@
 // One core's listening socket. All cores listen on the same port, and the kernel spreads the connections over them.
+// Where the system cannot do that, the first core has all connections.
 #pragma once
 
 #include "server/net/core.hpp"
@@ -16,14 +17,18 @@ public:
     boost::asio::ip::tcp::endpoint address() const;
 
     void start();
-    void stop();  // on the core's thread
+    void stop();   // from any thread
+    void close();  // before start(), or on the core's thread
 
 private:
     void accept();
+    void wait();
+    bool admit(boost::system::error_code accepted, plain_stream socket);
     void pause();
 
     std::shared_ptr<core> home_;
     boost::asio::basic_socket_acceptor<boost::asio::ip::tcp, core_executor> acceptor_;
+    boost::asio::ip::tcp::endpoint peer_;  // of the connection being accepted
     core_timer timer_;
 };
 

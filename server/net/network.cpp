@@ -22,6 +22,15 @@ constexpr std::array<std::string_view, 37> of_nobody{"docker", "podman", "br-", 
     "tun", "tap", "wg", "ppp", "utun", "ipsec", "vti", "gre", "sit", "tailscale", "zt", "nordlynx", "proton", "mullvad",
     "ham", "dummy", "ifb"};
 
+// Parts of the product names that Windows reports. Some virtual adapters claim to be hardware.
+constexpr auto virtual_products = std::to_array<std::string_view>({"Virtual Ethernet", "Host-Only", "Virtual Adapter",
+    "Virtual Miniport", "Loopback", "VPN", "TAP-", "Wintun", "WireGuard", "Tailscale", "ZeroTier", "Hamachi"});
+constexpr auto modem_products = std::to_array<std::string_view>({"Remote NDIS", "Apple Mobile Device", "Bluetooth"});
+
+bool contains_any(std::string_view text, std::span<const std::string_view> parts) {
+    return std::ranges::any_of(parts, [&](std::string_view part) { return text.find(part) != std::string_view::npos; });
+}
+
 bool begins_with(std::string_view name, std::span<const std::string_view> beginnings) {
     return std::any_of(
         beginnings.begin(), beginnings.end(), [&](std::string_view one) { return name.starts_with(one); });
@@ -41,10 +50,13 @@ way way_to(const adapter& one) {
     if (one.tunnel || !one.connected || nobody_gave_it || begins_with(one.name, of_nobody)) return way::hidden;
     // Whoever gives out a network's addresses has the first of them.
     if (one.wireless || begins_with(one.name, of_wifi)) return (one.address & 0xff) == 1 ? way::own_wifi : way::wifi;
-    if (one.modem || begins_with(one.name, of_modems)) return way::modem;
+    if (one.modem || begins_with(one.name, of_modems) || contains_any(one.product, modem_products)) return way::modem;
+    // After Wi-Fi, because the hotspot of Windows is a virtual adapter too.
+    if (one.software_only || contains_any(one.product, virtual_products)) return way::hidden;
     // A cable may have that address for many reasons; these ranges are those of a connection that is shared.
-    const bool shared = (one.address & ipv4(255, 255, 0, 255)) == ipv4(10, 42, 0, 1);
-    if (begins_with(one.name, of_cable)) return shared ? way::own_cable : way::cable;
+    const bool shared =
+        (one.address & ipv4(255, 255, 0, 255)) == ipv4(10, 42, 0, 1) || one.address == ipv4(192, 168, 137, 1);
+    if (one.wired || begins_with(one.name, of_cable)) return shared ? way::own_cable : way::cable;
     return way::other;
 }
 

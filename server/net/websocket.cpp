@@ -2,7 +2,6 @@
 
 #include "server/net/fan_out.hpp"
 #include "server/net/socket_loop.hpp"
-#include "server/platform/socket_options.hpp"
 #include "server/net/websocket_protocol.hpp"
 
 #include <array>
@@ -270,7 +269,7 @@ void websocket::look(moment now) {
 }
 
 bool websocket::stalled(moment now) {
-    const auto acknowledged = bytes_acknowledged(wire_.descriptor());
+    const auto acknowledged = wire_.progress();
     const bool first_look = unsent_->still_since == moment{};
     if (first_look || acknowledged != unsent_->acknowledged) {
         if (!first_look) heard_ = now;  // who takes bytes is alive, though it may have nothing to say

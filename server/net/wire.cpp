@@ -1,5 +1,7 @@
 #include "server/net/wire.hpp"
 
+#include "server/platform/socket_options.hpp"
+
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 
@@ -12,6 +14,9 @@ namespace sawt::net {
 namespace {
 
 constexpr std::size_t at_once_max = std::numeric_limits<int>::max();  // OpenSSL counts in int
+
+// Windows takes a send of any size whole, which would hide a slow reader's progress.
+constexpr std::size_t plain_write_bytes_max = std::size_t{32} * 1024;
 
 std::ptrdiff_t bytes_moved(std::size_t bytes, const boost::system::error_code& failed) {
     if (!failed) return static_cast<std::ptrdiff_t>(bytes);
@@ -50,8 +55,17 @@ std::ptrdiff_t wire::read(std::span<char> into) {
 }
 
 std::ptrdiff_t wire::write(std::string_view bytes) {
+    const std::ptrdiff_t put = write_some(bytes);
+    if (put > 0) written_ += static_cast<std::uint64_t>(put);
+    return put;
+}
+
+std::uint64_t wire::progress() { return bytes_acknowledged(descriptor()).value_or(written_); }
+
+std::ptrdiff_t wire::write_some(std::string_view bytes) {
     boost::system::error_code failed;
-    if (is_plain()) return bytes_moved(socket_.write_some(boost::asio::buffer(bytes), failed), failed);
+    if (is_plain())
+        return bytes_moved(socket_.write_some(boost::asio::buffer(bytes, plain_write_bytes_max), failed), failed);
     ERR_clear_error();
     return verdict(SSL_write(tls_.get(), bytes.data(), static_cast<int>(std::min(bytes.size(), at_once_max))));
 }

@@ -6,6 +6,7 @@
 #include "server/net/core.hpp"
 
 #include <cstddef>
+#include <cstdint>
 #include <span>
 #include <string_view>
 
@@ -30,16 +31,21 @@ public:
     // Tells the peer that nothing more comes; it may still talk.
     void end_sending();
 
+    // Grows while the peer takes something: the bytes it has acknowledged, or else those that write() has passed on.
+    std::uint64_t progress();
+
     core_executor get_executor() { return socket_.get_executor(); }
     int descriptor() { return static_cast<int>(socket_.native_handle()); }
     bool is_plain() const { return tls_ == nullptr; }
 
 private:
+    std::ptrdiff_t write_some(std::string_view bytes);
     std::ptrdiff_t verdict(int result);
     plain_stream::wait_type tls_event() const;
 
     plain_stream socket_;
     std::unique_ptr<ssl_st, void (*)(ssl_st*)> tls_;
+    std::uint64_t written_ = 0;
 };
 
 }  // namespace sawt::net

@@ -21,8 +21,8 @@ public:
     // Creates a file whose name is `name` plus a random suffix, which is appended to `name`.
     static boost::system::result<file> create_unique(std::string& name);
 
-    // A file for what is being made and then sent or copied: it has no name in the file system, so nothing is left of
-    // it whatever happens. In TMPDIR, else in /var/tmp, which is on a disk where /tmp may be memory.
+    // A file for what is being made and then sent or copied: nothing is left of it whatever happens. In TMPDIR, else in
+    // /var/tmp, which is on a disk where /tmp may be memory, else in /tmp or the working folder. On Windows, in %TMP%.
     static boost::system::result<file> scratch();
 
     // Takes over a file that a library writes by its name, and takes its name away.

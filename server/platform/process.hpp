@@ -10,6 +10,9 @@
 
 namespace sawt::platform {
 
+// The first call in main(). Afterwards the standard streams pass bytes unchanged, and a console shows them as UTF-8.
+void prepare_process();
+
 std::int64_t process_id();
 std::vector<std::string> command_line();
 void set_environment(const char* name, const std::string& value);  // before there are other threads
@@ -41,6 +44,7 @@ void on_crash(void (*handler)());
 void use_crash_stack(std::span<char> memory) noexcept;
 
 // These three are safe to call from that handler. restart() returns only if it fails; `arguments` ends with null.
+// On Windows the restarted program is a new process.
 void print_error(std::string_view text) noexcept;
 bool append_durably(const char* file, std::string_view text) noexcept;
 void restart(char* const* arguments) noexcept;

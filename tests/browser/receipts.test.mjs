@@ -87,8 +87,13 @@ inEachEngine('receipts', (place) => {
     await phone.seesView('receipts');
     assert.deepEqual(await phone.verdicts(), counted);
     assert.ok(
-      witness.answers.some(({ path, status }) => path.includes('/consistency?') && status === 200),
+      witness.answers.some(({ path, status }) => path.endsWith('/consistency') && status === 200),
       'it was asked whether the log has only grown',
+    );
+    assert.deepEqual(
+      witness.answers.filter(({ path }) => /entry=|code=/.test(path)),
+      [],
+      'no URL identifies a ballot',
     );
     assert.ok(
       await phone.page.eval(() =>
@@ -217,7 +222,7 @@ inEachEngine('receipts', (place) => {
     const [{ entry }] = await ballots(running);
     let first;
     witness.lies = (path, text) => {
-      if (path.includes('/proof?')) first = text;
+      if (path.endsWith('/proof')) first = text;
       return text;
     };
     await phone.opensReceipts();
@@ -227,7 +232,7 @@ inEachEngine('receipts', (place) => {
     /** @param {(proof: any) => object} change of each proof */
     const told = (change) => {
       witness.lies = (path, text) =>
-        path.includes('/proof?') ? JSON.stringify({ ...JSON.parse(text), ...change(JSON.parse(text)) }) : text;
+        path.endsWith('/proof') ? JSON.stringify({ ...JSON.parse(text), ...change(JSON.parse(text)) }) : text;
       return phone.checksAgain();
     };
     const spoilt = (/** @type {string} */ hash) => (hash.startsWith('A') ? 'B' : 'A') + hash.slice(1);
@@ -236,7 +241,7 @@ inEachEngine('receipts', (place) => {
       [entry, 'missing', 'path'],
     ]);
     witness.lies = (path, text) =>
-      path.includes('/proof?') ? '{"error":{"reason":"unknown-entry","text":"no"}}' : text;
+      path.endsWith('/proof') ? '{"error":{"reason":"unknown-entry","text":"no"}}' : text;
     assert.deepEqual(await phone.checksAgain(), [[entry, 'missing', 'gone']]);
     assert.deepEqual(await told(({ checkpoint }) => ({ checkpoint: checkpoint.replace(/\n\d+\n/, '\n999\n') })), [
       [entry, 'changed', 'signature'],
@@ -247,16 +252,16 @@ inEachEngine('receipts', (place) => {
     await phone.checkCode(); // which moves the button
     witness.lies = null;
     assert.deepEqual(await phone.checksAgain(), [[entry, 'found']]);
-    witness.lies = (path, text) => (path.includes('/proof?') ? old : text);
+    witness.lies = (path, text) => (path.endsWith('/proof') ? old : text);
     assert.deepEqual(await phone.checksAgain(), [[entry, 'changed', 'shrunk']]);
     witness.lies = (path, text) =>
-      path.includes('/consistency?')
+      path.endsWith('/consistency')
         ? JSON.stringify({ ...JSON.parse(text), hashes: JSON.parse(text).hashes.map(spoilt) })
         : text;
     await desk.act('reveal', { item: 'one' });
     assert.deepEqual(await phone.checksAgain(), [[entry, 'changed', 'forked']]);
 
-    witness.loses = (path) => path.includes('/proof?');
+    witness.loses = (path) => path.endsWith('/proof');
     assert.deepEqual(await phone.checksAgain(), [[entry, 'unasked']], 'no answer is not a lie');
     witness.loses = () => false;
     witness.lies = null;

@@ -14,19 +14,33 @@ const symbol = (file, form) => `sawt_pack_${(file.sameAs ?? file.name).replace(/
 
 const quoted = (text) => `"${text.replace(/["\\]/g, '\\$&')}"`;
 
+/** How each object format names read-only data and C symbols. */
+const SECTIONS = [
+  '#if defined(__APPLE__)',
+  '#define SYMBOL(name) _##name',
+  '    .const',
+  '#elif defined(_WIN32)',
+  '#define SYMBOL(name) name',
+  '    .section .rdata,"dr"',
+  '#else',
+  '#define SYMBOL(name) name',
+  '    .section .rodata',
+  '#endif',
+];
+
 /** pages.S. The etag stands in it so that it changes, and is assembled again, whenever the bytes do. */
 export function assembly(files) {
-  const lines = ['/* Made by web/pack.mjs. */', '    .section .rodata'];
+  const lines = ['/* Made by web/pack.mjs. */', ...SECTIONS];
   const take = (file, form, path) => {
     const name = symbol(file, form);
-    lines.push('    .balign 16', `    .globl ${name}`, `${name}:`, `    .incbin ${quoted(path)}`);
+    lines.push('    .balign 16', `    .globl SYMBOL(${name})`, `SYMBOL(${name}):`, `    .incbin ${quoted(path)}`);
   };
   for (const file of files.filter((f) => !f.sameAs)) {
     lines.push('', `/* ${file.name} ${file.etag} */`);
     take(file, 'plain', file.path);
     if (file.gzip.length > 0) take(file, 'gzip', `${file.path}.gz`);
   }
-  lines.push('', '    .section .note.GNU-stack,"",%progbits', '');
+  lines.push('', '#ifdef __ELF__', '    .section .note.GNU-stack,"",%progbits', '#endif', '');
   return lines.join('\n');
 }
 

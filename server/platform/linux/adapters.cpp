@@ -1,14 +1,8 @@
-#include "server/platform/adapters.hpp"
-
-#include <arpa/inet.h>
-#include <ifaddrs.h>
-#include <net/if.h>
-#include <netinet/in.h>
+#include "server/platform/posix/adapters.hpp"
 
 #include <algorithm>
 #include <array>
 #include <filesystem>
-#include <memory>
 
 namespace sawt::net {
 
@@ -25,19 +19,12 @@ bool is_modem(const std::filesystem::path& device) {
 }  // namespace
 
 std::vector<adapter> system_adapters() {
-    ifaddrs* list = nullptr;
-    if (getifaddrs(&list) != 0) return {};
-    const std::unique_ptr<ifaddrs, decltype(&freeifaddrs)> owner(list, &freeifaddrs);
-    std::vector<adapter> all;
-    for (const ifaddrs* one = list; one != nullptr; one = one->ifa_next) {
-        if (one->ifa_addr == nullptr || one->ifa_addr->sa_family != AF_INET || (one->ifa_flags & IFF_UP) == 0 ||
-            (one->ifa_flags & IFF_LOOPBACK) != 0)
-            continue;
-        const auto facts = std::filesystem::path("/sys/class/net") / one->ifa_name;
+    std::vector<adapter> all = listed_adapters();
+    for (adapter& one : all) {
+        const auto facts = std::filesystem::path("/sys/class/net") / one.name;
         std::error_code none;
-        all.push_back({one->ifa_name, ntohl(reinterpret_cast<const sockaddr_in*>(one->ifa_addr)->sin_addr.s_addr),
-            (one->ifa_flags & IFF_RUNNING) != 0, (one->ifa_flags & IFF_POINTOPOINT) != 0,
-            std::filesystem::exists(facts / "phy80211", none), is_modem(facts / "device")});
+        one.wireless = std::filesystem::exists(facts / "phy80211", none);
+        one.modem = is_modem(facts / "device");
     }
     return all;
 }

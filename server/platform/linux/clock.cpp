@@ -12,12 +12,6 @@ std::int64_t uptime_ms() {
     return std::int64_t{now.tv_sec} * 1000 + now.tv_nsec / 1'000'000;
 }
 
-std::int64_t local_offset(std::int64_t utc_seconds) {
-    const auto when = static_cast<std::time_t>(utc_seconds);
-    std::tm local{};
-    return localtime_r(&when, &local) == nullptr ? 0 : local.tm_gmtoff;
-}
-
 std::optional<thread_clock> this_thread_clock() noexcept {
     clockid_t clock{};
     if (::pthread_getcpuclockid(::pthread_self(), &clock) != 0) return std::nullopt;

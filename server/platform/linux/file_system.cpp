@@ -55,13 +55,4 @@ std::optional<std::string> network_file_system(const fs::path& path) {
     return std::nullopt;
 }
 
-bool others_can_read(const fs::path& file) {
-    std::error_code ignored;
-    struct stat own {};
-    struct stat folder {};
-    if (::stat(file.c_str(), &own) != 0 || ::stat(fs::absolute(file, ignored).parent_path().c_str(), &folder) != 0)
-        return false;
-    return (own.st_mode & (S_IRGRP | S_IROTH)) != 0 && (folder.st_mode & (S_IXGRP | S_IXOTH)) != 0;
-}
-
 }  // namespace sawt::platform

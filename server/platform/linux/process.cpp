@@ -1,39 +1,24 @@
 #include "server/platform/process.hpp"
 
-#include <fcntl.h>
+#include "server/platform/posix/exec.hpp"
+
+#include <nss.h>
+#include <openssl/crypto.h>
 #include <pthread.h>
-#include <sys/resource.h>
-#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include <atomic>
-#include <csignal>
-#include <cstdlib>
 #include <fstream>
 
 namespace sawt::platform {
 
-namespace {
-
-std::atomic<int> exit_status;
-std::atomic<const char*> exit_message;
-void (*crash_handler)() = nullptr;
-
-// What other threads have open stays open until the very moment, or they would write into each other's files.
-void close_all_on_exec() noexcept {
-#ifdef SYS_close_range
-    constexpr unsigned on_exec = 4;  // CLOSE_RANGE_CLOEXEC, which older headers lack
-    if (::syscall(SYS_close_range, 3U, ~0U, on_exec) == 0) return;
+// A static executable cannot load the name service and OpenSSL modules of the machine that it runs on.
+void prepare_process() {
+#ifdef SAWT_STATIC
+    ::__nss_configure_lookup("hosts", "files dns");
+    ::OPENSSL_init_crypto(OPENSSL_INIT_NO_LOAD_CONFIG, nullptr);
 #endif
-    rlimit limit{};
-    ::getrlimit(RLIMIT_NOFILE, &limit);
-    for (rlim_t file = 3; file < limit.rlim_cur; ++file) ::fcntl(static_cast<int>(file), F_SETFD, FD_CLOEXEC);
 }
-
-}  // namespace
-
-std::int64_t process_id() { return ::getpid(); }
 
 std::vector<std::string> command_line() {
     std::vector<std::string> all;
@@ -42,84 +27,16 @@ std::vector<std::string> command_line() {
     return all;
 }
 
-void set_environment(const char* name, const std::string& value) { ::setenv(name, value.c_str(), 1); }
-
 void name_this_thread(const std::string& name) { ::pthread_setname_np(::pthread_self(), name.substr(0, 15).c_str()); }
 
-std::optional<std::uint64_t> raise_open_file_limit() {
-    rlimit limit{};
-    if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return std::nullopt;
-    limit.rlim_cur = limit.rlim_max;
-    ::setrlimit(RLIMIT_NOFILE, &limit);
-    return limit.rlim_cur;
-}
-
-bool is_terminal(stream which) { return ::isatty(which == stream::input ? STDIN_FILENO : STDOUT_FILENO) != 0; }
-
-// The variable is handed down to programs whose output goes elsewhere, so it is compared (systemd.exec(5)).
-bool prints_into_journal() {
-    const char* const journal = std::getenv("JOURNAL_STREAM");
-    struct stat out {};
-    return journal != nullptr && ::fstat(STDOUT_FILENO, &out) == 0 &&
-        journal == std::to_string(out.st_dev) + ":" + std::to_string(out.st_ino);
-}
-
-int reload_signal() { return SIGHUP; }
-
-void ignore_reload_signal() { std::signal(SIGHUP, SIG_IGN); }
-
-void ignore_write_signals() {
-    for (const int signal : {SIGPIPE, SIGXFSZ}) std::signal(signal, SIG_IGN);
-}
-
-void exit_after(unsigned seconds, int status, const char* message) {
-    exit_status = status;
-    exit_message = message;
-    std::signal(SIGALRM, [](int) {
-        print_error(exit_message.load());
-        ::_exit(exit_status);
-    });
-    ::alarm(seconds);
-}
-
-void on_crash(void (*handler)()) {
-    crash_handler = handler;
-    struct sigaction handling {};
-    handling.sa_handler = [](int signal) {
-        crash_handler();
-        std::signal(signal, SIG_DFL);
-        std::raise(signal);
-    };
-    handling.sa_flags = SA_ONSTACK | SA_NODEFER;
-    for (const int signal : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT}) ::sigaction(signal, &handling, nullptr);
-}
-
-void use_crash_stack(std::span<char> memory) noexcept {
-    stack_t stack{};
-    if (::sigaltstack(nullptr, &stack) != 0 || (stack.ss_flags & SS_DISABLE) == 0)
-        return;  // a sanitizer brings its own
-    stack = {.ss_sp = memory.data(), .ss_flags = 0, .ss_size = memory.size()};
-    ::sigaltstack(&stack, nullptr);
-}
-
-void print_error(std::string_view text) noexcept {
-    if (::write(STDERR_FILENO, text.data(), text.size()) < 0) return;  // nobody listens
-}
-
-bool append_durably(const char* file, std::string_view text) noexcept {
-    const int opened = ::open(file, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
-    if (opened < 0) return false;
-    const bool written = ::write(opened, text.data(), text.size()) == std::ssize(text) && ::fsync(opened) == 0;
-    ::close(opened);
-    return written;
-}
-
 void restart(char* const* arguments) noexcept {
-    close_all_on_exec();
-    sigset_t none;
-    ::sigemptyset(&none);
-    ::pthread_sigmask(SIG_SETMASK, &none, nullptr);
-    ::execv("/proc/self/exe", arguments);
+    bool is_marked = false;
+#ifdef SYS_close_range
+    constexpr unsigned on_exec = 4;  // CLOSE_RANGE_CLOEXEC, which older headers lack
+    is_marked = ::syscall(SYS_close_range, 3U, ~0U, on_exec) == 0;
+#endif
+    if (!is_marked) close_all_on_exec();
+    replace_process("/proc/self/exe", arguments);
 }
 
 }  // namespace sawt::platform

@@ -2,7 +2,6 @@
 
 #include <liburing.h>
 
-#include <cassert>
 #include <cerrno>
 
 #include <sys/socket.h>
@@ -46,18 +45,6 @@ send_burst::send_burst(bool with_ring) {
 }
 
 send_burst::~send_burst() = default;
-
-void send_burst::add(int descriptor, std::string_view bytes, std::uint32_t tag) {
-    assert(waiting_.size() < sends_max);
-    waiting_.push_back({descriptor, tag, bytes});
-}
-
-void send_burst::send_singly() {
-    for (const one_send& one : waiting_) {
-        const auto sent = ::send(one.descriptor, one.bytes.data(), one.bytes.size(), never_wait);
-        if (sent != static_cast<std::ptrdiff_t>(one.bytes.size())) short_.push_back({one.tag, outcome(sent, errno)});
-    }
-}
 
 void send_burst::read_answers() {
     io_uring_cqe* answer = nullptr;

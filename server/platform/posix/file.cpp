@@ -1,5 +1,7 @@
 #include "server/platform/file.hpp"
 
+#include "server/platform/posix/flush.hpp"
+
 #include <fcntl.h>
 #include <sys/file.h>
 #include <sys/stat.h>
@@ -7,13 +9,10 @@
 
 #include <cerrno>
 #include <cstdlib>
-#include <utility>
 
 namespace sawt::platform {
 
 namespace {
-
-constexpr std::size_t gathered_bytes = 256 * 1024;
 
 error_code last_error() { return {errno, boost::system::generic_category()}; }
 
@@ -21,7 +20,10 @@ error_code checked(int result) { return result == 0 ? error_code() : last_error(
 
 std::string scratch_prefix() {
     const char* told = std::getenv("TMPDIR");
-    return std::string(told != nullptr && *told != '\0' ? told : "/var/tmp") + "/sawt-";
+    if (told != nullptr && *told != '\0') return std::string(told) + "/sawt-";
+    for (const char* folder : {"/var/tmp", "/tmp"})
+        if (is_writable(folder)) return std::string(folder) + "/sawt-";
+    return "./sawt-";
 }
 
 }  // namespace
@@ -69,19 +71,8 @@ std::size_t file::read(char* into, std::size_t bytes, std::uint64_t from) const 
     return got > 0 ? static_cast<std::size_t>(got) : 0;
 }
 
-file::file(file&& other) noexcept
-    : descriptor_(std::exchange(other.descriptor_, -1)),
-      size_(other.size_),
-      gathered_(std::move(other.gathered_)),
-      failed_(other.failed_) {}
-
 file::~file() {
     if (descriptor_ >= 0) ::close(descriptor_);
-}
-
-void file::write(std::string_view text) {
-    gathered_.append(text);
-    if (gathered_.size() >= gathered_bytes) finish();
 }
 
 error_code file::finish() {
@@ -100,7 +91,7 @@ error_code file::finish() {
     return failed_;
 }
 
-error_code file::sync() { return finish() ? failed_ : checked(::fsync(descriptor_)); }
+error_code file::sync() { return finish() ? failed_ : checked(flush_to_disk(descriptor_)); }
 
 error_code file::truncate() { return checked(::ftruncate(descriptor_, 0)); }
 
@@ -116,7 +107,7 @@ std::string make_scratch_folder() {
 error_code sync_folder(const std::filesystem::path& folder) {
     const int opened = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (opened < 0) return {};  // a folder that we may write into and not read
-    const error_code failed = checked(::fsync(opened));
+    const error_code failed = checked(flush_to_disk(opened));
     ::close(opened);
     return failed.value() == EINVAL ? error_code() : failed;  // EINVAL: this file system syncs no folders
 }

@@ -48,7 +48,7 @@ export class Witness {
       return void Promise.resolve(this.own[path]()).then((text) => answer.end(text));
     }
     if (this.loses(path)) return void asked.socket.destroy();
-    const lies = this.liesAbout(path) && method === 'GET' ? this.lies : null;
+    const lies = this.liesAbout(path) && (method === 'GET' || /\/(proof|consistency)$/.test(path)) ? this.lies : null;
     const onward = http.request(
       {
         host: '127.0.0.1',

@@ -38,7 +38,11 @@ function waysOf({ code, long_code, storage }) {
       const stop = new AbortController(),
         limit = setTimeout(() => stop.abort(), LIMIT_MS);
       try {
-        const answer = await fetch(`/api/workshops/${code}/${what}${long_code}`, {
+        // The query identifies a ballot, so it stays out of the URL, which proxies log.
+        const [route, query] = what.split('?');
+        const answer = await fetch(`/api/workshops/${code}/${route}`, {
+          method: 'POST',
+          body: query + long_code,
           cache: 'no-store',
           signal: stop.signal,
         });

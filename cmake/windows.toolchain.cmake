@@ -1,0 +1,21 @@
+# Cross-compiles for 64-bit Windows with Debian's mingw-w64, against the libraries of packaging/build_dependencies.
+set(CMAKE_SYSTEM_NAME Windows)
+set(CMAKE_SYSTEM_PROCESSOR x86_64)
+set(CMAKE_C_COMPILER x86_64-w64-mingw32-gcc-posix)
+set(CMAKE_CXX_COMPILER x86_64-w64-mingw32-g++-posix)
+set(CMAKE_RC_COMPILER x86_64-w64-mingw32-windres)
+
+cmake_path(SET sawt_dependencies NORMALIZE ${CMAKE_CURRENT_LIST_DIR}/../build/dependencies/windows)
+set(CMAKE_FIND_ROOT_PATH ${sawt_dependencies} /usr/x86_64-w64-mingw32)
+set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)
+set(CMAKE_FIND_ROOT_PATH_MODE_LIBRARY ONLY)
+set(CMAKE_FIND_ROOT_PATH_MODE_INCLUDE ONLY)
+set(CMAKE_FIND_ROOT_PATH_MODE_PACKAGE ONLY)
+set(ENV{PKG_CONFIG_LIBDIR} ${sawt_dependencies}/lib/pkgconfig)
+
+# GNU ld and ar take minutes on objects with this many sections. The compiler ignores -fuse-ld=lld, but finds `ld` by -B.
+set(CMAKE_AR /usr/bin/llvm-ar CACHE FILEPATH "")
+set(CMAKE_RANLIB /usr/bin/llvm-ranlib CACHE FILEPATH "")
+file(MAKE_DIRECTORY ${sawt_dependencies}/bin)
+file(CREATE_LINK /usr/bin/ld.lld ${sawt_dependencies}/bin/ld SYMBOLIC)
+set(CMAKE_EXE_LINKER_FLAGS_INIT "-B${sawt_dependencies}/bin -fno-use-linker-plugin")
