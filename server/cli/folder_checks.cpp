@@ -23,7 +23,8 @@ std::optional<std::string> check_key_permissions(const std::filesystem::path& fo
         if (platform::others_can_read(folder / name)) exposed.append(exposed.empty() ? "" : ", ").append(name);
     if (exposed.empty()) return std::nullopt;
     return "other users can read the keys in " + folder.string() + " (" + exposed +
-        "): restrict the folder with chmod 700, or keep the disk in a safe place if it has no permissions, as with exFAT";
+        "): " + std::string(platform::how_to_restrict_folder()) +
+        ", or keep the disk in a safe place if it has no permissions, as with exFAT";
 }
 
 }  // namespace sawt::cli

@@ -6,6 +6,7 @@
 namespace sawt::cli {
 
 std::variant<log::database, log::open_problem> database_at(const std::string& address, const log_options& with) {
+    if (auto why = log::check_postgres_support()) return *std::move(why);
     const auto key = log_key_in(with.data);
     if (const auto* why = std::get_if<key_problem>(&key)) return log::open_problem{why->text};
     const auto& seed = std::get<std::optional<key_seed>>(key);

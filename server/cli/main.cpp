@@ -1,6 +1,7 @@
 #include "server/cli/arguments.hpp"
 #include "server/cli/terminal.hpp"
 #include "server/log/postgres_log.hpp"
+#include "server/platform/process.hpp"
 
 #include <sodium.h>
 
@@ -30,6 +31,7 @@ int fail(int status, const std::string& text) {
 
 int main(int argc, char** argv) {
     using namespace sawt::cli;
+    sawt::platform::prepare_process();
     const terminal shown;
     if (sodium_init() < 0) return fail(1, "the system's random number generator is not available");
 

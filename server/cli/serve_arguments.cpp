@@ -28,6 +28,7 @@ std::string check_address_range(const std::string& text) {
 void add_log_options(CLI::App& command, log_options& into) {
     const bool serves = command.get_name() == "serve";
     const auto is_known = [serves](const std::string& said) -> std::string {
+        if (const auto why = log::check_postgres_support(); why && log::is_database(said)) return why->text;
         if (said == "sqlite" || log::is_database(said) || (serves && said == "memory")) return {};
         return serves ? "must be sqlite, memory or postgres://…" : "must be sqlite or postgres://…";
     };

@@ -34,7 +34,7 @@ boost::system::result<zip_archive> zip_archive::make(utc_seconds at) {
 
 void zip_archive::failed(int error) {
     if (!failed_)
-        failed_ = error != 0 ? boost::system::error_code(error, boost::system::system_category())
+        failed_ = error != 0 ? boost::system::error_code(error, boost::system::generic_category())
                              : make_error_code(boost::system::errc::io_error);
 }
 

@@ -31,7 +31,7 @@ const LAYERS = [
   ['server/export', 'server/export/html'],
   ['server/export/docx'],
   ['server/auth'],
-  ['server/platform', 'server/platform/posix', 'server/platform/linux'],
+  ['server/platform', 'server/platform/posix', 'server/platform/linux', 'server/platform/macos', 'server/platform/windows'],
   ['server/assets'],
   ['server/export/xlsx'],
   ['server/log'],
