@@ -1,6 +1,6 @@
 #include "server/cli/fault_watch.hpp"
 
-#include "server/cli/commands.hpp"
+#include "server/cli/input_file.hpp"
 #include "server/log/data_folder.hpp"
 #include "server/platform/process.hpp"
 
@@ -74,6 +74,7 @@ std::vector<std::string> words_for(const std::string& listening) {
     constexpr std::array left_away = {"--listen", "--retry", "--wifi-password", "--wifi-password-file"};
     std::vector<std::string> all;
     const std::vector<std::string> said = platform::command_line();
+    if (said.size() == 1) return said;  // the desktop app remembers its port
     for (std::size_t i = 0; i < said.size(); ++i) {
         const std::string& word = said[i];
         const std::string name = word.substr(0, word.find('='));
@@ -89,7 +90,9 @@ std::vector<std::string> words_for(const std::string& listening) {
 
 std::set<std::string> left_out_in(const fs::path& folder) {
     std::set<std::string> all;
-    std::istringstream lines(read_file((folder / list_name).string()).value_or(""));
+    const auto read = read_text_file((folder / list_name).string(), small_file_bytes_max);
+    if (!std::holds_alternative<std::string>(read)) return all;
+    std::istringstream lines(std::get<std::string>(read));
     for (std::string code; std::getline(lines, code);)
         if (!code.empty()) all.insert(code);
     return all;
@@ -108,6 +111,7 @@ fault_watch::fault_watch(const fs::path& folder, const std::string& listening, c
     if (!wifi_password.empty()) platform::set_environment("SAWT_WIFI_PASSWORD", wifi_password);
     list_file = fs::absolute(folder / list_name).string();
     own_words = words_for(listening);
+    arguments.clear();
     for (std::string& word : own_words) arguments.push_back(word.data());
     arguments.push_back(nullptr);
     began = std::chrono::steady_clock::now();
