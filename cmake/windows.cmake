@@ -11,16 +11,18 @@ function(sawt_add_windows_resources target)
   find_program(ICOTOOL icotool REQUIRED)
   set(drawing ${PROJECT_SOURCE_DIR}/web/shared/icon.svg)
   set(manifest ${PROJECT_SOURCE_DIR}/packaging/windows/sawt.manifest)
-  set(icon ${CMAKE_CURRENT_BINARY_DIR}/sawt.ico)
+  set(folder ${CMAKE_CURRENT_BINARY_DIR}/${target}-resources)
+  set(icon ${folder}/sawt.ico)
   foreach(pixels 16 24 32 48 256)
     list(APPEND render COMMAND ${RSVG_CONVERT} --width ${pixels} --height ${pixels} --output icon-${pixels}.png ${drawing})
   endforeach()
   add_custom_command(OUTPUT ${icon} ${render}
     COMMAND ${ICOTOOL} --create --output ${icon} icon-16.png icon-24.png icon-32.png icon-48.png --raw icon-256.png
     DEPENDS ${drawing}
+    WORKING_DIRECTORY ${folder}
     COMMENT "Drawing the icon"
     VERBATIM)
-  configure_file(${PROJECT_SOURCE_DIR}/packaging/windows/sawt.rc.in sawt.rc @ONLY)
-  target_sources(${target} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/sawt.rc)
-  set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/sawt.rc PROPERTIES OBJECT_DEPENDS "${icon};${manifest}")
+  configure_file(${PROJECT_SOURCE_DIR}/packaging/windows/sawt.rc.in ${folder}/sawt.rc @ONLY)
+  target_sources(${target} PRIVATE ${folder}/sawt.rc)
+  set_source_files_properties(${folder}/sawt.rc PROPERTIES OBJECT_DEPENDS "${icon};${manifest}")
 endfunction()

@@ -41,7 +41,7 @@ lint() {
     check "scripts" node web/$bin/eslint --config web/eslint.config.js --max-warnings 0 web tests
     check "style sheets" env -C web $bin/stylelint --max-warnings 0 '{phone,stage,desk,records,check,shared}/**/*.css'
     check "pages" env -C web $bin/html-validate '{phone,stage,desk,records,check}/**/*.html'
-    check "shell" shellcheck dev tests/*.sh tests/install/*.sh .ci/run server/service/package
+    check "shell" shellcheck dev tests/*.sh tests/install/*.sh .ci/run packaging/{build_dependencies,single_files.sh} tests/windows/under_wine server/service/package
     check "C++ lint" node tests/lint/tidy.mjs build/asan
     report_checks
 }
@@ -259,6 +259,8 @@ run_tests() {
     case "$*" in
     "") test_tiers static asan browser ;;
     full) SAWT_FULL=1 test_tiers static asan browser unit tsan ;;
+    windows) test_windows ;;
+    macos) test_macos ;;
     quick | "quick "*) test_quick "${@:2}" ;;
     *) test_tiers "$@" ;;
     esac

@@ -27,8 +27,8 @@ export function scratchFolder(at = tmpdir()) {
   return { path, remove: () => (process.removeListener('exit', remove), remove()) };
 }
 
-function run(words, env) {
-  const child = spawn(program, words, { stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, ...env } });
+function run(words, env, build = program) {
+  const child = spawn(build, words, { stdio: ['ignore', 'pipe', 'pipe'], env: { ...process.env, ...env } });
   living.add(child);
   const ended = new Promise((done) => {
     child.once('close', (code, signal) => {
@@ -43,9 +43,9 @@ function run(words, env) {
 export class Life {
   said = ''; // on standard error
 
-  constructor(words, env = {}) {
+  constructor(words, env = {}, build = program, listen = '127.0.0.1:0') {
     this.begun = performance.now();
-    const { child, ended } = run(['serve', '--listen', '127.0.0.1:0', '--threads', '2', ...words], env);
+    const { child, ended } = run(['serve', '--listen', listen, '--threads', '2', ...words], env, build);
     this.child = child;
     this.ended = ended;
     child.stderr.setEncoding('utf8').on('data', (text) => (this.said += text));

@@ -4,6 +4,7 @@
 
 #include "server/net/http_server.hpp"
 #include "server/net/websocket.hpp"
+#include "server/platform/process.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/signal_set.hpp>
@@ -51,7 +52,7 @@ int main(int count, char** words) {
         std::cerr << "sawt-echo: where? sawt-echo --listen 127.0.0.1:9001\n";
         return 2;
     }
-    std::signal(SIGPIPE, SIG_IGN);
+    sawt::platform::ignore_write_signals();
     http_limits limits;
     limits.message_bytes_max = sawt::test::echo_bytes_max;
     limits.takes_binary = true;

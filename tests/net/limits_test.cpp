@@ -2,8 +2,10 @@
 #include "tests/net/raw_client.hpp"
 #include "tests/net/running_server.hpp"
 
+#ifndef _WIN32
 #include <poll.h>
 #include <sys/resource.h>
+#endif
 
 #include <ctime>
 #include <random>
@@ -165,6 +167,7 @@ TEST_CASE("a proxy with a public address is believed only if it is listed") {
     }
 }
 
+#ifndef _WIN32  // Windows has no limit on descriptors, and one core accepts all connections
 TEST_CASE("a server out of descriptors waits without spinning and goes on") {
     running_server running;
     rlimit before{};
@@ -196,6 +199,7 @@ TEST_CASE("both cores get connections") {
     CHECK(running.site().wait_until([](const auto& h) { return h.opened == 64; }));
     CHECK(running.site().seen().cores == std::set<std::size_t>{0, 1});
 }
+#endif
 
 TEST_CASE("a server that stops lets go of everything") {
     running_server running({}, 2);
@@ -246,6 +250,7 @@ TEST_CASE("two servers do not share a port by mistake") {
     };
     CHECK(
         listen("127.0.0.1:" + std::to_string(running.port())).find("the port is already in use") != std::string::npos);
+    CHECK(listen("0.0.0.0:" + std::to_string(running.port())).find("the port is already in use") != std::string::npos);
     for (const char* wrong :
         {"", "8080", "127.0.0.1", ":8080", "127.0.0.1:", "127.0.0.1:x", "127.0.0.1:65536", "127.0.0.1:-1", "[::1:80"}) {
         CAPTURE(wrong);

@@ -61,6 +61,27 @@ TEST_CASE("what the system knows of an adapter counts, not its name alone") {
     CHECK(best_of({of("wlan0", ip(169, 254, 7, 7)), office}) == "10.1.2.3");
 }
 
+TEST_CASE("on Windows the product tells, whatever the adapter is called") {
+    const auto way_by = [](std::string product, std::uint32_t address, bool software_only, bool wireless = false) {
+        adapter one = of("إيثرنت 2", address);
+        one.product = std::move(product);
+        one.software_only = software_only;
+        one.wireless = wireless;
+        one.wired = !wireless;
+        const auto all = by_reach({one});
+        return (all.front().by == way::nowhere ? all.back() : all.front()).by;
+    };
+    const std::uint32_t lan = ip(192, 168, 1, 7), shared = ip(192, 168, 137, 1);
+    CHECK(way_by("Realtek PCIe GbE Family Controller", lan, false) == way::cable);
+    CHECK(way_by("Realtek PCIe GbE Family Controller", shared, false) == way::own_cable);
+    CHECK(way_by("Microsoft Wi-Fi Direct Virtual Adapter #2", shared, true, true) == way::own_wifi);
+    CHECK(way_by("Remote NDIS based Internet Sharing Device", lan, false) == way::modem);
+    CHECK(way_by("An unknown driver", lan, true) == way::hidden);
+    for (const char* product : {"VirtualBox Host-Only Ethernet Adapter", "VMware Virtual Ethernet Adapter for VMnet8",
+             "Hyper-V Virtual Ethernet Adapter", "TAP-Windows Adapter V9"})
+        CHECK(way_by(product, lan, false) == way::hidden);
+}
+
 TEST_CASE("a hotspot that begins after the server is noticed, and its end too") {
     std::vector<adapter> machine;
     network seen([&] { return machine; });

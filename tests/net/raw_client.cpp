@@ -1,9 +1,6 @@
 #include "tests/net/raw_client.hpp"
 
-#include <arpa/inet.h>
-#include <poll.h>
-#include <sys/socket.h>
-#include <unistd.h>
+#include "tests/net/sockets.hpp"
 
 #include <algorithm>
 #include <array>
@@ -17,8 +14,10 @@ namespace {
 constexpr int patience_ms = 10'000;
 
 void wait(int descriptor, short what) {
-    pollfd one{descriptor, what, 0};
-    if (::poll(&one, 1, patience_ms) <= 0) throw std::runtime_error("the server says nothing");
+    pollfd one{};
+    one.fd = descriptor;
+    one.events = what;
+    if (poll_socket(one, patience_ms) <= 0) throw std::runtime_error("the server says nothing");
 }
 
 char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; }
@@ -26,8 +25,8 @@ char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c
 }  // namespace
 
 raw_client::raw_client(std::uint16_t port, int receive_buffer, const std::function<void(int)>& before_connect)
-    : descriptor_(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
-    if (receive_buffer > 0) ::setsockopt(descriptor_, SOL_SOCKET, SO_RCVBUF, &receive_buffer, sizeof receive_buffer);
+    : descriptor_(open_socket()) {
+    if (receive_buffer > 0) set_socket_option(descriptor_, SO_RCVBUF, receive_buffer);
     if (before_connect) before_connect(descriptor_);
     sockaddr_in at{};
     at.sin_family = AF_INET;
@@ -38,13 +37,13 @@ raw_client::raw_client(std::uint16_t port, int receive_buffer, const std::functi
 }
 
 raw_client::~raw_client() {
-    if (descriptor_ >= 0) ::close(descriptor_);
+    if (descriptor_ >= 0) close_socket(descriptor_);
 }
 
 bool raw_client::send(std::string_view bytes) {
     while (!bytes.empty()) {
         wait(descriptor_, POLLOUT);
-        const auto sent = ::send(descriptor_, bytes.data(), bytes.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
+        const auto sent = send_without_waiting(descriptor_, bytes);
         if (sent < 0) return false;
         bytes.remove_prefix(static_cast<std::size_t>(sent));
     }
@@ -58,12 +57,12 @@ std::string raw_client::read_some() {
     return got <= 0 ? std::string() : std::string(room.data(), static_cast<std::size_t>(got));
 }
 
-void raw_client::finish() { ::shutdown(descriptor_, SHUT_WR); }
+void raw_client::finish() { ::shutdown(descriptor_, shut_sending); }
 
 void raw_client::reset() {
     const linger hard{1, 0};
-    ::setsockopt(descriptor_, SOL_SOCKET, SO_LINGER, &hard, sizeof hard);
-    ::close(descriptor_);
+    set_socket_option(descriptor_, SO_LINGER, hard);
+    close_socket(descriptor_);
     descriptor_ = -1;
 }
 

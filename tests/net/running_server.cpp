@@ -1,8 +1,8 @@
 #include "tests/net/running_server.hpp"
 
 #include "server/net/static_site.hpp"
+#include "server/platform/process.hpp"
 
-#include <csignal>
 #include <stdexcept>
 
 namespace sawt::test {
@@ -125,7 +125,7 @@ void small_site::on_full(const crowd& found) {
 }
 
 running_server::running_server(http_limits limits, std::size_t cores, const tls_files* tls) {
-    std::signal(SIGPIPE, SIG_IGN);  // as the program does: OpenSSL writes to peers that have gone
+    platform::ignore_write_signals();  // as the program does: OpenSSL writes to peers that have gone
     std::vector<boost::asio::io_context*> all;
     for (std::size_t i = 0; i < cores; ++i)
         all.push_back(contexts_.emplace_back(std::make_unique<boost::asio::io_context>(1)).get());

@@ -1,5 +1,7 @@
 #include "tests/net/tls_client.hpp"
 
+#include "server/platform/file.hpp"
+
 #include <openssl/ec.h>
 #include <openssl/evp.h>
 #include <openssl/pem.h>
@@ -78,8 +80,8 @@ void write_certificate(const std::string& path, EVP_PKEY* key) {
 
 }  // namespace
 
-tls_folder::tls_folder() : path_((std::filesystem::temp_directory_path() / "sawt-tls-XXXXXX").string()) {
-    if (::mkdtemp(path_.data()) == nullptr) throw std::runtime_error("no folder for certificates");
+tls_folder::tls_folder() : path_(platform::make_scratch_folder()) {
+    if (path_.empty()) throw std::runtime_error("no folder for certificates");
     EVP_PKEY* key = EVP_EC_gen("P-256");
     EVP_PKEY* other = EVP_EC_gen("P-256");
     write_certificate(file("cert.pem"), key);
