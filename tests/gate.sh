@@ -41,7 +41,8 @@ lint() {
     check "scripts" node web/$bin/eslint --config web/eslint.config.js --max-warnings 0 web tests
     check "style sheets" env -C web $bin/stylelint --max-warnings 0 '{phone,stage,desk,records,check,shared}/**/*.css'
     check "pages" env -C web $bin/html-validate '{phone,stage,desk,records,check}/**/*.html'
-    check "shell" shellcheck dev tests/*.sh tests/install/*.sh .ci/run packaging/{build_dependencies,single_files.sh} tests/windows/under_wine server/service/package
+    check "shell" shellcheck dev tests/*.sh tests/install/*.sh tests/package/*.sh .ci/run packaging/*.sh packaging/build_dependencies tests/windows/under_wine \
+        packaging/debian/{package,man_page,completion.bash}
     check "C++ lint" node tests/lint/tidy.mjs build/asan
     report_checks
 }
@@ -261,6 +262,7 @@ run_tests() {
     full) SAWT_FULL=1 test_tiers static asan browser unit tsan ;;
     windows) test_windows ;;
     macos) test_macos ;;
+    package) test_package ;;
     quick | "quick "*) test_quick "${@:2}" ;;
     *) test_tiers "$@" ;;
     esac
