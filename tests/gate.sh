@@ -261,7 +261,7 @@ run_tests() {
     "") test_tiers static asan browser ;;
     full) SAWT_FULL=1 test_tiers static asan browser unit tsan ;;
     windows) test_windows ;;
-    macos) test_macos ;;
+    macos | "macos "*) test_macos "${@:2}" ;;
     package) test_package ;;
     quick | "quick "*) test_quick "${@:2}" ;;
     *) test_tiers "$@" ;;

@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154,SC2317 # ./dev has the lists of packages; `check` calls functions by name
+# shellcheck shell=bash disable=SC2034,SC2154,SC2317 # ./dev has the lists of packages; `check` calls functions by name
 # ./dev test macos: checks the syntax of the server's sources with clang, libc++ and the macOS headers, all of which zig
 # brings. Nothing is linked or run. It is not part of the gate.
 
@@ -42,5 +42,5 @@ test_macos() {
     command -v "${ZIG:-zig}" >/dev/null || fail "needs zig 0.15 on the PATH or in ZIG, for example conda-forge's package zig"
     install_build_tools
     compile quick sawt_words
-    check_batches_for_macos
+    check_batches_for_macos "$@"
 }

@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154,SC2317 # ./dev has the lists of packages; `check` calls functions by name
+# shellcheck shell=bash disable=SC2034,SC2154,SC2317 # ./dev has the lists of packages; `check` calls functions by name
 # ./dev test windows: builds sawt.exe and tests it under Wine. It is not part of the gate.
 
 # Wine's own processes start first and stay, or they would inherit a test's pipes and keep them open.

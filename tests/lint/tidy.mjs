@@ -23,6 +23,7 @@ function filesToCheck() {
     .toString()
     .split('\0')
     .filter((name) => name && !exempt.has(name))
+    .filter((name) => !/\/(windows|macos)\//.test(name)) // their system headers are not here
     .map((name) => join(top, name))
     .filter(existsSync);
 }

@@ -11,6 +11,9 @@ namespace sawt::net {
 
 namespace {
 
+// IF_TYPE_WWANPP and IF_TYPE_WWANPP2, which MinGW's headers lack.
+constexpr IFTYPE mobile_gsm = 243, mobile_cdma = 244;
+
 // A linked list within the buffer. Empty on failure.
 std::vector<IP_ADAPTER_ADDRESSES> adapter_list() {
     constexpr ULONG flags = GAA_FLAG_SKIP_ANYCAST | GAA_FLAG_SKIP_MULTICAST | GAA_FLAG_SKIP_DNS_SERVER;
@@ -33,7 +36,7 @@ adapter described(const IP_ADAPTER_ADDRESSES& from) {
     one.connected = from.OperStatus == IfOperStatusUp;
     one.tunnel = from.IfType == IF_TYPE_TUNNEL || from.IfType == IF_TYPE_PPP || from.IfType == IF_TYPE_PROP_VIRTUAL;
     one.wireless = from.IfType == IF_TYPE_IEEE80211;
-    one.modem = from.IfType == IF_TYPE_WWANPP || from.IfType == IF_TYPE_WWANPP2;
+    one.modem = from.IfType == mobile_gsm || from.IfType == mobile_cdma;
     one.wired = from.IfType == IF_TYPE_ETHERNET_CSMACD;
     one.software_only = ::GetIfEntry2(&details) == NO_ERROR && !details.InterfaceAndOperStatusFlags.HardwareInterface;
     return one;

@@ -39,10 +39,11 @@ void append_argument(std::wstring& line, std::wstring_view argument) {
 
 boost::system::error_code last_error() {
     using boost::system::generic_category;
+    constexpr DWORD quota_exceeded = 1295;  // ERROR_DISK_QUOTA_EXCEEDED, which MinGW's headers lack
     const DWORD error = ::GetLastError();
     switch (error) {
         case ERROR_HANDLE_DISK_FULL:
-        case ERROR_DISK_QUOTA_EXCEEDED: return {ENOSPC, generic_category()};
+        case quota_exceeded: return {ENOSPC, generic_category()};
         case ERROR_FILE_TOO_LARGE: return {EFBIG, generic_category()};
         case ERROR_SHARING_VIOLATION: return {EBUSY, generic_category()};
         case ERROR_WRITE_PROTECT: return {EROFS, generic_category()};
