@@ -24,6 +24,7 @@ check_under_wine() {
     check "platform and network" wine "$tests/windows_tests.exe"
     check "WebSocket conformance" env SAWT_ECHO="$SAWT_PROGRAM" SAWT_EXE="$tests/sawt-echo.exe" "$linux/tests/net/conformance_tests"
     check "counting, folders and exports" node_tests "Windows program" tests/windows/program.test.mjs
+    check "the desktop app" node_tests "Windows desktop app" tests/windows/desktop.test.mjs
     check "a whole day in the browser" node tests/browser/run.mjs tests/browser/day.test.mjs
     check "200 kills" node tests/kill/kill_run.mjs 200
     check "1,000 phones" node tests/windows/phones.mjs

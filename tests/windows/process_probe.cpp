@@ -1,11 +1,13 @@
 // What a script outside Wine cannot do. Usage:
 //
+//   process_probe URL                       a mock browser: appends the URL to the file $SAWT_OPENED
 //   process_probe close-console PID         tells that process that its console window is closing
 //   process_probe fault|abort FILE WORD...  crashes, appends a line to FILE, and restarts to print the words
 #include "server/platform/process.hpp"
 #include "server/platform/windows/system.hpp"
 
 #include <cstdlib>
+#include <fstream>
 #include <iostream>
 #include <thread>
 
@@ -29,7 +31,8 @@ int close_console(DWORD id) {
 
 int main(int argc, char** argv) {
     prepare_process();
-    if (argc < 3) return 2;
+    if (argc == 2) std::ofstream(std::getenv("SAWT_OPENED"), std::ios::app | std::ios::binary) << argv[1] << '\n';
+    if (argc < 3) return 0;
     const std::string command = argv[1];
     if (command == "close-console") return close_console(std::stoul(argv[2]));
     if (command == "print") {
