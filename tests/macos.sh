@@ -19,7 +19,7 @@ link_library_headers() {
 check_for_macos() {
     local zig=${ZIG:-zig}
     printf '#include "%s"\n' "$@" >$macos_dir/batch.cpp
-    "$zig" c++ -target aarch64-macos.13.3 -std=c++20 -E $macos_dir/batch.cpp -I. -Iinclude -Ibuild/quick/words \
+    "$zig" c++ -target aarch64-macos.13.3 -std=c++20 -E $macos_dir/batch.cpp -I. -Iinclude -I$macos_dir/words \
         -isystem $macos_dir/include -DSPDLOG_FMT_EXTERNAL -DSAWT_POSTGRES -DSAWT_VERSION='""' >$macos_dir/batch.ii &&
         "$zig" clang -target arm64-apple-macos13.3 -std=c++20 -fsyntax-only -w $macos_dir/batch.ii
 }
@@ -29,6 +29,8 @@ check_batches_for_macos() {
     local folder file folders=("$@") failed_checks=()
     [ $# -gt 0 ] || mapfile -t folders < <(find server -name '*.cpp' -printf '%h\n' | sort -u | grep -vE '/(wasm|linux|windows)')
     link_library_headers
+    mkdir -p $macos_dir/words
+    node web/build/tables.mjs $macos_dir/words
     for folder in "${folders[@]}"; do
         case $folder in
         server/platform*) for file in "$folder"/*.cpp; do check "$file" check_for_macos "$file"; done ;;
@@ -41,6 +43,5 @@ check_batches_for_macos() {
 test_macos() {
     command -v "${ZIG:-zig}" >/dev/null || fail "needs zig 0.15 on the PATH or in ZIG, for example conda-forge's package zig"
     install_build_tools
-    compile quick sawt_words
     check_batches_for_macos "$@"
 }

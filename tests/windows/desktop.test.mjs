@@ -55,7 +55,10 @@ test('the desktop app starts once, backs up, restores and quits', async (t) => {
   await until('the server is back', async () => (await status().catch(() => null))?.restores === 1);
   assert.equal((await status()).restore_problem, undefined);
   const { workshops } = await (await app.call('/api/workshops')).json();
-  assert.deepEqual(workshops.map(({ title }) => title), ['Backed up']);
+  assert.deepEqual(
+    workshops.map(({ title }) => title),
+    ['Backed up'],
+  );
 
   await app.call('/api/app/quit', '');
   assert.equal(await app.ended, 0);
