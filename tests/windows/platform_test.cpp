@@ -38,7 +38,7 @@ TEST_CASE("a narrow path is UTF-8") {
 
 TEST_CASE("a file keeps its bytes, and reading does not move its end") {
     auto made = file::scratch();
-    REQUIRE(made);
+    REQUIRE(made.has_value());
     made->write("one\n\x1a");
     REQUIRE_FALSE(made->finish());
     char first = 0;
@@ -50,7 +50,7 @@ TEST_CASE("a file keeps its bytes, and reading does not move its end") {
 
 TEST_CASE("failures are errno values") {
     const scratch_folder folder;
-    REQUIRE(file::open(folder.path / "a", file::mode::create_new));
+    REQUIRE(file::open(folder.path / "a", file::mode::create_new).has_value());
     CHECK(file::open(folder.path / "a", file::mode::create_new).error().value() == EEXIST);
     CHECK(file::open(folder.path / "no" / "a", file::mode::create_new).error().value() == ENOENT);
     CHECK(make_private_folder(folder.path).value() == EEXIST);
@@ -75,7 +75,7 @@ TEST_CASE("an adopted file leaves its folder empty") {
     const scratch_folder folder;
     std::ofstream(folder.path / "book") << "sheets";
     const auto adopted = file::adopt((folder.path / "book").string());
-    REQUIRE(adopted);
+    REQUIRE(adopted.has_value());
     CHECK(fs::is_empty(folder.path));
     CHECK(content_of(*adopted) == "sheets");
 }
