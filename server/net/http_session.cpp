@@ -100,6 +100,7 @@ private:
         socket().cancel(ignored);
     }
     void close() {
+        if (stage_ == stage::writing) cancel();  // under Wine a pending send would keep the socket open
         error_code ignored;
         socket().close(ignored);
     }

@@ -221,6 +221,9 @@ export class PostingVoter extends Voter {
     if (!this.posts) return super.leave();
     this.here = false;
     clearTimeout(this.timer);
+    // Wine sometimes keeps a killed program's socket open, so a request would wait forever.
+    const { agent } = this;
+    setTimeout(() => agent.destroy(), 3000).unref();
     this.#leaveIfDone();
   }
 
