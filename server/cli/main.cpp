@@ -1,6 +1,7 @@
 #include "server/cli/arguments.hpp"
 #include "server/cli/terminal.hpp"
 #include "server/log/postgres_log.hpp"
+#include "server/platform/process.hpp"
 
 #include <sodium.h>
 
@@ -23,11 +24,13 @@ int fail(int status, const std::string& text) {
 
 int main(int argc, char** argv) {
     using namespace sawt::cli;
+    sawt::platform::prepare_process();
     const terminal shown;
     if (sodium_init() < 0) return fail(1, "the system's random number generator is not available");
     if (argc == 1) return run_desktop_app();
 
     CLI::App app{"Sawt: live voting for workshops, with a ballot log that anyone can verify.", "sawt"};
+    app.allow_windows_style_options(false);  // /data is a path on every system
     app.set_version_flag("--version",
         "sawt " SAWT_VERSION "\nreads agendas and messages of version 1, data folders up to format " +
             std::to_string(sawt::log::sqlite_format) + ", databases up to format " +

@@ -34,7 +34,7 @@ const LAYERS = [
   ['server/export/docx'],
   ['server/formats'],
   ['server/auth'],
-  ['server/platform', 'server/platform/posix', 'server/platform/linux'],
+  ['server/platform', 'server/platform/posix', 'server/platform/linux', 'server/platform/macos', 'server/platform/windows'],
   ['server/assets'],
   ['server/export/xlsx'],
   ['server/log'],
