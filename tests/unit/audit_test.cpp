@@ -1,10 +1,10 @@
 // A log is altered in every way a file can be, and the audit must say where. The log is a small one of every kind of
 // entry, made by the fold.
 #include "tests/catch.hpp"
-
-#include <sawt/log_file_reader.hpp>
 #include "tests/unit/sample_log.hpp"
 #include "tests/sampling.hpp"
+
+#include <sawt/log_file_reader.hpp>
 
 #include <sawt/audit.hpp>
 #include <sawt/canonical.hpp>
