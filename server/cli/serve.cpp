@@ -3,10 +3,10 @@
 #include "server/cli/entrances.hpp"
 #include "server/cli/fault_watch.hpp"
 #include "server/cli/folder_checks.hpp"
-#include "server/cli/input_file.hpp"
 #include "server/cli/kept_keys.hpp"
 #include "server/cli/kept_log.hpp"
-#include "server/cli/keys.hpp"
+#include "server/cli/serve_options.hpp"
+#include "server/cli/serve_output.hpp"
 #include "server/cli/terminal.hpp"
 
 #include "server/hall/hall.hpp"
@@ -36,35 +36,6 @@ namespace {
 namespace asio = boost::asio;
 
 constexpr int goodbye_within_s = 3, end_within_s = 8;
-
-nlohmann::json keys_of(const std::string& admin_key, const std::vector<std::shared_ptr<hall::room_host>>& rooms) {
-    auto workshops = nlohmann::json::array();
-    for (const auto& host : rooms) {
-        const core::workshop_keys keys = host->identities()->keys();
-        workshops.push_back({{"code", host->code()}, {"title", to_json(host->named().title)},
-            {"log_key", to_text(host->signer().key())},
-            {"keys", {{"facilitator", keys.facilitator}, {"stage", keys.stage}, {"organiser", keys.organiser}}}});
-    }
-    return {{"admin_key", admin_key}, {"workshops", std::move(workshops)}};
-}
-
-void print_sheet(const std::string& base, const std::string& local_url, const std::string& admin_key,
-    const std::vector<std::shared_ptr<hall::room_host>>& rooms) {
-    const std::string& local_base = local_url.empty() ? base : local_url;
-    for (const auto& host : rooms) {
-        if (host->is_dormant()) continue;
-        const hall::addresses pages = hall::addresses_of(base, host->code(), host->identities()->keys());
-        const auto named = host->named();
-        for (const auto& [language, title] : named.title.by_language) std::cout << "\n  " << one_line(title);
-        std::cout << (named.sample ? "  [تجريبي / sample]" : "") << "\n\n" << std::flush;
-        terminal::unguarded() << hall::qr_for_terminal(pages.phone) << std::flush;
-        print_addresses(base, local_base, host->code(), host->identities()->keys(), host->signer());
-    }
-    if (std::ranges::any_of(rooms, [](const auto& host) { return host->is_dormant(); }))
-        std::cout << "\n  Older, finished workshops are on the start page; `sawt keys` prints their links\n";
-    print_admin_address(local_base, admin_key);
-    if (local_base != base) std::cout << "  on another device, replace " << local_base << " with " << base << "\n\n";
-}
 
 // Each phone is a descriptor, and many systems give a program 1,024 of them until it asks for what it may have. Some
 // are kept back: a log that cannot open its files because the hall is full would be the worse trouble. Returns how many
@@ -140,55 +111,6 @@ private:
     std::vector<asio::executor_work_guard<asio::io_context::executor_type>> kept_busy_;
     std::vector<std::thread> workers_;
 };
-
-bool sound_options(const serve_options& with) {
-    // What is sealed or proven where there is no https is so for one node alone.
-    if (log::is_database(with.log) && !with.public_url.starts_with("https://")) {
-        fail(2, "PostgreSQL needs one HTTPS address for all nodes: --public-url https://vote.example.org");
-        return false;
-    }
-    if (with.tls_certificate.empty() != with.tls_key.empty()) {
-        fail(2, "HTTPS needs both --tls-cert and --tls-key");
-        return false;
-    }
-    if (!with.public_url.empty() && !net::read_origin(with.public_url)) {
-        fail(2,
-            "--public-url must be http:// or https:// and a host, such as https://vote.example.org; a path is not supported, so use a separate host name");
-        return false;
-    }
-    if (!with.redirect_listen.empty() && (with.tls_certificate.empty() || !with.public_url.starts_with("https://"))) {
-        fail(2, "--redirect-listen needs --tls-cert and an https:// address in --public-url");
-        return false;
-    }
-    if (!with.trusted_proxies.empty() && with.public_url.empty()) {
-        fail(2, "--trusted-proxy needs the proxy's address in --public-url");
-        return false;
-    }
-    if (with.wifi_name.empty() && !(with.wifi_password.empty() && with.wifi_password_file.empty())) {
-        fail(2, "a Wi-Fi password needs the network's name: --wifi-name");
-        return false;
-    }
-    return true;
-}
-
-// The file's first line, where one was given.
-std::variant<std::string, text_problem> wifi_password_of(const serve_options& with) {
-    for (const std::string& given : {with.wifi_name, with.wifi_password})
-        if (std::holds_alternative<text_problem>(decode_text(given)))
-            return text_problem{"the Wi-Fi name or password is not UTF-8 text; set the terminal's encoding to UTF-8"};
-    if (with.wifi_password_file.empty()) return with.wifi_password;
-    const auto read = read_text_file(with.wifi_password_file, small_file_bytes_max);
-    if (const auto* why = std::get_if<text_problem>(&read)) return text_problem{"the Wi-Fi password file " + why->text};
-    const auto& text = std::get<std::string>(read);
-    return text.substr(0, text.find('\n'));
-}
-
-// Phones connect straight to this computer, which may be a laptop that sleeps when nobody touches it.
-bool serves_a_room(const serve_options& with) {
-    const bool is_loopback =
-        with.listen.starts_with("127.") || with.listen.starts_with("[::1]") || with.listen.starts_with("localhost:");
-    return !is_loopback && !log::is_database(with.log);
-}
 
 // Warns of each risky database setting once, and again if it comes back. `known` holds those already reported.
 void warn_of_risks(log::event_log& kept, std::vector<std::string>& known) {
