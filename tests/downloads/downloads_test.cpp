@@ -50,7 +50,7 @@ struct voted_workshop {
 
     voted_workshop() {
         workshop.acts(deed::open, "priorities");
-        for (int i = 0; i < 5; ++i) workshop.votes("v" + std::to_string(i), R"({"scores":{"a":3}})");
+        for (int i = 0; i < 5; ++i) workshop.votes("v" + std::to_string(i), R"({"points":{"a":3}})");
         workshop.acts(deed::close, "priorities");
         for (const std::string& line : workshop.lines) REQUIRE(folded.add(line, leaf_hash(line)));
     }
@@ -120,7 +120,7 @@ TEST_CASE("a workbook names its time zone, has chart values, and has no trace of
     const std::string book = voted_workshop().workbook();
     CHECK(texts_between(member_of(book, "styles.xml"), "formatCode=\"@", "\"") == texts{"&quot; (UTC+5:45)&quot;"});
     const texts times = texts_between(member_of(book, "sheet6.xml"), R"(<c r="B2" s="2"><v>)", "<");
-    CHECK(times == texts{"46350.57291666666"});  // 24 November 2026, 13:45
+    CHECK(times == texts{"46350.57291666667"});  // 24 November 2026, 13:45
     CHECK(member_of(book, "chart1.xml").find("<c:v>15</c:v>") != std::string::npos);
     CHECK(texts_between(member_of(book, "chart1.xml"), "<c:min val=\"", "\"") == texts{"0"});
     CHECK(texts_between(member_of(book, "core.xml"), "W3CDTF\">", "<") == texts(2, "2026-11-24T08:00:00Z"));
