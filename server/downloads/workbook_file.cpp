@@ -38,21 +38,17 @@ template <class Take> bool each_workbook_part(const platform::file& zip, Take ta
         la_ssize_t read = 0;
         while ((read = archive_read_data(reader.get(), piece.data(), piece.size())) > 0)
             content.append(piece.data(), static_cast<std::size_t>(read));
-        if (read < 0 || !take(archive_entry_pathname(entry), std::move(content))) return false;
+        if (read < 0 || !take(archive_entry_pathname(entry), content)) return false;
     }
 }
 
-// `sheet` has the row of headings alone. False if it is not such a sheet.
-bool add_ballot_sheet(
-    zip_archive& to, const std::string& name, std::string sheet, deflated_text& rows, std::uint32_t last_row) {
-    const std::size_t dimension_row = sheet.find("1\"/>", sheet.find("<dimension ref=\"A1:"));
-    if (dimension_row == std::string::npos) return false;
-    sheet.replace(dimension_row, 1, std::to_string(last_row));
+// `sheet` has the row of headings alone, but its dimension and filter already cover `rows`. False if it is no sheet.
+bool add_ballot_sheet(zip_archive& to, const std::string& name, std::string_view sheet, deflated_text& rows) {
     const std::size_t rows_end = sheet.find("</sheetData>");
     if (rows_end == std::string::npos) return false;
     deflated_text before(deflated_text::effort::normal), after(deflated_text::effort::normal);
-    before.write(std::string_view(sheet).substr(0, rows_end));
-    after.write(std::string_view(sheet).substr(rows_end));
+    before.write(sheet.substr(0, rows_end));
+    after.write(sheet.substr(rows_end));
     to.add_deflated(name, {&before, &rows, &after});
     return true;
 }
@@ -85,7 +81,7 @@ boost::system::result<platform::file> workbook_file::make(std::string_view langu
     auto archive = zip_archive::make(told_.until);
     if (!archive) return archive.error();
     std::size_t filled = 0;
-    const bool is_read = each_workbook_part(frame->file, [&](const std::string& name, std::string content) {
+    const bool is_read = each_workbook_part(frame->file, [&](const std::string& name, const std::string& content) {
         const auto found = std::ranges::find(frame->ballot_parts, name);
         if (found == frame->ballot_parts.end()) {
             archive->add(name, content);
@@ -93,7 +89,7 @@ boost::system::result<platform::file> workbook_file::make(std::string_view langu
         }
         const auto sheet = static_cast<std::size_t>(found - frame->ballot_parts.begin());
         ++filled;
-        return add_ballot_sheet(*archive, name, std::move(content), rows_[sheet], last_rows_[sheet]);
+        return add_ballot_sheet(*archive, name, content, rows_[sheet]);
     });
     if (!is_read || filled != rows_.size()) return make_error_code(boost::system::errc::io_error);
     return std::move(*archive).finish();

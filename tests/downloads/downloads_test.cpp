@@ -111,6 +111,7 @@ TEST_CASE("ballots that do not fit on one sheet continue on the next, each with 
     const std::string first = member_of(book, "sheet6.xml"), second = member_of(book, "sheet7.xml");
     CHECK(texts_between(first, "<row r=\"", "\"") == texts{"1", "2", "3", "4"});
     CHECK(texts_between(second, "<row r=\"", "\"") == texts{"1", "2", "3"});
+    CHECK(texts_between(second, "customWidth=\"", "\"") == texts(4, "1"));
     CHECK(texts_between(second, " ref=\"", "\"") == texts{"A1:T3", "A1:T3"});
     CHECK(texts_between(first, R"(<c r="A4" s="1"><v>)", "<") == texts{"5"});
     CHECK(texts_between(second, R"(<c r="A2" s="1"><v>)", "<") == texts{"6"});
