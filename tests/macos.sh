@@ -9,9 +9,10 @@ link_library_headers() {
     local name
     mkdir -p $macos_dir/include/openssl
     for name in boost nlohmann spdlog fmt CLI prometheus sodium sodium.h sqlite3.h utf8proc.h xlsxwriter xlsxwriter.h \
-        archive.h archive_entry.h zlib.h zconf.h qrcodegencpp/qrcodegen.hpp postgresql/{libpq-fe,postgres_ext,pg_config_ext}.h; do
+        archive.h archive_entry.h zlib.h zconf.h postgresql/{libpq-fe,postgres_ext,pg_config_ext}.h; do
         ln -sfn "/usr/include/$name" $macos_dir/include/"${name##*/}"
     done
+    ln -sf /usr/include/qrcodegen*/qrcodegen.hpp $macos_dir/include/
     ln -sf /usr/include/openssl/* /usr/include/*/openssl/* $macos_dir/include/openssl/
 }
 
@@ -20,7 +21,8 @@ check_for_macos() {
     local zig=${ZIG:-zig}
     printf '#include "%s"\n' "$@" >$macos_dir/batch.cpp
     "$zig" c++ -target aarch64-macos.13.3 -std=c++20 -E $macos_dir/batch.cpp -I. -Iinclude -I$macos_dir/words \
-        -isystem $macos_dir/include -DSPDLOG_FMT_EXTERNAL -DSAWT_POSTGRES -DSAWT_VERSION='""' >$macos_dir/batch.ii &&
+        -isystem $macos_dir/include -DSPDLOG_FMT_EXTERNAL -DSAWT_POSTGRES -DSAWT_VERSION='""' \
+        -DBOOST_ASIO_SEPARATE_COMPILATION -DBOOST_BEAST_SEPARATE_COMPILATION >$macos_dir/batch.ii &&
         "$zig" clang -target arm64-apple-macos13.3 -std=c++20 -fsyntax-only -w $macos_dir/batch.ii
 }
 

@@ -101,7 +101,7 @@ int sqlite_reader::read_some(
                 stored_entry& e = into.emplace_back();
                 e.number = number;
                 const std::string_view leaf =
-                    leaves.substr(std::min((number - first) * sizeof(hash), leaves.size()), sizeof(hash));
+                    leaves.substr(std::min<std::size_t>((number - first) * sizeof(hash), leaves.size()), sizeof(hash));
                 if (leaf.size() == e.leaf.size())
                     std::copy(leaf.begin(), leaf.end(), e.leaf.begin());  // else it stays zero, which is no line's hash
                 e.line = lines.substr(0, length);

@@ -223,7 +223,7 @@ export class PostingVoter extends Voter {
     clearTimeout(this.timer);
     // Wine sometimes keeps a killed program's socket open, so a request would wait forever.
     const { agent } = this;
-    setTimeout(() => agent.destroy(), 3000).unref();
+    if (process.env.SAWT_EXE) setTimeout(() => agent.destroy(), 3000).unref();
     this.#leaveIfDone();
   }
 
