@@ -2,7 +2,6 @@
 
 #include "server/core/frames.hpp"
 #include "server/api/api_requests.hpp"
-#include "server/export/csv.hpp"
 #include "server/hall/session.hpp"
 #include "server/net/static_site.hpp"
 #include "server/net/typed_address.hpp"
@@ -46,14 +45,6 @@ net::response if_found(
     return found ? json_response(*std::move(found)) : error(404, otherwise, asked);
 }
 
-// "?lang=ar", else what the browser likes best. A table goes to programs as often as to people, so only who names a
-// language gets another than the usual form.
-std::string_view download_language(const net::request& asked, download_format what) {
-    const auto named = find_language(net::query_value(asked.query, "lang").value_or(""));
-    if (!named && what == download_format::csv) return {};
-    return facts_of(named.value_or(language_of(asked))).code;
-}
-
 }  // namespace
 
 api::api(hall& rooms, std::string admin_key, const net::http_server& server, desktop::app* app)
@@ -95,6 +86,8 @@ std::vector<route> api::route_table() {
         {get, "/plan/CODE", long_code, &api::plan, {.method_first = true}},
         {get, "/api/workshops", admin, &api::list_workshops},
         {post, "/api/workshops", admin, &api::found},
+        {get, "/api/connection", admin, &api::connection_status},
+        {get, "/test", anyone, &api::connection_test},
         {get, "/api/app", admin, &api::app_status, {.desktop_only = true}},
         {get, "/api/app/open", anyone, &api::app_open, {.desktop_only = true}},
         {post, "/api/app/quit", admin, &api::app_quit, {.desktop_only = true}},
@@ -115,6 +108,7 @@ std::vector<route> api::route_table() {
         {get, workshop + "proof", participant, &api::prove},
         {get, workshop + "consistency", participant, &api::prove_growth},
         {get, workshop + "ballots", organiser, &api::download_ballots, {.method_first = true, .when_stopped = true}},
+        {get, workshop + "export-progress", anyone, &api::export_progress, {.when_stopped = true}},
     };
     // The log of a stopped workshop is as it was, and can be taken home.
     for (const download_kind& kind : download_kinds())
@@ -122,6 +116,10 @@ std::vector<route> api::route_table() {
             {.method_first = true, .when_stopped = true}});
     table.push_back({any, workshop + "*", participant, &api::no_route});
     return table;
+}
+
+bool api::is_desktop_client(const net::request& asked) const {
+    return app_ != nullptr && asked.from == net::read_address("127.0.0.1");
 }
 
 void api::serve(net::request asked, std::function<void(net::response)> done) {
@@ -132,8 +130,7 @@ void api::serve(net::request asked, std::function<void(net::response)> done) {
     const route_match match = find_route(routes_, asked);
     if (match.row == nullptr) return no_route(asked, nullptr, done);
     const route& row = *match.row;
-    if (row.options.desktop_only && (app_ == nullptr || asked.from != net::read_address("127.0.0.1")))
-        return no_route(asked, nullptr, done);
+    if (row.options.desktop_only && !is_desktop_client(asked)) return no_route(asked, nullptr, done);
     const auto host = match.code ? rooms_.find(*match.code) : nullptr;
     if (match.code) {
         const bool is_known = host != nullptr || rooms_.is_left_out(*match.code);
@@ -194,7 +191,9 @@ void api::list_workshops(const net::request& asked, room_host*, const answer& do
             {"keys", keys_json(host->identities()->keys())}});
         if (!named.rehearsal_of.empty()) list.back()["rehearsal_of"] = named.rehearsal_of;
     }
-    done(with_keys(asked, json{{"workshops", std::move(list)}}.dump(), 200));
+    const json listed{{"workshops", std::move(list)}, {"desktop_app", is_desktop_client(asked)},
+        {"connection_check", asked.public_origin.empty()}};
+    done(with_keys(asked, listed.dump(), 200));
 }
 
 void api::found(const net::request& asked, room_host*, const answer& done) {
@@ -294,34 +293,6 @@ void api::prove_growth(const net::request& asked, room_host* host, const answer&
     });
 }
 
-void api::download(const net::request& asked, room_host* host, const answer& done) {
-    const download_kind& kind = *download_at(std::string_view(asked.path).substr(asked.path.rfind('/') + 1));
-    const auto as = kind.format == download_format::agenda
-        ? agenda_copy_named(net::query_value(asked.query, "as").value_or("template"))
-        : agenda_copy::as_template;
-    if (!as) return done(error(400, "bad-message", asked, R"(as must be "template" or "repeat")"));
-    const auto delimiter_name =
-        kind.format == download_format::csv ? net::query_value(asked.query, "delimiter") : std::nullopt;
-    const auto delimiter = exporting::csv_delimiter_named(delimiter_name.value_or(""));
-    if (delimiter_name && !delimiter)
-        return done(error(400, "bad-message", asked, "delimiter must be comma, semicolon or tab"));
-    auto make = [this, asked, code = host->code(), signer = host->signer(), kind, as = *as, delimiter, done] {
-        auto made = make_download(rooms_.log(), code, kind.format,
-            {std::string(download_language(asked, kind.format)), &signer, {}, as, delimiter});
-        if (!made) {
-            spdlog::error("download of {}: {}", code, made.error().message());
-            return done(error(500, "server-error", asked));
-        }
-        net::response r;
-        r.type = kind.type;
-        r.headers.emplace_back(
-            "Content-Disposition", "attachment; filename=\"sawt-" + code + std::string(kind.ending) + "\"");
-        r.file = std::make_shared<const platform::file>(std::move(*made));
-        done(std::move(r));
-    };
-    if (!downloads_.take(host->code(), std::move(make))) done(error(429, "too-many-messages", asked));
-}
-
 bool api::takes_sockets(std::string_view path) const {
     if (!path.starts_with(socket_path) || path.size() != socket_path.size() + 6) return false;
     const std::string_view code = path.substr(socket_path.size());
@@ -329,6 +300,7 @@ bool api::takes_sockets(std::string_view path) const {
 }
 
 std::unique_ptr<net::conversation> api::connected(const net::request& asked, net::websocket& socket, std::size_t core) {
+    if (asked.public_origin.empty()) rooms_.connection().note_visit(asked.host, asked.from);
     // A wrong code is answered on the socket, since a browser tells a page nothing of a refused upgrade.
     const std::string code = asked.path.substr(socket_path.size());
     auto host = rooms_.find(code);

@@ -7,6 +7,7 @@
 #include "server/api/code_guard.hpp"
 #include "server/desktop/app.hpp"
 #include "server/downloads/downloads.hpp"
+#include "server/downloads/progress.hpp"
 #include "server/hall/hall.hpp"
 #include "server/auth/key_exchange.hpp"
 #include "server/auth/letter_box.hpp"
@@ -46,11 +47,14 @@ private:
     net::response with_keys(const net::request& asked, std::string body, unsigned status);
 
     static std::vector<route> route_table();
+    bool is_desktop_client(const net::request& asked) const;
     std::optional<net::response> check_role(route_role role, const net::request& asked, const room_host* host);
 
     route::handler number, metrics, plan, list_workshops, found, no_route;
     route::handler replace_agenda, set_archived, delete_workshop, change_keys, download, download_ballots;
+    route::handler export_progress;
     route::handler hello, cast, results, whole_round, checkpoint, prove, prove_growth;
+    route::handler connection_status, connection_test;
     route::handler app_open, app_status, app_quit, app_backup, app_upload, app_check, app_restore;
 
     void answer_created(const net::request& asked, const hall::founding& made, const answer& done);
@@ -64,6 +68,7 @@ private:
 
     const std::vector<route> routes_ = route_table();
     hall& rooms_;
+    progress_board exports_;
     turns downloads_{
         [this](const std::string& code, turns::work what) { rooms_.in_background(code, std::move(what)); }};
     static constexpr std::size_t papers_max = 1024;  // chosen: a hall of plain forms that all ask at once

@@ -74,7 +74,10 @@ void name_this_thread(const std::string& name) {
 // Sockets count only towards the limit on a process's handles.
 std::optional<std::uint64_t> raise_open_file_limit() { return std::uint64_t{1} << 24; }
 
-bool is_terminal(stream which) { return is_console(which == stream::input ? STD_INPUT_HANDLE : STD_OUTPUT_HANDLE); }
+bool is_terminal(stream which) {
+    if (which == stream::errors) return is_console(STD_ERROR_HANDLE);
+    return is_console(which == stream::input ? STD_INPUT_HANDLE : STD_OUTPUT_HANDLE);
+}
 
 bool prints_into_journal() { return false; }
 
