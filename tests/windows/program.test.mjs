@@ -7,7 +7,6 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
-import { need } from '../browser/engines/packages.mjs';
 import { chances } from '../kill/chance.mjs';
 import { Life, program as windows, scratchFolder, writeAgenda } from '../kill/program.mjs';
 import { Season } from '../kill/season.mjs';
@@ -95,21 +94,14 @@ test('every export equals that of Linux, in a file and on standard output', asyn
   await server.end('SIGTERM');
   assert.ok(workshops.length > 0);
 
-  const { unzipSync } = need('fflate');
-  /** The members of a ZIP file, whose own bytes name the system that wrote it. @param {Uint8Array} bytes */
-  function content(bytes) {
-    const text = Buffer.from(bytes).toString('latin1');
-    if (!text.startsWith('PK')) return text;
-    return Object.fromEntries(Object.entries(unzipSync(bytes)).map(([name, member]) => [name, content(member)]));
-  }
   const file = join(folder, 'النتائج');
   for (const { code } of workshops) {
     for (const format of ['jsonl', 'csv', 'xlsx', 'report', 'plan', 'hand-over', 'agenda']) {
       const args = ['export', code, '--data', data, '--format', format];
-      const expected = content(outputOf(linux, args));
-      assert.deepEqual(content(outputOf(windows, args)), expected, format);
+      const expected = outputOf(linux, args);
+      assert.ok(outputOf(windows, args).equals(expected), format);
       outputOf(windows, [...args, '-o', file]);
-      assert.deepEqual(content(readFileSync(file)), expected, format);
+      assert.ok(readFileSync(file).equals(expected), format);
     }
     const input = outputOf(linux, ['export', code, '--data', data, '--format', 'hand-over']);
     const [got, expected] = [windows, linux].map((program) => run(program, ['verify', '-', '--json'], { input }));
