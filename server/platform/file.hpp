@@ -48,8 +48,7 @@ public:
     // cannot be read.
     std::size_t read(char* into, std::size_t bytes, std::uint64_t from) const;
 
-    // For a library that writes into an open file; measure() then finds out how long it became.
-    int descriptor() const { return descriptor_; }
+    // Finds out the size of a file that already has content.
     error_code measure();
 
 private:

@@ -1,4 +1,4 @@
-// Files are opened with CreateFileW, for its access control, and then get a C descriptor, which libraries expect.
+// Files are opened with CreateFileW, for its access control, and are held as C descriptors, as on POSIX.
 #include "server/platform/file.hpp"
 
 #include "server/platform/windows/security.hpp"
