@@ -6,7 +6,9 @@ import { chmodSync, mkdirSync, readFileSync, readdirSync, renameSync, statSync }
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
+import { isDeepStrictEqual } from 'node:util';
 
+import { need } from '../browser/engines/packages.mjs';
 import { chances } from '../kill/chance.mjs';
 import { Life, program as windows, scratchFolder, writeAgenda } from '../kill/program.mjs';
 import { Season } from '../kill/season.mjs';
@@ -94,14 +96,18 @@ test('every export equals that of Linux, in a file and on standard output', asyn
   await server.end('SIGTERM');
   assert.ok(workshops.length > 0);
 
+  /** The check page depends on how hard its build compressed. @param {Buffer} zip */
+  const withoutCheckPage = (zip) =>
+    need('fflate').unzipSync(zip, { filter: ({ name }) => !name.endsWith('/check.html') });
   const file = join(folder, 'النتائج');
   for (const { code } of workshops) {
     for (const format of ['jsonl', 'csv', 'xlsx', 'report', 'plan', 'hand-over', 'agenda']) {
       const args = ['export', code, '--data', data, '--format', format];
-      const expected = outputOf(linux, args);
-      assert.ok(outputOf(windows, args).equals(expected), format);
+      const content = format === 'hand-over' ? withoutCheckPage : (/** @type {Buffer} */ bytes) => bytes;
+      const expected = content(outputOf(linux, args));
+      assert.ok(isDeepStrictEqual(content(outputOf(windows, args)), expected), format);
       outputOf(windows, [...args, '-o', file]);
-      assert.ok(readFileSync(file).equals(expected), format);
+      assert.ok(isDeepStrictEqual(content(readFileSync(file)), expected), format);
     }
     const input = outputOf(linux, ['export', code, '--data', data, '--format', 'hand-over']);
     const [got, expected] = [windows, linux].map((program) => run(program, ['verify', '-', '--json'], { input }));
