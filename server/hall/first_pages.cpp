@@ -48,7 +48,7 @@ std::string gzipped(std::string_view text, std::size_t first) {
     z_stream packer{};
     if (deflateInit2(&packer, Z_BEST_COMPRESSION, Z_DEFLATED, window_with_gzip_head, 6, Z_DEFAULT_STRATEGY) != Z_OK)
         throw std::bad_alloc();
-    std::string packed(deflateBound(&packer, text.size()) + 64, '\0');
+    std::string packed(deflateBound(&packer, static_cast<uLong>(text.size())) + 64, '\0');
     packer.next_out = reinterpret_cast<Bytef*>(packed.data());
     packer.avail_out = static_cast<uInt>(packed.size());
     packer.next_in = reinterpret_cast<const Bytef*>(text.data());
