@@ -97,6 +97,14 @@ const comparisons = {
       MB: ['The same: peak memory', '≤ 2 x'],
     };
   },
+  ready() {
+    let count = 0;
+    return {
+      large: () => served(join(scratch, `new-${++count}`)),
+      reference: () => served(join(scratch, `new-${count}`)),
+      ms: ['From start to ready with a new data folder, against its second start', '≤ 1 s'],
+    };
+  },
   async archive() {
     const folder = generate('crowd', 1, 100000, 3),
       log = join(scratch, 'log.jsonl'),

@@ -55,11 +55,15 @@ TEST_CASE("what the fold would refuse is refused beforehand, with the same reaso
         reason::unknown_item);
 }
 
-TEST_CASE("what a ballot's rule does not read is refused with its path, and an old log that has it is read as before") {
+TEST_CASE(
+    "what a ballot's rule does not read is dropped, unless nothing would be left, and old logs are read as before") {
     running w;
     w.acts(deed::open, "priorities");
     const std::string junk = R"({"note":"signed and kept for ever","points":{"a":1}})";
-    const refusal why = refused(w, {role::voter, "v", "tanneries"}, {"12345678", "priorities", 1, junk}).value();
+    const actor voter{role::voter, "v", "tanneries"};
+    CHECK(std::get<ballot_cast>(ballot_of(w.state, voter, {"12345678", "priorities", 1, junk})).ballot ==
+        R"({"points":{"a":1}})");
+    const refusal why = refused(w, voter, {"12345678", "priorities", 1, R"({"note":{"a":1}})"}).value();
     CHECK(why.why == reason::invalid_ballot);
     CHECK(why.detail == "unknown-member");
     CHECK(text_for(why, *find_language("en")) ==

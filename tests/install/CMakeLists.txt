@@ -9,6 +9,10 @@ add_test(NAME install COMMAND ${CMAKE_COMMAND}
   -D sanitize=${SAWT_SANITIZE}
   -P ${CMAKE_CURRENT_SOURCE_DIR}/use_installed.cmake)
 
+# Never built here; it gives clang-tidy a compile command.
+add_library(consumer_sources OBJECT EXCLUDE_FROM_ALL consumer/release_0_1.cpp)
+target_link_libraries(consumer_sources PRIVATE sawt::sawt)
+
 add_test(NAME plain_cmake COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/plain_cmake.sh ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/plain {0/1})
 set_tests_properties(plain_cmake PROPERTIES TIMEOUT 1200)
 

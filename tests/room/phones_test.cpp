@@ -37,7 +37,8 @@ struct day_bench : bench {
         flush();
     }
     static std::string hello_with(json more) {
-        more.update({{"type", "hello"}, {"role", "voter"}, {"lang", "ar"}, {"token", std::string(32, 'a')}});
+        more.update(
+            {{"type", "hello"}, {"role", "voter"}, {"lang", "ar"}, {"compact", true}, {"token", std::string(32, 'a')}});
         return more.dump();
     }
     member_id polls(const json& welcome = {}) {
@@ -96,12 +97,14 @@ TEST_CASE("a token that came sealed is not told in the open after a second hello
 
 TEST_CASE("phones get a sign of life every two seconds in a vote, else every six, and a tally when it has moved") {
     day_bench b;
+    const auto compact_voter = [&] { return b.joins(R"({"type":"hello","role":"voter","compact":true})"); };
+    b.hall.leave(b.voter());  // a client that needed every `room` message, and has gone
     std::vector<member_id> all;
-    for (int i = 0; i < 100; ++i) all.push_back(b.voter());
+    for (int i = 0; i < 100; ++i) all.push_back(compact_voter());
     b.flush();
     const auto signs = [&] { return b.got(all[0], "beat").size() + b.got(all[0], "room").size(); };
     for (int second = 0; second < 60; ++second) {  // somebody comes all the time
-        b.voter();
+        compact_voter();
         b.flush();
         b.pass(1000);
     }
