@@ -52,6 +52,11 @@ async function hold(folder) {
     kept.lines = (await running.log('jsonl')).split('\n').slice(0, -1);
     kept.entries = kept.lines.filter((line) => !/^\{"(first|key)":/.test(line)).length; // what follows them is the list of leaves and the checkpoint
     kept.checkpoint = await running.get(`/api/workshops/${running.code}/checkpoint`, running.keys.organiser);
+    const headers = { authorization: `Bearer ${running.keys.organiser}` },
+      archive = await fetch(`http://127.0.0.1:${running.port}/api/workshops/${running.code}/hand-over.zip`, {
+        headers,
+      });
+    kept.archive = Buffer.from(await archive.arrayBuffer());
     kept.results = await running.results();
     kept.wall = kept.results.items.flatMap(({ rounds }) => rounds).findLast(({ status }) => status === 'closed').check;
     crowd.forEach((voter) => voter.stop());
@@ -163,6 +168,18 @@ inEachEngine('the check page from a stick', (place) => {
       'it asked for nothing',
     );
     assert.deepEqual(checking.page.errors ?? [], []);
+  });
+
+  test('opens the ZIP export, and a log that an editor saved', async (t) => {
+    const checking = await Checking.open(place, t);
+    await checking.give({ 'sawt.zip': kept.archive });
+    assert.equal((await checking.type(kept.wall)).verdict, 'sound');
+    const saved = `\ufeff${kept.lines.join('\r\n')}\r\n\r\n`;
+    for (const encoding of ['utf8', 'utf16le']) {
+      assert.equal((await checking.give({ 'log.jsonl': Buffer.from(saved, encoding) })).verdict, 'sound', encoding);
+      assert.equal(await checking.page.eval(() => document.querySelectorAll('.differences li').length), 0);
+    }
+    assert.equal((await checking.give({ 'log.jsonl': text(kept.lines).slice(0, -40) })).verdict, 'unproven');
   });
 
   test('names the place of every kind of change', async (t) => {
