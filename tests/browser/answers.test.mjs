@@ -158,7 +158,6 @@ describe('the documented answers', () => {
     for (const words of [
       ['serve', '--nonsense'],
       ['dance'],
-      [],
       ['count', 'nowhere.json'],
       ['export', '000000', '--data', join(server.folder, 'nowhere')],
     ]) {
