@@ -13,7 +13,7 @@ _sawt() {
             words=$(sed -n "s/^  $previous [^ ]*{\([^}]*\)}.*/\1/p" <<<"$help" | tr , ' ')
         fi
     fi
-    mapfile -t COMPREPLY < <(compgen -W "$words" -- "$current")
+    read -r -d '' -a COMPREPLY <<<"$(compgen -W "$words" -- "$current")" || true # at the end of its input
 }
 
 complete -o default -F _sawt sawt
