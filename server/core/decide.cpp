@@ -80,7 +80,10 @@ event ballot_of(const workshop& state, actor who, cast asked) {
     const item_state* it = state.find(asked.item);
     const bool is_table = it != nullptr && is_by_tables(it->plan);
     if (is_table || (it != nullptr && it->plan.ballots == secrecy::secret)) who.group.clear();
-    if (auto cleaned = it == nullptr ? std::nullopt : without_unknown_members(it->plan, asked.ballot))
+    // More than a newer client could plausibly add is left in, and so refused.
+    constexpr std::size_t unknown_bytes_max = 4096;
+    if (auto cleaned = it == nullptr ? std::nullopt : without_unknown_members(it->plan, asked.ballot);
+        cleaned && asked.ballot.size() <= cleaned->size() + unknown_bytes_max)
         asked.ballot = *std::move(cleaned);
     if (is_table) who.voter = table_in(asked.ballot);
     return ballot_cast{std::move(asked.id), std::move(asked.item), asked.round, std::move(who.voter),

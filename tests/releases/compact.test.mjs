@@ -11,6 +11,7 @@ test('a compact voter gets small messages, without depriving an older client', a
   const [desk, voter] = [await server.facilitator(), await server.voter({ compact: true })];
   await desk.act('open', 'one');
   assert.equal((await voter.cast('one', { choice: 'a', note: 'not for the log' })).type, 'receipt');
+  assert.equal((await voter.cast('one', { choice: 'b', note: 'x'.repeat(5000) })).detail, 'unknown-member');
   await desk.act('close', 'one');
   assert.equal((await voter.next((message) => message.do === 'close')).items[0].options, undefined);
   assert.doesNotMatch(await server.get('log.jsonl'), /not for the log/);
