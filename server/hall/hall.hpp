@@ -1,5 +1,5 @@
-// All workshops of this server: founded from agendas, replayed from the log at start, found by their code. Looking one
-// up takes a lock for a moment when a client connects; nothing on the way of a ballot or a tally does.
+// All workshops of this server: created from agendas, replayed from the log at start or on first use, and found by
+// their code. A lookup takes a lock briefly when a client connects; ballots and tallies never take it.
 #pragma once
 
 #include "server/hall/connection_check.hpp"
