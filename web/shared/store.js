@@ -1,7 +1,7 @@
 // What a page knows of the workshop: a state, and a pure function that folds each message of the server into it.
 // A welcome replaces everything, a change replaces the items it carries, and old news never overwrites newer.
 
-import { CHANGE, JOIN, PROJECTS, RECEIPT, ROOM, SHEET, TALLY, WELCOME } from './wire.js';
+import { ASKED, CHANGE, JOIN, PROJECTS, QUESTIONS, RECEIPT, ROOM, SHEET, TALLY, WELCOME } from './wire.js';
 
 /** @typedef {import('./wire.js').Item} Item */
 /** @typedef {import('./wire.js').Message} Message */
@@ -21,6 +21,9 @@ import { CHANGE, JOIN, PROJECTS, RECEIPT, ROOM, SHEET, TALLY, WELCOME } from './
  * @property {Record<string, import('./wire.js').Mine>} mine
  * @property {import('./wire.js').Join|null} join
  * @property {import('./wire.js').Pages|null} pages
+ * @property {import('./wire.js').Questions|null} questions the latest snapshot; phones have one only while subscribed
+ * @property {import('./wire.js').OwnQuestion[]} asked this voter's questions, in any state
+ * @property {number[]} upvoted the questions that this voter had upvoted at the last welcome
  */
 
 /** @type {State} */
@@ -36,6 +39,9 @@ export const empty = {
   mine: {},
   join: null,
   pages: null,
+  questions: null,
+  asked: [],
+  upvoted: [],
   stage: { view: 'join', item: null, round: null, qr: false, frozen: false },
   room: { connected: 0, voters: 0, voted: 0, saving: true },
 };
@@ -59,13 +65,20 @@ export function reduce(state, message) {
       return { ...state, projects: { ...state.projects, [roundKey(message.item, message.round)]: message.projects } };
     case SHEET:
       return { ...state, mine: { ...state.mine, [message.item]: message.mine } };
+    case QUESTIONS:
+      return state.questions && state.questions.entry > message.entry
+        ? state
+        : { ...state, questions: /** @type {any} */ (message) };
+    case ASKED:
+      return { ...state, asked: message.asked };
     default:
       return state;
   }
 }
 
 /** @param {Message} message @returns {State} */
-function welcome({ entry, workshop, you, mine, tallies, room, join, pages, also = [], projects = [] }) {
+function welcome(message) {
+  const { entry, workshop, you, mine, tallies, room, join, pages, also = [], projects = [] } = message;
   const { items: present, stage, ...rest } = workshop,
     items = [...also, ...present];
   return {
@@ -86,6 +99,9 @@ function welcome({ entry, workshop, you, mine, tallies, room, join, pages, also 
     mine: mine ?? {},
     join: join ?? null,
     pages: pages ?? null,
+    questions: message.questions ?? null,
+    asked: message.asked ?? [],
+    upvoted: message.upvoted ?? [],
   };
 }
 

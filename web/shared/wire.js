@@ -11,6 +11,8 @@ export const ADDRESS = 'address';
 export const ARRIVALS = 'arrivals'; // also the name of its answer
 export const PING = 'ping';
 export const REST = 'rest';
+export const ASK = 'ask';
+export const UPVOTE = 'upvote';
 
 // From the server.
 export const NUMBER = 'number';
@@ -24,6 +26,8 @@ export const PLAN = 'plan';
 export const PROJECTS = 'projects';
 export const SHEET = 'sheet';
 export const JOIN = 'join';
+export const QUESTIONS = 'questions';
+export const ASKED = 'asked';
 export const PONG = 'pong';
 export const BYE = 'bye';
 
@@ -32,7 +36,15 @@ export const BYE = 'bye';
 /** @typedef {string|{[lang: Lang]: any, plain?:string, struck?:boolean}} T a text in one or more languages; the last two are the pages' own: see annulled.js */
 /** @typedef {number|string} Wire a whole number, or "p/q" */
 /** @typedef {{item:string, round:number, options:string[]}} Source texts that people wrote, or ids of options, in a round that is closed */
-/** @typedef {{id:string, text:T, detail?:T, answers?:string[], from?:Source[]}} Option `from`: what it came from */
+/** @typedef {{full:string, small:string, w:number, h:number, alt?:T}} Image SHA-256 hashes of two JPEGs, and the size of `full` */
+/** @typedef {{accent?:string, logos?:Image[]}} Branding */
+/** @typedef {{id:string, name:T}} Category of an ideas vote */
+/** @typedef {'pending'|'approved'|'answered'|'hidden'} QuestionState */
+/** @typedef {{question:number, text:string, state:QuestionState}} OwnQuestion */
+/** @typedef {OwnQuestion & {votes:number}} Question */
+/** @typedef {{type?:'questions', entry:number, list:Question[], more:number, pending?:number}} Questions `more`: how many are not listed; `pending`: for the console */
+/** @typedef {{issued:number, valid:number, claimed:number, reissued:number, revoked:number}} CardTotals */
+/** @typedef {{id:string, text:T, detail?:T, image?:Image, answers?:string[], from?:Source[]}} Option `from`: what it came from */
 /** @typedef {{id:string, text:T}} Line */
 /** @typedef {{strengths?:Line[], weaknesses?:Line[], opportunities?:Line[], threats?:Line[]}} Lines */
 /** @typedef {'waiting'|'open'|'closed'} Status */
@@ -66,6 +78,7 @@ export const BYE = 'bye';
  * @property {Wire} [budget]
  * @property {Record<string, Wire>} [costs]
  * @property {number} [max_words]
+ * @property {Category[]} [categories]
  * @property {number} [each] projects that a table may write down
  * @property {string} [money]
  * @property {Wire} [consensus_iqr]
@@ -82,6 +95,10 @@ export const BYE = 'bye';
  * @property {'slide'|'swot'|'vote'} kind
  * @property {T} title
  * @property {T} [note]
+ * @property {T} [speaker_note] (facilitator, organiser)
+ * @property {Image} [image] of a slide
+ * @property {string} [deck] the deck that a slide is a page of
+ * @property {number} [questions] a Q&A slide: how many questions the clicker steps through
  * @property {Option[]} [options]
  * @property {Lines} [lines]
  * @property {string} [method]
@@ -108,7 +125,7 @@ export const BYE = 'bye';
  */
 /**
  * @typedef {object} Stage what is on the wall, and how; phones are told the first five
- * @property {'join'|'item'|'groups'|'plan'|'black'} view
+ * @property {'join'|'item'|'groups'|'plan'|'black'|'questions'} view
  * @property {string|null} item
  * @property {number|null} round
  * @property {boolean} [plan] the plan was on the wall, and everybody may read it
@@ -120,6 +137,10 @@ export const BYE = 'bye';
  * @property {'ranked'|'paper'} [order] of a result
  * @property {Lang} [lang] the first of the workshop unless said
  * @property {'light'|'dark'} [theme]
+ * @property {'moderated'|'open'|'closed'} [questions] absent until audience questions are enabled; phones are told
+ * @property {number} [question] the audience question on the projector; phones are told
+ * @property {number} [questions_taken] questions shown since this item came on
+ * @property {string} [next_image] hash of the next slide's image
  * @property {boolean} [corner] false: the way in does not stand beside the views
  */
 /** @typedef {{id:string, name:T, weight?:Wire}} Group */
@@ -135,6 +156,8 @@ export const BYE = 'bye';
  * @property {Group[]} groups
  * @property {boolean} [group_required]
  * @property {number} [group_limit] smallest group that is shown on its own
+ * @property {Branding} [branding]
+ * @property {'open'|'cards'} [admission]
  * @property {Letterhead} [letterhead] (facilitator, organiser)
  * @property {BallotForm[]} [ballots] of all votes of the agenda, also of those that were not shown yet
  * @property {Digits} digits
@@ -168,6 +191,7 @@ export const BYE = 'bye';
  * @property {Record<string, Wire>} scores
  * @property {number} [untold] how many more texts were written than are told
  * @property {Record<string, string>} [spellings] of texts, as most people wrote them
+ * @property {Record<string, string[]>} [categories] by term, most frequent first
  * @property {{of:string, value:Wire}} base
  * @property {string[]} winners
  * @property {(string|string[])[]} ranking
@@ -199,15 +223,15 @@ export const BYE = 'bye';
  * @property {GroupTally[]} [groups]
  */
 /** @typedef {{id:string, connected:number, voters:number, voted?:number, here?:number}} RoomGroup nobody knows how many of a group have voted in a secret vote */
-/** @typedef {{type?:'room', connected:number, voters:number, voted:number, here?:number, item?:string, saving:boolean, behind?:number, locked?:true, rush?:{voters:number, seconds:number, since:number}, full?:{connected:number, largest:number, from:string}, groups?:RoomGroup[], walls?:[number, number][], shown?:number, last?:number}} Room `walls`: how large each open one is; `shown`: for them, since when their picture is there; `last`: when the newest ballot came */
+/** @typedef {{type?:'room', connected:number, voters:number, voted:number, here?:number, item?:string, saving:boolean, behind?:number, locked?:true, rush?:{voters:number, seconds:number, since:number}, full?:{connected:number, largest:number, from:string}, groups?:RoomGroup[], cards?:CardTotals, walls?:[number, number][], shown?:number, last?:number}} Room `walls`: how large each open one is; `shown`: for them, since when their picture is there; `last`: when the newest ballot came */
 /** @typedef {{winner:string, loser:string}|{tie:string[]}|{skip:string[]}} Pair */
 /** @typedef {{what?:string, lead?:string, with?:string, step?:string, by?:string, cost?:string, sign?:string}} Project what a table wrote down of one */
-/** @typedef {{choice?:string, approve?:string[], points?:Record<string, number>, scores?:Record<string, any>, ranking?:(string|string[])[], pairs?:Pair[], words?:string[], table?:string, after?:number, seen?:number, sheets?:Project[]}} Ballot `{}` abstains */
+/** @typedef {{choice?:string, approve?:string[], points?:Record<string, number>, scores?:Record<string, any>, ranking?:(string|string[])[], pairs?:Pair[], words?:string[], categories?:string[], table?:string, after?:number, seen?:number, sheets?:Project[]}} Ballot `{}` abstains */
 /** @typedef {{round:number, id:string, ballot:Ballot, entry?:number, code?:string, edits?:{seen:number, projects:(ProjectEdit|null)[]}}} Mine `edits`: the facilitator's, to a table's sheet */
 /** @typedef {Partial<Record<keyof Project, Record<string, string>>>} Translations by question, then by language */
 /** @typedef {{corrected?:Project, hidden?:true|(keyof Project)[]}} ProjectEdit */
 /** @typedef {ProjectEdit & {base:number, written:Project, translations?:Translations}} EditableProject */
-/** @typedef {{voter:string, token:string, group:string|null, name?:string|null, outside?:true, entries?:Record<string, number>, left_out?:string[]}} You outside: the door was locked before this voter came; entries: of the ballots that stand, by ITEM/ROUND; left_out: those of them that are not counted */
+/** @typedef {{voter:string, token:string, group:string|null, name?:string|null, outside?:true, entries?:Record<string, number>, left_out?:string[], card?:number, needs_card?:true, card_problem?:string, too_late?:string[]}} You outside: the door was locked before this voter came; entries: of the ballots that stand, by ITEM/ROUND; left_out: those of them that are not counted */
 /** @typedef {{reason:string, retry_ms:number|null, text:string}} Bye */
 /** @typedef {{above:number, upto?:number}} Cost */
 /** @typedef {Omit<Project, 'cost'> & {item:string, id:string, table:string, cost?:Cost, void?:boolean, chosen?:boolean, votes?:number, helpers?:number, translations?:Translations}} PlanProject */

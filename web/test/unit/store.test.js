@@ -145,3 +145,21 @@ test('the page is told once a frame, and only if something changed', () => {
   store.dispatch({ type: 'pong', now: 2 });
   assert.equal(frames.length, 0);
 });
+
+test('a snapshot of questions replaces an older one and never a newer one', () => {
+  const snapshot = (entry) => ({ type: 'questions', entry, list: [], more: 0 });
+  const asked = [{ question: 4, text: 'Why?', state: 'pending' }];
+  const first = reduce(empty, {
+    type: 'welcome',
+    entry: 5,
+    workshop: { items: [] },
+    questions: snapshot(5),
+    asked,
+    upvoted: [3],
+  });
+  assert.deepEqual([first.questions.entry, first.asked, first.upvoted], [5, asked, [3]]);
+  const second = reduce(first, snapshot(7));
+  assert.equal(second.questions.entry, 7);
+  assert.equal(reduce(second, snapshot(6)), second);
+  assert.deepEqual(reduce(second, { type: 'asked', asked: [] }).asked, []);
+});
