@@ -2,7 +2,8 @@
 //
 // Each page becomes one HTML text with its style and script inside, allowed by hash, because on a hall's network round
 // trips cost more than bytes. The phone's is packed once in each language, and what a phone may need later lies beside it
-// (build/phone.mjs). The page that recounts a log is a file of its own, with font and library inside. OUT_DIR gets the
+// (build/phone.mjs), as do the console's on-demand bundles (build/desk.mjs).
+// The page that recounts a log is a file of its own, with font and library inside. OUT_DIR gets the
 // packed files, pages.S (which takes their bytes into the program),
 // pages.cpp (which is server/assets/pages.hpp) and pages.d (what all this was made of, for the build). The same sources
 // give the same files, and a file whose content is as before is not touched.
@@ -16,6 +17,7 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
+import { deskBundles } from './build/desk.mjs';
 import { assembly, depfile, table, writeIfChanged } from './build/embed.mjs';
 import { bundlePage, hashOf, withHashedNames } from './build/page.mjs';
 import { phoneFiles } from './build/phone.mjs';
@@ -76,9 +78,15 @@ async function fontFiles() {
 }
 
 /** The licences of the packages whose code is in the pages, as those ask for; the names are in the code itself. */
-async function licences() {
-  const sources = lentCode.map((name) => join(web, 'node_modules', name, 'LICENSE'));
-  const whole = lentCode.map((name, i) => `${name}\n\n${readFileSync(sources[i], 'utf8').trim()}\n`).join('\n');
+async function licences(bundles) {
+  const modules = join(web, 'node_modules');
+  const packages = [...new Set([...lentCode, ...bundles.packages])];
+  const licenceOf = (name) =>
+    readdirSync(join(modules, name)).find((file) => /^licen[cs]e/i.test(file)) ?? fail(`${name} has no licence file`);
+  const paths = [...packages.map((name) => `${name}/${licenceOf(name)}`), ...bundles.licences];
+  const sources = paths.map((path) => join(modules, path));
+  const names = [...packages, ...bundles.licences];
+  const whole = names.map((name, i) => `${name}\n\n${readFileSync(sources[i], 'utf8').trim()}\n`).join('\n');
   return { file: await packed('m/licences.txt', 'text/plain; charset=utf-8', Buffer.from(whole)), sources };
 }
 
@@ -149,9 +157,11 @@ if (!outDir || rest.length > 0 || outDir.startsWith('-')) {
 const out = resolve(outDir);
 const fonts = await fontFiles();
 const own = ['pack.mjs', 'package-lock.json', ...readdirSync(join(web, 'build')).map((name) => `build/${name}`)];
-const notices = await licences();
+const bundles = await deskBundles(web).catch((error) => fail(error.message));
+const notices = await licences(bundles);
 const sources = [
   ...fonts.sources,
+  ...bundles.sources,
   ...notices.sources,
   ...wordSources,
   rulesText,
@@ -175,6 +185,15 @@ for (const name of pageNames) {
       await addPage(name, page, { gzip: gzipSync(page.html, { level: 9 }) });
       if (!library)
         console.log('check: packed without the library, so it recounts the simple methods alone (./dev library)');
+      continue;
+    }
+    if (name === 'desk') {
+      const page = await bundlePage(web, name, fonts.hashedNames, undefined, [bundles.plugin]);
+      sources.push(...page.sources);
+      await addPage(name, page, { scriptHash: `${page.scriptHash} 'self'` });
+      // Zopfli would take minutes for these megabytes, which only the facilitator's computer loads.
+      for (const { name: file, type, plain, scriptHash } of bundles.files)
+        late.push(await packed(file, type, plain, { gzip: gzipSync(plain), immutable: true, scriptHash }));
       continue;
     }
     if (name !== 'phone') {

@@ -98,8 +98,9 @@ export function inside(text, page) {
  * @param {string} page "phone"
  * @param {Map<string, string>} hashedNames addresses to be replaced by ones that may be kept for ever
  * @param {(html: string) => string} [dress] has the last word on the markup
+ * @param {esbuild.Plugin[]} [plugins] for the script
  */
-export async function bundlePage(web, page, hashedNames, dress = (html) => html) {
+export async function bundlePage(web, page, hashedNames, dress = (html) => html, plugins = []) {
   const index = join(web, page, 'index.html');
   const source = readFileSync(index, 'utf8');
   const links = [...source.matchAll(stylesheetTag)].map((found) => found[0]);
@@ -127,7 +128,7 @@ export async function bundlePage(web, page, hashedNames, dress = (html) => html)
     ),
     'js',
     page,
-    [pageWords()],
+    [...plugins, pageWords()],
   );
   const style = withHashedNames(css.text, hashedNames);
   const code = withHashedNames(js.text, hashedNames);
