@@ -18,12 +18,22 @@ struct option_source {
     std::vector<std::string> options;
 };
 
+// A JPEG picture in two sizes. The files are stored beside the log, which names them by their SHA-256 in hexadecimal.
+struct picture_ref {
+    std::string full;
+    std::string small;
+    std::uint32_t width = 0;  // of `full`, in pixels
+    std::uint32_t height = 0;
+    local_text alt{};  // may be empty
+};
+
 struct option {
     std::string id;
     local_text text;
     local_text detail{};                 // may be empty
     std::vector<std::string> answers{};  // ids of SWOT lines this option answers
     std::vector<option_source> from{};
+    std::optional<picture_ref> image{};
 };
 
 struct swot_line {
@@ -74,6 +84,11 @@ struct item {
     // Participants see an open vote's result move in steps of this many ballots; 1 shows every ballot. If absent, the
     // step is the workshop's group_limit, and a weighted vote shows nothing until it closes.
     std::optional<std::uint32_t> batch;
+
+    local_text speaker_note{};           // for the console only; may be empty
+    std::optional<picture_ref> image{};  // of a slide
+    std::string deck{};                  // of a slide: the imported file that it is a page of; "" for none
+    std::uint32_t questions = 0;         // of a slide: how many audience questions the clicker steps through
 };
 
 struct stakeholder_group {
@@ -87,6 +102,7 @@ struct settings {
     std::uint64_t group_limit = 5;  // smallest number of ballots a group is shown on its own with
     bool group_required = true;     // where there are groups
     bool long_code = false;         // the six digits let nobody in without what the QR picture holds besides
+    bool cards = false;             // only holders of voting cards may vote
 };
 
 // The picture of whoever invited.
@@ -109,6 +125,13 @@ struct letterhead {
     bool empty() const { return host.empty() && place.empty() && signs.empty() && logo.empty(); }
 };
 
+struct branding {
+    std::string accent;  // "#rrggbb"; "" for the default
+    std::vector<picture_ref> logos;
+
+    bool empty() const { return accent.empty() && logos.empty(); }
+};
+
 struct agenda {
     local_text title;
     std::vector<std::string> languages;
@@ -118,6 +141,7 @@ struct agenda {
     letterhead paper;
     std::vector<item> items;
     std::string rehearsal_of;  // the code of the workshop that this one is a practice copy of; implies `sample`
+    branding look{};
 
     bool has_group(std::string_view id) const;
 };
@@ -138,9 +162,11 @@ inline constexpr std::size_t sources_max = 200;  // texts and options that all o
 inline constexpr std::size_t groups_max = 40;
 inline constexpr std::size_t signs_max = 6;  // who signs: so many have room beside each other
 inline constexpr std::size_t text_bytes_max = 4000;
-inline constexpr std::size_t name_bytes_max = 320;        // of a voter: 80 characters of up to four bytes
-inline constexpr std::size_t logo_bytes_max = 32 * 1024;  // in base64 it leaves a third of a message to the rest
-inline constexpr std::uint32_t logo_pixels_max = 2000;    // each way: a small file can unpack to a huge picture
+inline constexpr std::size_t name_bytes_max = 320;         // of a voter: 80 characters of up to four bytes
+inline constexpr std::size_t logo_bytes_max = 32 * 1024;   // in base64 it leaves a third of a message to the rest
+inline constexpr std::uint32_t logo_pixels_max = 2000;     // each way: a small file can unpack to a huge picture
+inline constexpr std::uint32_t picture_pixels_max = 1920;  // each way
+inline constexpr std::size_t logos_max = 4;
 
 std::variant<agenda, agenda_problem> read_agenda(const nlohmann::json& file);
 
@@ -174,6 +200,8 @@ nlohmann::json parameters_in_force(const item& vote);
 // In the form that an agenda file has.
 nlohmann::json to_json(const letterhead& paper);
 nlohmann::json to_json(const stakeholder_group& group);
+nlohmann::json to_json(const picture_ref& picture);
+nlohmann::json to_json(const branding& look);
 
 // Reads a T; `path` is used for the problem.
 std::variant<local_text, agenda_problem> read_text(const nlohmann::json& value, const std::string& path);

@@ -33,6 +33,7 @@ struct turnout {
 struct electorate {
     std::optional<std::uint64_t> eligible;
     std::optional<rational> quorum;
+    bool follows_cards = false;  // `eligible` is "cards": the workshop sets the number for each round
 };
 
 // One line of a result by stakeholder group. `groups` has one id, or several where small groups stand together.
@@ -102,6 +103,7 @@ public:
 
     const counting_rule& rule() const { return *rule_; }
     const electorate& entitled() const { return entitled_; }
+    void set_eligible(std::uint64_t eligible) { entitled_.eligible = eligible; }
 
 private:
     struct part;

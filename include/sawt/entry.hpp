@@ -25,9 +25,11 @@ struct workshop_made {
 // A voter came in, or chose another stakeholder group. `participant` is a pseudonym that no ballot carries.
 struct participant_joined {
     std::string participant;
-    std::string group;       // "" where the workshop has none
-    std::string name{};      // "" until the voter gives one, which named votes ask for
-    bool on_tablet = false;  // that goes round, for people without a phone of their own
+    std::string group;             // "" where the workshop has none
+    std::string name{};            // "" until the voter gives one, which named votes ask for
+    bool on_tablet = false;        // that goes round, for people without a phone of their own
+    std::uint32_t card = 0;        // the voting card that this entry claims; 0 for none
+    std::uint32_t generation = 0;  // of that card
 };
 
 // `voter` is the voter's pseudonym for this item alone, in a named vote the participant's. Logs of before have secret
@@ -94,7 +96,15 @@ enum class deed : std::uint8_t {
     format,
     archive,
     unarchive,
-    project
+    project,
+    categorise,
+    questions,
+    moderate,
+    ask,
+    upvote,
+    cards,
+    reissue,
+    revoke
 };
 
 std::string_view to_text(deed what);
@@ -149,13 +159,24 @@ struct act {
     std::optional<attendance> voters;      // close, and an annul that closes: who could vote, as the server saw it
     std::optional<entry_number> since;     // lock, exclude: who joined at that entry or later is meant
     std::vector<std::string> without;      // exclude: the voters of those who did, as the server knows them
-    std::optional<std::string> word;       // cover, uncover: as a voter wrote it
-    std::vector<std::string> texts;        // merge, part: as voters wrote them
-    std::optional<std::uint32_t> count;    // hands
+    std::optional<std::string> word;       // cover, uncover: as a voter wrote it; ask: the question
+    std::vector<std::string> texts;        // merge, part, categorise: as voters wrote them
+    std::optional<std::uint32_t> count;    // hands, cards
     bool sealed = false;                   // open: the ballots of this round come sealed
     std::uint32_t version = 0;             // format
     entry_number base = 0;                 // project: the entry of its last edit, or 0
     std::string set, was;                  // project: the new answers, and the table's own as last seen; canonical JSON
+    std::optional<std::string> category;   // categorise
+    std::optional<std::string> mode;       // questions
+    std::optional<std::string> state;      // moderate
+    std::optional<entry_number> question;  // moderate, upvote, show
+    std::string voter;                     // ask, upvote: a pseudonym for that purpose alone
+    bool on = false;                       // upvote: given, or taken back
+    std::string group;                     // cards
+    std::optional<std::uint32_t> card;     // reissue, revoke
+
+    // A participant's question or upvote, as opposed to a command that steers the workshop.
+    bool is_from_voter() const { return what == deed::ask || what == deed::upvote; }
 };
 
 using event = std::variant<workshop_made, participant_joined, ballot_cast, act, ballot_sealed, ballot_opened>;

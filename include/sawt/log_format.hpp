@@ -5,6 +5,7 @@
 //   1  releases 0.1 and 0.2; never declared
 //   2  `batch` in votes, `rehearsal_of` in agendas, the entries `archive` and `unarchive`
 //   3  the entry `project`; commands that name an idea whose normalised form is longer than 1,000 bytes
+//   4  pictures, decks, speaker notes, branding, audience questions, categories of ideas, and voting cards
 #pragma once
 
 #include <sawt/entry.hpp>
@@ -15,7 +16,7 @@
 namespace sawt {
 
 // The newest version that this library reads and writes.
-inline constexpr std::uint32_t log_format_max = 3;
+inline constexpr std::uint32_t log_format_max = 4;
 
 // The oldest version whose readers replay this event correctly.
 std::uint32_t log_format_for(const event& what);

@@ -27,6 +27,16 @@ enum class reason : std::uint8_t {
     door_locked,
     overtaken,
     archived,
+    questions_closed,
+    unknown_question,
+    bad_question,
+    question_limit,
+    card_needed,
+    wrong_card,
+    card_used,
+    card_revoked,
+    card_too_late,
+    too_many_cards,
 };
 
 // "unknown-item", "not-a-vote", …

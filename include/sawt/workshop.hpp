@@ -7,12 +7,14 @@
 #pragma once
 
 #include <sawt/agenda.hpp>
+#include <sawt/cards.hpp>
 #include <sawt/entry.hpp>
 #include <sawt/detail/first_entries.hpp>
 #include <sawt/detail/kept_ballots.hpp>
 #include <sawt/detail/known_readings.hpp>
 #include <sawt/merkle_tree.hpp>
 #include <sawt/projects.hpp>
+#include <sawt/questions.hpp>
 #include <sawt/refusal.hpp>
 #include <sawt/text_stacks.hpp>
 
@@ -41,6 +43,9 @@ struct round_result {
     // Of the same rounds, where there are options: who would have the top places if every group weighed the same (small
     // ones together as one). Empty: those who have them.
     std::optional<std::vector<std::uint32_t>> with_equal_voices;
+
+    // How many were entitled to vote in this round, where that is known. With voting cards it differs between rounds.
+    std::optional<std::uint64_t> eligible{};
 };
 
 // The ballots of one round as they stood at some moment, to be counted while the workshop goes on, on any thread. Never
@@ -125,6 +130,8 @@ struct vote_round {
 
     // Caches the terms of a closed round's written responses, so that a merge needs no recount. Null when unknown.
     mutable std::shared_ptr<const std::set<std::string, std::less<>>> closed_terms;
+
+    std::map<std::string, std::string, std::less<>> moved_ideas;  // by term: the category that the facilitator chose
 };
 
 // A wording that was changed when people had voted already: they had read the old one.
@@ -169,7 +176,7 @@ struct item_state {
 // An item that nothing has happened to yet; a vote waits in its first round.
 std::unique_ptr<item_state> fresh_state(item plan);
 
-enum class stage_view : std::uint8_t { join, item, groups, plan, black };
+enum class stage_view : std::uint8_t { join, item, groups, plan, black, questions };
 
 std::string_view to_text(stage_view view);
 
@@ -184,6 +191,8 @@ struct stage_state {
     stage_look look;
     entry_number pictured =
         0;  // since this entry the picture is the same one: its pages go on by themselves from there
+    entry_number question = 0;          // the audience question that is shown; 0 for none
+    std::uint32_t questions_taken = 0;  // how many were shown since the item came on
 };
 
 // What an entry did.
@@ -196,7 +205,8 @@ struct applied {
     round_number counted_round = 0;
     bool opened = false;  // the last sealed ballot of a round: everyone is told the result
     bool joined = false;
-    bool is_new = false;  // somebody joined who had not before
+    bool is_new = false;      // somebody joined who had not before
+    std::string lost_card{};  // the participant whose card was revoked or reissued
 };
 
 class workshop {
@@ -237,14 +247,22 @@ public:
         entry_number came = 0;
         bool on_tablet = false;
         std::uint32_t chose_minute = 0;  // that group, since 1970
+        std::uint32_t card = 0;          // the voting card that they claimed last
+        bool has_lost_card = false;      // it was revoked or reissued since, so they do not count as a voter
 
         friend bool operator==(const participant& left, const participant& right) {
             return left.group == right.group && left.name == right.name;
         }
     };
     const std::unordered_map<std::string, participant>& participants() const { return participants_; }
-    std::uint64_t voters() const { return participants_.size(); }
+    std::uint64_t voters() const { return participants_.size() - lost_cards_; }
     std::uint64_t voters_of(std::string_view group) const;
+
+    const question_board& questions() const { return questions_; }
+
+    // Whether only holders of voting cards may vote.
+    bool has_cards() const { return plan_.rules.cards; }
+    const card_registry& cards() const { return cards_; }
 
     // The door is locked: nobody joins who has not.
     bool is_locked() const { return locked_; }
@@ -327,7 +345,13 @@ private:
     void take_agenda(const act& done, applied& into);
     void take_move(const act& done);
     void put_on_stage(stage_view view, item_state& it, round_number round);
+    void apply_question_command(const act& command, entry_number entry, applied& into);
+    void apply_card_command(const act& command, entry_number entry, applied& into);
+    void update_eligible(item_state& it);
 
+    std::optional<refusal> check_card_command(const act& command) const;
+    std::optional<refusal> check_join_with_cards(const participant_joined& came) const;
+    std::optional<refusal> check_voters_against_cards(const item_state& it, const std::string& voter) const;
     std::optional<refusal> objection_to(const workshop_made& made) const;
     std::optional<refusal> objection_to(const participant_joined& came) const;
     std::optional<refusal> objection_to_group(std::string_view group) const;
@@ -355,6 +379,9 @@ private:
     std::unordered_map<std::string, participant> participants_;
     std::map<std::string, std::uint64_t, std::less<>> by_group_;
     group_order order_;
+    question_board questions_;
+    card_registry cards_;
+    std::uint64_t lost_cards_ = 0;
     bool locked_ = false;
     bool archived_ = false;
     std::uint32_t log_format_ = 1;

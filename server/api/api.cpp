@@ -25,15 +25,6 @@ json keys_json(const core::workshop_keys& keys) {
     return {{"facilitator", keys.facilitator}, {"stage", keys.stage}, {"organiser", keys.organiser}};
 }
 
-// The number of an entry or a round in a query; 0, which none has, where it is none.
-std::optional<entry_number> number_in(std::string_view query, std::string_view name) {
-    const auto text = net::query_value(query, name);
-    if (!text) return std::nullopt;
-    entry_number number = 0;
-    const auto [stopped, failed] = std::from_chars(text->data(), text->data() + text->size(), number);
-    return failed == std::errc{} && stopped == text->data() + text->size() ? number : 0;
-}
-
 core::round_id round_in(std::string_view query) {
     const auto round = std::min<entry_number>(number_in(query, "round").value_or(1), 0xffffffffu);
     return {net::query_value(query, "item").value_or(""), static_cast<round_number>(round)};
@@ -102,6 +93,9 @@ std::vector<route> api::route_table() {
         {post, workshop + "keys", anyone, &api::change_keys},
         {post, workshop + "hello", voter, &api::hello},
         {post, workshop + "cast", voter, &api::cast},
+        {get, workshop + "questions", organiser, &api::list_questions},
+        {post, workshop + "questions", voter, &api::post_question},
+        {get, workshop + "cards", facilitator, &api::list_cards},
         {get, workshop + "results", onlooker, &api::results},
         {get, workshop + "round", anyone, &api::whole_round},
         {get, workshop + "checkpoint", participant, &api::checkpoint},

@@ -54,6 +54,7 @@ private:
     route::handler replace_agenda, set_archived, delete_workshop, change_keys, download, download_ballots;
     route::handler export_progress;
     route::handler hello, cast, results, whole_round, checkpoint, prove, prove_growth;
+    route::handler list_questions, post_question, list_cards;
     route::handler connection_status, connection_test;
     route::handler app_open, app_status, app_quit, app_backup, app_upload, app_check, app_restore;
 
@@ -61,6 +62,7 @@ private:
     void duplicate(const net::request& asked, const nlohmann::json& body, const answer& done);
     bool serve_first_page(const net::request& asked, const answer& done);
     std::optional<secret_token> voter_in(const net::request& asked);
+    std::string voter_token(const net::request& asked, const room_host& host);  // "" if it shows none
     void serve_plain(const net::request& asked, const answer& done);
 
     bool may_ask(const net::request& asked, const std::string& code, bool is_right);

@@ -6,6 +6,8 @@
 #include "server/net/http.hpp"
 #include "server/net/url.hpp"
 
+#include <charconv>
+
 namespace sawt::hall {
 
 inline language language_of(const net::request& asked) { return wanted_language(asked.accept_language); }
@@ -40,6 +42,15 @@ inline bool lacks_long_code(const net::request& asked, const room_host& host) {
 // Anybody can make up tokens, so a connection has the limit of a socket whichever it shows.
 inline bool is_one_too_many(const net::request& asked, const room_host& host) {
     return asked.window != nullptr && !asked.window->take(host.limits().messages_in_10_s_max);
+}
+
+// The number of an entry or a round in a query; 0, which none has, where it is none.
+inline std::optional<entry_number> number_in(std::string_view query, std::string_view name) {
+    const auto text = net::query_value(query, name);
+    if (!text) return std::nullopt;
+    entry_number number = 0;
+    const auto [stopped, failed] = std::from_chars(text->data(), text->data() + text->size(), number);
+    return failed == std::errc{} && stopped == text->data() + text->size() ? number : 0;
 }
 
 inline bool reads(const net::request& asked) { return asked.method == "GET" || asked.method == "HEAD"; }

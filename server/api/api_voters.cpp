@@ -33,11 +33,18 @@ std::optional<secret_token> api::voter_in(const net::request& asked) {
     return told;
 }
 
-void api::cast(const net::request& asked, room_host* host, const answer& done) {
-    const auto who = host->identities();
+std::string api::voter_token(const net::request& asked, const room_host& host) {
+    const auto who = host.identities();
     const secret_token shown = voter_in(asked).value_or(secret_token{});
-    std::string token = who->token_of(shown.token, core::same_key(shown.tablet_key, core::tablet_key(who->keys())));
-    if (!who->is_token(token)) return done(error(401, "wrong-token", asked));
+    const bool is_tablet = core::same_key(shown.tablet_key, core::tablet_key(who->keys()));
+    std::string token = is_tablet ? who->tablet_token(shown.card) : std::string{};
+    if (token.empty()) token = who->token_of(shown.token, is_tablet);
+    return who->is_token(token) ? token : std::string{};
+}
+
+void api::cast(const net::request& asked, room_host* host, const answer& done) {
+    std::string token = voter_token(asked, *host);
+    if (token.empty()) return done(error(401, "wrong-token", asked));
     auto says = core::read_posted_cast(asked.body);
     if (const auto* wrong = std::get_if<core::bad_message>(&says))
         return done(error(400, "bad-message", asked, wrong->problem));
@@ -54,6 +61,7 @@ void api::hello(const net::request& asked, room_host* host, const answer& done) 
     auto& says = std::get<core::posted_hello>(read);
     says.what.token = std::move(shown->token);
     says.what.key = std::move(shown->tablet_key);
+    if (!shown->card.empty()) says.what.card = std::move(shown->card);
     says.what.proof.clear();
     says.what.secretly = true;
     says.what.late = asked.late;

@@ -47,7 +47,7 @@ std::optional<std::string> secret_in(const std::string& capsule, EVP_PKEY* pair)
 
 }  // namespace
 
-secret_token token_in(std::string_view text) { return {{}, next_part(text), next_part(text)}; }
+secret_token token_in(std::string_view text) { return {{}, next_part(text), next_part(text), next_part(text)}; }
 
 struct letter_box::key {
     EVP_PKEY* pair = EVP_RSA_gen(key_bytes * 8);

@@ -18,9 +18,10 @@ struct secret_token {
     std::string number;      // that was answered
     std::string token;       // of the voter
     std::string tablet_key;  // "" but on the tablet that goes round
+    std::string card{};      // the digits of a voting card, or ""
 };
 
-// "TOKEN" or "TOKEN~TABLET-KEY": what is in a seal, and over https the bearer itself.
+// "TOKEN", "TOKEN~TABLET-KEY" or "TOKEN~TABLET-KEY~CARD": what is in a seal, and over https the bearer itself.
 secret_token token_in(std::string_view text);
 
 class letter_box {

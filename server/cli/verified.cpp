@@ -83,7 +83,7 @@ void print_round(std::ostream& to, const workshop& state, const item_state& it, 
     if (counted.cast.superseded > 0)
         to << "; " << counted.cast.superseded << " replaced by a later ballot from the same voter";
     to << "\n";
-    const json result = to_json(counted.total, counted.cast, it.plan.entitled, it.plan.option_ids);
+    const json result = to_json(counted.total, counted.cast, round.box->entitled(), it.plan.option_ids);
     const bool closed = round.status == item_status::closed;
     const verdict decided = verdict_on(it.plan, round, counted);
     if (closed) {

@@ -102,6 +102,11 @@ std::optional<refusal> objection(const workshop& state, role as, bool gave_name,
     return refusal{reason::invalid_ballot, std::string(odd->reason), std::move(odd->path)};
 }
 
+bool is_too_late_for(const item_state& vote, const voting_card& card) {
+    return !card.earlier_holders.empty() && !vote.rounds.empty() && vote.now().opened != 0 &&
+        !is_by_tables(vote.plan) && card_registry::is_too_late(card, vote.now().opened);
+}
+
 decision decide(const workshop& state, const actor& who, const act_request& asked, utc_seconds now,
     const std::array<unsigned char, 16>& random) {
     if (who.as != role::facilitator && !(who.as == role::stage && is_turn(asked.what)))

@@ -1,5 +1,6 @@
 #include "server/core/frames.hpp"
 
+#include "server/core/decide.hpp"
 #include "server/core/project_frames.hpp"
 #include "server/core/refusal_text.hpp"
 #include "server/core/views.hpp"
@@ -51,6 +52,16 @@ void add_text(std::string& into, std::string_view name, std::string_view words) 
     into += '"';
 }
 
+std::string card_totals_view(const card_totals& cards) {
+    std::string view = "{";
+    add_number(view, "issued", cards.issued);
+    add_number(view, "valid", cards.valid());
+    add_number(view, "claimed", cards.claimed);
+    add_number(view, "reissued", cards.reissued);
+    add_number(view, "revoked", cards.revoked);
+    return view + "}";
+}
+
 std::string room_view(const workshop& of, const presence& here, role who) {
     const item_state* it = of.find(of.stage().item);
     const vote_round* now = it != nullptr && !it->rounds.empty() ? &it->now() : nullptr;
@@ -66,6 +77,7 @@ std::string room_view(const workshop& of, const presence& here, role who) {
     if (now != nullptr) add_id(view, "item", it->plan.id);
     add_flag(view, "saving", here.saving);
     if (of.is_locked()) add_flag(view, "locked", true);
+    if (who != role::voter && of.has_cards()) add_json(view, "cards", card_totals_view(of.cards().totals()));
     if (who == role::stage) add_number(view, "shown", here.shown_ms);
     if (who != role::voter && here.last_ballot_ms != 0) add_number(view, "last", here.last_ballot_ms);
     if (!sees_all(who)) return view + "}";
@@ -115,6 +127,8 @@ std::string room_view(const workshop& of, const presence& here, role who) {
 // What this voter's ballots are now, by item: the voter is found by another pseudonym in each.
 std::string mine_view(const workshop& of, const guest& who) {
     std::string mine = "{";
+    // Anyone who types a card's digits into the tablet would read its ballots.
+    if (who.on_tablet && of.has_cards()) return "{}";
     for (const auto& [id, voter] : who.voter_of)
         if (const std::string ballot = newest_ballot(of, id, voter); !ballot.empty()) add_json(mine, id, ballot);
     return mine + "}";
@@ -137,6 +151,21 @@ void add_entries(std::string& you, const workshop& of, const guest& who) {
     if (left_out.size() > 1) add_json(you, "left_out", left_out + "]");
 }
 
+void add_card(std::string& you, const workshop& of, const guest& who) {
+    const voting_card* card = of.cards().held_by(who.participant);
+    if (card == nullptr) {
+        add_flag(you, "needs_card", true);
+        if (who.card_problem) add_id(you, "card_problem", to_text(*who.card_problem));
+        return;
+    }
+    add_number(you, "card", std::uint64_t{card->number});
+    json too_late = json::array();
+    for (const auto& it : of.items())
+        if (!it->rounds.empty() && it->now().status == item_status::open && is_too_late_for(*it, *card))
+            too_late.push_back(it->plan.id);
+    if (!too_late.empty()) add_json(you, "too_late", too_late.dump());
+}
+
 std::string you_view(const workshop& of, const guest& who) {
     std::string you = "{";
     add_id(you, "voter", who.participant);
@@ -151,6 +180,7 @@ std::string you_view(const workshop& of, const guest& who) {
         add_text(you, "name", who.name);
     if (who.is_outside) add_flag(you, "outside", true);
     if (who.on_tablet) add_flag(you, "tablet", true);
+    if (of.has_cards()) add_card(you, of, who);
     add_entries(you, of, who);
     return you + "}";
 }
@@ -222,6 +252,7 @@ std::string welcome_frame(
         if (!who.also.empty()) add_json(text, "also", "[" + who.also + "]");
         if (!who.tag.empty()) add_id(text, "tag", who.tag);
     }
+    if (!who.questions.empty()) text.append(1, ',').append(who.questions);
     add_json(text, "room", room_view(of, here, who.as));
     if (!who.join.empty()) add_json(text, "join", who.join);
     if (!who.pages.empty()) add_json(text, "pages", who.pages);

@@ -61,6 +61,8 @@ struct guest {
     std::string tag;   // for who comes without a socket: of the results in it
     std::string_view join;
     std::string_view pages;
+    std::optional<reason> card_problem{};  // why the card in the hello was not accepted
+    std::string questions{};               // the members for audience questions, as JSON text without braces; or ""
 };
 
 // The ballot of a voter in the current round of an item, as a welcome tells it; "" where there is none. What a sealed

@@ -79,6 +79,12 @@ struct packed_token {
     std::string text() const;
 };
 
+// Which printing of which voting card.
+struct card_id {
+    std::uint32_t number = 0;
+    std::uint32_t generation = 0;
+};
+
 class identity {
 public:
     explicit identity(workshop_keys keys);
@@ -104,6 +110,19 @@ public:
     // it is.
     std::string token_of(std::string_view shown, bool on_tablet) const;
     bool is_of_tablet(std::string_view token) const;
+
+    // A card's 16 digits: its number, then 12 that only this server can compute.
+    std::string card_code(std::uint32_t number, std::uint32_t generation) const;
+
+    // The card that has these digits, whether or not it was issued. Nothing if none has.
+    std::optional<card_id> read_card(std::string_view code) const;
+
+    // The token with which a card's holder votes on the shared tablet; "" if the digits are not a card's.
+    std::string tablet_token(std::string_view card) const;
+
+    // Pseudonyms for audience questions. No item's id has a slash, so they match no ballot's.
+    pseudonym asker(std::string_view token) const { return voter(token, "/ask"); }
+    pseudonym upvoter(std::string_view token) const { return voter(token, "/upvote"); }
 
     pseudonym participant(std::string_view token) const;
     pseudonym voter(std::string_view token, std::string_view item) const;

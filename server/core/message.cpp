@@ -105,6 +105,13 @@ screen_size read_screen(const json& from) {
     return {side(0), side(1)};
 }
 
+std::optional<bool> maybe_flag(const json& from, const char* name) {
+    const auto found = from.find(name);
+    if (found == from.end()) return std::nullopt;
+    if (!found->is_boolean()) throw wrong{std::string(name) + " must be true or false"};
+    return found->get<bool>();
+}
+
 hello read_hello(const json& from) {
     hello h;
     const std::string name = text_of(from, "role");
@@ -116,6 +123,8 @@ hello read_hello(const json& from) {
     h.proof = maybe_text(from, "proof").value_or("");
     h.sealed = maybe_text(from, "sealed").value_or("");
     h.group = maybe_text(from, "group");
+    h.card = maybe_text(from, "card").value_or("");
+    h.wants_questions = maybe_flag(from, "questions").value_or(false);
     h.name = maybe_name(from);
     if (from.contains("table") && !from["table"].is_null()) h.table = id_of(from, "table");
     if (const auto lang = maybe_text(from, "lang")) h.lang = wanted_language(*lang);
@@ -134,13 +143,6 @@ cast read_cast(const json& from) {
     c.round = whole_of(from, "round");
     c.ballot = canonical_of(from, "ballot");
     return c;
-}
-
-std::optional<bool> maybe_flag(const json& from, const char* name) {
-    const auto found = from.find(name);
-    if (found == from.end()) return std::nullopt;
-    if (!found->is_boolean()) throw wrong{std::string(name) + " must be true or false"};
-    return found->get<bool>();
 }
 
 stage_look read_look(const json& from) {
@@ -180,6 +182,26 @@ act_request read_act(const json& from) {
     if (says("base")) a.base = whole_of(from, "base");
     if (says("set")) a.set = canonical_of(from, "set");
     if (says("was")) a.was = canonical_of(from, "was");
+    if (names("category")) a.category = text_of(from, "category");
+    if (names("mode")) a.mode = text_of(from, "mode");
+    if (names("state")) a.state = text_of(from, "state");
+    if (names("question")) a.question = whole_of(from, "question");
+    if (names("group")) a.group = id_of(from, "group");
+    if (names("card")) a.card = whole_of(from, "card");
+    return {std::move(a)};
+}
+
+question_request read_question_request(deed what, const json& from) {
+    act a;
+    a.what = what;
+    a.by = "voter";
+    a.id = request_id_of(from);
+    if (what == deed::ask) {
+        a.word = text_of(from, "text");
+    } else {
+        a.question = whole_of(from, "question");
+        a.on = maybe_flag(from, "on").value_or(true);
+    }
     return {std::move(a)};
 }
 
@@ -194,6 +216,8 @@ message read_of_type(const std::string& type, const json& from) {
     if (type == "hello") return read_hello(from);
     if (type == "cast") return read_cast(from);
     if (type == "act") return read_act(from);
+    if (type == "ask") return read_question_request(deed::ask, from);
+    if (type == "upvote") return read_question_request(deed::upvote, from);
     if (type == "address") return address_choice{text_of(from, "host")};
     if (type == "arrivals") return arrivals_request{id_of(from, "item"), whole_of(from, "round")};
     if (type == "rest") return rest{};
@@ -243,7 +267,7 @@ std::optional<cast> read_plain_cast(plain_json from) {
 
 // Of a voter.
 std::optional<hello> read_plain_hello(plain_json from) {
-    std::optional<std::string_view> token, sealed, group, lang;
+    std::optional<std::string_view> token, sealed, group, lang, card;
     hello h;
     bool says_compact = false;
     while (from.take(",")) {
@@ -259,6 +283,7 @@ std::optional<hello> read_plain_hello(plain_json from) {
         auto* const into = from.take(R"("token":)") ? &token
             : from.take(R"("sealed":)")             ? &sealed
             : from.take(R"("group":)")              ? &group
+            : from.take(R"("card":)")               ? &card
             : from.take(R"("lang":)")               ? &lang
                                                     : nullptr;
         if (into == nullptr || into->has_value()) return std::nullopt;
@@ -269,6 +294,7 @@ std::optional<hello> read_plain_hello(plain_json from) {
     h.is_compact = says_compact || h.wants.since.has_value();
     h.token = token.value_or("");
     h.sealed = sealed.value_or("");
+    h.card = card.value_or("");
     if (group) h.group.emplace(*group);
     if (lang) h.lang = wanted_language(*lang);
     return h;

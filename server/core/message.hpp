@@ -48,6 +48,8 @@ struct hello {
     std::optional<screen_size> screen;  // of a stage that the room sees; the desk's picture of it gives none
     bool late = false;                  // came when only the places were left that are kept for who is known
     bool last = false;                  // and of those only the ones for keys
+    bool wants_questions = false;       // the voter has the panel of audience questions open
+    std::string card{};                 // the digits of a voting card to claim
 };
 
 struct cast {
@@ -55,6 +57,11 @@ struct cast {
     std::string item;
     round_number round = 1;
     std::string ballot;  // canonical JSON
+};
+
+// A voter's `ask` or `upvote`. The room fills in the voter's pseudonym.
+struct question_request {
+    act what;
 };
 
 struct act_request {
@@ -86,7 +93,8 @@ struct bad_message {
     bool fatal = false;  // not a JSON object with a type: the socket is closed
 };
 
-using message = std::variant<hello, cast, act_request, address_choice, arrivals_request, ping, rest, bad_message>;
+using message =
+    std::variant<hello, cast, act_request, address_choice, arrivals_request, ping, rest, bad_message, question_request>;
 
 message read_message(std::string_view text);
 

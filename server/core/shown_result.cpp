@@ -40,6 +40,7 @@ constexpr std::size_t groups_bytes_while_open = 10 * 1024;
 json with_best_terms(json result, const terms_limit& most) {
     const json& scores = result["scores"];
     const json spellings = result.value("spellings", json::object());
+    const json categories = result.value("categories", json::object());
     std::set<std::string> best;
     std::size_t bytes = 0;
     json ranking = json::array();
@@ -51,6 +52,8 @@ json with_best_terms(json result, const terms_limit& most) {
             // It is named in the ranking, the scores and the spellings, and where many are level in the tie and the
             // verdict.
             bytes += 5 * term.dump().size() + (spelling == spellings.end() ? 0 : spelling->dump().size()) + 8;
+            if (const auto placed = categories.find(name); placed != categories.end())
+                bytes += term.dump().size() + placed->dump().size() + 2;
             if (best.size() == most.terms || bytes > most.bytes) break;
             best.insert(name);
             told.push_back(term);
@@ -68,6 +71,7 @@ json with_best_terms(json result, const terms_limit& most) {
     };
     keep(result["scores"]);
     if (result.contains("spellings")) keep(result["spellings"]);
+    if (result.contains("categories")) keep(result["categories"]);
     const auto keep_in = [&](json& list) {
         std::erase_if(list.get_ref<json::array_t&>(),
             [&](const json& term) { return !best.contains(term.get_ref<const std::string&>()); });
@@ -182,7 +186,7 @@ shown_result show(
         round.stacks.all().empty() ? std::nullopt : std::optional(with_ideas_merged(it.plan, round, counted));
     shown_result shown;
     shown.ballots = round.withheld_under > 0 ? round.ballots_told() : counted.cast.ballots;
-    json result = to_json(counted.total, counted.cast, it.plan.entitled, it.plan.option_ids);
+    json result = to_json(counted.total, counted.cast, round.box->entitled(), it.plan.option_ids);
     if (it.plan.option_ids.size() > matrix_options_max) result = without_matrices(std::move(result));
     const bool is_written = !counted.total.terms.empty();
     const bool is_live = round.status == item_status::open;
@@ -194,7 +198,7 @@ shown_result show(
     tell_only(result, named);
     const verdict decided = verdict_on(it.plan, round, counted);
     result["decision"] = to_json(decided);
-    json ranked = merged ? to_json(merged->total, merged->cast, it.plan.entitled, {}) : json();
+    json ranked = merged ? to_json(merged->total, merged->cast, round.box->entitled(), {}) : json();
     if (merged && is_written && to == extent::message)
         ranked = with_best_terms(std::move(ranked), is_live ? while_open : on_wall);
     const sheet drawn = sheet_of(it.plan, merged ? ranked : result, decided, round.status);

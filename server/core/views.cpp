@@ -121,6 +121,16 @@ json methods_of(const workshop& of) {
     return methods;
 }
 
+// The first slide with a picture after the item on the projector, or null.
+const picture_ref* next_picture(const workshop& of) {
+    bool is_after = of.stage().item.empty();
+    for (const auto& it : of.items()) {
+        if (is_after && it->plan.image) return &*it->plan.image;
+        is_after = is_after || it->plan.id == of.stage().item;
+    }
+    return nullptr;
+}
+
 void keep_one(json& text, language in) {
     if (!text.is_object()) return;
     auto found = text.find(facts_of(in).code);
@@ -135,8 +145,9 @@ void keep_one_in_all(json& view, language in) {
         for (json& one : view) keep_one_in_all(one, in);
         return;
     }
-    for (const char* text : {"title", "note", "text", "detail", "name"})
+    for (const char* text : {"title", "note", "text", "detail", "name", "alt"})
         if (view.contains(text)) keep_one(view[text], in);
+    if (view.contains("image")) keep_one_in_all(view["image"], in);
     for (const char* list : {"groups", "items", "options", "lines"})
         if (view.contains(list))
             for (json& one : view[list]) keep_one_in_all(one, in);
@@ -177,6 +188,10 @@ json item_view(const workshop& of, const item_state& it, role who) {
     const item& plan = it.plan;
     json view{{"id", plan.id}, {"kind", kind_name(plan.kind)}, {"title", to_json(plan.title)}};
     if (!plan.note.empty()) view["note"] = to_json(plan.note);
+    if (sees_all(who) && !plan.speaker_note.empty()) view["speaker_note"] = to_json(plan.speaker_note);
+    if (plan.image) view["image"] = to_json(*plan.image);
+    if (!plan.deck.empty()) view["deck"] = plan.deck;
+    if (plan.questions != 0) view["questions"] = plan.questions;
     if (plan.kind == item_kind::swot)
         view["lines"] = {{"strengths", lines_view(plan.lines.strengths)},
             {"weaknesses", lines_view(plan.lines.weaknesses)}, {"opportunities", lines_view(plan.lines.opportunities)},
@@ -187,6 +202,7 @@ json item_view(const workshop& of, const item_state& it, role who) {
         json o{{"id", one.id}, {"text", to_json(one.text)}};
         if (!one.detail.empty()) o["detail"] = to_json(one.detail);
         if (!one.answers.empty()) o["answers"] = one.answers;
+        if (one.image) o["image"] = to_json(*one.image);
         if (json from = sources_view(of, one, who); !from.empty()) o["from"] = std::move(from);
         options.push_back(std::move(o));
     }
@@ -237,7 +253,11 @@ json stage_view_of(const workshop& of, role who) {
         {"round", stage.round == 0 ? json(nullptr) : json(stage.round)}, {"qr", stage.qr}, {"frozen", stage.frozen}};
     if (!stage.option.empty()) view["option"] = stage.option;
     if (stage.has_told_plan) view["plan"] = true;
+    if (of.questions().mode() != question_mode::off) view["questions"] = to_text(of.questions().mode());
+    if (stage.question != 0) view["question"] = stage.question;
     if (who == role::voter) return view;  // phones show what is on the wall in their own way
+    if (stage.questions_taken != 0) view["questions_taken"] = stage.questions_taken;
+    if (const picture_ref* next = next_picture(of)) view["next_image"] = next->full;
     const stage_look& look = stage.look;
     if (look.page) view["page"] = *look.page;
     if (look.face) view["face"] = *look.face;
@@ -265,6 +285,8 @@ json head_view(const workshop& of, role who) {
         {"digits", plan.rules.digits}};
     if (!plan.rehearsal_of.empty()) view["rehearsal"] = true;
     if (!plan.rehearsal_of.empty() && who == role::facilitator) view["rehearsal_of"] = plan.rehearsal_of;
+    if (!plan.look.empty()) view["branding"] = to_json(plan.look);
+    if (of.has_cards()) view["admission"] = "cards";
     if (of.is_archived()) view["archived"] = true;
     if (sees_all(who) && !plan.paper.empty()) view["letterhead"] = to_json(plan.paper);
     return view;

@@ -110,7 +110,8 @@ private:
     // Defaults are written out, since those of a format may differ.
     void describe_rule(election& made) const {
         made.method = vote_.method;
-        const json in_force = parameters_in_force(vote_);
+        json in_force = parameters_in_force(vote_);
+        if (const auto eligible = round_.box->entitled().eligible) in_force["eligible"] = *eligible;
         for (const auto& [name, value] : in_force.items()) {
             const bool is_turnout = name == "eligible" || name == "quorum";
             if (value.is_null() || name.starts_with("group_") || (is_turnout && is_weighted_)) continue;

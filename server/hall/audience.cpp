@@ -14,6 +14,7 @@ audience::audience(int phone_tallies_a_second) {
     by_role_[static_cast<std::size_t>(core::role::stage)].set_pace(std::chrono::milliseconds(0));
     by_role_[static_cast<std::size_t>(core::role::voter)].set_pace(
         std::chrono::milliseconds(1000 / phone_tallies_a_second));
+    with_questions_.set_pace(std::chrono::milliseconds(1000 / phone_tallies_a_second));
 }
 
 std::uint64_t audience::enter(session& who) {
@@ -41,7 +42,12 @@ void audience::leave(std::uint64_t number) {
 
 void audience::hear(std::vector<saying> all) {
     for (saying& one : all) {
+        if (one.what == saying::kind::questions) {
+            with_questions_.tell("questions", std::move(one.shared));
+            continue;
+        }
         if (one.what == saying::kind::broadcast) {
+            if (one.to == core::role::voter) with_questions_.tell(one.text, one.shared);
             by_role_[static_cast<std::size_t>(one.to)].tell(one.text, std::move(one.shared));
             continue;
         }
@@ -51,13 +57,15 @@ void audience::hear(std::vector<saying> all) {
         if (one.what == saying::kind::welcome) who->listen_to(by_role_[static_cast<std::size_t>(one.to)]);
         if (one.what == saying::kind::dismiss)
             who->say_bye(one.text, one.in);
+        else if (one.what == saying::kind::subscribe)
+            who->listen_to(with_questions_);
         else
             who->say(std::string(std::move(one.text)));  // let go at once: the next welcome takes its room
     }
 }
 
 std::size_t audience::behind() const {
-    std::size_t all = 0;
+    std::size_t all = with_questions_.behind();
     for (const net::fan_out& role : by_role_) all += role.behind();
     return all;
 }

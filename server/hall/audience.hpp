@@ -16,13 +16,13 @@ class session;
 
 // One thing that a room says to clients on one core.
 struct saying {
-    enum class kind : std::uint8_t { welcome, reply, broadcast, dismiss };
+    enum class kind : std::uint8_t { welcome, reply, broadcast, dismiss, subscribe, questions };
     kind what;
     core::role to = core::role::voter;  // welcome, broadcast
     core::language in{};                // dismiss
-    std::uint64_t number = 0;           // all but broadcast: the session
+    std::uint64_t number = 0;           // all but broadcast and questions: the session
     std::string text;                   // welcome, reply; dismiss: the reason; broadcast: the subject
-    net::frame shared;                  // broadcast
+    net::frame shared;                  // broadcast, questions
 };
 
 class audience {
@@ -50,6 +50,7 @@ private:
     std::vector<seat> seats_;
     std::vector<std::uint32_t> free_;
     std::array<net::fan_out, core::role_count> by_role_;
+    net::fan_out with_questions_;  // voters who follow the audience questions; they are not in by_role_
 };
 
 }  // namespace sawt::hall

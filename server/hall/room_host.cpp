@@ -162,12 +162,11 @@ void room_host::pass_on(heard&& one, std::int64_t now) {
     room_.say(one.who, std::move(*says), now);
 }
 
-void room_host::visit(
-    std::string token, core::posted_cast says, core::language in, std::function<void(std::string)> done) {
+void room_host::visit(std::string token, posted says, core::language in, std::function<void(std::string)> done) {
     at_home([token = std::move(token), says = std::move(says), in, done = std::move(done)](room_host& self) mutable {
         const room::member_id visitor{no_core, ++self.visits_};
         self.visitors_.emplace(visitor.number, std::move(done));
-        self.room_.visit(visitor, token, says, in, now_ms());
+        std::visit([&](auto& one) { self.room_.visit(visitor, token, std::move(one), in, now_ms()); }, says);
     });
 }
 
@@ -254,6 +253,16 @@ room_host::label room_host::label_of(const workshop& state) {
 void room_host::welcome(room::member_id to, core::role as, std::string text) {
     sayings_[to.core].push_back(
         {.what = saying::kind::welcome, .to = as, .number = to.number, .text = std::move(text), .shared = nullptr});
+}
+
+void room_host::subscribe_to_questions(room::member_id voter) {
+    sayings_[voter.core].push_back(
+        {.what = saying::kind::subscribe, .number = voter.number, .text = {}, .shared = nullptr});
+}
+
+void room_host::broadcast_questions(room::frame text) {
+    const net::frame shared = net::framed(*text);
+    for (auto& core : sayings_) core.push_back({.what = saying::kind::questions, .text = {}, .shared = shared});
 }
 
 void room_host::reply(room::member_id to, std::string text) {

@@ -91,8 +91,9 @@ public:
     void leave(room::member_id who);
     void say(room::member_id who, core::message&& says);
 
-    // A cast by HTTP; `done` gets the one answer, on the home core.
-    void visit(std::string token, core::posted_cast says, core::language in, std::function<void(std::string)> done);
+    // A cast, a question or an upvote by HTTP; `done` gets the one answer, on the home core.
+    using posted = std::variant<core::posted_cast, core::question_request>;
+    void visit(std::string token, posted says, core::language in, std::function<void(std::string)> done);
 
     // A facilitator's command by HTTP; `done` gets the receipt or the refusal, on the home core.
     void run_command(act command, core::language in, std::function<void(std::string)> done);
@@ -125,6 +126,8 @@ private:
     void append(log::proposal what) override;
     void keep_key(const core::round_id& of, const std::optional<core::sealing_key>& key) override;
     void welcome(room::member_id to, core::role as, std::string text) override;
+    void subscribe_to_questions(room::member_id voter) override;
+    void broadcast_questions(room::frame text) override;
     void reply(room::member_id to, std::string text) override;
     room::random_bytes random() override;
     void broadcast(core::role to, const std::string& subject, room::frame text) override;

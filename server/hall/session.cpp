@@ -92,6 +92,7 @@ bool session::unseal(core::hello& says) const {
     if (!told || told->number != asked_) return false;
     says.token = std::move(told->token);
     says.key = std::move(told->tablet_key);
+    if (!told->card.empty()) says.card = std::move(told->card);
     says.secretly = true;
     return true;
 }

@@ -1,5 +1,6 @@
 #include "server/room/admission.hpp"
 
+#include "server/core/decide.hpp"
 #include "server/core/refusal_text.hpp"
 
 #include <algorithm>
@@ -18,10 +19,12 @@ admission::decision admission::check(const core::hello& says, const member* know
     const core::shown_key key{says.key, core::asked_of(says.number, says.as, state_.code()), says.proof};
     const bool is_tablet = says.as == role::voter && !key.is_none() && key.is(core::tablet_key(who_is_who_.keys()));
     if (says.as == role::voter ? !key.is_none() && !is_tablet : !who_is_who_.opens(says.as, key)) return {"wrong-key"};
-    const std::string shown = who_is_who_.token_of(says.token, is_tablet);
+    const bool votes_by_card = is_tablet && state_.has_cards();
+    std::string shown = votes_by_card ? who_is_who_.tablet_token(says.card) : std::string{};
+    if (shown.empty()) shown = who_is_who_.token_of(says.token, is_tablet);
     if (says.as == role::voter && !shown.empty() && !accepts_token(shown)) return {"wrong-token"};
     // Nor another voter: a page whose second tab made another one comes back on a new socket.
-    if (known != nullptr && !shown.empty() && shown != known->token.text()) return {"another-voter"};
+    if (known != nullptr && !votes_by_card && !shown.empty() && shown != known->token.text()) return {"another-voter"};
     // Those who took part may still come in, to read their receipts.
     if (says.as == role::voter && state_.is_archived() && known == nullptr &&
         (shown.empty() || !state_.participants().contains(core::to_text(who_is_who_.participant(shown)))))
@@ -30,10 +33,31 @@ admission::decision admission::check(const core::hello& says, const member* know
     return {{}, shown, is_tablet};
 }
 
+std::optional<refusal> admission::check_voter(const member& who, const item_state* vote) const {
+    if (!state_.has_cards())
+        return pending_.is_outside(who) ? std::optional(refusal{reason::door_locked, "", {}}) : std::nullopt;
+    const std::string participant = core::to_text(who.participant);
+    const voting_card* card = state_.cards().held_by(participant);
+    if (card == nullptr)
+        return refusal{
+            state_.participants().contains(participant) ? reason::card_revoked : reason::card_needed, "", {}};
+    if (vote != nullptr && core::is_too_late_for(*vote, *card)) return refusal{reason::card_too_late, "", {}};
+    return std::nullopt;
+}
+
 bool admission::has_kept_place(const core::hello& says, const std::string& token, bool is_tablet) const {
-    if (says.as == core::role::voter) return !says.last && (is_tablet || has_ever_voted(token));
+    if (says.as == core::role::voter)
+        return !says.last && (is_tablet || has_card(says, token) || has_ever_voted(token));
     return std::ranges::count_if(members_.all(), [&](const auto& one) { return one.second.as == says.as; }) <
         late_pages_max;
+}
+
+// Clients without cards cannot crowd out those who have one.
+bool admission::has_card(const core::hello& says, const std::string& token) const {
+    if (!state_.has_cards()) return false;
+    if (!token.empty() && state_.cards().held_by(core::to_text(who_is_who_.participant(token))) != nullptr) return true;
+    const auto id = who_is_who_.read_card(says.card);
+    return id && !state_.cards().check(participant_joined{{}, {}, {}, false, id->number, id->generation});
 }
 
 // Whether a ballot of this voter is in the log.
@@ -54,9 +78,10 @@ void admission::note_entry(const log::placed& place, const applied& did, std::in
         left_out_since_.erase(round);
         if (done->since) left_out_since_[round] = *done->since;
     }
-    // Simulated participants arrive all at once, and nobody needs a warning about them.
-    if (did.is_new && state_.plan().sample) arrivals_.recall(place.at.number, now_ms);
-    if (did.is_new && !state_.plan().sample) arrivals_.join(place.at.number, now_ms);
+    // Simulated participants arrive all at once, and nobody needs a warning about them, or about holders of cards.
+    const bool is_expected = state_.plan().sample || state_.has_cards();
+    if (did.is_new && is_expected) arrivals_.recall(place.at.number, now_ms);
+    if (did.is_new && !is_expected) arrivals_.join(place.at.number, now_ms);
 }
 
 // The voters of a round with the entry that they joined at, the newest first. Those whose phones have not been here
@@ -101,7 +126,7 @@ core::act_request admission::with_newcomers(core::act_request asked) {
 std::vector<act> admission::leaving_out(const event& lock) {
     std::vector<act> all;
     const auto* done = std::get_if<act>(&lock);
-    if (done == nullptr || done->what != deed::lock || !done->since) return all;
+    if (done == nullptr || done->what != deed::lock || !done->since || state_.has_cards()) return all;
     for (const auto& it : state_.items()) {
         if (it->rounds.empty() || !it->now().is_sealed || it->now().status != item_status::open) continue;
         act late = without_newcomers(*it, it->now(), *done->since);

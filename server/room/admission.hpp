@@ -26,6 +26,9 @@ public:
     // The part of that check which also applies to a ballot sent by HTTP.
     bool accepts_token(const std::string& token) const { return who_is_who_.is_token(token); }
 
+    // Whether this voter may vote on an item, or (with null) ask and upvote. Every way of voting passes here.
+    std::optional<refusal> check_voter(const member& who, const item_state* vote) const;
+
     arrivals& arrived() { return arrivals_; }
     std::string arrivals_answer(const member& who, const core::arrivals_request& asked);
     core::act_request with_newcomers(core::act_request asked);
@@ -40,6 +43,7 @@ public:
 
 private:
     bool has_kept_place(const core::hello& says, const std::string& token, bool is_tablet) const;
+    bool has_card(const core::hello& says, const std::string& token) const;
     bool has_ever_voted(const std::string& token) const;
     std::vector<std::pair<entry_number, std::string>> newcomers_first(const item_state& it, const vote_round& round);
     act without_newcomers(const item_state& it, const vote_round& round, entry_number since);

@@ -4,6 +4,8 @@
 
 #include "server/core/identity.hpp"
 
+#include <sawt/refusal.hpp>
+
 #include <cstring>
 #include <memory>
 
@@ -45,6 +47,8 @@ struct member {
     bool polls = false;      // has no socket either, but is here, and waits for news
     bool has_lang = false;
     bool is_compact = true;  // as in core::hello
+    bool wants_questions = false;
+    std::optional<reason> card_problem;  // why the card in its last hello was not accepted
 
     // A compact voter who has named a language is told texts in that one alone.
     std::optional<core::language> wording() const {

@@ -28,6 +28,7 @@ member& member_registry::enter(member_id from, const core::hello& says, const st
     fresh.proves = !says.proof.empty() || says.secretly;
     fresh.has_lang = says.lang.has_value();
     fresh.is_compact = says.is_compact;
+    fresh.wants_questions = says.wants_questions && says.as == role::voter;
     if (found != members_.end()) {
         fresh.waiting = found->second.waiting;
         fresh.proves |= found->second.proves;
@@ -52,6 +53,7 @@ member& member_registry::enter(member_id from, const core::hello& says, const st
         if (says.group) choose_group(fresh, *says.group);
         if (says.name && !says.name->empty()) fresh.name = std::make_unique<std::string>(*says.name);
         if (says.table) fresh.table = std::make_unique<std::string>(*says.table);
+        apply_card(fresh);
     }
     if (says.as == role::stage && says.screen) {
         walls_[from] = *says.screen;
@@ -111,6 +113,21 @@ void member_registry::choose_group(member& who, std::string_view group) const {
     const auto found =
         std::find_if(groups.begin(), groups.end(), [&](const stakeholder_group& one) { return one.id == group; });
     if (found != groups.end()) who.group = static_cast<std::uint32_t>(found - groups.begin()) + 1;
+}
+
+// A card fixes its holder's group, and takes the place of a name.
+void member_registry::apply_card(member& who) const {
+    if (!state_.has_cards()) return;
+    who.name.reset();
+    if (const voting_card* card = state_.cards().held_by(core::to_text(who.participant)))
+        choose_group(who, card->group);
+}
+
+void member_registry::recount(member_id id) {
+    member& who = members_.at(id);
+    count_out(id, who);
+    apply_card(who);
+    count_in(id, who);
 }
 
 // As whom this voter's ballots on an item are cast.
@@ -349,6 +366,7 @@ void member_registry::tell_other_phones(const present& here, const flight& cast,
     const auto* said = std::get_if<ballot_cast>(&cast.question());
     for (const member_id id : here.sockets) {
         if (id == cast.by || members_.at(id).polls) continue;  // whose next welcome says it
+        if (members_.at(id).on_tablet && state_.has_cards()) continue;
         const std::string newest =
             core::newest_ballot(state_, did.counted_item, voter_in(members_.at(id), it->plan), said);
         if (!newest.empty()) out_.reply(id, core::changed_ballot_frame(did.counted_item, leaf, newest));

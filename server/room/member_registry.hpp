@@ -30,6 +30,8 @@ public:
     void recall(member& who) const;
     std::string group_of(const member& who) const { return group_id(who.group); }
     void choose_group(member& who, std::string_view group) const;
+    void apply_card(member& who) const;
+    void recount(member_id id);  // after its card has changed
     bool lacks_group(std::uint32_t group) const;
     std::string voter_in(member& who, const item& vote);
     event ballot_by(member& who, core::cast asked);

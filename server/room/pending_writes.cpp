@@ -15,7 +15,7 @@ once_digest flight_key(const keyed_event& of) {
 }  // namespace
 
 flight& pending_writes::propose(std::shared_ptr<const keyed_event> what, std::optional<member_id> by, utc_seconds at) {
-    if (const auto* done = std::get_if<act>(&what->what())) {
+    if (const auto* done = std::get_if<act>(&what->what()); done != nullptr && !done->is_from_voter()) {
         ++acts_in_flight_;
         locking_ = locking_ || done->what == deed::lock;
         if (done->what == deed::lock) locking_since_ = done->since;
@@ -34,7 +34,7 @@ flight pending_writes::land(const std::shared_ptr<const keyed_event>& what) {
     const event& own = found->what->what();
     if (std::holds_alternative<ballot_opened>(own)) --acts_in_flight_;
     if (const auto* came = std::get_if<participant_joined>(&own)) joining_.erase(joining_.find(came->participant));
-    if (const auto* done = std::get_if<act>(&own)) {
+    if (const auto* done = std::get_if<act>(&own); done != nullptr && !done->is_from_voter()) {
         --acts_in_flight_;
         if (done->what == deed::lock) locking_ = false;
     }
@@ -46,10 +46,13 @@ bool pending_writes::is_joining(const core::pseudonym& participant) const {
 }
 
 // Whoever is handed the tablet is in the hall, and counted.
-bool pending_writes::is_outside(const member& who) const { return !who.on_tablet && is_outside(who.participant); }
+bool pending_writes::is_outside(const member& who) const {
+    return (!who.on_tablet || state_.has_cards()) && is_outside(who.participant);
+}
 
 // Whoever was there before comes and goes as before.
 bool pending_writes::is_outside(const core::pseudonym& participant) const {
+    if (state_.has_cards()) return state_.cards().held_by(core::to_text(participant)) == nullptr;
     if (!state_.is_locked() && !locking_) return false;
     const auto known = state_.participants().find(core::to_text(participant));
     if (locking_ && locking_since_)

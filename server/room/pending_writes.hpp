@@ -45,7 +45,8 @@ public:
     bool empty() const { return flights_.empty(); }
     bool is_joining(const core::pseudonym& participant) const;
 
-    // Whether joining is locked for this voter, counting the locks and joins that are still pending.
+    // Whether joining is locked for this voter, counting the locks and joins that are still pending. With
+    // voting cards: whether the voter lacks a valid one. A claim counts only once it is in the log.
     bool is_outside(const core::pseudonym& participant) const;
     bool is_outside(const member& who) const;
 

@@ -17,6 +17,7 @@ room::room(core::identity who_is_who, room_port& out, std::uint32_t messages_in_
       out_(out),
       changes_(messages_in_10_s + messages_in_10_s / 2, messages_in_10_s / 20),
       moves_(messages_in_10_s / 10, messages_in_10_s / 100),
+      asks_(messages_in_10_s / 4, messages_in_10_s / 10),
       posts_(messages_in_10_s, messages_in_10_s) {}
 
 room::~room() = default;
@@ -28,6 +29,8 @@ void room::say(member_id from, core::message says, std::int64_t now_ms) {
     member& who = *found;
     if (auto* asked = std::get_if<core::cast>(&says)) return take_cast(from, who, std::move(*asked), now_ms);
     if (const auto* asked = std::get_if<core::act_request>(&says)) return take_act(from, who, *asked, now_ms);
+    if (auto* asked = std::get_if<core::question_request>(&says))
+        return take_question(from, who, std::move(asked->what), now_ms);
     if (const auto* wish = std::get_if<core::address_choice>(&says)) return choose_way(from, who, wish->host);
     if (const auto* wish = std::get_if<core::arrivals_request>(&says))
         return out_.reply(from, admission_.arrivals_answer(who, *wish));
@@ -40,17 +43,52 @@ void room::say(member_id from, core::message says, std::int64_t now_ms) {
     send_away(from, "bad-message", who.lang);
 }
 
-void room::visit(
-    member_id from, const std::string& token, const core::posted_cast& says, core::language in, std::int64_t now_ms) {
-    if (!admission_.accepts_token(token))  // of the tablet, whose key was changed while this was on its way
-        return out_.reply(from, core::refused_frame(says.what.id, says.what.item, {reason::not_allowed, "", {}}, in));
+// Null if the token is refused, which has been answered then.
+member* room::admit_visitor(
+    member_id from, const std::string& token, const std::string& id, const std::string& item, core::language in) {
+    if (!admission_.accepts_token(token)) {  // of the tablet, whose key was changed while this was on its way
+        out_.reply(from, core::refused_frame(id, item, {reason::not_allowed, "", {}}, in));
+        return nullptr;
+    }
     member& who = members_.add_visitor(from, role::voter, in);
     who.token = core::packed_token(token);
     who.participant = who_is_who_.participant(token);
     who.on_tablet = who_is_who_.is_of_tablet(token);
     members_.recall(who);
+    return &who;
+}
+
+void room::visit(
+    member_id from, const std::string& token, core::question_request says, core::language in, std::int64_t now_ms) {
+    if (member* who = admit_visitor(from, token, says.what.id, "", in))
+        take_question(from, *who, std::move(says.what), now_ms);
+}
+
+void room::take_question(member_id id, member& who, act asked, std::int64_t now_ms) {
+    ++who.waiting;
+    if (who.as != role::voter) return members_.refuse(id, asked, {reason::not_allowed, "", {}});
+    const std::string token = who.token.text();
+    asked.voter = core::to_text(asked.what == deed::ask ? who_is_who_.asker(token) : who_is_who_.upvoter(token));
+    if (asked.word) asked.word = clean_question(*asked.word);
+    const auto entry = std::make_shared<const keyed_event>(std::move(asked));
+    if (answer_if_known(id, entry)) return;
+    auto why = log_.is_paused() ? refusal{reason::not_saving, "", {}} : admission_.check_voter(who, nullptr);
+    if (!why && members_.lacks_group(who.group)) why = refusal{reason::group_needed, "", {}};
+    if (!why) why = state_.objection(entry->what());
+    if (!why && (who.waiting > waiting_max || !asks_.take(who.participant, now_ms)))
+        why = refusal{reason::too_busy, "", {}};
+    if (why) return members_.refuse(id, entry->what(), *why);
+    pending_.propose(entry, id, whole_minute(now_ms / 1000));
+}
+
+void room::visit(
+    member_id from, const std::string& token, const core::posted_cast& says, core::language in, std::int64_t now_ms) {
+    member* const visitor = admit_visitor(from, token, says.what.id, says.what.item, in);
+    if (visitor == nullptr) return;
+    member& who = *visitor;
     if (says.group) members_.choose_group(who, *says.group);
     if (says.name && !says.name->empty()) who.name = std::make_unique<std::string>(*says.name);
+    members_.apply_card(who);
     const event ballot = members_.ballot_by(who, says.what);
     if (!posts_.take(who.participant, now_ms)) {
         ++who.waiting;
@@ -75,7 +113,7 @@ void room::take_cast(member_id id, member& who, core::cast asked, std::int64_t n
     auto why = core::objection(state_, who.as, gave_name, ballot->what());
     // A secret ballot names no group, but who has none has not joined: the desk would not see them come.
     if (!why && is_sealed && members_.lacks_group(who.group)) why = refusal{reason::group_needed, "", {}};
-    if (who.as == role::voter && pending_.is_outside(who)) why = refusal{reason::door_locked, "", {}};
+    if (auto outside = who.as == role::voter ? admission_.check_voter(who, it) : std::nullopt) why = std::move(outside);
     // A repeat is answered as the first was, whatever has happened to the item since.
     if (answer_if_known(id, ballot)) return;
     // Before any other refusal: a node that is cut off does not know what is open.
@@ -137,6 +175,7 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     const auto* done = std::get_if<act>(&place.what->what());
     const bool regroups = done != nullptr && done->what == deed::agenda;
     const std::vector<std::string> groups = regroups ? state_.group_ids() : std::vector<std::string>{};
+    const bool had_cards = state_.has_cards();
     const std::vector<act> late = admission_.leaving_out(place.what->what());
     const entry_number before = standing_before(place.what->what());
     applied did = state_.apply(place.at.number, place.time, *place.what, place.at.leaf);
@@ -156,10 +195,14 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     else if (did.joined)
         welcomes_.after_join();
 
+    if (done != nullptr && !done->is_from_voter() && !did.refused && did.repeats == 0) questions_.note_command(*done);
     // The state is told to everyone before the one who caused it gets the receipt, so a page never has the receipt of a
     // change it has not seen.
     if (did.done || did.opened) broadcaster_.tell_change(place.what->what(), did, now_ms);
-    if (did.done == deed::lock || did.done == deed::unlock) turn_lock(now_ms);
+    if (did.done == deed::lock || did.done == deed::unlock || state_.has_cards() != had_cards) turn_lock(now_ms);
+    if (const auto* came = std::get_if<participant_joined>(&place.what->what()); came != nullptr && came->card != 0)
+        answer_claim(came->participant, did.refused ? std::optional(did.refused->why) : std::nullopt, now_ms);
+    if (!did.lost_card.empty()) answer_claim(did.lost_card, reason::card_revoked, now_ms);
     admission_.note_entry(place, did, now_ms);
     if (!did.counted_item.empty()) {
         note_replaced(before, did, {place.at.number, place.time});
@@ -197,6 +240,8 @@ void room::tick(std::int64_t now_ms) {
         admission_.leave_out_own(now_ms);
     }
     broadcaster_.tick(now_ms);
+    questions_.tick(now_ms);
+    for (const member_id id : claims_.due(now_ms)) welcome_again(id, now_ms);
     answer_polls(now_ms);
 }
 

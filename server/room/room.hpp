@@ -6,7 +6,9 @@
 #include "server/core/views.hpp"
 #include "server/room/admission.hpp"
 #include "server/room/broadcaster.hpp"
+#include "server/room/card_claims.hpp"
 #include "server/room/pace.hpp"
+#include "server/room/question_feed.hpp"
 #include "server/room/secret_rounds.hpp"
 #include "server/room/welcomes.hpp"
 
@@ -58,6 +60,10 @@ public:
     // A cast by HTTP: one message of a voter with no socket; its one answer goes to reply(from, …).
     void visit(member_id from, const std::string& token, const core::posted_cast& says, core::language in,
         std::int64_t now_ms);
+
+    // The same for a question or an upvote.
+    void visit(
+        member_id from, const std::string& token, core::question_request says, core::language in, std::int64_t now_ms);
 
     // A facilitator's command by HTTP, whose key the caller has checked. Its one answer goes to reply(from, …).
     void run_command(member_id from, act command, core::language in, std::int64_t now_ms);
@@ -122,7 +128,7 @@ private:
     member* admit(member_id from, const core::hello& says, std::int64_t now_ms);
     void send_away(member_id who, std::string_view reason, core::language in);
     core::guest voter_as_guest(member& who, const core::wishes& wants);
-    std::string welcome_of(const member& who, const core::guest& guest, std::int64_t now_ms);
+    std::string welcome_of(const member& who, core::guest guest, std::int64_t now_ms);
     void welcome(member_id id, member& who, const core::wishes& wants, std::int64_t now_ms);
     void answer_if_due(member_id id, held_poll& asked, std::int64_t now_ms);
     void answer_polls(std::int64_t now_ms);
@@ -131,6 +137,11 @@ private:
     void tell_way();
     void choose_way(member_id from, const member& who, const std::string& host);
     void join_if_new(const member& who, std::int64_t now_ms);
+    member* admit_visitor(
+        member_id from, const std::string& token, const std::string& id, const std::string& item, core::language in);
+    void answer_claim(const std::string& participant, std::optional<reason> problem, std::int64_t now_ms);
+    void welcome_again(member_id id, std::int64_t now_ms);
+    void take_question(member_id id, member& who, act asked, std::int64_t now_ms);
     void take_cast(member_id id, member& who, core::cast asked, std::int64_t now_ms);
     void take_act(member_id id, member& who, const core::act_request& asked, std::int64_t now_ms);
     void take_deferred(std::int64_t now_ms);
@@ -159,6 +170,8 @@ private:
     pending_writes pending_{state_, out_};
     member_registry members_{state_, who_is_who_, pending_, out_};
     admission admission_{state_, who_is_who_, log_, pending_, members_};
+    card_claims claims_{state_, who_is_who_, log_, pending_, members_};
+    question_feed questions_{state_, who_is_who_, members_, out_};
     secret_rounds secrets_{state_, who_is_who_, pending_, members_, out_};
     broadcaster broadcaster_{state_, counts_, find_results_, members_, admission_.arrived(), out_};
 
@@ -168,6 +181,7 @@ private:
     std::map<member_id, held_poll> polls_;
     pace changes_;  // of voters who cast again and again: hundreds of times at once, then one a second
     pace moves_;    // of voters who go from group to group, or change their name
+    pace asks_;     // of questions and upvotes, apart from ballots so that they never delay one
     pace posts_;    // of messages by HTTP, as a socket counts its own
 };
 

@@ -48,9 +48,10 @@ void room::not_saved(std::int64_t now_ms) {
     log_.failed(now_ms);
     while (!pending_.empty()) {
         const auto what = pending_.oldest().what;
-        if (const auto* came = std::get_if<participant_joined>(&what->what()))
-            members_.unjoined().insert(came->participant);
+        const auto* came = std::get_if<participant_joined>(&what->what());
+        if (came != nullptr) members_.unjoined().insert(came->participant);
         const flight landed = pending_.land(what);
+        if (came != nullptr && came->card != 0) answer_claim(came->participant, reason::not_saving, now_ms);
         secrets_.note_landed(landed);
         members_.answer_all(landed, refusal{reason::not_saving, "", {}});
     }

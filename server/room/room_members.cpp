@@ -10,7 +10,7 @@ using core::role;
 void room::hello(member_id from, const core::hello& says, std::int64_t now_ms) {
     member* const who = admit(from, says, now_ms);
     if (who == nullptr) return;
-    welcome(from, *who, says.wants, now_ms);
+    if (!claims_.is_waiting(from)) welcome(from, *who, says.wants, now_ms);
     broadcaster_.note_listener(says.as);  // not all of them have heard the same now
     join_if_new(*who, now_ms);
     if (says.as == role::voter) keep_newest(who->participant, says.late);
@@ -31,7 +31,29 @@ member* room::admit(member_id from, const core::hello& says, std::int64_t now_ms
         return nullptr;
     }
     broadcaster_.note_presence();
-    return &members_.enter(from, says, checked.token, checked.is_tablet, lang, now_ms);
+    member& who = members_.enter(from, says, checked.token, checked.is_tablet, lang, now_ms);
+    claims_.begin(from, who, says, now_ms);
+    return &who;
+}
+
+// A participant got a card, did not get it, or lost it, on this node or another. Each of their pages is told.
+void room::answer_claim(const std::string& participant, std::optional<reason> problem, std::int64_t now_ms) {
+    core::pseudonym holder{};
+    core::from_base64url(participant, holder);
+    for (const member_id id : std::vector(members_.sockets_of(holder))) {
+        members_.at(id).card_problem = problem;
+        members_.recount(id);
+        welcome_again(id, now_ms);
+    }
+    broadcaster_.note_presence();
+}
+
+void room::welcome_again(member_id id, std::int64_t now_ms) {
+    const core::wishes wants = claims_.release(id);
+    const auto polled = polls_.find(id);
+    if (polled == polls_.end()) return welcome(id, members_.at(id), wants, now_ms);
+    polled->second.tag.clear();  // so that it is answered at once
+    if (!polled->second.is_answered) answer_if_due(id, polled->second, now_ms);
 }
 
 // The oldest sockets of a voter give way, since those are the ones that a phone has lost without a word.
@@ -50,7 +72,7 @@ void room::turn_lock(std::int64_t now_ms) {
         if (who.as != role::voter || who.visiting || state_.participants().contains(core::to_text(who.participant)))
             continue;
         join_if_new(who, now_ms);
-        if (!who.polls) welcome(id, who, {}, now_ms);
+        if (!who.polls && !claims_.is_waiting(id)) welcome(id, who, {}, now_ms);
     }
     members_.watch(true);
     broadcaster_.tell_room(now_ms, true);
@@ -113,6 +135,7 @@ void room::join_if_new(const member& who, std::int64_t now_ms) {
 
 void room::leave(member_id who) {
     polls_.erase(who);
+    claims_.release(who);
     if (members_.leave(who)) broadcaster_.note_presence();
 }
 
@@ -127,10 +150,14 @@ void room::take_keys(const core::page_keys& fresh) {
 core::guest room::voter_as_guest(member& who, const core::wishes& wants) {
     core::guest guest;
     guest.participant = core::to_text(who.participant);
-    if (!who.proves) guest.token = who.token.text();
+    // With a card, the tablet has no use for the token, which could read that person's ballots.
+    if (!who.proves && !(who.on_tablet && state_.has_cards())) guest.token = who.token.text();
     guest.group = members_.group_of(who);
     if (who.name != nullptr) guest.name = *who.name;
-    guest.is_outside = pending_.is_outside(who);
+    guest.is_outside = !state_.has_cards() && pending_.is_outside(who);
+    guest.card_problem = who.card_problem;
+    if (!who.card_problem && state_.has_cards() && state_.participants().contains(guest.participant))
+        guest.card_problem = reason::card_revoked;  // if it needs a card, it has had one
     guest.on_tablet = who.on_tablet;
     for (const auto& it : state_.items()) {
         if (!it->shown) continue;
@@ -150,21 +177,26 @@ core::guest room::voter_as_guest(member& who, const core::wishes& wants) {
     return guest;
 }
 
-std::string room::welcome_of(const member& who, const core::guest& guest, std::int64_t now_ms) {
+std::string room::welcome_of(const member& who, core::guest guest, std::int64_t now_ms) {
+    guest.questions = questions_.welcome_members(who);
     const std::string& common = welcomes_.common(who.as, who.wording(), who.is_compact);
     return log_.is_shared() ? core::welcome_frame(state_, guest, members_.everybody(), now_ms, common)
                             : core::welcome_frame(state_, guest, members_.here(), now_ms, common);
 }
 
 void room::welcome(member_id id, member& who, const core::wishes& wants, std::int64_t now_ms) {
-    if (who.as == role::voter) return out_.welcome(id, who.as, welcome_of(who, voter_as_guest(who, wants), now_ms));
+    if (who.as == role::voter) {
+        out_.welcome(id, who.as, welcome_of(who, voter_as_guest(who, wants), now_ms));
+        if (who.wants_questions) out_.subscribe_to_questions(id);
+        return;
+    }
     const way_in in = way();
     const std::string pages = who.as == role::facilitator ? pages_for(who, in) : std::string{};
     core::guest guest;
     guest.as = who.as;
     guest.join = in.join;
     guest.pages = pages;
-    out_.welcome(id, who.as, welcome_of(who, guest, now_ms));
+    out_.welcome(id, who.as, welcome_of(who, std::move(guest), now_ms));
 }
 
 }  // namespace sawt::room

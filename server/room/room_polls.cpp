@@ -23,6 +23,7 @@ void room::poll(member_id from, core::posted_hello says, std::int64_t now_ms) {
     if (who == nullptr) return;
     if (!posts_.take(who->participant, now_ms)) return send_away(from, "too-many-messages", who->lang);
     who->polls = true;
+    if (who->card_problem) says.tag.clear();
     for (const member_id before : std::vector(members_.sockets_of(who->participant)))
         if (const auto found = polls_.find(before); found != polls_.end() && found->second.is_answered) leave(before);
     join_if_new(*who, now_ms);
@@ -35,6 +36,7 @@ void room::poll(member_id from, core::posted_hello says, std::int64_t now_ms) {
 }
 
 void room::answer_if_due(member_id id, held_poll& asked, std::int64_t now_ms) {
+    if (claims_.is_waiting(id)) return;
     const std::int64_t waited = now_ms - asked.since_ms;
     const bool is_urgent = asked.tag.empty() || asked.entry < last_act_;
     if (!is_urgent && now_ms - asked.looked_ms < look_ms && waited < poll_ms) return;
@@ -42,13 +44,14 @@ void room::answer_if_due(member_id id, held_poll& asked, std::int64_t now_ms) {
     member& who = members_.at(id);
     core::guest guest = voter_as_guest(who, asked.wants);
     guest.tag = welcomes_.tag() + (saving() ? "" : "-");
+    if (who.wants_questions) guest.tag += "-" + std::to_string(state_.questions().last_public_change());
     const bool has_voted_since = std::ranges::any_of(guest.voter_of, [&](const auto& one) {
         const auto kept = state_.find(one.first)->now().by_voter().find(one.second);
         return kept && kept->entry > asked.entry;
     });
     const bool is_behind = asked.entry > state_.last();  // a node that is cut off takes no phone back in time
     if (!is_behind && (is_urgent || has_voted_since || guest.tag != asked.tag)) {
-        out_.reply(id, welcome_of(who, guest, now_ms));
+        out_.reply(id, welcome_of(who, std::move(guest), now_ms));
     } else if (is_behind || waited >= (asked.last == state_.last() ? poll_ms : counter_ms)) {
         out_.reply(id, core::beat_frame(core::room_frame(state_, members_.everybody(), who.as), now_ms));
     } else {

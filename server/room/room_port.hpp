@@ -24,6 +24,12 @@ public:
     // Delivers the welcome and, from then on, everything broadcast to that role.
     virtual void welcome(member_id to, core::role as, std::string text) = 0;
 
+    // Follows a voter's welcome. Until its next welcome, that voter also gets what broadcast_questions is given.
+    virtual void subscribe_to_questions(member_id voter) = 0;
+
+    // Only the newest of these waits at a slow client.
+    virtual void broadcast_questions(frame text) = 0;
+
     // To one client alone, in order, never dropped.
     virtual void reply(member_id to, std::string text) = 0;
 

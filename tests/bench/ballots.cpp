@@ -69,6 +69,8 @@ public:
         if (auto& token = tokens_[to.number]; token[0] == 0 && to.number != 0)
             text.copy(token.data(), token.size(), text.find("\"token\":\"") + 9);
     }
+    void subscribe_to_questions(member_id) override {}
+    void broadcast_questions(room::frame) override {}
     void reply(member_id to, std::string text) override {
         bytes_out_ += text.size();
         if (text.find("\"receipt\"") == text.npos) std::exit((std::printf("not a receipt: %s\n", text.c_str()), 1));

@@ -309,6 +309,8 @@ private:
     void append(log::proposal what) override { proposed_.push_back(std::move(what)); }
     void keep_key(const core::round_id& of, const std::optional<core::sealing_key>&) override { keys_.push_back(of); }
     void welcome(member_id to, core::role, std::string text) override { hear(to, text); }
+    void subscribe_to_questions(member_id) override {}
+    void broadcast_questions(room::frame text) override { broadcast(core::role::voter, "", std::move(text)); }
     void reply(member_id to, std::string text) override { hear(to, text); }
     void broadcast(core::role, const std::string&, room::frame text) override {
         const json said = json::parse(*text, nullptr, false);

@@ -24,6 +24,7 @@ struct bench : room::room_port {
         std::optional<core::role> as;
         std::vector<json> got;
         std::string dismissed;
+        bool follows_questions = false;
     };
 
     std::unique_ptr<log::event_log> log = log::make_memory_log();
@@ -75,7 +76,13 @@ struct bench : room::room_port {
     void append(log::proposal what) override { proposed.push_back(std::move(what)); }
     void welcome(member_id to, core::role as, std::string text) override {
         clients[to].as = as;
+        clients[to].follows_questions = false;
         clients[to].got.push_back(json::parse(text));
+    }
+    void subscribe_to_questions(member_id voter) override { clients[voter].follows_questions = true; }
+    void broadcast_questions(room::frame text) override {
+        for (auto& [id, one] : clients)
+            if (one.follows_questions && one.dismissed.empty()) one.got.push_back(json::parse(*text));
     }
     void reply(member_id to, std::string text) override { clients[to].got.push_back(json::parse(text)); }
     void broadcast(core::role to, const std::string&, room::frame text) override {

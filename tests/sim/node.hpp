@@ -85,6 +85,8 @@ private:
         errands_.emplace_back(of, key);
     }
     void welcome(room::member_id, core::role, std::string) override {}
+    void subscribe_to_questions(room::member_id) override {}
+    void broadcast_questions(room::frame) override {}
     void reply(room::member_id to, std::string text) override { in_.hear(to.number, text); }
     void broadcast(core::role to, const std::string& subject, room::frame text) override {
         if (to == core::role::facilitator) at_desks[subject] = std::move(text);

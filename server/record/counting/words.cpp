@@ -5,16 +5,19 @@
 //
 // `spellings` has for each term the spelling that most weight wrote; of equally frequent ones the last in the order of
 // code points, where small letters come after capitals.
+//
+// With the parameter `categories`, a ballot names a category for each text. A term still counts once per ballot, and
+// the result's `categories` lists for each term those that it was written under: by weight, then in the given order.
 #include "ballot_paper.hpp"
 #include "exact_sum.hpp"
 #include "methods.hpp"
 #include "ranking.hpp"
 #include "word_terms.hpp"
 
+#include <algorithm>
 #include <cassert>
 #include <map>
 #include <unordered_map>
-#include <unordered_set>
 
 namespace sawt {
 
@@ -25,7 +28,8 @@ using nlohmann::json;
 constexpr std::size_t texts_max = 500;
 constexpr std::size_t word_bytes_max = 1000;
 
-// `marks.words` has the terms of a ballot, each followed by its spelling.
+// `marks.words` has the terms of a ballot, each followed by its spelling. `marks.options` has a mark for each
+// term and category: `option` is the position of the term, and `axis` that of the category.
 template <class Visit> void for_each_term(const marks& ballot, Visit visit) {
     for (std::size_t i = 0; i + 1 < ballot.words.size(); i += 2) visit(ballot.words[i], ballot.words[i + 1]);
 }
@@ -41,6 +45,7 @@ public:
     struct term {
         written all;
         std::unordered_map<std::string, written> spellings;
+        std::map<std::uint32_t, written> categories;
     };
 
     void add(const marks& ballot, const rational& weight) override { change(ballot, weight, 1); }
@@ -57,6 +62,11 @@ private:
 
     void change(const marks& ballot, const rational& weight, std::int64_t sign) {
         const exact_weight each(weight);
+        for (const mark& one : ballot.options) {
+            auto& categories = terms_[ballot.words[std::size_t{2} * one.option]].categories;
+            change(categories[one.axis], each, sign);
+            if (categories[one.axis].ballots == 0) categories.erase(one.axis);
+        }
         for_each_term(ballot, [&](const std::string& name, const std::string& spelling) {
             const auto of_name = terms_.try_emplace(name).first;
             const auto so_spelt = of_name->second.spellings.try_emplace(spelling).first;
@@ -78,7 +88,25 @@ const words_tally& own_words(const weighted_tally& part) {
 struct summed_term {
     rational weight;
     std::map<std::string, rational> spellings;
+    std::map<std::uint32_t, rational> categories;
 };
+
+std::vector<std::string> read_category_ids(const params& from) {
+    const json* list = from.find("categories");
+    if (list == nullptr) return {};
+    if (!list->is_array() || list->size() < 2 || list->size() > 6)
+        params::refuse(
+            "categories", R"(must be a list of 2 to 6 categories such as {"id": "strengths", "name": "Strengths"})");
+    std::vector<std::string> ids;
+    for (const json& one : *list) {
+        const std::string path = "categories[" + std::to_string(ids.size()) + "].id";
+        if (!one.contains("id") || !one["id"].is_string()) params::refuse(path, "must be a text");
+        if (std::find(ids.begin(), ids.end(), one["id"].get_ref<const std::string&>()) != ids.end())
+            params::refuse(path, "appears twice; category ids must be unique");
+        ids.push_back(one["id"].get<std::string>());
+    }
+    return ids;
+}
 
 const std::string& most_frequent(const std::map<std::string, rational>& spellings) {
     auto best = spellings.begin();
@@ -91,6 +119,7 @@ class words final : public counting_rule {
 public:
     explicit words(const rule_spec& spec) : wanted_(read_places(params(spec.params))) {
         max_words_ = params(spec.params).whole("max_words", 1, texts_max).value_or(texts_max);
+        categories_ = read_category_ids(params(spec.params));
     }
 
     reading read(const json& ballot) const override {
@@ -100,15 +129,26 @@ public:
         if (!list->is_array()) return invalid_ballot(reasons::wrong_shape);
         if (list->size() > texts_max) return invalid_ballot(reasons::too_many);
 
+        const auto categories = categories_on(ballot, list->size());
+        if (!categories) return invalid_ballot(reasons::wrong_shape);
+
         marks says;
-        std::unordered_set<std::string> seen;
-        for (const json& one : *list) {
+        std::unordered_map<std::string, std::uint32_t> seen;  // the position of each term
+        for (std::size_t i = 0; i < list->size(); ++i) {
+            const json& one = (*list)[i];
             if (!one.is_string()) return invalid_ballot(reasons::wrong_shape);
             const auto& text = one.get_ref<const std::string&>();
             if (text.size() > word_bytes_max) return invalid_ballot(reasons::too_long);
             auto term = term_of(text);
             if (!term) return invalid_ballot(reasons::wrong_shape);
-            if (term->empty() || !seen.insert(*term).second) continue;
+            if (term->empty()) continue;
+            const auto [place, is_new] = seen.try_emplace(*term, static_cast<std::uint32_t>(seen.size()));
+            if (!categories->empty()) {
+                const mark placed{place->second, (*categories)[i], 1};
+                if (std::find(says.options.begin(), says.options.end(), placed) == says.options.end())
+                    says.options.push_back(placed);
+            }
+            if (!is_new) continue;
             if (seen.size() > max_words_) return invalid_ballot(reasons::too_many);
             std::string spelling = spelling_of(text);
             if (spelling.empty()) spelling = *term;
@@ -131,41 +171,70 @@ public:
                 sum.weight += of_part.all.weight.total() * part.factor;
                 for (const auto& [spelling, written] : of_part.spellings)
                     sum.spellings[spelling] += written.weight.total() * part.factor;
+                for (const auto& [category, written] : of_part.categories)
+                    sum.categories[category] += written.weight.total() * part.factor;
             }
         }
-        auto spellings = json::object();
+        json more{{"spellings", json::object()}};
+        if (!categories_.empty()) more["categories"] = json::object();
         for (auto& [name, sum] : terms) {
             result.terms.push_back(name);
             result.scores.emplace_back(std::move(sum.weight));
-            spellings[name] = most_frequent(sum.spellings);
+            more["spellings"][name] = most_frequent(sum.spellings);
+            if (!categories_.empty()) more["categories"][name] = ids_by_weight(sum.categories);
         }
-        return finish(std::move(result), std::move(spellings));
+        return finish(std::move(result), more);
     }
 
     outcome without(outcome counted, const std::function<bool(const std::string&)>& is_gone) const override {
         outcome left;
         left.base = counted.base;
-        json spellings = json::parse(counted.more).at("spellings");
+        json more = json::parse(counted.more);
+        more.erase("merged");
         for (std::size_t i = 0; i < counted.terms.size(); ++i) {
             if (is_gone(counted.terms[i])) {
-                spellings.erase(counted.terms[i]);
+                for (json& by_term : more) by_term.erase(counted.terms[i]);
                 continue;
             }
             left.terms.push_back(std::move(counted.terms[i]));
             left.scores.push_back(std::move(counted.scores[i]));
         }
-        return finish(std::move(left), std::move(spellings));
+        return finish(std::move(left), more);
     }
 
 private:
-    outcome finish(outcome result, json spellings) const {
+    // The position of each text's category; empty if the vote has none. Nothing if the ballot's list is wrong.
+    std::optional<std::vector<std::uint32_t>> categories_on(const json& ballot, std::size_t texts) const {
+        std::vector<std::uint32_t> positions;
+        if (categories_.empty() || texts == 0) return positions;
+        const auto list = ballot.find("categories");
+        if (list == ballot.end() || !list->is_array() || list->size() != texts) return std::nullopt;
+        for (const json& id : *list) {
+            if (!id.is_string()) return std::nullopt;
+            const auto found = std::find(categories_.begin(), categories_.end(), id.get_ref<const std::string&>());
+            if (found == categories_.end()) return std::nullopt;
+            positions.push_back(static_cast<std::uint32_t>(found - categories_.begin()));
+        }
+        return positions;
+    }
+
+    json ids_by_weight(const std::map<std::uint32_t, rational>& weights) const {
+        std::vector<std::pair<std::uint32_t, rational>> order(weights.begin(), weights.end());
+        std::stable_sort(order.begin(), order.end(), [](const auto& a, const auto& b) { return a.second > b.second; });
+        json ids = json::array();
+        for (const auto& one : order) ids.push_back(categories_[one.first]);
+        return ids;
+    }
+
+    outcome finish(outcome result, const json& more) const {
         rank_by_score(result, wanted_, !result.terms.empty());
-        result.more = json{{"spellings", std::move(spellings)}}.dump();
+        result.more = more.dump();
         return result;
     }
 
     places wanted_;
     std::uint64_t max_words_ = texts_max;
+    std::vector<std::string> categories_;
 };
 
 }  // namespace

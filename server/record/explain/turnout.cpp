@@ -52,7 +52,8 @@ void tell_weights(const facts& f, telling& t) {
 }
 
 void tell_quorum(const facts& f, telling& t) {
-    const electorate& entitled = f.what().entitled;
+    electorate entitled = f.what().entitled;
+    if (f.result().eligible) entitled.eligible = f.result().eligible;
     if (!entitled.eligible || *entitled.eligible == 0) return;
     const rational eligible(*entitled.eligible), cast(f.cast().ballots);
     const argument of{"eligible", eligible}, n{"n", cast};

@@ -49,7 +49,8 @@ std::string beginning(const std::string& text) {
 bool bears_on_a_vote(const applied& did) {
     if (!did.done) return did.opened || !did.counted_item.empty();
     constexpr std::array passing = {deed::reveal, deed::hide, deed::show, deed::freeze, deed::thaw, deed::countdown,
-        deed::refused, deed::move, deed::lock, deed::unlock, deed::archive, deed::unarchive, deed::project};
+        deed::refused, deed::move, deed::lock, deed::unlock, deed::archive, deed::unarchive, deed::project,
+        deed::questions, deed::moderate};
     return std::find(passing.begin(), passing.end(), *did.done) == passing.end();
 }
 

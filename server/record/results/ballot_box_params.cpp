@@ -30,9 +30,12 @@ group_weighting weighting_of(const params& rules) {
 
 electorate electorate_of(const params& rules) {
     electorate entitled;
-    entitled.eligible = rules.whole("eligible", 1, std::numeric_limits<std::int64_t>::max());
+    const nlohmann::json* eligible = rules.find("eligible");
+    entitled.follows_cards = eligible != nullptr && *eligible == "cards";
+    if (!entitled.follows_cards)
+        entitled.eligible = rules.whole("eligible", 1, std::numeric_limits<std::int64_t>::max());
     entitled.quorum = rules.share("quorum");
-    if (entitled.quorum && !entitled.eligible)
+    if (entitled.quorum && !entitled.eligible && !entitled.follows_cards)
         params::refuse("quorum", "needs params.eligible, the number of people entitled to vote");
     return entitled;
 }

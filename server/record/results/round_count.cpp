@@ -70,7 +70,7 @@ std::vector<std::uint32_t> with_equal_voices(const votes_of_round& votes, const 
 }
 
 round_result count_all(const votes_of_round& votes) {
-    round_result result{votes.box.cast(), votes.box.count(), {}, {}, {}};
+    round_result result{votes.box.cast(), votes.box.count(), {}, {}, {}, votes.box.entitled().eligible};
     if (votes.shifts)
         result.total.more = with_shift(result.total.more, votes.box.shift_since(*votes.before, *votes.shifts));
     if (votes.groups.empty()) return result;

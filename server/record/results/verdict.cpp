@@ -74,8 +74,9 @@ private:
     bool is_void(std::uint32_t option) const { return round_.annulled_options.contains(id(option)); }
 
     bool misses_quorum() {
-        if (!vote_.entitled.eligible || !vote_.entitled.quorum) return false;
-        const rational eligible = *vote_.entitled.eligible, least = *vote_.entitled.quorum * eligible;
+        const auto entitled = round_.box ? round_.box->entitled().eligible : vote_.entitled.eligible;
+        if (!entitled || !vote_.entitled.quorum) return false;
+        const rational eligible = *entitled, least = *vote_.entitled.quorum * eligible;
         if (cast_.ballots >= least) return false;
         says_.needed = rational((numerator(least) + denominator(least) - 1) / denominator(least));
         says_.best = rational(cast_.ballots);

@@ -119,13 +119,14 @@ std::vector<option> options(const node& list) {
     std::size_t sources_so_far = 0;
     for (std::size_t i = 0; i < list.is_list(options_max).value.size(); ++i) {
         const node from = list.element(i);
-        from.is_object_of({"id", "text", "detail", "answers", "from"});
+        from.is_object_of({"id", "text", "detail", "answers", "from", "image"});
         option one{from.at("id").id(), text(from.at("text")), text_or_empty(from.maybe("detail"))};
         take_id(taken, from, one.id);
         if (const auto answers = from.maybe("answers"))
             for (std::size_t k = 0; k < answers->is_list(options_max).value.size(); ++k)
                 one.answers.push_back(answers->element(k).id());
         if (const auto before = from.maybe("from")) one.from = sources(*before, sources_so_far);
+        if (const auto image = from.maybe("image")) one.image = read_picture(*image);
         all.push_back(std::move(one));
     }
     return all;
@@ -136,6 +137,13 @@ std::vector<option> options(const node& list) {
 void check_names(const node& params) {
     if (const auto grades = params.maybe("grades"))
         for (std::size_t i = 0; i < grades->value.size(); ++i) text(grades->element(i));
+    if (const auto categories = params.maybe("categories"))
+        for (std::size_t i = 0; i < categories->is_list(options_max).value.size(); ++i) {
+            const node one = categories->element(i);
+            one.is_object_of({"id", "name"});
+            one.at("id").id();
+            text(one.at("name"));
+        }
     if (const auto axes = params.maybe("axes"))
         for (std::size_t i = 0; i < axes->value.size(); ++i) {
             const node axis = axes->element(i);
@@ -206,17 +214,21 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
     const std::string kind = from.at("kind").one_of({"slide", "swot", "vote"});
     if (kind == "vote") {
         from.is_object_of({"id", "kind", "title", "note", "options", "method", "params", "secrecy", "results",
-            "decides", "shuffle", "seconds", "then", "as", "carries", "batch"});
+            "decides", "shuffle", "seconds", "then", "as", "carries", "batch", "speaker_note"});
         it.kind = item_kind::vote;
     } else if (kind == "swot") {
-        from.is_object_of({"id", "kind", "title", "note", "lines"});
+        from.is_object_of({"id", "kind", "title", "note", "lines", "speaker_note"});
         it.kind = item_kind::swot;
     } else {
-        from.is_object_of({"id", "kind", "title", "note"});
+        from.is_object_of({"id", "kind", "title", "note", "speaker_note", "image", "deck", "questions"});
+        if (const auto image = from.maybe("image")) it.image = read_picture(*image);
+        if (const auto deck = from.maybe("deck")) it.deck = deck->id();
+        if (const auto count = from.maybe("questions")) it.questions = static_cast<std::uint32_t>(count->whole(1, 20));
     }
     it.id = from.at("id").id();
     it.title = text(from.at("title"));
     it.note = text_or_empty(from.maybe("note"));
+    it.speaker_note = text_or_empty(from.maybe("speaker_note"));
     if (it.kind == item_kind::swot) it.lines = swot(from.at("lines"));
     if (it.kind != item_kind::vote) return it;
     read_vote(from, all_groups, it);
@@ -239,8 +251,9 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
 }
 
 settings read_settings(const node& from) {
-    from.is_object_of({"digits", "group_limit", "group_required", "long_code"});
+    from.is_object_of({"digits", "group_limit", "group_required", "long_code", "admission"});
     settings rules;
+    if (const auto admission = from.maybe("admission")) rules.cards = admission->one_of({"open", "cards"}) == "cards";
     if (const auto digits = from.maybe("digits")) rules.digits = digits->one_of({"latn", "arab"});
     if (const auto limit = from.maybe("group_limit")) rules.group_limit = limit->whole(1, 1000);
     if (const auto required = from.maybe("group_required")) rules.group_required = required->yes_or_no();
@@ -272,7 +285,7 @@ std::vector<std::string> read_languages(const node& list) {
 enum class source : std::uint8_t { people, log };
 
 const std::initializer_list<std::string_view> agenda_members = {
-    "sawt", "title", "languages", "sample", "groups", "settings", "letterhead", "items", "rehearsal_of"};
+    "sawt", "title", "languages", "sample", "groups", "settings", "letterhead", "items", "rehearsal_of", "branding"};
 
 std::vector<item> read_items(const node& list, const std::vector<stakeholder_group>& all_groups, source of) {
     std::vector<item> all;
@@ -315,6 +328,7 @@ agenda read_whole(const node& from, source of) {
     if (const auto list = from.maybe("groups")) all.groups = groups(*list);
     if (const auto rules = from.maybe("settings")) all.rules = read_settings(*rules);
     if (const auto paper = from.maybe("letterhead")) all.paper = read_letterhead(*paper);
+    if (const auto look = from.maybe("branding")) all.look = read_branding(*look);
     if (of == source::people) check_weights(all.groups);
     all.items = read_items(from.at("items"), all.groups, of);
     return all;
@@ -332,13 +346,16 @@ agenda read_changed(const node& from, agenda all) {
     if (const auto list = from.maybe("groups")) all.groups = groups(*list);
     if (const auto rules = from.maybe("settings")) {
         const bool is_long = all.rules.long_code;
+        const bool has_cards = all.rules.cards;
         all.rules = read_settings(*rules);
+        if (!rules->maybe("admission")) all.rules.cards = has_cards;
         if (rules->maybe("long_code") && all.rules.long_code != is_long)
             refuse("settings.long_code",
                 "cannot be changed after the workshop is created; create a new one (--edited new)");
         all.rules.long_code = is_long;
     }
     if (const auto paper = from.maybe("letterhead")) all.paper = read_letterhead(*paper);
+    if (const auto look = from.maybe("branding")) all.look = read_branding(*look);
     check_weights(all.groups);
     if (const auto list = from.maybe("items")) all.items = read_items(*list, all.groups, source::people);
     return all;

@@ -92,4 +92,7 @@ std::string workshop_code(const node& from);
 // A PNG file as a data address. Only its head is read: nothing here unpacks a picture.
 host_logo read_logo(const node& from);
 
+picture_ref read_picture(const node& from);
+branding read_branding(const node& from);
+
 }  // namespace sawt::agenda_file

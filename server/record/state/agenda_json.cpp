@@ -24,6 +24,7 @@ json option_json(const option& one) {
     json file{{"id", one.id}, {"text", to_json(one.text)}};
     if (!one.detail.empty()) file["detail"] = to_json(one.detail);
     if (!one.answers.empty()) file["answers"] = one.answers;
+    if (one.image) file["image"] = to_json(*one.image);
     return file;
 }
 
@@ -88,6 +89,10 @@ void drop_impossible_parameters(json& file, const std::vector<stakeholder_group>
 json item_json(const workshop& of, const item& one, agenda_copy as) {
     json file{{"id", one.id}, {"kind", "slide"}, {"title", to_json(one.title)}};
     if (!one.note.empty()) file["note"] = to_json(one.note);
+    if (!one.speaker_note.empty()) file["speaker_note"] = to_json(one.speaker_note);
+    if (one.image) file["image"] = to_json(*one.image);
+    if (!one.deck.empty()) file["deck"] = one.deck;
+    if (one.questions != 0) file["questions"] = one.questions;
     if (one.kind == item_kind::swot) file.update({{"kind", "swot"}, {"lines", swot_json(one.lines)}});
     if (one.kind != item_kind::vote) return file;
 
@@ -139,6 +144,8 @@ json agenda_json(const workshop& of, agenda_copy as) {
         {"settings",
             {{"digits", plan.rules.digits}, {"group_limit", plan.rules.group_limit},
                 {"group_required", plan.rules.group_required}, {"long_code", plan.rules.long_code}}}};
+    if (plan.rules.cards) file["settings"]["admission"] = "cards";
+    if (!plan.look.empty()) file["branding"] = to_json(plan.look);
     if (plan.sample) file["sample"] = true;
     if (!plan.paper.empty()) file["letterhead"] = to_json(plan.paper);
     for (const stakeholder_group& group : plan.groups) file["groups"].push_back(to_json(group));

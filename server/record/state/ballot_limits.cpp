@@ -17,6 +17,7 @@ namespace {
 constexpr std::size_t message_bytes_max = 64 * 1024;
 constexpr std::size_t sheets_bytes_max = 8 * 1024;  // as the rule has it, of all that a table writes
 constexpr std::size_t entry_digits_max = 15;
+constexpr std::size_t id_bytes_max = 64;
 
 // As the phone's page has it (web/phone/kinds/texts/typed.js): so many fields unless `max_words` is set, and so many
 // signs in each. A letter with a mark over it has up to six bytes.
@@ -30,7 +31,9 @@ struct ballot_members {
     std::string_view listed;
 };
 
-ballot_members members_of(ballot_form form) {
+bool has_categories(const item& vote) { return vote.params.find(R"("categories":[)") != std::string::npos; }
+
+ballot_members members_of(const item& vote, ballot_form form) {
     switch (form) {
         case ballot_form::choice: return {" choice ", {}};
         case ballot_form::approval:
@@ -41,7 +44,7 @@ ballot_members members_of(ballot_form form) {
         case ballot_form::scores:
         case ballot_form::matrix: return {" scores ", {}};
         case ballot_form::pairs: return {" pairs winner loser tie skip ", " winner loser tie skip "};
-        case ballot_form::texts: return {" words ", {}};
+        case ballot_form::texts: return {has_categories(vote) ? " words categories " : " words ", {}};
         case ballot_form::sheets: break;
     }
     return {" table after seen sheets ", " what lead with step by cost sign "};
@@ -104,7 +107,10 @@ std::size_t largest(const item& vote, ballot_form form) {
             return size_of(R"({"pairs":[]})") + (options - 1) * ids +
                 options * (options - 1) / 2 * size_of(R"({"loser":"","winner":""},)");
         case ballot_form::texts:
-            return size_of(R"({"words":[]})") + texts_of(vote) * (text_bytes(vote) + size_of(R"("",)"));
+            return size_of(R"({"words":[]})") + texts_of(vote) * (text_bytes(vote) + size_of(R"("",)")) +
+                (has_categories(vote)
+                        ? size_of(R"("categories":[],)") + texts_of(vote) * (id_bytes_max + size_of(R"("",)"))
+                        : 0);
         case ballot_form::sheets: break;
     }
     return size_of(R"({"after":,"seen":,"sheets":,"table":""})") + 2 * entry_digits_max + sheets_bytes_max + longest;
@@ -131,7 +137,7 @@ std::optional<std::string> without_unknown_members(const item& vote, std::string
     if (!found || found->reason != "unknown-member" || is_by_tables(vote)) return std::nullopt;
     auto value = parse_json(ballot);
     if (!value || !value->is_object()) return std::nullopt;
-    const ballot_members known = members_of(traits_of(vote.method)->ballot);
+    const ballot_members known = members_of(vote, traits_of(vote.method)->ballot);
     erase_unknown(*value, known.own);
     if (const auto pairs = value->find("pairs"); pairs != value->end() && pairs->is_array())
         for (auto& pair : *pairs)
@@ -142,7 +148,7 @@ std::optional<std::string> without_unknown_members(const item& vote, std::string
 std::optional<misfit> misfit_in(const item& vote, std::string_view ballot) {
     const method_traits* traits = traits_of(vote.method);
     if (traits == nullptr) return std::nullopt;
-    const ballot_members known = members_of(traits->ballot);
+    const ballot_members known = members_of(vote, traits->ballot);
     const bool is_written = traits->ballot == ballot_form::texts;
     const std::size_t text_most = is_written ? text_bytes(vote) : 0;
     std::size_t depth = 0, listed = 0;

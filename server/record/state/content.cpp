@@ -53,11 +53,28 @@ std::string edited_sheets(const vote_round& round, const outcome& result) {
     return more.dump();
 }
 
+// A merged group is shown where its first idea is.
+void place_in_categories(const vote_round& round, outcome& result) {
+    if (result.terms.empty() || (round.moved_ideas.empty() && round.stacks.all().empty())) return;
+    json more = json::parse(result.more);
+    const auto categories = more.find("categories");
+    if (categories == more.end()) return;
+    for (const auto& [term, category] : round.moved_ideas)
+        if (categories->contains(term)) (*categories)[term] = json::array({category});
+    for (const auto& group : merged_terms(round, result))
+        for (std::size_t i = 1; i < group.size(); ++i) (*categories)[group[i]] = categories->at(group.front());
+    result.more = more.dump();
+}
+
 }  // namespace
 
 round_result shown_content(const item& vote, const vote_round& round, round_result counted) {
     counted = without_covered(vote, std::move(counted));
     if (is_by_tables(vote)) counted.total.more = edited_sheets(round, counted.total);
+    if (vote.params.find("categories") != std::string::npos) {
+        place_in_categories(round, counted.total);
+        for (group_outcome& group : counted.groups) place_in_categories(round, group.result);
+    }
     if (const auto merged = merged_terms(round, counted.total); !merged.empty()) {
         json more = json::parse(counted.total.more);
         for (const auto& group : merged) more["merged"][static_cast<std::size_t>(&group - merged.data())] = group;

@@ -12,12 +12,12 @@ struct deed_facts {
     std::string_view name;
     std::string_view members;  // each between blanks
 };
-constexpr std::array<deed_facts, 31> deeds = {{
+constexpr std::array<deed_facts, 39> deeds = {{
     {"open", " item round "},
     {"close", " item round "},
     {"reveal", " item "},
     {"hide", " item "},
-    {"show", " item view round option qr page face order lang theme corner "},
+    {"show", " item view round option qr page face order lang theme corner question "},
     {"freeze", ""},
     {"thaw", ""},
     {"countdown", " item seconds then "},
@@ -44,6 +44,14 @@ constexpr std::array<deed_facts, 31> deeds = {{
     {"archive", ""},
     {"unarchive", ""},
     {"project", " item round option base set was "},
+    {"categorise", " item round options category "},
+    {"questions", " mode "},
+    {"moderate", " question state "},
+    {"ask", ""},
+    {"upvote", ""},
+    {"cards", " count group "},
+    {"reissue", " card "},
+    {"revoke", " card "},
 }};
 
 }  // namespace

@@ -7,8 +7,6 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <array>
-#include <charconv>
 #include <limits>
 
 namespace sawt {
@@ -91,12 +89,6 @@ attendance read_attendance(const json& from) {
     return here;
 }
 
-json to_json(const attendance& here) {
-    json object{{"all", here.all}};
-    for (const auto& [group, voters] : here.by_group) object["groups"][group.empty() ? "none" : group] = voters;
-    return object;
-}
-
 std::vector<std::string> texts_of(const json& from, const char* name) {
     const json& list = from[name];
     if (!list.is_array()) throw unreadable{std::string("'") + name + "' is not a list"};
@@ -127,6 +119,29 @@ stage_look read_look(const json& from) {
     look.theme = text("theme");
     look.corner = if_there<bool>(from, "corner", [&] { return flag_of(from, "corner"); });
     return look;
+}
+
+// Each is read only in the commands that have it, so that it means nothing in any other.
+void read_questions_and_cards(const json& from, act& a) {
+    const auto has = [&](const char* name) { return takes_member(a.what, name) && from.contains(name); };
+    if (has("category")) a.category = text_of(from, "category");
+    if (has("mode")) a.mode = text_of(from, "mode");
+    if (has("state")) a.state = text_of(from, "state");
+    if (has("question") || a.what == deed::upvote) a.question = whole_of(from, "question", std::uint64_t{1} << 53);
+    if (has("group")) a.group = id_of(from, "group");
+    if (has("card")) a.card = static_cast<std::uint32_t>(whole_of(from, "card", number_max));
+    if (a.is_from_voter()) a.voter = id_of(from, "voter");
+    if (a.what == deed::upvote) a.on = from.contains("on") && flag_of(from, "on");
+    if (a.what == deed::ask) a.word = text_of(from, "text");
+}
+
+participant_joined read_join(const json& from) {
+    participant_joined came{id_of(from, "participant"), from.contains("group") ? id_of(from, "group") : std::string{},
+        text_or_empty(from, "name"), text_or_empty(from, "channel") == "tablet"};
+    if (!from.contains("card")) return came;
+    came.card = static_cast<std::uint32_t>(whole_of(from, "card", number_max));
+    came.generation = static_cast<std::uint32_t>(whole_of(from, "generation", number_max));
+    return came;
 }
 
 act read_act(const json& from, deed what) {
@@ -163,7 +178,8 @@ act read_act(const json& from, deed what) {
         if (from.contains("was")) a.was = canonical_of(from, "was");
     }
     if (from.contains("what")) a.body = canonical_of(from, "what");
-    if (from.contains("text")) {
+    read_questions_and_cards(from, a);
+    if (from.contains("text") && what != deed::ask) {
         const json& text = from["text"];
         if (text.is_string()) a.text.by_language.emplace_back("", text.get<std::string>());
         if (text.is_object())
@@ -203,10 +219,7 @@ event read_event(const json& from) {
         return ballot_opened{id_of(from, "item"), static_cast<round_number>(whole_of(from, "round", number_max)),
             whole_of(from, "n", number_max), id_of(from, "code"), canonical_of(from, "ballot"),
             from.contains("salt") ? id_of(from, "salt") : std::string{}};
-    if (type == "join")
-        return participant_joined{id_of(from, "participant"),
-            from.contains("group") ? id_of(from, "group") : std::string{}, text_or_empty(from, "name"),
-            text_or_empty(from, "channel") == "tablet"};
+    if (type == "join") return read_join(from);
     if (type == "workshop") {
         const std::uint32_t format = from.contains("format") ? known_version(from, "format") : 1;
         return workshop_made{id_of(from, "code"), canonical_of(from, "agenda"), format};
@@ -216,43 +229,7 @@ event read_event(const json& from) {
     throw unreadable{"unknown type '" + type.substr(0, 64) + "'", true};
 }
 
-void append_number(std::string& line, std::uint64_t value) {
-    std::array<char, 20> digits;
-    line.append(digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr);
-}
-
-void append_time(std::string& line, utc_seconds at) {
-    // Entries of one minute come together.
-    thread_local std::pair<utc_seconds, std::string> minute{0, to_iso(0)};
-    if (minute.first != at) minute = {at, to_iso(at)};
-    line.append(R"({"at":")").append(minute.second).append(1, '"');
-}
-
-// A ballot is written by hand: it is nearly every line of a log, and its members hold nothing that would need an escape
-// (ids, and a ballot that is canonical already). tests/unit/entry_test.cpp holds it against canonical().
-void append_ballot_line(std::string& line, entry_number number, utc_seconds at, const ballot_cast& b) {
-    append_time(line, at);
-    line.append(R"(,"ballot":)").append(b.ballot);
-    line.append(R"(,"channel":")").append(b.channel).append(R"(","entry":)");
-    append_number(line, number);
-    if (!b.group.empty()) line.append(R"(,"group":")").append(b.group).append(1, '"');
-    line.append(R"(,"id":")").append(b.id).append(R"(","item":")").append(b.item).append(R"(","round":)");
-    append_number(line, b.round);
-    line.append(R"(,"type":"ballot","voter":")").append(b.voter).append(R"("})");
-}
-
-// Likewise: base 64 needs no escape either.
-void append_sealed_line(std::string& line, entry_number number, utc_seconds at, const ballot_sealed& b) {
-    append_time(line, at);
-    line.append(R"(,"channel":")").append(b.channel).append(R"(","entry":)");
-    append_number(line, number);
-    line.append(R"(,"item":")").append(b.item).append(R"(","once":")").append(b.once).append(R"(","round":)");
-    append_number(line, b.round);
-    line.append(R"(,"sealed":")").append(b.sealed).append(R"(","type":"sealed","voter":")");
-    line.append(b.voter).append(R"("})");
-}
-
-// The same way back. Nothing where a line is anything but what append_ballot_line writes of a plain ballot.
+// The fast path. Nothing where a line is anything but what append_ballot_line writes of a plain ballot.
 std::optional<entry> read_ballot_line(std::string_view line) {
     if (line.size() > entry_limits.bytes_max) return std::nullopt;
     plain_json from(line);
@@ -287,92 +264,11 @@ std::optional<entry> read_ballot_line(std::string_view line) {
     return e;
 }
 
-json act_json(const act& a) {
-    if (a.what == deed::format) return {{"type", "format"}, {"version", a.version}};
-    json line{{"by", a.by}, {"type", to_text(a.what)}};
-    if (!a.id.empty()) line["id"] = a.id;
-    if (!a.item.empty()) line["item"] = a.item;
-    if (a.option) line["option"] = *a.option;
-    if (a.view) line["view"] = *a.view;
-    if (a.round) line["round"] = *a.round;
-    if (a.qr) line["qr"] = *a.qr;
-    if (a.look.page) line["page"] = *a.look.page;
-    if (a.look.face) line["face"] = *a.look.face;
-    if (a.look.order) line["order"] = *a.look.order;
-    if (a.look.lang) line["lang"] = *a.look.lang;
-    if (a.look.theme) line["theme"] = *a.look.theme;
-    if (a.look.corner) line["corner"] = *a.look.corner;
-    if (a.seconds) line["seconds"] = *a.seconds;
-    if (a.then) line["then"] = *a.then;
-    if (a.ends) line["ends"] = to_iso(*a.ends);
-    if (a.after) line["after"] = *a.after;
-    if (!a.body.empty()) line["what"] = json::parse(a.body);
-    if (!a.text.empty()) line["text"] = to_json(a.text);
-    if (!a.turned_away.empty()) line["reasons"] = a.turned_away;
-    if (a.voters) line["voters"] = to_json(*a.voters);
-    if (a.since) line["since"] = *a.since;
-    if (a.word) line["word"] = *a.word;
-    if (!a.without.empty()) line["without"] = a.without;
-    if (!a.texts.empty()) line["options"] = a.texts;
-    if (a.count) line["count"] = *a.count;
-    if (a.sealed) line["sealed"] = true;
-    if (a.what == deed::project) line["base"] = a.base;
-    if (!a.set.empty()) line["set"] = json::parse(a.set);
-    if (!a.was.empty()) line["was"] = json::parse(a.was);
-    return line;
-}
-
-std::string text_in_line(const std::string& of) { return is_id(of) ? '"' + of + '"' : canonical(json(of)).value(); }
-
-struct line_of {
-    std::string& into;
-    entry_number number;
-    utc_seconds at;
-
-    void finish(json line) const {
-        line["at"] = to_iso(at);
-        line["entry"] = number;
-        into += canonical(line).value();
-    }
-    void operator()(const ballot_cast& b) const { append_ballot_line(into, number, at, b); }
-    void operator()(const ballot_sealed& b) const { append_sealed_line(into, number, at, b); }
-    void operator()(const ballot_opened& b) const {
-        json line{{"type", "opened"}, {"item", b.item}, {"round", b.round}, {"n", b.place}, {"code", b.code},
-            {"ballot", json::parse(b.ballot)}};
-        if (!b.salt.empty()) line["salt"] = b.salt;
-        finish(std::move(line));
-    }
-    void operator()(const act& a) const { finish(act_json(a)); }
-    void operator()(const participant_joined& j) const {
-        append_time(into, at);  // by hand, as a ballot: a hall joins all at once
-        into.append(j.on_tablet ? R"(,"channel":"tablet","entry":)" : R"(,"entry":)");
-        append_number(into, number);
-        if (!j.group.empty()) into.append(R"(,"group":)").append(text_in_line(j.group));
-        if (!j.name.empty()) into.append(R"(,"name":)").append(text_in_line(j.name));
-        into.append(R"(,"participant":)").append(text_in_line(j.participant)).append(R"(,"type":"join"})");
-    }
-    void operator()(const workshop_made& w) const {
-        json line{{"type", "workshop"}, {"code", w.code}, {"agenda", json::parse(w.agenda)}};
-        if (w.format != 1) line["format"] = w.format;
-        finish(std::move(line));
-    }
-};
-
 }  // namespace
 
 std::uint64_t attendance::of(std::string_view group) const {
     const auto found = by_group.find(group);
     return found == by_group.end() ? 0 : found->second;
-}
-
-std::string to_line(const entry& e) {
-    std::string line;
-    append_line(line, e.number, e.at, e.what);
-    return line;
-}
-
-void append_line(std::string& into, entry_number number, utc_seconds at, const event& what) {
-    std::visit(line_of{into, number, at}, what);
 }
 
 std::variant<entry, entry_problem> read_entry(std::string_view line) {
@@ -397,6 +293,7 @@ std::string once_key(const event& what) {
     if (const auto* cast = std::get_if<ballot_cast>(&what)) return "b/" + cast->voter + "/" + cast->id;
     if (const auto* done = std::get_if<act>(&what)) {
         if (done->what == deed::format) return "f/" + std::to_string(done->version);
+        if (done->is_from_voter()) return "q/" + done->voter + "/" + done->id;
         return done->id.empty() ? std::string{} : "a/" + done->id;
     }
     if (const auto* cast = std::get_if<ballot_sealed>(&what)) return "s/" + cast->voter + "/" + cast->once;

@@ -26,12 +26,25 @@ bool names_long_idea(const nlohmann::json& value, bool is_source) {
     return false;
 }
 
+bool needs_version_4(const nlohmann::json& item) {
+    for (const char* name : {"image", "deck", "speaker_note", "questions"})
+        if (item.contains(name)) return true;
+    if (const auto params = item.find("params"); params != item.end())
+        if (params->contains("categories") || (params->contains("eligible") && (*params)["eligible"] == "cards"))
+            return true;
+    const auto options = item.find("options");
+    return options != item.end() &&
+        std::any_of(options->begin(), options->end(), [](const nlohmann::json& one) { return one.contains("image"); });
+}
+
 std::uint32_t format_for_item(const nlohmann::json& item) {
+    if (needs_version_4(item)) return 4;
     if (names_long_idea(item, false)) return 3;
     return item.contains("batch") ? 2 : 1;
 }
 
 std::uint32_t format_for_agenda(const nlohmann::json& file) {
+    if (file.contains("branding") || (file.contains("settings") && file["settings"].contains("admission"))) return 4;
     std::uint32_t version = file.contains("rehearsal_of") ? 2 : 1;
     if (file.contains("items"))
         for (const nlohmann::json& item : file["items"]) version = std::max(version, format_for_item(item));
@@ -50,6 +63,15 @@ std::uint32_t log_format_for(const event& what) {
     const auto* command = std::get_if<act>(&what);
     if (command == nullptr) return 1;
     switch (command->what) {
+        case deed::categorise:
+        case deed::questions:
+        case deed::moderate:
+        case deed::ask:
+        case deed::upvote:
+        case deed::cards:
+        case deed::reissue:
+        case deed::revoke: return 4;
+        case deed::show: return command->view == "questions" ? 4 : 1;
         case deed::project: return 3;
         case deed::cover:
         case deed::uncover: return is_long_idea(command->word.value_or("")) ? 3 : 1;

@@ -43,6 +43,7 @@ std::string_view to_text(stage_view view) {
         case stage_view::item: return "item";
         case stage_view::groups: return "groups";
         case stage_view::plan: return "plan";
+        case stage_view::questions: return "questions";
         case stage_view::black: break;
     }
     return "black";
@@ -102,8 +103,12 @@ std::uint64_t workshop::voters_of(std::string_view group) const {
 // never has fewer people than ballots: those it lacks are taken from the groups with most people to spare, which is
 // where they went.
 attendance workshop::joined(const vote_round& round) const {
-    attendance here{std::max<std::uint64_t>(voters(), round.by_voter().size() - round.excluded.size()), {}};
-    for (const auto& [group, people] : by_group_) here.by_group[group] = people;
+    attendance here{voters(), by_group_};
+    for (const auto& [group, cards] : cards_.unclaimed()) {
+        here.all += cards;
+        here.by_group[group] += cards;
+    }
+    here.all = std::max<std::uint64_t>(here.all, round.by_voter().size() - round.excluded.size());
     const auto spare = [&](const std::string& group) {
         const auto voted = round.voted.find(group);
         return static_cast<std::int64_t>(here.of(group)) -
@@ -131,7 +136,7 @@ attendance workshop::could_vote(const item_state& of, const vote_round& round) c
     // Who raised a hand has no phone that joined.
     here.all += round.hands_raised();
     if (!here.by_group.empty() && !round.hands.empty()) here.by_group[""] += round.hands_raised();
-    if (of.plan.entitled.eligible) here.all = std::max<std::uint64_t>(*of.plan.entitled.eligible, round.ballots_told());
+    if (const auto eligible = round.box->entitled().eligible) here.all = std::max(*eligible, round.ballots_told());
     return here;
 }
 
@@ -220,6 +225,8 @@ std::optional<refusal> workshop::objection_to_group(std::string_view group) cons
 }
 
 std::optional<refusal> workshop::objection_to(const participant_joined& came) const {
+    if (has_cards()) return check_join_with_cards(came);
+    if (came.card != 0) return refusal{reason::wrong_card, "", {}};
     // Whoever is handed the tablet is in the hall.
     if (locked_ && !came.on_tablet && !participants_.contains(came.participant))
         return refusal{reason::door_locked, "", {}};
@@ -234,8 +241,14 @@ void workshop::take(const participant_joined& came, const moment& at, applied& i
     place->second.on_tablet = came.on_tablet;
     if (fresh)
         place->second.came = at.number;
+    else if (std::exchange(place->second.has_lost_card, false))
+        --lost_cards_;
     else
         --by_group_[place->second.group];
+    if (came.card != 0) {
+        cards_.apply(came, at.at);
+        place->second.card = came.card;
+    }
     if (fresh || place->second.group != came.group) place->second.chose_minute = static_cast<std::uint32_t>(at.at / 60);
     place->second.group = came.group;
     if (is_name(came.name)) place->second.name = came.name;  // whoever chooses another group keeps the name
@@ -266,7 +279,11 @@ std::optional<refusal> workshop::objection_to_voter(const ballot_cast& cast, con
     } else if (auto unfit = objection_to_group(cast.group)) {
         return unfit;
     }
+    if (auto unfit = check_voters_against_cards(it, cast.voter)) return unfit;
     if (it.plan.ballots != secrecy::named) return std::nullopt;
+    if (has_cards())
+        return cards_.held_by(cast.voter) == nullptr ? std::optional(refusal{reason::card_needed, "", {}})
+                                                     : std::nullopt;
     const auto who = participants_.find(cast.voter);
     return who == participants_.end() || who->second.name.empty() ? std::optional(refusal{reason::name_needed, "", {}})
                                                                   : std::nullopt;

@@ -14,6 +14,8 @@ namespace sawt {
 void workshop::put_on_stage(stage_view view, item_state& it, round_number round) {
     // What was frozen was the picture that is now replaced.
     if (stage_.item != it.plan.id || stage_.round != round) stage_.frozen = false;
+    if (stage_.item != it.plan.id) stage_.questions_taken = 0;
+    if (it.plan.questions != 0) questions_.enable(last());
     stage_.view = view;
     stage_.item = it.plan.id;
     stage_.round = round;
@@ -27,10 +29,23 @@ namespace {
 // still coming in, all of it is new. The log knows whole minutes, so the one before is too new as well.
 std::optional<utc_seconds> too_new_since(const workshop& of, utc_seconds now) {
     const utc_seconds since = now - 60;
-    const auto newcomers = std::count_if(of.participants().begin(), of.participants().end(),
-        [&](const auto& one) { return utc_seconds{one.second.chose_minute} * 60 >= since; });
+    const auto newcomers = std::count_if(of.participants().begin(), of.participants().end(), [&](const auto& one) {
+        return !one.second.has_lost_card && utc_seconds{one.second.chose_minute} * 60 >= since;
+    });
     const bool is_coming_in = of.order().is_open() && 4 * static_cast<std::uint64_t>(newcomers) > of.voters();
     return is_coming_in ? std::nullopt : std::optional(since);
+}
+
+// Ideas that are merged move together.
+void move_ideas(const act& command, item_state& it) {
+    vote_round& round = command.round ? it.rounds[*command.round - 1] : it.now();
+    for (const std::string& text : command.texts) {
+        const std::string term = term_in(it.plan, text);
+        round.moved_ideas[term] = *command.category;
+        for (const auto& merged : round.stacks.all())
+            if (std::find(merged.begin(), merged.end(), term) != merged.end())
+                for (const std::string& other : merged) round.moved_ideas[other] = *command.category;
+    }
 }
 
 }  // namespace
@@ -41,7 +56,7 @@ void workshop::settle_groups(std::uint64_t heads_for_one, std::optional<utc_seco
     auto people = by_group_;
     if (chosen_before)
         for (const auto& [pseudonym, one] : participants_)
-            if (utc_seconds{one.chose_minute} * 60 >= *chosen_before) --people[one.group];
+            if (!one.has_lost_card && utc_seconds{one.chose_minute} * 60 >= *chosen_before) --people[one.group];
     for (auto& [group, heads] : people) heads /= heads_for_one;
     order_.settle(groups, people);
 }
@@ -65,6 +80,7 @@ void workshop::take_open(item_state& it, const act& done, const moment& at) {
     round.status = item_status::open;
     round.check.clear();
     round.could_vote.reset();
+    update_eligible(it);
     stage_.frozen = false;
     put_on_stage(stage_view::item, it, round.number);
 }
@@ -81,7 +97,7 @@ void workshop::take_close(item_state& it, const act& done, utc_seconds at) {
     round.readings.forget();
     it.ends.reset();
     // Logs of before do not tell who was there: all who had joined by now could vote.
-    attendance here = done.voters ? *done.voters : joined(round);
+    attendance here = done.voters && !has_cards() ? *done.voters : joined(round);
     // Ballots that were on their way when the server counted heads have come since.
     std::uint64_t in_groups = 0;
     for (const auto& [group, ballots] : round.voted) here.by_group[group] = std::max(here.of(group), ballots);
@@ -89,6 +105,7 @@ void workshop::take_close(item_state& it, const act& done, utc_seconds at) {
     here.all = std::max({here.all, in_groups, std::uint64_t{round.by_voter().size() - round.excluded.size()}});
     if (it.plan.ballots == secrecy::secret) here.by_group.clear();
     round.could_vote = std::move(here);
+    update_eligible(it);
     if (round.is_sealed) prepare_opening(round);
 }
 
@@ -113,12 +130,14 @@ void workshop::take_show(const act& done) {
         stage_.view = stage_view::plan;
         stage_.has_told_plan = true;
     }
+    if (done.view == "questions") stage_.view = stage_view::questions;
     item_state* it = to_change(done.item.empty() ? stage_.item : done.item);
     const bool moves = !done.item.empty() || done.round || done.option || done.view == "item" || done.view == "groups";
     if (it == nullptr || !moves) return;
     const round_number newest = it->rounds.empty() ? 0 : it->now().number;
     const round_number kept = done.item.empty() || done.item == stage_.item ? stage_.round : newest;
-    const bool hides_item = done.view == "join" || done.view == "black" || done.view == "plan";
+    const bool hides_item =
+        done.view == "join" || done.view == "black" || done.view == "plan" || done.view == "questions";
     put_on_stage(hides_item         ? stage_.view
             : done.view == "groups" ? stage_view::groups
                                     : stage_view::item,
@@ -129,7 +148,7 @@ void workshop::take_show(const act& done) {
 // Whoever joined since is as if they had never come, and the door stays shut for them too.
 void workshop::take_lock(const act& done, utc_seconds at) {
     locked_ = done.what == deed::lock;
-    if (locked_ && done.since)
+    if (locked_ && done.since && !has_cards())
         std::erase_if(participants_, [&](const auto& one) {
             if (one.second.came < *done.since || one.second.on_tablet) return false;
             --by_group_[one.second.group];
@@ -200,6 +219,7 @@ void workshop::take_item(const act& done, entry_number at, applied& into) {
         it.carried = std::move(carried);
         it.settled = settled_.contains(it.plan.id);
         if (stage_.item != done.item) return;
+        if (it.plan.questions != 0) questions_.enable(at);
         stage_.round = it.rounds.empty() ? 0 : 1;
         stage_.frozen = false;  // that picture was of other options
         return;
@@ -214,9 +234,24 @@ void workshop::take_item(const act& done, entry_number at, applied& into) {
     items_.insert(place, std::move(fresh));
 }
 
+// Questions have a message of their own, so `done` stays set only when the stage or the mode changes.
+void workshop::apply_question_command(const act& command, entry_number entry, applied& into) {
+    if (command.what == deed::show) {
+        const entry_number shown = command.question.value_or(0);
+        if (std::exchange(stage_.question, shown) != shown && shown != 0) ++stage_.questions_taken;
+        return;
+    }
+    questions_.apply(command, entry);
+    if (command.what == deed::moderate && command.question == stage_.question && command.state != "approved")
+        stage_.question = 0;
+    else if (command.what != deed::questions)
+        into.done.reset();
+}
+
 void workshop::take(const act& done, const moment& at, applied& into) {
     const stage_picture before = picture_on(*this);
     take_deed(done, at, into);
+    if (stage_.view != stage_view::questions) stage_.question = 0;
     take_look(stage_, *this, done.look, before, at.number);
 }
 
@@ -240,7 +275,18 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
             touch_what_grew(done.item, into);
             break;
         }
-        case deed::show: take_show(done); break;
+        case deed::show:
+            take_show(done);
+            if (done.view == "questions") apply_question_command(done, at.number, into);
+            break;
+        case deed::questions:
+        case deed::moderate:
+        case deed::ask:
+        case deed::upvote: apply_question_command(done, at.number, into); break;
+        case deed::cards:
+        case deed::reissue:
+        case deed::revoke: apply_card_command(done, at.number, into); break;
+        case deed::categorise: move_ideas(done, *it); break;
         case deed::freeze: {
             const item_state& on = *find(stage_.item);
             const vote_round* round = on.round(stage_.round);

@@ -50,6 +50,11 @@ std::optional<refusal> workshop::objection_to_agenda(const act& done) const {
     // A lower limit would tell small groups apart that were promised to stand together.
     if (wanted.rules.group_limit < plan_.rules.group_limit && has_ballots())
         return objected("people have voted, so group_limit can only be increased");
+    if (wanted.rules.cards != has_cards() && (!participants_.empty() || has_ballots() || !cards_.all().empty()))
+        return refusal{reason::bad_act, "admission-fixed", {}};
+    for (const voting_card& card : cards_.all())
+        if (!card.group.empty() && !wanted.has_group(card.group))
+            return objected("the group \"" + card.group + "\" has voting cards, so it cannot be removed");
     if (changes.contains("items")) return objection_to_items(wanted);
     return objection_to_groups(wanted);
 }

@@ -3,6 +3,7 @@
 #include "server/record/state/project_editing.hpp"
 #include "server/record/state/stage_look.hpp"
 
+#include <sawt/categories.hpp>
 #include <sawt/content.hpp>
 #include <sawt/workshop.hpp>
 
@@ -59,8 +60,14 @@ std::set<std::string, std::less<>> told_in(const item& plan, const vote_round& r
 std::optional<refusal> objection_to_show(
     const act& done, const item_state* it, const stage_state& stage, const workshop& in) {
     if (done.view && *done.view != "item" && *done.view != "groups" && *done.view != "join" && *done.view != "black" &&
-        *done.view != "plan")
-        return no("view must be item, groups, plan, join or black");
+        *done.view != "plan" && *done.view != "questions")
+        return no("view must be item, groups, plan, join, black or questions");
+    if (done.view == "questions" && in.questions().mode() == question_mode::off)
+        return refusal{reason::questions_closed, "", {}};
+    if (done.question && done.view != "questions") return no("question needs the view questions");
+    if (const question* shown = in.questions().find(done.question.value_or(0));
+        done.question && (shown == nullptr || !shown->is_public()))
+        return refusal{reason::unknown_question, "", {}};
     const bool needs_item = done.round || (done.view && (*done.view == "item" || *done.view == "groups"));
     if (it == nullptr) it = in.find(stage.item);
     if (needs_item && it == nullptr) return no("show needs an item");
@@ -162,7 +169,14 @@ std::optional<refusal> objection_to_stacking(const act& done, const item_state& 
     constexpr std::size_t texts_max = 100;
     if (round == nullptr) return no("the item has no such round");
     if (!is_written(it.plan)) return no("only written responses can be merged");
-    if (round->status != item_status::closed) return no("close the vote before you merge ideas");
+    if (done.what == deed::categorise) {
+        const std::vector<category> all = categories_of(it.plan);
+        if (std::none_of(all.begin(), all.end(), [&](const category& one) { return one.id == done.category; }))
+            return no("category must be one of the vote's categories");
+        if (it.is_hidden(*round)) return no("a secret vote shows nothing before it is closed");
+    } else if (round->status != item_status::closed) {
+        return no("close the vote before you merge ideas");
+    }
     if (done.texts.size() > texts_max) return no("options must be at most " + std::to_string(texts_max) + " texts");
     const auto written = written_terms(*round);
     std::set<std::string> terms;
@@ -173,7 +187,7 @@ std::optional<refusal> objection_to_stacking(const act& done, const item_state& 
         terms.insert(std::move(term));
     }
     if (done.what == deed::merge && terms.size() < 2) return no("merge needs at least two different texts");
-    return terms.empty() ? std::optional(no("part needs a text")) : std::nullopt;
+    return terms.empty() ? std::optional(no(std::string(to_text(done.what)) + " needs a text")) : std::nullopt;
 }
 
 std::optional<refusal> objection_to_hands(const act& done, const item_state& it) {
@@ -203,6 +217,10 @@ std::optional<refusal> objection_to_cover(const act& done, const item_state& it)
 }  // namespace
 
 std::optional<refusal> workshop::objection_to(const act& done) const {
+    if (done.is_from_voter() || done.what == deed::questions || done.what == deed::moderate)
+        return questions_.check(done);
+    if (done.what == deed::cards || done.what == deed::reissue || done.what == deed::revoke)
+        return check_card_command(done);
     const item_state* it = find(done.item);
     const bool names_item = done.what != deed::freeze && done.what != deed::thaw && done.what != deed::add &&
         done.what != deed::agenda && done.what != deed::lock && done.what != deed::unlock &&
@@ -213,7 +231,8 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         done.what == deed::hide || done.what == deed::countdown || done.what == deed::round ||
         done.what == deed::annul || done.what == deed::restore || done.what == deed::stands ||
         done.what == deed::refused || done.what == deed::exclude || done.what == deed::cover ||
-        done.what == deed::uncover || done.what == deed::merge || done.what == deed::part || done.what == deed::hands;
+        done.what == deed::uncover || done.what == deed::merge || done.what == deed::part || done.what == deed::hands ||
+        done.what == deed::categorise;
     if (of_votes && it->rounds.empty()) return refusal{reason::not_a_vote, "", {}};
     // Open and close mean the round they were pressed for: a countdown that ends must not close the round after it.
     if ((done.what == deed::open || done.what == deed::close) && done.round && *done.round != it->now().number)
@@ -242,10 +261,13 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
                 done, *it, done.round ? it->round(*done.round) : &it->now(), plan_.rules.group_limit);
         case deed::cover:
         case deed::uncover: return objection_to_cover(done, *it);
+        case deed::categorise:
         case deed::merge:
         case deed::part: return objection_to_stacking(done, *it, done.round ? it->round(*done.round) : &it->now());
         case deed::project: return check_project_edit(done, *it, plan_);
-        case deed::hands: return objection_to_hands(done, *it);
+        case deed::hands:
+            if (has_cards()) return refusal{reason::bad_act, "hands-with-cards", {}};
+            return objection_to_hands(done, *it);
         case deed::close:
             return it->now().status == item_status::waiting ? std::optional(refusal{reason::not_open, "", {}})
                                                             : std::nullopt;
@@ -310,6 +332,13 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         case deed::stands: return objection_to_standing(*it, done.round ? it->round(*done.round) : &it->now());
         case deed::annul:
         case deed::restore: return objection_to_annulment(done, *it, done.round ? it->round(*done.round) : &it->now());
+        case deed::questions:
+        case deed::moderate:
+        case deed::ask:
+        case deed::upvote:
+        case deed::cards:
+        case deed::reissue:
+        case deed::revoke: break;  // checked above
     }
     return no("unknown command");
 }

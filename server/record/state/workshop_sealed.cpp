@@ -5,6 +5,7 @@ namespace sawt {
 
 std::optional<refusal> workshop::objection_to(const ballot_sealed& cast) const {
     if (auto unfit = objection_to_round(cast.item, cast.round)) return unfit;
+    if (auto unfit = check_voters_against_cards(*find(cast.item), cast.voter)) return unfit;
     return find(cast.item)->now().is_sealed
         ? std::nullopt
         : std::optional(refusal{reason::bad_message, "", "the ballots of this round are not sealed"});

@@ -1,0 +1,72 @@
+// Voting cards: which were issued, and which participant holds each. It is part of the workshop's state, so log order
+// settles who claimed a card first. The cards' secret digits are not here. One owner at a time.
+#pragma once
+
+#include <sawt/entry.hpp>
+#include <sawt/refusal.hpp>
+
+#include <map>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+namespace sawt {
+
+inline constexpr std::uint32_t cards_max = 2000;
+inline constexpr std::uint32_t card_generations_max = 20;
+
+struct voting_card {
+    std::uint32_t number = 0;
+    std::string group;             // "" lets the holder choose
+    std::uint32_t generation = 1;  // rises with each reissue, which changes the card's digits
+    bool is_revoked = false;
+    std::string holder;          // a participant; "" while it is unclaimed or revoked
+    utc_seconds claimed_at = 0;  // of its first claim; 0 if it was never claimed
+
+    // The participants who held it before, each with the entry that ended their claim.
+    std::vector<std::pair<std::string, entry_number>> earlier_holders{};
+};
+
+struct card_totals {
+    std::uint64_t issued = 0;
+    std::uint64_t claimed = 0;   // cards that were claimed at least once, so no round can have more voters
+    std::uint64_t reissued = 0;  // cards that were reissued at least once
+    std::uint64_t revoked = 0;   // cards that are revoked now
+
+    std::uint64_t valid() const { return issued - revoked; }
+};
+
+class card_registry {
+public:
+    const std::vector<voting_card>& all() const { return cards_; }  // by number, from 1
+    const voting_card* find(std::uint32_t number) const;
+    const card_totals& totals() const { return totals_; }
+
+    // The valid card that this participant holds, or null.
+    const voting_card* held_by(const std::string& participant) const;
+
+    // Valid cards without a holder, by group.
+    const std::map<std::string, std::uint64_t, std::less<>>& unclaimed() const { return unclaimed_; }
+
+    // Whether another participant held the card after the entry `opened`. That one may have voted in a round that was
+    // opened then, under other pseudonyms, so the present holder may not.
+    static bool is_too_late(const voting_card& card, entry_number opened);
+
+    // For the commands `cards`, `reissue` and `revoke`. Apply only what check accepts. Returns the participant who lost
+    // the card, or "".
+    std::optional<refusal> check(const act& command) const;
+    std::string apply(const act& command, entry_number entry);
+
+    // For a join that names a card.
+    std::optional<refusal> check(const participant_joined& claim) const;
+    void apply(const participant_joined& claim, utc_seconds at);
+
+private:
+    std::vector<voting_card> cards_;
+    std::unordered_map<std::string, std::uint32_t> holders_;
+    std::map<std::string, std::uint64_t, std::less<>> unclaimed_;
+    card_totals totals_;
+};
+
+}  // namespace sawt

@@ -1,0 +1,57 @@
+// How voting cards change a workshop: who may join, and how many are entitled to vote.
+#include <sawt/workshop.hpp>
+
+#include <algorithm>
+
+namespace sawt {
+
+std::optional<refusal> workshop::check_card_command(const act& command) const {
+    if (!has_cards()) return refusal{reason::bad_act, "", "the workshop does not use voting cards"};
+    if (!command.group.empty() && !plan_.has_group(command.group))
+        return refusal{reason::bad_act, "", "the workshop has no such group"};
+    return cards_.check(command);
+}
+
+void workshop::apply_card_command(const act& command, entry_number entry, applied& into) {
+    into.lost_card = cards_.apply(command, entry);
+    if (const auto holder = participants_.find(into.lost_card); holder != participants_.end()) {
+        holder->second.has_lost_card = true;
+        ++lost_cards_;
+        --by_group_[holder->second.group];
+    }
+    for (const auto& it : items_)
+        if (!it->rounds.empty() && it->now().status == item_status::open) {
+            update_eligible(*it);
+            into.items.push_back(it->plan.id);
+        }
+}
+
+// A claim is the check-in, so it needs no group yet, and it passes a locked door.
+std::optional<refusal> workshop::check_join_with_cards(const participant_joined& came) const {
+    if (!came.name.empty()) return refusal{reason::bad_message, "", "names are not logged when voting cards are used"};
+    if (came.card != 0)
+        if (auto unfit = cards_.check(came)) return unfit;
+    const voting_card* card = came.card != 0 ? cards_.find(came.card) : cards_.held_by(came.participant);
+    if (card == nullptr) return refusal{reason::card_needed, "", {}};
+    if (!card->group.empty() && came.group != card->group)
+        return refusal{reason::bad_message, "", "a card fixes its holder's group"};
+    return came.card != 0 && came.group.empty() ? std::nullopt : objection_to_group(came.group);
+}
+
+// Ballots carry no card number, so a replay can only check their total. A room never exceeds it.
+std::optional<refusal> workshop::check_voters_against_cards(const item_state& it, const std::string& voter) const {
+    if (!has_cards() || is_by_tables(it.plan)) return std::nullopt;
+    const kept_ballots& ballots = it.now().by_voter();
+    if (ballots.size() < cards_.totals().claimed || ballots.find(voter)) return std::nullopt;
+    return refusal{reason::card_needed, "", {}};
+}
+
+// Called when the current round opens or closes, and when cards change in between.
+void workshop::update_eligible(item_state& it) {
+    const electorate& declared = it.plan.entitled;
+    if (declared.eligible || is_by_tables(it.plan) || (!has_cards() && !declared.follows_cards)) return;
+    const std::uint64_t entitled = has_cards() ? cards_.totals().valid() : voters();
+    it.now().box->set_eligible(std::max({entitled, it.now().ballots_told(), std::uint64_t{1}}));
+}
+
+}  // namespace sawt
