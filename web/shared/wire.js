@@ -231,7 +231,7 @@ export const BYE = 'bye';
 /** @typedef {Partial<Record<keyof Project, Record<string, string>>>} Translations by question, then by language */
 /** @typedef {{corrected?:Project, hidden?:true|(keyof Project)[]}} ProjectEdit */
 /** @typedef {ProjectEdit & {base:number, written:Project, translations?:Translations}} EditableProject */
-/** @typedef {{voter:string, token:string, group:string|null, name?:string|null, outside?:true, entries?:Record<string, number>, left_out?:string[], card?:number, needs_card?:true, card_problem?:string, too_late?:string[]}} You outside: the door was locked before this voter came; entries: of the ballots that stand, by ITEM/ROUND; left_out: those of them that are not counted */
+/** @typedef {{voter:string, token:string, group:string|null, name?:string|null, outside?:true, entries?:Record<string, number>, left_out?:string[], card?:number, card_group?:true, needs_card?:true, card_problem?:string, too_late?:string[]}} You outside: the door was locked before this voter came; entries: of the ballots that stand, by ITEM/ROUND; left_out: those of them that are not counted */
 /** @typedef {{reason:string, retry_ms:number|null, text:string}} Bye */
 /** @typedef {{above:number, upto?:number}} Cost */
 /** @typedef {Omit<Project, 'cost'> & {item:string, id:string, table:string, cost?:Cost, void?:boolean, chosen?:boolean, votes?:number, helpers?:number, translations?:Translations}} PlanProject */

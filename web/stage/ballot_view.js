@@ -2,6 +2,7 @@
 // "87 of 142 have voted". Also before it opens, and between closing and reveal.
 
 import { el, keyed, setAttr, setShown, setText, setVar, setWords } from '../shared/dom.js';
+import { createImage, setImage } from '../shared/images.js';
 import { pendingText, staysHidden } from '../shared/result_status.js';
 import { ruleParts } from '../shared/rules.js';
 import { firstThatFits, holds } from './fit.js';
@@ -19,6 +20,7 @@ const LARGE = [5, 4.5, FULL];
 const SMALLEST = 2.6;
 const SMALL = [3.6, 3.3, 3, 2.8, SMALLEST];
 const PER_PAGE = [12, 10, 8, 6, 4, 2, 1];
+const PICTURES_PER_PAGE = [8, 6, 4, 3, 2];
 
 /** @param {Wall} wall */
 export function createBallotView(wall) {
@@ -52,8 +54,12 @@ export function createBallotView(wall) {
       shown,
       ({ id }) => id,
       createLine,
-      (node, { id, text }) => {
-        const [number, line] = node.children;
+      (node, { id, text, image }) => {
+        const [number, line, frame] = node.children,
+          [picture] = frame.children;
+        setShown(frame, hasPictures(options));
+        setShown(picture, image !== undefined);
+        if (image) setImage(picture, wall.code, image, 'full', i18n.pick(image.alt).text);
         setText(number, i18n.number(options.findIndex((each) => each.id === id) + 1));
         setWords(line.children[0], i18n.pick(text));
       },
@@ -72,6 +78,7 @@ export function createBallotView(wall) {
       setShown(turnout.root, scene.status !== 'waiting');
       turnout.update(scene, state, came);
       setAttr(root, 'data-status', scene.status);
+      setAttr(list, 'data-pictures', hasPictures(options));
       const said = standing.textContent;
       const pending = scene.item ? pendingText(i18n, state, scene.item, scene.tally) : '';
       setText(
@@ -86,13 +93,14 @@ export function createBallotView(wall) {
       setText(check_code, scene.check ?? '');
       if (!refit && said === standing.textContent) return draw(options);
       firstThatFits(
-        candidatesFor(options.length),
+        hasPictures(options) ? tilesFor(options.length) : candidatesFor(options.length),
         ({ per, size, columns, dense }) => {
           per_page = per;
           draw(options);
           setAttr(root, 'data-dense', dense);
           setVar(list, '--type', size);
           setAttr(list, 'data-columns', columns);
+          setVar(list, '--columns', columns);
         },
         () =>
           pager.every(() => {
@@ -126,6 +134,18 @@ function candidatesFor(count) {
   );
 }
 
+/** @param {Option[]} options */
+const hasPictures = (options) => options.some(({ image }) => image);
+
+/** Pictures stand in one row, or in two from five on, and get the height that a dense page leaves. @param {number} count */
+function tilesFor(count) {
+  return PICTURES_PER_PAGE.filter((per, at) => at === 0 || per < count).map((per) => {
+    const most = Math.ceil(count / Math.ceil(count / per)),
+      columns = most > 4 ? Math.ceil(most / 2) : most;
+    return [FULL, ...SMALL].map((size) => ({ per, size, columns, dense: true, compact: size === SMALLEST }));
+  });
+}
+
 /** @param {Option} option */
 function createLine({ id }) {
   return el(
@@ -133,5 +153,6 @@ function createLine({ id }) {
     { class: 'paper-line', 'data-option': id },
     el('span', { class: 'badge num' }),
     el('span', null, el('bdi', { class: 'paper-text' })),
+    el('span', { class: 'option-picture' }, createImage('')),
   );
 }

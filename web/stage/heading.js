@@ -3,7 +3,9 @@
 // the samples for real results.
 
 import { createAnnulledNote } from '../shared/annulled.js';
-import { el, setAttr, setShown, setText, setWords } from '../shared/dom.js';
+import { categoriesOf } from '../shared/categories.js';
+import { el, keyed, setAttr, setShown, setText, setWords } from '../shared/dom.js';
+import { createLogos } from '../shared/logos.js';
 import { badgeText, secrecyOf } from '../shared/secrecy.js';
 import { lags } from '../shared/result.js';
 import { toneOf, verdictParts } from '../shared/sheet.js';
@@ -76,16 +78,19 @@ export function createHeading({ i18n }) {
     standing = el('p', { class: 'verdict-note' });
   const second_line = el('p', { class: 'second' }, second),
     note_line = el('p', { class: 'note' }, note);
-  const annulled = createAnnulledNote(i18n);
+  const annulled = createAnnulledNote(i18n),
+    logos = createLogos(i18n, 'small'),
+    categories = el('ul', { class: 'category-names' });
   const root = el(
     'header',
     { class: 'heading' },
-    el('p', { class: 'eyebrow' }, status, sample, secrecy, round, locked, place),
+    el('p', { class: 'eyebrow' }, status, sample, secrecy, round, locked, place, logos.root),
     question,
     verdict,
     standing,
     second_line,
     note_line,
+    categories,
     annulled.root,
   );
   return {
@@ -133,6 +138,16 @@ export function createHeading({ i18n }) {
       setWords(second, next);
       setShown(note_line, with_note && scene.item?.note !== undefined);
       setWords(note, i18n.pick(scene.item?.note));
+      const names = with_note ? categoriesOf(scene.item) : [];
+      setShown(categories, names.length > 0);
+      keyed(
+        categories,
+        names,
+        ({ id }) => id,
+        () => el('li', { class: 'tag' }),
+        (node, category) => setWords(node, i18n.pick(category.name)),
+      );
+      logos.update(workshop);
       annulled.update(scene.item, scene.round);
     },
   };

@@ -2,6 +2,7 @@
 // height; address and code stand under it in digits that the last row can read; the hall's Wi-Fi has its own picture.
 
 import { el, setAttr, setShown, setText, setWords } from '../shared/dom.js';
+import { createLogos } from '../shared/logos.js';
 import { canBeTyped, qrElement } from '../shared/qr.js';
 import { showSampleLabel } from '../shared/sample_label.js';
 import { secondOf } from './texts.js';
@@ -32,6 +33,8 @@ export function createJoinView({ i18n }) {
   const code = el('bdi', { class: 'join-code code', dir: 'ltr' });
   const or = el('p', { class: 'join-or' });
   const locked = el('p', { class: 'join-stay', 'data-locked': '' });
+  const card = el('p', { class: 'join-card', 'data-card-needed': '' }),
+    logos = createLogos(i18n, 'full');
   const connected = el('b', { class: 'join-number num' });
   const connected_rest = el('span', { class: 'join-connected-rest' });
   const root = el(
@@ -40,10 +43,10 @@ export function createJoinView({ i18n }) {
     el(
       'div',
       { class: 'join-start' },
-      el('header', null, el('p', { class: 'eyebrow' }, sample), title_line, second_line),
+      el('header', null, el('p', { class: 'eyebrow' }, logos.root, sample), title_line, second_line),
       wifi.root,
       invite,
-      el('div', { class: 'join-connected' }, el('p', null, connected, ' ', connected_rest), locked),
+      el('div', { class: 'join-connected' }, card, el('p', null, connected, ' ', connected_rest), locked),
     ),
     el(
       'section',
@@ -104,6 +107,9 @@ export function createJoinView({ i18n }) {
       setText(connected_rest, i18n.t('connected', { n: room.connected }));
       setShown(locked, room.locked === true);
       setText(locked, i18n.t('door_closed_join'));
+      setShown(card, workshop.admission === 'cards');
+      setText(card, i18n.t('join_card'));
+      logos.update(workshop);
       setAttr(root, 'data-connected', room.connected);
       drawPictures(state);
     },

@@ -33,7 +33,7 @@ export function createRail(wall, root) {
         state.join !== null &&
         state.stage.corner !== false &&
         !state.room.locked && // nobody is asked in through a locked door
-        !['join', 'black', 'poster', 'plan'].includes(scene.view) &&
+        !['join', 'deck', 'black', 'poster', 'plan'].includes(scene.view) &&
         !scene.qr;
       setShown(corner.root, join);
       if (join) corner.update(state);

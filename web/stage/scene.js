@@ -10,7 +10,7 @@ import { stageItem, tallyOf } from '../shared/store.js';
 /** @typedef {import('../shared/store.js').State} State */
 /** @typedef {import('../shared/wire.js').Item} Item */
 /** @typedef {import('../shared/wire.js').Tally} Tally */
-/** @typedef {'join'|'slide'|'swot'|'hidden'|'results'|'groups'|'tables'|'poster'|'plan'|'black'|'closed'} View */
+/** @typedef {'join'|'slide'|'deck'|'questions'|'question'|'swot'|'hidden'|'results'|'groups'|'tables'|'poster'|'plan'|'black'|'closed'} View */
 
 /**
  * @typedef {object} Scene
@@ -27,6 +27,7 @@ import { stageItem, tallyOf } from '../shared/store.js';
  * @property {number|null} ends when its countdown ends, in server time
  * @property {boolean} uncut the cut by group was asked for, and a secret vote has none
  * @property {string} [option] the one project of a table that is on the wall
+ * @property {import('../shared/wire.js').Question} [question] the audience question that is shown large
  * @property {boolean} frozen
  * @property {boolean} qr the facilitator put the QR picture over the view
  */
@@ -54,7 +55,14 @@ export function sceneOf(state) {
   };
   if (stage.view === 'black') return { ...scene, view: 'black' };
   if (stage.view === 'plan') return { ...scene, view: 'plan' };
+  if (stage.view === 'questions') {
+    // The text comes from the snapshot alone, so a hidden question goes with whichever message arrives first.
+    const question = state.questions?.list.find((each) => each.question === stage.question);
+    return { ...scene, view: question ? 'question' : 'questions', item: item?.questions ? item : null, question };
+  }
   if (stage.view === 'join' || item === null) return { ...scene, qr: false };
+  if (item.questions) return { ...scene, view: 'questions', item };
+  if (item.deck && item.image) return { ...scene, view: 'deck', item };
   if (item.kind !== 'vote') return { ...scene, view: item.kind === 'swot' ? 'swot' : 'slide', item };
   const asked = stage.round ?? item.round,
     idle = idleRound(state, item, asked);

@@ -13,9 +13,11 @@ export function sentenceOf(scene, room, i18n) {
   const { item, view, status, tally } = scene;
   if (view === 'black') return i18n.t('key_black');
   if (view === 'plan') return i18n.t('plan');
+  if (scene.question) return scene.question.text;
+  if (view === 'questions' && !item) return i18n.t('qa_title');
   if (!item) return i18n.t('join_title');
   const title = i18n.pick(item.title).text;
-  if (view === 'slide' || view === 'swot') return title;
+  if (item.kind !== 'vote') return title;
   if (isByTables(item)) return `${title}. ${statusOf(i18n, scene).text}`;
   if (view === 'hidden' || !tally?.result) {
     if (status === 'waiting') return `${title}. ${statusOf(i18n, scene).text}`;

@@ -1,12 +1,14 @@
 // The projector's page: /stage/482913#key=… shows what the facilitator puts on the wall.
 //
 // Hooks that tests and other tools may rely on:
-//   #wall[data-view]        waiting | join | slide | swot | hidden | results | groups | tables | poster | plan | black | closed
+//   #wall[data-view]        waiting | join | slide | deck | swot | hidden | results | groups | tables | poster | plan | black | closed |
+//                           questions | question
 //                           (closed: a closed round whose result may be seen; before that it is hidden[data-status=closed])
 //   #wall[data-status]      waiting | open | closed, of the round on the wall; [data-round], [data-item], [data-frozen]
 //   [data-option="ID"]      a row: on hidden the option as on the paper, on results and closed with data-count (as on the wire) and
 //                           data-lead; on groups a table row whose cells have data-group and data-count
 //   .envelope, .card[data-pile]   ideas: one for each ballot until they are opened, then one for each stack; a pile has several texts
+//   [data-category="ID"]    the cards of one category; [data-question="ID"] an audience question; img.deck-page a page of a deck
 //   .tile[data-table][data-answers]   a table that writes; [data-answer] a question on its poster; .objective[data-option] on the plan,
 //                           after a .chosen-card[data-project] for each selected project
 //   .turnout[data-voted][data-voters], [data-since]   the counter, and what came since a freeze
@@ -20,6 +22,7 @@
 //   #status                 the one polite status region
 
 import { words } from '#words/core+result+swot+pages+phone/scores+sheet+pictures+wall+costs+plan+loose_ends+stage';
+import { applyAccent } from '../shared/accent.js';
 import { setAttr, setText } from '../shared/dom.js';
 import { createI18n } from '../shared/i18n.js';
 import { connectWith } from '../shared/key_socket.js';
@@ -43,6 +46,7 @@ import { createHelp } from './help.js';
 import { WORKINGS } from './pictures/index.js';
 import { isSorted } from './results_view.js';
 import { postersOf, sceneOf } from './scene.js';
+import { createSlideImages } from './slide_images.js';
 import { createTools } from './tools.js';
 import { heldTogether } from './texts.js';
 import { turnOf } from './turns.js';
@@ -53,6 +57,8 @@ import { keepAwake, toggleFull, watchKeys, watchPointer, watchSize } from './pre
  * @property {import('../shared/i18n.js').I18n} i18n
  * @property {ReturnType<typeof openPrefs>} prefs
  * @property {Pager} pager
+ * @property {string} code of the workshop
+ * @property {ReturnType<typeof createSlideImages>} images
  * @property {() => number} now the server's time in milliseconds
  * @property {() => import('../shared/wire.js').Plan|null} plan as it was told last
  * @property {() => number} since when the picture that is on all walls came there, in the server's time
@@ -83,6 +89,11 @@ const wall = {
   i18n,
   prefs,
   pager: new Pager(),
+  code: code ?? '',
+  images: createSlideImages(code ?? '', () => {
+    pace.hurry();
+    store.schedule();
+  }),
   now: () => socket?.now() ?? Date.now(),
   since: () => since,
   plan: () => plan,
@@ -111,6 +122,7 @@ function show() {
   const { workshop, stage } = store.state;
   // A hall is lit: dark only where someone chose it.
   setAttr(document.documentElement, 'data-theme', stage.theme ?? 'light');
+  applyAccent(document.documentElement, workshop?.branding?.accent, stage.theme ?? 'light');
   if (workshop) {
     i18n.setDigits(workshop.digits ?? 'latn');
     i18n.setLang(language.resolve(store.state));

@@ -1,6 +1,7 @@
-// A slide (title and note) and the SWOT board: texts as large as they fit, in quadrants of equal weight.
+// A slide (title, note and picture) and the SWOT board: texts as large as they fit, in quadrants of equal weight.
 
-import { el, keyed, setShown, setText, setVar, setWords, svg } from '../shared/dom.js';
+import { el, keyed, setAttr, setShown, setText, setVar, setWords, svg } from '../shared/dom.js';
+import { createLogos } from '../shared/logos.js';
 import { QUARTERS } from '../shared/quarters.js';
 import { showSampleLabel } from '../shared/sample_label.js';
 import { firstThatFits, holds } from './fit.js';
@@ -28,7 +29,28 @@ export function createSlideView(wall) {
     note_line = el('p', { class: 'slide-note' }, note);
   const body = el('div', { class: 'slide-body' }, el('h1', { class: 'slide-title' }, title), second_line, note_line);
   const frame = el('div', { class: 'slide-frame' }, body);
-  const root = el('article', { class: 'slide' }, el('p', { class: 'eyebrow' }, sample, place), frame);
+  const logos = createLogos(i18n, 'small'),
+    picture = el('div', { class: 'slide-picture' });
+  const root = el(
+    'article',
+    { class: 'slide' },
+    el('p', { class: 'eyebrow' }, sample, place, logos.root),
+    frame,
+    picture,
+  );
+
+  /** @param {import('../shared/wire.js').Item} item */
+  function showPicture({ image, note: text }) {
+    const loaded = image && wall.images.get(image.full),
+      node = loaded?.status === 'ready' ? loaded.node : null;
+    setAttr(root, 'data-picture', node && (text === undefined ? 'below' : 'beside'));
+    setShown(picture, node !== null);
+    if (!node) return;
+    setAttr(node, 'class', null);
+    setAttr(node, 'alt', i18n.pick(image?.alt).text);
+    if (node.parentNode !== picture) picture.replaceChildren(node);
+  }
+
   return {
     root,
     /** @param {Scene} scene @param {State} state @param {boolean} refit */
@@ -43,12 +65,14 @@ export function createSlideView(wall) {
       setWords(second, next);
       setShown(note_line, item.note !== undefined);
       setWords(note, i18n.pick(item.note));
+      logos.update(workshop);
+      showPicture(item);
       if (!refit) return;
       const sizes = TITLES.flatMap((size, index) =>
         LINES.slice(index, index + 2).map((line) => ({ size, line, compact: false })),
       );
       firstThatFits(
-        [[...sizes, { size: 5, line: 2.6, compact: true }]],
+        [[...sizes, ...[5, 4].map((size) => ({ size, line: SMALLEST, compact: true }))]],
         ({ size, line }) => {
           setVar(body, '--title', size);
           setVar(body, '--line', line);

@@ -5,6 +5,7 @@ import { setAttr, setText } from '../shared/dom.js';
 import { isCards } from '../shared/stacks.js';
 import { Announcer } from './announcer.js';
 import { createBallotView } from './ballot_view.js';
+import { createDeckView } from './deck_view.js';
 import { createEnvelopesView } from './envelopes.js';
 import { createGroupsView } from './groups_view.js';
 import { createJoinView } from './join_view.js';
@@ -12,6 +13,7 @@ import { hold } from './latch.js';
 import { createOver } from './over.js';
 import { createPlanView } from './plan_view.js';
 import { createPosterView } from './poster_view.js';
+import { createQuestionView, createQuestionsView } from './questions_view.js';
 import { createRail } from './rail.js';
 import { createResultsView } from './results_view.js';
 import { sceneOf } from './scene.js';
@@ -29,6 +31,9 @@ import { createSlideView, createSwotView } from './text_views.js';
 const VIEWS = {
   join: createJoinView,
   slide: createSlideView,
+  deck: createDeckView,
+  questions: createQuestionsView,
+  question: createQuestionView,
   swot: createSwotView,
   hidden: createBallotView,
   envelopes: createEnvelopesView,
@@ -73,6 +78,11 @@ export function createWall(wall, places) {
       over.update(null, state, link);
       return;
     }
+    const image = scene.item?.image && ['slide', 'deck'].includes(scene.view) && wall.images.get(scene.item.image.full),
+      loaded = image ? image.status : null;
+    if (loaded === 'loading') return; // the previous view stays until the image can be drawn
+    if (loaded === 'missing') scene.view = 'slide';
+    if (state.stage.next_image) wall.images.get(state.stage.next_image);
     follow(state);
     held = hold(held, scene.tally, scene.frozen);
     scene.tally = held.held;
@@ -87,6 +97,7 @@ export function createWall(wall, places) {
       scene.view,
       scene.item,
       scene.option,
+      loaded,
       state.workshop,
       i18n.lang,
       i18n.digits,

@@ -1,7 +1,9 @@
 // Which picture tells a form of result, and which have a working that shows how it came about.
 
+import { categoriesOf } from '../../shared/categories.js';
 import { isCards } from '../../shared/stacks.js';
 import { createCards } from './cards.js';
+import { createCategoryBoard } from './category_board.js';
 import { createPlane } from './matrix.js';
 import { createOutcome } from './outcome.js';
 import { createRoundsPicture } from './rounds.js';
@@ -16,6 +18,7 @@ import { createWordsPicture } from './word_cloud.js';
 export function pictureOf(item) {
   const form = item.form?.result ?? 'sums';
   if (form !== 'words' && form !== 'sheets') return (wall, view) => createOutcome(wall, view, form);
+  if (categoriesOf(item).length > 0) return createCategoryBoard;
   return isCards(item) ? createCards : createWordsPicture;
 }
 

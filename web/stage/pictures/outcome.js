@@ -2,6 +2,7 @@
 // for every form of result; how a form came about is told by its working (index.js) and its tables.
 
 import { el, setAttr } from '../../shared/dom.js';
+import { imageUrl } from '../../shared/images.js';
 import { cellText } from '../../shared/sheet.js';
 import { fitRows } from '../rows_fit.js';
 import { pagesOf } from '../scale.js';
@@ -72,7 +73,7 @@ const FORMS = {
 };
 
 /** @param {import('../stage.js').Wall} wall @param {HTMLElement} view @param {keyof typeof FORMS} of */
-export function createOutcome({ i18n, pager }, view, of) {
+export function createOutcome({ i18n, pager, code }, view, of) {
   const form = FORMS[of];
   const drawing = form.drawing(i18n),
     rows = createRows(of);
@@ -99,11 +100,16 @@ export function createOutcome({ i18n, pager }, view, of) {
     // A number that is no share of the votes says what it counts.
     const [figure, beside] = form.heads ?? (told.item.form?.shares ? [] : [told.item.form?.unit]);
     const is_empty = told.final && told.counted === 0;
+    const pictures = new Map(
+      told.item.options?.flatMap(({ id, image }) => (image ? [[id, imageUrl(code, image.small)]] : [])),
+    );
+    setAttr(rows.root, 'data-pictures', pictures.size > 0);
     rows.draw(
       pages[pager.page].map((id) => ({
         id,
         mark: form.placed ? place(told, id) : i18n.number(told.number(id)),
         label: told.label(id),
+        picture: pictures.get(id),
         tie: told.tie(id),
         lead: told.adopted.has(id),
         count: valueOf(told, id),

@@ -2,6 +2,7 @@
 // beside it. All rows stand on the columns of one grid, so that what is drawn has one scale and nothing is cut.
 
 import { el, keyed, setAttr, setShown, setText, setVar, setWords, svg } from '../../shared/dom.js';
+import { createImage } from '../../shared/images.js';
 
 /** @typedef {import('../../shared/dom.js').Words} Words */
 /**
@@ -9,6 +10,7 @@ import { el, keyed, setAttr, setShown, setText, setVar, setWords, svg } from '..
  * @property {string} id
  * @property {string} [mark] the option's number on the ballot paper, or its place
  * @property {Words} label
+ * @property {string} [picture] the URL of the option's picture
  * @property {string} [tie] stands under the name: to whom it lost without fewer votes
  * @property {string} [figure]
  * @property {string} [beside]
@@ -45,13 +47,15 @@ export function createRows(name) {
         ({ id }) => id,
         createRow,
         (node, row, index) => {
-          const [mark, text, place, figure, beside, before, tie] = node.children;
+          const [mark, text, place, figure, beside, before, tie, picture] = node.children;
           const label = text.children[1];
           setAttr(node, 'data-lead', !!row.lead);
           setAttr(node, 'data-count', row.count ?? null);
           setAttr(node, 'data-state', row.state ?? null);
           setText(mark, row.mark ?? '');
           setWords(label, row.label);
+          setAttr(picture, 'src', row.picture);
+          setShown(picture, !!row.picture);
           setText(tie, row.tie ?? '');
           setShown(tie, !!row.tie);
           for (const [cell, words, is_there] of /** @type {[Element, string|undefined, boolean][]} */ ([
@@ -87,6 +91,7 @@ function createRow({ id }) {
     el('span', { class: 'row-beside num' }),
     el('span', { class: 'row-before num' }),
     el('span', { class: 'row-tie' }),
+    createImage('row-picture'),
   );
 }
 
