@@ -42,7 +42,19 @@ function entriesOf(web) {
         .filter((one) => one.isDirectory())
         .map(({ name }) => join(kinds, name))
     : [];
-  const others = ['code', 'receipts', 'results', 'secrecy', 'swot', 'tablet', 'thread']
+  const others = [
+    'branding',
+    'card',
+    'code',
+    'pictures',
+    'questions',
+    'receipts',
+    'results',
+    'secrecy',
+    'swot',
+    'tablet',
+    'thread',
+  ]
     .map((name) => join(web, page, name))
     .filter((folder) => existsSync(folder));
   return [...folders.sort(), ...others].map((folder) => {

@@ -18,8 +18,8 @@ export const first = { parts: {} };
 function begin() {
   const workshop = JSON.parse(place('now').textContent || 'null'),
     storage = openStorage(namespaceOf(workshop?.code));
-  // Whether somebody may vote behind a locked door, or on the tablet, only the server knows.
-  if (!workshop || tablet || (workshop.locked && !storage.get('inside'))) return;
+  // Whether somebody may vote behind a locked door, with a card, or on the tablet, only the server knows.
+  if (!workshop || tablet || ((workshop.locked || workshop.admission === 'cards') && !storage.get('inside'))) return;
   first.workshop = workshop;
   for (const [name, make] of Object.entries(/** @type {any} */ (self).parts))
     make((/** @type {object} */ part) => dress((first.parts[name] = part)));

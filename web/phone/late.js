@@ -8,11 +8,15 @@ import { pauseAfter } from '../shared/retry.js';
 
 /** The packing puts the addresses here that may be kept for ever. @type {Record<string, string>} */
 const ADDRESSES = {
+  branding: '/m/branding.js',
   budget: '/m/budget.js',
+  card: '/m/card.js',
   code: '/m/code.js',
   matrix: '/m/matrix.js',
   pairs: '/m/pairs.js',
+  pictures: '/m/pictures.js',
   points: '/m/points.js',
+  questions: '/m/questions.js',
   ranking: '/m/ranking.js',
   receipts: '/m/receipts.js',
   results: '/m/results.js',

@@ -6,15 +6,15 @@ import { partOf } from './kinds.js';
 
 /** @typedef {import('../shared/wire.js').Item} Item */
 
-/** @param {import('../shared/store.js').State} state @param {Item|null} shown @returns {string[]} */
-export function wantedParts({ workshop, items, order, stage }, shown) {
+/** @param {import('../shared/store.js').State} state @param {Item|null} shown @param {string[]} [extras] needed before the votes to come @returns {string[]} */
+export function wantedParts({ workshop, items, order, stage }, shown, extras = []) {
   const all = order.map((id) => items[id]),
     known = [shown ?? items[stage.item ?? ''], ...all.filter((item) => item?.status === 'open'), ...all];
   const parts = known.flatMap((item) => [
     isPlain(item) ? '' : 'secrecy',
     item?.kind === 'swot' ? 'swot' : partOf(item?.form?.ballot),
   ]);
-  return [...new Set([...parts, ...(workshop?.ballots ?? []).map(partOf), 'results'])].filter(Boolean);
+  return [...new Set([...parts, ...extras, ...(workshop?.ballots ?? []).map(partOf), 'results'])].filter(Boolean);
 }
 
 /**

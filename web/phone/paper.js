@@ -1,7 +1,7 @@
 // The rows of a ballot paper: each option with its number and text, and beside or under them what its kind of ballot puts
 // there. A touch is shown before anything travels. The paper keeps no state of its own.
 
-import { el, keyed, setClass, setShown, setText, setWords } from '../shared/dom.js';
+import { el, keyed, setAttr, setClass, setShown, setText, setWords } from '../shared/dom.js';
 import { shownOptions } from './order.js';
 
 /** @typedef {import('./kinds.js').I18n} I18n */
@@ -55,7 +55,9 @@ export function textElements() {
 
 /** @param {I18n} i18n @param {Element} node @param {Row} row */
 export function showText(i18n, node, { option, number }) {
-  const [name, detail] = /** @type {HTMLElement} */ (node.querySelector('.option-text')).children;
+  const text = /** @type {HTMLElement} */ (node.querySelector('.option-text')),
+    [name, detail] = text.children;
+  setAttr(text, 'data-image', !!option.image);
   setText(/** @type {Element} */ (node.querySelector('.badge')), i18n.number(number));
   setWords(name, i18n.pick(option.text));
   setWords(detail, i18n.pick(option.detail));

@@ -3,7 +3,7 @@
 //
 // For tests, stable marks in the page:
 //   data-link     connecting | socket | requests | none     on body: how the server is heard
-//   data-view     join | group | waiting | slide | swot | vote | closed | results | receipts   (one at a time, in main)
+//   data-view     join | group | waiting | slide | swot | vote | closed | results | receipts | questions | card   (one at a time, in main)
 //   data-paper    coming | there    on the view vote: the module of its kind of ballot
 //   data-state    draft | kept | counted | refused          on the views vote, closed and results
 //   data-option   the id of an option on the ballot paper and in the bars; data-points its points on the paper
@@ -19,6 +19,7 @@ import { LANGS, LANGUAGES } from '../shared/i18n.js';
 import { markElement } from '../shared/mark.js';
 import { empty } from '../shared/store.js';
 import { nameTab } from '../shared/tab.js';
+import { extrasIn, wantedExtras } from './extras.js';
 import { first } from './first.js';
 import { loadFont } from './font.js';
 import { createGroupView, createSegments, groupIn } from './group-view.js';
@@ -212,13 +213,21 @@ function show() {
   if (state.workshop) i18n.setDigits(state.workshop.digits);
   if (tablet) late.want(['tablet']);
   const turns = tablet && late.get('tablet'); // who has the tablet comes before what the wall shows
-  const wished = viewOf(tablet && !turns ? empty : state, { ...wish, no_group: session.storage.get('no_group') }),
+  // Until its module is there, a page that needs a card still says that it is connecting.
+  const lacks_module = (tablet && !turns) || (state.you?.needs_card && !late.get('card'));
+  const wished = viewOf(lacks_module ? empty : state, { ...wish, no_group: session.storage.get('no_group') }),
     view = turns ? turns.turnOf(wished, session) : wished,
     { item } = view;
   const { voting, heard } = session;
   const has_receipts = !tablet && Object.keys({ ...state.mine, ...voting.receipts() }).length > 0;
   // The welcome goes first on a slow link, unless the paper is missing.
-  if (heard || (item && !kindOf(item))) late.want([...wantedParts(state, item), ...(has_receipts ? ['receipts'] : [])]);
+  const extras = wantedExtras(state).filter((name) => !tablet || name !== 'questions');
+  if (heard || (item && !kindOf(item)))
+    late.want([
+      ...(state.you?.needs_card ? ['card'] : []),
+      ...wantedParts(state, item, extras),
+      ...(has_receipts ? ['receipts'] : []),
+    ]);
   const clock = { now: session.now(), local: Date.now() },
     failed = connection.phase === 'ended',
     context = contextFor(session, item?.id);
@@ -226,35 +235,43 @@ function show() {
     view.name === 'vote' && item && voting.standing(item, view.round, state.mine[item.id]).name !== 'counted';
   if (paper && location.hash === RECEIPTS) history.replaceState(null, '', addressOf(session.code)); // a vote comes first, and nobody is taken away from what was sent
   const receipts = heard && location.hash === RECEIPTS;
+  let screen = /** @type {import('./extras.js').Screen|null|undefined} */ (null);
+  if (!failed && !receipts) for (const extra of extrasIn(late)) screen ??= extra.screenOf?.(context, view);
   session.need(neededItems(session, location.hash === RECEIPTS || !!tablet, !!late.get('thread')));
   setAttr(document.body, 'data-link', failed ? 'none' : (session.by ?? 'connecting'));
   setText(receipts_link, i18n.t('receipts'));
-  setShown(receipts_link, has_receipts && !paper && !receipts);
-  const several = tablet || failed || receipts || view.name === 'group' ? [] : choices(state);
+  setShown(receipts_link, has_receipts && !paper && !receipts && !screen);
+  const several = tablet || failed || receipts || screen || view.name === 'group' ? [] : choices(state);
   setShown(tabs.root, several.length > 1);
   tabs.update(
     several.map(({ id, title }) => ({ value: id, words: i18n.pick(title) })),
     item?.id ?? '',
     i18n.t('open_votes'),
   );
-  const quiet = failed || receipts || ['vote', 'group'].includes(view.name);
-  (turns || late.get('results'))?.showBetween(between, context, state, { quiet, shown: item?.id, name: view.name });
-  const name = failed ? 'failed' : receipts ? 'receipts' : view.name === 'waiting' && item ? 'soon' : view.name;
+  const quiet = failed || receipts || !!screen || ['vote', 'group'].includes(view.name);
+  (turns || late.get('results'))?.showBetween(between, context, state, {
+    quiet,
+    shown: item?.id,
+    name: screen?.name ?? view.name,
+  });
+  const name =
+    screen?.name ?? (failed ? 'failed' : receipts ? 'receipts' : view.name === 'waiting' && item ? 'soon' : view.name);
   mount(
-    failed || receipts
+    failed || receipts || screen
       ? name
       : `${name}/${item?.id ?? ''}/${view.round}/${item?.method}/${item?.options?.map((/** @type {{id: string}} */ { id }) => id)}`,
-    () => (VIEWS[name] ?? turns.createTurn)(context, voting, /** @type {any} */ (item)),
+    () => (screen?.create ?? VIEWS[name] ?? turns.createTurn)(context, voting, /** @type {any} */ (item)),
     (it) =>
       it.update(state, view, clock, {
         failed,
         why: connection.text,
         slow: failed || connection.lost_ms >= LOST_MS,
-        heard,
+        heard: heard && !lacks_module,
       }),
     state,
   );
   late.get('receipts')?.watch(main, context, state, item?.id);
+  for (const extra of extrasIn(late)) extra.decorate?.(main, context, { name, item });
   if (heard) loadFont(i18n.dir);
 }
 

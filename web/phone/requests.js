@@ -1,6 +1,6 @@
 // What a phone says by ordinary requests, where no socket gets through. Each one proves the voter by itself.
 
-import { long_code, tablet } from './identity.js';
+import { long_code } from './identity.js';
 import { sealed } from './sealed.js';
 
 /** @typedef {import('../shared/wire.js').Message} Message */
@@ -10,16 +10,16 @@ const HELD_MS = 20000; // so long the server holds a hello that would be told no
 
 export const in_the_open = location.protocol === 'http:';
 
-/** @param {string} code @param {() => string} token @param {() => string} lang */
-export function createRequests(code, token, lang) {
+/** @param {string} code @param {() => string} credentials @param {() => string} lang */
+export function createRequests(code, credentials, lang) {
   let spare = /** @type {import('./sealed.js').Seal|null} */ (null); // came with the last answer
 
-  /** @param {Message} message a cast or a hello @returns {Promise<Message|null>} null where no answer of the server came */
+  /** @param {Message} message a cast, hello, ask or upvote @returns {Promise<Message|null>} null where no answer of the server came */
   return async function post(message, stop = new AbortController()) {
     const limit = setTimeout(() => stop.abort(), LIMIT_MS + (message.tag ? HELD_MS : 0)),
       { signal } = stop,
-      path = `/api/workshops/${code}/${message.type}`,
-      voter = `${token()}~${tablet}`, // now: the tablet may be in other hands when the number has come
+      path = `/api/workshops/${code}/${/ask|upvote/.test(message.type) ? 'questions' : message.type}`,
+      voter = credentials(), // now: the tablet may be in other hands when the number has come
       body = JSON.stringify(message);
     let by = message.tag ? spare : null;
     spare = null;

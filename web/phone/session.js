@@ -42,24 +42,26 @@ export async function voterStorage(code) {
 /** @param {string} code @param {import('./kept.js').Kept} storage @param {Page} page */
 export function openSession(code, storage, page) {
   const store = createStore(page.show),
-    token = () => storage.get('token');
+    token = () => storage.get('token'),
+    card = () => storage.get('claim') ?? undefined, // a phone keeps its code until it is accepted, the tablet for the turn
+    credentials = () => `${token()}~${tablet}${card() ? `~${card()}` : ''}`;
   let connection = /** @type {import('../shared/socket.js').State} */ ({ phase: 'connecting', lost_ms: 0 });
   let heard = false, // a welcome, and not only what came with the page
     renewed = false,
-    shown_token = '';
+    shown_token = '',
+    card_problem = '',
+    subscribed = false,
+    listener = /** @type {((message: Message) => void)|undefined} */ (undefined);
   let needed = /** @type {string[]} */ ([]),
     asked = /** @type {string[]} */ ([]),
     asks = false;
   const fresh = /** @type {Set<Message>} */ (new Set()); // receipts
 
-  const post = createRequests(code, token, page.lang);
+  const post = createRequests(code, credentials, page.lang);
   const outbox = createOutbox({
     storage,
     send: (message) => link.send(message),
-    post(message) {
-      link.ask();
-      return post({ ...message, ...person() });
-    },
+    post: postAsVoter,
     onAnswer: settled,
   });
   const voting = createVoting(storage, outbox, page.kindOf);
@@ -80,6 +82,12 @@ export function openSession(code, storage, page) {
   );
   if (page.workshop) store.dispatch({ type: WELCOME, entry: 0, workshop: page.workshop, mine: voting.recall({}, []) });
 
+  /** @param {Message} message that the socket did not take or has not answered */
+  function postAsVoter(message) {
+    link.ask();
+    return post({ ...message, ...person() });
+  }
+
   /** They go each time: the same again changes nothing. */
   function person() {
     return { group: storage.get('group') ?? undefined, name: storage.get('name') ?? undefined };
@@ -94,15 +102,16 @@ export function openSession(code, storage, page) {
       table: storage.get('table') || undefined,
       lang: page.lang(),
       also: asked,
+      questions: subscribed || undefined,
       since: Math.max(0, ...Object.values(voting.receipts()).map(({ entry }) => entry)),
     };
   }
 
   /** A socket knows its voter after the first time. @param {import('./sealed.js').Seal|null} by @param {boolean} again */
   function proof(by, again) {
-    if (again && shown_token === token()) return {};
+    if (again && shown_token === token()) return by ? {} : { card: card() };
     shown_token = token();
-    return by ? { sealed: sealed(by, `${token()}~${tablet}`) } : { token: token(), key: tablet || undefined };
+    return by ? { sealed: sealed(by, credentials()) } : { token: token(), key: tablet || undefined, card: card() };
   }
 
   /** In place of a token that this server does not know, once. @param {string} reason */
@@ -114,17 +123,22 @@ export function openSession(code, storage, page) {
 
   /** @param {Message} message */
   function receive(message) {
+    listener?.(message);
     if (message.type === REFUSED || message.type === RECEIPT) outbox.answer(message);
     // A receipt with a ballot is of one that came another way, or from another phone of the same voter.
     if (message.type !== WELCOME) return void ((message.type !== RECEIPT || message.ballot) && store.dispatch(message));
-    const { workshop, you, also = [] } = message,
+    const { workshop, you, also = [], mine = {} } = message,
       told = [...workshop.items, ...also].map(({ id }) => id);
     [heard, asks] = [true, false];
-    store.dispatch({ ...message, mine: voting.recall(message.mine, [...told, ...asked]) });
+    // The tablet is never told a card holder's ballots.
+    store.dispatch({ ...message, mine: voting.recall(mine, tablet && you.card ? [] : [...told, ...asked]) });
     for (const receipt of fresh) if (receipt.entry > message.entry) store.dispatch(receipt);
-    if (!groupIn(workshop, storage)) storage.set('group', you.group);
-    storage.set('inside', !you.outside);
-    outbox.connected(message.mine);
+    if (you.card_group || !groupIn(workshop, storage)) storage.set('group', you.group);
+    storage.set('inside', !you.outside && !you.needs_card);
+    storage.set('card', you.card ?? null);
+    if (!tablet || !you.card) storage.remove('claim');
+    card_problem = you.card ? '' : (you.card_problem ?? card_problem);
+    outbox.connected(mine);
   }
 
   /** @param {import('./outbox.js').Pending} pending @param {Message} answer */
@@ -170,7 +184,23 @@ export function openSession(code, storage, page) {
     get asks() {
       return asks && connection.phase === 'open';
     },
+    /** Why the last card was not accepted. */
+    get card_problem() {
+      return card_problem;
+    },
     now: link.now,
+    send: link.send,
+    post: postAsVoter,
+    /** @param {(message: Message) => void} hear gets every message of the server from now on */
+    listen(hear) {
+      listener = hear;
+    },
+    /** @param {boolean} wanted whether the server should send the audience questions */
+    subscribe(wanted) {
+      if (wanted === subscribed) return;
+      subscribed = wanted;
+      link.hello();
+    },
     /** A welcome has only what is open or on the wall. @param {string[]} items others that the page needs now */
     need(items) {
       needed = items;

@@ -14,13 +14,16 @@ export function viewOf(state, wish = {}) {
   const groups = state.workshop?.groups ?? [];
   if (!state.welcomed) return { name: 'waiting', item: null, round: 0 };
   const without = wish.no_group && state.workshop?.group_required === false;
-  if (groups.length && !state.you?.outside && (wish.group || (!state.you?.group && !without)))
+  if (groups.length && !onlyWatches(state) && !state.you?.card_group && (wish.group || (!state.you?.group && !without)))
     return { name: 'group', item: null, round: 0 };
   const item = itemToShow(state, wish.item ?? null);
   if (!item) return { name: 'waiting', item: null, round: 0 };
   const round = roundToShow(item, state.stage);
   return { name: nameFor(state, item, round), item, round };
 }
+
+/** @param {State} state */
+const onlyWatches = ({ you }) => you?.outside || you?.needs_card;
 
 /** That of the wall, but a later round without a ballot changes nothing: then it is the one that stands. @param {Item} item @param {State['stage']} stage */
 function roundToShow(item, stage) {
@@ -34,7 +37,7 @@ function roundToShow(item, stage) {
 /** @param {State} state @param {Item} item @param {number} round @returns {Name} */
 function nameFor(state, item, round) {
   if (item.kind !== 'vote') return item.kind;
-  if (item.status === 'open') return state.you?.outside ? 'waiting' : 'vote';
+  if (item.status === 'open') return onlyWatches(state) || state.you?.too_late?.includes(item.id) ? 'waiting' : 'vote';
   const over = item.status === 'closed' || round < item.round,
     seen = round < item.round ? tallyOf(state, item.id, round)?.result : item.revealed;
   // Why a round is void is told beside its result, also where that is not shown.

@@ -8,6 +8,7 @@ import { buttonElement } from './dock.js';
 import { createOutcome } from './later.js';
 import { createMeta, signElement } from './parts.js';
 import { createSlip, reasonText } from './slip.js';
+import { lacksName } from './voting.js';
 
 /** @typedef {import('../shared/store.js').State} State */
 /** @typedef {import('../shared/wire.js').Item} Item */
@@ -65,8 +66,7 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
   again.onclick = reload;
 
   /** A vote by name waits for the name; the server would refuse it. @returns {Saying|null} */
-  const nameless = () =>
-    ballot.item.secrecy === 'named' && !session.storage.get('name') ? ['refused_name_needed'] : null;
+  const nameless = () => (lacksName(ballot.item, session.storage) ? ['refused_name_needed'] : null);
 
   /** Paper and slip change places, and the buttons rest for a moment. @param {Saying|null|void} missing what kept the ballot here */
   function went(missing) {

@@ -24,6 +24,9 @@ const SENT = 'sent'; // ballots that were counted, by item and round: a later ro
  */
 /** @typedef {ReturnType<typeof createVoting>} Voting */
 
+/** A named vote needs a name, unless a voting card says whose it is. @param {Item} item @param {import('../shared/storage.js').Storage} storage */
+export const lacksName = ({ secrecy }, storage) => secrecy === 'named' && !storage.get('name') && !storage.get('card');
+
 /** The same ballot, in whatever order its members stand. @param {unknown} a @param {unknown} b @returns {boolean} */
 export function same(a, b) {
   const sorted = (/** @type {string} */ _, /** @type {any} */ value) =>

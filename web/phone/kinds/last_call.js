@@ -15,7 +15,7 @@ const closesItself = ({ kind, status, then, ends }) =>
 /** Sends what is there and was not sent. It stays on the paper, since the time may be prolonged. @param {Session} session @param {Item} item */
 function handIn({ voting, state, storage }, item) {
   const { name, touched } = voting.standing(item, item.round, state.mine[item.id]),
-    nameless = item.secrecy === 'named' && !storage.get('name');
+    nameless = item.secrecy === 'named' && !storage.get('name') && !storage.get('card');
   if (name === 'draft' && touched && !nameless) voting.send(item, true);
 }
 

@@ -1,9 +1,10 @@
 // Which picture a form of result has on the phone. A picture takes the item and what is told of the round.
 
+import { categoriesOf } from '../../shared/categories.js';
 import { isCards } from '../../shared/stacks.js';
 import { createBarFigure } from './bar_figure.js';
 import { createCloud } from './cloud.js';
-import { createIdeas } from './ideas.js';
+import { createIdeas, createIdeasByCategory } from './ideas.js';
 import { createPlane } from './plane.js';
 import { createProjects } from './projects.js';
 import { createRowFigure } from './rows.js';
@@ -23,4 +24,8 @@ const FIGURES = { sums: createBarFigure, matrix: createPlane, words: createCloud
 
 /** Whatever has no picture of its own is told in rows. @param {Item} item */
 export const figureFor = (item) =>
-  isCards(item) ? createIdeas : (FIGURES[item.form?.result ?? ''] ?? createRowFigure);
+  categoriesOf(item).length > 0
+    ? createIdeasByCategory
+    : isCards(item)
+      ? createIdeas
+      : (FIGURES[item.form?.result ?? ''] ?? createRowFigure);

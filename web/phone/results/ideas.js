@@ -1,44 +1,74 @@
-// Ideas as sentences, one under the other: what most people wrote first, mine marked.
+// Ideas as sentences, one under the other: what most people wrote first, mine marked. A vote with categories has a list for each.
 
-import { el, keyed, setAttr, setShown, setText } from '../../shared/dom.js';
+import { byCategory, categoriesOf } from '../../shared/categories.js';
+import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
 import { bareForm } from '../../shared/same_form.js';
 import { stacksOf } from '../../shared/stacks.js';
 
+/** @typedef {import('../../shared/i18n.js').I18n} I18n */
+/** @typedef {import('../../shared/wire.js').Result} Result */
+
 const MOST = 100; // on a phone nobody reads more
 
-/** @param {import('../../shared/i18n.js').I18n} i18n @returns {import('./figures.js').Figure} */
+const createList = () => el('div', null, el('ol', { class: 'ideas' }), el('p', { class: 'soft' }));
+
+/** @param {I18n} i18n @param {Element} root @param {import('../../shared/stacks.js').Stack[]} stacks @param {Map<string, string>} marks */
+function showList(i18n, root, stacks, marks) {
+  const [list, none] = root.children,
+    mine = new Set([...marks.keys()].map(bareForm));
+  setShown(none, stacks.length === 0);
+  setText(none, i18n.t('no_words'));
+  keyed(
+    list,
+    stacks.slice(0, MOST),
+    ({ term }) => term,
+    () =>
+      el(
+        'li',
+        { class: 'idea' },
+        el('bdi', { dir: 'auto' }),
+        el('span', { class: 'bar-note' }),
+        el('span', { class: 'small soft num' }),
+      ),
+    (node, { term, text, count, ideas }) => {
+      const [words, note, number] = node.children,
+        is_mine = ideas.some((idea) => mine.has(bareForm(idea.text)));
+      setAttr(node, 'data-term', term);
+      setAttr(node, 'data-mine', is_mine);
+      setText(words, text);
+      setText(note, is_mine ? i18n.t('mine') : '');
+      setShown(note, is_mine);
+      setText(number, `× ${i18n.number(count)}`);
+      setShown(number, count > 1);
+    },
+  );
+}
+
+/** @param {I18n} i18n @returns {import('./figures.js').Figure} */
 export function createIdeas(i18n) {
-  const list = el('ol', { class: 'ideas' }),
-    none = el('p', { class: 'soft' });
+  const root = createList();
   return {
-    root: el('div', null, list, none),
-    update(_, { tally, marks }) {
-      const mine = new Set([...marks.keys()].map(bareForm)),
-        stacks = stacksOf(/** @type {import('../../shared/wire.js').Result} */ (tally.result));
-      setShown(none, stacks.length === 0);
-      setText(none, i18n.t('no_words'));
+    root,
+    update: (_, { tally, marks }) => showList(i18n, root, stacksOf(/** @type {Result} */ (tally.result)), marks),
+  };
+}
+
+/** @param {I18n} i18n @returns {import('./figures.js').Figure} */
+export function createIdeasByCategory(i18n) {
+  const root = el('div', { class: 'stack' });
+  return {
+    root,
+    update(item, { tally, marks }) {
+      const result = /** @type {Result} */ (tally.result);
       keyed(
-        list,
-        stacks.slice(0, MOST),
-        ({ term }) => term,
-        () =>
-          el(
-            'li',
-            { class: 'idea' },
-            el('bdi', { dir: 'auto' }),
-            el('span', { class: 'bar-note' }),
-            el('span', { class: 'small soft num' }),
-          ),
-        (node, { term, text, count, ideas }) => {
-          const [words, note, number] = node.children,
-            is_mine = ideas.some((idea) => mine.has(bareForm(idea.text)));
-          setAttr(node, 'data-term', term);
-          setAttr(node, 'data-mine', is_mine);
-          setText(words, text);
-          setText(note, is_mine ? i18n.t('mine') : '');
-          setShown(note, is_mine);
-          setText(number, `× ${i18n.number(count)}`);
-          setShown(number, count > 1);
+        root,
+        byCategory(categoriesOf(item), stacksOf(result), result.categories),
+        ({ id }) => id,
+        ({ id }) =>
+          el('section', { class: 'stack', 'data-category': id }, el('h2', { class: 'category-name' }), createList()),
+        ({ children: [title, list] }, { name, stacks }) => {
+          setWords(title, i18n.pick(name));
+          showList(i18n, list, stacks, marks);
         },
       );
     },

@@ -1,8 +1,8 @@
 // A question that will open soon, for reading ahead.
 
-import { el, keyed, setText, setWords } from '../../shared/dom.js';
+import { el, keyed } from '../../shared/dom.js';
 import { seedOf, shownOptions } from '../order.js';
-import { badgeElement, createQuestion } from '../paper.js';
+import { badgeElement, createQuestion, showText, textElements } from '../paper.js';
 import { createMeta } from '../parts.js';
 
 /** @param {import('../phone.js').Context} context */
@@ -22,11 +22,8 @@ export function createSoonView({ i18n, session }) {
         list,
         shownOptions(item, seedOf(session.storage)),
         ({ option }) => option.id,
-        () => el('li', null, badgeElement(), el('bdi')),
-        (row, { option, number }) => {
-          setText(/** @type {Element} */ (row.firstElementChild), i18n.number(number));
-          setWords(/** @type {Element} */ (row.lastElementChild), i18n.pick(option.text));
-        },
+        ({ option }) => el('li', { 'data-option': option.id }, badgeElement(), textElements()),
+        (node, row) => showText(i18n, node, row),
       );
     },
   };

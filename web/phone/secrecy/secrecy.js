@@ -79,9 +79,10 @@ export function createSecrecy(context, given) {
     root,
     /** @param {import('../../shared/wire.js').Item} item */
     update(item) {
-      const face = faceOf(item, name(), editing);
+      const card = context.session.storage.get('card'),
+        face = card ? 'none' : faceOf(item, name(), editing);
       setAttr(root, 'data-secrecy', item.secrecy);
-      setText(line, i18n.t(item.secrecy === 'secret' ? 'secrecy_secret' : 'secrecy_named'));
+      setText(line, i18n.t(item.secrecy === 'secret' ? 'secrecy_secret' : card ? 'secrecy_card' : 'secrecy_named'));
       setShown(form, face === 'form');
       setText(label, i18n.t('name_label'));
       setText(button, i18n.t('name_give'));

@@ -89,7 +89,7 @@ export function press(event) {
 /** @param {KeyboardEvent} event */
 function type(event) {
   const digit = digitOf(event),
-    [field] = seen('[data-word]'),
+    [field] = seen(':is([data-word], [data-card-code])'),
     [next] = seen('[data-view="pass"] [data-action="next-person"]');
   if (next && is_typing) {
     // The second Enter was left out, and this key begins the next slip.

@@ -24,10 +24,12 @@ const countedFor = ({ storage }) => storage.get(COUNTED) ?? [];
 /** Adds each ballot of the current person once. @param {Session} session */
 export function countBallots(session) {
   const counter = counterOf(session);
-  for (const [id, { round }] of Object.entries(session.state.mine)) {
+  const { you, mine } = session.state;
+  for (const [id, { round, entry }] of Object.entries(mine)) {
     const key = keyOf({ id }, round);
     if (countedFor(session).includes(key) || session.state.items[id]?.form?.ballot === 'sheets') continue;
-    counter.set(key, counter.get(key) + 1);
+    const replaces = you?.card && (you.entries?.[key] ?? entry) !== entry; // this card's ballot of an earlier turn
+    if (!replaces) counter.set(key, counter.get(key) + 1);
     counter.set('last', key);
     session.storage.set(COUNTED, [...countedFor(session), key]);
   }
@@ -47,6 +49,7 @@ export function rememberSlip(session, typed) {
 
 /** The last slip, if it was typed and its vote is still open. @param {Session} session @param {boolean} typing */
 export function lastSlip(session, typing) {
+  if (session.state.workshop?.admission === 'cards') return null; // a slip is corrected by entering its card again
   const counted = countedFor(session),
     own = typing ? { token: session.storage.get('token'), counted } : null,
     slip = counted.length > 0 ? own : previous;

@@ -59,6 +59,12 @@ function correct({ session, again }) {
   again();
 }
 
+/** A card begins a turn: nothing of the one before stays, and keys wait for the server. @param {Session['storage']} storage */
+export function beginTurn(storage) {
+  storage.clear();
+  queue.wait();
+}
+
 /** The slip is typed again from its group on, and its earlier choices are never shown. @param {Context} context */
 function beginCorrection({ session, changeGroup }) {
   if (session.storage.get(CORRECTION) !== 'asked') return;
@@ -70,6 +76,7 @@ function beginCorrection({ session, changeGroup }) {
 /** Whether keys can act on what is shown. @param {Session} session @param {string} name of the view @param {string} shown the item @returns {import('./key_queue.js').Status['page']} */
 function pageStatus(session, name, shown) {
   if (session.connection.phase === 'ended' || name === 'rest') return 'failed';
+  if (name === 'card') return session.card_problem ? 'failed' : 'ready';
   if (name === 'group' || name === 'pass') return 'ready';
   const standing = standings(session).find(({ item }) => item.id === shown);
   if (standing?.name === 'refused') return 'failed';
@@ -95,7 +102,7 @@ export function createTurn(context) {
   const { i18n, session } = context,
     passes = turnOf({ name: 'waiting' }, session).name === 'pass';
   if (passes) session.storage.set(DONE, true);
-  else if (session.storage.get('group')) queueMicrotask(() => forget(context)); // who began has gone, and the vote is over
+  else if (session.storage.get('group') || session.storage.get('card')) queueMicrotask(() => forget(context)); // who began has gone, and the vote is over
   const title = el('h1', { tabindex: -1 }),
     text = el('p'),
     next = el('button', {
@@ -139,7 +146,7 @@ export function showBetween(place, context, state, { name, shown = '' }) {
     );
   place.className = 'turn';
   const [turn, keys, anew, slips, halt] = /** @type {HTMLElement[]} */ ([...place.children]),
-    has_turn = barred || name === 'group' || name === 'vote' || name === 'closed',
+    has_turn = barred || ['card', 'group', 'vote', 'closed'].includes(name),
     corrects = name !== 'pass' && !!session.storage.get(CORRECTION),
     recorded = ballotsRecorded(session, state.items[shown]);
   setShown(place, has_turn || recorded > 0 || queue.halted);
@@ -149,10 +156,17 @@ export function showBetween(place, context, state, { name, shown = '' }) {
   showSlips(slips, context, recorded, !waits && !barred && !corrects);
   showHalt(halt, context);
   setText(keys, i18n.t(ids.length < 10 ? 'tablet_keys' : 'tablet_long_keys'));
-  setShown(keys, has_turn && !waits && !barred && !late);
+  setShown(keys, has_turn && !waits && !barred && !late && name !== 'card');
   setAttr(anew, 'data-action', late ? 'next-person' : 'begin-anew');
   setText(anew, i18n.t(late ? 'tablet_next' : 'tablet_anew'));
-  setShown(anew, has_turn && !waits && !barred && name !== 'group');
+  setShown(
+    anew,
+    has_turn &&
+      !waits &&
+      !barred &&
+      (name !== 'group' || !!state.you?.card) &&
+      (name !== 'card' || !!session.card_problem),
+  );
   anew.onclick = () => forget(context);
 }
 

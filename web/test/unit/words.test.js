@@ -143,7 +143,8 @@ function modulesOf(path, found = new Map()) {
 const sectionsOf = (path) => /'#words\/([^']+)'/.exec(readFileSync(new URL(path, web), 'utf8'))?.[1] ?? '';
 
 /** What a page has; a late part of the phone has the page's too. @param {string} entry */
-const sectionsFor = (entry) => (late.includes(entry) ? `${sectionsOf('phone/phone.js')}+` : '') + sectionsOf(entry);
+const sectionsFor = (entry) =>
+  [late.includes(entry) && sectionsOf('phone/phone.js'), sectionsOf(entry)].filter(Boolean).join('+');
 
 /** The keys that code says: whole ones, and the beginnings of those that are put together. @param {string} code */
 function* keysIn(code) {

@@ -1,18 +1,18 @@
 // Words and short texts: a field for each, in whatever script, that grows with what is written. The next field comes when the last
 // one is filled, up to as many as the rule allows; a text is kept with every letter typed.
 
-import { rewrite } from '../../../shared/caret.js';
-import { el, keyed, setAttr, setShown, setText, setWords } from '../../../shared/dom.js';
+import { categoriesOf } from '../../../shared/categories.js';
+import { el, keyed, setWords } from '../../../shared/dom.js';
 import { isCards } from '../../../shared/stacks.js';
 import { lastCall } from '../last_call.js';
+import { categorised } from './categorised.js';
+import { createField, showField } from './field.js';
 import { ideas } from './ideas.js';
-import { drafted, filled, fieldCount, lengthOf, most, signsIn, withText } from './typed.js';
+import { drafted, filled, fieldCount, most, withText } from './typed.js';
 
 export { words } from '#words/phone/texts';
 
 /** @typedef {import('../../kinds.js').Item} Item */
-
-const COUNT_FROM = 20; // so near the end the letters that are left are counted
 
 /** @type {import('../../kinds.js').Kind} */
 const texts = {
@@ -40,26 +40,6 @@ const texts = {
       list = el('ol', { class: 'options' });
     const root = el('fieldset', { class: 'paper' }, legend, list);
 
-    /** @param {number} at */
-    function createField(at) {
-      const input = el('textarea', {
-        class: 'input',
-        rows: 1,
-        autocomplete: 'off',
-        enterkeyhint: 'next',
-        'data-word': at,
-        oninput: () => hand.touch((ballot, item) => ({ ballot: withText(item, ballot, at, input.value), said: '' })),
-        onkeydown: (/** @type {KeyboardEvent} */ event) => {
-          if (event.key !== 'Enter' || event.isComposing) return;
-          event.preventDefault();
-          const next = list.querySelector(`[data-word="${at + 1}"]`);
-          if (next instanceof HTMLElement) next.focus();
-          else input.blur();
-        },
-      });
-      return el('li', { class: 'word' }, input, el('span', { class: 'small soft num', 'aria-hidden': 'true' }));
-    }
-
     return {
       root,
       update(item, ballot) {
@@ -69,20 +49,8 @@ const texts = {
           list,
           Array.from({ length: fieldCount(item, ballot) }, (_unused, i) => i),
           String,
-          createField,
-          (row, at) => {
-            const input = /** @type {HTMLTextAreaElement} */ (row.firstElementChild),
-              count = /** @type {Element} */ (row.lastElementChild),
-              text = written[at] ?? '',
-              left = lengthOf(item) - signsIn(text).length;
-            rewrite(input, text);
-            setAttr(row, 'data-text', text); // as high as this is the field
-            setAttr(input, 'dir', text ? 'auto' : null); // an empty field would lean to the left
-            setAttr(input, 'aria-label', i18n.t('word_n', { n: at + 1 }));
-            setText(input, i18n.t('word_n', { n: at + 1 }));
-            setText(count, i18n.t('letters_left', { n: left }));
-            setShown(count, left < COUNT_FROM);
-          },
+          (at) => createField(hand, at, (now, draft, text) => withText(now, draft, at, text)),
+          (row, at) => showField(i18n, item, row, at, written[at] ?? ''),
         );
       },
     };
@@ -106,7 +74,9 @@ export function arrive(page) {
   }, 1000);
 }
 
-const cards = { ...texts, verbs: ideas };
-
 /** @param {Item} item */
-export const kindOf = (item) => (isCards(item) ? cards : texts);
+export const kindOf = (item) => ({
+  ...texts,
+  ...(isCards(item) && { verbs: ideas }),
+  ...(categoriesOf(item).length > 0 && categorised),
+});
