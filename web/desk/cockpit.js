@@ -12,8 +12,11 @@ import { primary } from './live/actions.js';
 import { createActs } from './state/acts.js';
 import { createAgenda } from './live/agenda.js';
 import { createCommands } from './commands.js';
+import { watchFileDrops } from './deck/deck_dialogs.js';
 import { createDialogs } from './dialogs.js';
 import { createHeader } from './header.js';
+import { createImageStore } from './images/image_store.js';
+import { createQuestionList } from './questions/question_list.js';
 import { commandOf, steady } from './state/keys.js';
 import { createOlderTallies } from './state/older_tallies.js';
 import { createNotices } from './widgets/notices.js';
@@ -92,6 +95,8 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
     i18n,
     theme,
     notices,
+    images: createImageStore(i18n, { code, key }, store.schedule),
+    questions: createQuestionList(i18n, { code, key }, store.schedule),
     get state() {
       return store.state;
     },
@@ -169,6 +174,8 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
     nameTab(`${i18n.pick(store.state.workshop?.title).text} · ${i18n.t('desk')}`);
     setAttr(document.body, 'data-view', 'cockpit');
     setAttr(document.body, 'data-show', ui.pane);
+    setAttr(document.body, 'data-side', ui.side);
+    setAttr(document.body, 'data-pending', store.state.questions?.pending || null);
     setAttr(document.body, 'data-entry', store.state.entry);
     for (const part of parts) part.update();
     notices.update();
@@ -197,6 +204,7 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
   setInterval(() => socket.send({ type: PING, t: performance.now() }), PING_EVERY_MS);
   const obey = listenToKeys(desk);
   answerPresses(code, obey);
+  watchFileDrops(desk);
   draw();
 }
 
@@ -215,11 +223,13 @@ function listenToKeys(desk) {
   const obeyed = steady();
   document.addEventListener('keydown', (event) => {
     const target = event.target instanceof Element ? event.target : null;
-    if (isBusy()) return;
+    // The clicker must not get stuck in the merge dialog, which it opens itself.
+    const leaves = event.key === 'PageDown' && desk.sorting.is_open;
+    if (isBusy() && !leaves) return;
     const command = commandOf(event, {
       direction: desk.i18n.dir === 'rtl' ? 'rtl' : 'ltr',
       singles: desk.ui.singles,
-      typing: isTyping(target),
+      typing: !leaves && isTyping(target),
       pressing:
         target !== null &&
         target !== document.body &&
@@ -228,7 +238,9 @@ function listenToKeys(desk) {
     });
     if (command === null) return;
     event.preventDefault();
-    if (obeyed(command, event, performance.now())) desk.commands.run(command);
+    if (!obeyed(command, event, performance.now())) return;
+    desk.sorting.close();
+    desk.commands.run(command);
   });
   // A button pressed by mouse or finger gives the focus back, or the next Space would press it again instead of going on.
   document.addEventListener('click', (event) => {
@@ -238,7 +250,9 @@ function listenToKeys(desk) {
       )?.blur();
   });
   return (press, seen) => {
-    if (isBusy() || !obeyed(press, { key: '', code: '' }, performance.now())) return '';
+    const leaves = press === 'step' && desk.sorting.is_open;
+    if ((isBusy() && !leaves) || !obeyed(press, { key: '', code: '' }, performance.now())) return '';
+    desk.sorting.close();
     desk.change({ seen });
     desk.commands.run(press);
     // Whoever looks at the wall alone reads there that a vote closes with the second press.

@@ -183,8 +183,10 @@ export function createCommands(desk, dialogs) {
       desk.ui.seen,
       carriesNext(state, desk.ui),
       mergesNext(state, desk.ui),
+      state.questions?.list,
     );
-    if (!next) return;
+    if (!next || (item?.questions && desk.pending('moderate'))) return;
+    if (next.question !== undefined) desk.perform({ do: 'show', view: 'questions', question: next.question });
     if (next.do === 'turn') turn(next);
     if (next.do === 'plan') plan();
     const target = state.items[next.item];
@@ -194,6 +196,8 @@ export function createCommands(desk, dialogs) {
     if (next.do === 'close') close(target);
     if (next.do === 'reveal') reveal(target);
     if (next.do === 'show') show(target);
+    // Last, because it would return the projector to the list of questions for a moment.
+    if (next.answered !== undefined) desk.perform({ do: 'moderate', question: next.answered, state: 'answered' });
   }
 
   /** @param {import('./state/steps.js').Step} to */

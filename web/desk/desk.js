@@ -20,6 +20,9 @@
 //                 remove-withdrawn;
 //                 the start page: a template's id (quick-poll, cluster-day, blank, …), new-workshop, agenda-file, unlock, enter, rehearse,
 //                 duplicate, download-agenda, archive, unarchive, delete; a rehearsal: add-simulated, stop-simulated, keep-edits, discard-rehearsal;
+//                 decks: import-deck, deck-choose, deck-save, deck-replace, deck-remove, select-page, vote-after; images: option-images,
+//                 image-choose, image-remove; categories-PRESET, category-add, category-remove; audience questions: side-agenda,
+//                 side-questions, qa-enable, qa-mode-MODE, qa-filter-STATE, qa-approve, qa-show, qa-answered, qa-hide, next-question;
 //                 the connection check: test-connection, test-address, connection-help, next-cause, previous-cause;
 //                 the desktop app: backup, backup-sure, restore, restore-choose, restore-sure, quit, quit-sure
 //   [data-connection] result of the connection check: untested, reached, offline, local

@@ -7,6 +7,7 @@ import { nearby } from '../shared/page_keys.js';
 import { qrElement } from '../shared/qr.js';
 import { reopen } from './live/actions.js';
 import { openAnnulForm } from './live/annul_form.js';
+import { openImportDialog } from './deck/deck_dialogs.js';
 import { copyButton } from './widgets/copy.js';
 import { openDialog } from './widgets/dialog.js';
 import { createHostChoice } from './access/host_choice.js';
@@ -132,6 +133,7 @@ export function createDialogs(desk, key, setSingles) {
     tablet: () => openTabletDialog(desk),
     newVote: () => openVoteForm(desk),
     newSlide: () => openSlideForm(desk),
+    importDeck: () => openImportDialog(desk),
     workshop: () => openWorkshopForm(desk),
     edit: (item) => (item.kind === 'vote' ? openVoteForm(desk, item) : openSlideForm(desk, item)),
     costs: (what, after) =>

@@ -10,6 +10,8 @@ import { showSampleLabel } from '../shared/sample_label.js';
 import { createDoorStrip } from './access/door.js';
 import { createMenu } from './widgets/menu.js';
 import { createStillOpen } from './live/still_open.js';
+import { labelWithPending } from './questions/questions_pane.js';
+import { QUESTIONS_PANE } from './state/ui.js';
 
 /** Not earlier: a short gap is nobody's business. */
 const LOST_MS = 3000;
@@ -20,6 +22,14 @@ export function createHeader(desk) {
   const title = el('bdi'),
     sample = el('span', { class: 'chip chip-sample' });
   const link = el('span', { class: 'chip chip-kept', role: 'status' });
+  const pending = el('button', {
+    type: 'button',
+    class: 'chip chip-kept head-pending',
+    onclick() {
+      desk.change(QUESTIONS_PANE);
+      document.querySelector('.agenda')?.scrollIntoView();
+    },
+  });
   const code = el('bdi', { class: 'code join-code' }),
     host = el('bdi', { class: 'join-host', dir: 'ltr' });
   const join = el(
@@ -72,6 +82,7 @@ export function createHeader(desk) {
     el('h1', { class: 'head-title' }, title),
     sample,
     link,
+    pending,
     still_open.root,
     el('div', { class: 'head-end' }, join, links, stage, records, language, view.root),
     door.root,
@@ -85,6 +96,7 @@ export function createHeader(desk) {
     setText(link, phase !== 'open' && lost_ms >= LOST_MS ? i18n.t('reconnecting') : '');
     setShown(link, phase !== 'open' && lost_ms >= LOST_MS);
     setText(code, inDigits((workshop?.code ?? '').replace(/(\d{3})(\d{3})/, '$1\u00a0$2'), i18n.digits));
+    setText(pending, labelWithPending(desk, 'qa_short'));
     setText(host, way?.host ?? '');
     setAttr(stage, 'href', nearby(pages?.stage));
     setAttr(records, 'href', nearby(pages?.records));

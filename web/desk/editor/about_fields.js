@@ -3,6 +3,7 @@
 
 import { el, keyed, setShown, setText } from '../../shared/dom.js';
 import { FIELDS } from '../widgets/preview.js';
+import { createSpeakerNoteField } from './speaker_note_field.js';
 
 /** @typedef {import('../../shared/wire.js').Option} Option */
 
@@ -75,7 +76,13 @@ export function createAboutFields(i18n, draft, items, onChange) {
       'details',
       { class: 'rule-more' },
       el('summary', { 'data-act': 'about' }, i18n.t('about_vote')),
-      el('div', { class: 'stack' }, field('about_note', note), of_option),
+      el(
+        'div',
+        { class: 'stack' },
+        field('about_note', note),
+        of_option,
+        createSpeakerNoteField(i18n, draft, onChange),
+      ),
     ),
     /** @param {Option[]} now as they would be saved */
     update(now) {

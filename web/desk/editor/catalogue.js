@@ -1,13 +1,13 @@
 // Every kind of vote that the desk's form offers, in families as a facilitator thinks of them, each with what voters fill in and the
 // fields of its rule: what stands in a field at first, what the server takes, and what it takes for granted when nothing is said. Pure.
 
-import { words } from '#words/scales';
+import { words } from '#words/scales+swot';
 import { LANGS } from '../../shared/i18n.js';
 
 /**
  * @typedef {object} Field
  * @property {string} name of the parameter
- * @property {'number'|'check'|'choice'|'money'|'word'|'bands'|'lines'|'axes'} type
+ * @property {'number'|'check'|'choice'|'money'|'word'|'bands'|'lines'|'axes'|'categories'} type
  * @property {any} first what a new vote begins with; null is an empty field
  * @property {any} [plain] what the server does when nothing is said; such a value is not sent
  * @property {number} [least]
@@ -200,7 +200,15 @@ export const FAMILIES = [
   {
     family: 'write',
     kinds: [
-      { method: 'words', ballot: 'texts', asks: true, fields: [number('max_words', 3, { optional: true, most: 20 })] },
+      {
+        method: 'words',
+        ballot: 'texts',
+        asks: true,
+        fields: [
+          number('max_words', 3, { optional: true, most: 20 }),
+          { name: 'categories', type: 'categories', first: [] },
+        ],
+      },
       {
         method: 'sheets',
         ballot: 'sheets',
@@ -268,6 +276,15 @@ export const FIRST_AXES = ['impact', 'feasibility'].map((id) => ({
   high: inAll(`${id}_high`),
   min: 1,
   max: 5,
+}));
+
+/** How many categories an ideas vote can have. */
+export const CATEGORIES = { least: 2, most: 6 };
+
+/** The projector shows categories with these ids as quadrants. */
+export const SWOT_CATEGORIES = ['strengths', 'weaknesses', 'opportunities', 'threats'].map((id) => ({
+  id,
+  name: inAll(id),
 }));
 
 /** Worst first, as the server wants them. */

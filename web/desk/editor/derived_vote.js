@@ -9,7 +9,7 @@ import { definitionOf } from './item_definition.js';
 /** What cannot apply to the new vote, by what differs from the source. The names are fields or parameters. */
 export const NOT_INHERITED = {
   always: ['id'],
-  question: ['title', 'note'],
+  question: ['title', 'note', 'speaker_note'],
   options: ['options', 'carries', 'seats', 'costs'],
   // Parameters that only the old method has are left out too.
   method: ['method', 'as'],

@@ -2,6 +2,7 @@
 // file has it, with everything that is still wrong. Pure.
 
 import { ELECTORATE, METHODS, hasCosts, hasOptions, kindOf } from './catalogue.js';
+import { imageOf } from '../images/image_draft.js';
 import { trimmed } from '../paste/cells.js';
 import { wireCost, withCost } from '../paste/costs.js';
 import { headingOf, isChanged, readList } from '../paste/paste.js';
@@ -20,7 +21,9 @@ import { secrecyOf } from '../../shared/secrecy.js';
  * @typedef {object} Draft
  * @property {string} question
  * @property {string} note under the question
+ * @property {string} speaker_note
  * @property {About[]} about what was changed of single options
+ * @property {(import('../images/image_draft.js').ImageDraft & {text: string})[]} images changed images, by their option's text
  * @property {string} text one option a line; "project; cost" for a budget
  * @property {Record<string, boolean>} same whether a rewritten line is still the same entry, where the facilitator said so
  * @property {string[]} kept lines that would be left out, and are wanted all the same
@@ -53,7 +56,9 @@ export function blank() {
   return {
     question: '',
     note: '',
+    speaker_note: '',
     about: [],
+    images: [],
     text: '',
     same: {},
     kept: [],
@@ -95,6 +100,7 @@ export function draftOf(item, pick) {
     ...blank(),
     question: pick(item.title),
     note: item.note ? pick(item.note) : '',
+    speaker_note: item.speaker_note ? pick(item.speaker_note) : '',
     text: lines.join('\n'),
     method,
     rules: { [method]: valuesOf(kind, params, pick) },
@@ -168,8 +174,11 @@ export function voteOf(draft, id, item, pick, suffix = suffixFor(item)) {
     old,
     kept.map((line) => line.text),
   );
-  const options = withIds(revised, old, 'o', suffix).map((option) => withAbout(option, draft.about, pick, reviser));
-  const note = reviser.text(item?.note, draft.note);
+  const options = withIds(revised, old, 'o', suffix)
+    .map((option) => withAbout(option, draft.about, pick, reviser))
+    .map((option) => withImage(option, draft.images, pick, reviser));
+  const note = reviser.text(item?.note, draft.note),
+    speaker_note = reviser.text(item?.speaker_note, draft.speaker_note);
   /** @type {Wrong[]} */
   const wrong = [];
   if (title === '') wrong.push({ at: 'question' });
@@ -186,11 +195,14 @@ export function voteOf(draft, id, item, pick, suffix = suffixFor(item)) {
   if (draft.secrecy === 'secret' && isWeighted({ params }, [])) wrong.push({ at: 'secrecy', key: 'secret_no_weights' });
   const batch = draft.secrecy === 'secret' ? null : draft.batch;
   if (batch === 0) wrong.push({ at: 'batch', key: 'wrong_number', args: BATCH_SIZES });
+  // Categories need cards. A saved vote that has categories without them stays as it is.
+  const as = params.categories && !item?.params?.categories ? 'cards' : draft.as;
   return {
     notices: reviser.notices,
     wrong: [...wrong, ...of_rule],
     what: {
       ...(note ? { note } : {}),
+      ...(speaker_note ? { speaker_note } : {}),
       ...(draft.seconds > 0 ? { seconds: draft.seconds, then: draft.closes ? 'close' : 'warn' } : {}),
       id,
       kind: 'vote',
@@ -201,7 +213,7 @@ export function voteOf(draft, id, item, pick, suffix = suffixFor(item)) {
       results: isLive(draft) ? 'live' : 'hidden',
       ...(batch === null ? {} : { batch }),
       secrecy: draft.secrecy,
-      ...(hasOptions(kind) ? { shuffle: draft.shuffle } : draft.as ? { as: draft.as } : {}),
+      ...(hasOptions(kind) ? { shuffle: draft.shuffle } : as ? { as } : {}),
       ...(waits ? { carries: draft.carries } : {}),
       ...(draft.decides === null ? {} : { decides: draft.decides }),
     },
@@ -214,6 +226,13 @@ function withAbout({ detail: old_detail, answers: old_answers, ...option }, abou
     detail = said?.detail === undefined ? old_detail : reviser.text(old_detail, said.detail),
     answers = said?.answers ?? old_answers ?? [];
   return { ...option, ...(detail ? { detail } : {}), ...(answers.length > 0 ? { answers } : {}) };
+}
+
+/** @param {import('../../shared/wire.js').Option} option @param {Draft['images']} images @param {Pick} pick @param {import('./revision.js').Reviser} reviser */
+function withImage({ image: old, ...option }, images, pick, reviser) {
+  const changed = images.find(({ text }) => text === pick(option.text)),
+    image = changed ? imageOf(changed, reviser) : old;
+  return image ? { ...option, image } : option;
 }
 
 /** @param {Line} line without a cost that is clear @returns {Wrong} */

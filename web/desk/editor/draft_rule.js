@@ -1,6 +1,15 @@
 // The rule of a draft: from parameters to the values of fields and back, with what is wrong about them. Pure.
 
-import { COMMON_PARAMS, ELECTORATE, FIRST_AXES, FIRST_GRADES, METHODS } from './catalogue.js';
+import {
+  CATEGORIES,
+  COMMON_PARAMS,
+  ELECTORATE,
+  FIRST_AXES,
+  FIRST_GRADES,
+  METHODS,
+  SWOT_CATEGORIES,
+} from './catalogue.js';
+import { withIds } from './ids.js';
 import { linesIn } from '../paste/cells.js';
 import { isOpen, readAmount, wireCost } from '../paste/costs.js';
 import { createReviser } from './revision.js';
@@ -36,12 +45,29 @@ export function valuesOf(kind, params, pick) {
         value = params[name];
       if (type === 'lines') return [name, gradeLines(value ?? [], pick)];
       if (type === 'axes') return [name, axesWords(value ?? FIRST_AXES, pick)];
+      if (type === 'categories') return [name, categoryRows(value ?? [], pick)];
       if (type === 'word') return [name, value ?? ''];
       if (type === 'bands') return [name, (value ?? []).join('\n')];
       if (type === 'money') return [name, value === undefined ? null : String(value)];
       return [name, value ?? (optional ? null : (plain ?? firstOf(field, pick)))];
     }),
   );
+}
+
+/** @param {import('../../shared/wire.js').Category[]} categories @param {Pick} pick */
+const categoryRows = (categories, pick) => categories.map(({ id, name }) => ({ id, name: pick(name) }));
+
+/**
+ * Rows without a name are left out. A preset's translations are kept only for a name that was not changed.
+ * @param {import('./category_fields.js').CategoryRow[]} rows @param {Item | null} item @param {Pick} pick @param {Reviser} reviser
+ */
+function categoriesFrom(rows, item, pick, reviser) {
+  const saved = item?.params?.categories ?? [];
+  const named = rows.filter(({ name }) => name.trim() !== '');
+  return withIds(named, saved, 'c', '').map(({ id, name }) => {
+    const preset = SWOT_CATEGORIES.find((each) => each.id === id && pick(each.name) === name.trim());
+    return { id, name: reviser.text((saved.find((each) => each.id === id) ?? preset)?.name, name) };
+  });
 }
 
 /** A person writes the best grade first, the server wants the worst. @param {T[]} grades @param {Pick} pick */
@@ -123,6 +149,13 @@ function valueOf(field, value, wrong, { item, pick, point, reviser = createRevis
       if (lines.length < 2 || new Set(lines).size < lines.length) wrong.push({ at: name });
       const grades = reviser.texts(name, item?.params?.grades ?? FIRST_GRADES, lines.reverse());
       return grades.map((grade) => FIRST_GRADES.find((known) => pick(known) === grade) ?? grade);
+    }
+    case 'categories': {
+      if (value.length === 0) return undefined;
+      const categories = categoriesFrom(value, item, pick, reviser);
+      const names = new Set(categories.map((category) => pick(category.name)));
+      if (names.size < Math.max(CATEGORIES.least, categories.length)) wrong.push({ at: name, key: 'wrong_categories' });
+      return categories;
     }
     case 'axes':
       if (value.words.some((/** @type {AxisWords} */ axis) => axis.name.trim() === '')) wrong.push({ at: name });

@@ -23,13 +23,18 @@ const LABELS = {
   groups: 'groups_field',
   languages: 'languages_field',
   letterhead: 'letterhead',
+  branding: 'letterhead',
+  image: 'image',
+  speaker_note: 'speaker_note',
+  questions: 'qa_title',
 };
 
 /** The field, and the other console's value where it is readable. @param {import('../../shared/i18n.js').I18n} i18n @param {Conflict} conflict */
 function describe(i18n, { path, theirs }) {
   const [field] = path,
     label = i18n.t(LABELS[field] ?? 'conflict_settings');
-  const is_text = ['title', 'note', 'options', 'lines', 'groups', 'letterhead'].includes(field) && path[1] !== 'logo';
+  const is_text =
+    ['title', 'note', 'speaker_note', 'options', 'lines', 'groups', 'letterhead'].includes(field) && path[1] !== 'logo';
   let value = '';
   if (theirs === undefined) value = i18n.t('conflict_removed');
   else if (typeof theirs === 'number') value = i18n.number(theirs);

@@ -3,6 +3,7 @@
 
 import { LANGS } from '../../shared/i18n.js';
 import { westernDigits } from '../../shared/numbers.js';
+import { imageDraft, imageOf } from '../images/image_draft.js';
 import { randomSuffix, withIds } from './ids.js';
 import { isEqual } from './merge_edit.js';
 import { createReviser, oneLine } from './revision.js';
@@ -27,6 +28,8 @@ import { createReviser, oneLine } from './revision.js';
  * @property {string} [place]
  * @property {string} [signs] who signs, one a line
  * @property {string} [logo] a PNG as a data address
+ * @property {import('../images/image_draft.js').ImageDraft[]} logos
+ * @property {string} accent as typed; empty for the default colour
  * @property {Record<string, boolean>} [same] whether a rewritten line is still the same entry, where the facilitator said so
  */
 /** @typedef {import('./revision.js').Reviser} Reviser */
@@ -39,7 +42,7 @@ const SIGNS = 6; // beside each other on a page
 /** A workshop that is not there yet. @returns {HeadDraft} */
 export function newHead() {
   const settings = { weigh: false, digits: 'latn', required: true, limit: String(LIMIT) };
-  return { title: '', languages: [...LANGS], chosen: false, groups: [], ...settings };
+  return { title: '', languages: [...LANGS], chosen: false, groups: [], logos: [], accent: '', ...settings };
 }
 
 /** @param {Lang} lang @param {Lang[]} languages */
@@ -62,6 +65,8 @@ export function headDraft(head, pick) {
     signs: (head.letterhead?.signs ?? []).map((sign) => oneLine(pick(sign))).join('\n'),
     same: {},
     logo: head.letterhead?.logo ?? '',
+    logos: (head.branding?.logos ?? []).map((logo) => imageDraft(logo, pick)),
+    accent: head.branding?.accent ?? '',
   };
 }
 
@@ -74,9 +79,20 @@ export const agendaFields = (head) => ({
     digits: head?.digits ?? 'latn',
     group_limit: head?.group_limit ?? LIMIT,
     group_required: head?.group_required !== false,
+    ...(head?.admission === 'cards' ? { admission: head.admission } : {}),
   },
   letterhead: head?.letterhead ?? {},
+  branding: brandingOf(head?.branding?.accent, head?.branding?.logos ?? []),
 });
+
+/** @param {string | undefined} accent @param {import('../../shared/wire.js').Image[]} logos */
+const brandingOf = (accent, logos) => ({ ...(accent ? { accent } : {}), ...(logos.length > 0 ? { logos } : {}) });
+
+/** @param {string} typed three or six hex digits, with or without # @returns {string | undefined} #rrggbb, if it is a colour */
+export function accentOf(typed) {
+  const digits = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/.exec(westernDigits(typed.trim()).toLowerCase())?.[1];
+  return digits && `#${digits.length === 3 ? digits.replace(/./g, '$&$&') : digits}`;
+}
 
 /** @param {Record<string, any>} now @param {Record<string, any>} before */
 export const changedFields = (now, before) =>
@@ -102,8 +118,19 @@ export function headOf(draft, old, pick, suffix = old ? randomSuffix() : '') {
   if (!(Number.isInteger(limit) && limit >= 1 && limit <= 1000)) wrong.push({ at: 'limit', key: 'wrong_limit' });
   const letterhead = letterheadOf(draft, old?.letterhead ?? {}, reviser);
   if ((letterhead.signs ?? []).length > SIGNS) wrong.push({ at: 'signs', key: 'wrong_signs' });
-  const settings = { digits: draft.digits, group_limit: limit, group_required: draft.required };
-  const now = { title, languages: draft.languages, groups, settings, letterhead };
+  const accent = accentOf(draft.accent);
+  if (!accent && draft.accent.trim() !== '') wrong.push({ at: 'accent', key: 'wrong_accent' });
+  const branding = brandingOf(
+    accent,
+    draft.logos.flatMap((logo) => imageOf(logo, reviser) ?? []),
+  );
+  const settings = {
+    ...agendaFields(old).settings,
+    digits: draft.digits,
+    group_limit: limit,
+    group_required: draft.required,
+  };
+  const now = { title, languages: draft.languages, groups, settings, letterhead, branding };
   return { what: changedFields(now, agendaFields(old)), wrong, notices: reviser.notices };
 }
 

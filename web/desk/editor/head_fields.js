@@ -3,9 +3,9 @@
 
 import { el, setAttr, setShown } from '../../shared/dom.js';
 import { LANGS, LANGUAGES } from '../../shared/i18n.js';
+import { createBrandingFields } from './branding_fields.js';
 import { createGroupRows } from './group_rows.js';
 import { withFirst } from './head_draft.js';
-import { createLogoField } from './logo_field.js';
 
 /** @typedef {import('./head_draft.js').HeadDraft} HeadDraft */
 
@@ -30,8 +30,9 @@ export function createTitleField(draft, onChange, hint) {
 /**
  * @param {import('../../shared/i18n.js').I18n} i18n @param {HeadDraft} draft @param {(id: string) => boolean} isChosen a group that people are in
  * @param {() => void} onChange
+ * @param {import('../images/image_store.js').ImageStore | null} [images] absent while the workshop does not exist
  */
-export function createHeadFields(i18n, draft, isChosen, onChange) {
+export function createHeadFields(i18n, draft, isChosen, onChange, images = null) {
   const changed = () => {
     update();
     onChange();
@@ -111,9 +112,9 @@ export function createHeadFields(i18n, draft, isChosen, onChange) {
     el(
       'details',
       { class: 'rule-more' },
-      el('summary', null, i18n.t('letterhead')),
+      el('summary', { 'data-act': 'branding' }, i18n.t('letterhead')),
+      createBrandingFields(i18n, draft, images, onChange),
       ...createLetterheadFields(i18n, draft, changed),
-      createLogoField(i18n, draft, changed),
     ),
     el(
       'details',

@@ -72,7 +72,10 @@ export function withSafeIds(what, saved) {
   /** @type {Partial<import('../../shared/wire.js').Option>[]} */
   const cleared = what.options.map((/** @type {import('../../shared/wire.js').Option} */ option) => {
     const before = saved.settled ? old.find(({ id }) => id === option.id) : undefined;
-    return before && (renews_all || changesMeaning(before.text, option.text)) ? { ...option, id: '' } : option;
+    const has_other_image = before?.image !== undefined && before.image.full !== option.image?.full;
+    return before && (renews_all || has_other_image || changesMeaning(before.text, option.text))
+      ? { ...option, id: '' }
+      : option;
   });
   const suffix = suffixFor(saved),
     options = suffix ? withIds(cleared, old, 'o', suffix) : cleared, // otherwise the server numbers them

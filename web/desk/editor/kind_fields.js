@@ -3,6 +3,7 @@
 import { el, setAttr } from '../../shared/dom.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { ELECTORATE, kindOf } from './catalogue.js';
+import { createCategoryFields } from './category_fields.js';
 import { rulesOf } from './draft.js';
 import { createMethodPicker } from './method_picker.js';
 
@@ -90,6 +91,7 @@ export function createKindFields(i18n, draft, pick, onChange) {
       input.value = values[name];
       return el('label', { class: 'field grow' }, el('span', null, i18n.t(`field_${name}`)), input);
     }
+    if (type === 'categories') return createCategoryFields(i18n, values[name], set);
     if (type === 'axes') return axesField(values[name]);
     if (type === 'money' || type === 'word') {
       const input = el('input', {

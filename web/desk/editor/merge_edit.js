@@ -16,6 +16,9 @@ const isObject = (value) => typeof value === 'object' && value !== null && !Arra
 /** @param {any} value */
 const isIdList = (value) => Array.isArray(value) && value.every((entry) => typeof entry?.id === 'string');
 
+/** An image's hashes and size belong together. @param {any} value */
+const isImage = (value) => 'full' in value && 'small' in value;
+
 /** Deep equality; the order of an object's members does not matter. @param {any} a @param {any} b @returns {boolean} */
 export function isEqual(a, b) {
   if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((one, at) => isEqual(one, b[at]));
@@ -40,7 +43,7 @@ export function mergeEdit(versions, winner = 'mine') {
   function merge(all, path) {
     if (isEqual(all.untouched, all.edited)) return all.current;
     const values = [all.untouched, all.edited, all.current];
-    if (values.every(isObject)) return mergeObject(all, path);
+    if (values.every(isObject)) return values.some(isImage) ? choose(all, path) : mergeObject(all, path);
     return values.every(isIdList) ? mergeList(all, path) : choose(all, path);
   }
 

@@ -1,7 +1,10 @@
-// The form for a slide or a SWOT board.
+// The form for a slide, a Q&A slide, a deck's page or a SWOT board.
 
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
+import { westernDigits } from '../../shared/numbers.js';
 import { randomId } from '../../shared/random_id.js';
+import { imageDraft, imageOf } from '../images/image_draft.js';
+import { createImageField } from '../images/image_field.js';
 import { createBegun } from './begun.js';
 import { openDialog } from '../widgets/dialog.js';
 import { createEditSession } from './edit_session.js';
@@ -9,12 +12,16 @@ import { randomSuffix, withIds } from './ids.js';
 import { definitionOf } from './item_definition.js';
 import { createReviser, oneLine } from './revision.js';
 import { createRevisionNotices } from './revision_notices.js';
+import { createSpeakerNoteField } from './speaker_note_field.js';
 import { FIELDS } from '../widgets/preview.js';
 import { currentItem } from '../state/ui.js';
 
 /** @typedef {import('../state/context.js').Desk} Desk */
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../../shared/wire.js').T} T */
+
+/** How many questions a Q&A slide can step through. */
+const QUESTIONS = { least: 1, most: 20, first: 5 };
 
 /** A slide or an analysis, new or to be changed. @param {Desk} desk @param {Item} [item] */
 export function openSlideForm(desk, item) {
@@ -25,6 +32,10 @@ export function openSlideForm(desk, item) {
   const first = {
     title: words(item?.title),
     note: words(item?.note),
+    speaker_note: words(item?.speaker_note),
+    image: imageDraft(item?.image, words),
+    has_questions: item?.questions !== undefined,
+    questions: String(item?.questions ?? QUESTIONS.first),
     swot: item?.kind === 'swot',
     lines: Object.fromEntries(
       FIELDS.map((field) => [field, (item?.lines?.[field] ?? []).map((line) => oneLine(words(line.text))).join('\n')]),
@@ -78,6 +89,35 @@ export function openSlideForm(desk, item) {
     'data-act': 'toggle-swot',
     onchange: () => setShown(board, swot.checked),
   });
+  const image = createImageField(desk, {
+    use: 'slide',
+    name: 'image',
+    required: item?.deck !== undefined,
+    onChange(changed) {
+      draft.image = changed;
+      begun.keep(draft);
+      update();
+    },
+  });
+  const image_field = el('fieldset', { class: 'field plain' }, el('legend', null, i18n.t('image')), image.root);
+  const has_questions = el('input', { type: 'checkbox', checked: draft.has_questions, 'data-act': 'toggle-questions' });
+  const questions_switch = el('label', { class: 'check' }, has_questions, el('span', null, i18n.t('qa_slide')));
+  const questions = el('input', {
+    class: 'input input-number num',
+    inputmode: 'numeric',
+    autocomplete: 'off',
+    dir: 'ltr',
+    size: 3,
+    'data-field': 'questions',
+    value: draft.questions,
+  });
+  const questions_field = el(
+    'div',
+    { class: 'field' },
+    el('label', { class: 'number-field' }, el('span', null, i18n.t('qa_slide_count')), questions),
+    el('p', { class: 'small soft' }, i18n.t('qa_slide_about')),
+  );
+  const swot_switch = el('label', { class: 'check' }, swot, el('span', null, i18n.t('kind_swot')));
   const revisions = createRevisionNotices(i18n, draft.same, update);
   const session = createEditSession(desk, {
     saved: () => (item && desk.state.items[id] ? definitionOf(desk.state.items[id]) : undefined),
@@ -97,9 +137,12 @@ export function openSlideForm(desk, item) {
     body: [
       session.root,
       el('div', { class: 'field' }, el('label', { for: title.id }, i18n.t('slide_title')), title),
-      el('div', { class: 'field' }, el('label', { for: note.id }, i18n.t('slide_note')), note),
-      item ? null : el('label', { class: 'check' }, swot, el('span', null, i18n.t('kind_swot'))),
+      !item?.deck && el('div', { class: 'field' }, el('label', { for: note.id }, i18n.t('slide_note')), note),
+      el('div', { class: 'field-switches' }, !item && swot_switch, !item?.deck && questions_switch),
+      questions_field,
       board,
+      image_field,
+      createSpeakerNoteField(i18n, draft),
       revisions.root,
     ],
     answers: [{ act: 'save', label: i18n.t('save'), tone: 'act', run: submit }],
@@ -109,6 +152,8 @@ export function openSlideForm(desk, item) {
     if (target === title) draft.title = title.value;
     if (target === note) draft.note = note.value;
     draft.swot = swot.checked;
+    draft.has_questions = has_questions.checked;
+    draft.questions = questions.value;
     for (const { field, input } of fields) draft.lines[field] = input.value;
     begun.keep(draft);
     update();
@@ -117,6 +162,11 @@ export function openSlideForm(desk, item) {
   title.focus();
 
   function update() {
+    setShown(swot_switch, !draft.has_questions);
+    setShown(questions_switch, !draft.swot);
+    setShown(questions_field, draft.has_questions);
+    setShown(image_field, !draft.swot && (!draft.has_questions || draft.image.image !== null));
+    image.update(draft.image);
     revisions.update(slideOf(draft).notices);
   }
 
@@ -129,22 +179,33 @@ export function openSlideForm(desk, item) {
       const lines = typed.lines[field].split('\n').map(oneLine).filter(Boolean);
       return withIds(reviser.list(field, item?.lines?.[field] ?? [], lines), old, field[0], suffix);
     }
-    const text = reviser.text(item?.note, typed.note);
+    const text = reviser.text(item?.note, typed.note),
+      speaker_note = reviser.text(item?.speaker_note, typed.speaker_note),
+      chosen = typed.swot ? undefined : imageOf(typed.image, reviser);
     const what = {
       id,
       kind: typed.swot ? 'swot' : 'slide',
       title: typed.title.trim() && reviser.text(item?.title, typed.title),
       ...(text ? { note: text } : {}),
+      ...(speaker_note ? { speaker_note } : {}),
+      ...(chosen ? { image: chosen } : {}),
+      ...(typed.has_questions ? { questions: Number(westernDigits(typed.questions.trim())) } : {}),
       ...(typed.swot ? { lines: Object.fromEntries(FIELDS.map((field) => [field, linesOf(field)])) } : {}),
     };
     return { what, notices: reviser.notices };
   }
 
   function submit() {
+    const { questions: count = QUESTIONS.first } = slideOf(draft).what,
+      is_count_wrong = !(Number.isInteger(count) && count >= QUESTIONS.least && count <= QUESTIONS.most);
+    setAttr(questions, 'aria-invalid', is_count_wrong ? 'true' : null);
     setAttr(title, 'aria-invalid', title.value.trim() === '' ? 'true' : null);
     if (title.value.trim() === '') {
       setText(wrong, i18n.t('wrong_title'));
       title.focus();
+    } else if (is_count_wrong) {
+      setText(wrong, `${i18n.t('qa_slide_count')}: ${i18n.t('wrong_number', QUESTIONS)}`);
+      questions.focus();
     } else send();
     return false;
   }

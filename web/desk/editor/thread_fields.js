@@ -41,7 +41,7 @@ export function createThreadFields(i18n, draft, votes, onChange) {
     carries,
     update() {
       const has = hasOptions(kindOf(draft.method));
-      setShown(as, !has);
+      setShown(as, !has && !draft.rules[draft.method]?.categories?.length);
       setShown(carries, has && votes.length > 0);
       for (const [index, value] of ['', 'cards'].entries())
         setAttr(looks[index], 'aria-pressed', String(draft.as === value));

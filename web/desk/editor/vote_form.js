@@ -8,6 +8,7 @@ import { itemsInOrder } from '../../shared/store.js';
 import { createAboutFields } from './about_fields.js';
 import { createBegun } from './begun.js';
 import { hasCosts, hasOptions, kindOf } from './catalogue.js';
+import { createOptionImages, followRetyping } from '../images/option_images.js';
 import { linesIn } from '../paste/cells.js';
 import { PRESETS } from '../widgets/countdown.js';
 import { openDialog } from '../widgets/dialog.js';
@@ -45,7 +46,8 @@ export function openVoteForm(desk, old, after) {
   const saved = is_new ? undefined : desk.state.items[id],
     suffix = suffixFor(saved);
   let tried = false,
-    is_sure = false;
+    is_sure = false,
+    option_texts = /** @type {string[]} */ ([]);
 
   const question = el('input', {
     class: 'input',
@@ -112,6 +114,10 @@ export function openVoteForm(desk, old, after) {
   const display = createDisplayFields(i18n, draft, { limit: desk.state.workshop?.group_limit ?? 1, weighted }, update);
   const kinds = createKindFields(i18n, draft, pick, update);
   const about = createAboutFields(i18n, draft, itemsInOrder(desk.state), update);
+  const images = createOptionImages(desk, draft, () => {
+    update();
+    keep();
+  });
   const sketch = createSketch(i18n, (text, keep) => {
     draft.kept = keep ? [...draft.kept, text] : draft.kept.filter((each) => each !== text);
     update();
@@ -174,6 +180,7 @@ export function openVoteForm(desk, old, after) {
           el('div', { class: 'field field-question' }, el('label', { for: question.id }, i18n.t('question')), question),
           list_field,
           revisions.root,
+          images.root,
           kinds.root,
           thread.as,
           decides,
@@ -264,6 +271,9 @@ export function openVoteForm(desk, old, after) {
     Object.assign(draft, lifted);
     const pasted = linesOf(draft, item, pick);
     reading.update(pasted);
+    const texts = pasted.lines.map(({ text }) => text);
+    draft.images = followRetyping(draft.images, option_texts, texts);
+    option_texts = texts;
     if (discards) setShown(discards, draft.question.trim() !== '' || draft.text.trim() !== '');
     setText(list_label, i18n.t(hasCosts(kind) ? 'list_costs' : 'list'));
     setText(list, i18n.t(hasCosts(kind) ? 'list_costs_hint' : 'list_hint'));
@@ -285,6 +295,7 @@ export function openVoteForm(desk, old, after) {
     const { options = [], params } = what,
       { seats = 1 } = params;
     about.update(options);
+    images.update(options);
     const adopts = options.length > 0 && seats > 0 && kind.fields.some(({ name }) => name === 'seats');
     setText(adopted, adopts && isDeciding(draft, item) ? i18n.t('adopted_of', { n: seats, of: options.length }) : '');
     setText(wrong, tried && mistakes.length > 0 ? wrongWords(i18n, method, mistakes[0]) : '');

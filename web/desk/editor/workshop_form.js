@@ -43,7 +43,7 @@ export function openWorkshopForm(desk) {
     body: [
       session.root,
       el('div', { class: 'field' }, el('label', { for: title.id }, i18n.t('workshop_title')), title),
-      createHeadFields(i18n, draft, isChosen, keep),
+      createHeadFields(i18n, draft, isChosen, keep, desk.images),
       revisions.root,
     ],
     answers: [{ act: 'save', label: i18n.t('save'), tone: 'act', run: submit }],

@@ -1,6 +1,7 @@
 // From an outcome to the next ballot: what a closed vote came to, as options that can be ticked and reworded, and the vote that takes them.
 // What was decided is ticked already; between equals at the last place the program only asks. Pure.
 
+import { categoriesOf } from '../../shared/categories.js';
 import { standingRound } from '../../shared/result.js';
 import { stacksOf } from '../../shared/stacks.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
@@ -14,6 +15,7 @@ import { reworded as inOneLanguage } from '../editor/revision.js';
 import { isSameWording, spellingOf } from '../paste/spelling.js';
 import { projectOptions } from '../projects/options.js';
 import { sameForm } from '../../shared/same_form.js';
+import { categoriesOfTerm, categoryLabel } from './categories.js';
 import { isWaitingForOptions } from '../state/steps.js';
 import { currentItem, hasBallots, isCarrying, outcomeKey, roundOf } from '../state/ui.js';
 
@@ -31,6 +33,7 @@ import { currentItem, hasBallots, isCarrying, outcomeKey, roundOf } from '../sta
  * @property {number} [count] ideas in the stack
  * @property {string[]} [said] the texts in the stack, as people wrote them
  * @property {boolean} [proposed] it is a project, on which nothing has been decided
+ * @property {boolean} [categorised] its option's detail names its categories
  * @property {'in'|'tied'|'out'} is `tied`: with others for the last places
  */
 /**
@@ -39,6 +42,7 @@ import { currentItem, hasBallots, isCarrying, outcomeKey, roundOf } from '../sta
  * @property {number} round
  * @property {string} into the vote that takes it; '' for one that is made on the spot
  * @property {Record<string, {ticked?: boolean, text?: T, twice?: boolean}>} marks by outcome; `twice`: two tables work on it
+ * @property {string[]} [left_out] categories whose ideas are not offered
  * @property {T} title of a vote that is made, and its rule
  * @property {string} method
  * @property {number | null} seats null: as many as fit the options
@@ -55,8 +59,8 @@ const PLACES = 12;
 /** The server's bound on all that the options of one item came from. */
 const SOURCES_MAX = 200;
 
-/** @param {State} state @param {Item} item @param {number} round @returns {{outcomes: Outcome[], places: number}} the first ones first; `places`: for how many the tied ones stand */
-export function outcomesOf(state, item, round) {
+/** @param {State} state @param {Item} item @param {number} round @param {string[]} [left_out] categories @returns {{outcomes: Outcome[], places: number}} the first ones first; `places`: for how many the tied ones stand */
+export function outcomesOf(state, item, round, left_out = []) {
   const result = tallyOf(state, item.id, round)?.result,
     record = roundOf(item, round);
   if (!result || record?.status !== 'closed' || record.void !== undefined) return { outcomes: [], places: 0 };
@@ -64,12 +68,17 @@ export function outcomesOf(state, item, round) {
     const projects = projectOptions(item, result, record.void_options ?? {}, state.workshop);
     return { outcomes: projects.map((one) => ({ ...one, options: [one.id], is: 'in', proposed: true })), places: 0 };
   }
-  return item.form?.ballot === 'texts' ? ideasOf(result, record.stacks) : optionsOf(item, result, record);
+  return item.form?.ballot === 'texts'
+    ? ideasOf(item, result, record.stacks, left_out)
+    : optionsOf(item, result, record);
 }
 
-/** @param {import('../../shared/wire.js').Result} result @param {string[][]} [joined] */
-function ideasOf(result, joined) {
-  const stacks = stacksOf(result, joined),
+/** @param {Item} item @param {import('../../shared/wire.js').Result} result @param {string[][] | undefined} joined @param {string[]} left_out */
+function ideasOf(item, result, joined, left_out) {
+  const categorised = categoriesOf(item).length > 0;
+  /** @param {string} term */
+  const chosen = (term) => categoriesOfTerm(item, result, term).filter(({ id }) => !left_out.includes(id));
+  const stacks = stacksOf(result, joined).filter(({ term }) => !categorised || chosen(term).length > 0),
     last = stacks[PLACES - 1]?.count,
     is_tied = stacks.length > PLACES && stacks[PLACES].count === last;
   /** @param {number} count @returns {Outcome['is']} */
@@ -77,7 +86,8 @@ function ideasOf(result, joined) {
   const outcomes = stacks.map(({ term, text, count, ideas }) => ({
     id: term,
     options: ideas.map((idea) => idea.term),
-    option: { text },
+    option: categorised ? { text, detail: categoryLabel(chosen(term)) } : { text },
+    ...(categorised && { categorised }),
     count,
     said: ideas.map((idea) => idea.text),
     is: fate(count),
@@ -95,8 +105,8 @@ function optionsOf(item, { decision, ranking }, { void_options = {} }) {
   const outcomes = [...order].flatMap((id) => {
     const option = known.get(id);
     if (!option || void_options[id] !== undefined) return [];
-    const { text, detail, answers } = option,
-      more = { ...(detail ? { detail } : {}), ...(answers ? { answers } : {}) };
+    const { text, detail, image, answers } = option,
+      more = { ...(detail ? { detail } : {}), ...(image ? { image } : {}), ...(answers ? { answers } : {}) };
     return {
       id,
       options: [id],
@@ -181,7 +191,7 @@ export function beginCarry(state, item) {
 export function rowsOf(state, carry, pick) {
   const item = state.items[carry.item];
   if (!item) return { rows: [], places: 0 };
-  const { outcomes, places } = outcomesOf(state, item, carry.round),
+  const { outcomes, places } = outcomesOf(state, item, carry.round, carry.left_out),
     there = state.items[carry.into]?.options ?? [];
   const came = outcomes.map(({ options }) =>
     there.filter(({ from = [] }) =>
@@ -250,8 +260,10 @@ export function carriedOptions(there, rows, { item, round }) {
     const row = rows.find(({ own }) => own.includes(option.id));
     if (!row) return [option];
     if (row.own[0] !== option.id) return [];
-    const detail = row.proposed ? { detail: row.option.detail } : {}; // lead or cost may have been corrected since
-    if (row.ticked) return [{ ...option, ...detail, text: row.text, from: from(row, option.from) }];
+    // Lead, cost or category may have been corrected since.
+    const detail = row.proposed || row.categorised ? { detail: row.option.detail } : {};
+    const image = row.option.image ? { image: row.option.image } : {};
+    if (row.ticked) return [{ ...image, ...option, ...detail, text: row.text, from: from(row, option.from) }];
     return option.from ? [] : [option];
   });
   const fresh = rows.filter(({ ticked, own }) => ticked && own.length === 0);

@@ -1,5 +1,6 @@
 // "What goes on the ballot?" in the middle of the desk: the outcome of a vote as options to tick and reword, and the vote that takes them.
 
+import { categoriesOf } from '../../shared/categories.js';
 import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { isByTables } from '../../shared/projects.js';
@@ -99,6 +100,11 @@ export function createCarryView(desk) {
   const there = el('summary'),
     there_list = el('ol', { class: 'carry-there' }),
     there_part = el('details', { class: 'rule-more' }, there, there_list);
+  const categories = el('div', {
+    class: 'row carry-categories',
+    role: 'group',
+    'aria-label': i18n.t('field_categories'),
+  });
   const list = el('ol', { class: 'carry-rows' }),
     wrong = el('p', { class: 'wrong', role: 'alert' });
   const root = el(
@@ -108,6 +114,7 @@ export function createCarryView(desk) {
     el('div', { class: 'carry-into' }, el('label', { for: into.id }, i18n.t('carry_into')), into),
     fresh,
     rules,
+    categories,
     wrong,
     asking,
     there_part,
@@ -180,6 +187,7 @@ export function createCarryView(desk) {
       () => el('li'),
       (node, { text }) => setWords(node, i18n.pick(text)),
     );
+    drawCategories(carry, categoriesOf(item));
     drawRows(rows, what.options);
     const [mistake] = carry.tried ? mistakes : [];
     setText(wrong, mistake ? wrongWords(i18n, carry.method, mistake) : '');
@@ -189,6 +197,34 @@ export function createCarryView(desk) {
     if (carry.tried !== tried && faulty)
       /** @type {HTMLElement | null} */ (root.querySelector(`[data-field="${CSS.escape(faulty)}"]`))?.focus();
     tried = carry.tried;
+  }
+
+  /** @param {Carry} carry @param {import('../../shared/wire.js').Category[]} all */
+  function drawCategories({ left_out = [] }, all) {
+    /** @param {string} id */
+    function toggle(id) {
+      const before = desk.ui.carry?.left_out ?? [];
+      desk.commands.sayCarry({
+        left_out: before.includes(id) ? before.filter((other) => other !== id) : [...before, id],
+      });
+    }
+    setShown(categories, all.length > 0);
+    keyed(
+      categories,
+      all,
+      ({ id }) => id,
+      ({ id }) =>
+        el(
+          'label',
+          { class: 'check' },
+          el('input', { type: 'checkbox', 'data-category': id, onchange: () => toggle(id) }),
+          el('bdi'),
+        ),
+      (node, { id, name }) => {
+        /** @type {HTMLInputElement} */ (node.children[0]).checked = !left_out.includes(id);
+        setWords(node.children[1], i18n.pick(name));
+      },
+    );
   }
 
   /** @param {import('../../shared/wire.js').Item} vote */
@@ -247,7 +283,7 @@ export function createCarryView(desk) {
         if (document.activeElement !== words && words.value !== says) words.value = says;
         setAttr(text, 'data-text', words.value);
         setWords(detail, i18n.pick(row.option.detail));
-        setShown(detail, row.proposed === true && row.option.detail !== undefined);
+        setShown(detail, (row.proposed === true || row.categorised === true) && row.option.detail !== undefined);
         setAttr(node, 'data-ticked', row.ticked);
         setAttr(node, 'data-asked', row.asked);
         const size = row.count === undefined || desk.ui.hidden ? '' : i18n.t('responses', { n: row.count });

@@ -3,6 +3,7 @@
 
 import { stacksOf } from '../../shared/stacks.js';
 import { tallyOf } from '../../shared/store.js';
+import { categoriesOfTerm } from './categories.js';
 import { likenessAmong } from './likeness.js';
 import { matching } from '../merge/search.js';
 import { suggestGroups } from '../merge/suggestions.js';
@@ -45,6 +46,9 @@ export function createHand(desk, item, round, looked, onChange) {
   let history = [];
 
   const stack = () => stackWith(stacks, held);
+  /** @param {string} term */
+  const categoriesAt = (term) =>
+    categoriesOfTerm(desk.state.items[item], whole ?? tallyOf(desk.state, item, round)?.result, term);
   const chosenRow = () => rows.find(({ term }) => term === chosen);
 
   /** @returns {boolean} whether there is anything to sort */
@@ -75,7 +79,12 @@ export function createHand(desk, item, round, looked, onChange) {
   function begin() {
     const texts = new Map(stacks.flatMap(({ ideas }) => ideas.map(({ term, text }) => [term, text])));
     const among = likenessAmong([...texts.values()]);
-    likeness = (one, other) => among(texts.get(one) ?? '', texts.get(other) ?? '');
+    // Similar words in different categories are different ideas, and are not suggested for merging.
+    const placed = new Map([...texts.keys()].map((term) => [term, categoriesAt(term).map(({ id }) => id)]));
+    /** @param {string} one @param {string} other */
+    const isApart = (one, other) =>
+      !!placed.get(one)?.length && !placed.get(one)?.some((id) => placed.get(other)?.includes(id));
+    likeness = (one, other) => (isApart(one, other) ? 0 : among(texts.get(one) ?? '', texts.get(other) ?? ''));
     order = inOrder([...texts.keys()], likeness);
     suggestions = suggestGroups([...alone().keys()], likeness);
     // Another desk has begun: this one begins at the other end, and they meet.
@@ -167,6 +176,7 @@ export function createHand(desk, item, round, looked, onChange) {
   return {
     read,
     next,
+    categoriesAt,
     back() {
       const term = before.pop();
       if (term === undefined) return;

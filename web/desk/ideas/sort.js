@@ -3,6 +3,7 @@
 import { el, keyed, setAttr, setShown, setText } from '../../shared/dom.js';
 import { icon, setIcon } from '../../shared/icons.js';
 import { setButtons } from '../widgets/button.js';
+import { categoryLabel } from './categories.js';
 import { coverWord } from './covers.js';
 import { openDialog } from '../widgets/dialog.js';
 import { createHand } from './hand.js';
@@ -23,6 +24,10 @@ export function createSorting(desk) {
   const looked = new Map();
 
   return {
+    get is_open() {
+      return table !== null;
+    },
+    close: () => table?.close(),
     /** Closes by itself where there is nothing to sort any more. */
     update() {
       if (table && (desk.ui.link.phase === 'ended' || !table.update())) table.close();
@@ -210,7 +215,8 @@ function createHeld(desk, item, hand, act) {
     /** @param {Now} now */
     update({ stack, held }) {
       const many = stack && stack.count > 1 ? ` · ${i18n.t('responses', { n: stack.count })}` : '';
-      setText(title, i18n.t('sort_hand') + many);
+      const category = stack ? i18n.pick(categoryLabel(hand.categoriesAt(stack.term))).text : '';
+      setText(title, [i18n.t('sort_hand') + many, category].filter(Boolean).join(' · '));
       setShown(none, stack === null);
       keyed(
         ideas,
@@ -297,7 +303,8 @@ function createBeside({ i18n }, hand, act) {
   /** What else is in the stack of a row, or where the row has gone. @param {Row} row */
   function moreOf({ term, stack, is }) {
     if (is === 'elsewhere') return i18n.t('sort_elsewhere', { text: stack.text });
-    return is === 'held' ? '' : contentsOf(i18n, stack, term);
+    const category = i18n.pick(categoryLabel(hand.categoriesAt(term))).text;
+    return is === 'held' ? '' : [category, contentsOf(i18n, stack, term)].filter(Boolean).join(' · ');
   }
 
   const chosenNode = () => list.querySelector('[data-chosen]');

@@ -24,7 +24,15 @@ import { hasTooFewToClose, hasTooFewToOpen } from '../state/warnings.js';
 export function primary(desk, item) {
   const { i18n, state, ui, commands } = desk;
   if (ui.carry?.meant && isCarrying(state, ui)) return { ...taking(desk, ui.carry), id: 'primary', cap: 'Space' };
-  const next = nextStep(item, state.stage, itemsInOrder(state), ui.seen, carriesNext(state, ui), mergesNext(state, ui));
+  const next = nextStep(
+    item,
+    state.stage,
+    itemsInOrder(state),
+    ui.seen,
+    carriesNext(state, ui),
+    mergesNext(state, ui),
+    state.questions?.list,
+  );
   if (!next) return null;
   const target = state.items[next.item];
   /** @type {Pick<Button, 'id'|'cap'|'tone'|'run'|'busy'>} */
@@ -52,6 +60,11 @@ export function primary(desk, item) {
     const detail = i18n.t(leadsToTables(state, target) ? 'carry_title_tables' : 'carry_title');
     return { ...common, act: 'carry', icon: 'next', label: carryLabel(desk, target), detail };
   }
+  if (next.do === 'question') {
+    const text = state.questions?.list.find(({ question }) => question === next.question)?.text;
+    const label = i18n.t(text === undefined ? 'qa_finish' : 'qa_next');
+    return { ...common, act: 'next-question', icon: 'next', label, ...(text && { detail: `\u2068${text}\u2069` }) };
+  }
   if (next.do === 'plan') return { ...common, act: 'to-plan', icon: 'next', label: i18n.t('act_plan') };
   if (next.option !== undefined)
     return { ...common, busy: false, act: 'turn', icon: 'next', label: i18n.t('act_poster') };
@@ -65,7 +78,13 @@ export function primary(desk, item) {
       detail: i18n.t(ui.seen.story ? 'step' : 'page', { page: next.page ?? 0, pages: ui.seen.pages }),
     };
   if (target === item) return { ...common, act: 'show', icon: 'wall', label: i18n.t('act_show') };
-  return { ...common, act: 'next', icon: 'next', label: i18n.t('act_next'), detail: i18n.pick(target.title).text };
+  return {
+    ...common,
+    act: 'next',
+    icon: 'next',
+    label: i18n.t(target.deck ? 'deck_next' : 'act_next'),
+    detail: i18n.pick(target.title).text,
+  };
 }
 
 /** @param {import('../../shared/store.js').State} state @param {Item} item */

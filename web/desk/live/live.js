@@ -3,6 +3,7 @@
 
 import { asItStands, createAnnulledNote } from '../../shared/annulled.js';
 import { createBars } from '../../shared/bars.js';
+import { categoriesOf } from '../../shared/categories.js';
 import { createDecision, hasVerdict } from '../../shared/decision.js';
 import { el, keyed, setAttr, setShown, setText } from '../../shared/dom.js';
 import { createExplainedList } from '../../shared/explained_list.js';
@@ -17,6 +18,7 @@ import { isSealed } from '../../shared/secrecy.js';
 import { tallyOf } from '../../shared/store.js';
 import { roundActs } from './actions.js';
 import { setButtons } from '../widgets/button.js';
+import { createCategoryBoard } from '../ideas/category_board.js';
 import { createCovers } from '../ideas/covers.js';
 import { createIdeas } from '../ideas/ideas.js';
 import { createMenu } from '../widgets/menu.js';
@@ -40,6 +42,7 @@ export function createLive(desk) {
     outcome = createOutcomeTables(i18n),
     why = createExplainedList(i18n),
     ideas = createIdeas(desk),
+    board = createCategoryBoard(desk),
     covers = createCovers(desk),
     grid = createProjectGrid(desk);
   const remarks = el('ul', { class: 'remarks' }),
@@ -68,6 +71,7 @@ export function createLive(desk) {
     bars.root,
     grid.root,
     ideas.root,
+    board.root,
     covers.root,
     outcome.root,
     table.root,
@@ -92,6 +96,7 @@ export function createLive(desk) {
     const shown = counted && !ui.hidden && !by_tables,
       by_group =
         !by_tables && ui.cut === 'groups' && (tally?.groups?.length ?? 0) > 0 && (item.options ?? []).length > 0;
+    const has_categories = categoriesOf(item).length > 0;
     annulled.update(item, round);
     grid.update(has_grid && !ui.hidden ? item : null, round);
     setText(
@@ -116,7 +121,7 @@ export function createLive(desk) {
     setAttr(root, 'data-many', (item.options ?? []).length > 12);
     decision.update(item, ui.hidden || by_tables || !hasVerdict(item, tally) ? null : tally);
     // What is told by tables shows its options as bare rows until there is something to tell.
-    const told = shown && !by_group && !isBars(item) && !(tally?.short && !tally.sheet?.tables);
+    const told = shown && !by_group && !has_categories && !isBars(item) && !(tally?.short && !tally.sheet?.tables);
     setShown(bars.root, !has_grid && !by_group && !told && (item.options ?? []).length > 0);
     setShown(outcome.root, told);
     if (told) outcome.update(item, tally, final);
@@ -141,7 +146,8 @@ export function createLive(desk) {
           : i18n.t('short_tally'),
     );
     setShown(untold, (shown && !!result?.untold) || (status !== 'waiting' && !by_tables && !!tally?.short));
-    ideas.update(item, tally, !ui.hidden);
+    ideas.update(item, tally, !ui.hidden && !has_categories);
+    board.update(item, tally, !ui.hidden);
     covers.update(item, tally, !ui.hidden);
     why.update(shown && !by_group ? tally?.explained : null);
     setShown(why_details, !why.root.hidden);

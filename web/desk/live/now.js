@@ -12,6 +12,9 @@ import { setButtons } from '../widgets/button.js';
 import { waitsWords } from '../ideas/carry.js';
 import { createCarryView } from '../ideas/carry_view.js';
 import { createCountdown } from '../widgets/countdown.js';
+import { createDeckStrip } from '../deck/deck_strip.js';
+import { createQuestionSlide } from '../questions/question_slide.js';
+import { createPresenter } from './presenter.js';
 import { createHands } from './hands.js';
 import { createLive } from './live.js';
 import { createPreview } from '../widgets/preview.js';
@@ -52,7 +55,10 @@ export function createNow(desk) {
     hands = createHands(desk),
     live = createLive(desk),
     preview = createPreview(desk),
-    carry = createCarryView(desk);
+    carry = createCarryView(desk),
+    presenter = createPresenter(desk),
+    deck = createDeckStrip(desk),
+    questions = createQuestionSlide(desk);
   const empty = el(
     'section',
     { class: 'blank' },
@@ -78,6 +84,9 @@ export function createNow(desk) {
     weights,
     carry.root,
     words,
+    presenter.root,
+    deck.root,
+    questions.root,
     empty,
     countdown.root,
     hands.root,
@@ -97,13 +106,15 @@ export function createNow(desk) {
     for (const part of [head, turnout, channels, acts, weights, words]) setShown(part, item !== null);
     setShown(empty, item === null);
     setAttr(root, 'data-item-now', item?.id ?? null);
-    for (const part of [wall, warning, carry, countdown, hands, live, preview]) part.update();
+    for (const part of [wall, warning, carry, countdown, hands, live, preview, presenter, deck, questions])
+      part.update();
     setAttr(body, 'data-carrying', isCarrying(state, desk.ui));
     if (!item) {
       setShown(away, false);
       return setButtons(empty.querySelector('.blank-row') ?? empty, [
         { act: 'new-vote', label: i18n.t('new_vote'), icon: 'plus', tone: 'act', run: desk.dialogs.newVote },
         { act: 'new-slide', label: i18n.t('new_slide'), icon: 'slide', run: desk.dialogs.newSlide },
+        { act: 'import-deck', label: i18n.t('deck_import'), icon: 'stack', run: desk.dialogs.importDeck },
       ]);
     }
     drawAway(item);
@@ -137,7 +148,7 @@ export function createNow(desk) {
       items,
     } = desk.state;
     const other = on !== null && on !== item.id ? items[on] : null;
-    setShown(away, other !== null && (view === 'item' || view === 'groups'));
+    setShown(away, other !== null && ['item', 'groups', 'questions'].includes(view));
     if (!other) return;
     setText(away_text, i18n.t('looking_ahead', { title: i18n.pick(other.title).text }));
     setButtons(away_row, [
@@ -156,7 +167,7 @@ export function createNow(desk) {
     const vote = item.kind === 'vote';
     setText(place, i18n.t('item_place', { n: items.indexOf(item) + 1, of: items.length }));
     setWords(title, i18n.pick(item.title));
-    setText(status, vote ? i18n.t(`status_${item.status}`) : i18n.t(`kind_${item.kind}`));
+    setText(status, vote ? i18n.t(`status_${item.status}`) : i18n.t(item.questions ? 'qa_title' : `kind_${item.kind}`));
     setAttr(status, 'data-status', vote ? item.status : null);
     setText(secrecy, badgeText(i18n, item));
     setShown(secrecy, secrecy.textContent !== '');

@@ -1,11 +1,12 @@
 // What a simulated participant sends for an open vote: a ballot, or the sheets of the tables it writes for. Pure.
 
+import { categoriesOf, isSwot } from '../../shared/categories.js';
 import { ballotOf, fraction } from './ballots.js';
 
 /** @typedef {import('../../shared/wire.js').Ballot} Ballot */
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {{index: number, token: string, name: string, group: string | null}} Participant */
-/** @typedef {Record<'words' | 'ideas' | 'projects' | 'partners' | 'steps' | 'indicators', string[]>} SampleTexts */
+/** @typedef {Record<'words' | 'ideas' | 'swot' | 'projects' | 'partners' | 'steps' | 'indicators', string[]>} SampleTexts */
 
 /**
  * @param {Participant} who @param {number} count of all simulated participants @param {Item} item
@@ -17,7 +18,8 @@ export function answersOf(who, count, item, texts, year) {
     return (item.options ?? []).flatMap(({ id }, place) =>
       place % count === who.index ? [{ table: id, after: 0, sheets: [projectOf(who, item, place, texts, year)] }] : [],
     );
-  const ballot = ballotOf(who.token, who.group, item, item.as === 'cards' ? texts.ideas : texts.words);
+  const sayings = isSwot(categoriesOf(item)) ? texts.swot : item.as === 'cards' ? texts.ideas : texts.words;
+  const ballot = ballotOf(who.token, who.group, item, sayings);
   return ballot ? [ballot] : [];
 }
 

@@ -186,7 +186,13 @@ const ballots = {
   }),
   borda: ({ wanted, item, chance }) => ({ ranking: order(wanted, item.params, chance('patience')) }),
   pairwise_comparison: ({ voter, wanted, item }) => ({ pairs: duels(voter, wanted, item) }),
-  words: ({ voter, item, mood, sayings }) => ({ words: texts(voter, item, mood, sayings) }),
+  // The sayings belong to the categories in turn.
+  words({ voter, item, mood, sayings }) {
+    const words = texts(voter, item, mood, sayings),
+      { categories } = item.params;
+    if (!categories) return { words };
+    return { words, categories: words.map((word) => categories[sayings.indexOf(word) % categories.length].id) };
+  },
 };
 for (const method of ['agreement', 'delphi', 'star']) ballots[method] = ballots.score;
 for (const method of ['condorcet', 'schulze', 'ranked_pairs', 'irv', 'stv', 'concordance'])

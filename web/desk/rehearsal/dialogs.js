@@ -1,6 +1,7 @@
 // The two ways to end a rehearsal: copy its agenda to the original workshop, or discard it.
 
 import { el } from '../../shared/dom.js';
+import { createImageStore } from '../images/image_store.js';
 import { openActionDialog } from '../start/action_dialog.js';
 import { ApiError, openWorkshop } from '../start/admin_api.js';
 
@@ -17,16 +18,29 @@ export function openKeepEditsDialog(i18n, api, code) {
     return { original, agenda: { ...(await api.agenda(rehearsal)), sample: original?.sample ?? false } };
   }
 
+  /** An agenda names its images, and each workshop stores its own. @param {import('../start/admin_api.js').Access} target @param {object} agenda */
+  const copyImages = (target, agenda) =>
+    createImageStore(i18n, { code: target.code, key: target.keys.facilitator }).copyFrom(code, agenda);
+
+  /** Kept, so that a retry after a failed copy does not create another one. @type {import('../start/admin_api.js').Access | undefined} */
+  let created;
+
   async function updateOriginal() {
     const { original, agenda } = await load();
     if (!original) throw new ApiError(i18n.t('keep_original_deleted'));
+    await copyImages(original, agenda);
     await api.replaceAgenda(original, agenda).catch((/** @type {ApiError} */ error) => {
       throw error.reason === 'bad-act' ? new ApiError(i18n.t('keep_original_started')) : error;
     });
     openWorkshop(original);
   }
 
-  const saveAsNew = async () => openWorkshop(await api.create(JSON.stringify((await load()).agenda)));
+  async function saveAsNew() {
+    const { agenda } = await load();
+    created ??= await api.create(JSON.stringify(agenda));
+    await copyImages(created, agenda);
+    openWorkshop(created);
+  }
 
   openActionDialog(i18n, {
     name: 'keep-edits',

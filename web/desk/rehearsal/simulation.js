@@ -7,6 +7,7 @@ import { openStorage } from '../../shared/storage.js';
 import { HELLO, REST, SUBPROTOCOL } from '../../shared/wire.js';
 import { answersOf } from './answers.js';
 import { fraction, groupOf } from './ballots.js';
+import { questionMessages } from './questions.js';
 
 /** @typedef {import('./answers.js').Participant} Participant */
 /** @typedef {ReturnType<typeof createSimulation>} Simulation */
@@ -66,7 +67,8 @@ export function createSimulation(code, i18n, getState) {
       });
       const { retry, reason } = await answer.json();
       // A closed vote or a locked room may be opened again.
-      if (!answer.ok || retry || reason === 'closed' || reason === 'door-locked') due.set(work, Date.now() + RETRY_MS);
+      if (!answer.ok || retry || ['closed', 'questions-closed', 'door-locked'].includes(reason))
+        due.set(work, Date.now() + RETRY_MS);
     } catch {
       due.set(work, Date.now() + RETRY_MS);
     }
@@ -104,14 +106,24 @@ export function createSimulation(code, i18n, getState) {
     }
   }
 
+  /** @param {Participant} who @param {string[]} samples */
+  function takePartInQuestions(who, samples) {
+    for (const message of questionMessages(who, getState(), samples)) {
+      const delay_ms = THINKING_MS.least + THINKING_MS.spread * fraction(message.id);
+      if (requests < REQUESTS_MAX && isDue(message.id, delay_ms)) void post(message.id, who, 'questions', message);
+    }
+  }
+
   function tick() {
     const state = getState();
     if (!state.workshop?.rehearsal || state.workshop.archived) return;
     const open = itemsInOrder(state).filter(({ status }) => status === 'open');
+    const questions = i18n.t('simulated_questions').split('|');
     for (let index = 0; index < count && requests < REQUESTS_MAX; index += 1) {
       const who = participant(index);
       join(who);
       for (const item of open) answer(who, item);
+      takePartInQuestions(who, questions);
     }
   }
 
@@ -143,6 +155,7 @@ function sampleTexts(i18n) {
   return {
     words: list('words'),
     ideas: list('ideas'),
+    swot: list('swot'),
     projects: list('projects'),
     partners: list('partners'),
     steps: list('steps'),

@@ -38,20 +38,25 @@ export class ApiError extends Error {
   }
 }
 
+/**
+ * @param {import('../../shared/i18n.js').I18n} i18n @param {string} key @param {string} path under /api
+ * @param {Body} [body] makes it a POST @param {AbortSignal} [signal]
+ */
+export async function callApi(i18n, key, path, body, signal) {
+  const headers = { 'Accept-Language': i18n.lang, 'Content-Type': 'application/json' };
+  const init = body === undefined ? { headers } : { headers, method: 'POST', body };
+  const answer = await fetchWith(key, `/api${path}`, { ...init, signal }).catch(() => {
+    throw new ApiError(i18n.t('no_answer'));
+  });
+  if (answer.ok) return answer;
+  const { error } = await answer.json().catch(() => ({}));
+  if (answer.status === 401) throw new ApiError(i18n.t('lobby_key'), 'wrong-key');
+  throw new ApiError(error?.text ?? i18n.t('no_answer'), error?.reason);
+}
+
 /** @param {import('../../shared/i18n.js').I18n} i18n @param {string} admin_key */
 export function createAdminApi(i18n, admin_key) {
-  /** @param {string} key @param {string} path under /api @param {Body} [body] makes it a POST @param {AbortSignal} [signal] */
-  async function call(key, path, body, signal) {
-    const headers = { 'Accept-Language': i18n.lang, 'Content-Type': 'application/json' };
-    const init = body === undefined ? { headers } : { headers, method: 'POST', body };
-    const answer = await fetchWith(key, `/api${path}`, { ...init, signal }).catch(() => {
-      throw new ApiError(i18n.t('no_answer'));
-    });
-    if (answer.ok) return answer;
-    const { error } = await answer.json().catch(() => ({}));
-    if (answer.status === 401) throw new ApiError(i18n.t('lobby_key'), 'wrong-key');
-    throw new ApiError(error?.text ?? i18n.t('no_answer'), error?.reason);
-  }
+  const call = callApi.bind(null, i18n);
 
   /** @param {string} key @param {string} path under /api/workshops @param {Body} [body] */
   const request = (key, path, body) => call(key, `/workshops${path}`, body);

@@ -159,6 +159,7 @@ export function createNewWorkshopForm(i18n, api, is_first) {
     setText(problem, i18n.t(mistake.key));
     const field = /** @type {HTMLElement | null} */ (root.querySelector(`[data-field="${mistake.at}"]`));
     if (settings.contains(field)) settings.open = true;
+    field?.closest('details')?.setAttribute('open', '');
     return field?.focus();
   }
 

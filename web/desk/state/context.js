@@ -23,6 +23,8 @@
  * @property {() => number | null} latency in milliseconds, null while unknown
  * @property {ReturnType<typeof import('../widgets/notices.js').createNotices>} notices
  * @property {ReturnType<typeof import('../commands.js').createCommands>} commands
+ * @property {import('../images/image_store.js').ImageStore} images
+ * @property {ReturnType<typeof import('../questions/question_list.js').createQuestionList>} questions
  * @property {Dialogs} dialogs
  * @property {ReturnType<typeof import('../ideas/sort.js').createSorting>} sorting
  */
@@ -33,6 +35,7 @@
  * @property {() => void} tablet
  * @property {() => void} newVote
  * @property {() => void} newSlide
+ * @property {() => void} importDeck
  * @property {() => void} workshop
  * @property {(item: import('../../shared/wire.js').Item) => void} reopen
  * @property {(item: import('../../shared/wire.js').Item) => void} edit

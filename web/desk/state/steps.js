@@ -4,11 +4,12 @@
 import { isByTables, posterBeside } from '../../shared/projects.js';
 import { standingRound } from '../../shared/result.js';
 import { NOTHING_SEEN } from '../../shared/seen.js';
+import { questionStep } from '../questions/question_step.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../../shared/wire.js').Stage} Stage */
 /** @typedef {import('../../shared/seen.js').Seen} Seen */
-/** @typedef {{do: 'open'|'close'|'reveal'|'show'|'turn'|'merge'|'carry'|'plan', item: string, view?: 'item', round?: number, page?: number, option?: string}} Step `turn`: to another page of what is on the wall, or another project; `carry`: ask what of its outcome goes on the next ballot */
+/** @typedef {{do: 'open'|'close'|'reveal'|'show'|'turn'|'merge'|'carry'|'plan'|'question', item: string, view?: 'item', round?: number, page?: number, option?: string, question?: number, answered?: number}} Step `question`: show an audience question; `answered`: one to mark answered along with the step; `turn`: to another page of what is on the wall, or another project; `carry`: ask what of its outcome goes on the next ballot */
 
 /** The vote whose options are still to come from another one. @param {Item | null | undefined} item */
 export const isWaitingForOptions = (item) => item?.carries !== undefined && (item.options ?? []).length === 0;
@@ -21,9 +22,18 @@ export const isWaitingForOptions = (item) => item?.carries !== undefined && (ite
  * @param {Seen} [seen] what the picture of the wall says of itself
  * @param {(item: Item) => boolean} [carries] whether its outcome is still to go on a ballot
  * @param {(item: Item) => boolean} [merges] whether its ideas are still to be merged
+ * @param {import('../../shared/wire.js').Question[]} [questions] from the audience
  * @returns {Step | null}
  */
-export function nextStep(item, stage, items, seen = NOTHING_SEEN, carries = () => false, merges = () => false) {
+export function nextStep(
+  item,
+  stage,
+  items,
+  seen = NOTHING_SEEN,
+  carries = () => false,
+  merges = () => false,
+  questions = [],
+) {
   if (item === null) return items.length > 0 ? show(items[0]) : null;
   const shown = isShown(item, stage);
   const carry = (/** @type {Item | undefined} */ from) => (from && carries(from) ? carrying(from) : null);
@@ -34,6 +44,12 @@ export function nextStep(item, stage, items, seen = NOTHING_SEEN, carries = () =
   // What the plan hid comes back after its last page, unless all is done.
   if (stage.view === 'plan' && stage.item === item.id)
     return turned(stage, seen, 1) ?? (onward(item, items) === null && item.status !== 'open' ? null : show(item));
+  if (item.questions && shown) {
+    const step = questionStep(item, stage, questions);
+    const onwards = step.question === undefined ? after() : null;
+    if (onwards) return { ...onwards, ...step };
+    return Object.keys(step).length > 0 ? { do: 'question', item: item.id, ...step } : null;
+  }
   if (item.kind !== 'vote') return rest;
   if (item.status === 'waiting') {
     const source = isWaitingForOptions(item) ? items.find(({ id }) => id === item.carries) : undefined;
@@ -69,13 +85,15 @@ export function turned(stage, { page, pages, story, posters }, by) {
 export function neighbour(stage, items, by) {
   const at = items.findIndex((item) => item.id === stage.item);
   if (at < 0) return by > 0 ? (items[0] ?? null) : null;
-  if (stage.view === 'black' || (stage.view === 'join' && by > 0)) return items[at];
+  if (stage.view === 'black' || stage.view === (by > 0 ? 'join' : 'questions')) return items[at];
   return items[at + by] ?? null;
 }
 
 /** @param {Item} item @param {Stage} stage */
 export function isShown(item, stage) {
-  return stage.item === item.id && (stage.view === 'item' || stage.view === 'groups');
+  const is_its_view =
+    stage.view === 'item' || stage.view === 'groups' || (stage.view === 'questions' && !!item.questions);
+  return stage.item === item.id && is_its_view;
 }
 
 /** @param {Item} item @returns {Step} */

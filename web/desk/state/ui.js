@@ -27,6 +27,7 @@ import { itemsInOrder, tallyOf } from '../../shared/store.js';
  * @property {{item: string, until: number} | null} armed a close that waits for its second press
  * @property {import('../../shared/seen.js').Seen} seen what the picture of the wall says of itself
  * @property {'now'|'agenda'|'room'} pane on a phone, where only one fits
+ * @property {'agenda'|'questions'} side what the agenda's column shows
  * @property {{phase: string, lost_ms: number, reason?: string, text?: string}} link
  */
 
@@ -50,6 +51,7 @@ export function firstUi(storage) {
     passed: '',
     merge_offered: [],
     pane: 'now',
+    side: 'agenda',
     seen: NOTHING_SEEN,
     hidden: storage.get('hidden') === true,
     singles: storage.get('singles') !== false,
@@ -71,6 +73,18 @@ export function currentItem(state, ui) {
     null
   );
 }
+
+/** Brings an item to the middle without moving the projector. @param {State} state @param {Item} item @returns {Partial<Ui>} */
+export const selecting = (state, { id }) => ({
+  selected: id === state.stage.item ? null : id,
+  round: null,
+  armed: null,
+  timing: false,
+  pane: 'now',
+});
+
+/** Opens the audience questions. @type {Partial<Ui>} */
+export const QUESTIONS_PANE = { pane: 'agenda', side: 'questions' };
 
 /** The round whose result is looked at. @param {Item} item @param {Ui} ui */
 export function viewedRound(item, ui) {

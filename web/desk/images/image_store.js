@@ -1,0 +1,82 @@
+// A workshop's images on the server: uploads them, and finds out which of those that the agenda names are missing.
+
+import { toBase64 } from '../../shared/bytes.js';
+import { imageUrl } from '../../shared/images.js';
+import { ApiError, callApi } from '../start/admin_api.js';
+
+/** @typedef {import('../../shared/wire.js').Image} Image */
+/** @typedef {{image?: Image, options?: {image?: Image}[]}} Illustrated an item */
+/** @typedef {ReturnType<typeof createImageStore>} ImageStore */
+
+const UPLOAD_WITHIN_MS = 60_000;
+
+/** @param {Illustrated} item @returns {Image[]} */
+const imagesOf = (item) => [item, ...(item.options ?? [])].flatMap(({ image }) => image ?? []);
+
+/**
+ * @param {import('../../shared/i18n.js').I18n} i18n
+ * @param {{code: string, key: string}} workshop with its facilitator key
+ * @param {() => void} [onChange] called when an image turns out to be missing, or is there again
+ */
+export function createImageStore(i18n, { code, key }, onChange = () => {}) {
+  /** @type {Map<string, boolean>} whether it is missing, by hash */
+  const missing = new Map();
+  let checks = Promise.resolve();
+
+  /** Rejects with an ApiError. @param {string} data a JPEG in base64 @returns {Promise<string>} its hash */
+  async function put(data) {
+    const timeout = new AbortController();
+    const timer = setTimeout(() => timeout.abort(), UPLOAD_WITHIN_MS);
+    const answer = await callApi(
+      i18n,
+      key,
+      `/workshops/${code}/images`,
+      JSON.stringify({ data }),
+      timeout.signal,
+    ).finally(() => clearTimeout(timer));
+    const { hash } = await answer.json();
+    if (missing.get(hash)) onChange();
+    missing.set(hash, false);
+    return hash;
+  }
+
+  /** @param {string} hash */
+  async function check(hash) {
+    const answer = await fetch(imageUrl(code, hash)).catch(() => null);
+    await answer?.blob().catch(() => null); // fills the browser's cache for the thumbnails
+    if (answer?.status !== 404) return;
+    missing.set(hash, true);
+    onChange();
+  }
+
+  return {
+    code,
+    /** @param {import('./encode.js').Encoded} encoded @returns {Promise<Image>} */
+    upload: async ({ full, small, w, h }) => ({ full: await put(full), small: await put(small), w, h }),
+    /**
+     * The first call for an image queues a check, and answers false.
+     * @param {Illustrated} item
+     */
+    isMissing(item) {
+      const hashes = imagesOf(item).map(({ small }) => small);
+      for (const hash of hashes) {
+        if (missing.has(hash)) continue;
+        missing.set(hash, false);
+        checks = checks.then(() => check(hash));
+      }
+      return hashes.some((hash) => missing.get(hash));
+    },
+    /**
+     * Copies the images of an agenda from another workshop on this server. Those that it lacks stay missing.
+     * @param {string} source its code @param {{items?: Illustrated[], branding?: {logos?: Image[]}}} agenda
+     */
+    async copyFrom(source, { items = [], branding }) {
+      const images = [...items.flatMap(imagesOf), ...(branding?.logos ?? [])];
+      for (const hash of new Set(images.flatMap(({ full, small }) => [full, small]))) {
+        const answer = await fetch(imageUrl(source, hash)).catch(() => null);
+        if (answer?.ok) await put(toBase64(new Uint8Array(await answer.arrayBuffer())));
+        else if (answer?.status !== 404) throw new ApiError(i18n.t('no_answer'));
+      }
+    },
+  };
+}

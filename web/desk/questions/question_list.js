@@ -1,0 +1,79 @@
+// The audience questions in all states. The socket's snapshot has only the approved ones, so the rest are fetched when it changes.
+
+import { callApi } from '../start/admin_api.js';
+import { byVotes } from './question_step.js';
+
+/** @typedef {import('../../shared/wire.js').Question} Question */
+/** @typedef {import('../../shared/wire.js').QuestionState} QuestionState */
+
+const REFRESH_MS = 500;
+const RETRY_MS = 3000;
+const FETCH_WITHIN_MS = 20_000;
+
+/**
+ * @param {import('../../shared/i18n.js').I18n} i18n
+ * @param {{code: string, key: string}} workshop
+ * @param {() => void} onChange
+ */
+export function createQuestionList(i18n, { code, key }, onChange) {
+  /** @type {Question[]} */
+  let questions = [];
+  let problem = '',
+    is_busy = false,
+    fetched_for = /** @type {object | null} */ (null);
+
+  async function fetchAll() {
+    const timeout = new AbortController();
+    setTimeout(() => timeout.abort(), FETCH_WITHIN_MS);
+    /** @type {Question[]} */
+    const all = [];
+    for (;;) {
+      const path = `/workshops/${code}/questions?after=${all[all.length - 1]?.question ?? 0}`;
+      const { list, more } = await (await callApi(i18n, key, path, undefined, timeout.signal)).json();
+      all.push(...list);
+      if (!more || list.length === 0) return all;
+    }
+  }
+
+  return {
+    /** By id. */
+    get questions() {
+      return questions;
+    },
+    /** Why the list may be out of date; empty if it is not. */
+    get problem() {
+      return problem;
+    },
+    /** Cheap to call on every render. @param {import('../../shared/wire.js').Questions | null} snapshot */
+    async refresh(snapshot) {
+      if (is_busy || snapshot === null || snapshot === fetched_for) return;
+      is_busy = true;
+      try {
+        questions = await fetchAll();
+        fetched_for = snapshot;
+        problem = '';
+      } catch {
+        problem = i18n.t('no_answer');
+      }
+      onChange();
+      await new Promise((resolve) => setTimeout(resolve, problem ? RETRY_MS : REFRESH_MS));
+      is_busy = false;
+      onChange();
+    },
+  };
+}
+
+/**
+ * The ids of the questions in one state: pending ones as they came, all others by votes.
+ * @param {Question[]} questions by id @param {QuestionState} state @returns {number[]}
+ */
+export function rankedIds(questions, state) {
+  const matching = questions.filter((question) => question.state === state);
+  return (state === 'pending' ? matching : matching.sort(byVotes)).map(({ question }) => question);
+}
+
+/**
+ * The order while rows must not move: every row stays, even if it has left the filter, and new ones go to the end.
+ * @param {number[]} shown @param {number[]} ranked @returns {number[]}
+ */
+export const heldOrder = (shown, ranked) => [...new Set([...shown, ...ranked])];
