@@ -36,7 +36,8 @@ void api::duplicate(const net::request& asked, const nlohmann::json& body, const
         return done(error(400, "bad-message", asked, why->path + " " + why->problem));
     const auto& wanted = std::get<copy_request>(read);
     // A repeated request is answered even if the source has been deleted since.
-    if (const auto earlier = rooms_.find_copy(wanted)) return answer_created(asked, earlier, done);
+    if (const auto earlier = rooms_.find_copy(wanted))
+        return answer_created(asked, rooms_.finish_copy(earlier, wanted), done);
     const auto source = rooms_.find(wanted.source);
     if (source == nullptr) return done(error(404, "unknown-workshop", asked));
     if (source->has_stopped()) return done(error(503, "workshop-stopped", asked));

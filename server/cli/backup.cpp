@@ -31,7 +31,9 @@ int back_up(const backup_options& with) {
     if (const auto* why = std::get_if<log::open_problem>(&made)) return fail(1, why->text);
     const auto& content = std::get<log::backup_content>(made);
     std::cout << with.to << " holds " << content.workshops << (content.workshops == 1 ? " workshop" : " workshops")
-              << ", " << content.entries << " entries, all verified";
+              << ", " << content.entries << " entries, ";
+    if (content.images > 0) std::cout << content.images << (content.images == 1 ? " image, " : " images, ");
+    std::cout << "all verified";
     if (log::is_database(with.to)) {
         std::cout << ". Give each node the files " << (log::deleted_codes(with.data).empty() ? "" : "deleted-codes, ")
                   << "log-key and admin-key of " << with.data << ", and --log " << with.to << "\n";

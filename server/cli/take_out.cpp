@@ -6,6 +6,7 @@
 #include "server/hall/workshop_index.hpp"
 #include "server/log/advice.hpp"
 #include "server/log/deleted_codes.hpp"
+#include "server/log/stored_images.hpp"
 #include "server/platform/file.hpp"
 #include "server/platform/process.hpp"
 
@@ -35,6 +36,24 @@ boost::system::error_code write_whole_log(
     if (!read) return read.error();
     if (key) to.write(end.lines(note_signer(log_origin(code), *key)));
     return to.sync();
+}
+
+boost::system::error_code write_images(const log::event_log& from, const std::string& code,
+    const std::vector<log::blob_info>& images, const fs::path& folder) {
+    std::error_code failed;
+    fs::create_directory(folder, failed);
+    if (failed) return failed;
+    for (const log::blob_info& one : images) {
+        // As stored, without checking the hash: a damaged image must not keep a workshop from being removed.
+        const auto stored = from.get_blob(code, log::image_blob_name(one.name));
+        if (!stored) return stored.error();
+        auto file = platform::file::open(folder / (one.name + ".jpg"), platform::file::mode::create_new);
+        if (!file) return file.error();
+        file->write(stored->bytes.value_or(""));
+        if (const auto unsaved = file->sync()) return unsaved;
+    }
+    if (const auto unsaved = platform::sync_folder(folder)) return unsaved;
+    return platform::sync_folder(fs::absolute(folder).parent_path());
 }
 
 // Whoever means it types the six digits once more.
@@ -68,6 +87,11 @@ int take_out(const take_out_options& with) {
         return fail(2, "there is no workshop " + with.code + " in " + place_of(with));
     const auto key = log_key_in(with.data);
     if (const auto* why = std::get_if<key_problem>(&key)) return fail(1, why->text);
+    const auto images = log::list_images(from, with.code);
+    if (!images) return fail(1, log::sentence("the list of images cannot be read", images.error()));
+    const std::string image_folder = with.to + ".images";
+    if (!images->empty() && fs::exists(fs::symlink_status(image_folder, failed)))
+        return fail(2, image_folder + " already exists: choose a new file name");
     if (!is_meant(with))
         return fail(2,
             "nothing was deleted; to delete workshop " + with.code + " from " + place_of(with) +
@@ -81,6 +105,13 @@ int take_out(const take_out_options& with) {
         fs::remove(with.to, failed);
         return fail(1, log::sentence("the log cannot be written to " + with.to + ", so nothing was deleted", unsaved));
     }
+    if (!images->empty()) unsaved = write_images(from, with.code, *images, image_folder);
+    if (unsaved) {
+        fs::remove(with.to, failed);
+        fs::remove_all(image_folder, failed);
+        return fail(
+            1, log::sentence("the images cannot be written to " + image_folder + ", so nothing was deleted", unsaved));
+    }
     if (const auto why = log::add_deleted_code(with.data, with.code)) return fail(1, why->text);
     if (const auto why = from.take_out(with.code))
         return fail(1, log::sentence("workshop " + with.code + " cannot be deleted; its log is in " + with.to, why));
@@ -88,7 +119,7 @@ int take_out(const take_out_options& with) {
     if (auto index = hall::read_workshop_index(with.data); index.erase(with.code) > 0)
         hall::write_workshop_index(with.data, index);
     std::cout << "workshop " << with.code << " was deleted from " << place_of(with) << "; its log is in " << with.to
-              << "\n";
+              << (images->empty() ? "" : " and its images are in " + image_folder) << "\n";
     return 0;
 }
 

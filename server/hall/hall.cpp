@@ -66,6 +66,7 @@ hall::~hall() {
     drawing_.join();
     background_.join();
     counting_.join();
+    images_.stop();
     writer_.stop();
     if (is_ending_) save_index();
     // A request that was never finished may keep its room until its core ends, and cores end one after the other.
@@ -142,7 +143,19 @@ std::variant<std::shared_ptr<room_host>, problem> hall::take_edit(
 hall::founding hall::found(const std::string& agenda_text, bool once) { return create(agenda_text, once, {}); }
 
 hall::founding hall::create_copy(const std::string& agenda_text, const copy_request& wanted) {
-    return create(agenda_text, false, copy_key(wanted));
+    const bool is_new = find_copy(wanted) == nullptr;
+    founding made = create(agenda_text, false, copy_key(wanted));
+    const auto* copy = std::get_if<std::shared_ptr<room_host>>(&made);
+    if (copy == nullptr) return made;
+    founding finished = finish_copy(*copy, wanted);
+    if (std::holds_alternative<problem>(finished) && is_new && log_.shared() == nullptr) delete_workshop(*copy);
+    return finished;
+}
+
+hall::founding hall::finish_copy(const std::shared_ptr<room_host>& copy, const copy_request& wanted) {
+    if (const auto why = images_.copy(wanted.source, copy->code()))
+        return problem{log::sentence("the images of workshop " + wanted.source + " cannot be copied", why)};
+    return copy;
 }
 
 std::shared_ptr<room_host> hall::find_copy(const copy_request& wanted) const {
@@ -191,6 +204,8 @@ std::optional<hall::founding> hall::try_to_found(
 
 std::optional<problem> hall::delete_workshop(const std::shared_ptr<room_host>& host) {
     const std::string& code = host->code();
+    if (const auto why = images_.erase_all(code))
+        return problem{log::sentence("the images of workshop " + code + " cannot be deleted", why)};
     std::optional<problem> failed = problem{"workshop " + code + " was not deleted: the server is stopping"};
     writer_.run([&] {
         failed.reset();
@@ -332,6 +347,7 @@ void hall::stop(int within_s) {
     drawing_.join();
     background_.join();
     counting_.join();
+    images_.stop();
     writer_.stop();
 }
 

@@ -4,6 +4,7 @@
 
 #include "server/hall/connection_check.hpp"
 #include "server/hall/figures.hpp"
+#include "server/hall/image_store.hpp"
 #include "server/hall/prepared.hpp"
 #include "server/hall/join_sheet.hpp"
 #include "server/hall/room_host.hpp"
@@ -63,10 +64,12 @@ public:
     founding found(const std::string& agenda_text, bool once);
 
     // Creates the duplicate that was requested, or returns the one that the same request created. Blocks for the disk.
+    // Both succeed only once the duplicate has its images; finish_copy adds those that an interrupted request left out.
     founding create_copy(const std::string& agenda_text, const copy_request& wanted);
     std::shared_ptr<room_host> find_copy(const copy_request& wanted) const;
+    founding finish_copy(const std::shared_ptr<room_host>& copy, const copy_request& wanted);
 
-    // Erases a workshop's log and keys and disconnects its clients. Blocks for the disk. Not for a shared log.
+    // Erases a workshop's log, blobs and keys and disconnects its clients. Blocks for the disk. Not for a shared log.
     std::optional<problem> delete_workshop(const std::shared_ptr<room_host>& host);
 
     // How a file that was edited differs from what this workshop was made of, and whether it may still take it in.
@@ -114,6 +117,8 @@ public:
 
     log::log_writer& writer() { return writer_; }
 
+    image_store& images() { return images_; }
+
     // A secret for this purpose: the same on all nodes of a log, and on a server by itself one that ends with it.
     hash key_for(std::string_view purpose) const;
 
@@ -151,6 +156,7 @@ private:
     log::event_log& log_;
     figures figures_;
     log::log_writer writer_;
+    image_store images_{log_, writer_};
     hall_settings settings_;                                   // its entrances are guarded by lock_
     const note_signer any_signer_{"sawt", settings_.log_key};  // all logs have the same key, under their own names
     connection_check connection_{settings_.entrances};

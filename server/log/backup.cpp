@@ -3,6 +3,7 @@
 #include "server/log/advice.hpp"
 #include "server/log/data_folder.hpp"
 #include "server/log/sqlite_file.hpp"
+#include "server/log/stored_images.hpp"
 #include "server/platform/process.hpp"
 #ifdef SAWT_POSTGRES
 #include "server/log/postgres_tables.hpp"
@@ -83,13 +84,55 @@ boost::system::error_code copy_workshop(const event_log& from, const workshop_re
     return why;
 }
 
+boost::system::error_code copy_images(const event_log& from, const std::string& code, event_log& to) {
+    const auto images = list_images(from, code);
+    if (!images) return images.error();
+    for (const blob_info& one : *images) {
+        const auto bytes = read_image(from, code, one.name);
+        if (!bytes) return bytes.error();
+        if (!*bytes) continue;
+        if (const auto put = to.put_blob(code, image_blob_name(one.name), **bytes); !put) return put.error();
+    }
+    return {};
+}
+
+struct held_blob {
+    std::string workshop, name, bytes;
+};
+
+// Blobs other than images may be encrypted with a key in the secrets. They are read before the slow part of a copy,
+// because they are useless without the secrets of the same moment.
+std::optional<open_problem> read_keyed_blobs(
+    const event_log& from, const workshop_record& record, std::vector<held_blob>& into) {
+    const std::string failed = "workshop " + record.code + " cannot be copied";
+    const auto blobs = from.list_blobs(record.code);
+    if (!blobs) return open_problem{sentence(failed, blobs.error())};
+    for (const blob_info& one : *blobs) {
+        if (is_image_blob(one.name)) continue;
+        auto state = from.get_blob(record.code, one.name);
+        if (!state) return open_problem{sentence(failed, state.error())};
+        if (state->secrets != record.secrets) return open_problem{failed + ": its keys have just changed: try again"};
+        if (state->bytes) into.push_back({record.code, one.name, *std::move(state->bytes)});
+    }
+    return std::nullopt;
+}
+
 std::optional<open_problem> copy_workshops(const event_log& from, opened_log to) {
     if (auto* why = std::get_if<open_problem>(&to)) return std::move(*why);
     const auto records = from.workshops();
     if (!records) return open_problem{sentence("the list of workshops cannot be read", records.error())};
+    event_log& copy = *std::get<std::unique_ptr<event_log>>(to);
+    std::vector<held_blob> keyed_blobs;
     for (const workshop_record& one : *records)
-        if (const auto why = copy_workshop(from, one, *std::get<std::unique_ptr<event_log>>(to)))
-            return open_problem{sentence("workshop " + one.code + " cannot be copied", why)};
+        if (auto why = read_keyed_blobs(from, one, keyed_blobs)) return why;
+    for (const workshop_record& one : *records) {
+        auto why = copy_workshop(from, one, copy);
+        if (!why) why = copy_images(from, one.code, copy);
+        if (why) return open_problem{sentence("workshop " + one.code + " cannot be copied", why)};
+    }
+    for (const held_blob& one : keyed_blobs)
+        if (const auto put = copy.put_blob(one.workshop, one.name, one.bytes); !put)
+            return open_problem{sentence("workshop " + one.workshop + " cannot be copied", put.error())};
     return std::nullopt;
 }
 
@@ -107,6 +150,14 @@ std::optional<open_problem> copy_state_files(const fs::path& folder, const fs::p
     return std::nullopt;
 }
 
+boost::system::result<std::uint64_t> count_sound_images(const event_log& log, const std::string& code) {
+    const auto images = list_images(log, code);
+    if (!images) return images.error();
+    for (const blob_info& one : *images)
+        if (const auto read = read_image(log, code, one.name); !read) return read.error();
+    return images->size();
+}
+
 // As a server would open it, and each entry against its leaf: what cannot be restored is no backup.
 std::variant<backup_content, open_problem> read_again(opened_log opened) {
     if (auto* why = std::get_if<open_problem>(&opened)) return std::move(*why);
@@ -119,6 +170,10 @@ std::variant<backup_content, open_problem> read_again(opened_log opened) {
         if (!read)
             return open_problem{
                 sentence("the log of workshop " + one.code + " is damaged, and so is its copy", read.error())};
+        const auto images = count_sound_images(log, one.code);
+        if (!images)
+            return open_problem{sentence("an image of workshop " + one.code + " cannot be read", images.error())};
+        content.images += *images;
         ++content.workshops;
         content.entries += *read;
     }

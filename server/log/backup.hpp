@@ -19,6 +19,7 @@ inline constexpr std::array<const char*, 5> state_files{
 struct backup_content {
     std::uint64_t workshops = 0;
     std::uint64_t entries = 0;
+    std::uint64_t images = 0;
 };
 
 // Copies the log as it is at one moment, with all that was acknowledged before this was called, and the folder's keys

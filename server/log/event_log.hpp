@@ -4,6 +4,8 @@
 // thread may read.
 #pragma once
 
+#include "server/log/blob_store.hpp"
+
 #include <sawt/entry.hpp>
 
 #include <boost/system/result.hpp>
@@ -112,10 +114,8 @@ protected:
     ~shared_log() = default;
 };
 
-class event_log {
+class event_log : public blob_store {
 public:
-    virtual ~event_log() = default;
-
     // Starts a workshop: its record and entry 1, in one transaction. errc::file_exists when the code is taken.
     virtual boost::system::result<stored_entry> found(
         const workshop_record& record, const workshop_made& what, utc_seconds at) = 0;
@@ -137,7 +137,7 @@ public:
 
     virtual boost::system::result<std::vector<workshop_record>> workshops() const = 0;
 
-    // Takes a workshop away, with its record and all its entries; nothing of it can be read again. No success where
+    // Takes a workshop away, with its record, entries and blobs; nothing of it can be read again. No success where
     // there is none.
     virtual boost::system::error_code take_out(const std::string& workshop) = 0;
 

@@ -97,13 +97,50 @@ public:
         return read.size();
     }
 
+    boost::system::result<void> change_blob(
+        const std::string& workshop, const std::string& name, const blob_change& change) override {
+        const std::scoped_lock lock(mutex_);
+        auto state = state_of(workshop, name);
+        if (!state) return state.error();
+        change(*state);
+        auto& blobs = logs_.at(workshop).blobs;
+        if (state->bytes)
+            blobs[name] = *std::move(state->bytes);
+        else
+            blobs.erase(name);
+        std::ranges::find(records_, workshop, &workshop_record::code)->secrets = std::move(state->secrets);
+        return {};
+    }
+
+    boost::system::result<blob_state> get_blob(const std::string& workshop, const std::string& name) const override {
+        const std::scoped_lock lock(mutex_);
+        return state_of(workshop, name);
+    }
+
+    boost::system::result<std::vector<blob_info>> list_blobs(const std::string& workshop) const override {
+        const std::scoped_lock lock(mutex_);
+        std::vector<blob_info> all;
+        if (const auto found = logs_.find(workshop); found != logs_.end())
+            for (const auto& [name, bytes] : found->second.blobs) all.push_back({name, bytes.size()});
+        return all;
+    }
+
 private:
     static constexpr std::size_t line_bytes = 320;  // of most ballots
 
     struct one_log {
         std::vector<stored_entry> entries;
         first_entries firsts;
+        std::map<std::string, std::string> blobs;
     };
+
+    boost::system::result<blob_state> state_of(const std::string& workshop, const std::string& name) const {
+        const auto known = std::ranges::find(records_, workshop, &workshop_record::code);
+        if (known == records_.end()) return errc::make_error_code(errc::no_such_file_or_directory);
+        const auto& blobs = logs_.at(workshop).blobs;
+        const auto found = blobs.find(name);
+        return blob_state{known->secrets, found == blobs.end() ? std::nullopt : std::optional(found->second)};
+    }
 
     static stored_entry stored(const entry& e) {
         std::string line = to_line(e);

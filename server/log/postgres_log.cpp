@@ -129,6 +129,7 @@ boost::system::error_code node::take_out(const std::string& workshop) {
                 heads_.at(workshop).last.number)
             throw failure(errc::device_or_resource_busy, "nodes are using this database: stop them all first");
         link_->ask("delete from batch where workshop = $1::text", {workshop});
+        if (has_blob_table(*link_)) link_->ask("delete from blob where workshop = $1::text", {workshop});
         link_->ask("commit");
         firsts_.erase(workshop);
         const std::scoped_lock knows(knowing_);

@@ -17,7 +17,7 @@
 
 namespace sawt::log {
 
-constexpr std::uint64_t postgres_format = 1;  // goes up when an older node must not go on with the tables
+constexpr std::uint64_t postgres_format = 2;  // the highest format of the tables that this program can use
 
 inline bool is_database(std::string_view address) {
     return address.starts_with("postgres://") || address.starts_with("postgresql://");

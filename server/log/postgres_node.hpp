@@ -1,5 +1,6 @@
 // One node's side of a shared log (postgres_log.hpp): how far it has come in each workshop, and its one connection.
-// postgres_log.cpp has what it writes, postgres_news.cpp how it connects and what it hears of the others.
+// postgres_log.cpp has what it writes, postgres_news.cpp how it connects and what it hears of the others, and
+// postgres_blobs.cpp its blobs.
 #pragma once
 
 #include "server/log/postgres_log.hpp"
@@ -24,6 +25,12 @@ public:
     boost::system::error_code take_out(const std::string& workshop) override;
     boost::system::result<std::uint64_t> follow(const std::string& workshop, entry_number from, std::uint64_t most,
         const std::function<void(stored_entry&&)>& give) const override;
+    boost::system::result<void> change_blob(
+        const std::string& workshop, const std::string& name, const blob_change& change) override;
+    boost::system::result<void> put_blob(
+        const std::string& workshop, const std::string& name, std::string_view bytes) override;
+    boost::system::result<blob_state> get_blob(const std::string& workshop, const std::string& name) const override;
+    boost::system::result<std::vector<blob_info>> list_blobs(const std::string& workshop) const override;
     shared_log* shared() override { return this; }
 
 private:
@@ -60,6 +67,8 @@ private:
     void exchange_present();
     void read_firsts(const std::string& workshop);
     placed put(const proposal& what, step& into);
+    boost::system::result<void> write_confirmed(const std::function<void(connection&)>& write);
+    boost::system::error_code read_blobs(const std::function<void(connection&)>& read) const;
 
     const database where_;
     const access how_;
@@ -74,6 +83,10 @@ private:
     clock::time_point said_at_{};
     clock::time_point inspected_at_{};
     std::map<std::string, std::vector<std::string>> elsewhere_;
+
+    mutable std::mutex reading_blobs_;  // guards the next two; never held together with another mutex
+    mutable std::optional<connection> blob_link_;
+    mutable server blob_link_to_;
 
     // Never held while the database is asked. Whoever has `writing_` reads all but `present_` without it.
     mutable std::mutex knowing_;

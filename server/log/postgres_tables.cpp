@@ -51,8 +51,7 @@ void make_tables(connection& in, const std::string& schema, const key_seed& log_
         if (in.ask("select 'lz4' = any (enumvals) from pg_settings where name = 'default_toast_compression'")
                 .number(0, 0) != 0)
             in.run("alter table batch alter lines set compression lz4");
-        in.ask("insert into log values ($1::text::int, $2::text)",
-            {std::to_string(postgres_format), public_half(log_key)});
+        in.ask("insert into log values (1, $1::text)", {public_half(log_key)});  // the first blob raises the format
     }
     in.run("commit");
 }

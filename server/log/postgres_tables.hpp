@@ -10,6 +10,7 @@
 namespace sawt::log::postgres {
 
 bool has_tables(connection& in);
+bool has_blob_table(connection& in);
 
 // Under a lock, where they are not there: nodes may start together.
 void make_tables(connection& in, const std::string& schema, const key_seed& log_key);

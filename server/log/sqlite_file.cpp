@@ -16,6 +16,8 @@ namespace fs = std::filesystem;
 
 constexpr std::int64_t our_mark = 0x53415754;  // "SAWT", the application_id by which file(1) and we know the file
 
+constexpr std::int64_t format_without_blobs = 2;
+
 constexpr const char* tables = R"(
 create table workshop(code text not null unique, secrets text not null, last integer not null) strict;
 create table entry(workshop text not null, entry integer not null, leaf blob not null, body blob not null, unique(workshop, entry)) strict;
@@ -52,7 +54,7 @@ std::optional<open_problem> check(const marks& found, const fs::path& file) {
     return std::nullopt;
 }
 
-std::string mark_format() { return "pragma user_version = " + std::to_string(sqlite_format); }
+std::string mark_format() { return "pragma user_version = " + std::to_string(format_without_blobs); }
 
 int make_tables(sqlite3* in) {
     int result = sqlite::run(in, "begin immediate");
@@ -147,10 +149,11 @@ std::optional<open_problem> open_to_write(sqlite::connection& into, const fs::pa
     else if (result != SQLITE_OK)
         return trouble(into, file, errno);
     int result = sqlite::run(into.get(), "pragma synchronous = full");
-    if (result == SQLITE_OK) result = sqlite::run(into.get(), "pragma secure_delete = on");  // of replaced secrets
+    if (result == SQLITE_OK)
+        result = sqlite::run(into.get(), "pragma secure_delete = on");  // of replaced secrets and blobs
     if (result == SQLITE_OK && fresh) result = make_tables(into.get());
     // An earlier version reads one entry a row, and must not write behind rows that hold more.
-    if (result == SQLITE_OK && !fresh && found.format < sqlite_format)
+    if (result == SQLITE_OK && !fresh && found.format < format_without_blobs)
         result = sqlite::run(into.get(), mark_format().c_str());
     if (result == SQLITE_OK) result = bring_to_disk(into.get());
     if (result != SQLITE_OK) return trouble(into, file, errno);
@@ -187,6 +190,7 @@ boost::system::error_code meaning(int result) {
         case SQLITE_CORRUPT:
         case SQLITE_NOTADB:
         case SQLITE_CONSTRAINT: return errc::make_error_code(errc::illegal_byte_sequence);
+        case SQLITE_NOTFOUND: return errc::make_error_code(errc::no_such_file_or_directory);
         case SQLITE_FULL: return errc::make_error_code(errc::no_space_on_device);
         case SQLITE_NOMEM: return errc::make_error_code(errc::not_enough_memory);
         case SQLITE_BUSY:

@@ -88,6 +88,24 @@ public:
         return by->follow(workshop, from, most, give);
     }
 
+    boost::system::result<void> change_blob(
+        const std::string& workshop, const std::string& name, const blob_change& change) override {
+        if (!writer_) return errc::make_error_code(errc::read_only_file_system);
+        return writer_->change_blob(workshop, name, change);
+    }
+
+    boost::system::result<blob_state> get_blob(const std::string& workshop, const std::string& name) const override {
+        const auto from = reader();
+        if (!from) return errc::make_error_code(errc::io_error);
+        return from->get_blob(workshop, name);
+    }
+
+    boost::system::result<std::vector<blob_info>> list_blobs(const std::string& workshop) const override {
+        const auto from = reader();
+        if (!from) return errc::make_error_code(errc::io_error);
+        return from->list_blobs(workshop);
+    }
+
 private:
     struct hand_back {
         const sqlite_log* to;

@@ -9,7 +9,7 @@
 
 namespace sawt::log {
 
-constexpr std::int64_t sqlite_format = 2;  // user_version; goes up when an older server could not read the tables
+constexpr std::int64_t sqlite_format = 3;  // the highest user_version that this program can open
 
 enum class access : std::uint8_t { write, read_only };
 

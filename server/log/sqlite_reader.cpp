@@ -1,5 +1,7 @@
 #include "server/log/sqlite_reader.hpp"
 
+#include "server/log/sqlite_blobs.hpp"
+
 #include <algorithm>
 #include <cerrno>
 
@@ -75,6 +77,23 @@ boost::system::result<std::uint64_t> sqlite_reader::follow(const std::string& wo
     }
     if (!whole && next > last) return errc::make_error_code(errc::illegal_byte_sequence);
     return next - first;
+}
+
+// In one transaction, because the first blob may be stored between reading the format and reading the secrets.
+boost::system::result<blob_state> sqlite_reader::get_blob(const std::string& workshop, const std::string& name) {
+    if (const int result = sqlite::run(file_.get(), "begin"); result != SQLITE_OK) return meaning(result);
+    const auto end_transaction = [](sqlite3* on) { sqlite::run(on, "rollback"); };
+    const std::unique_ptr<sqlite3, decltype(end_transaction)> transaction(file_.get(), end_transaction);
+    blob_state state;
+    if (const int result = sqlite::read_blob(file_.get(), workshop, name, state); result != SQLITE_OK)
+        return meaning(result);
+    return state;
+}
+
+boost::system::result<std::vector<blob_info>> sqlite_reader::list_blobs(const std::string& workshop) {
+    std::vector<blob_info> all;
+    if (const int result = sqlite::list_blobs(file_.get(), workshop, all); result != SQLITE_OK) return meaning(result);
+    return all;
 }
 
 boost::system::result<sqlite_reader::end> sqlite_reader::end_of(const std::string& workshop) {

@@ -14,6 +14,8 @@ public:
     boost::system::result<std::vector<workshop_record>> workshops();
     boost::system::result<std::uint64_t> follow(const std::string& workshop, entry_number from, std::uint64_t most,
         const std::function<void(stored_entry&&)>& give);
+    boost::system::result<blob_state> get_blob(const std::string& workshop, const std::string& name);
+    boost::system::result<std::vector<blob_info>> list_blobs(const std::string& workshop);
 
 private:
     // Where a log ends by both witnesses; they differ only in a damaged file.

@@ -1,5 +1,7 @@
 #include "server/log/sqlite_writer.hpp"
 
+#include "server/log/sqlite_blobs.hpp"
+
 #include <algorithm>
 #include <cerrno>
 #include <new>
@@ -150,6 +152,33 @@ boost::system::result<void> sqlite_writer::change_secrets(
     return {};
 }
 
+boost::system::result<void> sqlite_writer::change_blob(
+    const std::string& workshop, const std::string& name, const blob_store::blob_change& change) {
+    const std::scoped_lock lock(mutex_);
+    if (refusing_) return errc::make_error_code(errc::io_error);
+    if (!heads_.contains(workshop)) return errc::make_error_code(errc::no_such_file_or_directory);
+    blob_state before, after;
+    int result = begin();
+    try {
+        if (result == SQLITE_OK) result = sqlite::read_blob(file_.get(), workshop, name, before);
+        after = before;
+        if (result == SQLITE_OK) change(after);
+    } catch (const std::bad_alloc&) {
+        roll_back();
+        return errc::make_error_code(errc::not_enough_memory);
+    }
+    const bool secrets_change = after.secrets != before.secrets, bytes_change = after.bytes != before.bytes;
+    if (result == SQLITE_OK && secrets_change) result = replace_secrets_.run(workshop, after.secrets);
+    if (result == SQLITE_OK && bytes_change) result = sqlite::write_blob(file_.get(), workshop, name, after.bytes);
+    if (result == SQLITE_OK) result = commit_.run();
+    if (result != SQLITE_OK) return give_up(result);
+    if (secrets_change || (bytes_change && before.bytes))
+        forget_replaced();
+    else
+        checkpoint_if_due();
+    return {};
+}
+
 boost::system::result<std::vector<placed>> sqlite_writer::append(std::span<const proposal> batch) {
     const std::scoped_lock lock(mutex_);
     if (const auto why = refusal(batch)) return why;
@@ -213,6 +242,7 @@ boost::system::error_code sqlite_writer::take_out(const std::string& workshop) {
     if (result == SQLITE_OK) result = record.prepare(file_.get(), "delete from workshop where code = ?1");
     if (result == SQLITE_OK) result = begin();
     if (result == SQLITE_OK) result = entries.run(workshop);
+    if (result == SQLITE_OK) result = sqlite::erase_blobs(file_.get(), workshop);
     if (result == SQLITE_OK) result = record.run(workshop);
     if (result == SQLITE_OK) result = commit_.run();
     if (result != SQLITE_OK) return give_up(result);

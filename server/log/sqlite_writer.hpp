@@ -25,6 +25,8 @@ public:
     boost::system::result<void> change_secrets(
         const std::string& workshop, const std::function<std::string(const std::string&)>& change);
     boost::system::result<std::vector<placed>> append(std::span<const proposal> batch);
+    boost::system::result<void> change_blob(
+        const std::string& workshop, const std::string& name, const blob_store::blob_change& change);
     boost::system::error_code take_out(const std::string& workshop);
 
 private:

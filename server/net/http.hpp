@@ -48,8 +48,9 @@ struct response {
     std::vector<std::pair<std::string, std::string>>
         headers;  // besides what the server adds itself: length, date, nosniff, referrer policy, …
     std::string body;
-    std::string_view fixed;                      // used instead of `body` when not empty; lives as long as the program
+    std::string_view fixed;  // used instead of `body` when not empty; lives as long as the program or `owner`
     std::shared_ptr<const platform::file> file;  // used instead of both when there
+    std::shared_ptr<const void> owner{};
 };
 
 // The answerer of all requests. Its members are called on the core of the connection and must not block.

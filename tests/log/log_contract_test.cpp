@@ -328,6 +328,66 @@ TEST_CASE("a workshop that is taken out is gone, and the others stay") {
     CHECK(log->found({"482913", "{}"}, sample_workshop("482913"), morning).value().number == 1);
 }
 
+TEST_CASE("blobs are stored, listed, replaced and erased, each in its own workshop") {
+    log_under_test log;
+    for (const char* code : {"482913", "100000"}) log->found({code, "key"}, sample_workshop(code), morning).value();
+    CHECK(log->list_blobs("482913").value().empty());
+    CHECK_FALSE(log->get_blob("482913", "b").value().bytes);
+    CHECK(log->erase_blob("482913", "b").has_value());
+
+    std::string binary(700'000, '\0');
+    for (std::size_t i = 0; i < binary.size(); ++i) binary[i] = static_cast<char>(i * 7);
+    log->put_blob("482913", "b", "first").value();
+    log->put_blob("482913", "b", binary).value();
+    log->put_blob("482913", "a", "").value();
+    log->put_blob("100000", "b", "other").value();
+    CHECK((log->get_blob("482913", "b").value().bytes == binary));
+    CHECK(log->get_blob("482913", "a").value().bytes == "");
+    CHECK(log->get_blob("482913", "a").value().secrets == "key");
+    const auto all = log->list_blobs("482913").value();
+    REQUIRE(all.size() == 2);
+    CHECK((all[0].name == "a" && all[0].size == 0 && all[1].name == "b" && all[1].size == binary.size()));
+
+    log->erase_blob("482913", "b").value();
+    CHECK_FALSE(log->get_blob("482913", "b").value().bytes);
+    CHECK(log->get_blob("100000", "b").value().bytes == "other");
+    CHECK(log->put_blob("999999", "b", "bytes").error() == errc::no_such_file_or_directory);
+    CHECK(log->erase_blob("999999", "b").error() == errc::no_such_file_or_directory);
+    CHECK(log->get_blob("999999", "b").error() == errc::no_such_file_or_directory);
+    CHECK(append(*log, {ballot("482913", "ballot-1")}).at(0).at.number == 2);
+
+    REQUIRE_FALSE(log->take_out("482913"));
+    log->found({"482913", "key"}, sample_workshop("482913"), morning).value();
+    CHECK(log->list_blobs("482913").value().empty());
+    CHECK(log->list_blobs("100000").value().size() == 1);
+}
+
+TEST_CASE("a blob and the secrets change together, and no change is lost") {
+    log_under_test log;
+    log->found({"482913", ""}, sample_workshop("482913"), morning).value();
+    const auto second_node = log->shared() != nullptr ? node_in(log.folder) : nullptr;
+    const auto add = [](event_log* at, char mine) {
+        const auto append_to_both = [mine](blob_state& state) {
+            state = {state.secrets + mine, state.bytes.value_or("") + mine};
+        };
+        for (int i = 0; i < 20; ++i) at->change_blob("482913", "list", append_to_both).value();
+    };
+    std::thread one(add, &*log, 'a'), two(add, second_node ? second_node.get() : &*log, 'b');
+    bool always_fit = true;
+    for (int i = 0; i < 200; ++i) {
+        const blob_state seen = log->get_blob("482913", "list").value();
+        always_fit = always_fit && seen.secrets == seen.bytes.value_or("");
+    }
+    one.join();
+    two.join();
+    CHECK(always_fit);
+    log->change_blob("482913", "list", [](blob_state&) {}).value();
+    const blob_state last = log->get_blob("482913", "list").value();
+    CHECK(last.secrets.size() == 40);
+    CHECK(last.bytes == last.secrets);
+    CHECK(log->workshops().value().at(0).secrets == last.secrets);
+}
+
 TEST_CASE("nodes that write the same ballots at once keep each once, and have one stream without a gap", "[.shared]") {
     const scratch_folder own;
     const std::array nodes{node_in(own), node_in(own), node_in(own)};

@@ -48,6 +48,17 @@ public:
         return inside_->follow(workshop, from, most, give);
     }
 
+    boost::system::result<void> change_blob(
+        const std::string& workshop, const std::string& name, const blob_change& change) override {
+        return inside_->change_blob(workshop, name, change);
+    }
+    boost::system::result<blob_state> get_blob(const std::string& workshop, const std::string& name) const override {
+        return inside_->get_blob(workshop, name);
+    }
+    boost::system::result<std::vector<blob_info>> list_blobs(const std::string& workshop) const override {
+        return inside_->list_blobs(workshop);
+    }
+
     void shut() {
         const std::scoped_lock lock(mutex_);
         open_ = false;

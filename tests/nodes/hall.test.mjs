@@ -284,7 +284,7 @@ describe('three nodes', () => {
       insert into sawt.batch select '${code}', last, sha256('\\x00' || line), line from next`);
     assert.equal((await nodes[1].life.ended).code, 3);
     assert.match(nodes[1].life.said, /sawt: workshop \d+ needs a newer version of Sawt/);
-    await databases.primary.sql('update sawt.log set format = format + 1');
-    await assert.rejects(nodes[1].start(), /a newer version of Sawt \(format 2/);
+    await databases.primary.sql('update sawt.log set format = 3');
+    await assert.rejects(nodes[1].start(), /a newer version of Sawt \(format 3/);
   });
 });

@@ -1,0 +1,89 @@
+// Images in PostgreSQL: on several nodes, through the migration of a released database, and in moves to and from a folder.
+
+import assert from 'node:assert/strict';
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { gunzipSync } from 'node:zlib';
+
+import { until } from '../browser/engines/until.mjs';
+import { entriesOf } from '../kill/ledger.mjs';
+import { agenda, ran, scratchFolder } from '../kill/program.mjs';
+import { Databases, tool } from '../nodes/databases.mjs';
+import { Node } from '../nodes/nodes.mjs';
+import { checkCodesAt, recordedKeysIn } from '../nodes/recorded.mjs';
+import { assertLacks, assertServes, create, download, firstOf, start, upload } from './client.mjs';
+import { hashOf, imageOf, jpeg } from './jpeg.mjs';
+
+let databases;
+before(async () => (databases = await Databases.start({ servers: 1 })));
+after(() => databases.stop());
+
+async function database(name) {
+  await databases.primary.sql(`create database ${name} owner sawt`);
+  return databases.address(databases.all, name);
+}
+
+async function nodeOf(t, address, data) {
+  const node = await new Node(['--log', address, '--one-copy'], data).start();
+  t.after(() => node.end());
+  return node;
+}
+
+const query = async (address, sql) => (await tool('psql', '-XqtA', '-c', sql, address)).trim();
+
+async function succeeds(...words) {
+  const { code, said } = await ran(words);
+  assert.equal(code, 0, said);
+}
+
+test('three nodes migrate the database of 0.2.0 at once, and each serves the images of the others', async (t) => {
+  const { path } = scratchFolder(),
+    address = await database('released'),
+    recorded = (ending) => readFileSync(new URL(`../nodes/earlier/0.2.0.sql.${ending}`, import.meta.url)),
+    images = [1, 2, 3].map((seed) => jpeg(seed, { bytes: 700 * 1024 }));
+  chmodSync(path, 0o755);
+  writeFileSync(join(path, 'dump.sql'), gunzipSync(recorded('gz')));
+  await tool('psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', join(path, 'dump.sql'), address);
+  const nodes = await Promise.all(images.map((_, i) => nodeOf(t, address, recordedKeysIn(join(path, `node${i}`)))));
+  for (const { ready } of nodes) await assertLacks(firstOf(ready), images[0]);
+  assert.equal(await query(address, 'select format from sawt.log'), '1', 'nodes of 0.2.0 can still serve');
+
+  await Promise.all(nodes.map(({ ready }, i) => upload(firstOf(ready), images[i])));
+  assert.equal(await query(address, 'select format from sawt.log'), '2');
+  await nodes[0].end('SIGKILL');
+  await query(address, "select pg_terminate_backend(pid) from pg_stat_activity where application_name like '% blobs'");
+  await nodes[0].start();
+  for (const node of nodes) {
+    await assertServes(firstOf(node.ready), ...images);
+    assert.equal(entriesOf((await node.read('log.jsonl')).text), String(gunzipSync(recorded('jsonl.gz'))));
+    assert.deepEqual(await checkCodesAt(node), JSON.parse(recorded('json')).checkCodes);
+  }
+});
+
+test('images move from a folder to a database and back, are copied there, and go with their workshop', async (t) => {
+  const { path } = scratchFolder(),
+    address = await database('moved'),
+    [data, back, file] = ['data', 'back', 'agenda.json'].map((name) => join(path, name)),
+    shared = ['--data', data, '--log', address, '--one-copy'],
+    page = jpeg(4);
+  writeFileSync(
+    file,
+    JSON.stringify({ ...agenda, items: [{ id: 'page', kind: 'slide', title: 'Page', image: imageOf(page) }] }),
+  );
+  const { life, workshop } = await start(t, [file, '--data', data]);
+  await upload(workshop, page);
+  await life.end('SIGTERM');
+  await succeeds('backup', address, '--data', data, '--one-copy');
+
+  const nodes = [await nodeOf(t, address, data), await nodeOf(t, address, data)],
+    copy = { ...(await create(nodes[0].ready, { copy: workshop.code })), listen: nodes[1].ready.listen };
+  await until('the second node serves the copy', async () => (await download(copy, hashOf(page))).ok);
+  await succeeds('backup', back, ...shared);
+  const { listen } = (await start(t, ['--data', back])).ready;
+  for (const { code } of [workshop, copy]) await assertServes({ listen, code }, page);
+
+  await Promise.all(nodes.map((node) => node.end('SIGTERM')));
+  await succeeds('take-out', workshop.code, '-o', join(path, 'log.jsonl'), '--again', workshop.code, ...shared);
+  assert.equal(await query(address, 'select workshop from sawt.blob'), copy.code);
+});
