@@ -6,6 +6,7 @@
 #include "server/export/html/report.hpp"
 #include "server/downloads/workbook_file.hpp"
 #include "server/downloads/zip_archive.hpp"
+#include "server/downloads/image_export.hpp"
 #include "server/downloads/log_replay.hpp"
 #include "server/assets/pages.hpp"
 #include "server/platform/clock.hpp"
@@ -92,6 +93,14 @@ std::string font_faces() {
     return rules;
 }
 
+boost::system::result<exporting::minutes> minutes_with_images(const entry_pass& entries) {
+    exporting::minutes told = exporting::minutes_of(entries.folded);
+    auto images = read_embedded_images(entries.from, told);
+    if (!images) return images.error();
+    told.images = *std::move(images);
+    return told;
+}
+
 std::string report_html(const exporting::minutes& told, std::string_view language) {
     const std::string fonts = font_faces();
     return exporting::report_of(told, {std::string(language), fonts, &platform::local_offset}).html;
@@ -117,8 +126,8 @@ boost::system::result<platform::file> make_workbook(const entry_pass& entries, s
     return book.make(language);
 }
 
-boost::system::result<platform::file> make_hand_over(const entry_pass& entries, const note_signer* signer) {
-    const exporting::minutes told = exporting::minutes_of(entries.folded);
+boost::system::result<platform::file> make_hand_over(
+    const entry_pass& entries, const exporting::minutes& told, const note_signer* signer) {
     const exporting::log_table table(entries.folded, told);
     workbook_file book(told, table, &platform::local_offset);
     deflated_text csv(deflated_text::effort::fast), jsonl(deflated_text::effort::fast);
@@ -137,7 +146,10 @@ boost::system::result<platform::file> make_hand_over(const entry_pass& entries, 
     const std::string folder = "sawt-" + state.code() + "/";
     auto archive = zip_archive::make(entries.folded.until());
     if (!archive) return archive.error();
-    archive->add(folder + "READ-ME.txt", exporting::read_me(told, &platform::local_offset, signer != nullptr));
+    const auto images = images_in_log(entries.from, entries.folded);
+    if (!images) return images.error();
+    archive->add(
+        folder + "READ-ME.txt", exporting::read_me(told, &platform::local_offset, signer != nullptr, !images->empty()));
     for (const std::string& language : state.plan().languages) {
         archive->add(folder + "report-" + language + ".html", report_html(told, language));
         const auto sheets = book.make(language);
@@ -156,15 +168,30 @@ boost::system::result<platform::file> make_hand_over(const entry_pass& entries, 
     if (const net::page* check = net::find_page("check")) archive->add(folder + "check.html", check->plain);
     if (const net::page* rules = net::find_page("counting-rules.txt"))
         archive->add(folder + "counting-rules.txt", rules->plain);
+    if (const auto unread = add_images(entries.from, state.code(), *images, folder + "images/", *archive))
+        return unread;
     return std::move(*archive).finish();
+}
+
+boost::system::result<platform::file> make_illustrated(
+    const entry_pass& entries, download_format format, const download_terms& on) {
+    const auto told = minutes_with_images(entries);
+    if (!told) return told.error();
+    if (format == download_format::plan) return make_document(*told, on.language);
+    if (format == download_format::hand_over) return make_hand_over(entries, *told, on.signer);
+    auto file = platform::file::scratch();
+    if (!file) return file.error();
+    file->write(report_html(*told, on.language));
+    if (const auto failed = file->finish()) return failed;
+    return file;
 }
 
 boost::system::result<platform::file> make_file(
     const entry_pass& entries, download_format format, const download_terms& on) {
     const exporting::chronicle& folded = entries.folded;
     if (format == download_format::xlsx) return make_workbook(entries, on.language);
-    if (format == download_format::plan) return make_document(exporting::minutes_of(folded), on.language);
-    if (format == download_format::hand_over) return make_hand_over(entries, on.signer);
+    if (format == download_format::report || format == download_format::plan || format == download_format::hand_over)
+        return make_illustrated(entries, format, on);
     auto file = platform::file::scratch();
     if (!file) return file.error();
     boost::system::error_code failed;
@@ -173,8 +200,7 @@ boost::system::result<platform::file> make_file(
     } else if (format == download_format::csv) {
         failed = write_csv(entries, on.delimiter.value_or(exporting::csv_separator(on.language)), *file);
     } else {
-        file->write(format == download_format::agenda ? agenda_json(folded.state(), on.as).dump(2) + "\n"
-                                                      : report_html(exporting::minutes_of(folded), on.language));
+        file->write(agenda_json(folded.state(), on.as).dump(2) + "\n");
         failed = file->finish();
     }
     if (failed) return failed;
@@ -226,6 +252,7 @@ boost::system::result<platform::file> make_download(
     const auto replay = format == download_format::agenda ? &replay_all : &replay_public;
     if (const auto failed = replay(from, code, folded, &progress)) return failed;
     if (folded.ends_early() && on.held_back) on.held_back(folded.state().last());
+    folded.name_cards(on.card_names);
     auto made = make_file({from, folded, progress}, format, on);
     if (made) progress.finish();
     return made;

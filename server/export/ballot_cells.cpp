@@ -6,6 +6,7 @@
 
 #include <map>
 #include <string_view>
+#include <utility>
 
 namespace sawt::exporting {
 
@@ -127,11 +128,16 @@ reading read_as_written(const item& vote, std::string_view ballot) {
     reading read = vote.rule->read(says);
     if (form_of(vote) != ballot_form::texts) return read;
     read.says.words.clear();
+    const bool has_categories = !std::exchange(read.says.options, {}).empty();
     if (const auto texts = says.find("words"); texts != says.end())
-        for (const json& text : *texts) {
-            const reading one = vote.rule->read({{"words", {text}}});
+        for (std::size_t i = 0; i < texts->size(); ++i) {
+            const json& text = (*texts)[i];
+            json alone{{"words", json::array({text})}};
+            if (has_categories) alone["categories"] = json::array({says.at("categories").at(i)});
+            const reading one = vote.rule->read(alone);
             const bool is_covered = !one.says.words.empty() && vote.covered.contains(one.says.words.front());
             read.says.words.push_back(is_covered ? "…" : text.get<std::string>());
+            if (has_categories) read.says.words.back() += " [" + alone["categories"][0].get<std::string>() + "]";
         }
     return read;
 }

@@ -17,8 +17,31 @@ bool chronicle::add(std::string_view line, const hash& leaf) {
         needs_newer_version_ = std::get<entry_problem>(read).is_newer;
         return false;
     }
-    remember(*what, state_.apply(*what, leaf));
+    const auto* command = std::get_if<act>(&what->what);
+    std::string removed_from = command != nullptr && command->what == deed::remove ? deck_of(command->item) : "";
+    const applied did = state_.apply(*what, leaf);
+    remember(*what, did);
+    note_images(did);
+    if (did.done == deed::remove) steps_.back().deck = std::move(removed_from);
     return true;
+}
+
+void chronicle::note_images(const applied& did) {
+    const bool is_whole_agenda = fates_.size() == 1 || did.done == deed::agenda;
+    if (!is_whole_agenda && did.done != deed::add && did.done != deed::replace) return;
+    const auto note = [this](const picture_ref& image) { images_.insert({image.full, image.small}); };
+    for (const picture_ref& logo : state_.plan().look.logos) note(logo);
+    for (const auto& it : state_.items()) {
+        if (!is_whole_agenda && it->plan.id != steps_.back().item) continue;
+        if (it->plan.image) note(*it->plan.image);
+        for (const option& one : it->plan.options)
+            if (one.image) note(*one.image);
+    }
+}
+
+std::string chronicle::deck_of(std::string_view item) const {
+    const item_state* it = state_.find(item);
+    return it == nullptr ? std::string() : it->plan.deck;
 }
 
 void chronicle::remember(const entry& what, const applied& did) {
@@ -37,24 +60,37 @@ void chronicle::remember(const entry& what, const applied& did) {
             ++refused_ballots_[{cast->item, cast->round}][std::string(to_text(did.refused->why))];
     }
     fates_.push_back(fate);
-    if (const auto* done = std::get_if<act>(&what.what)) remember_act(what, *done, did);
+    if (const auto* done = std::get_if<act>(&what.what); done != nullptr && !done->is_from_voter())
+        remember_act(what, *done, did);
     if (const auto* cast = std::get_if<ballot_cast>(&what.what);
-        cast != nullptr && !did.counted_item.empty() && state_.find(cast->item)->plan.ballots == secrecy::named)
-        names_.emplace(what.number, state_.participants().at(cast->voter).name);
+        cast != nullptr && !did.counted_item.empty() && state_.find(cast->item)->plan.ballots == secrecy::named) {
+        const workshop::participant& voter = state_.participants().at(cast->voter);
+        names_.emplace(what.number, named_voter{voter.name, voter.card});
+    }
 }
 
-std::string_view chronicle::name_of(entry_number ballot) const {
+named_voter chronicle::voter_of(entry_number ballot) const {
     const auto found = names_.find(ballot);
-    return found == names_.end() ? std::string_view() : found->second;
+    if (found == names_.end()) return {};
+    const named_voter& voter = found->second;
+    return voter.card == 0 ? voter : named_voter{std::string(holder_of(voter.card)), voter.card};
+}
+
+std::string_view chronicle::holder_of(std::uint32_t card) const {
+    const auto found = card_names_.find(card);
+    return found == card_names_.end() ? std::string_view() : found->second;
 }
 
 void chronicle::remember_act(const entry& what, const act& done, const applied& did) {
-    std::string item = done.item.empty() && !did.items.empty() ? did.items.front() : done.item;
+    // A change of cards touches every open vote, but is about none.
+    const bool is_about_cards = done.what == deed::cards || done.what == deed::reissue || done.what == deed::revoke;
+    std::string item = done.item.empty() && !did.items.empty() && !is_about_cards ? did.items.front() : done.item;
     const item_state* it = state_.find(item);
     const round_number round = it == nullptr || it->rounds.empty() ? 0 : done.round.value_or(it->now().number);
     if (did.done)
         steps_.push_back({what.number, what.at, *did.done, done.by, item, round, done.option.value_or(""),
-            *did.done == deed::annul || *did.done == deed::cover ? done.text : local_text{}});
+            *did.done == deed::annul || *did.done == deed::cover ? done.text : local_text{}, deck_of(item),
+            done.card.value_or(0)});
     subjects_.emplace(what.number, std::pair(std::move(item), round));
 }
 

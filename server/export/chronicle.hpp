@@ -7,6 +7,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -22,8 +23,19 @@ struct step {
     std::string by;
     std::string item;  // "" for none
     round_number round = 0;
-    std::string option;  // of an amended spelling, or of what is void
-    local_text why;      // of what was made void
+    std::string option;      // of an amended spelling, or of what is void
+    local_text why;          // of what was made void
+    std::string deck{};      // if the item is a page of one
+    std::uint32_t card = 0;  // that was reissued or revoked
+};
+
+// The names of the holders of voting cards, by card number. They are not in the log.
+using card_names = std::map<std::uint32_t, std::string>;
+
+// Who cast a ballot of a named vote. With voting cards, `name` is empty unless the card's holder is listed.
+struct named_voter {
+    std::string name;
+    std::uint32_t card = 0;
 };
 
 enum class fate : std::uint8_t { done, refused, repeated };
@@ -50,9 +62,16 @@ public:
     // What an act was about, whether it took effect or not.
     std::pair<std::string_view, round_number> subject_of(entry_number act) const;
 
-    // Under which name a ballot of a named vote was cast; "" for every other entry. Who gives another name later
+    // Under which name a ballot of a named vote was cast; empty for every other entry. Who gives another name later
     // changes nothing of it.
-    std::string_view name_of(entry_number ballot) const;
+    named_voter voter_of(entry_number ballot) const;
+
+    // Optional; may be called at any time.
+    void name_cards(card_names names) { card_names_ = std::move(names); }
+    std::string_view holder_of(std::uint32_t card) const;  // "" if it has no listed name
+
+    // The hashes of all images that the agenda has referred to at some time.
+    const std::set<std::string>& images() const { return images_; }
 
     // The log goes on after this, and what follows may not be given away yet (workshop::last_public).
     void end_early() { ends_early_ = true; }
@@ -64,6 +83,8 @@ public:
 
 private:
     void remember(const entry& what, const applied& did);
+    void note_images(const applied& did);
+    std::string deck_of(std::string_view item) const;
     void remember_act(const entry& what, const act& done, const applied& did);
 
     workshop state_;
@@ -73,7 +94,9 @@ private:
     std::vector<std::string> reasons_;
     std::map<entry_number, std::pair<std::string, round_number>> subjects_;
     std::map<std::pair<std::string, round_number>, refusals, std::less<>> refused_ballots_;
-    std::map<entry_number, std::string> names_;
+    std::map<entry_number, named_voter> names_;
+    card_names card_names_;
+    std::set<std::string> images_;
     bool ends_early_ = false;
     bool needs_newer_version_ = false;
 };

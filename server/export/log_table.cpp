@@ -86,7 +86,8 @@ void log_table::read_ballot(const ballot_cast& cast, log_row& into) const {
     into.voter = cast.voter;
     into.group = cast.group;
     into.channel = cast.channel;
-    into.name = of_.name_of(into.entry);
+    named_voter voter = of_.voter_of(into.entry);
+    into.name = voter.card == 0 ? std::move(voter.name) : voter_label(voice(language_, false), voter.name, voter.card);
     if (!into.state.empty()) return;
     const item_state& it = *of_.state().find(cast.item);
     const auto kept = it.round(cast.round)->ballots.find(cast.voter);

@@ -46,11 +46,12 @@ std::vector<named_ballot> named_ballots(const chronicle& of, const item_state& i
     if (it.plan.ballots != secrecy::named && !round.is_sealed) return all;
     round.ballots.each([&](std::string_view voter, const kept_ballot& kept) {
         if (round.is_sealed) return all.push_back({std::string(voter), std::string(kept.ballot)});
-        if (!round.excluded.contains(voter))
-            all.push_back({std::string(of.name_of(kept.entry)), std::string(kept.ballot)});
+        if (round.excluded.contains(voter)) return;
+        named_voter who = of.voter_of(kept.entry);
+        all.push_back({std::move(who.name), std::string(kept.ballot), who.card});
     });
     std::sort(all.begin(), all.end(), [](const named_ballot& a, const named_ballot& b) {
-        return std::tie(a.name, a.ballot) < std::tie(b.name, b.ballot);
+        return std::tie(a.name, a.card, a.ballot) < std::tie(b.name, b.card, b.ballot);
     });
     return all;
 }
@@ -102,7 +103,7 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
     told.result = json::parse(shown.result);
     told.decided = verdict_on(it.plan, round, counted);
     told.sheet = sheet_of(it.plan,
-        round.stacks.all().empty() ? told.result : to_json(merged.total, merged.cast, it.plan.entitled, {}),
+        round.stacks.all().empty() ? told.result : to_json(merged.total, merged.cast, round.box->entitled(), {}),
         told.decided, round.status, name_all);
     for (const amendment& one : it.amended)
         if (one.round == round.number) told.amended.push_back(one);
@@ -136,7 +137,28 @@ std::vector<group_cut> joined_groups(const workshop& of) {
     return cuts;
 }
 
+std::vector<public_question> public_questions(const question_board& board) {
+    std::vector<public_question> all;
+    for (const question& one : board.all())
+        if (one.is_public()) all.push_back({one.text, one.votes, one.state == question_state::answered});
+    std::ranges::stable_sort(all, std::greater{}, &public_question::votes);
+    return all;
+}
+
+void name_helpers(const chronicle& of, strategy_plan& plan) {
+    for (plan_objective& objective : plan.objectives)
+        for (plan_project& project : objective.projects)
+            for (std::string& name : project.helpers)
+                if (const auto listed = of.holder_of(card_in_name(name)); !listed.empty()) name = listed;
+}
+
 }  // namespace
+
+std::uint32_t card_in_name(std::string_view name) {
+    const bool is_card = name.size() >= 2 && name.size() <= 5 && name.starts_with('#') &&
+        name.find_first_not_of("0123456789", 1) == std::string_view::npos;
+    return is_card ? static_cast<std::uint32_t>(std::stoul(std::string(name.substr(1)))) : 0;
+}
 
 bool decision::has_result() const { return at(result, {"turnout", "counted"}).get<std::uint64_t>() > 0; }
 
@@ -153,7 +175,8 @@ const decision* minutes::of(std::string_view item, round_number round) const {
 }
 
 strategy_record strategy_record_of(const workshop& of) {
-    strategy_record told{of.code(), of.plan().title, of.plan().sample, of.plan().paper, 0, of.voters(), plan_of(of)};
+    strategy_record told{of.code(), of.plan().title, of.plan().sample, of.plan().paper, 0, of.voters(), plan_of(of),
+        of.plan().look, of.has_cards()};
     for (const auto& it : of.items())
         for (const vote_round& round : it->rounds)
             if (round.opened != 0 && (told.held == 0 || round.opened_at < told.held)) told.held = round.opened_at;
@@ -184,6 +207,10 @@ minutes minutes_of(const chronicle& of) {
         }
     }
     told.strategy = strategy_record_of(state);
+    if (state.has_cards()) name_helpers(of, told.strategy.plan);
+    told.questions = public_questions(state.questions());
+    told.withheld_questions = state.questions().all().size() - told.questions.size();
+    told.cards = state.cards().totals();
     return told;
 }
 

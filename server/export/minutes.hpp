@@ -4,6 +4,7 @@
 #pragma once
 
 #include "server/export/chronicle.hpp"
+#include "server/export/document_images.hpp"
 
 #include <sawt/explain.hpp>
 #include <sawt/plan.hpp>
@@ -37,6 +38,14 @@ struct group_cut {
 struct named_ballot {
     std::string name;
     std::string ballot;  // canonical JSON
+    std::uint32_t card = 0;
+};
+
+// An approved or answered audience question.
+struct public_question {
+    std::string text;
+    std::uint64_t votes = 0;
+    bool is_answered = false;
 };
 
 // One round of one vote.
@@ -84,9 +93,14 @@ struct strategy_record {
     utc_seconds held = 0;  // when the first vote was opened; 0: there was none
     std::uint64_t voters = 0;
     strategy_plan plan;
+    branding look{};
+    bool has_cards = false;  // a helper's name is then "#7" for a card without a listed holder
 };
 
 strategy_record strategy_record_of(const workshop& of);
+
+// 7 for "#7"; 0 for any other name.
+std::uint32_t card_in_name(std::string_view name);
 
 struct minutes {
     std::string code;
@@ -101,6 +115,10 @@ struct minutes {
     std::vector<decision> decisions;  // in agenda order, rounds in theirs
     std::vector<step> steps;
     strategy_record strategy;
+    std::vector<public_question> questions;  // most votes first
+    std::uint64_t withheld_questions = 0;    // pending or hidden
+    card_totals cards;
+    image_files images;  // minutes_of leaves this empty, because files are not in the log
 
     const decision* of(std::string_view item, round_number round) const;
 };

@@ -16,7 +16,7 @@ std::string rule(std::string_view text) { return std::string(text) + "\n"; }
 
 }  // namespace
 
-std::string read_me(const minutes& of, const time_zone& zone, bool proven) {
+std::string read_me(const minutes& of, const time_zone& zone, bool proven, bool has_images) {
     const agenda& plan = of.plan;
     std::string all;
     for (const std::string& language : plan.languages) {
@@ -45,6 +45,7 @@ std::string read_me(const minutes& of, const time_zone& zone, bool proven) {
             file("checkpoint.txt", checkpoint_is);
             file("log-key.txt", key_is);
         }
+        if (has_images) file("images/", images_are);
         file("check.html", check_is);
         file("counting-rules.txt", rules_are);
         // The archive's own files are no yardstick, so it names none: it leaves room for what was seen in the hall.

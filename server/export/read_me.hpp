@@ -10,6 +10,6 @@
 namespace sawt::exporting {
 
 // Plain text. `proven`: the archive has a checkpoint and the key that it was signed with.
-std::string read_me(const minutes& of, const time_zone& zone, bool proven);
+std::string read_me(const minutes& of, const time_zone& zone, bool proven, bool has_images = false);
 
 }  // namespace sawt::exporting

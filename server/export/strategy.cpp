@@ -193,6 +193,13 @@ std::string loose_end(const voice& in, const plan_loose_end& end) {
     return in(words::plan_open_contradiction, name);
 }
 
+void label_cards(const voice& in, strategy_plan& plan) {
+    for (plan_objective& objective : plan.objectives)
+        for (plan_project& project : objective.projects)
+            for (std::string& name : project.helpers)
+                if (const std::uint32_t card = card_in_name(name); card != 0) name = voter_label(in, "", card);
+}
+
 }  // namespace
 
 strategy_plan translated(const voice& in, strategy_plan plan) {
@@ -227,8 +234,12 @@ std::string cost_text(const voice& in, const cost_band& cost, const std::string&
 }
 
 strategy strategy_of(const voice& in, const strategy_record& told, bool with_names) {
-    const strategy_plan plan = translated(in, told.plan);
+    strategy_plan plan = translated(in, told.plan);
+    if (told.has_cards) label_cards(in, plan);
     strategy all;
+    all.code = told.code;
+    all.logos = logos_of(in, told.look, {});
+    all.accent = told.look.accent;
     all.host = in.text(told.paper.host);
     all.logo = told.paper.logo;
     all.kind = in(words::plan_title);

@@ -3,6 +3,7 @@
 // drawn in their ways. Pure.
 #pragma once
 
+#include "server/export/category_board.hpp"
 #include "server/export/minutes.hpp"
 #include "server/export/html/report.hpp"
 #include "server/export/voice.hpp"
@@ -33,7 +34,8 @@ struct strategy_part {
     std::vector<std::string> paragraphs;
     strategy_table table;  // without rows where there is none
     std::vector<std::string> points;
-    bool as_cards = false;  // on a screen, each row of the table is a card
+    bool as_cards = false;   // on a screen, each row of the table is a card
+    category_board board{};  // only in the Word file; the report has it with its vote
 };
 
 struct strategy {
@@ -48,6 +50,9 @@ struct strategy {
     std::vector<strategy_part> parts;
     std::vector<std::string> signatures;  // who signs
     std::string proof;                    // how anybody can check it
+    std::string code{};                   // of the workshop
+    std::vector<document_image> logos{};
+    std::string accent{};  // as in the agenda
 };
 
 // Who helps is told by name to those who will call them, and as a number where everybody reads.

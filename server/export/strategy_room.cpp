@@ -9,10 +9,12 @@ namespace sawt::exporting {
 
 namespace {
 
+bool has_standing_ideas(const decision& of) { return of.speaks && of.status == item_status::closed && !of.is_void(); }
+
 strategy_part also_said(const voice& in, const minutes& told) {
     strategy_part part{std::string(in(words::plan_said)), {}, {}, {}};
     for (const decision& one : told.decisions)
-        if (one.speaks && one.status == item_status::closed && !one.is_void())
+        if (has_standing_ideas(one) && at(one.result, {"categories"}).is_null())  // else its board has them
             for (std::string& idea : left_ideas(in, told, one)) part.points.push_back(isolated(std::move(idea)));
     if (!part.points.empty()) part.paragraphs.emplace_back(in(words::plan_said_is));
     return part;
@@ -68,6 +70,10 @@ strategy_part how_decided(const voice& in, const minutes& told) {
 strategy strategy_of(const voice& in, const minutes& told) {
     strategy all = strategy_of(in, told.strategy, true);
     if (told.ends_early) all.warning = in(words::ends_early, in.number(told.entries));
+    all.logos = logos_of(in, told.plan.look, told.images);
+    for (const decision& one : told.decisions)
+        if (category_board board = category_board_of(in, one); has_standing_ideas(one) && !board.fields.empty())
+            all.parts.push_back({isolated(in.text(one.plan.title)), {}, {}, {}, false, std::move(board)});
     if (strategy_part part = also_said(in, told); !part.points.empty()) all.parts.push_back(std::move(part));
     if (strategy_part part = how_decided(in, told); !part.table.rows.empty()) all.parts.push_back(std::move(part));
     if (strategy_part part = original_wording(in, told); !part.table.rows.empty()) all.parts.push_back(std::move(part));

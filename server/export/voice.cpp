@@ -92,6 +92,10 @@ std::string group_name(const voice& in, const agenda& of, std::string_view id) {
     return found == of.groups.end() || found->name.empty() ? std::string(id) : in.text(found->name);
 }
 
+std::string voter_label(const voice& in, const std::string& name, std::uint32_t card) {
+    return name.empty() && card != 0 ? in(words::report_card_number, in.digits(std::to_string(card))) : name;
+}
+
 std::string_view method_name(const voice& in, std::string_view method) {
     const auto name = find_word("name_" + std::string(method));
     return name ? in(*name) : method;
@@ -145,6 +149,14 @@ std::string_view deed_name(const voice& in, deed what) {
         case deed::archive: return in(words::did_archive);
         case deed::unarchive: return in(words::did_unarchive);
         case deed::project: return in(words::did_project);
+        case deed::categorise: return in(words::did_categorise);
+        case deed::questions: return in(words::did_questions);
+        case deed::cards: return in(words::did_cards);
+        case deed::reissue: return in(words::did_reissue);
+        case deed::revoke: return in(words::did_revoke);
+        case deed::moderate:
+        case deed::ask:
+        case deed::upvote:
         case deed::format: break;  // never a step of the report
     }
     return to_text(what);

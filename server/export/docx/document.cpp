@@ -1,5 +1,6 @@
 #include "server/export/docx/document.hpp"
 
+#include "server/export/accent.hpp"
 #include "server/export/docx/document_frame.hpp"
 #include "server/export/docx/document_runs.hpp"
 #include "server/export/html.hpp"
@@ -12,7 +13,7 @@ namespace {
 
 class writer {
 public:
-    explicit writer(bool right_to_left) : is_rtl_(right_to_left) {}
+    writer(bool right_to_left, std::string accent) : is_rtl_(right_to_left), accent_(std::move(accent)) {}
 
     struct look {
         std::string_view style = "";
@@ -60,6 +61,19 @@ public:
         return xml + "</w:tbl>" + paragraph("", {.style = "Small"});
     }
 
+    std::string board(const category_board& of) const {
+        if (of.fields.empty()) return {};
+        const int width = static_cast<int>(100 / of.columns);
+        std::string xml = table_head(std::vector<int>(of.columns, width));
+        for (std::size_t first = 0; first < of.fields.size(); first += of.columns) {
+            xml += "<w:tr>";
+            for (std::size_t i = first; i < first + of.columns; ++i)
+                xml += cell(page * width / 100, i < of.fields.size() ? field(of.fields[i]) : paragraph("", {}));
+            xml += "</w:tr>";
+        }
+        return xml + "</w:tbl>" + paragraph("", {.style = "Small"});
+    }
+
     // Who signs, each with room for it beneath.
     std::string signatures(const std::vector<std::string>& all) const {
         if (all.empty()) return {};
@@ -77,11 +91,19 @@ public:
 private:
     static constexpr int page = 14000;  // twentieths of a point between the margins of A4 across
 
+    std::string field(const category_board::field& of) const {
+        std::string xml = paragraph(of.name, {.strong = true});
+        for (const category_board::card& card : of.cards)
+            xml += paragraph(isolated(card.text) + " (" + card.count + ")", {.style = "ListBullet"});
+        return xml;
+    }
+
     std::string table_head(const std::vector<int>& widths) const {
         std::string xml = "<w:tbl><w:tblPr>";
         if (is_rtl_) xml += "<w:bidiVisual/>";
         xml += "<w:tblW w:w=\"" + std::to_string(page) +
-            R"(" w:type="dxa"/><w:tblBorders><w:top w:val="single" w:sz="6" w:color="0B5D66"/><w:bottom w:val="single" w:sz="4" w:color="D8D2C6"/><w:insideH w:val="single" w:sz="4" w:color="D8D2C6"/></w:tblBorders><w:tblLayout w:type="fixed"/><w:tblCellMar><w:top w:w="50" w:type="dxa"/><w:start w:w="80" w:type="dxa"/><w:bottom w:w="50" w:type="dxa"/><w:end w:w="80" w:type="dxa"/></w:tblCellMar></w:tblPr><w:tblGrid>)";
+            R"(" w:type="dxa"/><w:tblBorders><w:top w:val="single" w:sz="6" w:color=")" + accent_ +
+            R"("/><w:bottom w:val="single" w:sz="4" w:color="D8D2C6"/><w:insideH w:val="single" w:sz="4" w:color="D8D2C6"/></w:tblBorders><w:tblLayout w:type="fixed"/><w:tblCellMar><w:top w:w="50" w:type="dxa"/><w:start w:w="80" w:type="dxa"/><w:bottom w:w="50" w:type="dxa"/><w:end w:w="80" w:type="dxa"/></w:tblCellMar></w:tblPr><w:tblGrid>)";
         for (const int width : widths) xml += "<w:gridCol w:w=\"" + std::to_string(page * width / 100) + "\"/>";
         return xml + "</w:tblGrid>";
     }
@@ -92,13 +114,15 @@ private:
     }
 
     bool is_rtl_;
+    std::string accent_;
 };
 
 }  // namespace
 
 std::vector<std::pair<std::string, std::string>> document_parts(const voice& in, const strategy& of) {
     const bool rtl = in.is_right_to_left();
-    const writer write(rtl);
+    const std::string accent = of.accent.empty() ? "0B5D66" : readable_accent(of.accent);
+    const writer write(rtl, accent);
     std::string body = write.paragraph(of.kind, {.strong = true}) + write.paragraph(of.title, {.style = "Title"}) +
         write.paragraph(of.held, {.strong = true}) + write.paragraph(of.people, {});
     for (const std::string& text : {of.sample, of.warning})
@@ -109,15 +133,15 @@ std::vector<std::pair<std::string, std::string>> document_parts(const voice& in,
         body += write.paragraph(part.title, {.style = "Heading1", .begins_page = follows_cover});
         for (const std::string& text : part.paragraphs)
             body += write.paragraph(text, {.stays_with_next = !part.table.rows.empty()});
-        body += write.table(part.table);
+        body += write.table(part.table) + write.board(part.board);
         for (const std::string& point : part.points) body += write.paragraph(point, {.style = "ListBullet"});
     }
     body += write.paragraph("", {}) + write.signatures(of.signatures) + write.paragraph(of.proof, {.style = "Small"});
-    const std::string logo = logo_run(of.logo);
+    const std::string logo = logo_runs(of.logo, of.logos, rtl);
     return framed_document({std::string(in.language()), rtl, without_directions(of.title),
         write.paragraph(of.host,
             {.style = of.host.empty() && logo.empty() ? "Small" : "Header", .strong = true, .runs_before = logo}),
-        std::move(body), of.logo.png});
+        std::move(body), of.logo.png, of.logos, accent});
 }
 
 }  // namespace sawt::exporting

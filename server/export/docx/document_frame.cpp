@@ -1,5 +1,6 @@
 #include "server/export/docx/document_frame.hpp"
 
+#include "server/export/docx/document_runs.hpp"
 #include "server/export/html.hpp"
 
 #include <algorithm>
@@ -47,6 +48,7 @@ std::string content_types() {
         "content-types\"><Default Extension=\"rels\" ContentType=\"application/vnd.openxmlformats-package.relationships+xml\"/>"
         "<Default Extension=\"xml\" ContentType=\"application/xml\"/>"
         "<Default Extension=\"png\" ContentType=\"image/png\"/>"
+        "<Default Extension=\"jpg\" ContentType=\"image/jpeg\"/>"
         "<Override PartName=\"/docProps/core.xml\" ContentType=\"application/vnd.openxmlformats-package.core-properties+xml\"/>" +
         word("document.xml", "document.main");
     for (const part_kind& one : beside) xml += word(one.name, one.is);
@@ -65,28 +67,30 @@ std::string relations(const std::vector<std::pair<std::string, std::string>>& al
 
 // Sizes are in points; `szCs` is what complex scripts take, Arabic among them.
 std::string style(
-    std::string_view id, std::string_view name, int size, std::string_view more, bool is_heading = false) {
+    std::string_view id, std::string_view name, int size, std::string_view more, std::string_view heading_colour = {}) {
+    const bool is_heading = !heading_colour.empty();
     const std::string half = std::to_string(size * 2);
     return "<w:style w:type=\"paragraph\" w:styleId=\"" + std::string(id) + "\"><w:name w:val=\"" + std::string(name) +
         "\"/><w:basedOn w:val=\"Normal\"/>" + (is_heading ? "<w:next w:val=\"Normal\"/>" : "") + "<w:qFormat/><w:pPr>" +
         (is_heading ? "<w:keepNext/>" : "") + std::string(more) + "</w:pPr><w:rPr>" +
-        (is_heading ? "<w:b/><w:bCs/><w:color w:val=\"0B5D66\"/>" : "") + "<w:sz w:val=\"" + half +
-        "\"/><w:szCs w:val=\"" + half + "\"/></w:rPr></w:style>";
+        (is_heading ? "<w:b/><w:bCs/><w:color w:val=\"" + std::string(heading_colour) + "\"/>" : "") +
+        "<w:sz w:val=\"" + half + "\"/><w:szCs w:val=\"" + half + "\"/></w:rPr></w:style>";
 }
 
-std::string styles(const std::string& language) {
+std::string styles(const std::string& language, const std::string& accent) {
     return xml_part("styles",
         R"(<w:docDefaults><w:rPrDefault><w:rPr><w:rFonts w:ascii="Calibri" w:hAnsi="Calibri" w:cs="Arial"/><w:sz w:val="21"/><w:szCs w:val="21"/><w:lang w:val=")" +
             language + "\" w:bidi=\"" + language +
             R"("/></w:rPr></w:rPrDefault><w:pPrDefault><w:pPr><w:spacing w:after="80"/></w:pPr></w:pPrDefault></w:docDefaults><w:style w:type="paragraph" w:default="1" w:styleId="Normal"><w:name w:val="Normal"/><w:qFormat/></w:style>)" +
-            style("Title", "Title", 22, "<w:spacing w:after=\"60\"/>", true) +
+            style("Title", "Title", 22, "<w:spacing w:after=\"60\"/>", accent) +
             style("Heading1", "heading 1", 14,
-                "<w:spacing w:before=\"280\" w:after=\"80\"/><w:outlineLvl w:val=\"0\"/>", true) +
+                "<w:spacing w:before=\"280\" w:after=\"80\"/><w:outlineLvl w:val=\"0\"/>", accent) +
             style("ListBullet", "List Bullet", 11,
                 "<w:numPr><w:numId w:val=\"1\"/></w:numPr><w:spacing w:after=\"40\"/>") +
             style("Header", "header", 13,
-                "<w:pBdr><w:bottom w:val=\"single\" w:sz=\"6\" w:space=\"4\" w:color=\"0B5D66\"/></w:pBdr>"
-                "<w:spacing w:after=\"240\"/>") +
+                "<w:pBdr><w:bottom w:val=\"single\" w:sz=\"6\" w:space=\"4\" w:color=\"" + accent +
+                    "\"/></w:pBdr>"
+                    "<w:spacing w:after=\"240\"/>") +
             style("Footer", "footer", 8, "<w:spacing w:after=\"0\"/>") +
             style("Small", "Small", 9, "<w:spacing w:after=\"0\"/>"));
 }
@@ -123,25 +127,41 @@ std::string properties(const document_text& of) {
         "</dc:title><dc:language>" + of.language + "</dc:language></cp:coreProperties>";
 }
 
-}  // namespace
-
-std::string logo_run(const host_logo& logo) {
-    if (logo.empty()) return {};
-    // 14 mm high, or less where it would be wider than 70; the format counts 36,000 to a millimetre.
-    const std::uint32_t pixel = std::min(14 * 36'000 / logo.height, 70 * 36'000 / logo.width);
+// `number` is that of the header's relation to the file.
+std::string picture_run(const document_image& logo, std::size_t number, std::uint32_t width_mm_max) {
+    // 14 mm high, or less where it would be too wide; the format counts 36,000 to a millimetre.
+    const std::uint32_t pixel = std::min(14 * 36'000 / logo.height, width_mm_max * 36'000 / logo.width);
+    const std::string named = " id=\"" + std::to_string(number) + "\" name=\"logo\"" +
+        (logo.alt.empty() ? "" : " descr=\"" + escaped(logo.alt) + "\"") + "/>";
     const std::string size =
         " cx=\"" + std::to_string(logo.width * pixel) + "\" cy=\"" + std::to_string(logo.height * pixel) + "\"/>";
     const std::string drawing = "\"http://schemas.openxmlformats.org/drawingml/2006/";
     return "<w:r><w:drawing><wp:inline distT=\"0\" distB=\"0\" distL=\"0\" distR=\"0\" xmlns:wp=" + drawing +
         "wordprocessingDrawing\" xmlns:a=" + drawing + "main\" xmlns:pic=" + drawing + "picture\" xmlns:r=\"" +
-        std::string(office) + "\"><wp:extent" + size +
-        "<wp:docPr id=\"1\" name=\"logo\"/><a:graphic><a:graphicData uri=" + drawing +
-        "picture\"><pic:pic><pic:nvPicPr><pic:cNvPr id=\"1\" name=\"logo\"/><pic:cNvPicPr/></pic:nvPicPr>"
-        "<pic:blipFill><a:blip r:embed=\"rId1\"/><a:stretch><a:fillRect/></a:stretch></pic:blipFill>"
+        std::string(office) + "\"><wp:extent" + size + "<wp:docPr" + named +
+        "<a:graphic><a:graphicData uri=" + drawing + "picture\"><pic:pic><pic:nvPicPr><pic:cNvPr" + named +
+        "<pic:cNvPicPr/></pic:nvPicPr>"
+        "<pic:blipFill><a:blip r:embed=\"rId" +
+        std::to_string(number) +
+        "\"/><a:stretch><a:fillRect/></a:stretch></pic:blipFill>"
         "<pic:spPr><a:xfrm><a:off x=\"0\" y=\"0\"/><a:ext" +
         size +
         "</a:xfrm><a:prstGeom prst=\"rect\"><a:avLst/></a:prstGeom></pic:spPr></pic:pic></a:graphicData></a:graphic>"
         "</wp:inline></w:drawing></w:r><w:r><w:t xml:space=\"preserve\">  </w:t></w:r>";
+}
+
+}  // namespace
+
+std::string logo_runs(const host_logo& logo, const std::vector<document_image>& logos, bool right_to_left) {
+    std::size_t number = 0;
+    std::string runs = logo.empty() ? "" : picture_run({"", "", logo.width, logo.height, ""}, ++number, 70);
+    for (const document_image& one : logos) {
+        if (!one.jpeg.empty())
+            runs += picture_run(one, ++number, 42);  // so that all five fit on one line
+        else if (!one.alt.empty())
+            runs += text_runs(isolated(one.alt) + " · ", right_to_left, "");
+    }
+    return runs;
 }
 
 std::vector<std::pair<std::string, std::string>> framed_document(const document_text& of) {
@@ -154,15 +174,20 @@ std::vector<std::pair<std::string, std::string>> framed_document(const document_
                 {std::string(package) + "relationships/metadata/core-properties", "docProps/core.xml"}})},
         {"docProps/core.xml", properties(of)},
         {"word/document.xml", xml_part("document", "<w:body>" + of.body + page_shape(of) + "</w:body>")},
-        {"word/styles.xml", styles(of.language)}, {"word/numbering.xml", xml_part("numbering", bullets)},
+        {"word/styles.xml", styles(of.language, of.accent)}, {"word/numbering.xml", xml_part("numbering", bullets)},
         {"word/header1.xml", xml_part("hdr", of.letterhead)}, {"word/footer1.xml", xml_part("ftr", page_numbers(of))},
         {"word/settings.xml", xml_part("settings", word_2013_mode)},
         {"word/_rels/document.xml.rels", relations(to_beside)}};
-    if (!of.logo_png.empty()) {
-        parts.emplace_back("word/media/logo.png", of.logo_png);
-        parts.emplace_back(
-            "word/_rels/header1.xml.rels", relations({{std::string(office) + "/image", "media/logo.png"}}));
-    }
+    std::vector<std::pair<std::string, std::string>> to_logos;
+    const auto add_logo = [&](const std::string& name, const std::string& file) {
+        if (file.empty()) return;
+        parts.emplace_back("word/" + name, file);
+        to_logos.emplace_back(std::string(office) + "/image", name);
+    };
+    add_logo("media/logo.png", of.logo_png);
+    for (std::size_t i = 0; i < of.logos.size(); ++i)
+        add_logo("media/logo" + std::to_string(i + 1) + ".jpg", of.logos[i].jpeg);
+    if (!to_logos.empty()) parts.emplace_back("word/_rels/header1.xml.rels", relations(to_logos));
     return parts;
 }
 

@@ -2,6 +2,8 @@
 // parts that say which part is what. Pure.
 #pragma once
 
+#include "server/export/document_images.hpp"
+
 #include <sawt/agenda.hpp>
 
 #include <string>
@@ -16,11 +18,13 @@ struct document_text {
     std::string title;       // of the file's properties, and at the foot of each page
     std::string letterhead;  // WordprocessingML, as the body: paragraphs and tables
     std::string body;
-    std::string logo_png;  // the file that a logo_run in the letterhead shows; "" for none
+    std::string logo_png;               // the file of the letterhead's own logo; "" for none
+    std::vector<document_image> logos;  // those that logo_runs shows
+    std::string accent;                 // six hexadecimal digits
 };
 
-// The logo as a run of a paragraph of the letterhead; "" where there is none.
-std::string logo_run(const host_logo& logo);
+// The logos as runs of a paragraph of the letterhead. A logo without its file is shown by its alternative text.
+std::string logo_runs(const host_logo& logo, const std::vector<document_image>& logos, bool right_to_left);
 
 std::vector<std::pair<std::string, std::string>> framed_document(const document_text& of);
 

@@ -26,7 +26,8 @@ report whole_page(const voice& in, std::string_view title, std::string_view styl
     std::string_view body) {
     report made;
     made.policy = "default-src 'none'; style-src 'sha256-" + to_base64(sha256(style)) + "'; font-src " +
-        std::string(fonts_from) + "; img-src data:; base-uri 'none'; form-action 'none'";
+        std::string(fonts_from) + "; img-src data:" + (fonts_from == "data:" ? "" : " " + std::string(fonts_from)) +
+        "; base-uri 'none'; form-action 'none'";
     made.html = "<!DOCTYPE html>\n<html lang=\"" + escaped(in.language()) + "\" dir=\"" +
         (in.is_right_to_left() ? "rtl" : "ltr") +
         "\">\n<head>\n<meta charset=\"utf-8\">\n<meta http-equiv=\"Content-Security-Policy\" content=\"" +
@@ -43,6 +44,7 @@ report report_of(const minutes& told, const report_options& options) {
     const bool in_arab_digits = in.style().arabic_indic;
     std::string style(options.font_faces);
     style += report_style;
+    style += accent_style(told.plan.look.accent);
     // Its own rule, since it is the one that depends on the workshop; the code is six digits and the digits one of two
     // words.
     style += "@page{@bottom-center{content:\"" + in.digits(told.code) + " \\b7  \" counter(page," +
@@ -55,6 +57,7 @@ report report_of(const minutes& told, const report_options& options) {
         if (one.kind == item_kind::swot) body += board(in, told, one) + "\n";
     for (const decision& one : told.decisions)
         if (one.speaks && one.status != item_status::waiting) body += vote_sheet(in, told, one) + "\n";
+    body += audience_questions(in, told);
     body += appendix(in, told);
     return whole_page(in, in.text(told.plan.title) + " · " + std::string(in(words::report)), style, "data:", body);
 }

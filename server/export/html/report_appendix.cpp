@@ -5,12 +5,16 @@
 #include "server/export/sheet_text.hpp"
 #include "server/export/words.hpp"
 
+#include <algorithm>
+
 namespace sawt::exporting {
 
 namespace {
 
 // Where the stage stood is no part of a decision; all of it is in the log.
-bool is_told(deed what) { return what != deed::show && what != deed::freeze && what != deed::thaw; }
+bool is_told(deed what) {
+    return what != deed::show && what != deed::freeze && what != deed::thaw && what != deed::moderate;
+}
 
 std::string heads(const voice& in, std::initializer_list<word> names) {
     std::string html = "<thead><tr>";
@@ -67,17 +71,41 @@ std::string parameters(const voice& in, const minutes& told) {
     return html;
 }
 
+struct step_row {
+    const step* first;
+    std::uint64_t steps = 1;
+};
+
+// Within a run of steps on the pages of one deck, those of the same kind share a row.
+std::vector<step_row> step_rows(const minutes& told) {
+    std::vector<step_row> rows;
+    for (const step& one : told.steps) {
+        if (!is_told(one.what)) continue;
+        const auto same = std::find_if(rows.rbegin(), rows.rend(), [&](const step_row& row) {
+            return one.deck.empty() || row.first->deck != one.deck || row.first->what == one.what;
+        });
+        if (!one.deck.empty() && same != rows.rend() && same->first->deck == one.deck)
+            ++same->steps;
+        else
+            rows.push_back({&one});
+    }
+    return rows;
+}
+
 std::string steps(const voice& in, const minutes& told) {
     std::string html = "<h3>" + escaped(in(words::steps)) + "</h3><table class=\"list steps-done\">" +
         heads(in, {words::entry, words::time, words::who, words::what, words::item_id, words::round_column}) +
         "<tbody>";
-    for (const step& one : told.steps) {
-        if (!is_told(one.what)) continue;
+    for (const auto& [first, slides] : step_rows(told)) {
+        const step& one = *first;
         html += "<tr><td class=\"num\">" + in.number(one.entry) + "</td><td>" + left_to_right(in.time(one.at)) +
             "</td><td>" + escaped(actor_name(in, one.by)) + "</td><td>" + escaped(deed_name(in, one.what)) +
             (one.option.empty() ? "" : " " + left_to_right(one.option)) +
-            (one.why.empty() ? "" : " · " + bdi(in.text(one.why))) + "</td><td>" + left_to_right(one.item) +
-            "</td><td class=\"num\">" + (one.round == 0 ? "" : in.number(std::uint64_t{one.round})) + "</td></tr>";
+            (one.card == 0 ? "" : " · " + escaped(voter_label(in, "", one.card))) +
+            (slides > 1 ? " · " + escaped(in(words::report_slides, rational(slides))) : "") +
+            (one.why.empty() ? "" : " · " + bdi(in.text(one.why))) + "</td><td>" +
+            left_to_right(slides > 1 ? one.deck : one.item) + "</td><td class=\"num\">" +
+            (one.round == 0 ? "" : in.number(std::uint64_t{one.round})) + "</td></tr>";
     }
     return html + "</tbody></table>";
 }

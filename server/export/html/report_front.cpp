@@ -28,6 +28,20 @@ std::string people(const voice& in, const minutes& told) {
     return "<p class=\"people\">" + (groups.empty() ? all : in(words::pair, all, groups)) + "</p>";
 }
 
+std::string card_counts(const voice& in, const minutes& told) {
+    if (!told.plan.rules.cards) return {};
+    std::string counts;
+    const auto add = [&](const char* id, word name, std::uint64_t count) {
+        counts += std::string(counts.empty() ? "" : " · ") + "<span data-cards=\"" + id + "\">" + escaped(in(name)) +
+            " " + in.number(count) + "</span>";
+    };
+    add("issued", words::report_cards_issued, told.cards.issued);
+    add("claimed", words::report_cards_claimed, told.cards.claimed);
+    add("reissued", words::report_cards_reissued, told.cards.reissued);
+    add("revoked", words::report_cards_revoked, told.cards.revoked);
+    return "<p class=\"people\">" + in(words::pair, "<b>" + escaped(in(words::report_cards)) + "</b>", counts) + "</p>";
+}
+
 // One line of the page: what a vote came to, with the numbers that prove it.
 std::string line(const voice& in, const decision& of, const std::string& outcome) {
     return "<tr data-vote=\"" + escaped(of.plan.id) + "\"><td class=\"num\">" + in.number(of.number) + "</td><td>" +
@@ -81,22 +95,24 @@ std::string signatures(const voice& in, const letterhead& paper) {
 
 }  // namespace
 
-std::string host_html(const std::string& name, const host_logo& logo) {
-    if (name.empty() && logo.empty()) return {};
+std::string host_html(const std::string& name, const host_logo& logo, const std::string& logos) {
+    if (name.empty() && logo.empty() && logos.empty()) return {};
     return "<p class=\"host\">" + (logo.empty() ? "" : "<img alt=\"\" height=\"60\" src=\"" + logo.address() + "\">") +
-        bdi(name) + "</p>";
+        logos + bdi(name) + "</p>";
 }
 
 std::string front_page(const voice& in, const minutes& told) {
     std::string html = "<header class=\"front\"><div class=\"letterhead\">" +
-        host_html(in.text(told.plan.paper.host), told.plan.paper.logo) + "</div><p class=\"kind\">" +
-        escaped(in(words::report)) + "</p><h1>" + bdi(in.text(told.plan.title)) + "</h1><p class=\"held\">" +
-        held(in, told) + "</p>";
+        host_html(in.text(told.plan.paper.host), told.plan.paper.logo,
+            logos_html(logos_of(in, told.plan.look, told.images))) +
+        "</div><p class=\"kind\">" + escaped(in(words::report)) + "</p><h1>" + bdi(in.text(told.plan.title)) +
+        "</h1><p class=\"held\">" + held(in, told) + "</p>";
     if (told.plan.sample) html += "<p class=\"sample\">" + escaped(in(words::sample)) + "</p>";
     if (told.ends_early)
         html +=
             "<p class=\"warning\" data-ends-early>" + escaped(in(words::ends_early, in.number(told.entries))) + "</p>";
-    return html + people(in, told) + outcomes(in, told) + signatures(in, told.plan.paper) + "</header>";
+    return html + people(in, told) + card_counts(in, told) + outcomes(in, told) + signatures(in, told.plan.paper) +
+        "</header>";
 }
 
 }  // namespace sawt::exporting

@@ -1,4 +1,5 @@
 // The way of an idea: from what somebody wrote to the option that it became part of, and back.
+#include "server/export/category_board.hpp"
 #include "server/export/html.hpp"
 #include "server/export/html/report_parts.hpp"
 #include "server/export/sheet_text.hpp"
@@ -7,7 +8,6 @@
 
 #include <algorithm>
 #include <set>
-#include <span>
 
 namespace sawt::exporting {
 
@@ -15,37 +15,17 @@ namespace {
 
 using terms = std::set<std::string, std::less<>>;
 
-// Texts that lie together, the one that speaks first.
-struct idea_stack {
-    std::vector<std::string> texts;
-    rational ideas;
-};
-
-std::vector<idea_stack> stacks_of(const decision& of) {
-    std::vector<idea_stack> all;
-    terms laid;
-    const auto lay = [&](std::span<const std::string> texts) {
-        idea_stack made;
-        for (const std::string& text : texts) {
-            if (!laid.insert(text).second) continue;
-            made.texts.push_back(text);
-            made.ideas += number_in(at(of.result, {"scores", text})).value_or(0);
-        }
-        if (!made.texts.empty()) all.push_back(std::move(made));
-    };
-    for (const auto& together : of.stacks) lay(together);
-    for (const sheet_row& row : of.sheet.tables.front().rows) lay({&row.id, 1});
-    std::stable_sort(
-        all.begin(), all.end(), [](const idea_stack& a, const idea_stack& b) { return a.ideas > b.ideas; });
-    return all;
+std::string category_note(const voice& in, const decision& of, std::string_view term) {
+    const std::string names = category_names(in, of, term);
+    return names.empty() ? names : " <small data-categories>(" + bdi(names) + ")</small>";
 }
 
 // "Laboratory, a laboratory for leather 3"
 std::string stack_html(const voice& in, const decision& of, const idea_stack& one) {
     std::string html;
     for (const std::string& text : one.texts) html += (html.empty() ? "" : " = ") + bdi(label_of(in, of, text));
-    return "<span data-stack=\"" + std::to_string(one.texts.size()) + "\">" + html + " <b>" + in.number(one.ideas) +
-        "</b></span>";
+    return "<span data-stack=\"" + std::to_string(one.texts.size()) + "\">" + html +
+        category_note(in, of, one.texts.front()) + " <b>" + in.number(one.ideas) + "</b></span>";
 }
 
 std::string option_html(const voice& in, const item& vote, std::size_t place) {
@@ -86,10 +66,25 @@ std::string ideas(const voice& in, const minutes& told, const decision& of) {
                 html += line(vote.id + "/" + vote.options[place].id,
                     option_html(in, vote, place) + " <small>" + bdi(in.text(vote.title)) + "</small><br>", list);
         }
+    if (!at(of.result, {"categories"}).is_null()) return html;  // the board has the others
     if (html.empty() && !of.plan.as_cards) return {};
     const std::string left = list_of([&](std::size_t i) { return !taken[i]; });
     const std::string head = html.empty() ? "" : "<b>" + escaped(in(words::not_taken)) + "</b><br>";
     return left.empty() ? html : html + line("", head, left);
+}
+
+std::string category_board_html(const category_board& board) {
+    if (board.fields.empty()) return {};
+    std::string html = R"(<table class="fields categories"><tbody><tr>)";
+    for (std::size_t i = 0; i < board.fields.size(); ++i) {
+        const category_board::field& field = board.fields[i];
+        if (i > 0 && i % board.columns == 0) html += "</tr><tr>";
+        html += "<td data-category=\"" + escaped(field.id) + "\"><h3>" + bdi(field.name) + "</h3><ul>";
+        for (const category_board::card& card : field.cards)
+            html += "<li>" + bdi(card.text) + " <b>" + card.count + "</b></li>";
+        html += "</ul></td>";
+    }
+    return html + "</tr></tbody></table>";
 }
 
 std::vector<std::string> left_ideas(const voice& in, const minutes& told, const decision& of) {
@@ -120,7 +115,8 @@ std::string sources(const voice& in, const minutes& told, const decision& of) {
                 const bool is_text = earlier->plan.options.empty();
                 if (is_text && is_covered(earlier->plan, one)) continue;
                 const std::string name = is_text ? term_in(earlier->plan, one) : one;
-                list += (list.empty() ? "" : " · ") + bdi(label_of(in, *earlier, name));
+                list +=
+                    (list.empty() ? "" : " · ") + bdi(label_of(in, *earlier, name)) + category_note(in, *earlier, name);
             }
         }
         if (!list.empty())

@@ -2,6 +2,7 @@
 // tables, and no text whose place only the style sheet knows. Pure.
 #pragma once
 
+#include "server/export/category_board.hpp"
 #include "server/export/minutes.hpp"
 #include "server/export/html/report.hpp"
 #include "server/export/voice.hpp"
@@ -17,10 +18,25 @@ extern const std::string_view report_style;
 // The page that could be the only one: who met, what was adopted, what stays open, and where to sign.
 std::string front_page(const voice& in, const minutes& told);
 
-// Logo and name of whoever invited; "" where there is neither.
-std::string host_html(const std::string& name, const host_logo& logo);
+// The name of whoever invited, the letterhead's logo and `logos`, which is HTML; "" where there is none of them.
+std::string host_html(const std::string& name, const host_logo& logo, const std::string& logos);
 
-// A page that loads nothing but fonts from there, with the policy that says so.
+// Logos as HTML. With `url`, the page loads each from there, followed by its hash; else the files are embedded.
+std::string logos_html(const std::vector<document_image>& logos, std::string_view url = {});
+
+// The pictures of a vote's options; "" if they have none.
+std::string option_gallery(const voice& in, const minutes& told, const decision& of);
+
+// Style rules that replace the default colours; "" without an accent.
+std::string accent_style(std::string_view accent);
+
+// "" for a board without fields.
+std::string category_board_html(const category_board& board);
+
+// The approved and answered audience questions; "" if nobody asked one.
+std::string audience_questions(const voice& in, const minutes& told);
+
+// A page that loads nothing but fonts and images from there, with the policy that says so.
 report whole_page(const voice& in, std::string_view title, std::string_view style, std::string_view fonts_from,
     std::string_view body);
 

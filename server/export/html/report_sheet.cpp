@@ -72,7 +72,7 @@ std::string by_name(const voice& in, const decision& of) {
         const reading read = read_as_written(of.plan, one.ballot);
         voters[read.is == standing::counted ? ballot_words(of.plan, read.says, std::string(in.language()))
                                             : std::string(in(words::blank_ballot))]
-            .push_back(one.name);
+            .push_back(voter_label(in, one.name, one.card));
     }
     std::string html =
         "<h3>" + escaped(in(of.plan.ballots == secrecy::secret ? words::by_code : words::by_name)) + "</h3>";
@@ -152,8 +152,8 @@ std::string vote_sheet(const voice& in, const minutes& told, const decision& of)
     std::string html = section(of, "sheet") + "<h2><span class=\"n\">" + in.number(of.number) + "</span> " +
         struck_if(of.is_void(), bdi(in.text(of.plan.title))) + "</h2>";
     if (of.rounds > 1) html += "<p class=\"kind\">" + round_name(in, of) + "</p>";
-    html += verdict_html(in, of) + notes(in, told, of) + facts(in, told, of) + result_tables(in, told, of) +
-        sources(in, told, of) + reasons(in, of) + by_name(in, of) + "</section>";
+    html += verdict_html(in, of) + notes(in, told, of) + facts(in, told, of) + option_gallery(in, told, of) +
+        result_tables(in, told, of) + sources(in, told, of) + reasons(in, of) + by_name(in, of) + "</section>";
     for (const decision& one : told.decisions)
         if (one.plan.id == of.plan.id && one.round != of.round) html += other_round(in, told, one);
     return html;

@@ -21,8 +21,18 @@ s{text-decoration-thickness:2px}
 .ltr{unicode-bidi:isolate;white-space:nowrap}
 .host{display:flex;align-items:center;gap:12px;font-size:15px;font-weight:700}
 .host img{max-width:50%;object-fit:contain}
+.host{flex-wrap:wrap}
+.host .logo{max-width:21%}
+.gallery{margin-block-start:8px}
+.gallery figure{display:inline-block;vertical-align:top;width:150px;margin:0;margin-block-end:8px;margin-inline-end:12px;font-size:12px;overflow-wrap:anywhere;break-inside:avoid}
+.gallery img{display:block;width:150px;height:112px;object-fit:contain;border:1px solid var(--line);margin-block-end:3px}
+.gallery small{display:block}
+.categories,.asked{table-layout:fixed}
+.categories.fields td{width:auto;overflow:hidden}
+.categories tr,.sheet:has(.categories){break-inside:auto}
+.asked tbody th{overflow:hidden;overflow-wrap:anywhere}
 .kind{font-size:13px;font-weight:700;color:var(--act)}
-.letterhead{height:84px}
+.letterhead{min-height:84px}
 .held{font-size:16px;margin-block-start:2px}
 .people{margin-block-start:8px}
 .sample,.warning{margin-block-start:6px;color:var(--warn);font-weight:700}
@@ -62,7 +72,7 @@ thead .num{white-space:normal}
 .strategy-part{break-inside:auto}
 .strategy{table-layout:fixed}
 .cards>p{font-size:1.15em;font-weight:700}
-@media screen{.cards table,.cards tbody,.cards .strategy td,.cards .strategy tbody th{display:block;width:auto;border:0;padding:2px 0}.cards thead,.cards .strategy td:first-child{display:none}.cards .strategy tr{display:block;margin-block:12px;padding:12px 16px;border:2px solid #0b5d66;border-radius:10px;font-size:16px}.cards .strategy tbody th{font-size:19px}.cards td[data-head]::before{content:attr(data-head) ": ";color:var(--soft)}}
+@media screen{.cards table,.cards tbody,.cards .strategy td,.cards .strategy tbody th{display:block;width:auto;border:0;padding:2px 0}.cards thead,.cards .strategy td:first-child{display:none}.cards .strategy tr{display:block;margin-block:12px;padding:12px 16px;border:2px solid var(--act);border-radius:10px;font-size:16px}.cards .strategy tbody th{font-size:19px}.cards td[data-head]::before{content:attr(data-head) ": ";color:var(--soft)}}
 h1,h2,h3,p,li,.strategy td,.strategy th,.outcomes tbody th{overflow-wrap:anywhere}
 .strategy td,.strategy th,.terms{overflow:hidden}
 .strategy small{display:block}
@@ -111,7 +121,7 @@ pre{margin:1px 0 0;line-height:1.45;white-space:pre-wrap;overflow-wrap:anywhere;
 @media (max-width:700px){main{padding:20px 14px}.result,.outcomes{display:block;overflow-x:auto}}
 @page{size:A4;margin:12mm 14mm 14mm;@bottom-center{font:9pt cairo,sans-serif;color:#55606b}}
 @media print{body{background:#fff;font-size:9.5pt}main{max-width:none;padding:0}.front{break-after:page}.appendix{break-before:page;font-size:8.5pt}h1{font-size:20pt}h2{font-size:12.5pt}h3{font-size:9.5pt}section{margin-block-start:16px}
-.letterhead{height:20mm}.held{font-size:11.5pt}table{font-size:8.5pt;margin-block-start:6px}th,td{padding:2px 6px}thead th,caption{font-size:8pt}.outcomes{font-size:9pt}.outcomes th,.outcomes td{padding-block:2.5px}.outcomes .part th{font-size:10.5pt;padding-block-start:8px}.signatures{margin-block-start:14mm}
+.letterhead{min-height:20mm}.held{font-size:11.5pt}table{font-size:8.5pt;margin-block-start:6px}th,td{padding:2px 6px}thead th,caption{font-size:8pt}.outcomes{font-size:9pt}.outcomes th,.outcomes td{padding-block:2.5px}.outcomes .part th{font-size:10.5pt;padding-block-start:8px}.signatures{margin-block-start:14mm}
 .decided{font-size:11pt;padding:4px 10px}.earlier .decided{font-size:10pt}.facts,.why,.remark,.by-name{font-size:8.5pt;line-height:1.45}html[dir=rtl] :is(.facts,.why){line-height:1.6}.group{font-size:8pt}thead .group{font-size:7pt}.strip{height:9px}.appendix table{font-size:7.5pt}.appendix th,.appendix td{padding:1px 5px}.hash,pre{font-size:7pt}
 .plane-frame{width:230px}p,li{orphans:2;widows:2}}
 )";

@@ -184,6 +184,8 @@ std::string result_tables(const voice& in, const minutes& told, const decision& 
     if (!of.has_result() || tables.empty()) return {};
     if (of.plan.options.empty()) {
         const std::string went = ideas(in, told, of);
+        if (const category_board board = category_board_of(in, of); !board.fields.empty())
+            return category_board_html(board) + went;
         return went.empty() ? terms_html(in, of, tables.front()) : went;
     }
     const line_pictures pictures(in, of);

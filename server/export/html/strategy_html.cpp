@@ -56,7 +56,8 @@ std::string strategy_html(const strategy& of) {
 }
 
 report strategy_page(const voice& in, const strategy& of, std::string_view font_faces) {
-    std::string body = "<header>" + host_html(of.host, of.logo);
+    std::string body =
+        "<header>" + host_html(of.host, of.logo, logos_html(of.logos, "/api/workshops/" + of.code + "/images/"));
     body += "<p class=\"kind\">" + escaped(of.kind) + "</p><h1>" + bdi(of.title) + "</h1><p class=\"held\">" +
         bdi(of.held) + "</p>";
     if (!of.sample.empty()) body += "<p class=\"sample\">" + escaped(of.sample) + "</p>";
@@ -64,7 +65,8 @@ report strategy_page(const voice& in, const strategy& of, std::string_view font_
         "<table class=\"signatures\"><tbody><tr>";
     for (const std::string& who : of.signatures) body += "<td>" + bdi(who) + "</td>";
     body += "</tr></tbody></table><p class=\"soft proof\">" + bdi(of.proof) + "</p>";
-    return whole_page(in, of.title, std::string(font_faces) + std::string(report_style), "'self'", body);
+    return whole_page(
+        in, of.title, std::string(font_faces) + std::string(report_style) + accent_style(of.accent), "'self'", body);
 }
 
 }  // namespace sawt::exporting

@@ -146,6 +146,7 @@ boost::system::result<workbook_frame> workbook::finish(std::span<const std::uint
         inside_->write_ballot_sheet(ballot_parts.size(), last_row);
         ballot_parts.push_back("xl/worksheets/sheet" + std::to_string(inside_->sheets) + ".xml");
     }
+    inside_->write_questions();
     const lxw_error failed = workbook_close(std::exchange(inside_->book, nullptr));
     if (failed != LXW_NO_ERROR) return make_error_code(boost::system::errc::io_error);
     auto file = platform::file::adopt(inside_->path);

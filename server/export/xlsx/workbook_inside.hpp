@@ -65,6 +65,7 @@ struct workbook::inside {
     void write_plan();
     void write_turnout();
     void write_agenda();
+    void write_questions();
     void write_ballot_sheet(std::size_t index, std::uint32_t last_row);
 };
 

@@ -295,6 +295,30 @@ void workbook::inside::write_turnout() {
     }
 }
 
+void workbook::inside::write_questions() {
+    if (told.questions.empty()) return;
+    constexpr std::size_t text_width = 80;
+    lxw_worksheet* on = sheet(std::string(in(words::report_questions)));
+    std::vector<std::string> names;
+    for (const word& each : {words::number_sign, words::question, words::report_upvotes, words::report_answered})
+        names.emplace_back(in(each));
+    worksheet_set_column(on, 0, 0, 6, nullptr);
+    worksheet_set_column(on, 1, 1, text_width, nullptr);
+    worksheet_set_column(on, 2, 3, 14, nullptr);
+    worksheet_freeze_panes(on, 1, 0);
+    heads(on, 0, names);
+    lxw_row_t row = 0;
+    for (const public_question& one : told.questions) {
+        ++row;
+        value(on, row, 0, std::uint64_t{row});
+        text(on, row, 1, one.text, wrapped);
+        value(on, row, 2, one.votes);
+        text(on, row, 3, one.is_answered ? "✓" : "");
+        worksheet_set_row(on, row, line_height * static_cast<double>(lines_of(one.text, text_width)), nullptr);
+    }
+    worksheet_autofilter(on, 0, 0, row, static_cast<lxw_col_t>(names.size() - 1));
+}
+
 // Items in their order, and below each vote its options in every language of the workshop.
 void workbook::inside::write_agenda() {
     lxw_worksheet* on = sheet(std::string(in(words::agenda_title)));

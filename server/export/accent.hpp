@@ -1,0 +1,18 @@
+// The colours of a document, derived from a workshop's accent colour. All are six hexadecimal digits without "#". Pure.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace sawt::exporting {
+
+// The share of the accent in the darkest background that accent-coloured text stands on.
+inline constexpr double accent_background_share = 0.1;
+
+// "#rrggbb", darkened as far as needed for a WCAG contrast of 4.5:1 against the documents' light backgrounds.
+std::string readable_accent(std::string_view accent);
+
+// The colour mixed with white; `share` is from 0 (white) to 1.
+std::string tinted(std::string_view colour, double share);
+
+}  // namespace sawt::exporting

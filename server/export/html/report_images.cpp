@@ -1,0 +1,69 @@
+// Logos, the pictures of options and the accent colour, in the report and on the plan's page.
+#include "server/export/accent.hpp"
+#include "server/export/html.hpp"
+#include "server/export/html/report_parts.hpp"
+
+#include <algorithm>
+
+namespace sawt::exporting {
+
+namespace {
+
+std::string jpeg_data_url(const std::string& jpeg) {
+    return "data:image/jpeg;base64," + to_base64(std::vector<std::uint8_t>(jpeg.begin(), jpeg.end()));
+}
+
+// The attributes give the size in a word processor, which ignores the style sheet.
+std::string image_element(const document_image& image, const std::string& url, std::string_view css_class,
+    std::uint32_t width_max, std::uint32_t height_max) {
+    const std::uint32_t width = std::clamp(image.width * height_max / image.height, 1U, width_max);
+    const std::uint32_t height = std::clamp(image.height * width_max / image.width, 1U, height_max);
+    return "<img class=\"" + std::string(css_class) + "\" alt=\"" + escaped(image.alt) + "\" width=\"" +
+        std::to_string(width) + "\" height=\"" + std::to_string(height) + "\" src=\"" + escaped(url) + "\">";
+}
+
+}  // namespace
+
+std::string logos_html(const std::vector<document_image>& logos, std::string_view url) {
+    std::string html;
+    for (const document_image& logo : logos) {
+        if (!url.empty() || !logo.jpeg.empty())
+            html += image_element(
+                logo, url.empty() ? jpeg_data_url(logo.jpeg) : std::string(url) + logo.hash, "logo", 160, 60);
+        else if (!logo.alt.empty())
+            html += "<small>" + bdi(logo.alt) + "</small> ";
+    }
+    return html;
+}
+
+std::string option_gallery(const voice& in, const minutes& told, const decision& of) {
+    std::string html;
+    std::uint64_t number = 0;
+    for (const option& one : of.plan.options) {
+        ++number;
+        if (!one.image) continue;
+        document_image image = document_image_of(in, *one.image, told.images);
+        if (image.jpeg.empty() && image.alt.empty()) continue;
+        const std::string stand_in = image.jpeg.empty() ? "<small>" + bdi(image.alt) + "</small>" : "";
+        if (image.alt.empty()) image.alt = in.text(one.text);
+        html += "<figure data-picture=\"" + escaped(one.id) + "\">";
+        if (!image.jpeg.empty()) html += image_element(image, jpeg_data_url(image.jpeg), "option", 150, 112);
+        html += "<figcaption><span class=\"n\">" + in.number(number) + "</span> ";
+        html += struck_if(of.is_void(one.id), bdi(in.text(one.text))) + stand_in + "</figcaption></figure>";
+    }
+    return html.empty() ? html : "<div class=\"gallery\">" + html + "</div>";
+}
+
+// Options that do not lead are grey, which goes with every accent and carries white labels.
+std::string accent_style(std::string_view accent) {
+    if (accent.empty()) return {};
+    const std::string colour = readable_accent(accent);
+    std::string rules = ":root{--act:#" + colour + ";--act-soft:#" + tinted(colour, accent_background_share) +
+        ";--bar:#6f767d}.fill.other{fill:#7f868d}.box{fill:#" + tinted(colour, 0.35) + "}.won{background:#" +
+        tinted(colour, 0.2) + "}";
+    for (int tone = 1; tone <= 8; ++tone)
+        rules += ".tone" + std::to_string(tone) + "{background:#" + tinted(colour, 0.05 * tone) + "}";
+    return rules;
+}
+
+}  // namespace sawt::exporting
