@@ -162,7 +162,7 @@ function tallyOf(book, id, number) {
     entry: book.entries,
     ballots: round ? ballotsOf(round) : 0,
     channels: round && channelsOf(round),
-    voters: (round?.voters ?? book.participants) + (round ? handsOf(round) : 0),
+    voters: round?.eligible ?? (round?.voters ?? book.participants) + (round ? handsOf(round) : 0),
     ...(result ? { result, sheet: { tables: [scoresTable(result)] } } : {}),
   });
 }

@@ -95,8 +95,11 @@ export function countRound(item, round, groups) {
   for (const [choice, n] of groups === undefined || groups.includes('') ? round.hands : [])
     casts.set(`hands ${choice}`, { ballot: { choice }, group: '', n });
   // Inside a group its weight does not matter: every ballot counts once.
-  const params =
-    groups === undefined ? item.params : { ...item.params, group_weights: undefined, group_mode: undefined };
+  const params = {
+    ...item.params,
+    ...(round.eligible !== undefined && { eligible: round.eligible }),
+    ...(groups !== undefined && { group_weights: undefined, group_mode: undefined }),
+  };
   return count({ method: item.method, params, options: item.options.map((option) => option.id) }, [...casts.values()]);
 }
 

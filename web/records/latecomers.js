@@ -5,7 +5,7 @@ import { excludeSealed } from './sealed.js';
 /** Behind a locked door nobody joins; with `since` those who joined at that entry or later are gone. @param {import('./recount.js').Context} context @param {any} entry */
 export function turnLock(context, entry) {
   context.locked = entry.type === 'lock';
-  if (!context.locked || entry.since === undefined) return null;
+  if (!context.locked || entry.since === undefined || context.has_cards) return null;
   for (const [participant, { came }] of context.participants)
     if (came >= entry.since) {
       context.participants.delete(participant);

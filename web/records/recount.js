@@ -8,6 +8,7 @@ import { hasWeight } from './count.js';
 import { needsNewerVersion } from './log_format.js';
 import { METHODS, read } from './read.js';
 import { act, made } from './recount_acts.js';
+import { exceedsCards, joinWithCard, noCards } from './recount_cards.js';
 import { headOf } from './recount_head.js';
 import { isOvertaken } from './recount_projects.js';
 import { open, seal } from './sealed.js';
@@ -26,6 +27,7 @@ const NAME_BYTES_MAX = 320;
  * @property {string} newest_code of those that are
  * @property {number} superseded ballots that the same voter replaced
  * @property {number} [voters] who could vote, fixed when it was closed
+ * @property {number} [eligible] how many were entitled to vote, where the voting cards decide that
  * @property {string} [check] code of the log's tree right after the line that closed it
  * @property {T} [void] why the round does not stand; it is counted all the same
  * @property {Record<string, T>} void_options why single options of it do not
@@ -48,7 +50,7 @@ const NAME_BYTES_MAX = 320;
  * @property {import('../shared/wire.js').Secrecy} secrecy
  */
 /** @typedef {{entry: number, type: string, item?: string, reason: string}} Refusal */
-/** @typedef {import('./recount_head.js').Head & {participants: Map<string, {group: string, came: number}>, locked: boolean, archived: boolean, named: Set<string>, ids: Set<string>}} Context `came`: the entry by which they joined */
+/** @typedef {import('./recount_head.js').Head & {participants: Map<string, {group: string, came: number}>, locked: boolean, archived: boolean, named: Set<string>, ids: Set<string>, cards: import('./recount_cards.js').Cards}} Context `came`: the entry by which they joined */
 /** @typedef {{line: number, reason: 'not-json'|'out-of-order'|'no-workshop'|'other-leaf'|'other-root'}} Fault */
 /**
  * @typedef {object} Recount
@@ -101,6 +103,7 @@ export function createReplay(upTo = Infinity) {
     archived: false,
     named: new Set(),
     ids: new Set(),
+    cards: noCards(),
   };
   let number = 0,
     full = false,
@@ -150,7 +153,7 @@ export function createReplay(upTo = Infinity) {
     },
     finish() {
       if (book.code === '' && book.newer === 0) book.faults.unshift({ line: 1, reason: 'no-workshop' });
-      book.participants = context.participants.size;
+      book.participants = context.has_cards ? context.cards.held.size : context.participants.size;
       return book;
     },
   };
@@ -188,12 +191,10 @@ function apply(book, context, entry, code) {
   if (entry.type === 'format') return null;
   if (context.archived && entry.type !== 'unarchive') return refuseArchived(context, entry);
   if (entry.type === 'join') {
-    // Whoever is handed the tablet that goes round is in the hall.
-    if (context.locked && entry.channel !== 'tablet' && !context.participants.has(entry.participant))
-      return 'door-locked';
-    if (!groupFits(context, entry)) return 'group-needed';
-    if (typeof entry.name === 'string' && new TextEncoder().encode(entry.name).length > NAME_BYTES_MAX)
-      return 'bad-message';
+    const refused = context.has_cards
+      ? joinWithCard(context.cards, entry, groupFits(context, entry))
+      : joinFault(context, entry);
+    if (refused !== null) return refused;
     const came = context.participants.get(entry.participant)?.came ?? entry.entry;
     context.participants.set(entry.participant, { group: entry.group ?? '', came });
     if (typeof entry.name === 'string' && /[^ ]/.test(entry.name)) context.named.add(entry.participant);
@@ -201,7 +202,32 @@ function apply(book, context, entry, code) {
   }
   if (entry.type === 'ballot' || entry.type === 'sealed') return cast(book, context, entry);
   if (entry.type === 'opened') return open(book.items.get(entry.item), entry, code);
+  if (isQuestion(entry)) return useId(context, questionKey(entry)) ? null : 'used-id';
   return act(book, context, entry, code);
+}
+
+/** In a workshop without cards. @param {Context} context @param {any} entry @returns {string | null} */
+function joinFault(context, entry) {
+  if (entry.card !== undefined) return 'wrong-card';
+  // Whoever is handed the tablet that goes round is in the hall.
+  if (context.locked && entry.channel !== 'tablet' && !context.participants.has(entry.participant))
+    return 'door-locked';
+  if (!groupFits(context, entry)) return 'group-needed';
+  const is_long = typeof entry.name === 'string' && new TextEncoder().encode(entry.name).length > NAME_BYTES_MAX;
+  return is_long ? 'bad-message' : null;
+}
+
+/** Audience questions and upvotes bear on no vote, and have ids of their own. @param {any} entry */
+const isQuestion = (entry) => entry.type === 'ask' || entry.type === 'upvote';
+
+/** @param {any} entry @returns {string} its idempotency key */
+const questionKey = (entry) => `question ${entry.voter} ${entry.id}`;
+
+/** @param {Context} context @param {string} key @returns {boolean} whether it was unused */
+function useId({ ids }, key) {
+  if (ids.has(key)) return false;
+  ids.add(key);
+  return true;
 }
 
 /** @param {any} entry a ballot @returns {string} its idempotency key */
@@ -209,23 +235,21 @@ const ballotKey = (entry) => `${entry.voter} ${entry.id ?? `sealed ${entry.once}
 
 /** A refused entry still uses up its id. @param {Context} context @param {any} entry */
 function refuseArchived({ ids }, entry) {
-  if (entry.voter !== undefined) ids.add(ballotKey(entry));
+  if (entry.voter !== undefined) ids.add(isQuestion(entry) ? questionKey(entry) : ballotKey(entry));
   else if (entry.id !== undefined) ids.add(`act ${entry.id}`);
   return 'archived';
 }
 
 /** @param {Recount} book @param {Context} context @param {any} entry */
 function cast(book, context, entry) {
-  const { ids } = context;
-  const once = ballotKey(entry);
-  if (ids.has(once)) return 'used-id';
-  ids.add(once);
+  if (!useId(context, ballotKey(entry))) return 'used-id';
   const item = book.items.get(entry.item);
   if (!item) return 'unknown-item';
   if (item.kind !== 'vote') return 'not-a-vote';
   const round = item.rounds[item.rounds.length - 1];
   if (entry.round !== round.round) return 'wrong-round';
   if (round.status !== 'open') return round.status === 'closed' ? 'closed' : 'not-open';
+  if (exceedsCards(context, item, entry.voter)) return 'card-needed';
   const reason = entry.type === 'sealed' ? seal(round, entry) : take(context, item, round, entry);
   if (reason === null) round.on_tablet[entry.channel === 'tablet' ? 'add' : 'delete'](entry.voter);
   return reason;
@@ -243,11 +267,21 @@ function take(context, item, round, entry) {
     );
     if ('invalid' in reading) return 'invalid-ballot';
   }
+  if (!categoriesFit(item, entry.ballot)) return 'invalid-ballot';
   if (round.sealed) return 'bad-message';
   if (item.method === 'sheets' && isOvertaken(round, entry.ballot)) return 'overtaken';
   if (round.ballots.has(entry.voter)) round.superseded += 1;
   round.ballots.set(entry.voter, { ballot: entry.ballot, group: entry.group ?? '' });
   return null;
+}
+
+/** In a vote with categories, each text names one of them. @param {Item} item @param {any} ballot */
+function categoriesFit({ params }, ballot) {
+  const { words, categories } = ballot ?? {};
+  /** @type {string[] | undefined} */
+  const ids = params.categories?.map((/** @type {{id: string}} */ { id }) => id);
+  if (!ids || !words?.length) return true;
+  return Array.isArray(categories) && categories.length === words.length && categories.every((id) => ids.includes(id));
 }
 
 /**
@@ -257,7 +291,9 @@ function take(context, item, round, entry) {
 function voterFault(context, item, entry) {
   if (item.secrecy === 'secret') return entry.group === undefined ? null : 'bad-message';
   if (!groupFits(context, entry)) return 'group-needed';
-  return item.secrecy === 'named' && !context.named.has(entry.voter) ? 'name-needed' : null;
+  if (item.secrecy !== 'named') return null;
+  if (context.has_cards) return context.cards.held.has(entry.voter) ? null : 'card-needed';
+  return context.named.has(entry.voter) ? null : 'name-needed';
 }
 
 /** A group of this workshop, or none where none is asked for. @param {Context} context @param {{group?: string}} entry */

@@ -3,6 +3,7 @@
 import { isSealed, secrecyOf } from '../shared/secrecy.js';
 import { countRound, hasWeight } from './count.js';
 import { exclude, turnLock } from './latecomers.js';
+import { changeCards, updateEligible, validCards } from './recount_cards.js';
 import { headFault, headOf } from './recount_head.js';
 import { correctProject } from './recount_projects.js';
 import { isOpening, prepareOpening, votersOf } from './sealed.js';
@@ -14,7 +15,8 @@ import { isOpening, prepareOpening, votersOf } from './sealed.js';
 
 const HANDS_MAX = 100_000;
 /** They change what is shown, or which texts lie together; no ballot and no round. */
-const NOT_COUNTED = 'show freeze thaw reveal hide countdown cover uncover merge part'.split(' ');
+const NOT_COUNTED =
+  'show freeze thaw reveal hide countdown cover uncover merge part categorise questions moderate'.split(' ');
 
 /**
  * @param {Recount} book
@@ -33,11 +35,15 @@ export function act(book, context, entry, code) {
   if (NOT_COUNTED.includes(entry.type)) return null;
   if (entry.type === 'lock' || entry.type === 'unlock') return turnLock(context, entry);
   if (entry.type === 'archive' || entry.type === 'unarchive') return archive(book, context, entry.type === 'archive');
+  if (['cards', 'reissue', 'revoke'].includes(entry.type)) return changeCards(book.items.values(), context, entry);
   const item = book.items.get(entry.item);
   if (!item) return 'unknown-item';
   const round = item.rounds[item.rounds.length - 1],
-    close = (/** @type {Round} */ one) =>
-      shut(one, code, entry.voters?.all ?? context.participants.size, context.limit);
+    close = (/** @type {Round} */ one) => {
+      if (one.status === 'open') updateEligible(context, item);
+      const voters = context.has_cards ? validCards(context.cards) : (entry.voters?.all ?? context.participants.size);
+      shut(one, code, voters, context.limit);
+    };
   switch (entry.type) {
     case 'open':
       if (item.kind !== 'vote') return 'not-a-vote';
@@ -52,6 +58,7 @@ export function act(book, context, entry, code) {
         return 'bad-act';
       if (entry.sealed && round.status === 'waiting') round.sealed = new Set();
       round.status = 'open';
+      updateEligible(context, item);
       if (!book.settled.has(item.id)) book.settled.set(item.id, item.secrecy);
       delete round.check;
       return null;
@@ -84,7 +91,8 @@ export function act(book, context, entry, code) {
     case 'stands':
       return item.kind === 'vote' ? stand(item, entry) : 'not-a-vote';
     case 'hands':
-      return item.kind === 'vote' ? raise(item, round, entry) : 'not-a-vote';
+      if (item.kind !== 'vote') return 'not-a-vote';
+      return context.has_cards ? 'bad-act' : raise(item, round, entry);
     case 'project':
       return item.kind === 'vote' ? correctProject(item, entry) : 'not-a-vote';
     default:

@@ -7,6 +7,7 @@
  * @property {Map<string, T>} groups with their names
  * @property {Record<string, string>} weights
  * @property {boolean} group_required
+ * @property {boolean} has_cards only holders of voting cards may vote
  * @property {number} limit smallest group that is told on its own
  */
 
@@ -18,17 +19,23 @@ export function headOf({ groups, settings }, before) {
     groups: new Map(all.map(({ id, name }) => [id, name])),
     weights: Object.fromEntries(all.flatMap(({ id, weight }) => (weight === undefined ? [] : [[id, weight]]))),
   };
-  const of_settings = { group_required: settings?.group_required !== false, limit: settings?.group_limit ?? 5 };
+  const of_settings = {
+    group_required: settings?.group_required !== false,
+    limit: settings?.group_limit ?? 5,
+    has_cards: settings?.admission === 'cards',
+  };
   return {
     ...of_groups,
     ...of_settings,
     ...(before && !groups ? { groups: before.groups, weights: before.weights } : {}),
-    ...(before && !settings ? { group_required: before.group_required, limit: before.limit } : {}),
+    ...(before && !settings
+      ? { group_required: before.group_required, limit: before.limit, has_cards: before.has_cards }
+      : {}),
   };
 }
 
 /**
- * @param {Head & {participants: Map<string, {group: string}>}} old @param {Head} next @param {Item[]} items @param {Map<string, unknown>} settled
+ * @param {Head & {participants: Map<string, {group: string}>, cards: import('./recount_cards.js').Cards}} old @param {Head} next @param {Item[]} items @param {Map<string, unknown>} settled
  * @param {Item[]} [fresh] all items anew
  * @returns {boolean} whether people would lose what they were promised
  */
@@ -37,6 +44,8 @@ export function headFault(old, next, items, settled, fresh) {
     casts = rounds.flatMap((round) => [...round.ballots.values()]),
     voted = casts.length > 0 || rounds.some(({ hands, sealed }) => hands.size + (sealed?.size ?? 0) > 0);
   if (next.limit < old.limit && voted) return true;
+  if (next.has_cards !== old.has_cards && (old.participants.size + old.cards.all.length > 0 || voted)) return true;
+  if (old.cards.all.some(({ group }) => group !== '' && !next.groups.has(group))) return true;
   if (fresh) return old.participants.size > 0 || voted || rounds.some(({ status }) => status === 'open');
   const chosen = new Set([...[...old.participants.values(), ...casts].map(({ group }) => group)]);
   if ([...old.groups].some(([id, name]) => chosen.has(id) && !keepsWords(next.groups.get(id), name))) return true;

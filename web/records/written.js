@@ -13,12 +13,26 @@ import { isCards, othersIn, stacksIn } from '../shared/stacks.js';
 export const isGroupWork = (item) => item.method === 'sheets';
 
 /** @param {Item} item */
-export const isWritten = (item) => isCards(item) || isGroupWork(item);
+const hasCategories = (item) => item.params?.categories !== undefined;
+
+/** @param {Item} item */
+export const isWritten = (item) => isCards(item) || hasCategories(item) || isGroupWork(item);
 
 /** @param {import('../shared/i18n.js').I18n} i18n */
 export function createWritten(i18n) {
   const root = el('ol', { class: 'written' });
   let drawn = /** @type {unknown[]} */ ([]);
+
+  /** @param {Item} item @param {Result} result @param {string} term */
+  function categoryLine(item, result, term) {
+    const ids = result.categories?.[term] ?? [],
+      names = (item.params?.categories ?? [])
+        .filter(({ id }) => ids.includes(id))
+        .map(({ name }) => i18n.pick(name).text);
+    return names.length === 0
+      ? null
+      : el('p', { class: 'small', 'data-categories': ids.join(' ') }, el('bdi', null, names.join(' · ')));
+  }
 
   /** @param {Item} item @param {Result} result @param {number} round */
   const ideasOf = (item, result, round) =>
@@ -32,6 +46,7 @@ export function createWritten(i18n) {
           el('bdi', null, stack.text),
           el('span', { class: 'soft small num' }, i18n.t('written_responses', { n: stack.count })),
         ),
+        categoryLine(item, result, stack.term),
         stack.ideas.length > 1 ? el('p', { class: 'soft small' }, othersIn(stack).join(' · ')) : null,
       ),
     );
@@ -76,7 +91,7 @@ export function createWritten(i18n) {
       if (now.every((each, at) => each === drawn[at])) return;
       drawn = now;
       if (!result || !isWritten(item)) root.replaceChildren();
-      else root.replaceChildren(...(isCards(item) ? ideasOf(item, result, round) : cardsOf(item, result)));
+      else root.replaceChildren(...(isGroupWork(item) ? cardsOf(item, result) : ideasOf(item, result, round)));
       setShown(root, root.children.length > 0);
     },
   };
