@@ -91,6 +91,8 @@ std::vector<route> api::route_table() {
         {post, workshop + "archive", facilitator, &api::set_archived, {.when_stopped = true}},
         {post, workshop + "unarchive", facilitator, &api::set_archived, {.when_stopped = true}},
         {post, workshop + "keys", anyone, &api::change_keys},
+        {post, workshop + "images", facilitator, &api::upload_image},
+        {get, workshop + "images/*", anyone, &api::image},
         {post, workshop + "hello", voter, &api::hello},
         {post, workshop + "cast", voter, &api::cast},
         {get, workshop + "questions", organiser, &api::list_questions},

@@ -52,7 +52,7 @@ private:
 
     route::handler number, metrics, plan, list_workshops, found, no_route;
     route::handler replace_agenda, set_archived, delete_workshop, change_keys, download, download_ballots;
-    route::handler export_progress;
+    route::handler export_progress, upload_image, image;
     route::handler hello, cast, results, whole_round, checkpoint, prove, prove_growth;
     route::handler list_questions, post_question, list_cards;
     route::handler connection_status, connection_test;
@@ -76,6 +76,7 @@ private:
     static constexpr std::size_t papers_max = 1024;  // chosen: a hall of plain forms that all ask at once
     turns papers_{
         [this](const std::string& code, turns::work what) { rooms_.draw_page(code, std::move(what)); }, papers_max};
+    turns uploads_{[this](const std::string& code, turns::work what) { rooms_.in_background(code, std::move(what)); }};
     code_guard guard_;
     std::string admin_key_;
     core::once_numbers numbers_;

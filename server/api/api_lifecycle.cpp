@@ -53,8 +53,10 @@ void api::replace_agenda(const net::request& asked, room_host* host, const answe
     auto file = read_agenda_file(asked.body);
     if (const auto* why = std::get_if<agenda_problem>(&file))
         return done(error(400, "bad-agenda", asked, why->path + " " + why->problem));
-    const std::string changes = canonical(whole_agenda(std::get<nlohmann::json>(std::move(file)))).value();
-    run_command(asked, *host, deed::agenda, changes, done);
+    if (host->has_stopped()) return done(error(503, "workshop-stopped", asked));
+    host->query([asked, done, host, file = std::get<nlohmann::json>(std::move(file))](room_queries& room) {
+        run_command(asked, *host, deed::agenda, agenda_replacement(file, room.state().plan()), done);
+    });
 }
 
 void api::set_archived(const net::request& asked, room_host* host, const answer& done) {

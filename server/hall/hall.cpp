@@ -123,8 +123,8 @@ std::variant<std::shared_ptr<room_host>, problem> hall::take_edit(
     act edited;
     edited.what = deed::agenda;
     edited.by = "server";
-    edited.body = canonical(whole_agenda(std::get<nlohmann::json>(read_agenda_file(agenda_text)))).value();
     room::room& room = host->replaying();
+    edited.body = agenda_replacement(std::get<nlohmann::json>(read_agenda_file(agenda_text)), room.state().plan());
     if (const auto why = room.state().objection(edited))
         return problem{"workshop " + code + " cannot use the edited agenda: " + why->problem};
     const utc_seconds now = whole_minute(now_ms() / 1000);

@@ -57,7 +57,16 @@ json whole_agenda(json file) {
     file.emplace("settings", json::object());
     file.emplace("letterhead", json::object());
     file.emplace("sample", false);
+    if (file.value("branding", json::object()).empty()) file.erase("branding");
+    if (file["settings"].value("admission", "") == "open") file["settings"].erase("admission");
     return file;
+}
+
+std::string agenda_replacement(json file, const agenda& current) {
+    file = whole_agenda(std::move(file));
+    if (!current.look.empty()) file.emplace("branding", json::object());
+    if (current.rules.cards) file["settings"].emplace("admission", "open");
+    return canonical(file).value();
 }
 
 void prepared::see(const event& what) {
@@ -82,6 +91,7 @@ std::vector<std::string> prepared::differences(const json& file) const {
     std::vector<std::string> all;
     for (const char* member : {"title", "languages", "groups", "settings", "letterhead", "sample"})
         if (before[member] != now[member]) all.emplace_back(member);
+    if (before.value("branding", json()) != now.value("branding", json())) all.emplace_back("branding");
     compare_items(before["items"], now["items"], all);
     if (all.empty() && before != now) all.emplace_back("order of items");
     return all;

@@ -42,7 +42,7 @@ export function paths() {
 
 /** What can follow /api/workshops/CODE/. */
 export const workshopRoutes = () => [
-  ...find(read('server/api/api.cpp'), /\bworkshop \+ "([^"*]+)"/g),
+  ...find(read('server/api/api.cpp'), /\bworkshop \+ "([^"*]+\*?)"/g).map((path) => path.replace('*', 'HASH')),
   ...find(read('server/downloads/downloads.cpp'), /download_kind\{download_format::\w+, "[^"]+", "([^"]+)"/g),
 ];
 

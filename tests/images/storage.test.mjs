@@ -14,6 +14,8 @@ import { closedRounds } from '../releases/client.mjs';
 import * as http from './client.mjs';
 import { hashOf, imageOf, jpeg } from './jpeg.mjs';
 
+process.setMaxListeners(0); // each scratch folder has one
+
 const { assertLacks, assertServes, call, create, download, outcome, post, start, upload } = http;
 const [page, thumbnail, picture, logo, unused] = [1, 2, 3, 4, 5].map((seed) => jpeg(seed, { bytes: 30_000 }));
 const used = [page, thumbnail, picture, logo];
@@ -35,12 +37,12 @@ const agenda = {
   ],
 };
 
-async function served(t, { settings, withShim = false } = {}) {
+async function served(t, { settings, with_shim = false, words = [] } = {}) {
   const { path } = scratchFolder(),
     data = join(path, 'data'),
-    shim = withShim ? new Shim(data, join(path, 'control')) : null;
+    shim = with_shim ? new Shim(data, join(path, 'control')) : null;
   writeFileSync(join(path, 'agenda.json'), JSON.stringify({ ...agenda, settings }));
-  return { path, data, shim, ...(await start(t, [join(path, 'agenda.json'), '--data', data], shim?.env)) };
+  return { path, data, shim, ...(await start(t, [join(path, 'agenda.json'), '--data', data, ...words], shim?.env)) };
 }
 
 const isInFolder = (folder, text) =>
@@ -87,7 +89,7 @@ test('a file that is not a complete JPEG within the limits is refused, and nothi
 });
 
 test('a workshop holds 100 MB of images, and serves them all through a smaller cache', async (t) => {
-  const { ready, workshop } = await start(t, ['--log', 'memory', '--data', join(scratchFolder().path, 'data')]),
+  const { ready, workshop } = await served(t, { words: ['--log', 'memory'] }),
     large = (seed) => jpeg(seed, { width: 8, height: 8, bytes: 700_000 }),
     all = Array.from({ length: 142 }, (_, seed) => large(seed));
   await upload(workshop, ...all);
@@ -98,7 +100,7 @@ test('a workshop holds 100 MB of images, and serves them all through a smaller c
 });
 
 test('a full disk is named as the cause, leaves no half of a copy, and passes', async (t) => {
-  const { ready, workshop, shim } = await served(t, { withShim: true });
+  const { ready, workshop, shim } = await served(t, { with_shim: true });
   shim.fail('ENOSPC');
   const answer = await post(workshop, page),
     { error } = await answer.json();
@@ -148,7 +150,7 @@ test('a copy and a rehearsal get the images that they use, and keep them when th
 });
 
 test('a copy that was killed halfway is completed when its request is repeated', async (t) => {
-  const { data, life, ready, workshop, shim } = await served(t, { withShim: true }),
+  const { data, life, ready, workshop, shim } = await served(t, { with_shim: true }),
     request = { copy: workshop.code, id: 'second-copy' };
   await upload(workshop, ...used);
   shim.count();

@@ -22,15 +22,13 @@ export function headOf({ groups, settings }, before) {
   const of_settings = {
     group_required: settings?.group_required !== false,
     limit: settings?.group_limit ?? 5,
-    has_cards: settings?.admission === 'cards',
+    has_cards: settings?.admission === undefined ? (before?.has_cards ?? false) : settings.admission === 'cards',
   };
   return {
     ...of_groups,
     ...of_settings,
     ...(before && !groups ? { groups: before.groups, weights: before.weights } : {}),
-    ...(before && !settings
-      ? { group_required: before.group_required, limit: before.limit, has_cards: before.has_cards }
-      : {}),
+    ...(before && !settings ? { group_required: before.group_required, limit: before.limit } : {}),
   };
 }
 

@@ -44,6 +44,6 @@ test('a correction counts nothing, and overtakes only sheets of its table that s
   );
 });
 
-test('version 4 of the log needs a newer Sawt', () => {
-  assert.equal(replay(log([{ type: 'format', version: 4 }]).join('\n')).newer, 2);
+test('version 5 of the log needs a newer Sawt', () => {
+  assert.equal(replay(log([{ type: 'format', version: 5 }]).join('\n')).newer, 2);
 });
