@@ -85,6 +85,10 @@ bench() {
         SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt generate_workshops
         exec node tests/bench/growth.mjs "${@:2}"
     fi
+    if [ "${1:-}" = audience ]; then
+        SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
+        exec node tests/bench/audience.mjs "${@:2}"
+    fi
     install_missing "${build_packages[@]}"
     unpack_peers
     npm_packages build tests/load/compare

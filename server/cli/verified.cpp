@@ -155,6 +155,9 @@ void print_recount(std::ostream& to, const audit_report& found, const workshop& 
     to << "  " << plural(found.joins, "join", "joins") << ", "
        << plural(found.acts, "facilitator action", "facilitator actions") << ", "
        << plural(found.ballots, "ballot accepted", "ballots accepted") << "\n";
+    if (const card_totals& cards = state.cards().totals(); state.has_cards())
+        to << "  Voting cards: " << cards.issued << " issued, " << cards.claimed << " claimed, " << cards.reissued
+           << " reissued, " << cards.revoked << " revoked. No round has more voters than claimed cards.\n";
     for (const auto& it : state.items())
         for (const vote_round& round : it->rounds)
             if (round.status != item_status::waiting || round.has_ballots()) print_round(to, state, *it, round);
@@ -190,6 +193,9 @@ std::string verdict_json(const audit_report& found, const workshop& state) {
     for (const auto& [why, count] : found.refused) refused[why] = count_json(count);
     out["counts"] = {{"joins", found.joins}, {"acts", found.acts}, {"ballots", found.ballots},
         {"replaced", found.replaced}, {"repeated", count_json(found.repeats)}, {"refused", std::move(refused)}};
+    if (const card_totals& cards = state.cards().totals(); state.has_cards())
+        out["cards"] = {{"issued", cards.issued}, {"claimed", cards.claimed}, {"reissued", cards.reissued},
+            {"revoked", cards.revoked}};
     const std::string results = core::results_view(state, true, core::counting_at_once(state));
     return core::with_members(out, {{"results", results}});
 }

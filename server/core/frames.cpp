@@ -159,6 +159,7 @@ void add_card(std::string& you, const workshop& of, const guest& who) {
         return;
     }
     add_number(you, "card", std::uint64_t{card->number});
+    if (!card->group.empty()) add_flag(you, "card_group", true);
     json too_late = json::array();
     for (const auto& it : of.items())
         if (!it->rounds.empty() && it->now().status == item_status::open && is_too_late_for(*it, *card))

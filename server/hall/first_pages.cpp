@@ -32,11 +32,14 @@ const item_state* first_vote(const workshop& of) {
 // countdown, which needs the server's clock.
 json first_state(const workshop& of, language in) {
     json view = core::head_view(of, core::role::voter);
-    view.erase("methods");  // the page does not use them
+    view.erase("methods");   // the page does not use them
+    view.erase("branding");  // hashes do not compress, so pictures come with the welcome
     view["items"] = json::array();
     if (const item_state* vote = first_vote(of)) {
         view["items"].push_back(core::item_view(of, *vote, core::role::voter));
         for (const char* moving : {"rounds", "ends"}) view["items"][0].erase(moving);
+        for (json& option : view["items"][0]["options"])
+            if (option.contains("image")) option["image"] = json::object();
     }
     if (of.is_locked()) view["locked"] = true;
     return core::in_language(std::move(view), in);

@@ -4,3 +4,9 @@ target_link_libraries(sim PRIVATE sawt_room sawt_log sawt_options)
 add_test(NAME sim COMMAND sim {1000/10000} {seed})
 # Without a trace of each allocation it takes a quarter less; a seed that is played again has them.
 set_tests_properties(sim PROPERTIES ENVIRONMENT ASAN_OPTIONS=malloc_context_size=0:quarantine_size_mb=4)
+
+# The same nodes with voting cards and audience questions.
+add_executable(cards_sim cards_sim.cpp)
+target_link_libraries(cards_sim PRIVATE sawt_room sawt_log sawt_options)
+add_test(NAME cards_sim COMMAND cards_sim {100/2000} {seed})
+set_tests_properties(cards_sim PROPERTIES ENVIRONMENT ASAN_OPTIONS=malloc_context_size=0:quarantine_size_mb=4)

@@ -17,6 +17,7 @@ struct world {
     std::vector<log::placed> entries{};  // all of them, as another node reads them
     std::map<core::round_id, core::sealing_key> keys{};
     std::function<void(std::uint64_t client, const std::string& text)> hear{};
+    std::function<void(std::uint64_t client, const std::string& text)> welcomed{};
     std::int64_t now = 1795507200000;
     bool is_shared = false;
     bool counts_slowly = false;
@@ -84,7 +85,9 @@ private:
     void keep_key(const core::round_id& of, const std::optional<core::sealing_key>& key) override {
         errands_.emplace_back(of, key);
     }
-    void welcome(room::member_id, core::role, std::string) override {}
+    void welcome(room::member_id to, core::role, std::string text) override {
+        if (in_.welcomed) in_.welcomed(to.number, text);
+    }
     void subscribe_to_questions(room::member_id) override {}
     void broadcast_questions(room::frame) override {}
     void reply(room::member_id to, std::string text) override { in_.hear(to.number, text); }

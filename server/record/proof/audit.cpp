@@ -64,6 +64,15 @@ std::optional<audit_fault> first_of(std::optional<audit_fault> one, std::optiona
     return other->line != 0 && (one->line == 0 || other->line < one->line) ? other : one;
 }
 
+// A server never logs such a ballot, and refusing it is not enough: it may have taken the place of a real one.
+std::optional<audit_fault> ballot_without_card(const audit_report& report) {
+    for (const char* fate : {"ballot card-needed", "sealed card-needed"})
+        if (const auto found = report.refused.find(fate); found != report.refused.end())
+            return audit_fault{flaw::added, found->second.first, 0,
+                "entry " + number(found->second.first) + " gives its round more voters than claimed voting cards"};
+    return std::nullopt;
+}
+
 // The text of a note whose signatures nobody can check.
 std::string_view unsigned_text(std::string_view note) {
     const std::size_t blank = note.rfind("\n\n");
@@ -386,7 +395,9 @@ audit_report audit::finish() const {
         report.covered = std::max(report.covered, points.kept->size);
     }
     if (!fault) fault = find_codes(report);
+    if (!fault) fault = ballot_without_card(report);
     if (!fault) measure(points, report);
+    if (fault && fault->line == 0 && fault->what == flaw::added) fault->line = line_of(fault->entry);
     if (fault) report.newer.reset();
     const bool reaches = report.proven > 0 && report.proven >= last_vote_ && !report.newer;
     report.is = fault ? audit_report::verdict::altered

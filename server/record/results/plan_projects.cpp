@@ -177,7 +177,8 @@ private:
         vote.round->ballots.each([&](std::string_view voter, const kept_ballot& kept) {
             const auto who = state_.participants().find(std::string(voter));
             if (supports_option(*vote.round, kept, place) && who != state_.participants().end())
-                project.helpers.push_back(who->second.name);
+                project.helpers.push_back(
+                    who->second.card == 0 ? who->second.name : "#" + std::to_string(who->second.card));
         });
         std::sort(project.helpers.begin(), project.helpers.end());
     }

@@ -281,9 +281,10 @@ std::optional<refusal> workshop::objection_to_voter(const ballot_cast& cast, con
     }
     if (auto unfit = check_voters_against_cards(it, cast.voter)) return unfit;
     if (it.plan.ballots != secrecy::named) return std::nullopt;
-    if (has_cards())
-        return cards_.held_by(cast.voter) == nullptr ? std::optional(refusal{reason::card_needed, "", {}})
-                                                     : std::nullopt;
+    if (has_cards()) {
+        if (cards_.held_by(cast.voter) != nullptr) return std::nullopt;
+        return refusal{participants_.contains(cast.voter) ? reason::card_revoked : reason::card_needed, "", {}};
+    }
     const auto who = participants_.find(cast.voter);
     return who == participants_.end() || who->second.name.empty() ? std::optional(refusal{reason::name_needed, "", {}})
                                                                   : std::nullopt;

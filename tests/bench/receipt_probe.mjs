@@ -1,0 +1,15 @@
+// A worker thread whose phones cast 400 ballots a second. Posts once when they are connected, then their receipt times.
+
+import { parentPort, workerData } from 'node:worker_threads';
+
+import { ballot, connectMany, paced } from './phones.mjs';
+
+const phones = await connectMany(workerData.url, workerData.hellos);
+parentPort.postMessage('connected');
+const times = await paced(400, workerData.seconds, async (i) => {
+  const began = performance.now();
+  await phones[i % phones.length].request(ballot(i));
+  return performance.now() - began;
+});
+times.sort((a, b) => a - b);
+parentPort.postMessage({ p50: times[times.length >> 1], p99: times[Math.floor(times.length * 0.99)] });
