@@ -45,11 +45,13 @@ void api::serve_plain(const net::request& asked, const answer& done) {
         says.stays = true;
         if (const auto there = weak.lock()) there->poll(std::move(says), beside_room(std::move(hear)));
     };
-    way.cast = [weak, beside_room](const std::string& token, core::posted_cast says, language in, auto hear) {
+    const auto visit = [weak, beside_room](const std::string& token, room_host::posted says, language in, auto hear) {
         if (const auto there = weak.lock())
             there->visit(
                 there->identities()->token_of(token, false), std::move(says), in, beside_room(std::move(hear)));
     };
+    way.cast = visit;
+    way.ask = visit;
     way.note_fault = [code](
                          std::string_view what) { spdlog::error("no-JavaScript page of workshop {}: {}", code, what); };
     plain_form::run_errand(asked, to_hex(random_16()), std::move(way), done);

@@ -46,6 +46,20 @@ read_paper numbers_in(const json& vote, const fields& entered) {
     return {std::move(ballot)};
 }
 
+read_paper texts_in(const json& vote, const fields& entered) {
+    read_paper read;
+    for (std::int64_t line = 0; line < texts_max; ++line) {
+        const std::string text = field(entered, "w:" + std::to_string(line));
+        if (text.empty()) continue;
+        read.ballot["words"].push_back(text);
+        if (!at(vote, "params").contains("categories")) continue;
+        const std::string category = field(entered, "c:" + std::to_string(line));
+        read.ballot["categories"].push_back(category);
+        if (category.empty()) read.fault = category_needed;
+    }
+    return read;
+}
+
 json sheets_in(const fields& entered) {
     json ballot, sheets = json::array();
     for (std::int64_t sheet = 0; sheet < sheets_max; ++sheet) {
@@ -75,9 +89,7 @@ read_paper ballot_in(const json& vote, const fields& entered) {
             ballot["pairs"].push_back(winner == "=" ? json{{"tie", json::array({a, b})}}
                                                     : json{{"winner", winner}, {"loser", winner == a ? b : a}});
     } else if (form == "texts") {
-        for (std::int64_t line = 0; line < texts_max; ++line)
-            if (const std::string text = field(entered, "w:" + std::to_string(line)); !text.empty())
-                ballot["words"].push_back(text);
+        return texts_in(vote, entered);
     } else if (form == "sheets") {
         ballot = sheets_in(entered);
     } else {
@@ -110,6 +122,8 @@ fields fields_of(const json& vote, const json& mine) {
     }
     for (int line = 0; const json& text : at(ballot, "words"))
         all["w:" + std::to_string(line++)] = text.get<std::string>();
+    for (int line = 0; const json& category : at(ballot, "categories"))
+        all["c:" + std::to_string(line++)] = category.get<std::string>();
     for (std::int64_t sheet = 0; const json& answers : at(ballot, "sheets")) {
         for (const auto& [name, question] : questions)
             all[sheet_field(sheet, name)] = all["was:" + sheet_field(sheet, name)] = text_at(answers, name);

@@ -1,6 +1,7 @@
 #include "server/plain/errand.hpp"
 
 #include "server/core/identity.hpp"
+#include "server/plain/card_form.hpp"
 #include "server/plain/pages.hpp"
 #include "server/plain/paper.hpp"
 
@@ -35,7 +36,8 @@ public:
         if (!core::same_key(field(entered_, "key"), key())) return forbid("foreign", words::foreign_form);
         for (const auto& [name, value] : entered_)
             if (value.size() > field_bytes_max) return done_(turned_away(asked_, 413, "too-long"));
-        if (entered_.contains("round")) return greet();
+        if (field(entered_, "do") == "watch") return done_(with_cookie(see_other(here_.to()), "card", "none"));
+        if (entered_.contains("round") || entered_.contains("form")) return greet();
         // The group goes with each hello, since the next page may be asked for before the log has it.
         const std::string group = field(entered_, "group");
         const bool chooses = is_id(group) || group == no_group;
@@ -101,32 +103,74 @@ private:
         if (const std::string table = field(here_.query, "table"); is_id(table)) says.what.table = table;
         if (const std::string id = field(here_.query, "item"); is_id(id)) says.what.wants.also.push_back(id);
         if (field(here_.query, "show") == "receipts") says.what.wants.since = 0;
+        says.what.wants_questions = field(here_.query, "show") == "ask";
+        if (std::string card = card_digits(field(entered_, "card")); card.size() == card_length)
+            says.what.card = std::move(card);
         room_.hello(std::move(says), then(&errand::welcomed));
     }
 
     void welcomed(json welcome) {
         pages_.emplace(std::move(welcome), here_, key(), chance_);
-        if (asked_.method != "POST") return show(pages_->wanted(field(cookies_, "group") == no_group));
+        if (asked_.method != "POST") return show_wanted();
+        if (field(entered_, "form") == "card") return card_checked();
+        if (field(entered_, "form") == "ask") return ask();
         const wording& say = pages_->say();
         const std::string form = form_of(vote());
         if (form.empty()) return refuse(say.refusal("unknown-item"));
         entered_["table"] = field(here_.query, "table");
         read_paper read = field(entered_, "do") == "abstain" ? read_paper{json::object()} : ballot_in(vote(), entered_);
+        if (read.fault == category_needed) return refuse(say(words::category_needed));
         if (!read.fault.empty()) return refuse(say.refusal(read.fault));
         if (read.ballot.is_null())
             return refuse(
                 say(verb(vote(), form == "texts" || form == "sheets" ? words::need_word : words::need_choice)));
-        if (text_at(vote(), "secrecy") == "named" && !entered_.contains("name"))
-            return refuse(say.refusal("name-needed"));
+        if (pages_->asks_name(vote()) && !entered_.contains("name")) return refuse(say.refusal("name-needed"));
         ballot_ = std::move(read.ballot);
         send();
     }
+
+    // The cookie `card` says whether this browser has held a card, or its user chose to watch. It never holds the code.
+    void show_wanted() {
+        const std::string wish = field(here_.query, "show"), card = field(cookies_, "card");
+        if (!pages_->needs_card() || wish == "receipts" || (card == "none" && wish != "card"))
+            return show(pages_->wanted(field(cookies_, "group") == no_group));
+        const wording& say = pages_->say();
+        show(card_page(
+            say, here_, {.key = key(), .typed = {}, .problem = card == "held" ? say(words::card_revoked) : ""}));
+    }
+
+    void card_checked() {
+        if (!pages_->needs_card()) return done_(with_cookie(see_other(here_.to()), "card", "held"));
+        const std::string typed = field(entered_, "card");
+        const std::string problem =
+            card_problem_text(pages_->say(), text_at(pages_->you(), "card_problem"), card_digits(typed).size());
+        show(card_page(pages_->say(), here_, {.key = key(), .typed = typed, .problem = problem}), 422);
+    }
+
+    void ask() {
+        const std::string text = field(entered_, "question");
+        if (text.empty()) return keep_question(pages_->say()(words::qa_blank));
+        const std::string id = to_hex(sha256(field(entered_, "serial") + "\n" + text)).substr(0, 24);
+        core::message read = core::read_message(json{{"type", "ask"}, {"id", id}, {"text", text}}.dump());
+        auto* request = std::get_if<core::question_request>(&read);
+        if (request == nullptr) return keep_question(pages_->say().refusal("bad-message"));
+        room_.ask(token_, std::move(*request), here_.in, then(&errand::question_answered));
+    }
+
+    void question_answered(json frame) {
+        if (text_at(frame, "type") == "receipt") return done_(see_other(here_.to({{"show", "ask"}})));
+        if (at(frame, "retry") == true) return keep_question(pages_->say()(words::send_again));
+        entered_.erase("serial");  // an id that the log has refused stays refused
+        keep_question(escaped(text_at(frame, "text")));
+    }
+
+    void keep_question(const std::string& why) { show(pages_->question(entered_, paragraph("refused", why)), 422); }
 
     // The id is made of the paper and of what is on it: sent twice it is one ballot, and with another choice another.
     // No server keeps the paper's serial, so nobody finds a secret ballot by trying which one fits its id.
     void send() {
         json says{{"item", at(vote(), "id")}, {"round", round()}, {"ballot", ballot_}};
-        if (text_at(vote(), "secrecy") == "named") says["name"] = field(entered_, "name");
+        if (pages_->asks_name(vote())) says["name"] = field(entered_, "name");
         if (const json& group = at(pages_->you(), "group"); !group.is_null()) says["group"] = group;
         const std::string turn = returns_ < returns_max ? std::to_string(returns_) : chance_;
         says["id"] = to_hex(sha256(says.dump() + turn + "\n" + field(entered_, "serial"))).substr(0, 24);

@@ -24,6 +24,7 @@ struct way_to_room {
     local_text title;
     std::function<void(core::posted_hello, hearer)> hello;
     std::function<void(const std::string& token, core::posted_cast, language, hearer)> cast;
+    std::function<void(const std::string& token, core::question_request, language, hearer)> ask;
     std::function<void(std::string_view what)> note_fault;
 };
 

@@ -1,6 +1,7 @@
 #include "server/plain/pages.hpp"
 
 #include "server/plain/paper.hpp"
+#include "server/plain/question_form.hpp"
 
 #include <algorithm>
 
@@ -58,9 +59,13 @@ page pages::wanted(bool goes_without_group) const {
     if (is_outside()) return waiting();
     const bool lacks_group =
         at(you(), "group").is_null() && (!goes_without_group || at(workshop(), "group_required") == true);
-    if (!at(workshop(), "groups").empty() && (lacks_group || show == "group")) return groups();
+    if (!at(workshop(), "groups").empty() && !you().contains("card_group") && (lacks_group || show == "group"))
+        return groups();
+    if (show == "ask") return question({}, {});
     const json& vote = due();
     if (!is_open(vote) && !is_closed(vote)) return waiting();
+    if (is_too_late_for(vote))
+        return framed("too-late", heading(vote) + paragraph("kept", say_(words::card_too_late)), vote, true);
     if (is_open(vote) && form_of(vote) == "sheets" && table_in(vote).is_null()) return tables(vote);
     // Most at a table do not write, and their page goes on by itself.
     if (is_open(vote) && (show == "paper" || (mine_in(vote).is_null() && form_of(vote) != "sheets"))) {
@@ -71,10 +76,17 @@ page pages::wanted(bool goes_without_group) const {
     return receipt(vote, mine_in(vote));
 }
 
+bool pages::is_too_late_for(const json& vote) const {
+    const json& items = at(you(), "too_late");
+    return std::find(items.begin(), items.end(), at(vote, "id")) != items.end();
+}
+
 // A vote that waits for this voter comes before the receipt that was shown last, and the wall's before others.
 const json& pages::due() const {
     if (const json& named = item(field(here_.query, "item")); !named.is_null()) return named;
-    const auto waits = [&](const json& vote) { return is_open(vote) && mine_in(vote).is_null(); };
+    const auto waits = [&](const json& vote) {
+        return is_open(vote) && mine_in(vote).is_null() && !is_too_late_for(vote);
+    };
     if (waits(on_wall())) return on_wall();
     for (const json& vote : at(workshop(), "items"))
         if (waits(vote)) return vote;
@@ -94,7 +106,21 @@ page pages::groups() const {
             form_to(here_.to(), buttons)};
 }
 
+page pages::question(const fields& entered, const std::string& notice) const {
+    const question_form form{.key = key_,
+        .serial = entered.contains("serial") ? field(entered, "serial") : serial_,
+        .text = field(entered, "question"),
+        .notice = notice};
+    return framed("ask", question_html(say_, here_, welcome_, form), nullptr, false);
+}
+
 page pages::waiting() const {
+    if (needs_card())
+        return framed("watch",
+            (on_wall().is_null() ? element("h1", {}, say_(words::card_title)) : heading(on_wall())) +
+                paragraph("kept", say_(words::card_watching)) +
+                link("button", here_.to({{"show", "card"}}), say_(words::card_enter)),
+            nullptr, true);
     if (is_outside()) return framed("outside", element("h1", {}, say_(words::refused_door_locked)), nullptr, true);
     const std::string html = on_wall().is_null() ? element("h1", {}, say_(words::wait_title)) : heading(on_wall());
     return framed("wait", html + paragraph("card", field(here_.query, "still").empty() ? say_(words::wait_text) : ""),
@@ -118,14 +144,16 @@ page pages::paper(const json& vote, const fields& entered, const std::string& no
     std::string form = hidden("key", key_) + hidden("round", at(vote, "round").dump()) +
         hidden("serial", entered.contains("serial") ? field(entered, "serial") : serial_);
     if (secrecy == "secret") form += paragraph("card", said(words::secrecy_secret));
-    if (secrecy == "named")
+    if (secrecy == "named" && !asks_name(vote)) form += paragraph("card", say_(words::secrecy_card));
+    if (asks_name(vote))
         form += paragraph("card", said(words::secrecy_named)) +
             element("label", {{"class", "ask"}},
                 say_(words::name_label) +
                     tag("input",
                         {{"type", "text"}, {"name", "name"}, {"value", field(entered, "name")}, {"maxlength", "80"}}));
     if (changes) form += paragraph("kept", said(words::changing));
-    form += paragraph("rule", rule_of(say_, vote)) + paper_of(say_, vote, entered, key_, whole_at(welcome_, "now"));
+    form += paragraph("rule", rule_of(say_, vote)) +
+        paper_of(say_, vote, entered, key_, whole_at(welcome_, "now"), here_.images());
     form += button("button act", "do", "send", said(changes ? words::send_change : words::send));
     if (form_of(vote) != "sheets") form += button("button", "do", "abstain", said(words::abstain));
     return framed("paper",
@@ -181,8 +209,10 @@ page pages::framed(std::string_view view, const std::string& html, const json& v
         shown.next = here_.to({{"last", text_at(vote, "id")}});
     else
         shown.foot = link("", here_.to(), say_(words::to_now));
+    if (at(workshop(), "stage").contains("questions") && view != "ask" && !is_outside())
+        shown.html += link("button soft", here_.to({{"show", "ask"}}), say_(words::qa_open));
     if (view != "receipts") shown.foot += link("", here_.to({{"show", "receipts"}}), say_(words::receipts));
-    if (const json& all = at(workshop(), "groups"); !all.empty() && !is_outside()) {
+    if (const json& all = at(workshop(), "groups"); !all.empty() && !is_outside() && !you().contains("card_group")) {
         const json& group = with_id(all, text_at(you(), "group"));
         shown.foot += link("", here_.to({{"show", "group"}}),
             say_(words::my_group) + " · " + (group.is_null() ? say_(words::no_group) : say_.text(at(group, "name"))));
@@ -197,6 +227,9 @@ std::string pages::heading(const json& vote) const {
     if (whole_at(vote, "round") > 1) status += " · " + say_.counted(words::round, whole_at(vote, "round"));
     return paragraph(is_open(vote) ? "pill open" : "pill", status) + element("h1", {}, say_.text(at(vote, "title"))) +
         paragraph("soft", say_.text(at(vote, "note"))) +
+        (vote.contains("image")
+                ? link("button", here_.images() + text_at(at(vote, "image"), "full"), say_(words::slide_show))
+                : "") +
         paragraph("card", form_of(vote) == "sheets" ? option_name(say_, vote, table_in(vote)) : "");
 }
 

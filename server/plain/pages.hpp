@@ -17,6 +17,9 @@ public:
     const json& you() const { return at(welcome_, "you"); }
     const json& item(const std::string& id) const;
 
+    bool needs_card() const { return you().contains("needs_card"); }
+    bool asks_name(const json& vote) const { return text_at(vote, "secrecy") == "named" && !you().contains("card"); }
+
     // What the address asks for, else what is to be done now.
     page wanted(bool goes_without_group) const;
 
@@ -25,11 +28,15 @@ public:
     // With `notice` above what was entered: on the paper again, or to be read where no more can be sent.
     page not_taken(const json& vote, const fields& entered, const std::string& notice) const;
 
+    // The form for an audience question, with `notice` above what was entered.
+    page question(const fields& entered, const std::string& notice) const;
+
 private:
     const json& mine_in(const json& vote) const { return at(at(welcome_, "mine"), text_at(vote, "id")); }
     const json& table_in(const json& vote) const { return with_id(at(vote, "options"), field(here_.query, "table")); }
     const json& on_wall() const { return item(text_at(at(workshop(), "stage"), "item")); }
-    bool is_outside() const { return you().contains("outside"); }
+    bool is_outside() const { return you().contains("outside") || needs_card(); }
+    bool is_too_late_for(const json& vote) const;
     const json& due() const;
 
     page groups() const;

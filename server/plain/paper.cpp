@@ -18,6 +18,17 @@ struct drawing {
     const json& vote;
     const json& rule;
     const fields& entered;
+    const std::string& images;
+
+    // The stated size reserves the picture's space, so that nothing moves when it has loaded.
+    std::string option_label(const json& option) const {
+        const json& image = at(option, "image");
+        if (image.is_null()) return option_name(say, vote, option);
+        return option_name(say, vote, option) +
+            tag("img",
+                {{"class", "picture"}, {"src", images + text_at(image, "small")},
+                    {"alt", say.bare_text(at(image, "alt"))}, {"height", "128"}, {"loading", "lazy"}});
+    }
 
     std::vector<const json*> options(bool shuffled, const std::string& voter) const {
         std::multimap<hash, const json*> by_lot;
@@ -93,7 +104,7 @@ struct drawing {
 
     std::string row(const json& option) const {
         const std::string form = form_of(vote), id = text_at(option, "id"), name = "o:" + id;
-        const std::string label = option_name(say, vote, option);
+        const std::string label = option_label(option);
         const auto grades = static_cast<std::int64_t>(at(rule, "grades").size());
         if (form == "choice") return tick_row("radio", "choice", id, label);
         if (form == "approval" || form == "budget") return tick_row("checkbox", name, "on", label);
@@ -112,8 +123,7 @@ struct drawing {
                 const json *a = circle[i], *b = circle[(i + apart) % all];
                 const std::string name = "p:" + text_at(*a, "id") + ":" + text_at(*b, "id");
                 std::string both;
-                for (const json* one : {a, b})
-                    both += tick_row("radio", name, text_at(*one, "id"), option_name(say, vote, *one));
+                for (const json* one : {a, b}) both += tick_row("radio", name, text_at(*one, "id"), option_label(*one));
                 html += card(say(words::which_first),
                     both + cell(name, "=", say(words::tie_pair)) + cell(name, "", say(words::skip_pair)));
             }
@@ -127,12 +137,26 @@ struct drawing {
                 {"dir", "auto", !value.empty()}, {"autocomplete", "off"}});
     }
 
+    std::string category_list(const std::string& name) const {
+        if (!rule.contains("categories")) return {};
+        std::string html = element("option", {{"value", ""}}, say(words::category_choose));
+        for (const json& category : at(rule, "categories")) {
+            const std::string id = text_at(category, "id");
+            // A list holds no elements, not even those that isolate a text's direction.
+            html += element("option", {{"value", id}, {"selected", "", id == field(entered, name)}},
+                escaped(say.bare_text(at(category, "name"))));
+        }
+        return element("label", {{"class", "ask category"}},
+            element("small", {}, say(words::category_of_idea)) + element("select", {{"name", name}}, html));
+    }
+
     std::string texts() const {
         std::string html;
         for (std::int64_t n = 0; n < std::min(whole_at(rule, "max_words", default_texts), texts_max); ++n)
             html += element("label", {{"class", "ask"}},
-                say.counted(verb(vote, words::word_n), n + 1) +
-                    line("w:" + std::to_string(n), text_at(vote, "as") == "cards" ? "120" : "80"));
+                        say.counted(verb(vote, words::word_n), n + 1) +
+                            line("w:" + std::to_string(n), text_at(vote, "as") == "cards" ? "120" : "80")) +
+                category_list("c:" + std::to_string(n));
         return html;
     }
 
@@ -185,9 +209,9 @@ struct drawing {
 
 }  // namespace
 
-std::string paper_of(
-    const wording& say, const json& vote, const fields& entered, const std::string& voter, std::int64_t now_ms) {
-    const drawing draw{say, vote, at(vote, "params"), entered};
+std::string paper_of(const wording& say, const json& vote, const fields& entered, const std::string& voter,
+    std::int64_t now_ms, const std::string& images) {
+    const drawing draw{say, vote, at(vote, "params"), entered, images};
     const std::string form = form_of(vote);
     if (form == "texts") return draw.texts();
     if (form == "sheets") return draw.sheets(now_ms);

@@ -2,8 +2,8 @@
 // (slip.cpp). `vote` is an item as a welcome has it. Whether a ballot keeps its rule is for the room to say. Pure.
 //
 // The fields: `choice`; `o:OPTION` for a mark, points, a place or a score; `o:OPTION:AXIS`, the axis by its number;
-// `p:OPTION:OPTION` with the winner or "="; `w:NUMBER` for a text. A table has `table`, `after` and `s:SHEET:QUESTION`,
-// and under `was:s:…` what stood there when the paper was drawn.
+// `p:OPTION:OPTION` with the winner or "="; `w:NUMBER` for a text, and `c:NUMBER` for its category. A table has
+// `table`, `after` and `s:SHEET:QUESTION`, and under `was:s:…` what stood there when the paper was drawn.
 #pragma once
 
 #include "server/plain/fields.hpp"
@@ -23,9 +23,11 @@ inline std::string sheet_field(std::int64_t sheet, const std::string& question) 
 }
 
 // `voter` gives this paper its own order, where the vote asks for one. It is nothing that the log has: the pairs of a
-// ballot would tell whose it is.
-std::string paper_of(
-    const wording& say, const json& vote, const fields& entered, const std::string& voter, std::int64_t now_ms);
+// ballot would tell whose it is. `images` is the URL that an image's hash is appended to.
+std::string paper_of(const wording& say, const json& vote, const fields& entered, const std::string& voter,
+    std::int64_t now_ms, const std::string& images);
+
+inline constexpr std::string_view category_needed = "category-needed";  // a fault that is no refusal of the room
 
 struct read_paper {
     json ballot;               // null where nothing was entered

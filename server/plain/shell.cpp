@@ -15,7 +15,7 @@ namespace {
 // A file of its own: browsers that know a policy but no hashes in it would refuse a style sheet in the page.
 constexpr std::string_view style_path = "/plain/style.css";
 constexpr std::string_view policy =
-    "default-src 'none'; style-src 'self'; img-src data:; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
+    "default-src 'none'; style-src 'self'; img-src 'self' data:; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
 std::string other_languages(const address& here, const json& offered) {
     std::string html;
@@ -109,6 +109,8 @@ std::string address::to(fields more) const {
     for (const char* name : {"lang", "long", "table", "still"}) more.emplace(name, field(query, name));
     return path + to_query(more);
 }
+
+std::string address::images() const { return "/api/workshops/" + code_in(path) + "/images/"; }
 
 std::string address::same_but(const std::string& name, std::string_view value) const {
     fields other = query;

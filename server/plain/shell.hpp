@@ -14,6 +14,9 @@ struct address {
     std::string to(fields more = {}) const;
     std::string same_but(const std::string& name, std::string_view value) const;
 
+    // The URL of the workshop's images, without the hash.
+    std::string images() const;
+
     std::string path;
     fields query;
     language in;

@@ -90,7 +90,11 @@ std::string slip_of(const wording& say, const json& vote, const json& ballot) {
         for (const json& id : equals) lines += slip_line(named(id), say.counted(words::my_place, place));
         ++place;
     }
-    for (const json& text : at(ballot, "words")) lines += slip_line(say.text(text));
+    for (int line = 0; const json& text : at(ballot, "words")) {
+        const json& category =
+            with_id(at(at(vote, "params"), "categories"), field(marked, "c:" + std::to_string(line++)));
+        lines += slip_line(say.text(text), say.text(at(category, "name")));
+    }
     for (std::int64_t sheet = 0; const json& answers : at(ballot, "sheets")) {
         std::string html = element("b", {}, say.counted(words::write_sheet, ++sheet));
         for (const auto& [name, question] : questions)

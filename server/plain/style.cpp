@@ -21,7 +21,7 @@ p{margin:.6em 0}
 small,.soft{color:#525d68;font-weight:400}
 fieldset,legend{min-width:0;width:100%;margin:0;padding:0;border:0}
 legend{padding:.3em 0;font-weight:700}
-input,select,button{font:inherit;color:inherit}
+input,select,textarea,button{font:inherit;color:inherit}
 :focus{outline:3px solid #0b5d66;outline-offset:2px}
 .card,.button{width:100%;margin:.5em 0;padding:.7em;border:1px solid #dcd6ca;border-radius:14px;background:#fff;
 color:inherit;text-decoration:none}
@@ -44,8 +44,10 @@ text-align:center}
 .row{display:table;width:100%}
 .given{display:table-cell;width:32%;vertical-align:middle;text-align:left}
 .ask{margin:.7em 0}
-.ask input,.given input,select{width:100%;padding:.5em;border:1px solid #857f70;border-radius:8px;background:#fff}
+.ask input,.given input,select,textarea{width:100%;padding:.5em;border:1px solid #857f70;border-radius:8px;background:#fff}
 .given input{width:4em;text-align:center}
+.category{margin:-.5em 0 1.4em}
+.picture{display:block;max-width:100%;margin-top:.4em;object-fit:contain}
 .slip li{padding:.35em 0}
 .code{display:block;font:700 1.5em/1.5 monospace,monospace;letter-spacing:.08em;text-align:center}
 [dir=ltr] header{padding-right:1em;padding-left:16%;background-position:4% .75em}

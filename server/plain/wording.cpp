@@ -83,6 +83,13 @@ std::string wording::text(const json& given) const {
     return escaped(exporting::without_directions(own.get<std::string>()));
 }
 
+std::string wording::bare_text(const json& given) const {
+    if (given.is_string()) return exporting::without_directions(given.get<std::string>());
+    if (!given.is_object() || given.empty()) return {};
+    const json& own = at(given, std::string(facts_of(in_).code));
+    return bare_text(own.is_string() ? own : given.front());
+}
+
 std::string wording::number(std::int64_t n) const { return in_digits(std::to_string(n), style_); }
 
 std::string wording::amount(const json& exact) const {

@@ -54,8 +54,9 @@ public:
     std::string operator()(saying what, filling with = {}) const;
     std::string counted(saying what, std::int64_t n) const;
 
-    std::string text(const json& given) const;  // a text of the workshop, in one or more languages
-    std::string number(std::int64_t n) const;   // as it would be typed
+    std::string text(const json& given) const;       // a text of the workshop, in one or more languages
+    std::string bare_text(const json& given) const;  // the same, not as HTML
+    std::string number(std::int64_t n) const;        // as it would be typed
     std::string amount(const json& exact) const;
     std::string refusal(std::string_view reason) const;
 

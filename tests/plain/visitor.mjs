@@ -8,7 +8,11 @@ const unescaped = (html) => html.replace(/&(amp|lt|gt|quot|#39);/g, (_, name) =>
 class Page {
   constructor(visitor, { status, headers }, html) {
     Object.assign(this, { visitor, status, headers, html });
-    assert.doesNotMatch(html, /<(script|img)|\{\w+\}/, 'no markup that people wrote, and no hole left open');
+    assert.doesNotMatch(
+      html,
+      /<(script|img(?! class="picture"))|\{\w+\}/,
+      'no markup that people wrote, and no hole left open',
+    );
     this.text = unescaped(html.replace(/<[^>]*>/g, ' ')).replace(/\s+/g, ' ');
     this.tags = [...html.matchAll(/<(\w+)([^>]*)>/g)].map(([, tag, rest]) => ({
       tag,
@@ -23,6 +27,8 @@ class Page {
     let list;
     this.controls = this.tags.flatMap((one) => {
       if (one.tag === 'select') list = one.name;
+      if (one.tag === 'textarea')
+        return { ...one, type: 'text', value: unescaped(/<textarea[^>]*>([^<]*)/.exec(html)[1]) };
       if (one.tag === 'option') return { name: list, value: one.value, checked: one.selected };
       return ['input', 'button'].includes(one.tag) ? one : [];
     });

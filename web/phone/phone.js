@@ -349,7 +349,7 @@ function showLine() {
       ? 'not-saving'
       : next_lang && late.troubled
         ? 'language'
-        : session?.state.you?.outside
+        : session?.state.you?.outside && !session.state.you.needs_card
           ? 'outside'
           : null;
   setShown(line, !!trouble);

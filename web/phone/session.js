@@ -109,7 +109,7 @@ export function openSession(code, storage, page) {
 
   /** A socket knows its voter after the first time. @param {import('./sealed.js').Seal|null} by @param {boolean} again */
   function proof(by, again) {
-    if (again && shown_token === token()) return by ? {} : { card: card() };
+    if (again && shown_token === token()) return {};
     shown_token = token();
     return by ? { sealed: sealed(by, credentials()) } : { token: token(), key: tablet || undefined, card: card() };
   }
@@ -135,9 +135,10 @@ export function openSession(code, storage, page) {
     for (const receipt of fresh) if (receipt.entry > message.entry) store.dispatch(receipt);
     if (you.card_group || !groupIn(workshop, storage)) storage.set('group', you.group);
     storage.set('inside', !you.outside && !you.needs_card);
+    // A card may have been revoked while this phone was away.
+    card_problem = you.card ? '' : (you.card_problem ?? (storage.get('card') ? 'card-revoked' : card_problem));
     storage.set('card', you.card ?? null);
     if (!tablet || !you.card) storage.remove('claim');
-    card_problem = you.card ? '' : (you.card_problem ?? card_problem);
     outbox.connected(mine);
   }
 

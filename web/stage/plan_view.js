@@ -3,6 +3,7 @@
 
 import { dateText } from '../shared/answers.js';
 import { el, keyed, setAttr, setClass, setShown, setText, setVar, setWords } from '../shared/dom.js';
+import { createLogos } from '../shared/logos.js';
 import { showSampleLabel } from '../shared/sample_label.js';
 import { dealtOn } from './cards_fit.js';
 import { unit } from './fit.js';
@@ -44,6 +45,7 @@ export function createPlanView({ i18n, pager, plan }) {
   const list = el('ol', { class: 'plan-list', style: { '--gap': GAP } }),
     none = el('p', { class: 'plan-none' });
   const place = el('div', { class: 'plan-place' }, none, list);
+  const logos = createLogos(i18n, 'small');
   const cards = createChosenCards(i18n),
     link = createPlanLink(i18n);
   const sum = el('b'),
@@ -52,7 +54,7 @@ export function createPlanView({ i18n, pager, plan }) {
   const root = el(
     'article',
     { class: 'results plan' },
-    el('header', { class: 'heading' }, el('p', { class: 'eyebrow' }, sample, workshop_title), title),
+    el('header', { class: 'heading' }, el('p', { class: 'eyebrow' }, sample, workshop_title, logos.root), title),
     el('div', { class: 'plan-body' }, cards.root, place, link.root),
     el('footer', { class: 'results-foot base-line' }, el('p', { class: 'plan-total' }, sum, ' ', gap), page),
   );
@@ -208,6 +210,7 @@ export function createPlanView({ i18n, pager, plan }) {
         changed = now !== drawn;
       drawn = now;
       showSampleLabel(sample, i18n, workshop);
+      logos.update(workshop);
       setWords(workshop_title, i18n.pick(workshop.title));
       setShown(none, told.objectives.length === 0);
       setText(none, i18n.t('plan_none'));

@@ -3,6 +3,7 @@
 
 import { costText, dateText } from '../shared/answers.js';
 import { el, keyed, setAttr, setText, setVar, setWords } from '../shared/dom.js';
+import { createLogos } from '../shared/logos.js';
 import { inDigits } from '../shared/numbers.js';
 import { costOf, projectsOf, questionsOf } from '../shared/projects.js';
 import { showSampleLabel } from '../shared/sample_label.js';
@@ -20,11 +21,17 @@ export function createPosterView({ i18n, pager }) {
   const sample = el('span', { class: 'tag tag-sample' }),
     table = el('span', { class: 'tag' }),
     theme = el('bdi', { class: 'poster-theme' });
+  const logos = createLogos(i18n, 'small');
   const what = el('bdi', { dir: 'auto' });
   const answers = el('dl', { class: 'poster-answers' });
   const body = el('div', { class: 'poster-body' }, el('h1', null, what), answers);
   const place = el('div', { class: 'poster-place' }, body);
-  const root = el('article', { class: 'poster' }, el('p', { class: 'eyebrow' }, table, theme, sample), place);
+  const root = el(
+    'article',
+    { class: 'poster' },
+    el('p', { class: 'eyebrow' }, table, theme, sample, logos.root),
+    place,
+  );
   let drawn = '';
 
   return {
@@ -42,6 +49,7 @@ export function createPosterView({ i18n, pager }) {
       };
       pager.set(1);
       showSampleLabel(sample, i18n, workshop);
+      logos.update(workshop);
       setText(table, i18n.t('table_n', { n: inDigits(project.table, i18n.digits) }));
       setWords(theme, i18n.pick(project.theme));
       setText(what, sheet.what ?? i18n.t('project_n', { n: project.number }));
