@@ -39,7 +39,7 @@ test('the report embeds logos and option pictures with their alternative text, a
   const steps = all(report.split('steps-done')[1], /<tr>(.*?)<\/tr>/g).filter(([row]) => /analysis|page-/.test(row));
   assert.deepEqual(
     steps.map(([row]) => row.match(/Item \w+ · \d+ slides/)?.[0]),
-    ['Item added · 19 slides', 'Item removed · 2 slides'],
+    ['Item added · 19 slides', 'Item deleted · 2 slides'],
   );
 });
 

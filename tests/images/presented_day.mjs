@@ -123,7 +123,7 @@ export async function presentedDay(t, with_images = true) {
   ]);
   await desk.act('merge', 'swot', { options: ['No laboratory', 'No testing lab'] });
   await desk.act('categorise', 'swot', { options: ['أسواق التصدير'], category: 'opportunities' });
-  await desk.act('cover', 'swot', { word: secrets[3] });
+  await desk.act('cover', 'swot', { word: secrets[3], text: 'Off topic' });
   const options = ['No laboratory', 'Cheap imports'].map((text, i) => ({
     ...{ id: `p${i}`, text },
     from: [{ item: 'swot', round: 1, options: [text] }],

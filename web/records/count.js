@@ -204,5 +204,5 @@ function entitlement(params, ballots) {
   if (!(params.eligible > 0)) return {};
   const turnout = ratio(BigInt(ballots), BigInt(params.eligible));
   const quorum = readRational(params.quorum);
-  return { turnout: written(turnout), ...(quorum === null ? {} : { quorum_met: compare(turnout, quorum) >= 0 }) };
+  return { turnout: written(turnout), quorum_met: compare(turnout, quorum ?? ZERO) >= 0 };
 }
