@@ -1,15 +1,19 @@
 // The join view: everything a person needs to come in, and nothing else. The QR picture takes more than half of the
 // height; address and code stand under it in digits that the last row can read; the hall's Wi-Fi has its own picture.
 
-import { el, setAttr, setShown, setText, setWords } from '../shared/dom.js';
+import { el, setAttr, setShown, setText, setVar, setWords } from '../shared/dom.js';
 import { createLogos } from '../shared/logos.js';
 import { canBeTyped, qrElement } from '../shared/qr.js';
 import { showSampleLabel } from '../shared/sample_label.js';
+import { firstThatFits } from './fit.js';
 import { secondOf } from './texts.js';
 
 /** @typedef {import('./stage.js').Wall} Wall */
 /** @typedef {import('./scene.js').Scene} Scene */
 /** @typedef {import('../shared/store.js').State} State */
+
+/** Logos, Wi-Fi and the line about cards all take height: the title shrinks by these factors until everything fits. */
+const TITLE_SCALES = [1, 0.88, 0.76, 0.66, 0.56].map((scale, at, all) => ({ scale, compact: at === all.length - 1 }));
 
 /** @param {Wall} wall */
 export function createJoinView({ i18n }) {
@@ -71,8 +75,8 @@ export function createJoinView({ i18n }) {
 
   return {
     root,
-    /** @param {Scene} _scene @param {State} state */
-    update(_scene, state) {
+    /** @param {Scene} _scene @param {State} state @param {boolean} refit */
+    update(_scene, state, refit) {
       const { workshop, join, room } = state;
       if (!workshop) return;
       showSampleLabel(sample, i18n, workshop);
@@ -112,6 +116,13 @@ export function createJoinView({ i18n }) {
       logos.update(workshop);
       setAttr(root, 'data-connected', room.connected);
       drawPictures(state);
+      const bottom = (/** @type {Element} */ node) => node.getBoundingClientRect().bottom;
+      if (refit)
+        firstThatFits(
+          [TITLE_SCALES],
+          ({ scale }) => setVar(title_line, '--scale', scale),
+          () => bottom(/** @type {Element} */ (locked.parentElement)) <= bottom(root) + 1,
+        );
     },
   };
 }

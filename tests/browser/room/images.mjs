@@ -1,7 +1,7 @@
 // JPEG images for tests, drawn by a browser, and their upload.
 
-import assert from 'node:assert/strict';
-import { createHash } from 'node:crypto';
+import { upload } from '../../images/client.mjs';
+import { hashOf } from '../../images/jpeg.mjs';
 
 /** Runs in a page. */
 function drawJpeg(label, hue, width, height) {
@@ -33,7 +33,7 @@ export class Images {
     for (const scale of [1, 320 / Math.max(w, h, 640)]) {
       const data = await this.page.eval(drawJpeg, label, hue, Math.round(w * scale), Math.round(h * scale));
       const bytes = Buffer.from(data, 'base64'),
-        hash = createHash('sha256').update(bytes).digest('hex');
+        hash = hashOf(bytes);
       this.files.set(hash, bytes);
       hashes.push(hash);
     }
@@ -41,14 +41,7 @@ export class Images {
   }
 
   /** @param {import('./server.mjs').Server} server @param {string[]} [hashes] all by default */
-  async upload(server, hashes = [...this.files.keys()]) {
-    for (const hash of hashes) {
-      const answer = await fetch(`http://127.0.0.1:${server.port}/api/workshops/${server.code}/images`, {
-        method: 'POST',
-        headers: { authorization: `Bearer ${server.keys.facilitator}`, 'content-type': 'application/json' },
-        body: JSON.stringify({ data: this.files.get(hash).toString('base64') }),
-      });
-      assert.equal((await answer.json()).hash, hash);
-    }
+  upload({ port, code, keys }, hashes = [...this.files.keys()]) {
+    return upload({ listen: `127.0.0.1:${port}`, code, keys }, ...hashes.map((hash) => this.files.get(hash)));
   }
 }
