@@ -23,6 +23,11 @@ class LeftToRightCanvases {
     return { canvas, context };
   }
 
+  /** An opaque context would allow subpixel text, whose coloured edges suit only this screen. @param {HTMLCanvasElement} canvas */
+  getNoAlphaContext(canvas) {
+    return canvas.getContext('2d');
+  }
+
   /** @param {Surface} surface @param {number} width @param {number} height */
   reset({ canvas, context }, width, height) {
     if (!canvas || !context) return;
