@@ -103,6 +103,7 @@ struct settings {
     bool group_required = true;     // where there are groups
     bool long_code = false;         // the six digits let nobody in without what the QR picture holds besides
     bool cards = false;             // only holders of voting cards may vote
+    bool self_paced = false;        // a survey: participants go through all questions at their own speed
 };
 
 // The picture of whoever invited.

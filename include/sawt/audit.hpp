@@ -104,6 +104,10 @@ struct audit_report {
     // In both cases the verdict is never `sound`.
     bool is_cut_off = false;    // the file ends in the middle of a line, as an interrupted download does
     bool is_not_a_log = false;  // it has lines, and none of them is a line of a log
+
+    // Edits and progress updates of projects after the proven entries. They change no vote, so the verdict can still
+    // be `sound`; only the log key or a later checkpoint proves them.
+    std::uint64_t unproven_updates = 0;
 };
 
 class audit {
@@ -158,6 +162,7 @@ private:
     audit_report counts_;
     entry_number last_vote_ = 0;                               // the last entry that bears on what a vote comes to
     std::vector<std::pair<entry_number, utc_seconds>> times_;  // where it became later than ever before
+    std::vector<entry_number> project_updates_;
     bool has_windows_ends_ = false;
     bool has_log_line_ = false;
     std::uint64_t empty_lines_ = 0;

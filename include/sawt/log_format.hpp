@@ -5,7 +5,8 @@
 //   1  releases 0.1 and 0.2; never declared
 //   2  `batch` in votes, `rehearsal_of` in agendas, the entries `archive` and `unarchive`
 //   3  the entry `project`; commands that name an idea whose normalised form is longer than 1,000 bytes
-//   4  pictures, decks, speaker notes, branding, audience questions, categories of ideas, and voting cards
+//   4  pictures, decks, speaker notes, branding, audience questions, categories of ideas, voting cards, surveys,
+//      and the progress of projects
 #pragma once
 
 #include <sawt/entry.hpp>

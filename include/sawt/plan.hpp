@@ -36,7 +36,15 @@ struct plan_project {
     project_translations translations{};
     project_answers original{};  // the table's own words where the facilitator corrected them; never hidden ones
     std::optional<cost_band> original_cost{};
+
+    round_number round = 0;                  // of the vote in which it was written
+    std::vector<project_update> timeline{};  // oldest first; empty until progress is recorded
+
+    project_status status() const { return timeline.empty() ? project_status::not_started : timeline.back().status; }
 };
+
+// Whether its month or day has passed while it is neither done nor dropped. `today` is local, as in "2028-03-15".
+bool is_overdue(const plan_project& project, std::string_view today);
 
 // An option that a vote adopted; or what a table works on that was given its theme by hand, and then `option` is that
 // table's name as a voter.
@@ -85,6 +93,7 @@ struct strategy_plan {
     local_text equal;  // what would be if every group weighed the same
     std::size_t projects_with_cost = 0;
     bool has_chosen = false;
+    bool is_tracked = false;  // some project has a timeline. Until then, no output shows a status or "overdue"
 };
 
 strategy_plan plan_of(const workshop& of);

@@ -9,6 +9,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace sawt {
 
@@ -24,6 +25,19 @@ using project_answers = std::map<std::string, std::string>;
 // Text by question, then by language.
 using project_translations = std::map<std::string, std::map<std::string, std::string>>;
 
+enum class project_status : std::uint8_t { not_started, in_progress, done, dropped };
+
+// "not-started", "in-progress", "done" or "dropped".
+std::string_view to_text(project_status status);
+
+// One step in a project's timeline: a new status, news, or both.
+struct project_update {
+    entry_number entry = 0;
+    utc_seconds at = 0;
+    project_status status = project_status::not_started;  // from then on
+    local_text news{};  // may be empty. The words as first written have the language "", and come first
+};
+
 // The combined effect of all `project` commands on one project.
 struct project_edit {
     entry_number entry = 0;  // of the newest command
@@ -33,6 +47,7 @@ struct project_edit {
     project_translations translations;
     std::set<std::string> hidden_answers;
     bool is_hidden = false;
+    std::vector<project_update> timeline{};  // oldest first
 };
 
 // By project id: "3-1" is the first project of table 3.

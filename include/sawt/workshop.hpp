@@ -46,6 +46,9 @@ struct round_result {
 
     // How many were entitled to vote in this round, where that is known. With voting cards it differs between rounds.
     std::optional<std::uint64_t> eligible{};
+
+    // The ids of annulled options; of all options if the round is annulled. Set by shown_content.
+    std::vector<std::string> annulled{};
 };
 
 // The ballots of one round as they stood at some moment, to be counted while the workshop goes on, on any thread. Never

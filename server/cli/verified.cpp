@@ -141,6 +141,9 @@ void print_verdict(std::ostream& to, const std::string& file, const audit_report
     } else {
         to << "NOT VERIFIED. The log is not signed, so changes cannot be detected.\n" << ask_for_code;
     }
+    if (found.proven > 0 && found.unproven_updates > 0)
+        to << "  Not covered: " << plural(found.unproven_updates, "later update", "later updates")
+           << " to the plan. Give the log key or a later checkpoint to verify them.\n";
     if (found.is_resaved) to << resaved;
     print_yardsticks(to, found, knows);
     to << "  root      " << to_base64(found.root) << "\n";
@@ -177,7 +180,8 @@ std::string verdict_json(const audit_report& found, const workshop& state) {
         {"proven", found.proven}, {"until", found.until < 0 ? json(nullptr) : json(to_iso(found.until))},
         {"yardsticks", found.yardsticks}, {"codes", std::move(codes)}, {"saved_by_editor", found.is_resaved},
         {"root", to_base64(found.root)}, {"key_from_file", found.key_from_file},
-        {"kept_checkpoint_matches", found.kept_matches}, {"incomplete", found.is_cut_off}};
+        {"kept_checkpoint_matches", found.kept_matches}, {"incomplete", found.is_cut_off},
+        {"unproven_updates", found.unproven_updates}};
     out["key"] = found.key ? json(to_text(*found.key)) : json(nullptr);
     out["fault"] = nullptr;
     if (found.fault) {

@@ -2,6 +2,7 @@
 
 #include "server/core/frames.hpp"
 #include "server/record/state/project_editing.hpp"
+#include "server/record/state/project_progress.hpp"
 
 #include <sawt/content.hpp>
 
@@ -29,6 +30,7 @@ std::string projects_frame(const workshop& of, const item_state& it, const vote_
         project["base"] = edit.entry;
         project.emplace("written", json::object());
         if (!edit.translations.empty()) project["translations"] = edit.translations;
+        if (!edit.timeline.empty()) project["timeline"] = timeline_json(edit.timeline);
         add_visible_edits(project, edit);
     }
     return json{{"type", "projects"}, {"item", it.plan.id}, {"round", round.number}, {"entry", of.last()},

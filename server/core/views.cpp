@@ -162,7 +162,7 @@ json in_language(json view, std::optional<language> in) {
 
 bool is_in_welcome(const workshop& of, role who, const item_state& it) {
     if (!sees_item(who, it)) return false;
-    return who != role::voter || of.stage().item == it.plan.id ||
+    return who != role::voter || of.plan().rules.self_paced || of.stage().item == it.plan.id ||
         (!it.rounds.empty() && it.now().status == item_status::open);
 }
 
@@ -286,6 +286,7 @@ json head_view(const workshop& of, role who) {
     if (!plan.rehearsal_of.empty()) view["rehearsal"] = true;
     if (!plan.rehearsal_of.empty() && who == role::facilitator) view["rehearsal_of"] = plan.rehearsal_of;
     if (!plan.look.empty()) view["branding"] = to_json(plan.look);
+    if (plan.rules.self_paced) view["self_paced"] = true;
     if (of.has_cards()) view["admission"] = "cards";
     if (of.is_archived()) view["archived"] = true;
     if (sees_all(who) && !plan.paper.empty()) view["letterhead"] = to_json(plan.paper);

@@ -18,8 +18,9 @@ using nlohmann::json;
 constexpr std::string_view state_mark = R"(<script type="application/json" id="now">)";
 constexpr std::string_view script_end = "</script>";
 
-// The vote on the wall, else the first that is open; null for none.
+// The vote on the wall, else the first that is open; null for none. Where a survey resumes depends on the voter.
 const item_state* first_vote(const workshop& of) {
+    if (of.plan().rules.self_paced) return nullptr;
     const item_state* found = nullptr;
     for (const auto& it : of.items()) {
         const bool is_open = it->shown && !it->rounds.empty() && it->now().status == item_status::open;

@@ -183,7 +183,9 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     if (did.done || did.opened) last_act_ = place.at.number;
     if (did.done == deed::open || did.done == deed::close) members_.forget_casters();
     if (regroups && did.done) members_.regroup(groups);
-    if (did.done == deed::open || did.done == deed::lock || did.done == deed::agenda || did.done == deed::exclude)
+    const bool ends_survey = did.done == deed::close && state_.plan().rules.self_paced;
+    if (ends_survey || did.done == deed::open || did.done == deed::lock || did.done == deed::agenda ||
+        did.done == deed::exclude)
         counts_.cut_anew();
     if (did.done == deed::add || did.done == deed::replace || did.done == deed::agenda)
         for (const std::string& item : did.items) counts_.forget(item);

@@ -26,6 +26,7 @@ telling tell_all(const facts& f) {
 #undef SAWT_METHOD
     tell_turnout(f, t);
     tell_groups(f, t);
+    tell_common_ground(f, t);
     if (f.cast().counted() > 0) return t;
     // The rules are the rules; all else would be said of nothing.
     return {
@@ -37,7 +38,8 @@ telling tell_all(const facts& f) {
 explanation explain(const agenda& of, const item& what, const round_result& result) {
     const telling t = tell_all(facts(of, what, result));
     return {in_all_languages(of, t.how), in_all_languages(of, t.decided), in_all_languages(of, t.tie),
-        in_all_languages(of, t.margin), in_all_languages(of, t.robust), in_all_languages(of, t.equal)};
+        in_all_languages(of, t.margin), in_all_languages(of, t.robust), in_all_languages(of, t.equal),
+        in_all_languages(of, t.common), in_all_languages(of, t.divides)};
 }
 
 nlohmann::json to_json(const explanation& why) {
@@ -51,6 +53,8 @@ nlohmann::json to_json(const explanation& why) {
     add("margin", why.margin);
     add("robust", why.robust);
     add("equal", why.equal);
+    add("common", why.common);
+    add("divides", why.divides);
     return object;
 }
 

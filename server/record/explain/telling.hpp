@@ -10,6 +10,7 @@ namespace sawt {
 
 struct telling {
     std::vector<sentence> how, decided, tie, margin, robust, equal;
+    std::vector<sentence> common{}, divides{};
 };
 
 #define SAWT_METHOD(name, ...) void tell_##name(const facts& f, telling& t);
@@ -21,6 +22,9 @@ void tell_turnout(const facts& f, telling& t);
 
 // Whether the places that were won outlive the absence of any one group, and what equal weights of groups would make.
 void tell_groups(const facts& f, telling& t);
+
+// Which options all groups rank near the top, and which they disagree about.
+void tell_common_ground(const facts& f, telling& t);
 
 // The rule that a ranking keeps to, and the number of places where there are several.
 void tell_ranking_rule(const facts& f, telling& t);

@@ -48,6 +48,8 @@ std::string beginning(const std::string& text) {
 // What only the wall, the clock or the door saw changes no result.
 bool bears_on_a_vote(const applied& did) {
     if (!did.done) return did.opened || !did.counted_item.empty();
+    if (did.done == deed::cards || did.done == deed::reissue || did.done == deed::revoke)
+        return !did.items.empty();  // the open votes, whose quorum changes
     constexpr std::array passing = {deed::reveal, deed::hide, deed::show, deed::freeze, deed::thaw, deed::countdown,
         deed::refused, deed::move, deed::lock, deed::unlock, deed::archive, deed::unarchive, deed::project,
         deed::questions, deed::moderate};
@@ -179,6 +181,7 @@ bool audit::fold(entry_number place, std::string_view line, const hash& leaf) {
 
     if (times_.empty() || what.at > times_.back().second) times_.emplace_back(place, what.at);
     if (bears_on_a_vote(did)) last_vote_ = place;
+    if (did.done == deed::project) project_updates_.push_back(place);
     if (told_) told_(what, did);
     if (did.repeats != 0) count_one(counts_.repeats, place);
     if (did.refused) {

@@ -71,6 +71,8 @@ void audit::measure(const signed_log& points, audit_report& into) const {
         if (!one.is_receipt) by_code = std::max(by_code, one.entry);
     reach("code", by_code);
     into.proven = std::min(into.proven, into.entries);
+    into.unproven_updates = static_cast<std::uint64_t>(
+        project_updates_.end() - std::upper_bound(project_updates_.begin(), project_updates_.end(), into.proven));
     for (const auto& [from, at] : times_)
         if (from <= (into.proven > 0 ? into.proven : into.entries)) into.until = at;
 }

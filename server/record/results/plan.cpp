@@ -78,6 +78,7 @@ public:
         if (vote) add_adopted(*vote);
         add_themes();
         for (plan_objective& one : plan_.objectives) chosen_first(one.projects);
+        each_project([&](const plan_project& one) { plan_.is_tracked = plan_.is_tracked || !one.timeline.empty(); });
         add_costs();
         add_loose_projects();
         if (vote) {
@@ -267,6 +268,11 @@ private:
 };
 
 }  // namespace
+
+bool is_overdue(const plan_project& project, std::string_view today) {
+    const bool is_expected = project.status() != project_status::done && project.status() != project_status::dropped;
+    return is_expected && !project.is_void && !project.by.empty() && project.by < today.substr(0, project.by.size());
+}
 
 strategy_plan plan_of(const workshop& of) { return planner(of).make(); }
 

@@ -2,6 +2,7 @@
 #include <sawt/plan.hpp>
 
 #include "server/record/counting/exact_json.hpp"
+#include "server/record/state/project_progress.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -32,6 +33,8 @@ json project_json(const plan_project& one, bool with_names) {
         if (!text->empty()) project[name] = *text;
     if (one.cost) project["cost"] = band_json(*one.cost);
     if (!one.translations.empty()) project["translations"] = one.translations;
+    if (!one.timeline.empty())
+        project.update({{"status", to_text(one.status())}, {"timeline", timeline_json(one.timeline)}});
     if (one.is_void) project["void"] = true;
     if (one.is_chosen) project["chosen"] = true;
     if (one.votes > 0) project["votes"] = one.votes;
@@ -50,6 +53,7 @@ json to_json(const strategy_plan& plan, bool with_names) {
     if (plan.cost) told["cost"] = band_json(*plan.cost);
     if (plan.projects_without_cost > 0) told["uncosted"] = plan.projects_without_cost;
     told["covers"] = plan.has_chosen ? "chosen" : "all";
+    if (plan.is_tracked) told["tracked"] = true;
     told["costed"] = plan.projects_with_cost;
     if (!plan.equal.empty()) told["equal"] = to_json(plan.equal);
     for (const plan_objective& one : plan.objectives) {

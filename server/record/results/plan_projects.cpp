@@ -110,11 +110,15 @@ private:
         for (const ballot_option& one : options_from(round, id))
             (is_retitled || is_same_project(one.carried->answers, shown) ? same : replaced).push_back(one);
         if (!replaced.empty())
-            if (auto voted_on = shown_answers(round, id, replaced.front().carried->answers); !voted_on.empty())
+            if (auto voted_on = shown_answers(round, id, replaced.front().carried->answers); !voted_on.empty()) {
                 into.push_back(with_votes(make(id, voted_on), replaced, true));
+                into.back().round = round.number;
+            }
         if (shown.empty() || (!is_current && same.empty())) return;
         plan_project project = make(id, shown);
         project.translations = shown_translations(round, id, shown);
+        project.round = round.number;
+        if (is_edited) project.timeline = edit->second.timeline;
         if (is_edited) project.original = original_answers(edit->second, written, shown);
         project.original_cost = cost_range(it_.plan, answer_to(project.original, "cost"));
         const bool keeps_title = is_retitled &&

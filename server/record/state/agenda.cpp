@@ -3,6 +3,7 @@
 #include "agenda_file.hpp"
 #include "server/record/counting/exact_json.hpp"
 #include "server/record/counting/params.hpp"
+#include "server/record/state/survey.hpp"
 
 #include <sawt/languages.hpp>
 
@@ -251,8 +252,9 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
 }
 
 settings read_settings(const node& from) {
-    from.is_object_of({"digits", "group_limit", "group_required", "long_code", "admission"});
+    from.is_object_of({"digits", "group_limit", "group_required", "long_code", "admission", "self_paced"});
     settings rules;
+    if (const auto self_paced = from.maybe("self_paced")) rules.self_paced = self_paced->yes_or_no();
     if (const auto admission = from.maybe("admission")) rules.cards = admission->one_of({"open", "cards"}) == "cards";
     if (const auto digits = from.maybe("digits")) rules.digits = digits->one_of({"latn", "arab"});
     if (const auto limit = from.maybe("group_limit")) rules.group_limit = limit->whole(1, 1000);
@@ -331,6 +333,7 @@ agenda read_whole(const node& from, source of) {
     if (const auto look = from.maybe("branding")) all.look = read_branding(*look);
     if (of == source::people) check_weights(all.groups);
     all.items = read_items(from.at("items"), all.groups, of);
+    if (auto problem = survey_problem(all)) throw *std::move(problem);
     return all;
 }
 
@@ -345,10 +348,11 @@ agenda read_changed(const node& from, agenda all) {
     all.sample = all.sample || !all.rehearsal_of.empty();
     if (const auto list = from.maybe("groups")) all.groups = groups(*list);
     if (const auto rules = from.maybe("settings")) {
-        const bool is_long = all.rules.long_code;
-        const bool has_cards = all.rules.cards;
+        const settings before = all.rules;
+        const bool is_long = before.long_code;
         all.rules = read_settings(*rules);
-        if (!rules->maybe("admission")) all.rules.cards = has_cards;
+        if (!rules->maybe("admission")) all.rules.cards = before.cards;
+        if (!rules->maybe("self_paced")) all.rules.self_paced = before.self_paced;
         if (rules->maybe("long_code") && all.rules.long_code != is_long)
             refuse("settings.long_code",
                 "cannot be changed after the workshop is created; create a new one (--edited new)");

@@ -145,6 +145,7 @@ json agenda_json(const workshop& of, agenda_copy as) {
             {{"digits", plan.rules.digits}, {"group_limit", plan.rules.group_limit},
                 {"group_required", plan.rules.group_required}, {"long_code", plan.rules.long_code}}}};
     if (plan.rules.cards) file["settings"]["admission"] = "cards";
+    if (plan.rules.self_paced) file["settings"]["self_paced"] = true;
     if (!plan.look.empty()) file["branding"] = to_json(plan.look);
     if (plan.sample) file["sample"] = true;
     if (!plan.paper.empty()) file["letterhead"] = to_json(plan.paper);

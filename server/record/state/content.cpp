@@ -70,6 +70,9 @@ void place_in_categories(const vote_round& round, outcome& result) {
 
 round_result shown_content(const item& vote, const vote_round& round, round_result counted) {
     counted = without_covered(vote, std::move(counted));
+    counted.annulled.clear();
+    for (const std::string& id : vote.option_ids)
+        if (!round.annulled.empty() || round.annulled_options.contains(id)) counted.annulled.push_back(id);
     if (is_by_tables(vote)) counted.total.more = edited_sheets(round, counted.total);
     if (vote.params.find("categories") != std::string::npos) {
         place_in_categories(round, counted.total);

@@ -1,5 +1,7 @@
 #include <sawt/log_format.hpp>
 
+#include "server/record/state/project_progress.hpp"
+
 #include <sawt/agenda.hpp>
 #include <sawt/canonical.hpp>
 
@@ -44,7 +46,9 @@ std::uint32_t format_for_item(const nlohmann::json& item) {
 }
 
 std::uint32_t format_for_agenda(const nlohmann::json& file) {
-    if (file.contains("branding") || (file.contains("settings") && file["settings"].contains("admission"))) return 4;
+    if (file.contains("branding")) return 4;
+    if (const auto rules = file.find("settings"); rules != file.end())
+        if (rules->contains("admission") || rules->contains("self_paced")) return 4;
     std::uint32_t version = file.contains("rehearsal_of") ? 2 : 1;
     if (file.contains("items"))
         for (const nlohmann::json& item : file["items"]) version = std::max(version, format_for_item(item));
@@ -72,7 +76,7 @@ std::uint32_t log_format_for(const event& what) {
         case deed::reissue:
         case deed::revoke: return 4;
         case deed::show: return command->view == "questions" ? 4 : 1;
-        case deed::project: return 3;
+        case deed::project: return sets_progress(parse_agenda_part(command->set)) ? 4 : 3;
         case deed::cover:
         case deed::uncover: return is_long_idea(command->word.value_or("")) ? 3 : 1;
         case deed::merge:

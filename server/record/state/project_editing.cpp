@@ -1,5 +1,7 @@
 #include "server/record/state/project_editing.hpp"
 
+#include "server/record/state/project_progress.hpp"
+
 #include <sawt/content.hpp>
 
 #include <nlohmann/json.hpp>
@@ -79,6 +81,7 @@ std::string answer_problem(const std::string& question, const json& value, const
 std::string set_problem(const json& set, const item& vote, const agenda& plan) {
     if (!set.is_object() || set.empty()) return "set must name at least one answer";
     for (const auto& [name, value] : set.items()) {
+        if (name == "status" || name == "news") continue;  // see progress_problem
         if (name != "hidden" && !is_project_question(name)) return "set has an unknown member";
         const std::string problem = name == "hidden" ? hidden_problem(value) : answer_problem(name, value, vote, plan);
         if (!problem.empty()) return std::string("set.").append(name).append(" ").append(problem);
@@ -123,7 +126,7 @@ const carried_project* carried_before(const item_state* previous, const option& 
 
 }  // namespace
 
-std::optional<refusal> check_project_edit(const act& command, const item_state& it, const agenda& plan) {
+std::optional<refusal> check_project_edit(const act& command, const item_state& it, const workshop& state) {
     const auto refuse = [](std::string problem) { return refusal{reason::bad_act, "", std::move(problem)}; };
     if (!is_by_tables(it.plan)) return refuse("only working groups have projects");
     const vote_round* round = it.round(command.round.value_or(it.now().number));
@@ -132,27 +135,28 @@ std::optional<refusal> check_project_edit(const act& command, const item_state& 
     const std::string project = command.option.value_or("");
     const auto position = project_position(it.plan, project);
     if (!position) return refuse("option must be a table and a project number, such as 3-1");
-    if (auto problem = set_problem(json::parse(command.set, nullptr, false), it.plan, plan); !problem.empty())
-        return refuse(std::move(problem));
+    const json set = json::parse(command.set, nullptr, false);
+    if (auto problem = set_problem(set, it.plan, state.plan()); !problem.empty()) return refuse(std::move(problem));
     const auto found = round->edits.find(project);
     const bool is_edited = found != round->edits.end();
     if (command.base != (is_edited ? found->second.entry : 0) || table_wrote_since(command, *round, project, *position))
         return refusal{reason::overtaken, "", {}};
+    if (auto problem = sets_progress(set) ? progress_problem(state, it, *round, project, set) : ""; !problem.empty())
+        return refuse(std::move(problem));
     if (is_edited && found->second.commands >= project_edits_max)
         return refuse("a project can be edited at most " + std::to_string(project_edits_max) + " times");
     return std::nullopt;
 }
 
-void apply_project_edit(const act& command, entry_number entry, item_state& it) {
+void apply_project_edit(const act& command, entry_number entry, utc_seconds at, item_state& it) {
     project_edit& edit = it.rounds[command.round.value_or(it.now().number) - 1].edits[command.option.value_or("")];
     edit.entry = entry;
     ++edit.commands;
     const json set = json::parse(command.set);
+    if (sets_progress(set)) apply_progress(edit, set, entry, at);
     for (const auto& [name, value] : set.items()) {
-        if (name != "hidden") {
-            set_answer(edit, name, value);
-            continue;
-        }
+        if (is_project_question(name)) set_answer(edit, name, value);
+        if (name != "hidden") continue;
         edit.is_hidden = value.is_boolean() && value.get<bool>();
         if (value.is_array()) edit.hidden_answers = value.get<std::set<std::string>>();
     }

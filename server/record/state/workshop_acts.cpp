@@ -65,7 +65,8 @@ void workshop::take_open(item_state& it, const act& done, const moment& at) {
     vote_round& round = it.now();
     round.closed_terms.reset();
     // Who comes while people vote does not count for it.
-    if (order_.is_open() && !groups_in(it.plan).empty()) settle_groups(1, too_new_since(*this, at.at));
+    if (order_.is_open() && !groups_in(it.plan).empty() && !plan_.rules.self_paced)
+        settle_groups(1, too_new_since(*this, at.at));
     if (round.status == item_status::waiting && done.sealed) {
         round.is_sealed = true;
         round.shifts.reset();  // nobody can tell whose answer it was in the round before
@@ -89,7 +90,8 @@ void workshop::take_close(item_state& it, const act& done, utc_seconds at) {
     vote_round& round = it.now();
     if (round.status == item_status::closed) return;
     // The hall came while the first vote was open. Nobody knows yet who of them is a person, so two count for one.
-    if (order_.is_open() && !groups_in(it.plan).empty()) settle_groups(2);
+    // A survey's participants all come while it is open.
+    if (order_.is_open() && !groups_in(it.plan).empty()) settle_groups(plan_.rules.self_paced ? 1 : 2);
     round.status = item_status::closed;
     round.closed_at = at;
     round.seen = round.seen || round.revealed;
@@ -97,7 +99,7 @@ void workshop::take_close(item_state& it, const act& done, utc_seconds at) {
     round.readings.forget();
     it.ends.reset();
     // Logs of before do not tell who was there: all who had joined by now could vote.
-    attendance here = done.voters && !has_cards() ? *done.voters : joined(round);
+    attendance here = done.voters && !has_cards() && !plan_.rules.self_paced ? *done.voters : joined(round);
     // Ballots that were on their way when the server counted heads have come since.
     std::uint64_t in_groups = 0;
     for (const auto& [group, ballots] : round.voted) here.by_group[group] = std::max(here.of(group), ballots);
@@ -260,7 +262,13 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
     if (!done.item.empty()) into.items = {done.item};
     item_state* it = to_change(done.item);
     switch (done.what) {
-        case deed::open: take_open(*it, done, at); break;
+        case deed::open:
+            take_open(*it, done, at);
+            // A survey's slides are read between its questions, so they appear with the first of those.
+            for (const auto& other : items_)
+                if (plan_.rules.self_paced && other->rounds.empty() && !std::exchange(other->shown, true))
+                    into.items.push_back(other->plan.id);
+            break;
         case deed::close: take_close(*it, done, at.at); break;
         case deed::reveal:
         case deed::hide: {
@@ -312,7 +320,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
             break;
         case deed::merge:
         case deed::part: take_stacking(*it, done); break;
-        case deed::project: apply_project_edit(done, at.number, *it); break;
+        case deed::project: apply_project_edit(done, at.number, at.at, *it); break;
         case deed::hands: take_hands(*it, done, into); break;
         case deed::countdown:
             it->ends = *done.seconds > 0 ? done.ends : std::nullopt;

@@ -1,5 +1,7 @@
 // The prepared agenda as it changes after it was made: title, languages, groups, settings, the order of items; and all
 // of it while nobody has joined. What people have read or chosen already stays theirs.
+#include "server/record/state/survey.hpp"
+
 #include <sawt/canonical.hpp>
 #include <sawt/workshop.hpp>
 
@@ -52,6 +54,13 @@ std::optional<refusal> workshop::objection_to_agenda(const act& done) const {
         return objected("people have voted, so group_limit can only be increased");
     if (wanted.rules.cards != has_cards() && (!participants_.empty() || has_ballots() || !cards_.all().empty()))
         return refusal{reason::bad_act, "admission-fixed", {}};
+    const bool has_begun = !participants_.empty() || !settled_.empty();
+    if (wanted.rules.self_paced != plan_.rules.self_paced && has_begun)
+        return refusal{reason::bad_act, "survey-fixed", {}};
+    std::vector<const item*> current;
+    for (const auto& it : items_) current.push_back(&it->plan);
+    if (const auto problem = changes.contains("items") ? survey_problem(wanted) : survey_problem(wanted, current))
+        return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
     for (const voting_card& card : cards_.all())
         if (!card.group.empty() && !wanted.has_group(card.group))
             return objected("the group \"" + card.group + "\" has voting cards, so it cannot be removed");

@@ -1,7 +1,9 @@
 // What each of the facilitator's steps may not do in which state.
 #include "server/record/state/act_reading.hpp"
 #include "server/record/state/project_editing.hpp"
+#include "server/record/state/project_progress.hpp"
 #include "server/record/state/stage_look.hpp"
+#include "server/record/state/survey.hpp"
 
 #include <sawt/categories.hpp>
 #include <sawt/content.hpp>
@@ -237,6 +239,9 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
     // Open and close mean the round they were pressed for: a countdown that ends must not close the round after it.
     if ((done.what == deed::open || done.what == deed::close) && done.round && *done.round != it->now().number)
         return refusal{reason::wrong_round, "", {}};
+    if ((done.what == deed::open || done.what == deed::round) && has_progress(*it))
+        return refusal{reason::bad_act, "progress-recorded", {}};
+    if (auto unfit = check_survey_command(*this, done)) return unfit;
     switch (done.what) {
         case deed::open:
             if (done.sealed && (it->plan.ballots != secrecy::secret || is_by_tables(it->plan)))
@@ -264,7 +269,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         case deed::categorise:
         case deed::merge:
         case deed::part: return objection_to_stacking(done, *it, done.round ? it->round(*done.round) : &it->now());
-        case deed::project: return check_project_edit(done, *it, plan_);
+        case deed::project: return check_project_edit(done, *it, *this);
         case deed::hands:
             if (has_cards()) return refusal{reason::bad_act, "hands-with-cards", {}};
             return objection_to_hands(done, *it);
@@ -285,7 +290,8 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         }
         case deed::countdown:
             if (!done.seconds) return no("countdown needs seconds");
-            if (*done.seconds > 86400) return no("a countdown has at most 86400 seconds");
+            if (const std::uint32_t most = plan_.rules.self_paced ? survey_seconds_max : 86400; *done.seconds > most)
+                return no("a countdown has at most " + std::to_string(most) + " seconds");
             if (*done.seconds > 0 && !done.ends) return no("countdown needs an end");
             if (done.then && *done.then != "close" && *done.then != "warn") return no("then must be close or warn");
             if (it->now().status == item_status::closed) return refusal{reason::closed, "", {}};

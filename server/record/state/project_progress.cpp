@@ -1,0 +1,125 @@
+#include "server/record/state/project_progress.hpp"
+
+#include <sawt/content.hpp>
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <array>
+
+namespace sawt {
+
+namespace {
+
+constexpr std::array<std::string_view, 4> status_names = {"not-started", "in-progress", "done", "dropped"};
+
+std::optional<project_status> status_named(const nlohmann::json& name) {
+    if (!name.is_string()) return std::nullopt;
+    const auto* const found = std::find(status_names.begin(), status_names.end(), name.get_ref<const std::string&>());
+    if (found == status_names.end()) return std::nullopt;
+    return static_cast<project_status>(found - status_names.begin());
+}
+
+bool has_words(const nlohmann::json& text) {
+    return text.is_string() && text.get_ref<const std::string&>().find_first_not_of(" \t\r\n") != std::string::npos;
+}
+
+bool fits_news(const nlohmann::json& text) {
+    return text.is_string() && text.get_ref<const std::string&>().size() <= project_edit_bytes_max;
+}
+
+template <class Timeline> auto latest_news(Timeline& timeline) {
+    return std::find_if(
+        timeline.rbegin(), timeline.rend(), [](const project_update& one) { return !one.news.empty(); });
+}
+
+bool is_priority_annulled(const workshop& state, const option& theme) {
+    return std::any_of(theme.from.begin(), theme.from.end(), [&](const option_source& from) {
+        const item_state* source = state.find(from.item);
+        const vote_round* round = source == nullptr ? nullptr : source->round(from.round);
+        if (round == nullptr) return false;
+        return !round->annulled.empty() ||
+            std::any_of(from.options.begin(), from.options.end(),
+                [&](const std::string& id) { return round->annulled_options.contains(id); });
+    });
+}
+
+std::string news_problem(const nlohmann::json& news, const std::vector<project_update>& timeline, const agenda& plan) {
+    const std::string size_limit =
+        "set.news must have texts of at most " + std::to_string(project_edit_bytes_max) + " bytes";
+    if (news.is_string()) return !fits_news(news) ? size_limit : has_words(news) ? "" : "set.news must not be empty";
+    if (!news.is_null() && !news.is_object()) return "set.news must be a text, translations, or null";
+    if (latest_news(timeline) == timeline.rend()) return "the project has no news to translate or withdraw";
+    for (const auto& [code, text] : news.items()) {
+        if (std::find(plan.languages.begin(), plan.languages.end(), code) == plan.languages.end())
+            return "set.news has a language that the workshop does not have";
+        if (!fits_news(text)) return size_limit;
+    }
+    return {};
+}
+
+}  // namespace
+
+std::string_view to_text(project_status status) { return status_names[static_cast<std::size_t>(status)]; }
+
+bool sets_progress(const nlohmann::json& set) { return set.contains("status") || set.contains("news"); }
+
+std::string progress_problem(const workshop& state, const item_state& it, const vote_round& round,
+    const std::string& project, const nlohmann::json& set) {
+    if (round.status != item_status::closed || it.now().status == item_status::open)
+        return "close the group work before you record progress";
+    if (shown_answers(round, project, written_projects(round)[project]).empty())
+        return "the project is empty, hidden or annulled";
+    for (const option& theme : it.plan.options)
+        if (theme.id == table_of_project(project) && is_priority_annulled(state, theme))
+            return "the project's priority is annulled";
+    if (set.contains("status") && !status_named(set["status"]))
+        return "set.status must be not-started, in-progress, done or dropped";
+    if (!set.contains("news")) return {};
+    const auto edit = round.edits.find(project);
+    return news_problem(
+        set["news"], edit == round.edits.end() ? std::vector<project_update>{} : edit->second.timeline, state.plan());
+}
+
+void apply_progress(project_edit& edit, const nlohmann::json& set, entry_number entry, utc_seconds at) {
+    std::vector<project_update>& timeline = edit.timeline;
+    const auto news = set.find("news");
+    const bool has_new_text = news != set.end() && news->is_string();
+    if (news != set.end() && !has_new_text) {
+        const auto latest = std::prev(latest_news(timeline).base());
+        auto& texts = latest->news.by_language;
+        if (news->is_null()) texts.clear();
+        for (const auto& translation : news->items()) {
+            std::erase_if(texts, [&](const auto& one) { return one.first == translation.key(); });
+            if (has_words(translation.value()))
+                texts.emplace_back(translation.key(), translation.value().get<std::string>());
+        }
+        // Without its news, a step that changed no status says nothing.
+        if (texts.empty() && latest != timeline.begin() && std::prev(latest)->status == latest->status)
+            timeline.erase(latest);
+    }
+    const project_status before = timeline.empty() ? project_status::not_started : timeline.back().status;
+    project_update update{entry, at, set.contains("status") ? status_named(set["status"]).value_or(before) : before};
+    if (has_new_text) update.news.by_language.emplace_back("", news->get<std::string>());
+    if (has_new_text || update.status != before || timeline.empty()) timeline.push_back(std::move(update));
+}
+
+bool has_progress(const item_state& it) {
+    return std::any_of(it.rounds.begin(), it.rounds.end(), [](const vote_round& round) {
+        return std::any_of(
+            round.edits.begin(), round.edits.end(), [](const auto& edit) { return !edit.second.timeline.empty(); });
+    });
+}
+
+nlohmann::json timeline_json(const std::vector<project_update>& timeline) {
+    nlohmann::json list = nlohmann::json::array();
+    for (const project_update& one : timeline) {
+        nlohmann::json step{{"at", one.at * 1000}, {"status", to_text(one.status)}};
+        for (const auto& [code, text] : one.news.by_language)
+            (code.empty() ? step["news"] : step["translations"][code]) = text;
+        list.push_back(std::move(step));
+    }
+    return list;
+}
+
+}  // namespace sawt

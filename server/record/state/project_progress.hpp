@@ -1,0 +1,25 @@
+// The `status` and `news` of the `project` command: what became of a project after the workshop. Pure functions.
+#pragma once
+
+#include <sawt/workshop.hpp>
+
+#include <nlohmann/json_fwd.hpp>
+
+namespace sawt {
+
+// Whether a command's `set` has either member.
+bool sets_progress(const nlohmann::json& set);
+
+// What is wrong with those members for this project, in English; "" if nothing is.
+std::string progress_problem(const workshop& state, const item_state& it, const vote_round& round,
+    const std::string& project, const nlohmann::json& set);
+
+// `set` must have passed progress_problem.
+void apply_progress(project_edit& edit, const nlohmann::json& set, entry_number entry, utc_seconds at);
+
+// Whether any project of the vote has a timeline. Project ids are positions, so such a vote takes no more ballots.
+bool has_progress(const item_state& it);
+
+nlohmann::json timeline_json(const std::vector<project_update>& timeline);
+
+}  // namespace sawt
