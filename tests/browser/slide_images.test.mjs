@@ -139,6 +139,28 @@ inEachEngine(
       await stage.shows({ view: 'deck', item: 'p13' });
     });
 
+    test('the join screen holds four logos, Wi-Fi, the line about cards and a long title', async (t) => {
+      const context = await place.context(t),
+        images = new Images(await context.page()),
+        plan = agenda(),
+        logos = [];
+      for (const name of 'abcd') logos.push(await images.draw(name, 600, 300));
+      plan.title.ar = 'ورشة التخطيط الاستراتيجي لتجمع الجلود والأحذية في الخليل';
+      plan.settings.admission = 'cards';
+      const wifi = ['--wifi-name', 'Venue', '--wifi-password', '12345678'],
+        running = await server(t, { ...plan, branding: { logos } }, wifi);
+      await images.upload(running);
+      const stage = await Stage.open(context, running);
+      await seesImages(stage, '.logo');
+      for (const width of [1366, 1024]) {
+        await stage.page.viewport(width, 768);
+        await stage.sees(`everything fits at ${width} px`, () => {
+          const box = (selector) => document.querySelector(selector).getBoundingClientRect();
+          return box('.join-connected').bottom <= box('#scene').bottom + 1 && box('.logo').width > 50;
+        });
+      }
+    });
+
     test('a phone loads a slide only on a tap, and shows pictures in every kind of ballot', async (t) => {
       const context = await place.context(t, { touch: true });
       const methods = ['dots', 'score', 'schulze', 'pairwise_comparison', 'priority_matrix', 'pb_greedy'];

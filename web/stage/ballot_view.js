@@ -5,7 +5,7 @@ import { el, keyed, setAttr, setShown, setText, setVar, setWords } from '../shar
 import { createImage, setImage } from '../shared/images.js';
 import { pendingText, staysHidden } from '../shared/result_status.js';
 import { ruleParts } from '../shared/rules.js';
-import { firstThatFits, holds } from './fit.js';
+import { firstThatFits, holds, linesIn } from './fit.js';
 import { createHeading } from './heading.js';
 import { pagesOf } from './scale.js';
 import { createTurnout } from './turnout.js';
@@ -20,6 +20,7 @@ const LARGE = [5, 4.5, FULL];
 const SMALLEST = 2.6;
 const SMALL = [3.6, 3.3, 3, 2.8, SMALLEST];
 const PER_PAGE = [12, 10, 8, 6, 4, 2, 1];
+const CAPTION_LINES = 4; // more would leave a picture too little height
 const PICTURES_PER_PAGE = [8, 6, 4, 3, 2];
 
 /** @param {Wall} wall */
@@ -94,18 +95,19 @@ export function createBallotView(wall) {
       if (!refit && said === standing.textContent) return draw(options);
       firstThatFits(
         hasPictures(options) ? tilesFor(options.length) : candidatesFor(options.length),
-        ({ per, size, columns, dense }) => {
+        ({ per, size, columns, dense, compact }) => {
           per_page = per;
           draw(options);
           setAttr(root, 'data-dense', dense);
           setVar(list, '--type', size);
           setAttr(list, 'data-columns', columns);
           setVar(list, '--columns', columns);
+          setVar(list, '--wrap', compact ? 'anywhere' : 'normal');
         },
-        () =>
+        ({ compact }) =>
           pager.every(() => {
             draw(options);
-            return holds(place, list);
+            return holds(place, list) && (compact || !hasPictures(options) || captionsFit(list));
           }),
       );
       draw(options);
@@ -136,6 +138,14 @@ function candidatesFor(count) {
 
 /** @param {Option[]} options */
 const hasPictures = (options) => options.some(({ image }) => image);
+
+/** Whether each name under a picture has few lines and no word wider than its tile. @param {HTMLElement} list */
+const captionsFit = (list) =>
+  [...list.querySelectorAll('.paper-text')].every(
+    (text) =>
+      linesIn(text) <= CAPTION_LINES &&
+      text.getBoundingClientRect().width <= (text.parentElement?.clientWidth ?? 0) + 1,
+  );
 
 /** Pictures stand in one row, or in two from five on, and get the height that a dense page leaves. @param {number} count */
 function tilesFor(count) {

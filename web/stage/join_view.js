@@ -12,7 +12,7 @@ import { secondOf } from './texts.js';
 /** @typedef {import('./scene.js').Scene} Scene */
 /** @typedef {import('../shared/store.js').State} State */
 
-/** Logos, Wi-Fi and the line about cards all take height: the title shrinks by these factors until everything fits. */
+/** Logos, Wi-Fi and the line about cards all take height: title, logos and counter shrink by these factors until everything fits. */
 const TITLE_SCALES = [1, 0.88, 0.76, 0.66, 0.56].map((scale, at, all) => ({ scale, compact: at === all.length - 1 }));
 
 /** @param {Wall} wall */
@@ -120,7 +120,10 @@ export function createJoinView({ i18n }) {
       if (refit)
         firstThatFits(
           [TITLE_SCALES],
-          ({ scale }) => setVar(title_line, '--scale', scale),
+          ({ scale, compact }) => {
+            setVar(root, '--scale', scale);
+            setAttr(root, 'data-dense', compact);
+          },
           () => bottom(/** @type {Element} */ (locked.parentElement)) <= bottom(root) + 1,
         );
     },
