@@ -5,6 +5,7 @@
 
 #include <sawt/audit.hpp>
 #include <sawt/log_file_reader.hpp>
+#include <sawt/plan.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -126,6 +127,8 @@ SAWT_PAGE("finish") const char* finish() {
     told["counts"] = {{"joins", found.joins}, {"acts", found.acts}, {"ballots", found.ballots},
         {"replaced", found.replaced}, {"repeated", found.repeats.many}};
     told["refused"] = refused_json(*now);
+    told["unproven_updates"] = found.unproven_updates;
+    told["created"] = state.created_at();
     told["voters"] = state.voters();
     told["workshop"] = core::workshop_view(state, core::role::organiser);
     return answer_with(told);
@@ -141,3 +144,6 @@ SAWT_PAGE("tally") const char* tally_of(const char* item, std::size_t size, std:
                                     core::counting_at_once(state), core::extent::document);
     return answer.c_str();
 }
+
+// The action plan, without names.
+SAWT_PAGE("plan") const char* plan() { return answer_with(to_json(plan_of(now->check.state()), false)); }
