@@ -9,6 +9,13 @@ constexpr unsigned baseline_frame = 0xC0, progressive_frame = 0xC2, start_of_sca
 unsigned byte_at(std::string_view bytes, std::size_t at) { return static_cast<unsigned char>(bytes[at]); }
 unsigned word_at(std::string_view bytes, std::size_t at) { return byte_at(bytes, at) << 8U | byte_at(bytes, at + 1); }
 
+// `segment` begins with its marker.
+std::optional<jpeg_size> frame_size(std::string_view segment) {
+    if (segment.size() < 10) return std::nullopt;
+    const jpeg_size size{word_at(segment, 7), word_at(segment, 5)};
+    return size.width == 0 || size.height == 0 ? std::nullopt : std::optional(size);
+}
+
 }  // namespace
 
 std::optional<jpeg_size> read_jpeg_size(std::string_view file) {
@@ -22,13 +29,14 @@ std::optional<jpeg_size> read_jpeg_size(std::string_view file) {
         const std::size_t length = word_at(file, 2);  // includes its own two bytes
         if (length < 2 || file.size() < 2 + length) return std::nullopt;
         if (marker >= baseline_frame && marker <= progressive_frame) {
-            if (size || length < 8) return std::nullopt;
-            size = jpeg_size{word_at(file, 7), word_at(file, 5)};
-            if (size->width == 0 || size->height == 0) return std::nullopt;
+            if (size) return std::nullopt;
+            size = frame_size(file.substr(0, 2 + length));
+            if (!size) return std::nullopt;
         }
         file.remove_prefix(2 + length);
-        if (marker == start_of_scan) return file.find("\xFF\xD9") == std::string_view::npos ? std::nullopt : size;
+        if (marker == start_of_scan) break;
     }
+    return file.find("\xFF\xD9") == std::string_view::npos ? std::nullopt : size;
 }
 
 }  // namespace sawt::hall

@@ -2,6 +2,7 @@
 #include "server/desktop/backups.hpp"
 #include "server/downloads/downloads.hpp"
 #include "server/export/accent.hpp"
+#include "server/export/strategy.hpp"
 #include "server/log/stored_images.hpp"
 #include "tests/catch.hpp"
 #include "tests/log/scratch.hpp"
@@ -96,6 +97,14 @@ TEST_CASE("a listed name replaces a card's number in a named vote, and other nam
     CHECK(report.find("Absent holder") == std::string::npos);
     CHECK(exported(*stored, hall::download_format::csv, names).find(",<First> holder,") != std::string::npos);
     CHECK(exported(*stored, hall::download_format::jsonl, names).find("holder") == std::string::npos);
+}
+
+TEST_CASE("a volunteer without a listed name is shown by card") {
+    exporting::strategy_record record;
+    record.has_cards = true;
+    record.plan.objectives.emplace_back().projects.emplace_back().helpers = {"#7", "Listed holder"};
+    const std::string html = exporting::strategy_html(strategy_of(exporting::voice("en", false), record, true));
+    CHECK(html.find("<bdi>Card 7</bdi>, <bdi>Listed holder</bdi>") != std::string::npos);
 }
 
 TEST_CASE("a damaged image gives way to its alternative text") {

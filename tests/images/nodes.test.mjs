@@ -10,10 +10,12 @@ import { until } from '../browser/engines/until.mjs';
 import { entriesOf } from '../kill/ledger.mjs';
 import { agenda, ran, scratchFolder } from '../kill/program.mjs';
 import { Databases, tool } from '../nodes/databases.mjs';
-import { Node } from '../nodes/nodes.mjs';
+import { Node, startNodes, stopNodes } from '../nodes/nodes.mjs';
 import { checkCodesAt, recordedKeysIn } from '../nodes/recorded.mjs';
-import { assertLacks, assertServes, create, download, firstOf, start, upload } from './client.mjs';
+import { assertLacks, assertServes, create, download, firstOf, outcome, post, start, upload } from './client.mjs';
 import { hashOf, imageOf, jpeg } from './jpeg.mjs';
+
+process.setMaxListeners(0); // each scratch folder has one
 
 let databases;
 before(async () => (databases = await Databases.start({ servers: 1 })));
@@ -86,4 +88,22 @@ test('images move from a folder to a database and back, are copied there, and go
   await Promise.all(nodes.map((node) => node.end('SIGTERM')));
   await succeeds('take-out', workshop.code, '-o', join(path, 'log.jsonl'), '--again', workshop.code, ...shared);
   assert.equal(await query(address, 'select workshop from sawt.blob'), copy.code);
+});
+
+test('an upload is confirmed only once a standby has it, and is served after a failover', async (t) => {
+  const cluster = await Databases.start(),
+    nodes = await startNodes(cluster, 2),
+    [first, second] = nodes.map(({ ready }) => firstOf(ready)),
+    [kept, unconfirmed] = [jpeg(5), jpeg(6)];
+  t.after(() => stopNodes(nodes).then(() => cluster.stop()));
+  await upload(first, kept);
+  await assertLacks(second, unconfirmed); // opens the connection that reads images
+  for (const standby of cluster.standbys) standby.signal('SIGSTOP');
+  assert.deepEqual(await outcome(post(first, unconfirmed)), [503, 'not-saving']);
+  for (const standby of cluster.standbys) standby.signal('SIGCONT');
+
+  await cluster.primary.kill();
+  await cluster.failOver();
+  await until('the upload is accepted when it is repeated', async () => (await post(second, unconfirmed)).ok);
+  await assertServes(second, kept, unconfirmed);
 });
