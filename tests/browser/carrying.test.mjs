@@ -35,7 +35,9 @@ inEachEngine(
         document.querySelector('.notice-refused')?.textContent.includes('ما الذي ينقص قطاعنا؟'),
       );
       await desk.selects('welcome');
-      for (const item of ['welcome', 'swot', 'ideas']) await goesOn({ item });
+      for (const item of ['welcome', 'swot', 'questions', 'room-swot']) await goesOn({ item });
+      await desk.presses('forward');
+      await stage.shows({ item: 'ideas' });
       await goesOn({ status: 'open' });
       await vote('ideas', (index) => (ideas[index].length > 0 ? { words: ideas[index] } : {}));
       await closes();

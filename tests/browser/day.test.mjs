@@ -49,7 +49,9 @@ inEachEngine(
         hall.forEach((voter, index) => voter.cast(item, ballotOf(index)));
         await Promise.all(hall.map((voter) => voter.settled()));
       };
-      for (const item of ['welcome', 'swot', 'ideas']) await goesOn({ item });
+      for (const item of ['welcome', 'swot', 'questions', 'room-swot']) await goesOn({ item });
+      await desk.presses('forward');
+      await stage.shows({ item: 'ideas' });
       await goesOn({ status: 'open' });
       await vote('ideas', (index) => ({ words: [ideas[index]] }));
       await closes();

@@ -7,6 +7,7 @@ import { until } from './engines/index.mjs';
 import { violations } from './room/axe.mjs';
 import { byKeys, optionsOn } from './room/day.mjs';
 import { Phone, Records, Stage } from './room/people.mjs';
+import { writesInCategory } from './room/presenting.mjs';
 import { isFull } from './room/sampling.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { inEachEngine, server } from './room/suite.mjs';
@@ -17,13 +18,32 @@ const TEXTS = {
   en: { idea: 'A testing laboratory', project: 'Buy a tester', name: 'Sample participant', rehearsal: 'Rehearsal' },
 };
 
-/** Leads the Cluster strategy day to its plan with the Space key; `answer` is called while each vote is open. */
+/** Simulated participants ask questions and upvote the approved one, which the next key then shows. */
+async function approvesOneQuestion(desk, stage) {
+  await desk.presses('qa-manage');
+  await desk.click('.qa-row [data-act="qa-approve"]');
+  await desk.click('[data-act="qa-filter-approved"]');
+  await desk.sees('the question has upvotes', () => /[1-9]/.test(document.querySelector('.qa-facts').textContent));
+  await desk.click('[data-act="side-agenda"]');
+  await byKeys(desk, stage).goesOn({ view: 'question' });
+}
+
+/** Leads the Cluster strategy day to its plan with the Space key; `answer` is called on the Q&A slide and while each vote is open. */
 async function leadClusterDay(desk, stage, answer) {
   const { goesOn, closes, reveals, asksWhat } = byKeys(desk, stage);
   const isAsking = () => desk.page.eval(() => !document.querySelector('.carry').hidden);
-  for (const item of ['welcome', 'swot']) await goesOn({ item });
+  for (const item of ['welcome', 'swot', 'questions']) await goesOn({ item });
+  await answer('questions');
+  await goesOn({ item: 'room-swot' });
+  await goesOn({ status: 'open' });
+  await answer('room-swot');
+  await closes();
+  await reveals();
+  await stage.sees('the SWOT has cards', () => !!document.querySelector('[data-category] .card'));
+  await desk.presses('forward');
+  await stage.shows({ item: 'ideas' });
   for (const item of ['ideas', 'priorities', 'tables', 'first', 'helpers']) {
-    await goesOn({ item });
+    if (item !== 'ideas') await goesOn({ item });
     await goesOn({ status: 'open' });
     await answer(item);
     await closes();
@@ -84,6 +104,7 @@ inEachEngine(
         const stage = await Stage.open(await place.context(t), running);
         const phone = await Phone.open(await place.context(t, { touch: true }), running, { lang });
         await leadClusterDay(desk, stage, async (item) => {
+          if (item === 'questions') return undefined;
           if (item === 'helpers') await phone.givesName(texts.name);
           if (item === 'tables') {
             await phone.sees('the phone asks for the table', () => !!document.querySelector('main [data-option="1"]'));
@@ -98,6 +119,7 @@ inEachEngine(
             );
           }
           await phone.seesPaper();
+          if (item === 'room-swot') return writesInCategory(phone, 'weaknesses', texts.idea);
           if (item === 'ideas') return phone.votes({ words: [texts.idea] });
           const [only, ...others] = await optionsOn(desk);
           assert.deepEqual(others, []);
@@ -125,7 +147,8 @@ inEachEngine(
           );
         await desk.click('[data-act="add-simulated"]');
         await leadClusterDay(desk, stage, async (item) => {
-          if (item !== 'tables') await stage.showsTurnout(40, 40);
+          if (item === 'questions') await approvesOneQuestion(desk, stage);
+          else if (item !== 'tables') await stage.showsTurnout(40, 40);
           else
             await stage.sees('every table has written a project', () => {
               const tiles = [...document.querySelectorAll('.tile')];

@@ -238,14 +238,14 @@ inEachEngine(
         await change();
         await desk.click('[data-dialog="workshop"] [data-act="save"]');
         await desk.sees('the form is gone', () => !document.querySelector('[data-dialog="workshop"][open]'));
-        return unzipped(await day.file('plan.docx')).has('word/media/logo.png');
+        return unzipped(await day.file('plan.docx')).has('word/media/logo1.jpg');
       };
       const chooses = async () => {
         await desk.page.upload('[data-field="logo"]', [join(top, 'LICENSE')]);
-        await desk.sees('that it is no picture', () => document.querySelector('.logo-field .wrong').textContent);
+        await desk.sees('that it is no picture', () => document.querySelector('.logo-field > .wrong').textContent);
         await desk.page.upload('[data-field="logo"]', [join(top, 'docs/images/console.png')]);
-        await desk.sees('the logo', () => document.querySelector('.logo-field img').naturalWidth > 0);
-        await desk.tabTo('[data-act="logo-remove"]');
+        await desk.sees('the logo', () => document.querySelector('.logo-list img')?.naturalWidth > 0);
+        await desk.tabTo('[data-act="logo-1-remove"]');
         await settle(desk.page);
         await desk.page.screenshot(join(folder, 'plan-logo.png'));
         assert.deepEqual(await violations(desk.page), []);
@@ -255,7 +255,7 @@ inEachEngine(
       const phone = await (await place.context(t, { touch: true })).page();
       await phone.open(`http://127.0.0.1:${day.running.port}/plan/${day.running.code}?lang=ar`);
       assert.ok(await phone.eval(() => document.querySelector('.host img').naturalWidth > 0));
-      assert.equal(await saves(() => desk.click('[data-act="logo-remove"]')), false);
+      assert.equal(await saves(() => desk.click('[data-act="logo-1-remove"]')), false);
     });
   },
   few('chromium'),

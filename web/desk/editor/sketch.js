@@ -61,12 +61,14 @@ export function createSketch(i18n, onKeep) {
         drawHint(hint, kind, params, line, place);
       },
     );
-    const fields = with_options ? 0 : Math.min(params.max_words ?? 3, 3);
+    const categories = params.categories ?? [];
+    const fields = with_options ? 0 : categories.length || Math.min(params.max_words ?? 3, 3);
     keyed(
       boxes,
       Array.from({ length: fields }, (_, index) => index),
       String,
       () => el('span', { class: 'sketch-box' }),
+      (node, index) => setText(node, i18n.pick(categories[index]?.name).text),
     );
     setShown(boxes, fields > 0);
   }

@@ -1,4 +1,4 @@
-// What only the presenter sees of the current item: its image, the next slide, the speaker note, and a warning if an image is missing.
+// What only the presenter sees of the current item: its images, the next slide, the speaker note, and a warning if an image is missing.
 
 import { el, keyed, setShown, setText, setWords } from '../../shared/dom.js';
 import { createImage, setImage } from '../../shared/images.js';
@@ -12,9 +12,10 @@ export function createPresenter(desk) {
   const { i18n, images } = desk;
   const missing = el('p', { class: 'warning', role: 'status', 'data-part': 'image-missing' });
   const slides = el('div', { class: 'presenter-slides' });
+  const options = el('ol', { class: 'presenter-options' });
   const note = el('p', { class: 'speaker-note', 'data-part': 'speaker-note' });
   const notes = el('div', { class: 'speaker-notes' }, el('h3', { class: 'side-title' }, i18n.t('speaker_note')), note);
-  const root = el('div', { class: 'presenter' }, missing, slides, notes);
+  const root = el('div', { class: 'presenter' }, missing, slides, options, notes);
 
   /** @param {{place: string}} slide */
   const createSlide = ({ place }) =>
@@ -49,11 +50,25 @@ export function createPresenter(desk) {
     keyed(slides, shown, ({ place }) => place, createSlide, drawSlide);
     setShown(slides, shown.length > 0);
     const is_missing = images.isMissing(item);
+    // Once a vote is open, the results need the space.
+    const illustrated =
+      item.status === 'waiting' && !is_missing ? (item.options ?? []).filter(({ image }) => image) : [];
+    keyed(
+      options,
+      illustrated,
+      ({ id }) => id,
+      () => el('li', null, createImage('image-thumbnail'), el('bdi', { class: 'small' })),
+      (node, { text, image }) => {
+        if (image) setImage(node.children[0], images.code, image, 'small', i18n.pick(image.alt).text);
+        setWords(node.children[1], i18n.pick(text));
+      },
+    );
+    setShown(options, illustrated.length > 0);
     setText(missing, i18n.t(item.deck ? 'image_missing_deck' : 'image_missing_item'));
     setShown(missing, is_missing);
     setWords(note, i18n.pick(item.speaker_note));
     setShown(notes, item.speaker_note !== undefined);
-    return setShown(root, is_missing || shown.length > 0 || item.speaker_note !== undefined);
+    return setShown(root, is_missing || shown.length + illustrated.length > 0 || item.speaker_note !== undefined);
   }
 
   return { root, update };
