@@ -1,6 +1,8 @@
 // The console's list of voting cards.
 #include "server/api/api.hpp"
 
+#include "server/hall/join_sheet.hpp"
+
 #include <nlohmann/json.hpp>
 
 namespace sawt::hall {
@@ -8,13 +10,15 @@ namespace sawt::hall {
 namespace {
 
 constexpr std::size_t cards_per_page = 100;
+constexpr std::size_t card_url_bytes_max = 300;  // a QR code of more would be too fine to print
 
-nlohmann::json card_view(const voting_card& card, const core::identity& identities) {
+nlohmann::json card_view(const voting_card& card, const core::identity& identities, const std::string& url) {
     const char* const state = card.is_revoked ? "revoked" : card.holder.empty() ? "unclaimed" : "claimed";
     nlohmann::json view{{"card", card.number}, {"generation", card.generation}, {"state", state},
         {"code", identities.card_code(card.number, card.generation)}};
     if (!card.group.empty()) view["group"] = card.group;
     if (card.claimed_at != 0) view["claimed_at"] = card.claimed_at * 1000;
+    if (!url.empty()) view["qr"] = qr_json(url + "#card=" + view["code"].get<std::string>());
     return view;
 }
 
@@ -23,15 +27,26 @@ nlohmann::json card_view(const voting_card& card, const core::identity& identiti
 void api::list_cards(const net::request& asked, room_host* host, const answer& done) {
     const std::uint64_t first = number_in(asked.query, "first").value_or(1);
     if (first == 0) return done(error(400, "bad-message", asked, "first must be a card number"));
+    const std::string url = net::query_value(asked.query, "url").value_or("");
+    const std::uint64_t count = number_in(asked.query, "count").value_or(cards_per_page);
+    if (count == 0 || count > (url.empty() ? cards_max : cards_per_page))
+        return done(error(400, "bad-message", asked, "count must be from 1 to 2000, or to 100 with url"));
+    if (url.size() > card_url_bytes_max) return done(error(400, "bad-message", asked, "url is too long"));
     const bool is_ticket = asked.bearer.find('.') != std::string::npos;
-    host->query([done, first, is_ticket, identities = host->identities()](room_queries& room) {
+    host->query([this, done, first, count, url, is_ticket, identities = host->identities()](room_queries& room) {
         const std::vector<voting_card>& all = room.state().cards().all();
-        nlohmann::json cards = nlohmann::json::array();
-        for (std::uint64_t i = first - 1; i < all.size() && cards.size() < cards_per_page; ++i)
-            cards.push_back(card_view(all[i], *identities));
-        std::string body = nlohmann::json{{"issued", all.size()}, {"cards", std::move(cards)}}.dump();
-        if (is_ticket) body = core::veiled_json(body, identities->keys().facilitator, core::to_text(random_16()));
-        done(json_response(std::move(body)));
+        std::vector<voting_card> page;
+        for (std::uint64_t i = first - 1; i < all.size() && page.size() < count; ++i) page.push_back(all[i]);
+        // Codes and QR codes take too long to make on an event loop.
+        rooms_.draw_page(
+            room.state().code(), [done, url, is_ticket, identities, page = std::move(page), issued = all.size()] {
+                nlohmann::json cards = nlohmann::json::array();
+                for (const voting_card& card : page) cards.push_back(card_view(card, *identities, url));
+                std::string body = nlohmann::json{{"issued", issued}, {"cards", std::move(cards)}}.dump();
+                if (is_ticket)
+                    body = core::veiled_json(body, identities->keys().facilitator, core::to_text(random_16()));
+                done(json_response(std::move(body)));
+            });
     });
 }
 

@@ -1,0 +1,204 @@
+// Voting cards in the console: making, printing and reissuing them, the participant list, and attendance.
+
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { csvOf, encoded, xlsxOf } from '../../web/test/unit/spreadsheets.js';
+import { cardCodes, seesElement } from './room/audience.mjs';
+import { Desk, Phone } from './room/people.mjs';
+import { facilitator, inEachEngine, server } from './room/suite.mjs';
+
+const meeting = (settings = { admission: 'cards' }) => ({
+  sawt: 1,
+  sample: true,
+  title: { ar: 'اجتماع الهيئة العامة', en: 'General assembly' },
+  languages: ['ar', 'en'],
+  settings,
+  groups: [
+    { id: 'tanneries', name: { ar: 'المدابغ', en: 'Tanneries' } },
+    { id: 'makers', name: { ar: 'المصنعون', en: 'Manufacturers' } },
+  ],
+  items: [{ id: 'v', kind: 'vote', title: 'V', method: 'plurality', options: [{ id: 'a', text: 'A' }] }],
+});
+
+const rosterOf = async (running) =>
+  JSON.parse(await running.get(`/api/workshops/${running.code}/roster`, running.keys.facilitator)).rows;
+
+const press = (desk, dialog, act) => desk.click(`[data-dialog="${dialog}"] [data-act="${act}"]`);
+const seesTotal = (desk, name, count) =>
+  desk.sees(
+    `${count} cards are ${name}`,
+    (which, wanted) => document.querySelector(`[data-total="${which}"]`)?.textContent.replace(/\D/g, '') === wanted,
+    name,
+    String(count),
+  );
+const seesClosed = (desk, dialog) =>
+  desk.sees(`${dialog} is closed`, (name) => !document.querySelector(`[data-dialog="${name}"]`), dialog);
+
+async function openCards(context, running, lang = 'ar') {
+  const desk = await Desk.open(context, running);
+  await desk.setsLanguage(lang);
+  await desk.page.eval(() => {
+    window.print = () => (document.body.dataset.printed = '');
+  });
+  await desk.click('[data-act="cards"]');
+  await seesElement(desk, '[data-dialog="cards"]');
+  return desk;
+}
+
+/** Renders what the console has just printed. */
+async function printout(desk, folder) {
+  await desk.sees('the page is printed', () => 'printed' in document.body.dataset);
+  await desk.page.eval(() => delete document.body.dataset.printed);
+  const path = join(folder, 'printed.pdf');
+  await desk.page.raw.pdf({ path, preferCSSPageSize: true });
+  return path;
+}
+
+function qrCodesByPage(pdf) {
+  execFileSync('pdftoppm', ['-r', '150', '-gray', pdf, `${pdf}-page`]);
+  const folder = join(pdf, '..');
+  return readdirSync(folder)
+    .filter((name) => name.includes('.pdf-page'))
+    .map((name) =>
+      execFileSync('zbarimg', ['--quiet', '--raw', '--nodbus', '-Sdisable', '-Sqrcode.enable', join(folder, name)], {
+        encoding: 'utf8',
+      })
+        .trim()
+        .split('\n')
+        .sort(),
+    );
+}
+
+async function importFile(desk, running, name, bytes) {
+  writeFileSync(join(running.folder, name), bytes);
+  await press(desk, 'cards', 'import');
+  await seesElement(desk, '[data-dialog="roster"]');
+  await desk.page.upload('[data-dialog="roster"] input[type=file]', join(running.folder, name));
+  await seesElement(desk, '[data-choice="name"]');
+}
+
+inEachEngine(
+  'voting cards in the console',
+  (place) => {
+    test('are turned on, printed eight to a page with QR codes that work, and reissued', async (t) => {
+      const running = await server(t, meeting({ digits: 'arab', group_limit: 2 })),
+        desk = await openCards(await place.context(t), running);
+      await press(desk, 'cards', 'turn-on');
+      await desk.page.type('[data-dialog="cards"] [name="count"]', '١٠');
+      await desk.picks('[data-dialog="cards"] [name="group"]', 'makers');
+      await press(desk, 'cards', 'make');
+      await seesElement(desk, '.cards-table [data-card="10"]');
+      const { settings } = JSON.parse(
+        await running.get(`/api/workshops/${running.code}/agenda.json`, running.keys.organiser),
+      );
+      assert.deepEqual([settings.digits, settings.group_limit], ['arab', 2]);
+
+      await press(desk, 'cards', 'print-cards');
+      await press(desk, 'print-cards', 'print');
+      const pages = qrCodesByPage(await printout(desk, running.folder)),
+        codes = await cardCodes(running),
+        urls = codes.map((code) => `http://127.0.0.1:${running.port}/${running.code}#card=${code}`);
+      assert.deepEqual(pages, [urls.slice(0, 8), urls.slice(8)]);
+      await press(desk, 'print-cards', 'close-dialog');
+
+      const phone = new Phone(await (await place.context(t)).page());
+      await phone.page.open(pages[0][2]);
+      await phone.click('[data-action="claim"]');
+      await seesElement(desk, '[data-card="3"][data-state="claimed"] input:checked');
+
+      await desk.click('[data-card="3"] [data-act="open-card"]');
+      await press(desk, 'card', 'reissue');
+      await press(desk, 'confirm-reissue', 'confirm');
+      await press(desk, 'print-cards', 'print');
+      const printed = await desk.sees(
+          'the card is laid out',
+          () => document.querySelector('.printed-code')?.textContent,
+        ),
+        reissued = (await cardCodes(running))[2];
+      assert.notEqual(reissued, codes[2]);
+      assert.equal(printed.replaceAll(' ', ''), reissued);
+      assert.deepEqual(desk.page.errors, []);
+    });
+
+    const members = Array.from({ length: 2000 }, (_, at) => [
+        `عضو تجريبي ${at + 1}`,
+        `منشأة ${at % 70}`,
+        at % 3 ? 'المصنعون' : 'المدابغ',
+      ]),
+      table = [['قائمة الأعضاء'], [], ['الاسم', 'المؤسسة', 'الفئة'], ...members];
+    for (const [name, bytes] of [
+      ['members.xlsx', xlsxOf({ Notes: [['Sample']], Members: table })],
+      ['members.csv', encoded(csvOf(table, ';'), 'windows-1256')],
+    ])
+      test(`2,000 Arabic rows are imported from ${name}, each with a card of its group`, async (t) => {
+        const running = await server(t, meeting()),
+          desk = await openCards(await place.context(t), running);
+        await importFile(desk, running, name, bytes);
+        await press(desk, 'roster', 'import-list');
+        await seesClosed(desk, 'roster');
+        await seesTotal(desk, 'issued', 2000);
+        const { cards } = JSON.parse(
+            await running.get(`/api/workshops/${running.code}/cards?count=2000`, running.keys.facilitator),
+          ),
+          names = { makers: 'المصنعون', tanneries: 'المدابغ' },
+          saved = (await rosterOf(running)).map((row) => [row.name, row.org, names[cards[row.card - 1].group]]);
+        assert.deepEqual(saved.sort(), [...members].sort());
+        assert.deepEqual(desk.page.errors, []);
+      });
+
+    test('an unclear list gets questions; check-in, a conflict and erasure lose nothing else', async (t) => {
+      const running = await server(t, meeting()),
+        desk = await openCards(await place.context(t), running, 'en'),
+        question = () => seesElement(desk, '[data-dialog="roster"] .cards-foot .wrong');
+      await (await facilitator(t, running)).act('cards', { count: 1, group: 'makers' });
+      await importFile(desk, running, 'list.csv', '<b>Sample one</b>,Makers\nSample two,Weavers\n');
+      assert.match(await question(), /Which column has the names/);
+      await desk.picks('[data-choice="name"]', '0');
+      await desk.picks('[data-choice="group"]', '1');
+      assert.match(await question(), /Row 2: .Unknown group/);
+      await desk.picks('[data-choice="group-0"]', 'tanneries');
+      await press(desk, 'roster', 'import-list');
+      await seesTotal(desk, 'issued', 2);
+      await seesClosed(desk, 'roster');
+
+      await desk.click('[data-card="2"] [data-act="open-card"]');
+      const other = await openCards(await place.context(t), running, 'en');
+      await other.click('[data-card="1"] input');
+      await other.click('[data-card="2"] [data-act="open-card"]');
+      await other.page.type('[data-dialog="card"] [name="org"]', 'Theirs');
+      await press(other, 'card', 'save-card');
+      await seesClosed(other, 'card');
+      await desk.page.type('[data-dialog="card"] [name="proxy"]', 'Sample proxy');
+      await press(desk, 'card', 'save-card');
+      assert.match(await seesElement(desk, '[data-dialog="card"] .wrong:not(:empty)'), /Theirs/);
+      await press(desk, 'card', 'save-card');
+      await seesClosed(desk, 'card');
+      assert.deepEqual(await rosterOf(running), [
+        { card: 1, name: '<b>Sample one</b>', present: true },
+        { card: 2, name: 'Sample two', proxy: 'Sample proxy' },
+      ]);
+
+      await press(desk, 'cards', 'print-attendance');
+      const sheet = execFileSync('pdftotext', ['-layout', await printout(desk, running.folder), '-'], {
+        encoding: 'utf8',
+      });
+      assert.match(sheet, /<b>Sample one<\/b>\s+Manufacturers\s+Yes/);
+      assert.match(sheet, /Sample two\s+Tanneries\s+Sample proxy/);
+      assert.doesNotMatch(sheet, /Make cards/);
+
+      await press(desk, 'cards', 'erase-all');
+      await press(desk, 'confirm-erase_all', 'confirm');
+      await desk.sees(
+        'the names are gone',
+        () => !document.querySelector('[data-dialog="cards"]').textContent.includes('Sample two'),
+      );
+      assert.deepEqual(await rosterOf(running), []);
+      await seesTotal(desk, 'issued', 2);
+    });
+  },
+  ['chromium'],
+);

@@ -1,0 +1,83 @@
+// Finds the header row of a participant list and what each column holds, from its headings in any language.
+
+import { words } from '#words/list_headings';
+import { sameForm } from '../../shared/same_form.js';
+
+/** @typedef {'name' | 'family' | 'org' | 'group' | 'proxy' | 'card'} Field */
+/** @typedef {Partial<Record<Field, number>>} Columns the index of each field's column */
+/** @typedef {{row: number, matches: number, columns: Columns, ambiguous: Field[]}} Header `ambiguous` fields fit several columns, and are left unset */
+
+/** @type {readonly Field[]} */
+export const FIELDS = ['name', 'family', 'org', 'group', 'proxy', 'card'];
+const ROWS_SEARCHED = 50;
+
+/** @param {string} key */
+const headingsOf = (key) =>
+  new Set(Object.values(words).flatMap((texts) => String(texts[`heading_${key}`]).split('|').map(headingForm)));
+
+/** Without case, accents and the marks of required columns. @param {string} text */
+export function headingForm(text) {
+  return sameForm(
+    text
+      .replace(/[*#]/gu, ' ')
+      .normalize('NFD')
+      .replace(/[\u0300-\u036f]/gu, ''),
+  );
+}
+
+const HEADINGS = new Map(FIELDS.map((field) => [field, headingsOf(field)]));
+const GIVEN_NAMES = headingsOf('given');
+const TOTALS = headingsOf('total');
+
+/** A row that sums up the list. @param {string} cell */
+export const isTotal = (cell) => TOTALS.has(headingForm(cell).replace(/\d+/gu, '').trim());
+
+/** @param {string[]} cells @returns {Omit<Header, 'row'>} */
+export function columnsOf(cells) {
+  // A bilingual heading has its languages on both sides of a slash or dash, or in brackets.
+  const forms = cells.map((cell) => [cell, ...cell.split(/[/|()\u2013]| - /u)].map(headingForm));
+  /** @param {Set<string> | undefined} known */
+  const where = (known) => forms.flatMap((parts, at) => (parts.some((part) => known?.has(part)) ? [at] : []));
+  const found = new Map(FIELDS.map((field) => [field, where(HEADINGS.get(field))])),
+    given = where(GIVEN_NAMES),
+    names = found.get('name') ?? [],
+    family = found.get('family') ?? [];
+  // Beside a column of given names, "Name" is the family name.
+  if (given.length > 0 && (family.length === 0 || names.length === 0))
+    found.set('name', given).set('family', family.length > 0 ? family : names);
+  else if (given.length > 0) found.set('family', []);
+  /** @type {Omit<Header, 'row'>} */
+  const header = { matches: 0, columns: {}, ambiguous: [] };
+  for (const [field, places] of found) {
+    if (places.length > 0) header.matches += 1;
+    if (places.length === 1) header.columns[field] = places[0];
+    if (places.length > 1) header.ambiguous.push(field);
+  }
+  return header;
+}
+
+/**
+ * One known word, such as "Member", may be data. It is a heading only for names or organisations, below nothing but titles, and if its column does
+ * not go on repeating it.
+ * @param {string[][]} rows @param {Header} header
+ */
+function isLoneHeading(rows, { row, columns, ambiguous }) {
+  const column = columns.name ?? columns.org;
+  if (column === undefined) return ambiguous.includes('name');
+  const is_repeated = rows.slice(row + 1, row + 11).some((cells) => cells[column] === rows[row][column]);
+  return !is_repeated && rows.slice(0, row).every((cells) => cells.filter(Boolean).length <= 1);
+}
+
+/** The first of the rows with the most known headings. @param {string[][]} rows @returns {Header | null} */
+export function findHeader(rows) {
+  /** @type {Header | null} */
+  let best = null;
+  let searched = 0;
+  for (const [row, cells] of rows.entries()) {
+    if (cells.every((cell) => cell === '')) continue;
+    if (++searched > ROWS_SEARCHED) break;
+    const header = { row, ...columnsOf(cells) };
+    if (header.matches > (best?.matches ?? 0) && (header.matches > 1 || isLoneHeading(rows, header))) best = header;
+  }
+  return best;
+}

@@ -1,0 +1,105 @@
+// Reads a participant list as people save it (XLSX, CSV in any usual encoding, or pasted cells) into rows of text.
+
+import { unzipSync, zipSync } from 'fflate';
+import Papa from 'papaparse';
+import readXlsx from 'read-excel-file/universal';
+
+import { decodeText, detectEncoding } from '../../shared/text_input.js';
+import { trimmed } from '../paste/cells.js';
+import { findHeader } from './columns.js';
+
+/** @typedef {{name: string, rows: string[][]}} Sheet empty rows are kept, so that row numbers match the file */
+/** @typedef {{encoding?: string, delimiter?: string}} TextChoices */
+/** @typedef {{sheets: Sheet[]} & TextChoices} Table `encoding` is set only if it was not Unicode, and `delimiter` only for text */
+/** @typedef {{problem: 'too_big' | 'not_xlsx' | 'damaged' | 'not_a_table' | 'empty' | 'quotes', row?: number}} Unreadable */
+
+export const FILE_BYTES_MAX = 5_000_000;
+const UNPACKED_BYTES_MAX = 20_000_000;
+export const DELIMITERS = ['\t', ';', ',', '|', '\u061b', '\u060c'];
+export const ENCODINGS = ['windows-1256', 'windows-1252'];
+
+/** @param {unknown} value */
+function cellText(value) {
+  const text = value instanceof Date ? value.toISOString().slice(0, 10) : String(value ?? '');
+  return trimmed(text.replace(/[\s\p{Cc}]+/gu, ' ').replace(/[\u202a-\u202e\u2066-\u2069]/gu, '')).normalize('NFC');
+}
+
+/** @param {string[]} row */
+export const isFilled = (row) => row.some((cell) => cell !== '');
+
+/** @param {Uint8Array} bytes @param {number[]} signature */
+const startsWith = (bytes, signature) => signature.every((byte, at) => bytes[at] === byte);
+
+/** @param {Uint8Array} bytes @returns {Promise<Table | Unreadable>} */
+async function readWorkbook(bytes) {
+  let unpacked = 0;
+  try {
+    const parts = unzipSync(bytes, {
+      filter: ({ name, originalSize }) =>
+        /\.(xml|rels)$/.test(name) && (unpacked += originalSize) <= UNPACKED_BYTES_MAX,
+    });
+    if (unpacked > UNPACKED_BYTES_MAX) return { problem: 'too_big' };
+    if (!parts['xl/workbook.xml']) return { problem: 'not_xlsx' };
+    // Stored without compression, because the library would inflate large parts in a worker that the page's policy forbids.
+    const stored = /** @type {ArrayBuffer} */ (zipSync(parts, { level: 0 }).buffer);
+    const sheets = (await readXlsx(stored, { parseNumber: String }))
+      .map(({ sheet, data }) => ({ name: sheet, rows: data.map((row) => row.map(cellText)) }))
+      .filter(({ rows }) => rows.some(isFilled));
+    return sheets.length > 0 ? { sheets } : { problem: 'empty' };
+  } catch {
+    return { problem: 'damaged' };
+  }
+}
+
+/** Western accents read as Windows-1256 put Arabic letters inside Latin words. @param {Uint8Array} bytes */
+function guessEncoding(bytes) {
+  const text = new TextDecoder('windows-1256').decode(bytes),
+    mixed = text.match(/[a-z][\u0621-\u0652]|[\u0621-\u0652][a-z]/giu)?.length ?? 0,
+    arabic = text.match(/[\u0621-\u0652]{3}/gu)?.length ?? 0;
+  return mixed > arabic ? 'windows-1252' : 'windows-1256';
+}
+
+/** @param {string} text @param {string} delimiter */
+function parse(text, delimiter) {
+  const { data, errors } = Papa.parse(text, { delimiter, newline: '\n' });
+  return { rows: data.map((row) => row.map(cellText)), errors };
+}
+
+/** The one that reveals the most headings, or else the one that splits most rows alike. @param {string} text */
+function guessDelimiter(text) {
+  const sample = text.split('\n', 200).join('\n');
+  const scores = DELIMITERS.map((delimiter) => {
+    const rows = parse(sample, delimiter).rows,
+      header = findHeader(rows);
+    if (header) return 1000 * header.matches + Math.min(999, rows[header.row].length);
+    const widths = rows.filter(isFilled).map((row) => row.length),
+      alike = Math.max(0, ...widths.map((width) => (width < 2 ? 0 : widths.filter((other) => other === width).length)));
+    return 2 * alike > widths.length ? alike : 0;
+  });
+  return DELIMITERS[scores.indexOf(Math.max(...scores))];
+}
+
+/** @param {string} whole @param {TextChoices} [choices] @returns {Table | Unreadable} */
+export function readText(whole, choices = {}) {
+  const [, declared, text] = /^(?:"?sep=([^\n])"?[^\n]*)?([^]*)$/iu.exec(whole.replace(/\r\n?/g, '\n')) ?? [];
+  const delimiter = choices.delimiter ?? declared ?? guessDelimiter(text),
+    { rows, errors } = parse(text, delimiter);
+  // A stray quotation mark would swallow the rows that follow it.
+  if (errors.length > 0) return { problem: 'quotes', row: (errors[0].row ?? 0) + 1 };
+  return rows.some(isFilled) ? { sheets: [{ name: '', rows }], delimiter } : { problem: 'empty' };
+}
+
+/** @param {Uint8Array} bytes @param {TextChoices} [choices] @returns {Promise<Table | Unreadable>} */
+export async function readTableFile(bytes, choices = {}) {
+  if (bytes.length > FILE_BYTES_MAX) return { problem: 'too_big' };
+  if (startsWith(bytes, [0x50, 0x4b, 0x03, 0x04])) return readWorkbook(bytes);
+  if (startsWith(bytes, [0xd0, 0xcf, 0x11, 0xe0])) return { problem: 'not_xlsx' }; // .xls, or a workbook with a password
+  if (startsWith(bytes, [0x25, 0x50, 0x44, 0x46])) return { problem: 'not_a_table' }; // a PDF can be all text
+  const unicode = decodeText(bytes);
+  if ('text' in unicode) return readText(unicode.text, choices);
+  if (detectEncoding(bytes) !== 'utf-8' || startsWith(bytes, [0xef, 0xbb, 0xbf])) return { problem: 'damaged' };
+  if (bytes.includes(0)) return { problem: 'not_a_table' };
+  const encoding = choices.encoding ?? guessEncoding(bytes),
+    table = readText(new TextDecoder(encoding).decode(bytes), choices);
+  return 'problem' in table ? table : { ...table, encoding };
+}
