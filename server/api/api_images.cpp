@@ -26,16 +26,6 @@ std::optional<std::string> uploaded_bytes(const std::string& body) {
     return std::string(bytes->begin(), bytes->end());
 }
 
-// The usual text of `not-saving` is about a vote.
-net::response image_not_saved(const net::request& asked, const boost::system::error_code& why) {
-    const bool is_full = why == boost::system::errc::no_space_on_device;
-    net::response refused = error(503, is_full ? "image-disk-full" : "image-not-saved", asked);
-    auto body = nlohmann::json::parse(refused.body);
-    body["error"]["reason"] = "not-saving";
-    refused.body = body.dump();
-    return refused;
-}
-
 net::response store_image(image_store& into, const std::string& code, const net::request& asked) {
     const auto bytes = uploaded_bytes(asked.body);
     if (!bytes) return error(400, "bad-message", asked, "data must be base64 with padding");
@@ -47,7 +37,8 @@ net::response store_image(image_store& into, const std::string& code, const net:
     if (stored) return json_response(nlohmann::json{{"hash", *stored}}.dump());
     if (stored.error() == boost::system::errc::file_too_large) return error(409, "images-full", asked);
     spdlog::error("{}", log::sentence("an image of workshop " + code + " cannot be saved", stored.error()));
-    return image_not_saved(asked, stored.error());
+    const bool is_full = stored.error() == boost::system::errc::no_space_on_device;
+    return not_saving(asked, is_full ? "image-disk-full" : "image-not-saved");
 }
 
 }  // namespace

@@ -33,6 +33,13 @@ inline net::response error(
     return r;
 }
 
+// The error `not-saving` with the text of another catalogue key, because its own text is about a vote.
+inline net::response not_saving(const net::request& asked, std::string_view text_key) {
+    net::response refused = error(503, text_key, asked);
+    refused.body.replace(refused.body.find(text_key), text_key.size(), "not-saving");
+    return refused;
+}
+
 inline bool lacks_long_code(const net::request& asked, const room_host& host) {
     const auto who = host.identities();
     const std::string& wanted = who->keys().long_code;

@@ -77,6 +77,14 @@ void change(workshop_keys& keys, const page_keys& fresh) {
     keys.changed = true;
 }
 
+// Keeps the members that others store in the secrets, such as the key of the participant list.
+std::string rewritten(const std::string& json_text, const workshop_keys& keys) {
+    nlohmann::json text = *parse_json(json_text);
+    text.erase("rounds");
+    text.update(nlohmann::json::parse(to_json_text(keys)));
+    return text.dump();
+}
+
 }  // namespace
 
 std::string to_base64url(std::string_view bytes) {
@@ -150,23 +158,21 @@ std::optional<workshop_keys> read_keys(std::string_view json_text) {
 
 std::string with_round_key(const std::string& json_text, const round_id& of, const sealing_key& key) {
     auto keys = read_keys(json_text);
-    return keys && keys->rounds.emplace(of, key).second ? to_json_text(*keys) : json_text;
+    return keys && keys->rounds.emplace(of, key).second ? rewritten(json_text, *keys) : json_text;
 }
 
 std::string without_round_key(const std::string& json_text, const round_id& of, const sealing_key& key) {
     auto keys = read_keys(json_text);
     if (!keys || !keys->rounds.contains(of) || keys->rounds.at(of) != key) return json_text;
     keys->rounds.erase(of);
-    return to_json_text(*keys);
+    return rewritten(json_text, *keys);
 }
 
 std::string with_page_keys(const std::string& json_text, const page_keys& fresh) {
     auto keys = read_keys(json_text);
     if (!keys) return json_text;
     change(*keys, fresh);
-    nlohmann::json text = *parse_json(json_text);
-    text.update(nlohmann::json::parse(to_json_text(*keys)));
-    return text.dump();
+    return rewritten(json_text, *keys);
 }
 
 // HMAC-SHA-256 (RFC 2104), as far as it depends on the key alone.

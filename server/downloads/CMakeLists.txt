@@ -2,4 +2,4 @@
 pkg_check_modules(ARCHIVE REQUIRED IMPORTED_TARGET libarchive)
 find_package(ZLIB REQUIRED)
 sawt_layer(downloads)
-target_link_libraries(sawt_downloads PUBLIC sawt_formats sawt_log PRIVATE sawt_xlsx PkgConfig::ARCHIVE ZLIB::ZLIB)
+target_link_libraries(sawt_downloads PUBLIC sawt_formats sawt_log PRIVATE sawt_xlsx PkgConfig::ARCHIVE PkgConfig::SODIUM ZLIB::ZLIB)

@@ -8,6 +8,7 @@
 #include "server/downloads/zip_archive.hpp"
 #include "server/downloads/image_export.hpp"
 #include "server/downloads/log_replay.hpp"
+#include "server/downloads/roster_store.hpp"
 #include "server/assets/pages.hpp"
 #include "server/platform/clock.hpp"
 
@@ -221,6 +222,19 @@ int replay_share(download_format format) {
     return 99;
 }
 
+// If the participant list is damaged, the files show card numbers.
+boost::system::error_code name_card_holders(const log::event_log& from, exporting::chronicle& folded) {
+    if (!folded.state().has_cards()) return {};
+    const auto listed = read_roster(from, folded.state().code());
+    if (!listed)
+        return listed.error() == boost::system::errc::illegal_byte_sequence ? boost::system::error_code()
+                                                                            : listed.error();
+    exporting::card_names names;
+    for (const exporting::roster_row& row : listed->rows) names[row.card] = row.name;
+    folded.name_cards(std::move(names));
+    return {};
+}
+
 // 0 if the log cannot be read, which the replay then reports.
 entry_number stored_entries(const log::event_log& from, const std::string& code) {
     const auto records = from.workshops();
@@ -252,7 +266,7 @@ boost::system::result<platform::file> make_download(
     const auto replay = format == download_format::agenda ? &replay_all : &replay_public;
     if (const auto failed = replay(from, code, folded, &progress)) return failed;
     if (folded.ends_early() && on.held_back) on.held_back(folded.state().last());
-    folded.name_cards(on.card_names);
+    if (const auto failed = name_card_holders(from, folded)) return failed;
     auto made = make_file({from, folded, progress}, format, on);
     if (made) progress.finish();
     return made;

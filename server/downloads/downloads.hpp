@@ -1,8 +1,7 @@
-// The downloads of one workshop, made from its log and images alone: the same with a running server and without one.
+// The downloads of one workshop, made from its log and blobs alone: the same with a running server and without one.
 // Each is made in a scratch file, entry by entry, so that a log of any length takes no more memory than its fold.
 #pragma once
 
-#include "server/export/chronicle.hpp"
 #include "server/platform/file.hpp"
 #include "server/log/event_log.hpp"
 
@@ -49,7 +48,6 @@ struct download_terms {
     agenda_copy as = agenda_copy::as_template;    // of the agenda
     std::optional<char> delimiter{};              // of the CSV file, in place of the language's
     std::function<void(int percent)> progress{};  // called with rising values, and with 100 once the file is complete
-    exporting::card_names card_names{};           // shown in place of "Card 7" for the voters of named votes
 };
 
 // Blocks.

@@ -1,6 +1,7 @@
 // The accent colour, the names of card holders, and images in exports and in the desktop app's backups.
 #include "server/desktop/backups.hpp"
 #include "server/downloads/downloads.hpp"
+#include "server/downloads/roster_store.hpp"
 #include "server/export/accent.hpp"
 #include "server/export/strategy.hpp"
 #include "server/log/stored_images.hpp"
@@ -66,10 +67,8 @@ std::unique_ptr<log::event_log> named_picture_vote(const std::string& picture) {
     return stored;
 }
 
-std::string exported(const log::event_log& from, hall::download_format format, exporting::card_names names = {}) {
-    hall::download_terms terms{"en"};
-    terms.card_names = std::move(names);
-    return content_of(hall::make_download(from, "482913", format, terms).value());
+std::string exported(const log::event_log& from, hall::download_format format) {
+    return content_of(hall::make_download(from, "482913", format, {"en"}).value());
 }
 
 }  // namespace
@@ -89,14 +88,26 @@ TEST_CASE("every accent colour reaches AA contrast, and a readable one is kept")
 
 TEST_CASE("a listed name replaces a card's number in a named vote, and other names appear nowhere") {
     const auto stored = named_picture_vote("picture");
-    const exporting::card_names names{{1, "<First> holder"}, {3, "Absent holder"}};
-    const std::string report = exported(*stored, hall::download_format::report, names);
+    hall::roster list{0, {{1, "<First> holder", "", ""}, {3, "Absent holder", "", ""}}};
+    REQUIRE(hall::save_roster(*stored, "482913", list).value() == 1);
+    const std::string report = exported(*stored, hall::download_format::report);
     CHECK(report.find("&lt;First&gt; holder") != std::string::npos);
     CHECK(report.find("Card 1") == std::string::npos);
     CHECK(report.find("Card 2") != std::string::npos);
     CHECK(report.find("Absent holder") == std::string::npos);
-    CHECK(exported(*stored, hall::download_format::csv, names).find(",<First> holder,") != std::string::npos);
-    CHECK(exported(*stored, hall::download_format::jsonl, names).find("holder") == std::string::npos);
+    CHECK(exported(*stored, hall::download_format::csv).find(",<First> holder,") != std::string::npos);
+    CHECK(exported(*stored, hall::download_format::jsonl).find("holder") == std::string::npos);
+}
+
+TEST_CASE("a damaged participant list does not stop exports, and can be erased") {
+    const auto stored = named_picture_vote("picture");
+    hall::roster list{0, {{1, "First holder", "", ""}}}, erasure;
+    REQUIRE(hall::save_roster(*stored, "482913", list).value() == 1);
+    stored->put_blob("482913", "roster", "bytes that are not the ciphertext").value();
+    CHECK(hall::read_roster(*stored, "482913").error() == boost::system::errc::illegal_byte_sequence);
+    CHECK(exported(*stored, hall::download_format::report).find("Card 1") != std::string::npos);
+    REQUIRE(hall::save_roster(*stored, "482913", erasure).value() == 2);
+    CHECK(hall::read_roster(*stored, "482913").value().edition == 2);
 }
 
 TEST_CASE("a volunteer without a listed name is shown by card") {

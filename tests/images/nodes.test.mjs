@@ -1,4 +1,4 @@
-// Images in PostgreSQL: on several nodes, through the migration of a released database, and in moves to and from a folder.
+// Images and the participant list in PostgreSQL: on several nodes, through the migration of a released database, and in moves to and from a folder.
 
 import assert from 'node:assert/strict';
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
@@ -10,9 +10,9 @@ import { until } from '../browser/engines/until.mjs';
 import { entriesOf } from '../kill/ledger.mjs';
 import { agenda, ran, scratchFolder } from '../kill/program.mjs';
 import { Databases, tool } from '../nodes/databases.mjs';
-import { Node, startNodes, stopNodes } from '../nodes/nodes.mjs';
+import { deskAt, Node, startNodes, stopNodes } from '../nodes/nodes.mjs';
 import { checkCodesAt, recordedKeysIn } from '../nodes/recorded.mjs';
-import { assertLacks, assertServes, create, download, firstOf, outcome, post, start, upload } from './client.mjs';
+import { assertLacks, assertServes, call, create, download, firstOf, outcome, post, start, upload } from './client.mjs';
 import { hashOf, imageOf, jpeg } from './jpeg.mjs';
 
 process.setMaxListeners(0); // each scratch folder has one
@@ -106,4 +106,24 @@ test('an upload is confirmed only once a standby has it, and is served after a f
   await cluster.failOver();
   await until('the upload is accepted when it is repeated', async () => (await post(second, unconfirmed)).ok);
   await assertServes(second, kept, unconfirmed);
+});
+
+test('of two nodes that save one edition of the participant list, one wins, and a backup has its list', async (t) => {
+  const { path } = scratchFolder(),
+    address = await database('listed'),
+    data = recordedKeysIn(join(path, 'data')),
+    file = join(path, 'agenda.json');
+  writeFileSync(file, JSON.stringify({ ...agenda, settings: { admission: 'cards' } }));
+  const first = await new Node([file, '--log', address, '--one-copy'], data).start();
+  t.after(() => first.end());
+  await (await deskAt(t, first)).act('cards', undefined, { count: 2 });
+  const both = [first, await nodeOf(t, address, data)].map(({ ready }) => firstOf(ready)),
+    rowsOf = (i) => [{ card: 1, name: `Listed-name-${i}` }],
+    answers = await Promise.all(both.map((at, i) => call(at, 'roster', { edition: 0, rows: rowsOf(i) }))),
+    statuses = answers.map(({ status }) => status);
+  assert.deepEqual([...statuses].sort(), [200, 409]);
+  await succeeds('backup', join(path, 'back'), '--data', data, '--log', address, '--one-copy');
+  for (const at of [...both, (await start(t, ['--data', join(path, 'back')])).workshop])
+    assert.deepEqual(await (await call(at, 'roster')).json(), { edition: 1, rows: rowsOf(statuses.indexOf(200)) });
+  assert.equal(await query(address, "select position('Listed-name' in bytes) from sawt.blob"), '0');
 });

@@ -1,0 +1,110 @@
+// The routes of the participant list and the attendance sheet.
+#include "server/api/api.hpp"
+
+#include "server/api/api_requests.hpp"
+#include "server/downloads/roster_store.hpp"
+#include "server/export/xlsx/attendance_sheet.hpp"
+#include "server/log/advice.hpp"
+
+#include <sawt/canonical.hpp>
+
+#include <nlohmann/json.hpp>
+#include <spdlog/spdlog.h>
+
+namespace sawt::hall {
+
+namespace {
+
+// Null if the body is not JSON, or is encrypted with another key.
+nlohmann::json roster_message(const std::string& body, const std::string& key) {
+    const json_limits limits{.bytes_max = body.size()};
+    nlohmann::json message = parse_json(body, limits).value_or(nullptr);
+    if (!message.contains("veiled")) return message;
+    if (!message["veiled"].is_string() || !message["number"].is_string()) return nullptr;
+    const auto text = core::unveiled(message["veiled"].get<std::string>(), key, message["number"].get<std::string>());
+    return parse_json(text.value_or(""), limits).value_or(nullptr);
+}
+
+net::response refuse_roster(const net::request& asked, const exporting::roster_problem& why) {
+    using kind = exporting::roster_problem::kind;
+    switch (why.is) {
+        case kind::too_big: return error(413, "roster-too-big", asked);
+        case kind::long_cell: return error(400, "roster-long-cell", asked, why.detail);
+        case kind::unknown_card: return error(400, "roster-unknown-card", asked, why.detail);
+        case kind::repeated_card: return error(400, "roster-repeated-card", asked, why.detail);
+        case kind::malformed: break;
+    }
+    return error(400, "bad-message", asked, why.detail);
+}
+
+net::response unreadable_roster(const net::request& asked, const std::string& code, boost::system::error_code why) {
+    spdlog::error("{}", log::sentence("the participant list of workshop " + code + " cannot be read", why));
+    if (why == boost::system::errc::illegal_byte_sequence) return error(500, "roster-damaged", asked);
+    return error(500, "server-error", asked);
+}
+
+net::response store_roster(hall& rooms, const room_host& host, const net::request& asked, std::uint64_t issued) {
+    const nlohmann::json message = roster_message(asked.body, host.identities()->keys().facilitator);
+    if (!message.contains("rows") || !message.contains("edition") || !message["edition"].is_number_unsigned())
+        return error(400, "bad-message", asked, "the body must have edition and rows");
+    auto rows = exporting::read_roster_rows(message["rows"], issued);
+    if (const auto* why = std::get_if<exporting::roster_problem>(&rows)) return refuse_roster(asked, *why);
+    const roster edited{message["edition"].get<std::uint64_t>(), std::get<0>(std::move(rows))};
+    boost::system::result<std::uint64_t> saved = make_error_code(boost::system::errc::operation_canceled);
+    rooms.writer().run([&] { saved = save_roster(rooms.log(), host.code(), edited); });
+    if (!saved) {
+        spdlog::error(
+            "{}", log::sentence("the participant list of workshop " + host.code() + " cannot be saved", saved.error()));
+        return not_saving(
+            asked, saved.error() == boost::system::errc::no_space_on_device ? "roster-disk-full" : "roster-not-saved");
+    }
+    if (*saved == 0) return error(409, "roster-changed", asked);
+    return json_response(nlohmann::json{{"edition", *saved}}.dump());
+}
+
+}  // namespace
+
+void api::get_roster(const net::request& asked, room_host* host, const answer& done) {
+    auto read = [this, asked, done, code = host->code(), identities = host->identities()] {
+        const auto found = read_roster(rooms_.log(), code);
+        if (!found) return done(unreadable_roster(asked, code, found.error()));
+        std::string body =
+            nlohmann::json{{"edition", found->edition}, {"rows", exporting::roster_json(found->rows)}}.dump();
+        if (asked.bearer.find('.') != std::string::npos)
+            body = core::veiled_json(body, identities->keys().facilitator, core::to_text(random_16()));
+        done(json_response(std::move(body)));
+    };
+    if (!uploads_.take(host->code(), std::move(read))) done(error(429, "too-many-messages", asked));
+}
+
+void api::post_roster(const net::request& asked, room_host* host, const answer& done) {
+    host->query([this, asked, done, host = host->shared_from_this()](room_queries& room) {
+        auto store = [this, asked, done, host, issued = room.state().cards().totals().issued] {
+            done(store_roster(rooms_, *host, asked, issued));
+        };
+        if (!uploads_.take(host->code(), std::move(store))) done(error(429, "too-many-messages", asked));
+    });
+}
+
+void api::download_attendance(const net::request& asked, room_host* host, const answer& done) {
+    host->query([this, asked, done, code = host->code()](room_queries& room) {
+        const agenda& plan = room.state().plan();
+        const exporting::voice in(exporting::report_language(plan, facts_of(page_language(asked)).code), false);
+        auto make = [this, asked, done, code, in, title = in.text(plan.title),
+                        lines = attendance_lines(in, room.state())] {
+            const auto listed = read_roster(rooms_.log(), code);
+            if (!listed) return done(unreadable_roster(asked, code, listed.error()));
+            auto made = make_attendance_sheet(in, title, lines, listed->rows);
+            if (!made) return done(error(500, "server-error", asked));
+            net::response sheet =
+                text_response("", 200, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet");
+            sheet.headers.emplace_back(
+                "Content-Disposition", "attachment; filename=\"sawt-" + code + "-attendance.xlsx\"");
+            sheet.file = std::make_shared<const platform::file>(std::move(*made));
+            done(std::move(sheet));
+        };
+        if (!downloads_.take(code, std::move(make))) done(error(429, "too-many-messages", asked));
+    });
+}
+
+}  // namespace sawt::hall
