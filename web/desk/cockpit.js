@@ -30,6 +30,7 @@ import { createSorting } from './ideas/sort.js';
 import { createArchivedBar } from './start/archived_bar.js';
 import { drawEnded } from './ended.js';
 import { currentItem, firstUi, isArmed } from './state/ui.js';
+import { isSurvey, surveyQuestions } from './survey/survey.js';
 import { keepAwake } from './wake.js';
 
 /** @typedef {import('./state/context.js').Desk} Desk */
@@ -170,6 +171,7 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
     if (!store.state.welcomed) return drawWaiting(root, i18n, ui.link.lost_ms);
     if (language !== i18n.lang + i18n.digits || parts.length === 0) build();
     follow();
+    if (isSurvey(store.state)) for (const item of surveyQuestions(store.state)) older_tallies.load(store.state, item);
     older_tallies.load(store.state, currentItem(store.state, ui));
     nameTab(`${i18n.pick(store.state.workshop?.title).text} · ${i18n.t('desk')}`);
     setAttr(document.body, 'data-view', 'cockpit');

@@ -15,6 +15,7 @@ import { isWaitingForOptions, neighbour, nextStep, turned } from './state/steps.
 import {
   ARMED_MS,
   ARMED_WARNING_MS,
+  canLock,
   canSort,
   currentItem,
   hasPlan,
@@ -23,6 +24,10 @@ import {
   outcomeKey,
   viewedRound,
 } from './state/ui.js';
+import { isSurvey } from './survey/survey.js';
+import { openEndDialog, openStartDialog } from './survey/survey_dialogs.js';
+import { surveyStep } from './survey/survey_panel.js';
+import { openUseDialog } from './survey/use_dialog.js';
 import { verbOf } from './state/verbs.js';
 import { hasTooFewToClose } from './state/warnings.js';
 
@@ -55,6 +60,7 @@ export function createCommands(desk, dialogs) {
 
   /** A countdown that the agenda planned starts with the first opening. @param {Item} item */
   async function open(item) {
+    if (isSurvey(desk.state)) return void openStartDialog(desk);
     if (isWaitingForOptions(item)) {
       const source = desk.state.items[item.carries ?? ''];
       return desk.notices.refuse(desk.i18n.t('waits_open', { title: desk.i18n.pick(source?.title).text }));
@@ -73,6 +79,7 @@ export function createCommands(desk, dialogs) {
   /** The first press asks, the second one closes. @param {Item} item */
   async function close(item) {
     if (item.status !== 'open' || desk.pending('close', item.id)) return;
+    if (isSurvey(desk.state)) return openEndDialog(desk);
     const armed_ms = hasTooFewToClose(desk.state, item) ? ARMED_WARNING_MS : ARMED_MS;
     if (!isArmed(desk.ui, item, desk.clock()))
       return desk.change({ armed: { item: item.id, until: desk.clock() + armed_ms } });
@@ -122,6 +129,7 @@ export function createCommands(desk, dialogs) {
 
   /** Asks what of an outcome goes on the next ballot. @param {Item} item @param {boolean} [meant] */
   function carry(item, meant = true) {
+    if (isSurvey(desk.state)) return void openUseDialog(desk);
     const { draft } = begunCarry(item);
     desk.change({
       selected: item.id,
@@ -170,6 +178,8 @@ export function createCommands(desk, dialogs) {
   }
 
   function step() {
+    const of_survey = surveyStep(desk);
+    if (of_survey) return void of_survey.run();
     const state = desk.state;
     const item = currentItem(state, desk.ui);
     if (isCarrying(state, desk.ui)) {
@@ -270,7 +280,7 @@ export function createCommands(desk, dialogs) {
       case 'sort':
         return void (item && canSort(item) && merge(item, viewedRound(item, desk.ui)));
       case 'lock':
-        return void desk.perform({ do: desk.state.room.locked ? 'unlock' : 'lock' });
+        return void (canLock(desk.state) && desk.perform({ do: desk.state.room.locked ? 'unlock' : 'lock' }));
       case 'keys':
         return void dialogs.keys();
     }

@@ -23,6 +23,8 @@
 //                 decks: import-deck, deck-choose, deck-save, deck-replace, deck-remove, select-page, vote-after; images: option-images,
 //                 image-choose, image-remove; categories-PRESET, category-add, category-remove; audience questions: side-agenda,
 //                 side-questions, qa-enable, qa-mode-MODE, qa-filter-STATE, qa-approve, qa-show, qa-answered, qa-hide, next-question;
+//                 progress: track-plan, project-progress, project-news, status-STATUS, progress-save, news-save, news-withdraw, repeat-copy;
+//                 a survey: survey-start, survey-end (each with -sure), survey-deadline, survey-use, survey-create; compare, compare-sure;
 //                 the connection check: test-connection, test-address, connection-help, next-cause, previous-cause;
 //                 the desktop app: backup, backup-sure, restore, restore-choose, restore-sure, quit, quit-sure
 //   [data-connection] result of the connection check: untested, reached, offline, local

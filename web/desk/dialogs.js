@@ -8,6 +8,8 @@ import { qrElement } from '../shared/qr.js';
 import { reopen } from './live/actions.js';
 import { openAnnulForm } from './live/annul_form.js';
 import { openImportDialog } from './deck/deck_dialogs.js';
+import { wouldOrphan } from './projects/progress.js';
+import { openRepeatDialog } from './projects/repeat_dialog.js';
 import { copyButton } from './widgets/copy.js';
 import { openDialog } from './widgets/dialog.js';
 import { createHostChoice } from './access/host_choice.js';
@@ -159,39 +161,49 @@ export function createDialogs(desk, key, setSingles) {
           },
         ],
       }),
-    reopen: (item) =>
-      void openDialog(i18n, {
-        name: 'reopen',
-        title: i18n.t('reopen_title'),
-        body: [el('p', null, i18n.t('reopen_text'))],
-        answers: [
-          { act: 'cancel', label: i18n.t('cancel') },
-          {
-            act: 'reopen-sure',
-            label: i18n.t('reopen_sure'),
-            tone: 'danger',
-            run: () => void desk.commands.reopen(item),
-          },
-          { act: 'round-sure', label: i18n.t('act_round'), tone: 'act', run: () => newRound(item) },
-        ],
-      }),
-    round: (item) =>
-      void openDialog(i18n, {
-        name: 'round',
-        title: i18n.t('round_title', { n: item.round + 1 }),
-        body: [el('p', null, i18n.t(isWritten(item) ? 'round_text_written' : 'round_text', { n: item.round }))],
-        answers: [
-          { act: 'cancel', label: i18n.t('cancel') },
-          {
-            act: 'round-sure',
-            label: i18n.t('round_sure'),
-            tone: isWritten(item) ? 'plain' : 'act',
-            run: () => newRound(item),
-          },
-          ...(isWritten(item) && canReopen(item) ? [continuing(item)] : []),
-        ],
-      }),
+    reopen: keepingPlan(
+      (item) =>
+        void openDialog(i18n, {
+          name: 'reopen',
+          title: i18n.t('reopen_title'),
+          body: [el('p', null, i18n.t('reopen_text'))],
+          answers: [
+            { act: 'cancel', label: i18n.t('cancel') },
+            {
+              act: 'reopen-sure',
+              label: i18n.t('reopen_sure'),
+              tone: 'danger',
+              run: () => void desk.commands.reopen(item),
+            },
+            { act: 'round-sure', label: i18n.t('act_round'), tone: 'act', run: () => newRound(item) },
+          ],
+        }),
+    ),
+    round: keepingPlan(
+      (item) =>
+        void openDialog(i18n, {
+          name: 'round',
+          title: i18n.t('round_title', { n: item.round + 1 }),
+          body: [el('p', null, i18n.t(isWritten(item) ? 'round_text_written' : 'round_text', { n: item.round }))],
+          answers: [
+            { act: 'cancel', label: i18n.t('cancel') },
+            {
+              act: 'round-sure',
+              label: i18n.t('round_sure'),
+              tone: isWritten(item) ? 'plain' : 'act',
+              run: () => newRound(item),
+            },
+            ...(isWritten(item) && canReopen(item) ? [continuing(item)] : []),
+          ],
+        }),
+    ),
   };
+
+  /** Warns first if another result would separate tracked projects from the plan. @param {(item: Item) => void} repeat */
+  function keepingPlan(repeat) {
+    return (/** @type {Item} */ item) =>
+      wouldOrphan(desk.state, item) ? openRepeatDialog(desk, key, () => repeat(item)) : repeat(item);
+  }
 
   /** The choice that keeps what was written. @param {Item} item @returns {import('./widgets/dialog.js').Answer} */
   function continuing(item) {

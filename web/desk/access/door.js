@@ -2,6 +2,7 @@
 // button that locks it stands with the room, and so does the way in for those who have no phone.
 
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
+import { canLock } from '../state/ui.js';
 import { setButtons } from '../widgets/button.js';
 
 /** @param {import('../state/context.js').Desk} desk @returns {import('../widgets/button.js').Button} */
@@ -28,13 +29,13 @@ export function createDoorStrip(desk) {
     root,
     update() {
       const { locked, rush, full } = desk.state.room;
-      const is = full ? 'full' : locked ? 'locked' : rush ? 'rush' : null;
+      const is = full ? 'full' : locked ? 'locked' : rush && canLock(desk.state) ? 'rush' : null;
       setShown(root, is !== null);
       setAttr(root, 'data-door', is);
       if (full) setText(text, i18n.t('door_full', { all: full.connected, most: full.largest, from: full.from }));
       else if (locked) setText(text, i18n.t('door_locked'));
       else if (rush) setText(text, i18n.t('door_rush', { n: rush.voters, seconds: rush.seconds }));
-      setButtons(row, [lockButton(desk)]);
+      setButtons(row, canLock(desk.state) ? [lockButton(desk)] : []);
     },
   };
 }
@@ -56,7 +57,7 @@ export function createDoor(desk) {
     update() {
       const { room, pages } = desk.state;
       setButtons(root, [
-        ...(room.locked || room.rush || room.full
+        ...(room.locked || room.rush || room.full || !canLock(desk.state)
           ? []
           : [{ ...lockButton(desk), tone: /** @type {const} */ ('quiet') }]), // else the strip has it
         ...(pages?.tablet ? [tabletButton(desk)] : []),

@@ -41,6 +41,7 @@ import { secrecyOf } from '../../shared/secrecy.js';
  * @property {import('../../shared/wire.js').Secrecy} secrecy
  * @property {''|'cards'} as how texts that people write are shown; '' is a cloud
  * @property {string} carries the vote whose outcome becomes the options; '' for none
+ * @property {boolean} [cards] without a number of eligible voters, a quorum counts the voting cards
  * @property {boolean | null} decides whether it adopts anything; null: as its kind usually does
  */
 /** @typedef {(text: T | undefined) => string} Pick the words that the facilitator sees */
@@ -188,7 +189,7 @@ export function voteOf(draft, id, item, pick, suffix = suffixFor(item)) {
   const bare = kept.find((line) => line.cost === null);
   if (hasCosts(kind) && bare) wrong.push(wrongCost(bare));
   // Of a list that is still to grow nobody knows how long it will be.
-  const around = { item, many: waits ? Infinity : kept.length, pick, point, reviser };
+  const around = { item, many: waits ? Infinity : kept.length, pick, point, reviser, cards: draft.cards };
   const { params, wrong: of_rule } = paramsOf(kind, { ...rulesOf(draft, pick), ...draft.electorate }, around);
   if (hasCosts(kind))
     params.costs = Object.fromEntries(options.map((option, index) => [option.id, wireCost(kept[index].cost ?? '0')]));

@@ -22,7 +22,7 @@ import { createReviser } from './revision.js';
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../../shared/wire.js').T} T */
 /** @typedef {{name: string, low: string, high: string}} AxisWords */
-/** @typedef {{item: Item | null, pick: Pick, point: import('../paste/costs.js').Point, reviser?: Reviser}} Around `point`: the sign before a fraction in the costs */
+/** @typedef {{item: Item | null, pick: Pick, point: import('../paste/costs.js').Point, reviser?: Reviser, cards?: boolean}} Around `point`: the sign before a fraction in the costs */
 /** @typedef {import('./revision.js').Reviser} Reviser */
 
 /** @param {Kind} kind @param {Pick} pick @returns {Values} of a new vote */
@@ -46,6 +46,7 @@ export function valuesOf(kind, params, pick) {
       if (type === 'lines') return [name, gradeLines(value ?? [], pick)];
       if (type === 'axes') return [name, axesWords(value ?? FIRST_AXES, pick)];
       if (type === 'categories') return [name, categoryRows(value ?? [], pick)];
+      if (name === 'eligible' && value === 'cards') return [name, null];
       if (type === 'word') return [name, value ?? ''];
       if (type === 'bands') return [name, (value ?? []).join('\n')];
       if (type === 'money') return [name, value === undefined ? null : String(value)];
@@ -87,7 +88,7 @@ function axesWords(axes, pick) {
  * @param {Kind} kind @param {Values} values @param {Around & {many: number}} around `many` options
  * @returns {{params: Record<string, any>, wrong: Wrong[]}}
  */
-export function paramsOf(kind, values, { item, many, pick, point, reviser }) {
+export function paramsOf(kind, values, { item, many, pick, point, reviser, cards }) {
   const fields = [...kind.fields, ...ELECTORATE],
     own = new Set(fields.map((field) => field.name)),
     same = item?.method === kind.method;
@@ -105,6 +106,7 @@ export function paramsOf(kind, values, { item, many, pick, point, reviser }) {
     const value = valueOf(field, values[field.name], wrong, { item: same ? item : null, pick, point, reviser });
     if (value !== undefined && value !== '' && value !== field.plain) params[field.name] = value;
   }
+  if (item?.params?.eligible === 'cards' || (cards && params.quorum !== undefined)) params.eligible ??= 'cards';
   if (String(params.completion).startsWith('add1') && typeof values.budget === 'string')
     params.increment = stepOf(String(params.budget));
   if (wrong.length === 0) wrong.push(...contradictions(kind, params, many));

@@ -29,6 +29,7 @@ import { createReviser, oneLine } from './revision.js';
  * @property {string} [signs] who signs, one a line
  * @property {string} [logo] a PNG as a data address
  * @property {import('../images/image_draft.js').ImageDraft[]} logos
+ * @property {boolean} [self_paced] it is a survey
  * @property {string} accent as typed; empty for the default colour
  * @property {Record<string, boolean>} [same] whether a rewritten line is still the same entry, where the facilitator said so
  */
@@ -66,6 +67,7 @@ export function headDraft(head, pick) {
     same: {},
     logo: head.letterhead?.logo ?? '',
     logos: (head.branding?.logos ?? []).map((logo) => imageDraft(logo, pick)),
+    self_paced: head.self_paced === true,
     accent: head.branding?.accent ?? '',
   };
 }
@@ -79,6 +81,7 @@ export const agendaFields = (head) => ({
     digits: head?.digits ?? 'latn',
     group_limit: head?.group_limit ?? LIMIT,
     group_required: head?.group_required !== false,
+    ...(head ? { self_paced: head.self_paced === true } : {}),
     ...(head?.admission === 'cards' ? { admission: head.admission } : {}),
   },
   letterhead: head?.letterhead ?? {},
@@ -129,6 +132,7 @@ export function headOf(draft, old, pick, suffix = old ? randomSuffix() : '') {
     digits: draft.digits,
     group_limit: limit,
     group_required: draft.required,
+    ...(old ? { self_paced: draft.self_paced === true } : {}),
   };
   const now = { title, languages: draft.languages, groups, settings, letterhead, branding };
   return { what: changedFields(now, agendaFields(old)), wrong, notices: reviser.notices };

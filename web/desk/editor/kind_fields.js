@@ -14,10 +14,11 @@ import { createMethodPicker } from './method_picker.js';
 
 /**
  * @param {I18n} i18n @param {Draft} draft @param {import('./draft.js').Pick} pick @param {() => void} onChange
+ * @param {string[]} [barred] methods that are not offered
  */
-export function createKindFields(i18n, draft, pick, onChange) {
+export function createKindFields(i18n, draft, pick, onChange, barred = []) {
   let drawn = '';
-  const picker = createMethodPicker(i18n, draft, onChange);
+  const picker = createMethodPicker(i18n, draft, onChange, barred);
   const fields = el('div', { class: 'rule-fields' });
   const root = el(
     'section',
@@ -59,6 +60,7 @@ export function createKindFields(i18n, draft, pick, onChange) {
         { class: 'rule-more', open: more.some(([field, own]) => own[field.name] !== field.first) },
         el('summary', null, i18n.t('more_rules')),
         el('div', { class: 'row rule-row' }, ...more.map(([field, own]) => fieldOf(field, own))),
+        draft.cards && el('p', { class: 'small soft' }, i18n.t('eligible_cards')),
       ),
     );
   }

@@ -25,11 +25,15 @@ const OTHER_FAMILIES = FAMILIES.map(({ family, kinds }) => ({
   methods: kinds.map(({ method }) => method).filter((method) => !COMMON_METHODS.includes(method)),
 }));
 
-/** @param {import('../../shared/i18n.js').I18n} i18n @param {import('./draft.js').Draft} draft @param {() => void} onChange */
-export function createMethodPicker(i18n, draft, onChange) {
-  const familyOf = () => OTHER_FAMILIES.find(({ methods }) => methods.includes(draft.method));
-  let listed = familyOf() ?? OTHER_FAMILIES[0];
-  const tabs = OTHER_FAMILIES.map((each) =>
+/** @param {import('../../shared/i18n.js').I18n} i18n @param {import('./draft.js').Draft} draft @param {() => void} onChange @param {string[]} barred methods that are not offered */
+export function createMethodPicker(i18n, draft, onChange, barred) {
+  const families = OTHER_FAMILIES.map(({ family, methods }) => ({
+    family,
+    methods: methods.filter((method) => !barred.includes(method)),
+  })).filter(({ methods }) => methods.length > 0);
+  const familyOf = () => families.find(({ methods }) => methods.includes(draft.method));
+  let listed = familyOf() ?? families[0];
+  const tabs = families.map((each) =>
     el(
       'button',
       {
@@ -104,7 +108,7 @@ export function createMethodPicker(i18n, draft, onChange) {
   return {
     root,
     update() {
-      for (const [index, tab] of tabs.entries()) setAttr(tab, 'aria-pressed', String(OTHER_FAMILIES[index] === listed));
+      for (const [index, tab] of tabs.entries()) setAttr(tab, 'aria-pressed', String(families[index] === listed));
       for (const radio of root.querySelectorAll('input')) {
         radio.checked = radio.value === draft.method;
         setAttr(/** @type {Element} */ (radio.parentElement), 'data-chosen', radio.checked);

@@ -163,7 +163,7 @@ export function openSlideForm(desk, item) {
 
   function update() {
     setShown(swot_switch, !draft.has_questions);
-    setShown(questions_switch, !draft.swot);
+    setShown(questions_switch, !draft.swot && (draft.has_questions || !desk.state.workshop?.self_paced));
     setShown(questions_field, draft.has_questions);
     setShown(image_field, !draft.swot && (!draft.has_questions || draft.image.image !== null));
     image.update(draft.image);

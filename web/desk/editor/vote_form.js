@@ -23,6 +23,7 @@ import { createRevisionNotices } from './revision_notices.js';
 import { createSecrecyFields } from './secrecy_fields.js';
 import { createSketch } from './sketch.js';
 import { createThreadFields } from './thread_fields.js';
+import { QUESTIONS_MAX, isSurvey, surveyQuestions } from '../survey/survey.js';
 import { currentItem } from '../state/ui.js';
 import { hasTooFewToOpen } from '../state/warnings.js';
 
@@ -42,6 +43,16 @@ export function openVoteForm(desk, old, after) {
     item ? draftOf(item, pick) : blank(),
   );
   const { draft } = begun;
+  draft.cards = desk.state.workshop?.admission === 'cards' || item?.params?.eligible === 'cards';
+  const in_survey = isSurvey(desk.state);
+  if (in_survey && is_new && surveyQuestions(desk.state).length >= QUESTIONS_MAX) {
+    desk.notices.refuse(i18n.t('survey_full', { most: QUESTIONS_MAX }));
+    return;
+  }
+  if (in_survey && is_new) {
+    Object.assign(draft, { live: false, batch: null, carries: '', seconds: 0, decides: draft.decides ?? false });
+    if (draft.method === 'sheets') draft.method = blank().method;
+  }
   // `item` differs from this where it brings options that were carried over and still need costs.
   const saved = is_new ? undefined : desk.state.items[id],
     suffix = suffixFor(saved);
@@ -95,7 +106,9 @@ export function openVoteForm(desk, old, after) {
   });
   list.value = draft.text;
   const reading = createReadingFields(i18n, draft, update);
-  const others = itemsInOrder(desk.state).filter(({ kind, id: other }) => kind === 'vote' && other !== id),
+  const others = itemsInOrder(desk.state).filter(
+      ({ kind, id: other }) => kind === 'vote' && other !== id && !in_survey,
+    ),
     thread = createThreadFields(i18n, draft, others, update);
   const revisions = createRevisionNotices(i18n, draft.same, update);
   const list_label = el('label', { for: list.id }),
@@ -112,7 +125,7 @@ export function openVoteForm(desk, old, after) {
   const weighted = isWeighted(item, desk.state.workshop?.groups ?? []);
   const secrecy = createSecrecyFields(i18n, draft, { locked: isSecrecyLocked(item), weighted }, update);
   const display = createDisplayFields(i18n, draft, { limit: desk.state.workshop?.group_limit ?? 1, weighted }, update);
-  const kinds = createKindFields(i18n, draft, pick, update);
+  const kinds = createKindFields(i18n, draft, pick, update, in_survey ? ['sheets'] : []);
   const about = createAboutFields(i18n, draft, itemsInOrder(desk.state), update);
   const images = createOptionImages(desk, draft, () => {
     update();
@@ -176,7 +189,7 @@ export function openVoteForm(desk, old, after) {
           'div',
           { class: 'vote-write' },
           session.root,
-          display.root,
+          !in_survey && display.root,
           el('div', { class: 'field field-question' }, el('label', { for: question.id }, i18n.t('question')), question),
           list_field,
           revisions.root,
@@ -185,24 +198,25 @@ export function openVoteForm(desk, old, after) {
           thread.as,
           decides,
           secrecy.root,
-          el('div', { class: 'field-switches' }, shuffle, countdown, closes),
+          el('div', { class: 'field-switches' }, shuffle, !in_survey && countdown, !in_survey && closes),
           about.root,
         ),
         sketch.root,
       ),
     ],
-    answers: !is_new
-      ? [{ act: 'save', label: i18n.t('save'), tone: 'act', run: () => submit(false) }]
-      : [
-          { act: 'discard', label: i18n.t('discard'), run: discard },
-          { act: 'save', label: i18n.t('save_vote'), run: () => submit(false) },
-          { act: 'save-open', label: i18n.t('save_open'), tone: 'act', run: () => submit(true) },
-        ],
+    answers:
+      !is_new || in_survey
+        ? [{ act: 'save', label: i18n.t('save'), tone: 'act', run: () => submit(false) }]
+        : [
+            { act: 'discard', label: i18n.t('discard'), run: discard },
+            { act: 'save', label: i18n.t('save_vote'), run: () => submit(false) },
+            { act: 'save-open', label: i18n.t('save_open'), tone: 'act', run: () => submit(true) },
+          ],
   });
   dialog.addEventListener('keydown', (event) => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
-    submit(is_new);
+    submit(is_new && !in_survey);
   });
   const discards = dialog.querySelector('[data-act="discard"]'),
     foot = wrong.parentElement;

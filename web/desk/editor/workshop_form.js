@@ -3,6 +3,7 @@
 import { el, setAttr, setText } from '../../shared/dom.js';
 import { createBegun } from './begun.js';
 import { openDialog } from '../widgets/dialog.js';
+import { QUESTIONS_MAX, isSurvey, surveyQuestions, unfitForSurvey } from '../survey/survey.js';
 import { createEditSession } from './edit_session.js';
 import { agendaFields, changedFields, headDraft, headOf } from './head_draft.js';
 import { createHeadFields, createTitleField } from './head_fields.js';
@@ -29,6 +30,8 @@ export function openWorkshopForm(desk) {
     untouched,
     commands(merged, current) {
       const what = changedFields(merged, current);
+      // Left out, the setting keeps its value. Naming it would raise the log's version for nothing.
+      if (what.settings && what.settings.self_paced === current.settings.self_paced) delete what.settings.self_paced;
       return Object.keys(what).length > 0 ? [{ do: 'agenda', what }] : [];
     },
     problem: wrong,
@@ -36,6 +39,18 @@ export function openWorkshopForm(desk) {
   });
   const isChosen = (/** @type {string} */ id) =>
     (room.groups ?? []).some((group) => group.id === id && group.voters > 0);
+  const has_begun = room.voters > 0 || surveyQuestions(desk.state).some(({ settled }) => settled);
+  const survey = el('input', {
+    type: 'checkbox',
+    checked: draft.self_paced,
+    disabled: has_begun,
+    'data-field': 'self-paced',
+    onchange() {
+      draft.self_paced = survey.checked;
+      keep();
+    },
+  });
+  if (has_begun) survey.checked = draft.self_paced = isSurvey(desk.state);
   const { dialog, close } = openDialog(i18n, {
     name: 'workshop',
     title: i18n.t('workshop_form'),
@@ -44,6 +59,12 @@ export function openWorkshopForm(desk) {
       session.root,
       el('div', { class: 'field' }, el('label', { for: title.id }, i18n.t('workshop_title')), title),
       createHeadFields(i18n, draft, isChosen, keep, desk.images),
+      el(
+        'div',
+        null,
+        el('label', { class: 'check' }, survey, el('span', null, i18n.t('survey_setting'))),
+        el('p', { class: 'small soft' }, i18n.t('survey_setting_about')),
+      ),
       revisions.root,
     ],
     answers: [{ act: 'save', label: i18n.t('save'), tone: 'act', run: submit }],
@@ -64,7 +85,9 @@ export function openWorkshopForm(desk) {
     const at = /** @type {HTMLElement | null} */ (dialog.querySelector('[aria-invalid]'));
     at?.closest('details')?.setAttribute('open', '');
     at?.focus();
-    if (mistakes.length === 0) send(what);
+    const unfit = draft.self_paced && mistakes.length === 0 && unfitForSurvey(desk.state);
+    if (unfit) setText(wrong, i18n.t('survey_unfit', { title: i18n.pick(unfit.title).text, most: QUESTIONS_MAX }));
+    else if (mistakes.length === 0) send(what);
     return false;
   }
 

@@ -152,7 +152,7 @@ export function isCarried(state, item) {
 
 /** Whether the next step after a vote is to carry on: something was decided or is to be asked, and no ballot has it yet. @param {State} state @param {Item} item */
 export function isToCarry(state, item) {
-  if (item.kind !== 'vote' || item.status !== 'closed') return false;
+  if (item.kind !== 'vote' || item.status !== 'closed' || state.workshop?.self_paced) return false;
   const round = standingRound(item),
     votes = itemsInOrder(state);
   const is_done = isCarried(state, item);

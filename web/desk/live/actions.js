@@ -10,6 +10,9 @@ import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { ballotOf, ballotsFor, carriesNext, isCut, needsCosts, outcomesOf } from '../ideas/carry.js';
 import { takesHands } from './hands.js';
 import { mergesNext } from '../ideas/merge_step.js';
+import { hasProgress } from '../projects/progress.js';
+import { isSurvey } from '../survey/survey.js';
+import { surveyStep } from '../survey/survey_panel.js';
 import { missingWords, turnoutOf } from '../state/turnout.js';
 import { nextStep } from '../state/steps.js';
 import { canReopen, canSort, hasBallots, isArmed, isCarrying, isWritten, roundOf } from '../state/ui.js';
@@ -23,6 +26,8 @@ import { hasTooFewToClose, hasTooFewToOpen } from '../state/warnings.js';
 /** The natural step. @param {Desk} desk @param {Item | null} item @returns {Button | null} */
 export function primary(desk, item) {
   const { i18n, state, ui, commands } = desk;
+  const of_survey = surveyStep(desk);
+  if (of_survey) return of_survey;
   if (ui.carry?.meant && isCarrying(state, ui)) return { ...taking(desk, ui.carry), id: 'primary', cap: 'Space' };
   const next = nextStep(
     item,
@@ -139,7 +144,7 @@ function taking(desk, carry) {
 /** The other steps of a vote. @param {Desk} desk @param {Item | null} item @returns {Button[]} */
 export function others(desk, item) {
   const { i18n, ui, commands } = desk;
-  if (item?.kind !== 'vote') return [];
+  if (item?.kind !== 'vote' || surveyStep(desk)) return [];
   /** @type {Button[]} */
   const row = [];
   if (ui.carry && isCarrying(desk.state, ui))
@@ -184,7 +189,7 @@ export function others(desk, item) {
       expanded: ui.timing,
       run: () => desk.change({ timing: !ui.timing }),
     });
-  if (takesHands(item))
+  if (takesHands(desk.state, item))
     row.push({
       act: 'hands',
       label: i18n.t('act_hands'),
@@ -204,8 +209,9 @@ export function others(desk, item) {
       cap: 'J',
       run: () => commands.run('sort'),
     });
-  if (item.status === 'closed') {
-    if (canReopen(item))
+  if (item.status === 'closed' && !isSurvey(desk.state)) {
+    const is_tracked = hasProgress(desk.state, item);
+    if (canReopen(item) && !is_tracked)
       row.push({
         act: 'open-again',
         label: i18n.t(verbOf(item, 'open_again')),
@@ -214,7 +220,7 @@ export function others(desk, item) {
         run: () => reopen(desk, item),
       });
     // A new round starts with empty sheets, so group work has it only when it cannot be continued.
-    if (!isByTables(item) || !canReopen(item))
+    if (!is_tracked && (!isByTables(item) || !canReopen(item)))
       row.push({ act: 'round', label: i18n.t('act_round'), icon: 'round', run: () => desk.dialogs.round(item) });
     if (next !== 'carry' && outcomesOf(desk.state, item, standingRound(item)).outcomes.length > 1)
       row.push({ act: 'carry', label: carryLabel(desk, item), icon: 'vote', run: () => commands.carry(item) });

@@ -9,6 +9,7 @@ import { ruleParts } from '../../shared/rules.js';
 import { badgeText } from '../../shared/secrecy.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { agendaRows, deckName, moveRowActs, pageNumber, pagesOf } from '../deck/decks.js';
+import { trackButtons } from '../projects/progress_view.js';
 import { createQuestionsPane, labelWithPending } from '../questions/questions_pane.js';
 import { setButtons } from '../widgets/button.js';
 import { isShown, isWaitingForOptions } from '../state/steps.js';
@@ -70,6 +71,7 @@ export function createAgenda(desk) {
       { act: 'new-slide', label: i18n.t('new_slide'), icon: 'slide', tone: 'quiet', run: desk.dialogs.newSlide },
       { act: 'import-deck', label: i18n.t('deck_import'), icon: 'stack', tone: 'quiet', run: desk.dialogs.importDeck },
       { act: 'workshop', label: i18n.t('workshop_form'), icon: 'pencil', tone: 'quiet', run: desk.dialogs.workshop },
+      ...trackButtons(desk),
     ]);
     if (current && side === 'agenda' && current.id !== shown_id) {
       shown_id = current.id;

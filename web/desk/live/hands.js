@@ -7,8 +7,9 @@ import { currentItem, roundOf } from '../state/ui.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
 
-/** Whether hands can be counted for it now. @param {Item | null} item */
-export const takesHands = (item) => item?.method === 'plurality' && item.status === 'open';
+/** Whether hands can be counted for it now. @param {import('../../shared/store.js').State} state @param {Item | null} item */
+export const takesHands = ({ workshop }, item) =>
+  item?.method === 'plurality' && item.status === 'open' && workshop?.admission !== 'cards';
 
 /** @param {import('../state/context.js').Desk} desk @returns {import('../state/context.js').Part} */
 export function createHands(desk) {
@@ -76,7 +77,7 @@ export function createHands(desk) {
 
   function update() {
     const item = currentItem(desk.state, desk.ui),
-      is_on = desk.ui.counting && takesHands(item);
+      is_on = desk.ui.counting && takesHands(desk.state, item);
     setShown(root, is_on);
     if (!item || !is_on) {
       was_on = false;

@@ -5,7 +5,7 @@ import { asItStands, createAnnulledNote } from '../../shared/annulled.js';
 import { createBars } from '../../shared/bars.js';
 import { categoriesOf } from '../../shared/categories.js';
 import { createDecision, hasVerdict } from '../../shared/decision.js';
-import { el, keyed, setAttr, setShown, setText } from '../../shared/dom.js';
+import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
 import { createExplainedList } from '../../shared/explained_list.js';
 import { createGroupTable } from '../../shared/group_table.js';
 import { barsOf } from '../../shared/in_words.js';
@@ -51,6 +51,7 @@ export function createLive(desk) {
     annulled = createAnnulledNote(i18n),
     hidden = el('p', { class: 'soft small' }),
     sealed = el('p', { class: 'sealed', 'data-part': 'sealed' }, i18n.t('secret_waits'));
+  const common_ground = el('div', { class: 'sealed common-ground', 'data-part': 'common-ground' });
   const why_details = el('details', { class: 'rule-more' }, el('summary', null, i18n.t('how_counted')), why.root);
   const root = el(
     'section',
@@ -67,6 +68,7 @@ export function createLive(desk) {
     sealed,
     hidden,
     decision.root,
+    common_ground,
     untold,
     bars.root,
     grid.root,
@@ -149,7 +151,17 @@ export function createLive(desk) {
     ideas.update(item, tally, !ui.hidden && !has_categories);
     board.update(item, tally, !ui.hidden);
     covers.update(item, tally, !ui.hidden);
-    why.update(shown && !by_group ? tally?.explained : null);
+    const { common, divides, ...explained } = tally?.explained ?? { how: '' };
+    const sentences = shown ? [common, divides].flatMap((text) => (text ? [i18n.pick(text)] : [])) : [];
+    keyed(
+      common_ground,
+      sentences,
+      ({ text }) => text,
+      () => el('p'),
+      setWords,
+    );
+    setShown(common_ground, sentences.length > 0);
+    why.update(shown && !by_group && tally?.explained ? explained : null);
     setShown(why_details, !why.root.hidden);
     keyed(
       remarks,

@@ -14,6 +14,8 @@ import { createCarryView } from '../ideas/carry_view.js';
 import { createCountdown } from '../widgets/countdown.js';
 import { createDeckStrip } from '../deck/deck_strip.js';
 import { createQuestionSlide } from '../questions/question_slide.js';
+import { isSurvey } from '../survey/survey.js';
+import { createSurveyPanel, surveyStep } from '../survey/survey_panel.js';
 import { createPresenter } from './presenter.js';
 import { createHands } from './hands.js';
 import { createLive } from './live.js';
@@ -57,6 +59,7 @@ export function createNow(desk) {
     preview = createPreview(desk),
     carry = createCarryView(desk),
     presenter = createPresenter(desk),
+    survey = createSurveyPanel(desk),
     deck = createDeckStrip(desk),
     questions = createQuestionSlide(desk);
   const empty = el(
@@ -80,6 +83,7 @@ export function createNow(desk) {
     turnout,
     channels,
     acts,
+    survey.root,
     warning.root,
     weights,
     carry.root,
@@ -106,7 +110,7 @@ export function createNow(desk) {
     for (const part of [head, turnout, channels, acts, weights, words]) setShown(part, item !== null);
     setShown(empty, item === null);
     setAttr(root, 'data-item-now', item?.id ?? null);
-    for (const part of [wall, warning, carry, countdown, hands, live, preview, presenter, deck, questions])
+    for (const part of [wall, warning, carry, countdown, hands, live, preview, presenter, deck, questions, survey])
       part.update();
     setAttr(body, 'data-carrying', isCarrying(state, desk.ui));
     if (!item) {
@@ -148,7 +152,7 @@ export function createNow(desk) {
       items,
     } = desk.state;
     const other = on !== null && on !== item.id ? items[on] : null;
-    setShown(away, other !== null && ['item', 'groups', 'questions'].includes(view));
+    setShown(away, other !== null && !surveyStep(desk) && ['item', 'groups', 'questions'].includes(view));
     if (!other) return;
     setText(away_text, i18n.t('looking_ahead', { title: i18n.pick(other.title).text }));
     setButtons(away_row, [
@@ -180,7 +184,8 @@ export function createNow(desk) {
     setText(seen, i18n.t(verbOf(item, item.revealed ? 'results_seen' : 'results_unseen')));
     setAttr(seen, 'data-seen', item.revealed);
     setShown(seen, vote && item.status !== 'waiting');
-    const ends = item.status === 'open' && item.ends !== undefined ? item.ends - desk.clock() : null;
+    const ends =
+      item.status === 'open' && item.ends !== undefined && !isSurvey(desk.state) ? item.ends - desk.clock() : null;
     setText(left, ends === null ? '' : ends > 0 ? i18n.clock(ends) : i18n.t('time_over'));
     setAttr(left, 'data-near', ends !== null && ends <= 10000);
     setShown(left, ends !== null);

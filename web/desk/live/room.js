@@ -22,6 +22,7 @@ export function createRoom(desk) {
     meter = el('span', { class: 'meter' }, el('span', { class: 'meter-fill' }));
   const missing = el('p', { class: 'soft small' }),
     channels = el('p', { class: 'small', 'data-part': 'channels' }),
+    cards = el('p', { class: 'small', 'data-part': 'cards' }),
     late = el('p', { class: 'small late' });
   const groups = el('ul', { class: 'group-list' });
   const unrecorded = el('p', { class: 'soft small', 'data-part': 'unrecorded' }, i18n.t('secret_groups'));
@@ -47,6 +48,7 @@ export function createRoom(desk) {
       channels,
       missing,
       late,
+      cards,
     ),
     by_group,
     el(
@@ -86,6 +88,8 @@ export function createRoom(desk) {
     );
     setAttr(late, 'data-since', frozen ? since : null);
     setShown(late, frozen);
+    setText(cards, room.cards ? i18n.t('cards_in_use', room.cards) : '');
+    setShown(cards, room.cards !== undefined);
     const secret = secrecyOf(vote) === 'secret';
     setShown(unrecorded, secret);
     drawGroups(secret || isByTables(vote) ? null : vote); // how many are there of each group is all that is known then

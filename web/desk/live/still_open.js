@@ -10,6 +10,7 @@ import { isArmed } from '../state/ui.js';
 
 /** @param {import('../../shared/store.js').State} state */
 export function leftOpen(state) {
+  if (state.workshop?.self_paced) return [];
   return itemsInOrder(state).filter(({ id, status }) => status === 'open' && id !== state.stage.item);
 }
 

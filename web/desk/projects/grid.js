@@ -1,12 +1,18 @@
-// Every working group's projects and answers, live, with gaps marked. Pressing an answer opens its editor.
+// Every working group's projects and answers, live, with gaps marked. Pressing an answer opens its editor. Once the work has
+// ended, each project also has its status and news.
 
 import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
 import { LANGUAGES } from '../../shared/i18n.js';
+import { icon } from '../../shared/icons.js';
 import { inDigits } from '../../shared/numbers.js';
+import { nearby } from '../../shared/page_keys.js';
 import { setButtons } from '../widgets/button.js';
 import { openEditor } from './editor.js';
 import { answerLabel, answerText } from './fields.js';
 import { progressOf, tablesOf } from './model.js';
+import { latestNews } from './progress.js';
+import { openNewsDialog, openProgressDialog } from './progress_dialogs.js';
+import { createProgressRow, drawProgressRow } from './progress_view.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('./model.js').Place} Place */
@@ -17,11 +23,17 @@ import { progressOf, tablesOf } from './model.js';
 export function createProjectGrid(desk) {
   const { i18n } = desk;
   const progress = el('b', { 'data-part': 'progress' }),
-    list = el('ol', { class: 'project-tables' });
+    list = el('ol', { class: 'project-tables' }),
+    plan = el(
+      'a',
+      { class: 'head-link', target: '_blank', rel: 'noopener', 'data-act': 'open-plan' },
+      i18n.t('track_open'),
+      icon('out'),
+    );
   const root = el(
     'div',
     { class: 'project-grid' },
-    el('p', { class: 'small' }, progress, ' ', el('span', { class: 'soft' }, i18n.t('project_hint'))),
+    el('p', { class: 'small' }, progress, ' ', el('span', { class: 'soft' }, i18n.t('project_hint')), ' ', plan),
     list,
   );
   let editor = /** @type {ReturnType<typeof openEditor> | null} */ (null);
@@ -91,7 +103,10 @@ export function createProjectGrid(desk) {
       projects,
       ({ id }) => id,
       createProject,
-      (card, project) => drawProject(card, item, placeOf(project.id), project),
+      (card, project) => {
+        drawProject(card, item, placeOf(project.id), project);
+        drawProgress(card.children[2], placeOf(project.id), project, item.status === 'closed' && !annulled);
+      },
     );
   }
 
@@ -108,7 +123,25 @@ export function createProjectGrid(desk) {
         el('span', { class: 'row' }),
       ),
       el('div', { class: 'project-answers' }),
+      createProgressRow(i18n),
     );
+
+  /** @param {Element} node @param {Place} place @param {Project} project @param {boolean} has_ended the work, at a table that counts */
+  function drawProgress(node, place, project, has_ended) {
+    setShown(node, has_ended && !project.hidden && project.answers.some(({ text, hidden }) => text && !hidden));
+    drawProgressRow(node, desk, project);
+    /** @param {string} act @param {string} label @param {typeof openNewsDialog} open @returns {import('../widgets/button.js').Button} */
+    const button = (act, label, open) => ({
+      act,
+      label: i18n.t(label),
+      tone: 'quiet',
+      run: () => (editor = open(desk, place)),
+    });
+    setButtons(node.children[3], [
+      ...(latestNews(project) ? [button('project-news', 'track_latest', openNewsDialog)] : []),
+      { ...button('project-progress', 'track_update', openProgressDialog), tone: 'plain' },
+    ]);
+  }
 
   /** @param {Element} node @param {Item} item @param {Place} place @param {Project} project */
   function drawProject(node, item, place, project) {
@@ -176,6 +209,9 @@ export function createProjectGrid(desk) {
       editor?.update();
       setShown(root, item !== null);
       if (!item) return;
+      const { stage, join } = desk.state;
+      setAttr(plan, 'href', nearby(join?.plan?.url));
+      setShown(plan, stage.plan === true && join?.plan !== undefined);
       const { all, incomplete } = progressOf(desk.state, item, round);
       setText(progress, i18n.t('project_progress', { done: all - incomplete, all }));
       keyed(

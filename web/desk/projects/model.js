@@ -13,7 +13,7 @@ import { isByTables, questionsOf } from '../../shared/projects.js';
  * @property {Record<string, string>} translations
  * @property {boolean} hidden on its own, not as part of a hidden project
  */
-/** @typedef {{id: string, number: number, base: number, hidden: boolean, answers: Answer[], gaps: number}} Project */
+/** @typedef {{id: string, number: number, base: number, hidden: boolean, answers: Answer[], gaps: number, timeline: import('./progress.js').Update[]}} Project */
 /** @typedef {{id: string, theme: import('../../shared/wire.js').T, annulled: boolean, projects: Project[], next: string | null}} Table `next`: the id of one more project, if there is room */
 /** @typedef {{item: string, round: number, project: string}} Place */
 
@@ -29,6 +29,7 @@ export function projectAt(state, { item, round, project: id }) {
     corrected = {},
     translations = {},
     hidden,
+    timeline = [],
   } = state.projects[`${item}/${round}`]?.[id] ?? UNWRITTEN;
   const answers = questionsOf(state.items[item]).map((name) => ({
     name,
@@ -45,6 +46,7 @@ export function projectAt(state, { item, round, project: id }) {
     hidden: hidden === true,
     answers,
     gaps: answers.filter(({ text }) => text === '').length,
+    timeline,
   };
 }
 

@@ -24,6 +24,16 @@ export function answersOf(who, count, item, texts, year) {
 }
 
 /**
+ * In a survey, one participant in five stops part of the way through, and one question in ten is skipped.
+ * @param {Participant} who @param {number} place of the question, from 0 to 1 @param {Item} item @param {Ballot[]} answers
+ * @returns {Ballot[]}
+ */
+export function surveyAnswers({ token }, place, item, answers) {
+  if (fraction(token, 'stops') < 0.2 * place) return [];
+  return fraction(token, item.id, 'skips') < 0.1 ? [{}] : answers;
+}
+
+/**
  * @param {Participant} who @param {Item} item @param {number} place of the table @param {SampleTexts} texts @param {number} year
  * @returns {import('../../shared/wire.js').Project}
  */

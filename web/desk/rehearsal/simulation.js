@@ -5,7 +5,7 @@ import { randomId } from '../../shared/random_id.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { openStorage } from '../../shared/storage.js';
 import { HELLO, REST, SUBPROTOCOL } from '../../shared/wire.js';
-import { answersOf } from './answers.js';
+import { answersOf, surveyAnswers } from './answers.js';
 import { fraction, groupOf } from './ballots.js';
 import { questionMessages } from './questions.js';
 
@@ -99,7 +99,10 @@ export function createSimulation(code, i18n, getState) {
     const work = `${item.id}/${item.round}/${who.index}`;
     if (!isDue(work, THINKING_MS.least + THINKING_MS.spread * fraction(who.token, work))) return;
     due.set(work, Infinity);
-    for (const [n, ballot] of answersOf(who, count, item, sampleTexts(i18n), new Date().getFullYear()).entries()) {
+    const { order, workshop } = getState();
+    const all = answersOf(who, count, item, sampleTexts(i18n), new Date().getFullYear());
+    const answers = workshop?.self_paced ? surveyAnswers(who, order.indexOf(item.id) / order.length, item, all) : all;
+    for (const [n, ballot] of answers.entries()) {
       // The same id after a retry or a reload, so that the ballot is counted once.
       const id = `${who.token}-${item.round}-${n}-${Math.floor(fraction(item.id) * 2 ** 32)}`;
       void post(work, who, 'cast', { type: 'cast', id, item: item.id, round: item.round, ballot });
@@ -122,7 +125,7 @@ export function createSimulation(code, i18n, getState) {
     for (let index = 0; index < count && requests < REQUESTS_MAX; index += 1) {
       const who = participant(index);
       join(who);
-      for (const item of open) answer(who, item);
+      for (const item of open) if (requests < REQUESTS_MAX) answer(who, item);
       takePartInQuestions(who, questions);
     }
   }

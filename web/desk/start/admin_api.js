@@ -108,6 +108,8 @@ export function createAdminApi(i18n, admin_key) {
     remove: (code, again) => request(admin_key, `/${code}/delete`, JSON.stringify({ again })),
     /** @param {Access} workshop @returns {Promise<Record<string, unknown>>} */
     agenda: async (workshop) => (await asFacilitator(workshop, 'agenda.json')).json(),
+    /** @param {Access} workshop */
+    log: async (workshop) => (await asFacilitator(workshop, 'log.jsonl')).text(),
     /** @param {Access} workshop @param {object} agenda */
     replaceAgenda: (workshop, agenda) => asFacilitator(workshop, 'agenda.json', JSON.stringify(agenda)),
     /** @param {Access} workshop @param {string} path @param {string} ending of the file's name */

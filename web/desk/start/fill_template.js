@@ -11,7 +11,7 @@ const ELIGIBLE_MAX = 1_000_000;
 
 /**
  * An empty question or list keeps the template's own.
- * @param {{agenda: Agenda, fields: Field[]}} template @param {Record<Field, string>} typed
+ * @param {{agenda: Agenda, fields: Field[]}} template @param {Record<Field, string> & {cards?: boolean}} typed
  * @returns {{agenda: Agenda, wrong?: {at: Field, key: string}}}
  */
 export function fillTemplate({ agenda, fields }, typed) {
@@ -28,6 +28,10 @@ export function fillTemplate({ agenda, fields }, typed) {
     // A vote that adopts every option would decide nothing.
     if (typeof first.params?.seats === 'number')
       first.params = { ...first.params, seats: Math.min(first.params.seats, lines.length - 1) };
+  }
+  if (fields.includes('eligible') && typed.cards) {
+    first.params = { ...first.params, eligible: 'cards' };
+    return { agenda: { ...agenda, settings: { admission: 'cards' }, items: [first, ...agenda.items.slice(1)] } };
   }
   if (fields.includes('eligible')) {
     const eligible = Number(westernDigits(typed.eligible.trim()));

@@ -26,6 +26,7 @@ export function createNewWorkshopForm(i18n, api, is_first) {
     question: '',
     options: '',
     eligible: '',
+    cards: false,
   });
   const { draft } = saved;
   if (!draft.chosen) draft.languages = withFirst(i18n.lang, draft.languages);
@@ -139,10 +140,29 @@ export function createNewWorkshopForm(i18n, api, is_first) {
     return el('label', { class: 'field' }, el('span', null, i18n.t(`start_${name}`)), field);
   }
 
+  function cardsField() {
+    const box = el('input', {
+      type: 'checkbox',
+      checked: draft.cards,
+      'data-field': 'cards',
+      onchange() {
+        draft.cards = box.checked;
+        save();
+        showTemplate();
+        /** @type {HTMLElement | null} */ (root.querySelector('[data-field="cards"]'))?.focus();
+      },
+    });
+    return el('label', { class: 'check' }, box, el('span', null, i18n.t('start_cards')));
+  }
+
   function showTemplate() {
     const { agenda, fields } = template();
     title.placeholder = agenda.title ? nameOf(template()) : i18n.t('new_workshop_hint');
-    template_fields.replaceChildren(...fields.map(templateField));
+    const has_cards = fields.includes('eligible') && draft.cards;
+    template_fields.replaceChildren(
+      ...fields.filter((name) => name !== 'eligible' || !has_cards).map(templateField),
+      ...(fields.includes('eligible') ? [cardsField()] : []),
+    );
     settings.open = (is_first && !agenda.title) || draft.groups.some(({ name }) => name !== '');
     setText(problem, '');
   }
@@ -154,8 +174,11 @@ export function createNewWorkshopForm(i18n, api, is_first) {
     const keeps_title = agenda.title !== undefined && draft.title.trim() === '';
     const head = headOf(keeps_title ? { ...draft, title: nameOf(template()) } : draft, null, i18n.pick);
     const mistake = wrong ?? head.wrong[0];
-    if (!mistake)
-      return create(() => JSON.stringify({ ...agenda, ...head.what, ...(keeps_title && { title: agenda.title }) }));
+    const kept = {
+      ...(keeps_title && { title: agenda.title }),
+      ...(agenda.settings && { settings: Object.assign({}, head.what.settings, agenda.settings) }),
+    };
+    if (!mistake) return create(() => JSON.stringify({ ...agenda, ...head.what, ...kept }));
     setText(problem, i18n.t(mistake.key));
     const field = /** @type {HTMLElement | null} */ (root.querySelector(`[data-field="${mistake.at}"]`));
     if (settings.contains(field)) settings.open = true;

@@ -6,10 +6,11 @@ import formal_decision from '../../../server/agendas/formal-decision.json';
 import participatory_budget from '../../../server/agendas/participatory-budget.json';
 import prioritise from '../../../server/agendas/prioritise.json';
 import quick_poll from '../../../server/agendas/quick-poll.json';
+import survey from '../../../server/agendas/survey.json';
 
 /** @typedef {import('../../shared/wire.js').T} T */
 /** @typedef {{title: T, options?: {id: string, text: T}[], params?: Record<string, unknown>}} TemplateItem */
-/** @typedef {{sawt: number, title?: T, items: TemplateItem[]}} Agenda */
+/** @typedef {{sawt: number, title?: T, settings?: object, items: TemplateItem[]}} Agenda */
 /** @typedef {'question' | 'options' | 'eligible'} Field of the template's first item */
 /** @typedef {{id: string, description: string, icon: import('../../shared/icons.js').Icon, agenda: Agenda, fields: Field[]}} Template */
 
@@ -33,5 +34,6 @@ export const TEMPLATES = [
     fields: ['question', 'eligible'],
   },
   { id: 'participatory-budget', description: 'about_budget', icon: 'board', agenda: participatory_budget, fields: [] },
+  { id: 'survey', description: 'about_survey', icon: 'pencil', agenda: survey, fields: [] },
   { id: 'blank', description: 'about_blank', icon: 'plus', agenda: { sawt: 1, items: [] }, fields: [] },
 ];

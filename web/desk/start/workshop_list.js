@@ -6,6 +6,7 @@ import { inDigits } from '../../shared/numbers.js';
 import { randomId } from '../../shared/random_id.js';
 import { openDiscardDialog, openKeepEditsDialog } from '../rehearsal/dialogs.js';
 import { openWorkshop, pageAddress } from './admin_api.js';
+import { COMPARED, openCompareDialog } from './compare_dialog.js';
 import { openAgendaDialog, openDeleteDialog, openDuplicateDialog } from './lifecycle_dialogs.js';
 
 /** @typedef {import('./admin_api.js').Listed} Listed */
@@ -19,6 +20,8 @@ export function createWorkshopList(page, workshops, shows_archived) {
   const list = (some) => el('ul', { class: 'lobby-list' }, ...some.map((one) => createRow(page, one)));
   const current = workshops.filter(({ archived }) => !archived),
     archived = workshops.filter((one) => one.archived);
+  const comparable = workshops.filter((one) => !one.rehearsal_of);
+  const onclick = () => openCompareDialog(i18n, page.api, comparable);
   return el(
     'section',
     { class: 'start-workshops' },
@@ -30,6 +33,12 @@ export function createWorkshopList(page, workshops, shows_archived) {
         { class: 'rule-more', 'data-part': 'archived', open: shows_archived },
         el('summary', { 'data-act': 'show-archived' }, i18n.t('archived_list', { count: archived.length })),
         list(archived),
+      ),
+    comparable.length >= COMPARED.least &&
+      el(
+        'p',
+        null,
+        el('button', { type: 'button', class: 'button', 'data-act': 'compare', onclick }, i18n.t('compare_workshops')),
       ),
   );
 }

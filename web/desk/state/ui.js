@@ -127,5 +127,8 @@ export const isCarrying = (state, ui) => ui.carry !== null && currentItem(state,
 /** Names an outcome that was not wanted on the next ballot. @param {Item} item */
 export const outcomeKey = (item) => `${item.id}/${standingRound(item)}`;
 
+/** With voting cards, the cards decide who can vote. A lock that is already set can be lifted. @param {State} state */
+export const canLock = ({ workshop, room }) => workshop?.admission !== 'cards' || room.locked === true;
+
 /** Whether this day comes to a plan: tables write down projects in it. @param {State} state */
 export const hasPlan = (state) => state.stage.plan === true || Object.values(state.items).some(isByTables);

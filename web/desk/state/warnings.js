@@ -32,7 +32,8 @@ export const hasTooFewToClose = (state, item) => isTooFew(state, item, tallyOf(s
 export function warningFor(state, item, closing) {
   const source = isWaitingForOptions(item) ? state.items[item.carries ?? ''] : undefined;
   if (source && needsAskingAgain(state, source)) return { kind: 'withheld', item: source };
-  if (item.kind !== 'vote') return null;
+  // A survey's respondents come after it opens, and the dialog that ends it has its own warning.
+  if (item.kind !== 'vote' || state.workshop?.self_paced) return null;
   const is_secret = item.secrecy === 'secret',
     has_withdrawn = item.status === 'waiting' && item.round === 1 && withdrawnOptions(state, item).length > 0;
   const kind =

@@ -171,3 +171,13 @@ test('on a Q&A slide, Next shows the top question until the limit or the last on
   });
   assert.equal(step({ questions_taken: 2 }, list, [items[0]]), null);
 });
+
+test('a vote keeps counting voting cards as its electorate, and a quorum counts them where there are cards', () => {
+  const eligibleOf = (draft, item) => voteOf(draft, 'logos', item, pick).what.params.eligible;
+  const by_cards = { ...logos, params: { eligible: 'cards' } };
+  assert.equal(eligibleOf(draftOf(by_cards, pick), by_cards), 'cards');
+  const quorum = { ...draftOf(logos, pick), electorate: { eligible: null, quorum: '1/2' } };
+  assert.equal(eligibleOf({ ...quorum, cards: true }, logos), 'cards');
+  assert.equal(eligibleOf({ ...quorum, cards: true, electorate: { eligible: 9, quorum: '1/2' } }, logos), 9);
+  assert.deepEqual(voteOf(quorum, 'logos', logos, pick).wrong, [{ at: 'eligible' }]);
+});

@@ -1,0 +1,44 @@
+// The progress that is recorded for the plan's projects after the day. Pure.
+
+import { isByTables } from '../../shared/projects.js';
+import { itemsInOrder } from '../../shared/store.js';
+
+/** @typedef {import('../../shared/store.js').State} State */
+/** @typedef {import('../../shared/wire.js').Item} Item */
+/** @typedef {import('./model.js').Project} Project */
+/** @typedef {{at: number, status: string, news?: string, translations?: Record<string, string>}} Update */
+
+export const STATUSES = ['not-started', 'in-progress', 'done', 'dropped'];
+
+/** @param {import('../../shared/i18n.js').I18n} i18n @param {string} status */
+export const statusText = (i18n, status) => i18n.t(`track_status_${status.replace('-', '_')}`);
+
+/** @param {Project} project */
+export const statusOf = ({ timeline }) => timeline[timeline.length - 1]?.status ?? STATUSES[0];
+
+/** The newest update that has news. @param {Project} project */
+export const latestNews = ({ timeline }) => timeline.filter((update) => update.news !== undefined).pop();
+
+/** @param {Project} project @param {string} today as YYYY-MM-DD */
+export function isOverdue(project, today) {
+  const by = project.answers.find(({ name, hidden }) => name === 'by' && !hidden)?.text;
+  return !!by && by < today.slice(0, by.length) && !['done', 'dropped'].includes(statusOf(project));
+}
+
+/** Whether any project of this group work has progress. @param {State} state @param {Item} item */
+export const hasProgress = (state, { id, rounds = [] }) =>
+  rounds.some(({ round }) => Object.values(state.projects[`${id}/${round}`] ?? {}).some((one) => one.timeline?.length));
+
+/** Statuses and overdue marks appear only once somebody has begun to record progress. @param {State} state */
+export const isTracked = (state) => itemsInOrder(state).some((item) => hasProgress(state, item));
+
+/** The finished group work whose projects can be tracked. @param {State} state */
+export const trackableItem = (state) =>
+  itemsInOrder(state).find((item) => isByTables(item) && item.status === 'closed');
+
+/** Whether tracked projects belong to this vote's winners, so that another result would separate them from the plan. @param {State} state @param {Item} vote */
+export const wouldOrphan = (state, vote) =>
+  itemsInOrder(state).some(
+    (item) =>
+      hasProgress(state, item) && item.options?.some(({ from = [] }) => from.some((source) => source.item === vote.id)),
+  );
