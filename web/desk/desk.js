@@ -14,7 +14,7 @@
 //                 addresses, copy-PAGE, visit-PAGE, open-stage, open-records, language, theme, full, keys, toggle-singles, dismiss, pane-NAME;
 //                 door-lock, door-unlock, late, late-sure, late-back, cover (with data-word), uncover, undo-cover;
 //                 sort-ideas, sort-join, sort-part, sort-part-text, sort-speak, sort-cover, sort-next, sort-back, sort-finish;
-//                 carry (what goes on the next ballot), carry-tick, carry-none, carry-all, carry-take, carry-pass; hands, tablet; as-cards, as-cloud;
+//                 carry (what goes on the next ballot), carry-tick, carry-none, carry-all, carry-take, carry-pass; hands, tablet, cards; as-cards, as-cloud;
 //                 merge-skip; project-add, project-hide, project-show, project-save, project-restore, project-translate,
 //                 project-hide-answer, project-mine, project-theirs; links; conflict-mine, conflict-theirs, same-entry, dismiss-wake,
 //                 remove-withdrawn;

@@ -133,6 +133,11 @@ export function createDialogs(desk, key, setSingles) {
       });
     },
     tablet: () => openTabletDialog(desk),
+    cards: () =>
+      void import('./cards/cards.js').then(
+        ({ openCards }) => openCards(desk, key),
+        () => desk.notices.refuse(i18n.t('no_answer')),
+      ),
     newVote: () => openVoteForm(desk),
     newSlide: () => openSlideForm(desk),
     importDeck: () => openImportDialog(desk),

@@ -61,6 +61,7 @@ export function createDoor(desk) {
           ? []
           : [{ ...lockButton(desk), tone: /** @type {const} */ ('quiet') }]), // else the strip has it
         ...(pages?.tablet ? [tabletButton(desk)] : []),
+        { act: 'cards', label: desk.i18n.t('voting_cards'), icon: 'qr', tone: 'quiet', run: desk.dialogs.cards },
       ]);
     },
   };

@@ -33,6 +33,7 @@
  * @property {() => void} keys
  * @property {() => void} addresses
  * @property {() => void} tablet
+ * @property {() => void} cards
  * @property {() => void} newVote
  * @property {() => void} newSlide
  * @property {() => void} importDeck
