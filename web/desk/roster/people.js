@@ -84,9 +84,9 @@ export function peopleIn(rows, { header, columns, groups }, known) {
       texts = [person.name, person.org, person.proxy];
     /** @type {[Flag, boolean][]} */
     const checks = [
-      ['blank', person.name === ''],
+      ['blank', !/[\p{L}\p{N}?]/u.test(person.name)],
       ['listed', listed.has(identity)],
-      ['org_only', own_name === '' && person.name !== ''],
+      ['org_only', columns.name !== undefined && own_name === '' && person.name !== ''],
       ['duplicate', person.name !== '' && seen.has(identity)],
       ['extra', header >= 0 && cells.slice(headings.length).some((text) => text !== '')],
       ['garbled', texts.some((text) => /\?{2}|\ufffd/u.test(text))],

@@ -132,6 +132,7 @@ test('every doubtful row is returned with its flag', () => {
     ['Two', 'F', '', 'spilled'],
     ['Listed', 'G', ''],
     ['Total: 11', '', ''],
+    ['---', '', ''],
   ]);
   const known = { rows: [{ card: 1, name: 'listed', org: 'g' }] };
   assert.deepEqual(flagsOf(text, known), [
@@ -147,6 +148,7 @@ test('every doubtful row is returned with its flag', () => {
     'extra',
     'listed',
     'total',
+    'blank',
   ]);
   assert.equal(peopleOf(readText(text), known, new Map([['weavers', 'zone']]))[8].group, 'zone');
 });
