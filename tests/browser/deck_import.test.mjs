@@ -246,7 +246,7 @@ inEachEngine(
       const original = await openConsole(t, place);
       const path = fileFor(original.running, 'talk.pdf', plainPdf(1));
       await importsPdf(original.desk, path);
-      const { running, desk } = await openConsole(t, place, (await savedAgenda(original.running)).items);
+      const { desk } = await openConsole(t, place, (await savedAgenda(original.running)).items);
       const warns = (wanted) =>
         desk.sees(
           `the warning is ${wanted ? 'shown' : 'gone'}`,

@@ -198,7 +198,7 @@ function groupsOf({ i18n, state, ui }, vote) {
       id,
       name: nameOf(id),
       voted,
-      of: Math.max(voted, here),
+      of: Math.max(voted, workshop?.self_paced ? voters : here),
     }));
   const parts = tallyOf(state, vote.id, viewedRound(vote, ui))?.groups ?? [],
     told = new Set(parts.flatMap(({ id, merged = [] }) => [id, ...merged]));

@@ -6,6 +6,7 @@ import { LANGUAGES } from '../../shared/i18n.js';
 import { icon } from '../../shared/icons.js';
 import { inDigits } from '../../shared/numbers.js';
 import { nearby } from '../../shared/page_keys.js';
+import { withdrawnOptions } from '../state/withdrawn.js';
 import { setButtons } from '../widgets/button.js';
 import { openEditor } from './editor.js';
 import { answerLabel, answerText } from './fields.js';
@@ -78,7 +79,8 @@ export function createProjectGrid(desk) {
     );
 
   /** @param {Element} node @param {Item} item @param {number} round @param {Table} table */
-  function drawTable(node, item, round, { theme, annulled, projects, next }) {
+  function drawTable(node, item, round, { id: table, theme, annulled, projects, next }) {
+    const is_void = annulled || withdrawnOptions(desk.state, item).some(({ id }) => id === table);
     const [head, body] = node.children,
       [heading, chip, tools] = head.children;
     const placeOf = (/** @type {string} */ project) => ({ item: item.id, round, project });
@@ -105,7 +107,7 @@ export function createProjectGrid(desk) {
       createProject,
       (card, project) => {
         drawProject(card, item, placeOf(project.id), project);
-        drawProgress(card.children[2], placeOf(project.id), project, item.status === 'closed' && !annulled);
+        drawProgress(card.children[2], placeOf(project.id), project, item.status === 'closed' && !is_void);
       },
     );
   }

@@ -14,7 +14,13 @@ export function turnoutOf(state, item, round = item.round) {
   const { room } = state,
     tally = tallyOf(state, item.id, round),
     voted = tally?.ballots ?? 0;
-  const here = item.status === 'open' && round === item.round && room.item === item.id && room.here !== undefined;
+  // A survey's respondents come and go, so it counts all who have joined.
+  const here =
+    !state.workshop?.self_paced &&
+    item.status === 'open' &&
+    round === item.round &&
+    room.item === item.id &&
+    room.here !== undefined;
   // The two numbers come in two messages, and whoever has voted counts as here.
   const could = item.status === 'waiting' && round === item.round ? room.voters : (tally?.voters ?? room.voters);
   const of = Math.max(voted, here ? (room.here ?? 0) : could);

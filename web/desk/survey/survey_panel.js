@@ -75,7 +75,7 @@ export function createSurveyPanel(desk) {
     { class: 'panel survey', 'aria-label': i18n.t('survey') },
     el('div', { class: 'survey-head' }, status, tools),
     sharing,
-    table,
+    el('div', { class: 'survey-scroll' }, table),
   );
   const dates = new Intl.DateTimeFormat(`${i18n.lang === 'ar' ? 'ar-PS' : i18n.lang}-u-nu-${i18n.digits}`, {
     dateStyle: 'full',

@@ -1,0 +1,145 @@
+// After the day, in the console: recording progress, conflicts, news, a repeat vote in a copy, common ground and the comparison.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { StrategyDay } from '../plan/strategy_day.mjs';
+import { until } from './engines/index.mjs';
+import { settle, violations } from './room/axe.mjs';
+import { Desk } from './room/people.mjs';
+import { emptyAgenda, savedAgenda, savesDialog } from './room/presenting.mjs';
+import { arrivesInConsole, backToStart, openStartPage, pressesOnRow } from './room/start_page.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
+
+const NEWS = '[data-field="project-news"]';
+
+const pressesOn = (desk, project, act) => desk.click(`[data-project="${project}"] [data-act="${act}"]`);
+
+/** The timeline of project 1-1 as a new console gets it. */
+async function timelineOf(t, running) {
+  const { projects } = (await facilitator(t, running)).welcome;
+  return projects[0].projects['1-1'].timeline.map(({ status, news, translations }) => [status, news, translations]);
+}
+
+inEachEngine(
+  'after the day',
+  (place) => {
+    test('an archived plan gets statuses and news; a second console sees the conflict and keeps its text', async (t) => {
+      const day = await StrategyDay.open(t),
+        { running } = day;
+      await day.whole();
+      await day.desk.act('project', { item: 'tables', round: 1, option: '4-1', set: { by: '2020-01' }, was: {} });
+      await day.desk.act('archive');
+      const [first, second] = [
+        await Desk.open(await place.context(t), running),
+        await Desk.open(await place.context(t), running),
+      ];
+      const marks = () =>
+        first.page.eval(() =>
+          [...document.querySelectorAll('[data-project="4-1"] .project-progress .chip')]
+            .filter((chip) => !chip.hidden)
+            .map((chip) => chip.textContent),
+        );
+      await first.setsLanguage('en');
+      for (const desk of [first, second]) {
+        await desk.click('.desk-bars [data-act="track-plan"]');
+        await pressesOn(desk, '1-1', 'project-progress');
+      }
+      assert.deepEqual(await marks(), [], 'nothing is overdue before tracking begins');
+      await second.page.type(NEWS, 'وصل الجهاز');
+      await first.click('[data-act="status-in-progress"]');
+      await first.page.type(NEWS, 'طلبنا ثلاثة عروض');
+      await savesDialog(first, 'progress-save');
+      await until('the late project is marked', async () => (await marks()).join() === 'Not started,Overdue');
+
+      await second.sees('the other update', () =>
+        document.querySelector('.project-timeline').textContent.includes('عروض'),
+      );
+      await second.click('[data-act="progress-save"]');
+      await second.sees('the conflict', () => document.querySelector('[data-part="conflict"]').checkVisibility());
+      assert.equal(await second.page.eval((where) => document.querySelector(where).value, NEWS), 'وصل الجهاز');
+      assert.equal((await timelineOf(t, running)).length, 1);
+      await settle(second.page);
+      assert.deepEqual(await violations(second.page), []);
+      await savesDialog(second, 'progress-save');
+
+      await first.sees('the second news', () => document.querySelector('.project-news').textContent === 'وصل الجهاز');
+      await pressesOn(first, '1-1', 'project-news');
+      await first.page.type('[data-field="news-fr"]', 'Appareil reçu');
+      await savesDialog(first, 'news-save');
+      const older = ['in-progress', 'طلبنا ثلاثة عروض', undefined];
+      assert.deepEqual(await timelineOf(t, running), [older, ['in-progress', 'وصل الجهاز', { fr: 'Appareil reçu' }]]);
+      await first.setsLanguage('fr');
+      await first.sees(
+        'the translation',
+        () => document.querySelector('.project-news').textContent === 'Appareil reçu',
+      );
+      await settle(first.page);
+      assert.deepEqual(await violations(first.page), []);
+      await pressesOn(first, '1-1', 'project-news');
+      await first.click('[data-act="news-withdraw"]');
+      await savesDialog(first, 'news-withdraw');
+      assert.deepEqual(await timelineOf(t, running), [older]);
+    });
+
+    test('a new round of the priorities offers a copy instead, and the start page hands both logs to the comparison', async (t) => {
+      const day = await StrategyDay.open(t),
+        { running } = day,
+        original = running.code;
+      await day.whole();
+      await day.desk.act('project', { item: 'tables', round: 1, option: '1-1', set: { status: 'done' }, was: {} });
+      const log = await running.log('jsonl');
+      const context = await place.context(t);
+      const desk = await openStartPage(context, running);
+      await pressesOnRow(desk, original, 'enter');
+      await arrivesInConsole(desk, running);
+      await desk.selects('priorities');
+      await desk.presses('round');
+      await desk.click('[data-act="repeat-copy"]');
+      await arrivesInConsole(desk, running, original);
+      assert.equal((await savedAgenda(running)).items.find(({ id }) => id === 'priorities').options.length, 4);
+
+      await backToStart(desk, running);
+      await desk.click('[data-act="compare"]');
+      await desk.click(`[data-compare="${original}"]`);
+      await desk.click('[data-act="compare-sure"]');
+      await desk.sees('one is too few', () => document.querySelector('dialog .wrong').textContent.includes('2 to 10'));
+      await desk.click(`[data-compare="${running.code}"]`);
+      await context.raw.addInitScript(() => addEventListener('message', ({ data }) => (window.handed = data)));
+      const opened = context.raw.waitForEvent('page');
+      await savesDialog(desk, 'compare-sure');
+      const page = await opened;
+      const { logs } = await until('the check page has the logs', () => page.evaluate(() => window.handed));
+      assert.equal(logs[0].text, log, 'the original is unchanged, and comes first');
+      assert.deepEqual(
+        logs.map(({ key }) => key.split('+')[0]),
+        [original, running.code].map((code) => `sawt/${code}`),
+      );
+    });
+
+    test('the console says what the groups share and what divides them', async (t) => {
+      const options = ['Lab', 'School', 'Shop', 'Fair'].map((text) => ({ id: text, text }));
+      const running = await server(t, {
+        ...emptyAgenda([{ id: 'rank', kind: 'vote', title: 'Rank', method: 'borda', options }]),
+        groups: ['firms', 'officials'].map((id) => ({ id, name: id })),
+        settings: { group_limit: 1 },
+      });
+      const hall = await voters(t, running, ['firms', 'officials']);
+      const desk = await Desk.open(await place.context(t), running);
+      await desk.setsLanguage('en');
+      await desk.opens('rank');
+      hall[0].cast('rank', { ranking: ['Lab', 'School', 'Shop', 'Fair'] });
+      hall[1].cast('rank', { ranking: ['Shop', 'School', 'Fair', 'Lab'] });
+      await Promise.all(hall.map((voter) => voter.settled()));
+      await desk.closes();
+      await desk.presses('cut-groups');
+      await desk.sees('both sentences', () => {
+        const [common, divides] = [...document.querySelectorAll('[data-part="common-ground"] p')].map(
+          (p) => p.innerText,
+        );
+        return common.includes('School') && divides.includes('Lab');
+      });
+    });
+  },
+  ['chromium'],
+);
