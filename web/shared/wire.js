@@ -59,7 +59,7 @@ export const BYE = 'bye';
  * @property {number} [seats]
  * @property {string} [tie_break]
  * @property {string} [majority]
- * @property {number} [eligible]
+ * @property {number|'cards'} [eligible]
  * @property {unknown} [quorum]
  * @property {Record<string, Wire>} [group_weights]
  * @property {string} [group_mode]
@@ -156,6 +156,7 @@ export const BYE = 'bye';
  * @property {Group[]} groups
  * @property {boolean} [group_required]
  * @property {number} [group_limit] smallest group that is shown on its own
+ * @property {boolean} [self_paced] a survey
  * @property {Branding} [branding]
  * @property {'open'|'cards'} [admission]
  * @property {Letterhead} [letterhead] (facilitator, organiser)
@@ -201,7 +202,7 @@ export const BYE = 'bye';
  * @property {string[][]} [merged] groups of merged terms; the first term names the group
  * @property {{ballots:number, empty:number, invalid:number, counted:number, weight:Wire}} turnout
  */
-/** @typedef {{how:T, decided?:T, tie?:T, margin?:T, robust?:T, equal?:T}} Explained why the result is what it is, in sentences */
+/** @typedef {{how:T, decided?:T, tie?:T, margin?:T, robust?:T, equal?:T, common?:T, divides?:T}} Explained why the result is what it is, in sentences */
 /** @typedef {[Cell, number]} GroupFigure what a group says of an option, and its bar in thousandths of the longest */
 /** @typedef {{id:string, merged?:string[], ballots:number, voters:number, result?:Result, figures?:GroupFigure[]}} GroupTally `figures` in ballot-paper order */
 /**
@@ -230,12 +231,14 @@ export const BYE = 'bye';
 /** @typedef {{round:number, id:string, ballot:Ballot, entry?:number, code?:string, edits?:{seen:number, projects:(ProjectEdit|null)[]}}} Mine `edits`: the facilitator's, to a table's sheet */
 /** @typedef {Partial<Record<keyof Project, Record<string, string>>>} Translations by question, then by language */
 /** @typedef {{corrected?:Project, hidden?:true|(keyof Project)[]}} ProjectEdit */
-/** @typedef {ProjectEdit & {base:number, written:Project, translations?:Translations}} EditableProject */
+/** @typedef {'not-started'|'in-progress'|'done'|'dropped'} ProjectStatus */
+/** @typedef {{at:number, status:ProjectStatus, news?:string, translations?:Record<string, string>}} ProjectUpdate `translations`: of the news */
+/** @typedef {ProjectEdit & {base:number, written:Project, translations?:Translations, timeline?:ProjectUpdate[]}} EditableProject */
 /** @typedef {{voter:string, token:string, group:string|null, name?:string|null, outside?:true, entries?:Record<string, number>, left_out?:string[], card?:number, card_group?:true, needs_card?:true, card_problem?:string, too_late?:string[]}} You outside: the door was locked before this voter came; entries: of the ballots that stand, by ITEM/ROUND; left_out: those of them that are not counted */
 /** @typedef {{reason:string, retry_ms:number|null, text:string}} Bye */
 /** @typedef {{above:number, upto?:number}} Cost */
-/** @typedef {Omit<Project, 'cost'> & {item:string, id:string, table:string, cost?:Cost, void?:boolean, chosen?:boolean, votes?:number, helpers?:number, translations?:Translations}} PlanProject */
+/** @typedef {Omit<Project, 'cost'> & {item:string, id:string, table:string, cost?:Cost, void?:boolean, chosen?:boolean, votes?:number, helpers?:number, translations?:Translations, status?:ProjectStatus, timeline?:ProjectUpdate[]}} PlanProject */
 /** @typedef {{option:string, text:T, share?:Wire, people?:number, ideas?:number, answers?:T[], void?:T, projects:PlanProject[]}} Objective */
 /** @typedef {{is:string, text:T}} LooseEnd what tomorrow's calls are about */
-/** @typedef {{item:string, round:number, check?:string, ballots:number, voters:number, money?:string, cost?:Cost, uncosted?:number, costed?:number, covers?:'chosen'|'all', equal?:T, objectives:Objective[], open:LooseEnd[]}} Plan the strategy, followed back from the log */
+/** @typedef {{item:string, round:number, check?:string, ballots:number, voters:number, money?:string, cost?:Cost, uncosted?:number, costed?:number, covers?:'chosen'|'all', equal?:T, tracked?:boolean, objectives:Objective[], open:LooseEnd[]}} Plan the strategy, followed back from the log */
 /** @typedef {{type:string, [member:string]:any}} Message */

@@ -6,6 +6,7 @@ import { el, keyed, setAttr, setShown, setText, setVar, setWords } from '../shar
 import { compare, toNumber } from '../shared/numbers.js';
 import { adoptedBy, cellText } from '../shared/sheet.js';
 import { stacksOf } from '../shared/stacks.js';
+import { createCommonGround } from './common_ground.js';
 import { firstThatFits, holds } from './fit.js';
 import { createHeading } from './heading.js';
 import { percentOf } from './pictures/told.js';
@@ -38,7 +39,8 @@ export function createGroupsView(wall) {
   const head = el('tr'),
     body = el('tbody');
   const table = el('table', { class: 'matrix' }, caption, el('thead', null, head), body);
-  const place = el('div', { class: 'matrix-place' }, table);
+  const ground = createCommonGround(wall);
+  const place = el('div', { class: 'matrix-place' }, table, ground.page);
   const base = el('p', { class: 'base' });
   const merged = el('p', { class: 'base' });
   const page = el('p', { class: 'page num' });
@@ -47,7 +49,7 @@ export function createGroupsView(wall) {
     { class: 'groups' },
     heading.root,
     place,
-    el('footer', { class: 'groups-foot' }, merged, el('p', { class: 'base-line' }, base, page)),
+    el('footer', { class: 'groups-foot' }, ground.foot, merged, el('p', { class: 'base-line' }, base, page)),
   );
   let rows_a_page = 12,
     columns_a_page = 99,
@@ -76,7 +78,12 @@ export function createGroupsView(wall) {
     const pages = pagesOf(groups, Math.max(1, columns_a_page)).flatMap((some) =>
       pagesOf(options, rows_a_page).map((lines) => ({ some, lines })),
     );
-    pager.set(pages.length);
+    pager.set(pages.length + Number(ground.hasPage));
+    setShown(page, pager.pages > 1);
+    setText(page, i18n.t('page', { page: pager.page + 1, pages: pager.pages }));
+    setShown(table, pager.page < pages.length);
+    setShown(ground.page, pager.page === pages.length);
+    if (pager.page === pages.length) return;
     const { some, lines } = pages[pager.page];
     const shown = [everyone, ...some];
     keyed(
@@ -129,8 +136,6 @@ export function createGroupsView(wall) {
         });
       },
     );
-    setShown(page, pages.length > 1);
-    setText(page, i18n.t('page', { page: pager.page + 1, pages: pages.length }));
   }
 
   return {
@@ -156,6 +161,8 @@ export function createGroupsView(wall) {
       setShown(merged, small.length > 0);
       setText(merged, i18n.t('group_merged', { names: small.map((id) => nameOf(id, state).text).join(i18n.t('and')) }));
       if (!refit) return draw(scene, state, item, columns);
+      setAttr(root, 'data-dense', false);
+      ground.fit(tally.explained, place);
       const groups = columns.length - 1;
       const across = [...new Set([1, 2, 3, 4].map((pages) => Math.ceil(groups / pages)))];
       const shapes = LABELS.flatMap((label) =>

@@ -10,6 +10,7 @@ import { unit } from './fit.js';
 import { percentOf } from './pictures/told.js';
 import { createChosenCards } from './plan/chosen_cards.js';
 import { createPlanLink } from './plan/link.js';
+import { createProgress } from './plan/progress.js';
 import { totalOf, translated } from './plan/summary.js';
 
 /** @typedef {import('./stage.js').Wall} Wall */
@@ -38,7 +39,7 @@ export function planLine(i18n, { lead, step, by, helpers }) {
 }
 
 /** @param {Wall} wall */
-export function createPlanView({ i18n, pager, plan }) {
+export function createPlanView({ i18n, pager, plan, now }) {
   const sample = el('span', { class: 'tag tag-sample' }),
     workshop_title = el('bdi', { class: 'place' }),
     title = el('h1', { class: 'question' });
@@ -154,12 +155,14 @@ export function createPlanView({ i18n, pager, plan }) {
 
   /** @param {Element} node @param {PlanProject} project */
   function drawProject(node, project) {
-    const [what, line] = node.children;
+    const [what, line, progress] = node.children;
     setAttr(node, 'data-chosen', project.chosen);
     setText(what.children[0], project.what ?? i18n.t('table_n', { n: project.table }));
     setShown(what.children[1], project.chosen === true);
     setText(what.children[1], project.chosen ? i18n.t('plan_selected') : '');
     setText(line, planLine(i18n, project).join(' · '));
+    progress?.remove();
+    if (plan()?.tracked) node.append(createProgress(i18n, project, now()));
   }
 
   /** Where columns begin at this size; none where an objective is higher than one. @param {number} size @param {number} across */
@@ -206,9 +209,10 @@ export function createPlanView({ i18n, pager, plan }) {
       const told = plan(),
         { workshop } = state;
       if (!workshop || !told) return;
-      const now = JSON.stringify([told, i18n.lang, i18n.digits]),
-        changed = now !== drawn;
-      drawn = now;
+      const today = new Date(now()).toISOString().slice(0, 10), // a project becomes overdue at midnight
+        content = JSON.stringify([told, i18n.lang, i18n.digits, today]),
+        changed = content !== drawn;
+      drawn = content;
       showSampleLabel(sample, i18n, workshop);
       logos.update(workshop);
       setWords(workshop_title, i18n.pick(workshop.title));
@@ -221,7 +225,7 @@ export function createPlanView({ i18n, pager, plan }) {
       link.update(state);
       if (changed) {
         draw(told);
-        cards.draw(told);
+        cards.draw(told, now());
       }
       if (changed || refit) {
         // The page number takes its room before anything is measured.

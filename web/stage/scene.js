@@ -60,7 +60,8 @@ export function sceneOf(state) {
     const question = state.questions?.list.find((each) => each.question === stage.question);
     return { ...scene, view: question ? 'question' : 'questions', item: item?.questions ? item : null, question };
   }
-  if (stage.view === 'join' || item === null) return { ...scene, qr: false };
+  const surveys = state.workshop?.self_paced && Object.values(state.items).some(({ status }) => status === 'open');
+  if (stage.view === 'join' || item === null || surveys) return { ...scene, qr: false };
   if (item.questions) return { ...scene, view: 'questions', item };
   if (item.deck && item.image) return { ...scene, view: 'deck', item };
   if (item.kind !== 'vote') return { ...scene, view: item.kind === 'swot' ? 'swot' : 'slide', item };

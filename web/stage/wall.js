@@ -106,6 +106,7 @@ export function createWall(wall, places) {
       scene.qr,
       groups,
       verdict,
+      scene.view === 'groups' && JSON.stringify([scene.tally?.explained?.common, scene.tally?.explained?.divides]),
       !scene.tally?.short,
       !scene.before?.short,
       places.rail.hidden,

@@ -3,6 +3,7 @@
 import { costText, dateText } from '../../shared/answers.js';
 import { el, setClass, setShown, setVar, setWords } from '../../shared/dom.js';
 import { holds } from '../fit.js';
+import { createProgress } from './progress.js';
 import { chosenOf, translated } from './summary.js';
 
 const SIZES = [6, 5.4, 4.8, 4.4, 4, 3.6, 3.2, 3];
@@ -14,8 +15,8 @@ export function createChosenCards(i18n) {
     root = el('div', { class: 'chosen-place' }, list);
   let per_page = MOST;
 
-  /** @param {ReturnType<typeof chosenOf>[number]} chosen @param {import('../../shared/wire.js').Plan} plan */
-  function createCard({ project, priority }, plan) {
+  /** @param {ReturnType<typeof chosenOf>[number]} chosen @param {import('../../shared/wire.js').Plan} plan @param {number} now */
+  function createCard({ project, priority }, plan, now) {
     const { what, table, lead, by, cost } = translated(project, i18n.lang),
       under = el('bdi');
     setWords(under, i18n.pick(priority));
@@ -37,6 +38,7 @@ export function createChosenCards(i18n) {
       el('p', { class: 'chosen-head' }, el('b', { class: 'chosen-mark' }, i18n.t('plan_selected')), under),
       el('h2', null, el('bdi', null, what ?? i18n.t('table_n', { n: table }))),
       el('dl', null, ...answers),
+      plan.tracked && createProgress(i18n, project, now),
     );
   }
 
@@ -61,8 +63,8 @@ export function createChosenCards(i18n) {
     get pages() {
       return pages();
     },
-    /** @param {import('../../shared/wire.js').Plan} plan */
-    draw: (plan) => list.replaceChildren(...chosenOf(plan).map((chosen) => createCard(chosen, plan))),
+    /** @param {import('../../shared/wire.js').Plan} plan @param {number} now the server's time */
+    draw: (plan, now) => list.replaceChildren(...chosenOf(plan).map((chosen) => createCard(chosen, plan, now))),
     /** As few pages as possible, then the largest type. */
     fit() {
       const count = list.children.length;

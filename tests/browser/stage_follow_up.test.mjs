@@ -1,0 +1,88 @@
+// On the projector: the progress of a tracked plan, and common ground beside the result by group.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { hostile, StrategyDay } from '../plan/strategy_day.mjs';
+import { agenda } from './room/agenda.mjs';
+import { isShown, seesElement } from './room/audience.mjs';
+import { settle, violations } from './room/axe.mjs';
+import { Stage } from './room/people.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
+
+/** Two groups that put the first option first and rank the others the other way round. */
+async function opposedGroups(t, place, texts) {
+  const options = texts.map((text, at) => ({ id: `o${at}`, text })),
+    [first, ...rest] = options.map(({ id }) => id);
+  const plan = agenda(),
+    running = await server(t, { ...plan, items: [{ ...plan.items[1], method: 'borda', options }] }),
+    desk = await facilitator(t, running),
+    crowd = await voters(t, running, ['tanneries', 'designers']);
+  await desk.act('open', { item: 'one' });
+  crowd[0].cast('one', { ranking: [first, ...rest] });
+  crowd[1].cast('one', { ranking: [first, ...rest.reverse()] });
+  await Promise.all(crowd.map((voter) => voter.settled()));
+  await desk.act('reveal', { item: 'one' });
+  await desk.act('show', { view: 'groups', page: 1 });
+  const stage = await Stage.open(await place.context(t), running, { lang: 'en' });
+  await stage.shows({ view: 'groups' });
+  assert.equal(await isShown(stage, '.common-ground'), false, 'not while the vote is open');
+  await desk.act('close', { item: 'one' });
+  return { stage, desk };
+}
+
+const fitsItsPlace = (stage, selector) =>
+  stage.page.eval(
+    (where) => document.querySelector(where).offsetHeight <= document.querySelector('.matrix-place').clientHeight + 1,
+    selector,
+  );
+
+inEachEngine('the projector', (place) => {
+  test('shows status, overdue and the latest news only once the plan is tracked', async (t) => {
+    const day = await StrategyDay.open(t);
+    await day.findsPriorities();
+    await day.sitsAtTables();
+    await day.chooses();
+    const update = async (option, set) => {
+      const known = day.desk.line.heard.findLast(({ type }) => type === 'projects').projects[option];
+      await day.desk.act('project', { item: 'tables', round: 1, option, base: known.base, set });
+    };
+    await update('1-1', { by: '2020-01' });
+    await day.desk.act('show', { view: 'plan', page: 1 });
+    const stage = await Stage.open(await place.context(t), day.running, { lang: 'en' });
+    await seesElement(stage, '.chosen-card');
+    assert.equal(await isShown(stage, '[data-progress]'), false);
+
+    await update('4-1', { by: '2020-01', status: 'done', news: hostile.markup });
+    assert.ok((await seesElement(stage, '[data-project="4-1"] .project-news')).endsWith(hostile.markup));
+    const marks = (id) =>
+      stage.page.eval(
+        (project) =>
+          [...document.querySelectorAll(`[data-project="${project}"] [data-progress]`)].map((mark) => mark.textContent),
+        id,
+      );
+    assert.deepEqual([await marks('1-1'), await marks('4-1')], [['Not started', 'Overdue'], ['Done']]);
+    assert.ok(await isShown(stage, '.objective [data-progress="done"]'));
+    await settle(stage.page);
+    assert.deepEqual(await violations(stage.page), []);
+  });
+
+  test('says under the table what the groups share and what divides them', async (t) => {
+    const { stage } = await opposedGroups(t, place, ['Lab', 'Design', 'Training', 'Export']);
+    assert.match(await seesElement(stage, '.groups-foot [data-part="common"] dd'), /Lab/);
+    assert.match(await seesElement(stage, '.groups-foot [data-part="divides"] dd'), /Design/);
+    assert.ok(await fitsItsPlace(stage, '.matrix'));
+    assert.deepEqual(await violations(stage.page), []);
+  });
+
+  test('gives long sentences about common ground the last page', async (t) => {
+    const texts = Array.from({ length: 9 }, (_, at) => `A shared programme for the leather sector, number ${at}`);
+    const { stage, desk } = await opposedGroups(t, place, texts);
+    await desk.act('show', { page: 20 });
+    assert.match(await seesElement(stage, '.common-ground-page [data-part="divides"]'), /number 8/);
+    assert.ok(await fitsItsPlace(stage, '.common-ground-page'));
+    await desk.act('show', { page: 1 });
+    await seesElement(stage, '.matrix');
+    assert.equal(await isShown(stage, '.common-ground'), false);
+  });
+});
