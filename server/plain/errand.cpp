@@ -123,7 +123,7 @@ private:
         if (!read.fault.empty()) return refuse(say.refusal(read.fault));
         if (read.ballot.is_null())
             return refuse(
-                say(verb(vote(), form == "texts" || form == "sheets" ? words::need_word : words::need_choice)));
+                pages_->said(vote(), form == "texts" || form == "sheets" ? words::need_word : words::need_choice));
         if (pages_->asks_name(vote()) && !entered_.contains("name")) return refuse(say.refusal("name-needed"));
         ballot_ = std::move(read.ballot);
         send();
@@ -185,8 +185,8 @@ private:
         const std::string id = text_at(vote(), "id");
         const std::int64_t stands = whole_at(at(pages_->you(), "entries"), id + "/" + std::to_string(round()));
         if (whole_at(frame, "entry") < stands && returns_++ < returns_max) return send();
-        if (text_at(vote(), "secrecy") != "secret" || round() != whole_at(vote(), "round"))
-            return done_(see_other(here_.to({{"item", id}})));
+        if (pages_->is_survey() || text_at(vote(), "secrecy") != "secret" || round() != whole_at(vote(), "round"))
+            return done_(see_other(pages_->url_after(vote())));
         // No welcome tells a secret ballot, and it belongs in no address or cookie: only this answer can show it.
         frame["ballot"] = ballot_;
         show(pages_->receipt(vote(), frame));
@@ -205,8 +205,8 @@ private:
     // On a new paper, since an id that the log has refused is refused for ever.
     void refuse(const std::string& why) {
         entered_.erase("serial");
-        show(pages_->not_taken(
-                 vote(), entered_, paragraph("refused", pages_->say()(verb(vote(), words::refused)) + " " + why)),
+        show(
+            pages_->not_taken(vote(), entered_, paragraph("refused", pages_->said(vote(), words::refused) + " " + why)),
             422);
     }
 

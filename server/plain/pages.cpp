@@ -2,6 +2,7 @@
 
 #include "server/plain/paper.hpp"
 #include "server/plain/question_form.hpp"
+#include "server/plain/survey.hpp"
 
 #include <algorithm>
 
@@ -62,18 +63,51 @@ page pages::wanted(bool goes_without_group) const {
     if (!at(workshop(), "groups").empty() && !you().contains("card_group") && (lacks_group || show == "group"))
         return groups();
     if (show == "ask") return question({}, {});
+    if (is_survey()) return survey_step();
     const json& vote = due();
     if (!is_open(vote) && !is_closed(vote)) return waiting();
     if (is_too_late_for(vote))
         return framed("too-late", heading(vote) + paragraph("kept", say_(words::card_too_late)), vote, true);
     if (is_open(vote) && form_of(vote) == "sheets" && table_in(vote).is_null()) return tables(vote);
     // Most at a table do not write, and their page goes on by itself.
-    if (is_open(vote) && (show == "paper" || (mine_in(vote).is_null() && form_of(vote) != "sheets"))) {
-        fields entered = fields_of(vote, mine_in(vote));
-        entered["name"] = text_at(you(), "name");
-        return paper(vote, entered, {});
-    }
+    if (is_open(vote) && (show == "paper" || (mine_in(vote).is_null() && form_of(vote) != "sheets")))
+        return filled_paper(vote);
     return receipt(vote, mine_in(vote));
+}
+
+std::string pages::said(const json& vote, saying usual) const {
+    const saying of_survey = is_survey() ? survey_verb(usual) : saying{};
+    return say_(of_survey.empty() ? verb(vote, usual) : of_survey);
+}
+
+std::string pages::url_after(const json& vote) const {
+    const std::string id = text_at(vote, "id");
+    return is_survey() ? survey(welcome_).next_url(here_, id) : here_.to({{"item", id}});
+}
+
+page pages::survey_step() const {
+    const survey steps(welcome_);
+    const std::string named = field(here_.query, "item");
+    const std::string show = field(here_.query, "show");
+    const json& step = item(named.empty() ? steps.resume_at() : named);
+    if (step.is_null() || show == "summary") {
+        page shown = framed("survey", steps.summary(say_, here_), nullptr, !steps.has_started());
+        shown.next_s = 60;
+        return shown;
+    }
+    const json& mine = mine_in(step);
+    if (is_open(step) && !is_too_late_for(step) && (mine.is_null() || show == "paper")) return filled_paper(step);
+    std::string html = heading(step) + fate(step, mine);
+    if (is_too_late_for(step)) html += paragraph("kept", say_(words::card_too_late));
+    if (is_open(step) && !mine.is_null())
+        html += link("button", here_.to({{"item", text_at(step, "id")}, {"show", "paper"}}), said(step, words::change));
+    return framed("step", html + link("button act", url_after(step), say_(words::survey_next)), step, false);
+}
+
+page pages::filled_paper(const json& vote) const {
+    fields entered = fields_of(vote, mine_in(vote));
+    entered["name"] = text_at(you(), "name");
+    return paper(vote, entered, {});
 }
 
 bool pages::is_too_late_for(const json& vote) const {
@@ -140,24 +174,24 @@ page pages::tables(const json& vote) const {
 page pages::paper(const json& vote, const fields& entered, const std::string& notice) const {
     const std::string id = text_at(vote, "id"), secrecy = text_at(vote, "secrecy"), own = here_.to({{"item", id}});
     const bool changes = !mine_in(vote).is_null();
-    const auto said = [&](saying usual) { return say_(verb(vote, usual)); };
     std::string form = hidden("key", key_) + hidden("round", at(vote, "round").dump()) +
         hidden("serial", entered.contains("serial") ? field(entered, "serial") : serial_);
-    if (secrecy == "secret") form += paragraph("card", said(words::secrecy_secret));
+    if (secrecy == "secret") form += paragraph("card", said(vote, words::secrecy_secret));
     if (secrecy == "named" && !asks_name(vote)) form += paragraph("card", say_(words::secrecy_card));
     if (asks_name(vote))
-        form += paragraph("card", said(words::secrecy_named)) +
+        form += paragraph("card", said(vote, words::secrecy_named)) +
             element("label", {{"class", "ask"}},
                 say_(words::name_label) +
                     tag("input",
                         {{"type", "text"}, {"name", "name"}, {"value", field(entered, "name")}, {"maxlength", "80"}}));
-    if (changes) form += paragraph("kept", said(words::changing));
+    if (changes) form += paragraph("kept", said(vote, words::changing));
     form += paragraph("rule", rule_of(say_, vote)) +
         paper_of(say_, vote, entered, key_, whole_at(welcome_, "now"), here_.images());
-    form += button("button act", "do", "send", said(changes ? words::send_change : words::send));
-    if (form_of(vote) != "sheets") form += button("button", "do", "abstain", said(words::abstain));
+    form += button("button act", "do", "send", said(vote, changes ? words::send_change : words::send));
+    if (form_of(vote) != "sheets") form += button("button", "do", "abstain", said(vote, words::abstain));
     return framed("paper",
-        notice + heading(vote) + form_to(own, form) + (changes ? link("button soft", own, said(words::keep)) : ""),
+        notice + heading(vote) + form_to(own, form) +
+            (changes ? link("button soft", own, said(vote, words::keep)) : ""),
         vote, false);
 }
 
@@ -198,16 +232,17 @@ page pages::receipts() const {
 page pages::framed(std::string_view view, const std::string& html, const json& vote, bool moves_on) const {
     page shown{
         view, paragraph("kept", at(at(welcome_, "room"), "saving") == false ? say_(words::not_saving) : "") + html};
+    if (is_survey()) shown.html.insert(0, survey(welcome_).navigation(say_, here_, text_at(vote, "id")));
     std::string others;
     for (const json& other : at(workshop(), "items"))
-        if (is_open(other) && &other != &vote && !is_outside())
+        if (is_open(other) && &other != &vote && !is_outside() && !is_survey())
             others += link("button", here_.to({{"item", text_at(other, "id")}}),
                 say_.text(at(other, "title")) +
                     (mine_in(other).is_null() ? "" : element("small", {}, say_(verb(other, words::counted)))));
     if (!others.empty()) shown.html += element("h2", {}, say_(words::open_votes)) + others;
     if (moves_on)
         shown.next = here_.to({{"last", text_at(vote, "id")}});
-    else
+    else if (!is_survey() || vote.is_null())
         shown.foot = link("", here_.to(), say_(words::to_now));
     if (at(workshop(), "stage").contains("questions") && view != "ask" && !is_outside())
         shown.html += link("button soft", here_.to({{"show", "ask"}}), say_(words::qa_open));
@@ -222,7 +257,7 @@ page pages::framed(std::string_view view, const std::string& html, const json& v
 
 std::string pages::heading(const json& vote) const {
     std::string status;
-    if (vote.contains("status"))
+    if (vote.contains("status") && !(is_survey() && is_open(vote)))
         status = say_(verb(vote, is_open(vote) ? words::open : is_closed(vote) ? words::closed : words::soon));
     if (whole_at(vote, "round") > 1) status += " · " + say_.counted(words::round, whole_at(vote, "round"));
     return paragraph(is_open(vote) ? "pill open" : "pill", status) + element("h1", {}, say_.text(at(vote, "title"))) +
@@ -235,7 +270,7 @@ std::string pages::heading(const json& vote) const {
 
 std::string pages::fate(const json& vote, const json& mine) const {
     const std::string check = code_card("check", say_(words::check), text_at(vote, "check"));
-    if (mine.is_null()) return paragraph("soft", is_closed(vote) ? say_(verb(vote, words::closed_none)) : "") + check;
+    if (mine.is_null()) return paragraph("soft", is_closed(vote) ? said(vote, words::closed_none) : "") + check;
     const json &ballot = at(mine, "ballot"), &left_out = at(you(), "left_out"), &rounds = at(vote, "rounds");
     const json round = text_at(vote, "id") + "/" + at(vote, "round").dump();
     std::string html;
@@ -244,8 +279,7 @@ std::string pages::fate(const json& vote, const json& mine) const {
     else if (std::count(left_out.begin(), left_out.end(), round) > 0)
         html = paragraph("refused", say_(words::fate_left_out));
     else
-        html =
-            paragraph("counted", say_(verb(vote, ballot == json::object() ? words::counted_abstain : words::counted)));
+        html = paragraph("counted", said(vote, ballot == json::object() ? words::counted_abstain : words::counted));
     if (!ballot.is_null()) html += slip_of(say_, vote, as_edited(vote, mine));
     if (text_at(vote, "secrecy") == "secret") html += paragraph("soft", say_(words::secret_once));
     return html + code_card("receipt", say_(words::receipt), text_at(mine, "code")) + check;

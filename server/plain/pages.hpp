@@ -20,6 +20,14 @@ public:
     bool needs_card() const { return you().contains("needs_card"); }
     bool asks_name(const json& vote) const { return text_at(vote, "secrecy") == "named" && !you().contains("card"); }
 
+    bool is_survey() const { return at(workshop(), "self_paced") == true; }
+
+    // The words for `usual` on this vote, as HTML: ideas, tables and surveys have their own.
+    std::string said(const json& vote, saying usual) const;
+
+    // Where to go once an answer to this vote has its receipt.
+    std::string url_after(const json& vote) const;
+
     // What the address asks for, else what is to be done now.
     page wanted(bool goes_without_group) const;
 
@@ -39,10 +47,12 @@ private:
     bool is_too_late_for(const json& vote) const;
     const json& due() const;
 
+    page survey_step() const;
     page groups() const;
     page waiting() const;
     page tables(const json& vote) const;
     page paper(const json& vote, const fields& entered, const std::string& notice) const;
+    page filled_paper(const json& vote) const;  // with the ballot that stands
     page receipts() const;
     page framed(std::string_view view, const std::string& html, const json& vote, bool moves_on) const;
 

@@ -46,6 +46,8 @@ text-align:center}
 .ask{margin:.7em 0}
 .ask input,.given input,select,textarea{width:100%;padding:.5em;border:1px solid #857f70;border-radius:8px;background:#fff}
 .given input{width:4em;text-align:center}
+.steps{text-align:center}
+.steps a,.steps b{display:inline-block;padding:.6em .8em}
 .category{margin:-.5em 0 1.4em}
 .picture{display:block;max-width:100%;margin-top:.4em;object-fit:contain}
 .slip li{padding:.35em 0}

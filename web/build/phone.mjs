@@ -51,6 +51,7 @@ function entriesOf(web) {
     'receipts',
     'results',
     'secrecy',
+    'survey',
     'swot',
     'tablet',
     'thread',

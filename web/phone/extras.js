@@ -10,7 +10,7 @@
  */
 
 /** The first one that has a screen gets it. */
-const NAMES = ['card', 'questions', 'pictures', 'branding'];
+const NAMES = ['card', 'questions', 'survey', 'pictures', 'branding'];
 
 /** @param {import('./late.js').Late} late @returns {Partial<Extra>[]} those that have arrived */
 export const extrasIn = (late) => NAMES.map(late.get).filter(Boolean);
@@ -20,6 +20,7 @@ export function wantedExtras({ workshop, stage, items }) {
   const wanted = [
     workshop?.admission === 'cards',
     stage.questions,
+    workshop?.self_paced,
     Object.values(items).some(({ image, options }) => image || options?.some((option) => option.image)),
     workshop?.branding,
   ];

@@ -23,6 +23,7 @@ const ADDRESSES = {
   scores: '/m/scores.js',
   secrecy: '/m/secrecy.js',
   sheets: '/m/sheets.js',
+  survey: '/m/survey.js',
   swot: '/m/swot.js',
   tablet: '/m/tablet.js',
   texts: '/m/texts.js',

@@ -13,7 +13,7 @@ i18n.setLang(page_lang);
 /** One polite voice, for those who listen. @param {string} text */
 export const say = (text) => setText(place('status'), text);
 
-/** The words for an item: its kind of ballot may have verbs of its own. @param {() => import('./kinds.js').Kind|null|undefined} kind @returns {typeof i18n} */
+/** The words for an item: its kind of ballot may have verbs of its own. @param {() => Pick<import('./kinds.js').Kind, 'verbs'>|null|undefined} kind @returns {typeof i18n} */
 export const inVerbsOf = (kind) =>
   Object.create(i18n, {
     t: {

@@ -3,7 +3,7 @@
 //
 // For tests, stable marks in the page:
 //   data-link     connecting | socket | requests | none     on body: how the server is heard
-//   data-view     join | group | waiting | slide | swot | vote | closed | results | receipts | questions | card   (one at a time, in main)
+//   data-view     join | group | waiting | slide | swot | vote | closed | results | receipts | questions | card | survey   (one at a time, in main)
 //   data-paper    coming | there    on the view vote: the module of its kind of ballot
 //   data-state    draft | kept | counted | refused          on the views vote, closed and results
 //   data-option   the id of an option on the ballot paper and in the bars; data-points its points on the paper
@@ -171,7 +171,15 @@ function arrived(name, part) {
 
 /** @param {string|undefined} id of an item */
 function wordsFor(id = '') {
-  return inVerbsOf(() => session?.state.items[id] && kindOf(session.state.items[id]));
+  return inVerbsOf(() => {
+    const item = session?.state.items[id];
+    return { verbs: { ...(item && kindOf(item)?.verbs), ...surveyModule()?.verbs } };
+  });
+}
+
+/** @returns {any} nothing outside a survey, or until it is there */
+function surveyModule() {
+  return session?.state.workshop?.self_paced && late.get('survey');
 }
 
 /** @param {import('./outbox.js').Pending} pending @param {import('../shared/wire.js').Message} answer */
@@ -213,21 +221,26 @@ function show() {
   if (state.workshop) i18n.setDigits(state.workshop.digits);
   if (tablet) late.want(['tablet']);
   const turns = tablet && late.get('tablet'); // who has the tablet comes before what the wall shows
-  // Until its module is there, a page that needs a card still says that it is connecting.
-  const lacks_module = (tablet && !turns) || (state.you?.needs_card && !late.get('card'));
+  const survey = surveyModule();
+  // Until the module that decides its view is there, the page still says that it is connecting.
+  const needed = { tablet, card: state.you?.needs_card, survey: state.workshop?.self_paced },
+    missing = Object.entries(needed).flatMap(([name, is_needed]) => (is_needed && !late.get(name) ? name : []));
+  const lacks_module = missing.length > 0;
   const wished = viewOf(lacks_module ? empty : state, { ...wish, no_group: session.storage.get('no_group') }),
-    view = turns ? turns.turnOf(wished, session) : wished,
+    view = lacks_module
+      ? wished
+      : survey
+        ? survey.viewOf(wished, session)
+        : turns
+          ? turns.turnOf(wished, session)
+          : wished,
     { item } = view;
   const { voting, heard } = session;
   const has_receipts = !tablet && Object.keys({ ...state.mine, ...voting.receipts() }).length > 0;
   // The welcome goes first on a slow link, unless the paper is missing.
   const extras = wantedExtras(state).filter((name) => !tablet || name !== 'questions');
   if (heard || (item && !kindOf(item)))
-    late.want([
-      ...(state.you?.needs_card ? ['card'] : []),
-      ...wantedParts(state, item, extras),
-      ...(has_receipts ? ['receipts'] : []),
-    ]);
+    late.want([...missing, ...wantedParts(state, item, extras), ...(has_receipts ? ['receipts'] : [])]);
   const clock = { now: session.now(), local: Date.now() },
     failed = connection.phase === 'ended',
     context = contextFor(session, item?.id);
@@ -240,7 +253,7 @@ function show() {
   session.need(neededItems(session, location.hash === RECEIPTS || !!tablet, !!late.get('thread')));
   setAttr(document.body, 'data-link', failed ? 'none' : (session.by ?? 'connecting'));
   setText(receipts_link, i18n.t('receipts'));
-  setShown(receipts_link, has_receipts && !paper && !receipts && !screen);
+  setShown(receipts_link, has_receipts && !paper && !receipts && (!screen || screen.name === 'survey'));
   const several = tablet || failed || receipts || screen || view.name === 'group' ? [] : choices(state);
   setShown(tabs.root, several.length > 1);
   tabs.update(

@@ -17,7 +17,11 @@ export function viewOf(state, wish = {}) {
   if (groups.length && !onlyWatches(state) && !state.you?.card_group && (wish.group || (!state.you?.group && !without)))
     return { name: 'group', item: null, round: 0 };
   const item = itemToShow(state, wish.item ?? null);
-  if (!item) return { name: 'waiting', item: null, round: 0 };
+  return item ? viewOfItem(state, item) : { name: 'waiting', item: null, round: 0 };
+}
+
+/** @param {State} state @param {Item} item @returns {View} */
+export function viewOfItem(state, item) {
   const round = roundToShow(item, state.stage);
   return { name: nameFor(state, item, round), item, round };
 }

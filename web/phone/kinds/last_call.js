@@ -26,7 +26,7 @@ export const lastCall =
     /** @param {(item: Item, session: Session) => boolean} due */
     const look = (due) => {
       const session = current();
-      if (!session) return;
+      if (!session || session.state.workshop?.self_paced) return; // in a survey only Next submits
       for (const item of Object.values(session.state.items))
         if (item.form?.ballot === form && closesItself(item) && due(item, session)) handIn(session, item);
     };

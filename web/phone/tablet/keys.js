@@ -75,7 +75,7 @@ export function press(event) {
     if (typed) choose();
     // A field that has let go of the keyboard was the last one: there is nothing more to write.
     if (isControl(at) || (writes && document.activeElement !== document.body)) return;
-    const [go] = seen('[data-action="next-person"], main [data-action="send"]');
+    const [go] = seen('[data-action="next-person"], main [data-action="send"], main [data-action="survey-next"]');
     if (!go) return;
     event.preventDefault();
     go.click();
@@ -90,7 +90,7 @@ export function press(event) {
 function type(event) {
   const digit = digitOf(event),
     [field] = seen(':is([data-word], [data-card-code])'),
-    [next] = seen('[data-view="pass"] [data-action="next-person"]');
+    [next] = seen('.view [data-action="next-person"]');
   if (next && is_typing) {
     // The second Enter was left out, and this key begins the next slip.
     event.preventDefault();

@@ -40,7 +40,7 @@ export function turnOf(view, session) {
 }
 
 /** Everything of this person goes, and the next one comes in by a connection of their own. @param {Context} context */
-function forget({ session, again }) {
+export function forget({ session, again }) {
   rememberSlip(session, isTyping());
   session.storage.clear();
   beginSlip();
@@ -77,7 +77,8 @@ function beginCorrection({ session, changeGroup }) {
 function pageStatus(session, name, shown) {
   if (session.connection.phase === 'ended' || name === 'rest') return 'failed';
   if (name === 'card') return session.card_problem ? 'failed' : 'ready';
-  if (name === 'group' || name === 'pass') return 'ready';
+  if (name === 'survey') return session.outbox.empty ? 'ready' : 'waiting';
+  if (['group', 'pass', 'slide', 'swot'].includes(name)) return 'ready';
   const standing = standings(session).find(({ item }) => item.id === shown);
   if (standing?.name === 'refused') return 'failed';
   return name === 'vote' && standing?.name === 'draft' ? 'ready' : 'waiting';
@@ -146,7 +147,7 @@ export function showBetween(place, context, state, { name, shown = '' }) {
     );
   place.className = 'turn';
   const [turn, keys, anew, slips, halt] = /** @type {HTMLElement[]} */ ([...place.children]),
-    has_turn = barred || ['card', 'group', 'vote', 'closed'].includes(name),
+    has_turn = barred || ['card', 'group', 'slide', 'vote', 'closed'].includes(name),
     corrects = name !== 'pass' && !!session.storage.get(CORRECTION),
     recorded = ballotsRecorded(session, state.items[shown]);
   setShown(place, has_turn || recorded > 0 || queue.halted);
