@@ -15,7 +15,7 @@ const meeting = (settings = { admission: 'cards' }) => ({
   sawt: 1,
   sample: true,
   title: { ar: 'اجتماع الهيئة العامة', en: 'General assembly' },
-  languages: ['ar', 'en'],
+  languages: ['ar', 'en', 'fr', 'es'],
   settings,
   groups: [
     { id: 'tanneries', name: { ar: 'المدابغ', en: 'Tanneries' } },
@@ -103,6 +103,18 @@ inEachEngine(
         codes = await cardCodes(running),
         urls = codes.map((code) => `http://127.0.0.1:${running.port}/${running.code}#card=${code}`);
       assert.deepEqual(pages, [urls.slice(0, 8), urls.slice(8)]);
+      await desk.page.raw.emulateMedia({ media: 'print' });
+      assert.equal(
+        await desk.page.eval(
+          () =>
+            [...document.querySelectorAll('.printed-text, .printed-card')].filter(
+              (part) => part.scrollHeight > part.clientHeight + 2,
+            ).length,
+        ),
+        0,
+        'a text is cut off',
+      );
+      await desk.page.raw.emulateMedia({ media: null });
       await press(desk, 'print-cards', 'close-dialog');
 
       const phone = new Phone(await (await place.context(t)).page());

@@ -82,7 +82,10 @@ export const closeReasons = () =>
 
 /** The allowed fields of each kind of object in an agenda. */
 export const agendaObjects = () =>
-  find(read('server/record/state/agenda.cpp'), /(?:is_object_of\(\s*|agenda_members = )\{([^}]+)\}/g).map(strings);
+  find(
+    read('server/record/state/agenda.cpp') + read('server/record/state/agenda_pictures.cpp'),
+    /(?:is_object_of\(\s*|agenda_members = )\{([^}]+)\}/g,
+  ).map(strings);
 
 /** Each voting method's own parameters, by its name. */
 export const methods = () =>

@@ -29,7 +29,7 @@ TEST_CASE("a signed log with content that this version does not know needs a new
     const std::string members =
         GENERATE(as<std::string>{}, R"({"type":"format","version":5})", R"({"type":"format","version":4294967298})",
             R"({"type":"question","text":"Why?"})", R"({"type":"thaw","by":"facilitator","slowly":true})",
-            R"({"type":"add","by":"facilitator","what":{"id":"s","kind":"slide","title":"S","image":"a1"}})",
+            R"({"type":"add","by":"facilitator","what":{"id":"s","kind":"slide","title":"S","video":"a1"}})",
             R"({"type":"agenda","by":"facilitator","what":{"settings":{"cards":true}}})");
     INFO(members);
     const lines_of_log entries = with_entry(members);

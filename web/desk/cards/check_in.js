@@ -59,15 +59,22 @@ export function createCheckIn(desk, list, problem) {
       'tr',
       { 'data-card': card },
       el('td', null, open),
-      ...[1, 2, 3, 4].map(() => el('td', null, el('bdi'))),
+      el('td', null, el('bdi'), el('bdi', { class: 'cards-proxy soft small', dir: i18n.dir })),
+      ...[1, 2, 3].map(() => el('td', null, el('bdi'))),
       el('td', null, el('label', { class: 'check' }, box)),
     );
   }
 
   /** @param {Element} node @param {Line} line */
   function updateLine(node, { card, row }) {
-    const org = [row?.org, row?.proxy && i18n.t('cards_by_proxy', { name: row.proxy })].filter(Boolean).join(' · '),
-      texts = [row?.name ?? '', org, groupName(desk, card.group), i18n.t(`cards_state_${card.state}`)],
+    const proxy = row?.proxy ? i18n.t('cards_by_proxy', { name: row.proxy }) : '',
+      texts = [
+        row?.name ?? '',
+        proxy,
+        row?.org ?? '',
+        groupName(desk, card.group),
+        i18n.t(`cards_state_${card.state}`),
+      ],
       box = /** @type {HTMLInputElement} */ (node.querySelector('input'));
     node.querySelectorAll('bdi').forEach((cell, at) => setText(cell, texts[at]));
     setAttr(node, 'data-state', card.state);

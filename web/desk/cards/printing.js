@@ -36,9 +36,8 @@ export function removePrintout() {
 function printedCard(desk, card, row, url) {
   const { title, languages = [], sample } = desk.state.workshop ?? {},
     main = languages[0] ?? desk.i18n.lang;
-  /** @param {(lang: string) => string} textIn one line with each different text */
-  const inAll = (textIn) =>
-    [...new Set(languages.map(textIn))].flatMap((text, at) => [at > 0 && ' · ', el('bdi', null, text)]);
+  /** @param {(lang: string) => string} textIn in the first two languages */
+  const inTwo = (textIn) => [...new Set(languages.slice(0, 2).map(textIn))].map((text) => el('bdi', null, text));
   /** @param {string} key */
   const message = (key) => (/** @type {string} */ lang) => String(words[lang][key]);
   const instruction = message(canBeTyped({ url }) ? 'cards_printed_how' : 'cards_printed_scan');
@@ -51,17 +50,18 @@ function printedCard(desk, card, row, url) {
       el(
         'b',
         { class: 'printed-title' },
-        sample && `${words[main].sample}: `,
-        ...inAll((lang) => desk.i18n.pick(title, lang).text),
+        ...inTwo(
+          (lang) => (sample && lang === main ? `${words[main].sample}: ` : '') + desk.i18n.pick(title, lang).text,
+        ),
       ),
       el('b', { class: 'printed-number' }, String(card.card)),
     ),
     card.qr && qrElement(card.qr, String(card.card)),
     el(
       'div',
-      { class: 'printed-text' },
+      { class: 'printed-text', 'data-dense': languages.length > 2 },
       row && el('b', { class: 'printed-name' }, el('bdi', null, row.name)),
-      card.group && el('p', { class: 'printed-group' }, ...inAll((lang) => groupName(desk, card.group, lang))),
+      card.group && el('p', { class: 'printed-group' }, ...inTwo((lang) => groupName(desk, card.group, lang))),
       ...languages.map((lang) => el('p', { lang, dir: direction(lang) }, instruction(lang))),
     ),
     el(

@@ -1,6 +1,6 @@
 // The dialog that imports a participant list. An on-demand bundle, because of its spreadsheet libraries.
 
-import { el, setAttr, setText } from '../../shared/dom.js';
+import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { labelled } from '../cards/widgets.js';
 import { openDialog, whileSaving } from '../widgets/dialog.js';
 import { assignCards } from './people.js';
@@ -51,6 +51,7 @@ export function openImport(desk, list) {
         ? null
         : createPreview(i18n, table, known, { reread: (next) => void show(source, next), changed });
     place.replaceChildren(preview?.root ?? '');
+    setShown(paste_field, !preview || pasted.value !== '');
     if (preview) preview.draw();
     else changed();
     if ('problem' in table) setText(problem, i18n.t(`roster_${table.problem}`, { row: table.row ?? 0 }));
@@ -109,6 +110,7 @@ export function openImport(desk, list) {
       void show(async (choices) => readText(pasted.value, choices));
     },
   });
+  const paste_field = labelled(i18n.t('roster_paste'), pasted);
   const submit = el('button', { type: 'button', class: 'button button-act', 'data-act': 'import-list', onclick: save });
   const { dialog, close } = openDialog(i18n, {
     name: 'roster',
@@ -123,7 +125,7 @@ export function openImport(desk, list) {
         file_name,
         file,
       ),
-      labelled(i18n.t('roster_paste'), pasted),
+      paste_field,
       place,
     ],
     foot: el('div', { class: 'row cards-foot' }, problem, submit),
