@@ -18,6 +18,7 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 
 namespace sawt::hall {
 
@@ -34,6 +35,10 @@ constexpr std::array kinds{
     download_kind{download_format::hand_over, "hand-over", "hand-over.zip", ".zip", "application/zip"},
     download_kind{download_format::agenda, "agenda", "agenda.json", "-agenda.json", "application/json; charset=utf-8"},
 };
+
+utc_seconds seconds_now() {
+    return std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now().time_since_epoch()).count();
+}
 
 // The second pass over the log, which feeds every file that has a line or row for each entry.
 struct entry_pass {
@@ -95,7 +100,7 @@ std::string font_faces() {
 }
 
 boost::system::result<exporting::minutes> minutes_with_images(const entry_pass& entries) {
-    exporting::minutes told = exporting::minutes_of(entries.folded);
+    exporting::minutes told = exporting::minutes_of(entries.folded, seconds_now());
     auto images = read_embedded_images(entries.from, told);
     if (!images) return images.error();
     told.images = *std::move(images);
@@ -105,6 +110,14 @@ boost::system::result<exporting::minutes> minutes_with_images(const entry_pass& 
 std::string report_html(const exporting::minutes& told, std::string_view language) {
     const std::string fonts = font_faces();
     return exporting::report_of(told, {std::string(language), fonts, &platform::local_offset}).html;
+}
+
+// The public plan page as a file.
+std::string plan_html(const exporting::minutes& told, std::string_view language) {
+    const exporting::voice in(language, told.plan.rules.digits == "arab", &platform::local_offset);
+    exporting::strategy plan = exporting::strategy_of(in, told.strategy, false);
+    plan.logos = exporting::logos_of(in, told.plan.look, told.images);
+    return exporting::strategy_file(in, plan, font_faces()).html;
 }
 
 // The strategy as a Word file.
@@ -119,7 +132,7 @@ boost::system::result<platform::file> make_document(const exporting::minutes& to
 }
 
 boost::system::result<platform::file> make_workbook(const entry_pass& entries, std::string_view language) {
-    const exporting::minutes told = exporting::minutes_of(entries.folded);
+    const exporting::minutes told = exporting::minutes_of(entries.folded, seconds_now());
     const exporting::log_table table(entries.folded, told);
     workbook_file book(told, table, &platform::local_offset);
     if (const auto failed = entries.run([&](const log::stored_entry& one) { book.add(table.read(one.line)); }))
@@ -159,6 +172,7 @@ boost::system::result<platform::file> make_hand_over(
         const auto plan = make_document(told, language);
         if (!plan) return plan.error();
         archive->add_stored(folder + "plan-" + language + ".docx", *plan);
+        archive->add(folder + "plan-" + language + ".html", plan_html(told, language));
     }
     archive->add_deflated(folder + "log.csv", {&csv});
     archive->add_deflated(folder + "log.jsonl", {&jsonl});

@@ -174,16 +174,16 @@ const decision* minutes::of(std::string_view item, round_number round) const {
     return found == decisions.end() ? nullptr : &*found;
 }
 
-strategy_record strategy_record_of(const workshop& of) {
+strategy_record strategy_record_of(const workshop& of, utc_seconds now) {
     strategy_record told{of.code(), of.plan().title, of.plan().sample, of.plan().paper, 0, of.voters(), plan_of(of),
-        of.plan().look, of.has_cards()};
+        of.plan().look, of.has_cards(), of.plan().languages.empty() ? "" : of.plan().languages.front(), now};
     for (const auto& it : of.items())
         for (const vote_round& round : it->rounds)
             if (round.opened != 0 && (told.held == 0 || round.opened_at < told.held)) told.held = round.opened_at;
     return told;
 }
 
-minutes minutes_of(const chronicle& of) {
+minutes minutes_of(const chronicle& of, utc_seconds now) {
     const workshop& state = of.state();
     minutes told;
     told.code = state.code();
@@ -206,7 +206,7 @@ minutes minutes_of(const chronicle& of) {
             told.decisions.back().number = number;
         }
     }
-    told.strategy = strategy_record_of(state);
+    told.strategy = strategy_record_of(state, std::max(now, of.until()));
     if (state.has_cards()) name_helpers(of, told.strategy.plan);
     told.questions = public_questions(state.questions());
     told.withheld_questions = state.questions().all().size() - told.questions.size();

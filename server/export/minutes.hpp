@@ -95,9 +95,11 @@ struct strategy_record {
     strategy_plan plan;
     branding look{};
     bool has_cards = false;  // a helper's name is then "#7" for a card without a listed holder
+    std::string language{};  // the workshop's first
+    utc_seconds now = 0;     // decides what is overdue
 };
 
-strategy_record strategy_record_of(const workshop& of);
+strategy_record strategy_record_of(const workshop& of, utc_seconds now);
 
 // 7 for "#7"; 0 for any other name.
 std::uint32_t card_in_name(std::string_view name);
@@ -123,7 +125,8 @@ struct minutes {
     const decision* of(std::string_view item, round_number round) const;
 };
 
-minutes minutes_of(const chronicle& of);
+// Projects are overdue as of `now`, or else as of the last entry.
+minutes minutes_of(const chronicle& of, utc_seconds now = 0);
 
 // A number of a result: whole, "p/q", or one that is not exact and for showing only. Nothing where there is none.
 std::optional<rational> number_in(const nlohmann::json& value);

@@ -1,6 +1,7 @@
 #include "server/export/strategy.hpp"
 
 #include "server/export/html.hpp"
+#include "server/export/plan_progress.hpp"
 #include "server/export/words.hpp"
 
 #include <algorithm>
@@ -205,8 +206,7 @@ void label_cards(const voice& in, strategy_plan& plan) {
 strategy_plan translated(const voice& in, strategy_plan plan) {
     for (plan_objective& objective : plan.objectives)
         for (plan_project& one : objective.projects)
-            for (const auto& [question, text] : {std::pair{"what", &one.what}, {"lead", &one.lead}, {"with", &one.with},
-                     {"step", &one.step}, {"sign", &one.sign}}) {
+            for (const auto& [question, text] : free_answers(one)) {
                 const auto& by_language = one.translations[question];
                 const auto found = by_language.find(std::string(in.language()));
                 if (found == by_language.end()) continue;
@@ -250,11 +250,14 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
             (all.held.empty() ? "" : " · ") + in.date(told.held) + " " + isolated("(" + in.zone(told.held) + ")");
     all.people = in(words::pair, in(words::people_joined), in.number(told.voters));
     if (told.is_sample) all.sample = in(words::sample);
+    if (plan.is_tracked) all.parts.push_back(progress_part(in, plan, told.now));
     if (plan.has_chosen) all.parts.push_back(chosen_projects(in, plan));
     all.parts.push_back(objectives(in, plan));
     std::uint64_t number = 0;
     for (const plan_objective& one : plan.objectives)
         all.parts.push_back(objective(in, plan, one, ++number, with_names));
+    if (strategy_part part = timeline_part(in, plan); !part.table.rows.empty()) all.parts.push_back(std::move(part));
+    if (in.language() != told.language) mark_untranslated(in, told.plan, all.parts);
     if (strategy_part part = asked(in, plan); !part.points.empty()) all.parts.push_back(std::move(part));
     if (!plan.equal.empty()) all.parts.push_back({std::string(in(words::plan_firm)), {in.text(plan.equal)}, {}, {}});
     strategy_part open{std::string(in(words::part_open)), {}, {}, {}};

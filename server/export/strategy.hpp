@@ -8,6 +8,7 @@
 #include "server/export/html/report.hpp"
 #include "server/export/voice.hpp"
 
+#include <array>
 #include <string>
 #include <vector>
 
@@ -19,6 +20,14 @@ struct strategy_cell {
     std::string beneath;  // smaller, in a line of its own; "" for none
     bool missing = false;
     bool struck = false;
+    std::string_view status{};  // of a project, as in the protocol, or "overdue"
+    std::string note{};         // right after the text: that it is not translated
+};
+
+struct status_total {
+    std::string_view status;  // as that of a cell
+    std::string text;
+    std::uint64_t count = 0;
 };
 
 struct strategy_table {
@@ -36,6 +45,7 @@ struct strategy_part {
     std::vector<std::string> points;
     bool as_cards = false;   // on a screen, each row of the table is a card
     category_board board{};  // only in the Word file; the report has it with its vote
+    std::vector<status_total> totals{};
 };
 
 struct strategy {
@@ -64,6 +74,12 @@ strategy strategy_of(const voice& in, const minutes& told);
 // The plan with each project's answers in the voice's language, where they are translated.
 strategy_plan translated(const voice& in, strategy_plan plan);
 
+// The answers of a project that can be translated, by question.
+template <class Project> auto free_answers(Project& of) {
+    return std::array{std::pair{"what", &of.what}, std::pair{"lead", &of.lead}, std::pair{"with", &of.with},
+        std::pair{"step", &of.step}, std::pair{"sign", &of.sign}};
+}
+
 // A month or a day as people write it: "January 2027", "15 February 2027".
 std::string due_text(const voice& in, std::string_view by);
 
@@ -75,5 +91,8 @@ std::string strategy_html(const strategy& of);
 
 // The page that everybody may read once the strategy was on the wall. `font_faces` may name files of this server.
 report strategy_page(const voice& in, const strategy& of, std::string_view font_faces);
+
+// The same as a file that needs no server. `font_faces` and the logos hold their files.
+report strategy_file(const voice& in, const strategy& of, std::string_view font_faces);
 
 }  // namespace sawt::exporting

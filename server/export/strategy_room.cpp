@@ -20,24 +20,41 @@ strategy_part also_said(const voice& in, const minutes& told) {
     return part;
 }
 
-// What the tables themselves wrote, where the facilitator corrected it.
+// By question, as documents write them.
+project_answers answer_texts(const voice& in, const plan_project& project, const std::string& money) {
+    project_answers texts{
+        {"by", due_text(in, project.by)}, {"cost", project.cost ? cost_text(in, *project.cost, money) : ""}};
+    for (const auto& [question, text] : free_answers(project)) texts[question] = *text;
+    return texts;
+}
+
+project_answers original_texts(const voice& in, const plan_project& project, const std::string& money) {
+    project_answers texts = answer_texts(in, project, money);
+    for (const auto& [question, text] : project.original)
+        texts[question] = question == "by" ? due_text(in, text) : text;
+    if (project.original_cost) texts["cost"] = cost_text(in, *project.original_cost, money);
+    return texts;
+}
+
+// What the tables themselves wrote, wherever this document shows a correction or a translation instead.
 strategy_part original_wording(const voice& in, const minutes& told) {
     strategy_part part{std::string(in(words::plan_original)), {}, {}, {}};
-    for (const word head : {words::number_sign, words::question, words::plan_original_text})
+    for (const word head : {words::number_sign, words::question, words::plan_original_text, words::report_now})
         part.table.heads.emplace_back(in(head));
-    part.table.widths = {8, 27, 65};
+    part.table.widths = {8, 18, 37, 37};
     const std::map<std::string, word> questions{{"what", words::plan_project}, {"lead", words::plan_lead},
         {"with", words::plan_with}, {"step", words::plan_first_step}, {"by", words::plan_by},
         {"cost", words::plan_cost}, {"sign", words::plan_sign}};
-    const strategy_plan& plan = told.strategy.plan;
-    for (const plan_objective& objective : plan.objectives)
-        for (const plan_project& one : objective.projects)
-            for (const auto& [question, text] : one.original) {
-                const std::string shown = question == "by"    ? due_text(in, text)
-                    : question == "cost" && one.original_cost ? cost_text(in, *one.original_cost, plan.money)
-                                                              : text;
-                part.table.rows.push_back({{one.id, ""}, {std::string(in(questions.at(question))), ""}, {shown, ""}});
-            }
+    const strategy_plan &plan = told.strategy.plan, shown = translated(in, plan);
+    for (std::size_t i = 0; i < plan.objectives.size(); ++i)
+        for (std::size_t k = 0; k < plan.objectives[i].projects.size(); ++k) {
+            const plan_project& one = plan.objectives[i].projects[k];
+            project_answers now = answer_texts(in, shown.objectives[i].projects[k], plan.money);
+            for (const auto& [question, text] : original_texts(in, one, plan.money))
+                if (!text.empty() && text != now[question])
+                    part.table.rows.push_back(
+                        {{one.id, ""}, {std::string(in(questions.at(question))), ""}, {text, ""}, {now[question], ""}});
+        }
     return part;
 }
 
@@ -61,7 +78,9 @@ strategy_part how_decided(const voice& in, const minutes& told) {
             {ballots, ""}, {one.check, ""}});
     }
     const decision* priorities = told.of(told.strategy.plan.item, told.strategy.plan.round);
-    if (priorities != nullptr && !priorities->why.how.empty()) part.paragraphs.push_back(in.text(priorities->why.how));
+    if (priorities == nullptr) return part;
+    for (const local_text* text : {&priorities->why.how, &priorities->why.common, &priorities->why.divides})
+        if (!text->empty()) part.paragraphs.push_back(in.text(*text));
     return part;
 }
 

@@ -59,6 +59,7 @@ json whole_agenda(json file) {
     file.emplace("sample", false);
     if (file.value("branding", json::object()).empty()) file.erase("branding");
     if (file["settings"].value("admission", "") == "open") file["settings"].erase("admission");
+    if (!file["settings"].value("self_paced", false)) file["settings"].erase("self_paced");
     return file;
 }
 
@@ -66,6 +67,7 @@ std::string agenda_replacement(json file, const agenda& current) {
     file = whole_agenda(std::move(file));
     if (!current.look.empty()) file.emplace("branding", json::object());
     if (current.rules.cards) file["settings"].emplace("admission", "open");
+    if (current.rules.self_paced) file["settings"].emplace("self_paced", false);
     return canonical(file).value();
 }
 

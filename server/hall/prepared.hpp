@@ -50,8 +50,8 @@ std::string agenda_digest(const nlohmann::json& file);
 // With the members that a file may leave out, so that an agenda takes the place of another one whole.
 nlohmann::json whole_agenda(nlohmann::json file);
 
-// The body of the `agenda` command that replaces `current` with the file. It resets branding and admission only if
-// they are set, because naming them raises the log's version.
+// The body of the `agenda` command that replaces `current` with the file. It resets branding, admission and self_paced
+// only if they are set, because naming them raises the log's version.
 std::string agenda_replacement(nlohmann::json file, const agenda& current);
 
 }  // namespace sawt::hall

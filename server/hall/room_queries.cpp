@@ -1,6 +1,6 @@
 #include "server/hall/room_queries.hpp"
 
-#include "server/export/strategy.hpp"
+#include "server/export/plan_progress.hpp"
 #include "server/platform/clock.hpp"
 
 #include <sawt/checkpoint.hpp>
@@ -34,10 +34,13 @@ std::optional<exporting::report> room_queries::plan_page(language in) {
     if (!of.stage().has_told_plan) return std::nullopt;
     const std::string language = exporting::report_language(of.plan(), facts_of(in).code);
     kept_plan& last = plans_[language];
-    if (last.entry != of.last()) {
-        const exporting::voice says(language, of.plan().rules.digits == "arab", &platform::local_offset);
-        const exporting::strategy told = exporting::strategy_of(says, exporting::strategy_record_of(of), false);
-        last = {of.last(), exporting::strategy_page(says, told, fonts)};
+    const exporting::voice says(language, of.plan().rules.digits == "arab", &platform::local_offset);
+    // The system's calendar, as in downloads.
+    const auto now =
+        std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now().time_since_epoch()).count();
+    if (std::string day = exporting::local_day(says, now); last.entry != of.last() || last.day != day) {
+        const exporting::strategy told = exporting::strategy_of(says, exporting::strategy_record_of(of, now), false);
+        last = {of.last(), exporting::strategy_page(says, told, fonts), std::move(day)};
     }
     return last.page;
 }

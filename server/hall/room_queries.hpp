@@ -30,7 +30,7 @@ public:
     net::page first_page(language in) { return pages_.page(room_, in); }
 
     // The strategy as a page for everybody; nothing before it was on the wall. A hall opens it at the same moment,
-    // so it is made once for each entry.
+    // so it is made once for each entry and day.
     std::optional<exporting::report> plan_page(language in);
 
     // All who have no key get the same text, which is made anew after an act, and else twice a second at most.
@@ -53,6 +53,7 @@ private:
     struct kept_plan {
         entry_number entry = 0;
         exporting::report page;
+        std::string day{};  // projects become overdue without an entry
     };
 
     room::room& room_;

@@ -206,7 +206,12 @@ test('the archive to hand over has all of it, of one moment, and proves itself',
       'log-key.txt',
       'check.html',
       'counting-rules.txt',
-      ...languages.flatMap((lang) => [`report-${lang}.html`, `sheets-${lang}.xlsx`, `plan-${lang}.docx`]),
+      ...languages.flatMap((lang) => [
+        `report-${lang}.html`,
+        `sheets-${lang}.xlsx`,
+        `plan-${lang}.docx`,
+        `plan-${lang}.html`,
+      ]),
     ];
   assert.deepEqual(Object.keys(files).sort(), names.map((name) => `sawt-${running.code}/${name}`).sort());
 

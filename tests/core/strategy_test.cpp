@@ -35,7 +35,7 @@ strategy told(const char* language, bool with_tables) {
                 .dump()});
         w.acts(deed::close, "tables");
     }
-    return strategy_of(voice(language, false), strategy_record_of(w.state), false);
+    return strategy_of(voice(language, false), strategy_record_of(w.state, 0), false);
 }
 
 std::string whole(const strategy& of) {

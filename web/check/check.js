@@ -7,6 +7,9 @@
 //   [data-programs] on the finding: 2, or 1 where the library does not run
 //   [data-item], [data-round] on a round's card, as on the records page; [data-why] on a line of what was refused
 //   [data-act]      choose, language, theme; input[type=file], input[name=code], input[name=key]
+// With #compare it compares several logs instead. [data-view] is then empty, busy or done, and there are:
+//   [data-source]   on each file, with [data-state]: busy, proven, unproven, excluded; input[name=anchor]
+//   [data-compare]  excluded, workshops, themes, projects
 
 import { words } from '#words/core+result+sheet+pages+costs+plan+records+check';
 import { createI18n, nearestLang } from '../shared/i18n.js';
@@ -14,6 +17,9 @@ import { openStorage } from '../shared/storage.js';
 import { nameTab } from '../shared/tab.js';
 import { cleanPasted } from '../shared/text_input.js';
 import { createTheme } from '../shared/theme.js';
+import { createComparePage } from './compare/compare_page.js';
+import { createComparison } from './compare/comparison.js';
+import { receiveFromOpener } from './compare/hand_off.js';
 import { readDropped } from './dropped_file.js';
 import { Unreadable, examine } from './examine.js';
 import { bytesOf, openLibrary } from './library.js';
@@ -55,11 +61,14 @@ let run = 0;
 let library = null;
 /** @type {ReturnType<typeof createPage> | null} */
 let page = null;
+/** @type {ReturnType<typeof createComparePage> | null} */
+let compare_page = null;
+const comparison = createComparison({ openLibrary: unpack, storage, changed: draw });
 
 i18n.subscribe(() => storage.set('lang', i18n.lang));
 i18n.setLang(storage.get('lang') ?? nearestLang(navigator.languages));
 i18n.subscribe(() => {
-  page = null;
+  page = compare_page = null;
   draw();
 });
 
@@ -86,8 +95,12 @@ function set(part) {
 async function take(files) {
   /** @type {Partial<Desk>} */
   const taken = { stranger: null };
-  for (const file of files) {
-    const found = await readDropped(file);
+  const dropped = await Promise.all([...files].map(async (file) => ({ file, found: await readDropped(file) })));
+  if (dropped.filter(({ found }) => 'log' in found).length > 1) {
+    location.hash = 'compare';
+    return comparison.add(dropped);
+  }
+  for (const { file, found } of dropped) {
     if ('log' in found) Object.assign(taken, found);
     else if ('checkpoint' in found) taken.note = { name: file.name, text: found.checkpoint };
     else taken.stranger = { problem: found.problem, name: file.name };
@@ -125,7 +138,17 @@ async function start() {
   }
 }
 
+function drawComparison() {
+  const { sources } = comparison.state;
+  nameTab(i18n.t('compare_title'));
+  document.body.dataset.view = sources.length === 0 ? 'empty' : sources.every(({ found }) => found) ? 'done' : 'busy';
+  compare_page ??= createComparePage({ i18n, theme, comparison });
+  if (!compare_page.root.isConnected) root.replaceChildren(compare_page.root);
+  compare_page.update();
+}
+
 function draw() {
+  if (location.hash === '#compare') return drawComparison();
   nameTab(i18n.t('check_page'));
   document.body.dataset.view = desk.view;
   if (!page) {
@@ -138,9 +161,11 @@ function draw() {
         void start();
       },
     });
-    root.replaceChildren(page.root);
   }
+  if (!page.root.isConnected) root.replaceChildren(page.root);
   page.update(desk);
 }
 
+window.addEventListener('hashchange', draw);
+if (location.hash === '#compare') receiveFromOpener(comparison.add);
 draw();

@@ -145,6 +145,9 @@ export function createFinding(i18n) {
       ...advice(finding).map((key) => i18n.t(key)),
       ...(finding.resaved ? [i18n.t('resaved_why')] : []),
       ...yardsticks(finding),
+      ...(finding.verdict === 'sound' && finding.unproven_updates
+        ? [i18n.t('unproven_updates', { n: finding.unproven_updates })]
+        : []),
       ...(wrong ? [i18n.t('twice_wrong')] : twice > 0 ? [i18n.t('twice_right', { n: twice })] : []),
       ...(counts
         ? [

@@ -26,6 +26,8 @@ import { verifyEd25519 } from '../shared/signed_note.js';
  * @property {{joins: number, acts: number, ballots: number, replaced: number, repeated: number}} [counts]
  * @property {Record<string, Refused[]>} [refused] by item
  * @property {number} [voters]
+ * @property {number} [unproven_updates] edits and progress updates of projects after the proven entries
+ * @property {number} [created] seconds since 1970
  * @property {import('../shared/wire.js').Workshop} [workshop] of a log that was not altered
  */
 /** @typedef {{key: string, checkpoint: string, code?: string}} Knows what the reader brings; empty: nothing. One check code or several, as people type them */
@@ -122,5 +124,7 @@ export async function openLibrary(program) {
     finish: () => answer(library.finish()),
     /** @param {string} item @param {number} round @returns {Tally} */
     tally: (item, round) => answer(lend([encoder.encode(item)], (at, size) => library.tally(at, size, round))),
+    /** @returns {import('../shared/wire.js').Plan} */
+    plan: () => answer(library.plan()),
   };
 }

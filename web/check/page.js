@@ -1,14 +1,13 @@
 // The page: where a file is dropped, what was found, and a card for each round, as on the records page.
 
 import { createRoundCard } from '../records/round_card.js';
-import { iconButton, languageSelect } from '../shared/controls.js';
-import { el, keyed, setAttr, setShown, setText, setWords } from '../shared/dom.js';
-import { icon, setIcon } from '../shared/icons.js';
-import { markElement } from '../shared/mark.js';
+import { el, keyed, setShown, setText, setWords } from '../shared/dom.js';
 import { empty, itemsInOrder, reduce } from '../shared/store.js';
 import { WELCOME } from '../shared/wire.js';
 import { showSampleLabel } from '../shared/sample_label.js';
+import { createFileDrop } from './file_drop.js';
 import { createFinding } from './finding.js';
+import { pageHeader } from './page_header.js';
 import { createRefusals } from './refusals.js';
 
 /** @typedef {import('../shared/i18n.js').I18n} I18n */
@@ -23,44 +22,10 @@ import { createRefusals } from './refusals.js';
  * @param {(brought: {code?: string, key?: string}) => void} world.bring what the reader has from elsewhere than the file
  */
 export function createPage({ i18n, theme, take, bring }) {
-  const dark = iconButton(
-    'theme',
-    () => {
-      theme.toggle();
-      setIcon(dark, theme.current === 'dark' ? 'sun' : 'moon');
-    },
-    i18n.t('key_theme'),
-  );
-  const input = el('input', {
-    type: 'file',
-    multiple: true,
-    class: 'visually-hidden',
-    id: 'files',
-    tabindex: '-1',
-    'aria-hidden': 'true',
-    onchange: () => {
-      take([...(input.files ?? [])]);
-      input.value = '';
-    },
-  });
-  const choose = el(
-    'button',
-    { type: 'button', class: 'button button-act', 'data-act': 'choose', onclick: () => input.click() },
-    icon('save'),
-    el('span', null, i18n.t('choose_file')),
-  );
   const files = el('ul', { class: 'small files' }),
     stranger = el('p', { class: 'wrong', role: 'alert' });
-  const drop = el(
-    'div',
-    { class: 'drop' },
-    el('p', { class: 'drop-title' }, i18n.t('drop_here')),
-    el('p', { class: 'soft' }, i18n.t('drop_more')),
-    choose,
-    input,
-    files,
-    stranger,
-  );
+  const drop = createFileDrop(i18n, i18n.t('drop_here'), i18n.t('drop_more'), take);
+  drop.root.append(files, stranger);
   const field = (/** @type {'code'|'key'} */ name) => {
     const input = el('input', {
       type: 'text',
@@ -96,17 +61,15 @@ export function createPage({ i18n, theme, take, bring }) {
   );
   /** @type {WeakMap<Element, {card: ReturnType<typeof createRoundCard>, refusals: ReturnType<typeof createRefusals>}>} */
   const cards = new WeakMap();
-  let over = 0;
 
   const root = el(
     'div',
     { class: 'records recount' },
-    el(
-      'header',
-      { class: 'records-head' },
-      markElement(),
-      el('div', null, el('h1', null, i18n.t('check_page'))),
-      el('div', { class: 'head-end screen-only' }, languageSelect(i18n), dark),
+    pageHeader(
+      i18n,
+      theme,
+      i18n.t('check_page'),
+      el('a', { href: '#compare', 'data-act': 'compare' }, i18n.t('compare_title')),
     ),
     el(
       'main',
@@ -123,7 +86,7 @@ export function createPage({ i18n, theme, take, bring }) {
           el('p', { class: 'soft small', id: 'code-why' }, i18n.t('code_why')),
           bad_code,
         ),
-        drop,
+        drop.root,
         el('div', { role: 'status', class: 'status' }, busy),
         el(
           'details',
@@ -141,26 +104,13 @@ export function createPage({ i18n, theme, take, bring }) {
     ),
   );
 
-  // A file may be dropped anywhere; the browser would open it in place of the page.
-  for (const event of ['dragenter', 'dragover', 'dragleave', 'drop'])
-    root.addEventListener(event, (given) => {
-      const dragged = /** @type {DragEvent} */ (given);
-      dragged.preventDefault();
-      if (event === 'dragenter') over += 1;
-      if (event === 'dragleave') over -= 1;
-      if (event === 'drop') {
-        over = 0;
-        take([...(dragged.dataTransfer?.files ?? [])]);
-      }
-      setAttr(drop, 'data-over', over > 0);
-    });
+  drop.acceptIn(root);
 
   return {
     root,
     /** @param {Desk} desk */
     update(desk) {
       const { examined } = desk;
-      setIcon(dark, theme.current === 'dark' ? 'sun' : 'moon');
       if (document.activeElement !== code) code.value = desk.code;
       if (document.activeElement !== key) key.value = desk.key;
       setText(stranger, desk.stranger ? i18n.t(desk.stranger.problem, { name: desk.stranger.name }) : '');

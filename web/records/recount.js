@@ -46,6 +46,7 @@ const NAME_BYTES_MAX = 320;
  * @property {Record<string, any>} params with the weights that its groups carry
  * @property {Record<string, any>} own the parameters that it says itself
  * @property {Round[]} rounds the last is the current one
+ * @property {boolean} [has_progress] a project has a status or news, so the group work stays closed
  * @property {number} [named] the round that stands because the facilitator said so
  * @property {import('../shared/wire.js').Secrecy} secrecy
  */

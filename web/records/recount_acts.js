@@ -41,7 +41,8 @@ export function act(book, context, entry, code) {
   const round = item.rounds[item.rounds.length - 1],
     close = (/** @type {Round} */ one) => {
       if (one.status === 'open') updateEligible(context, item);
-      const voters = context.has_cards ? validCards(context.cards) : (entry.voters?.all ?? context.participants.size);
+      const present = context.is_survey ? undefined : entry.voters?.all,
+        voters = context.has_cards ? validCards(context.cards) : (present ?? context.participants.size);
       shut(one, code, voters, context.limit);
     };
   switch (entry.type) {
@@ -50,6 +51,7 @@ export function act(book, context, entry, code) {
       if (entry.round !== undefined && entry.round !== round.round) return 'wrong-round';
       if (
         round.void !== undefined ||
+        item.has_progress ||
         (item.options.length === 0 && item.method !== 'words') ||
         round.excluded.size > 0 ||
         (item.secrecy === 'secret' && round.status === 'closed') ||
@@ -69,7 +71,7 @@ export function act(book, context, entry, code) {
       close(round);
       return null;
     case 'round':
-      if (round.status !== 'closed') return 'bad-act';
+      if (round.status !== 'closed' || item.has_progress) return 'bad-act';
       item.rounds.push(fresh(round.round + 1));
       return null;
     case 'replace':

@@ -8,6 +8,7 @@
  * @property {Record<string, string>} weights
  * @property {boolean} group_required
  * @property {boolean} has_cards only holders of voting cards may vote
+ * @property {boolean} is_survey
  * @property {number} limit smallest group that is told on its own
  */
 
@@ -22,6 +23,7 @@ export function headOf({ groups, settings }, before) {
   const of_settings = {
     group_required: settings?.group_required !== false,
     limit: settings?.group_limit ?? 5,
+    is_survey: settings?.self_paced ?? before?.is_survey ?? false,
     has_cards: settings?.admission === undefined ? (before?.has_cards ?? false) : settings.admission === 'cards',
   };
   return {
@@ -44,6 +46,7 @@ export function headFault(old, next, items, settled, fresh) {
   if (next.limit < old.limit && voted) return true;
   if (next.has_cards !== old.has_cards && (old.participants.size + old.cards.all.length > 0 || voted)) return true;
   if (old.cards.all.some(({ group }) => group !== '' && !next.groups.has(group))) return true;
+  if (next.is_survey !== old.is_survey && old.participants.size + settled.size > 0) return true;
   if (fresh) return old.participants.size > 0 || voted || rounds.some(({ status }) => status === 'open');
   const chosen = new Set([...[...old.participants.values(), ...casts].map(({ group }) => group)]);
   if ([...old.groups].some(([id, name]) => chosen.has(id) && !keepsWords(next.groups.get(id), name))) return true;

@@ -16,6 +16,10 @@ export function correctProject(item, entry) {
       ([name, text]) => text !== (sheet?.[name]?.trim() ? sheet[name] : ''),
     );
   if (isStale || (entry.base ?? 0) !== (round.corrected.get(entry.option) ?? 0)) return 'overtaken';
+  if (entry.set?.status !== undefined || entry.set?.news !== undefined) {
+    if (round.status !== 'closed' || item.rounds[item.rounds.length - 1].status === 'open') return 'bad-act';
+    item.has_progress = true;
+  }
   round.corrected.set(entry.option, entry.entry);
   return null;
 }

@@ -53,6 +53,7 @@ public:
             for (std::size_t i = 0; i < row.size(); ++i) {
                 std::string text =
                     paragraph(row[i].text, {.strong = i == 1, .missing = row[i].missing, .struck = row[i].struck});
+                if (!row[i].note.empty()) text += paragraph(row[i].note, {.style = "Small", .missing = true});
                 if (!row[i].beneath.empty()) text += paragraph(row[i].beneath, {.style = "Small"});
                 xml += cell(page * of.widths[i] / 100, text);
             }
@@ -133,6 +134,9 @@ std::vector<std::pair<std::string, std::string>> document_parts(const voice& in,
         body += write.paragraph(part.title, {.style = "Heading1", .begins_page = follows_cover});
         for (const std::string& text : part.paragraphs)
             body += write.paragraph(text, {.stays_with_next = !part.table.rows.empty()});
+        std::string totals;
+        for (const status_total& one : part.totals) totals.append(totals.empty() ? "" : " · ").append(one.text);
+        if (!totals.empty()) body += write.paragraph(totals, {.strong = true, .stays_with_next = true});
         body += write.table(part.table) + write.board(part.board);
         for (const std::string& point : part.points) body += write.paragraph(point, {.style = "ListBullet"});
     }

@@ -7,6 +7,8 @@
 #include "server/export/sheet_text.hpp"
 #include "server/export/words.hpp"
 
+#include <algorithm>
+
 namespace sawt::exporting {
 
 namespace {
@@ -30,7 +32,17 @@ std::string facts(const voice& in, const minutes& told, const decision& of) {
         if (const auto many = number_in(at(of.result, {"turnout", member})); many && *many > 0)
             all.push_back(fact(id, in(name), in.number(*many)));
     };
-    if (!of.speaks) {  // else a sentence has them
+    if (told.plan.rules.self_paced) {
+        const auto turnout = [&](std::string_view member) {
+            return number_in(at(of.result, {"turnout", member})).value_or(0);
+        };
+        if (of.has_result() || turnout("empty") > 0) {  // else the ballots may be sealed
+            all.push_back(fact("answered", in(words::report_survey_answered), in.number(turnout("counted"))));
+            all.push_back(fact("skipped", in(words::report_survey_skipped), in.number(turnout("empty"))));
+        }
+        all.push_back(
+            fact("not-reached", in(words::report_not_reached), in.number(of.voters - std::min(of.voters, of.ballots))));
+    } else if (!of.speaks) {  // else a sentence has them
         count("abstained", words::abstentions, "empty");
         count("invalid", words::invalid, "invalid");
     }
@@ -102,6 +114,8 @@ std::string reasons(const voice& in, const decision& of) {
         tell("robust", words::robust, sentence(of.why.robust));
         tell("equal", words::equal_voices, sentence(of.why.equal));
     }
+    tell("common", words::report_common, sentence(of.why.common));
+    tell("divides", words::report_divides, sentence(of.why.divides));
     tell("rule", words::rule, escaped(method_name(in, of.plan.method)) + ". " + sentence(of.why.how));
     return "<p class=\"why\">" + html + "</p>";
 }

@@ -80,6 +80,13 @@ h1,h2,h3,p,li,.strategy td,.strategy th,.outcomes tbody th{overflow-wrap:anywher
 .strategy tbody th{font-weight:700}
 .strategy td:first-child{white-space:nowrap}
 .missing{background:#fdf0d9;color:var(--warn);border-radius:4px;padding:1px 6px;font-weight:600}
+.progress{display:block;width:100%;height:14px;margin-block-start:8px}
+html[dir=rtl] .progress{transform:scaleX(-1)}
+.progress rect{stroke:#fff;stroke-width:2;vector-effect:non-scaling-stroke}
+.progress .done{fill:#1c6b3c}.progress .in-progress{fill:#2f6fb3}.progress .not-started{fill:#8d8778}.progress .dropped{fill:#3d444b}
+.totals{margin-block-start:8px;line-height:2.1}
+[data-status]{display:inline-block;border-radius:4px;padding:1px 6px;line-height:1.6;font-weight:600;background:var(--track)}
+[data-status=done]{background:#dcf0e2;color:#14532d}[data-status=in-progress]{background:#dfebf8;color:#17477a}[data-status=dropped]{background:#3d444b;color:#fff}[data-status=overdue]{background:#fde3dc;color:#8a1010}
 .strategy-part ul{padding-inline-start:20px}
 .strategy-part li{margin-block-start:4px}
 .w5{width:5%}.w8{width:8%}.w10{width:10%}.w11{width:11%}.w12{width:12%}.w13{width:13%}.w14{width:14%}.w15{width:15%}.w18{width:18%}.w19{width:19%}.w27{width:27%}.w42{width:42%}

@@ -11,10 +11,34 @@ std::string said_html(const std::string& text) {
     return text.find("\u2068") == std::string::npos ? bdi(without_directions(text)) : prose(text);
 }
 
+std::string status_label(std::string_view status, const std::string& html) {
+    return "<span data-status=\"" + std::string(status) + "\">" + html + "</span>";
+}
+
 std::string cell_html(const strategy_cell& cell) {
-    const std::string text = struck_if(cell.struck, said_html(cell.text));
-    return (cell.missing ? "<span class=\"missing\">" + text + "</span>" : text) +
-        (cell.beneath.empty() ? "" : "<small>" + said_html(cell.beneath) + "</small>");
+    std::string html = struck_if(cell.struck, said_html(cell.text));
+    if (!cell.status.empty())
+        html = status_label(cell.status, html);
+    else if (cell.missing)
+        html = "<span class=\"missing\">" + html + "</span>";
+    if (!cell.note.empty()) html += "<small data-untranslated>" + escaped(cell.note) + "</small>";
+    return html + (cell.beneath.empty() ? "" : "<small>" + said_html(cell.beneath) + "</small>");
+}
+
+// Overdue projects are also counted under their status, so they have no segment of the bar.
+std::string totals_html(const std::vector<status_total>& totals) {
+    std::string labels, segments;
+    std::uint64_t end = 0;
+    for (const status_total& one : totals) {
+        labels += status_label(one.status, escaped(one.text)) + " ";
+        if (one.status == "overdue" || one.count == 0) continue;
+        segments += "<rect class=\"" + std::string(one.status) + "\" x=\"" + std::to_string(end) + "\" width=\"" +
+            std::to_string(one.count) + R"(" height="1"/>)";
+        end += one.count;
+    }
+    if (end == 0) return {};
+    return R"(<svg class="progress" aria-hidden="true" preserveAspectRatio="none" viewBox="0 0 )" +
+        std::to_string(end) + " 1\">" + segments + "</svg><div class=\"totals\">" + labels + "</div>";
 }
 
 std::string table_html(const strategy_table& table) {
@@ -36,6 +60,20 @@ std::string table_html(const strategy_table& table) {
     return html + "</tbody></table>";
 }
 
+// With `logo_url`, logos and fonts come from the server.
+report plan_page_html(const voice& in, const strategy& of, std::string_view font_faces, const std::string& logo_url) {
+    std::string body = "<header>" + host_html(of.host, of.logo, logos_html(of.logos, logo_url));
+    body += "<p class=\"kind\">" + escaped(of.kind) + "</p><h1>" + bdi(of.title) + "</h1><p class=\"held\">" +
+        bdi(of.held) + "</p>";
+    if (!of.sample.empty()) body += "<p class=\"sample\">" + escaped(of.sample) + "</p>";
+    body += "<p class=\"people\">" + bdi(of.people) + "</p></header>" + strategy_html(of) +
+        "<table class=\"signatures\"><tbody><tr>";
+    for (const std::string& who : of.signatures) body += "<td>" + bdi(who) + "</td>";
+    body += "</tr></tbody></table><p class=\"soft proof\">" + bdi(of.proof) + "</p>";
+    return whole_page(in, of.title, std::string(font_faces) + std::string(report_style) + accent_style(of.accent),
+        logo_url.empty() ? "data:" : "'self'", body);
+}
+
 }  // namespace
 
 std::string strategy_html(const strategy& of) {
@@ -44,7 +82,7 @@ std::string strategy_html(const strategy& of) {
         html += std::string("<section class=\"strategy-part") + (part.as_cards ? " cards" : "") + "\"><h2>" +
             prose(part.title) + "</h2>";
         for (const std::string& text : part.paragraphs) html += "<p>" + prose(text) + "</p>";
-        html += table_html(part.table);
+        html += totals_html(part.totals) + table_html(part.table);
         if (!part.points.empty()) {
             html += "<ul>";
             for (const std::string& point : part.points) html += "<li>" + prose(point) + "</li>";
@@ -56,17 +94,11 @@ std::string strategy_html(const strategy& of) {
 }
 
 report strategy_page(const voice& in, const strategy& of, std::string_view font_faces) {
-    std::string body =
-        "<header>" + host_html(of.host, of.logo, logos_html(of.logos, "/api/workshops/" + of.code + "/images/"));
-    body += "<p class=\"kind\">" + escaped(of.kind) + "</p><h1>" + bdi(of.title) + "</h1><p class=\"held\">" +
-        bdi(of.held) + "</p>";
-    if (!of.sample.empty()) body += "<p class=\"sample\">" + escaped(of.sample) + "</p>";
-    body += "<p class=\"people\">" + bdi(of.people) + "</p></header>" + strategy_html(of) +
-        "<table class=\"signatures\"><tbody><tr>";
-    for (const std::string& who : of.signatures) body += "<td>" + bdi(who) + "</td>";
-    body += "</tr></tbody></table><p class=\"soft proof\">" + bdi(of.proof) + "</p>";
-    return whole_page(
-        in, of.title, std::string(font_faces) + std::string(report_style) + accent_style(of.accent), "'self'", body);
+    return plan_page_html(in, of, font_faces, "/api/workshops/" + of.code + "/images/");
+}
+
+report strategy_file(const voice& in, const strategy& of, std::string_view font_faces) {
+    return plan_page_html(in, of, font_faces, "");
 }
 
 }  // namespace sawt::exporting

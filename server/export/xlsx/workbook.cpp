@@ -147,6 +147,7 @@ boost::system::result<workbook_frame> workbook::finish(std::span<const std::uint
         ballot_parts.push_back("xl/worksheets/sheet" + std::to_string(inside_->sheets) + ".xml");
     }
     inside_->write_questions();
+    inside_->write_timeline();
     const lxw_error failed = workbook_close(std::exchange(inside_->book, nullptr));
     if (failed != LXW_NO_ERROR) return make_error_code(boost::system::errc::io_error);
     auto file = platform::file::adopt(inside_->path);

@@ -66,6 +66,8 @@ struct workbook::inside {
     void write_turnout();
     void write_agenda();
     void write_questions();
+    void write_timeline();
+    void write_progress(lxw_worksheet* on, lxw_row_t row, lxw_col_t column, const plan_project& project);
     void write_ballot_sheet(std::size_t index, std::uint32_t last_row);
 };
 

@@ -1,6 +1,7 @@
 // The sheets of what was decided: decisions, results with their charts, turnout by group, the agenda.
 #include "server/export/annulled.hpp"
 #include "server/export/html.hpp"
+#include "server/export/plan_progress.hpp"
 #include "server/export/sheet_text.hpp"
 #include "server/export/strategy.hpp"
 #include "server/export/words.hpp"
@@ -120,10 +121,14 @@ void workbook::inside::write_plan() {
     const strategy_plan plan = translated(in, told.strategy.plan);
     if (plan.objectives.empty()) return;
     lxw_worksheet* on = sheet(std::string(in(words::sheet_plan)));
-    constexpr std::pair<word, double> columns[] = {{words::number_sign, 5}, {words::plan_objective, 36},
+    std::vector<std::pair<word, double>> columns{{words::number_sign, 5}, {words::plan_objective, 36},
         {words::plan_support, 10}, {words::plan_activity, 40}, {words::plan_lead, 24}, {words::plan_with, 24},
         {words::plan_first_step, 32}, {words::plan_by, 16}, {words::plan_cost, 26}, {words::plan_sign, 32},
         {words::plan_votes, 9}, {words::plan_chosen, 12}};
+    if (plan.is_tracked)
+        columns.insert(columns.end(),
+            {{words::report_status, 14}, {words::report_overdue, 11}, {words::report_updated, 17},
+                {words::report_latest_news, 44}});
     std::vector<std::string> names;
     for (const auto& [name, width] : columns) {
         const auto column = static_cast<lxw_col_t>(names.size());
@@ -155,6 +160,7 @@ void workbook::inside::write_plan() {
                 text(on, row, column++, without_directions(answer), wrapped);
             if (one.votes > 0) value(on, row, column, one.votes);
             if (one.is_chosen) text(on, row, static_cast<lxw_col_t>(column + 1), "✓");
+            if (is_followed(plan, one)) write_progress(on, row, static_cast<lxw_col_t>(column + 2), one);
         }
     }
     worksheet_autofilter(on, 0, 0, row, static_cast<lxw_col_t>(names.size() - 1));

@@ -1,0 +1,167 @@
+// A plan's progress in every output, and what the report says of surveys and of common ground.
+
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+
+import { replay } from '../../web/records/recount.js';
+import { ran, scratchFolder } from '../kill/program.mjs';
+import { agendaOf, serve, vote } from '../releases/client.mjs';
+import { written } from './strategy_day.mjs';
+import { DAY_MS, news, trackedDay } from './tracked_day.mjs';
+import { paragraphsOf, unzipped } from './word_file.mjs';
+
+const { default: readSheets } = createRequire(new URL('../../web/package.json', import.meta.url))(
+  'read-excel-file/node',
+);
+
+const cleanups = [];
+let day, check, shim, untracked;
+before(async () => ({ day, check, shim, untracked } = await trackedDay({ after: (one) => cleanups.push(one) })));
+after(() => Promise.all(cleanups.map((cleanup) => cleanup())));
+
+const planPage = (lang) => day.running.get(`/plan/${day.running.code}?lang=${lang}`);
+const textOf = (html) => html.replace(/<[^>]*>/g, '');
+const totalsIn = (html) => textOf(html.match(/<div class="totals">(.*?)<\/div>/)[1]).trim();
+
+/** The rows of the table under a heading of the Word file, each cell as its paragraphs. */
+async function wordTable(lang, heading) {
+  const rows = [];
+  const xml = String(unzipped(await day.file(`plan.docx?lang=${lang}`)).get('word/document.xml'));
+  for (const { under, row, cell, text } of paragraphsOf(xml))
+    if (under.startsWith(heading) && row > 0) ((rows[row - 1] ??= [])[cell] ??= []).push(text);
+  return rows;
+}
+
+test('a year later, page, report, ZIP, Word file and workbook agree on statuses, overdue projects and the timeline', async () => {
+  assert.doesNotMatch(untracked, /<span data-status/, 'corrections alone do not start the tracking');
+  const zip = unzipped(await day.file('hand-over.zip')),
+    offline = String(zip.get(`sawt-${day.running.code}/plan-en.html`)),
+    statuses = ['Done', 'Not started', 'In progress'],
+    timeline = ['Not started', 'In progress', 'Done', 'In progress'];
+  for (const html of [await planPage('en'), String(await day.file('report.html?lang=en')), offline]) {
+    assert.equal(totalsIn(html), 'Done: 1 In progress: 1 Not started: 1 Dropped: 0 Overdue: 1');
+    assert.deepEqual(
+      [...html.matchAll(/<td [^>]*><span data-status="[^"]*">(.*?)<\/span>/g)].map(([, label]) => textOf(label)),
+      [...statuses, 'Overdue', ...timeline],
+    );
+    assert.ok(html.includes('وصل الجهاز &lt;b&gt;'));
+  }
+  assert.doesNotMatch(offline, /url\(\/|src="\/|1 \(عيّنة\)/, 'it needs no server, and names no volunteer');
+
+  const progress = await wordTable('en', 'Progress');
+  assert.deepEqual(
+    progress.map((row) => row[2][0]),
+    statuses,
+  );
+  assert.deepEqual(
+    progress.map((row) => row[3][0] === 'Overdue'),
+    [false, false, true],
+  );
+  assert.deepEqual(
+    (await wordTable('en', 'Timeline')).map((row) => row[2][0]),
+    timeline,
+  );
+
+  const sheets = await readSheets(await day.file('log.xlsx?lang=en')),
+    rowsOf = (name) => sheets.find(({ sheet }) => sheet === name).data.slice(1);
+  assert.deepEqual(
+    rowsOf('Plan').flatMap((row) => (row[12] ? [[row[12], row[13], row[15]]] : [])),
+    [
+      ['Done', null, news.first],
+      ['Not started', null, null],
+      ['In progress', '✓', news.other],
+    ],
+  );
+  assert.deepEqual(
+    rowsOf('Timeline').map((row) => row[3]),
+    timeline,
+  );
+  assert.ok(rowsOf('Timeline')[0][0] - Date.now() > 364 * DAY_MS);
+});
+
+test('the day’s check code still proves the votes, and the recount keeps the group work closed', async () => {
+  const log = String(await day.file('log.jsonl')),
+    file = join(scratchFolder().path, 'log.jsonl');
+  writeFileSync(file, log);
+  const verified = await ran(['verify', file, '--code', check]);
+  assert.equal(verified.code, 0, verified.text + verified.said);
+  const entries = log.split('\n').filter((line) => line.includes('"entry":')),
+    more = ['open', 'round'].map((type, i) => JSON.stringify({ entry: entries.length + i + 1, type, item: 'tables' }));
+  assert.deepEqual(replay(log).refusals, []);
+  assert.deepEqual(
+    replay([...entries, ...more].join('\n')).refusals.map(({ type }) => type),
+    ['open', 'round'],
+  );
+});
+
+test('the French plan marks what is not translated, and the Arabic plan keeps its words', async () => {
+  const [french, arabic] = [await wordTable('fr', 'Avancement'), await wordTable('ar', 'سير التنفيذ')];
+  assert.deepEqual([french[0][1], french[0][4]], [['Acheter un appareil d’essai'], [news.french]]);
+  assert.deepEqual(french[2][4], [news.other, 'non traduit']);
+  assert.deepEqual([arabic[0][1], arabic[0][4]], [[written[1][0].what], [news.first]]);
+  assert.match(await planPage('fr'), /تأخر التمويل<\/bdi><small data-untranslated>non traduit/);
+  assert.doesNotMatch(await planPage('ar'), /<small data-untranslated/);
+});
+
+test('the annex has every original value beside the present one', async () => {
+  const rows = (await wordTable('fr', 'Annexe')).map((row) => [row[0][0], row[2][0], row[3]?.[0]]),
+    { what, lead, sign } = written[1][0];
+  assert.deepEqual(
+    rows.filter(([id]) => id === '1-1').map(([, was, now]) => [was.replace(/\s/g, ' '), now?.replace(/\s/g, ' ')]),
+    [
+      ['de 10 000 à 50 000 EUR', 'de 50 000 à 250 000 EUR'],
+      [lead, 'اتحاد الجلود (مثال)'],
+      [sign, undefined],
+      [what, 'Acheter un appareil d’essai'],
+    ],
+  );
+  assert.deepEqual(
+    rows.slice(4).map(([id, was]) => [id, was]),
+    [
+      ['2-1', 'mars 2027'],
+      ['4-1', 'février 2027'],
+    ],
+  );
+});
+
+test('the plan page notices that a deadline has passed, without a new entry', async () => {
+  assert.match(totalsIn(await planPage('en')), /Overdue: 1$/);
+  shim.setClock(380 * DAY_MS);
+  assert.match(totalsIn(await planPage('en')), /Overdue: 2$/);
+});
+
+test('a survey’s report separates answered, skipped and not reached, merges small groups, and names common ground', async (t) => {
+  const sizes = { large: 6, second: 5, tiny: 2, other: 3 },
+    options = [...'abcdef'].map((id) => ({ id, text: `Option ${id}` })),
+    server = await serve(
+      agendaOf([vote('rank', 'borda', { options }), vote('last')], {
+        groups: Object.keys(sizes).map((id) => ({ id, name: `Group ${id}` })),
+        settings: { self_paced: true },
+      }),
+    ),
+    desk = await server.facilitator();
+  t.after(() => server.end());
+  for (const item of ['rank', 'last']) await desk.act('open', item);
+  for (const [group, size] of Object.entries(sizes))
+    for (let i = 0; i < size; i++) {
+      const voter = await server.voter({ group });
+      await voter.cast('rank', { ranking: [...(group === 'large' ? 'abcdef' : 'fbdeca')] });
+      if (i < 3) await voter.cast('last', i === 0 ? {} : { choice: 'a' });
+    }
+  for (const item of ['rank', 'last']) await desk.act('close', item);
+  const report = await server.get('report.html?lang=en'),
+    [rank, last] = report.split('<section class="sheet"').slice(1),
+    facts = (html) =>
+      [...html.matchAll(/data-fact="(?:answered|skipped|not-reached)">(.*?)<\/span>/g)].map(([, one]) => textOf(one)),
+    said = (what) => textOf(rank.match(new RegExp(`data-said="${what}">(.*?)</span>`))[1]);
+  assert.deepEqual(facts(rank), ['Answered 16', 'Skipped 0', 'Not reached 0']);
+  assert.deepEqual(facts(last), ['Answered 7', 'Skipped 4', 'Not reached 5']);
+  const heads = [...rank.matchAll(/<th scope="col" class="group"><bdi>(.*?)</g)].map(([, name]) => name);
+  assert.deepEqual(heads, ['Group large', 'Group second', 'Other groups']);
+  assert.match(said('common'), /Option b/);
+  assert.match(said('divides'), /Option a.*Group large/);
+  assert.doesNotMatch(said('divides'), /tiny/);
+});

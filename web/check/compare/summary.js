@@ -1,0 +1,125 @@
+// What the comparison keeps of a verified log, and which logs it leaves out. Pure.
+
+import { toNumber } from '../../shared/numbers.js';
+
+/** @typedef {import('../../shared/wire.js').T} T */
+/** @typedef {{id: string, text: T, rank: number, share: number | null, adopted: boolean}} Standing `share` is from 0 to 1 */
+/**
+ * @typedef {object} Vote the official round of a closed vote with options
+ * @property {string} id
+ * @property {T} title
+ * @property {string} method
+ * @property {string} rules equal for votes with the same method and parameters
+ * @property {number} ballots
+ * @property {number} voters
+ * @property {Standing[]} options without annulled ones
+ */
+/**
+ * @typedef {object} Projects
+ * @property {number} count
+ * @property {Record<string, number> | null} by_status also has `overdue`; null until the plan is tracked
+ * @property {import('../../shared/wire.js').Cost | null} cost
+ * @property {number} uncosted
+ * @property {string} money
+ */
+/**
+ * @typedef {object} Summary
+ * @property {string} code
+ * @property {T} title
+ * @property {boolean} is_sample
+ * @property {number} created seconds since 1970
+ * @property {number} entries
+ * @property {boolean} is_proven
+ * @property {number} unproven_updates
+ * @property {number} participants
+ * @property {Vote[]} votes
+ * @property {string} priorities the id of the vote that adopted the plan's objectives; '' if there is none
+ * @property {Projects} projects
+ */
+
+export const STATUSES = ['done', 'in-progress', 'not-started', 'dropped'];
+
+/** @param {import('../../shared/wire.js').Item} item @param {import('../../shared/wire.js').Tally[]} tallies @returns {Vote[]} */
+function voteOf(item, tallies) {
+  const round = item.rounds?.find((one) => one.round === (item.stands ?? item.round)),
+    tally = tallies.find((one) => one.item === item.id && one.round === round?.round),
+    result = tally?.result;
+  if (round?.status !== 'closed' || round.void || !tally || !result?.turnout.counted || item.method === 'sheets')
+    return [];
+  const base = item.form?.shares ? toNumber(result.base.value) : 0,
+    adopted = result.decision?.is === 'opinion' ? [] : (result.decision?.options ?? []);
+  /** @type {Standing[]} */
+  const options = [];
+  for (const tier of result.ranking) {
+    const rank = options.length + 1;
+    for (const { id, text } of item.options ?? []) {
+      if (![tier].flat().includes(id) || round.void_options?.[id]) continue;
+      const share = base > 0 ? toNumber(result.scores[id] ?? 0) / base : null;
+      options.push({ id, text, rank, share, adopted: adopted.includes(id) });
+    }
+  }
+  const { id, title, method = '', params = {} } = item,
+    { ballots, voters } = tally;
+  return options.length === 0
+    ? []
+    : [{ id, title, method, rules: JSON.stringify([method, params]), ballots, voters, options }];
+}
+
+/** The same projects as on the plan page. @param {any} plan @param {string} today as in "2028-03-15" @returns {Projects} */
+function projectsOf(plan, today) {
+  /** @type {{status?: string, by?: string, void?: boolean, chosen?: boolean}[]} */
+  const all = plan.objectives.flatMap((/** @type {any} */ objective) => objective.projects),
+    followed = all.filter((one) => !one.void && (one.chosen || plan.covers !== 'chosen' || one.status)),
+    by_status = Object.fromEntries([...STATUSES, 'overdue'].map((name) => [name, 0]));
+  for (const { status = 'not-started', by } of followed) {
+    by_status[status] += 1;
+    if (by && by < today.slice(0, by.length) && status !== 'done' && status !== 'dropped') by_status.overdue += 1;
+  }
+  return {
+    count: followed.length,
+    by_status: plan.tracked ? by_status : null,
+    cost: plan.cost ?? null,
+    uncosted: plan.uncosted ?? 0,
+    money: plan.money ?? '',
+  };
+}
+
+/**
+ * @param {import('../examine.js').Examined} examined
+ * @param {() => any} readPlan of the same log
+ * @param {string} today
+ * @returns {Summary | {problem: string}} the problem is the key of a message
+ */
+export function summarise({ end, finding, workshop, tallies, verdicts }, readPlan, today) {
+  if (end === 'bad-code' || end === 'bad-key') return { problem: 'compare_bad_anchor' };
+  if (finding?.newer) return { problem: 'compare_newer' };
+  if (finding?.verdict === 'altered')
+    return { problem: finding.fault?.what === 'code' ? 'compare_other_code' : 'compare_altered' };
+  if (end !== 'done' || !finding || !workshop) return { problem: 'compare_no_log' };
+  if (verdicts.some(({ differences }) => differences.length > 0)) return { problem: 'compare_counts_differ' };
+  const plan = readPlan();
+  return {
+    code: workshop.code,
+    title: workshop.title,
+    is_sample: workshop.sample,
+    created: finding.created ?? 0,
+    entries: finding.entries,
+    is_proven: finding.verdict === 'sound',
+    unproven_updates: finding.unproven_updates ?? 0,
+    participants: finding.voters ?? 0,
+    votes: workshop.items.flatMap((item) => voteOf(item, tallies)),
+    priorities: plan.item ?? '',
+    projects: projectsOf(plan, today),
+  };
+}
+
+/**
+ * Of several logs of one workshop, a proven one is preferred, then the longest, then the first.
+ * @param {Summary[]} all @returns {Summary[]} one for each workshop, the oldest first
+ */
+export function withoutRepeats(all) {
+  const best = [...all].sort((a, b) => Number(b.is_proven) - Number(a.is_proven) || b.entries - a.entries);
+  const isFirst = (/** @type {Summary} */ one) =>
+    best.find(({ code, created }) => code === one.code && created === one.created) === one;
+  return all.filter(isFirst).sort((a, b) => a.created - b.created);
+}

@@ -1,0 +1,206 @@
+// The comparison as it is shown and printed: workshops and turnout, themes, and projects.
+
+import { costText, dateText } from '../../shared/answers.js';
+import { el } from '../../shared/dom.js';
+import { inDigits, toNumber } from '../../shared/numbers.js';
+import { methodName } from '../../shared/rules.js';
+import { dayOf, statusName, themeName } from './csv.js';
+import { STATUSES } from './summary.js';
+import { baselinesOf, changeOf } from './themes.js';
+
+/** @typedef {import('../../shared/i18n.js').I18n} I18n */
+/** @typedef {import('./themes.js').Column} Column */
+/** @typedef {import('../../shared/dom.js').Child} Child */
+
+const TITLED_COLUMNS_MAX = 5; // more leave room for their letters only
+const LETTERS = { ar: [...'أبجدهوزحطي'], latin: [...'ABCDEFGHIJ'] };
+
+/** Workshops have letters, because numbers are ranks here. @param {I18n} i18n @param {number} at */
+const letterOf = (i18n, at) => LETTERS[i18n.lang === 'ar' ? 'ar' : 'latin'][at];
+
+/** @param {I18n} i18n @param {Column} column @param {number} at @param {boolean} [with_title] @returns {Child[]} */
+const workshopName = (i18n, { workshop }, at, with_title = true) => [
+  el('span', { class: 'letter' }, letterOf(i18n, at)),
+  ' ',
+  el('bdi', { class: with_title ? null : 'visually-hidden' }, i18n.pick(workshop.title).text),
+];
+
+/** The numbers stand beside it, so screen readers skip it. @param {[kind: string, share: number][]} parts */
+const bar = (...parts) =>
+  el(
+    'div',
+    { class: 'compare-bar', 'aria-hidden': 'true' },
+    ...parts.map(([kind, share]) =>
+      el('span', { 'data-kind': kind, style: { '--share': Math.max(0, Math.min(1, share)) } }),
+    ),
+  );
+
+/** @param {...Child} children */
+const note = (...children) => el('div', { class: 'soft small' }, ...children);
+
+/** @param {I18n} i18n @param {number} share */
+const percentOf = (i18n, share) => i18n.percent(String(Math.round(100 * share)));
+
+/** @param {string} name @param {string} title @param {Child[][]} heads @param {HTMLElement[]} rows @param {Child} [footnote] */
+const section = (name, title, heads, rows, footnote) =>
+  el(
+    'section',
+    { class: 'card', 'data-compare': name },
+    el('h2', null, title),
+    el(
+      'div',
+      { class: 'compare-frame', tabindex: '0', role: 'group', 'aria-label': title },
+      el(
+        'table',
+        { class: 'compare-table' },
+        el('thead', null, el('tr', null, ...heads.map((head) => el('th', { scope: 'col' }, ...head)))),
+        el('tbody', null, ...rows),
+      ),
+    ),
+    footnote,
+  );
+
+/** @param {Child[]} head @param {Child[][]} cells */
+const row = (head, cells) =>
+  el('tr', null, el('th', { scope: 'row' }, ...head), ...cells.map((cell) => el('td', null, ...cell)));
+
+/** @param {I18n} i18n @param {Column[]} columns */
+function workshopTable(i18n, columns) {
+  const heads = ['workshop', 'verification', 'participants', 'vote', 'turnout'].map((key) => [
+    i18n.t(`compare_${key}`),
+  ]);
+  const rows = columns.map((column, at) => {
+    const { workshop, vote } = column,
+      turnout = vote?.voters ? vote.ballots / vote.voters : 0,
+      facts = [inDigits(workshop.code, i18n.digits), dateText(i18n, dayOf(new Date(1000 * workshop.created)))];
+    return row(
+      [...workshopName(i18n, column, at), note(facts.join(' · ')), workshop.is_sample && note(i18n.t('sample_long'))],
+      [
+        [
+          el(
+            'span',
+            { 'data-proven': String(workshop.is_proven) },
+            i18n.t(workshop.is_proven ? 'compare_proven' : 'compare_unproven'),
+          ),
+          workshop.is_proven &&
+            workshop.unproven_updates > 0 &&
+            note(i18n.t('unproven_updates', { n: workshop.unproven_updates })),
+        ],
+        [i18n.number(workshop.participants)],
+        vote
+          ? [el('bdi', null, i18n.pick(vote.title).text), note(methodName(i18n, vote.method))]
+          : [note(i18n.t('compare_no_vote'))],
+        vote
+          ? [
+              percentOf(i18n, turnout),
+              bar(['plain', turnout]),
+              note(i18n.t('n_of_m', { a: vote.ballots, b: vote.voters })),
+            ]
+          : [],
+      ],
+    );
+  });
+  return section('workshops', i18n.t('compare_workshops'), heads, rows);
+}
+
+/** @param {I18n} i18n @param {Column[]} columns @param {import('./themes.js').Theme[]} themes */
+function themeTable(i18n, columns, themes) {
+  const baselines = baselinesOf(columns, themes),
+    largest = Math.max(0.01, ...themes.flatMap(({ cells }) => cells.map((cell) => cell?.share ?? 0)));
+  /** @param {import('./themes.js').Theme} theme @param {number} at @returns {Child[]} */
+  function cellOf(theme, at) {
+    const cell = theme.cells[at],
+      change = changeOf(theme, at, baselines[at]);
+    if (!cell) return [];
+    const sign = ['−', '±', '+'][Math.sign(change ?? 0) + 1];
+    return [
+      el('b', { 'data-rank': cell.rank }, i18n.number(cell.rank)),
+      cell.adopted && el('span', { class: 'adopted', role: 'img', 'aria-label': i18n.t('compare_adopted') }, ' ★'),
+      cell.share !== null && ` · ${percentOf(i18n, cell.share)}`,
+      cell.share !== null && bar([cell.adopted ? 'adopted' : 'plain', cell.share / largest]),
+      change !== null &&
+        note(
+          el(
+            'bdi',
+            { dir: 'ltr', 'data-change': change },
+            sign,
+            i18n.number(`${Math.round(10 * Math.abs(change))}/10`),
+          ),
+          ` (${letterOf(i18n, baselines[at])})`,
+        ),
+    ];
+  }
+  const heads = columns.map((column, at) => workshopName(i18n, column, at, columns.length <= TITLED_COLUMNS_MAX)),
+    rows = themes.map((theme) =>
+      row(
+        [el('bdi', null, themeName(i18n, theme)), theme.matches.length > 0 && note(i18n.t('compare_matched'))],
+        columns.map((_, at) => cellOf(theme, at)),
+      ),
+    );
+  return section(
+    'themes',
+    i18n.t('compare_themes'),
+    [[i18n.t('compare_theme')], ...heads],
+    rows,
+    note(i18n.t('compare_themes_key')),
+  );
+}
+
+/** @param {I18n} i18n @param {import('./summary.js').Projects} projects @returns {Child[]} */
+function progressCell(i18n, { count, by_status }) {
+  if (!by_status) return count > 0 ? [note(i18n.t('compare_untracked'))] : [];
+  return [
+    bar(...STATUSES.map((name) => /** @type {[string, number]} */ ([name, by_status[name] / count]))),
+    ...[...STATUSES, 'overdue']
+      .filter((name) => by_status[name] > 0)
+      .map((name) =>
+        el(
+          'span',
+          { class: 'status-count', 'data-kind': name },
+          `${statusName(i18n, name)} ${i18n.number(by_status[name])}`,
+        ),
+      ),
+  ];
+}
+
+/** Each in its own currency; costs are never added across workshops. @param {I18n} i18n @param {import('./summary.js').Projects} projects @returns {Child[]} */
+function costCell(i18n, { cost, money, uncosted }) {
+  if (!cost) return [];
+  const is_range = cost.upto !== undefined && toNumber(cost.above) > 0;
+  return [
+    is_range
+      ? i18n.t('compare_cost_range', {
+          low: i18n.number(cost.above),
+          high: `${i18n.number(cost.upto ?? 0)} ${money}`.trim(),
+        })
+      : costText(i18n, cost, money),
+    uncosted > 0 && note(`${i18n.t('compare_uncosted')} · ${i18n.number(uncosted)}`),
+  ];
+}
+
+/** @param {I18n} i18n @param {Column[]} columns */
+function projectTable(i18n, columns) {
+  const heads = ['workshop', 'projects', 'progress', 'cost'].map((key) => [i18n.t(`compare_${key}`)]),
+    rows = columns.map((column, at) => {
+      const { projects } = column.workshop;
+      return row(workshopName(i18n, column, at), [
+        [i18n.number(projects.count)],
+        progressCell(i18n, projects),
+        costCell(i18n, projects),
+      ]);
+    });
+  return section(
+    'projects',
+    i18n.t('compare_projects'),
+    heads,
+    rows,
+    note(i18n.t('compare_as_of', { date: dateText(i18n, dayOf(new Date())) })),
+  );
+}
+
+/** @param {I18n} i18n @param {Column[]} columns @param {import('./themes.js').Theme[]} themes @returns {HTMLElement[]} */
+export const comparisonTables = (i18n, columns, themes) => [
+  ...(columns.length > 0 ? [workshopTable(i18n, columns)] : []),
+  ...(themes.length > 0 ? [themeTable(i18n, columns, themes)] : []),
+  ...(columns.some(({ workshop }) => workshop.projects.count > 0) ? [projectTable(i18n, columns)] : []),
+];

@@ -1,0 +1,112 @@
+// Which options of different workshops are the same theme. Equal texts match by themselves, similar ones only once the
+// user confirms them, and ids never do. Pure.
+
+import { likenessAmong } from '../../desk/ideas/likeness.js';
+import { sameForm } from '../../shared/same_form.js';
+
+/** @typedef {import('./summary.js').Standing} Standing */
+/** @typedef {{workshop: import('./summary.js').Summary, vote: import('./summary.js').Vote | null}} Column */
+/** @typedef {{theme: string, of: [code: string, item: string, option: string][]}} Match one that the user confirmed */
+/** @typedef {{cells: (Standing | null)[], matches: Match[]}} Theme a cell for each column; null where the theme was not on the ballot */
+
+const LIKENESS_MIN = 0.45;
+const SUGGESTIONS_MAX = 10;
+
+/** @param {Standing} option @returns {string[]} in all its languages */
+const textsOf = ({ text }) => (typeof text === 'string' ? [text] : Object.values(text));
+
+/** @param {Theme} theme @returns {Standing[]} */
+export const optionsOf = ({ cells }) => cells.flatMap((cell) => cell ?? []);
+
+/** Two options of one ballot are never one theme. @param {Theme} a @param {Theme} b */
+export const canJoin = (a, b) => a.cells.every((cell, i) => !cell || !b.cells[i]);
+
+/** @param {Column[]} columns @param {Theme} theme @returns {Match['of']} */
+export const placesOf = (columns, { cells }) =>
+  cells.flatMap((cell, i) => (cell ? [[columns[i].workshop.code, columns[i].vote?.id ?? '', cell.id]] : []));
+
+/** @param {Theme[]} themes @param {Theme[]} same @returns {Theme | undefined} what they became */
+function join(themes, [first, ...others]) {
+  for (const other of others.filter((one) => themes.includes(one))) {
+    if (!canJoin(first, other)) continue;
+    first.cells = first.cells.map((cell, i) => cell ?? other.cells[i]);
+    first.matches.push(...other.matches);
+    themes.splice(themes.indexOf(other), 1);
+  }
+  return first;
+}
+
+/** @param {Column[]} columns @param {Match[]} matches @returns {Theme[]} those in most workshops first, then by mean rank */
+export function themesOf(columns, matches) {
+  /** @type {Theme[]} */
+  const themes = [];
+  /** @type {Map<string, Standing[]>} */
+  const by_form = new Map();
+  for (const [at, { vote }] of columns.entries())
+    for (const option of vote?.options ?? []) {
+      themes.push({ cells: columns.map((_, i) => (i === at ? option : null)), matches: [] });
+      for (const form of new Set(textsOf(option).map(sameForm)))
+        by_form.set(form, [...(by_form.get(form) ?? []), option]);
+    }
+  for (const options of by_form.values())
+    if (options.length > 1)
+      join(
+        themes,
+        themes.filter(({ cells }) => options.some((one) => cells.includes(one))),
+      );
+  for (const match of matches) {
+    const wanted = new Set(match.of.map(String)),
+      same = themes.filter((theme) => placesOf(columns, theme).some((place) => wanted.has(String(place))));
+    if (same.length > 1) join(themes, same)?.matches.push(match);
+  }
+  const meanRank = (/** @type {Theme} */ theme) =>
+    optionsOf(theme).reduce((all, { rank }) => all + rank, 0) / optionsOf(theme).length;
+  return themes.sort((a, b) => optionsOf(b).length - optionsOf(a).length || meanRank(a) - meanRank(b));
+}
+
+/** @param {Theme[]} themes @returns {[Theme, Theme][]} pairs that may be the same, the most similar first */
+export function suggestionsAmong(themes) {
+  const texts = themes.map((theme) => [...new Set(optionsOf(theme).flatMap(textsOf))]),
+    likeness = likenessAmong(texts.flat());
+  return themes
+    .flatMap((a, i) =>
+      themes.slice(0, i).flatMap((b, k) => {
+        if (!canJoin(a, b)) return [];
+        const score = Math.max(...texts[i].flatMap((one) => texts[k].map((other) => likeness(one, other))));
+        return score < LIKENESS_MIN ? [] : [{ a, b, score }];
+      }),
+    )
+    .sort((one, other) => other.score - one.score)
+    .slice(0, SUGGESTIONS_MAX)
+    .map(({ a, b }) => [b, a]);
+}
+
+/**
+ * Shares can be compared only between votes with the same method, parameters and themes.
+ * @param {Column[]} columns @param {Theme[]} themes
+ * @returns {number[]} for each column the nearest earlier one that it can be compared with, or -1
+ */
+export function baselinesOf(columns, themes) {
+  const isComparable = (/** @type {number} */ a, /** @type {number} */ b) =>
+    columns[a].vote?.rules === columns[b].vote?.rules && themes.every(({ cells }) => !cells[a] === !cells[b]);
+  return columns.map((_, at) => {
+    let earlier = at - 1;
+    while (earlier >= 0 && !isComparable(earlier, at)) earlier -= 1;
+    return earlier;
+  });
+}
+
+/** @param {Theme} theme @param {number} at @param {number} baseline @returns {number | null} in percentage points */
+export function changeOf({ cells }, at, baseline) {
+  const [now, before] = [cells[at]?.share ?? null, cells[baseline]?.share ?? null];
+  return now === null || before === null ? null : Math.round(1000 * (now - before)) / 10;
+}
+
+/** @param {unknown} saved @returns {Match[] | null} null unless it is a list of matches */
+export function readMatches(saved) {
+  const isPlace = (/** @type {unknown} */ place) =>
+      Array.isArray(place) && place.length === 3 && place.every((part) => typeof part === 'string'),
+    isMatch = (/** @type {any} */ one) =>
+      typeof one?.theme === 'string' && Array.isArray(one.of) && one.of.every(isPlace);
+  return Array.isArray(saved) && saved.every(isMatch) ? saved : null;
+}

@@ -1,0 +1,85 @@
+import test from 'node:test';
+import assert from 'node:assert/strict';
+import { comparisonCsv } from '../../check/compare/csv.js';
+import { withoutRepeats } from '../../check/compare/summary.js';
+import { baselinesOf, readMatches, themesOf } from '../../check/compare/themes.js';
+
+/** @param {string} code @param {[any, number][]} themes text and share @param {string} [rules] @returns {any} */
+const column = (code, themes, rules = 'dots') => ({
+  workshop: { code, title: code, created: 0, projects: { count: 0 } },
+  vote: {
+    id: 'v',
+    title: 'V',
+    rules,
+    options: themes.map(([text, share], i) => ({ id: String(i), text, share, rank: i + 1 })),
+  },
+});
+/** @param {any[]} columns @param {any[]} [matches] */
+const idsOf = (columns, matches = []) =>
+  themesOf(columns, matches).map(({ cells }) => cells.map((cell) => cell?.id ?? '-').join(''));
+
+test('themes match by their text in any language, and two options of one ballot stay apart', () => {
+  const columns = [
+    column('1', [
+      [{ ar: 'مختبر', fr: 'Labo' }, 0],
+      ['LABO', 0],
+    ]),
+    column('2', [
+      ['Eau', 0],
+      ['مُختبر', 0],
+    ]),
+  ];
+  assert.deepEqual(idsOf(columns), ['01', '-0', '1-']);
+  const both_of_one = {
+    theme: '',
+    of: [
+      ['1', 'v', '0'],
+      ['1', 'v', '1'],
+    ],
+  };
+  assert.deepEqual(idsOf(columns, [both_of_one]), idsOf(columns));
+});
+
+test('a change is shown only against a vote with the same rules and themes', () => {
+  /** @type {[string, number][]} */
+  const same = [
+    ['A', 0.5],
+    ['B', 0.5],
+  ];
+  const columns = [column('1', same), column('2', same, 'borda'), column('3', [...same, ['C', 0]]), column('4', same)];
+  assert.deepEqual(baselinesOf(columns, themesOf(columns, [])), [-1, -1, -1, 0]);
+});
+
+test('of repeated logs, a proven one wins over a longer one', () => {
+  /** @type {any[]} */
+  const logs = [
+    { code: '1', created: 5, entries: 90, is_proven: false },
+    { code: '1', created: 5, entries: 10, is_proven: true },
+    { code: '1', created: 2, entries: 10, is_proven: false },
+  ];
+  assert.deepEqual(withoutRepeats(logs), [logs[2], logs[1]]);
+});
+
+test('the CSV file keeps text from running as a formula, numbers as numbers, and an absent theme blank', () => {
+  const columns = [
+    column('1', [
+      ['=1+1;@x "y"', 0.625],
+      ['B', 0.375],
+    ]),
+    column('2', [
+      ['=1+1;@x "y"', 0.5],
+      ['B', 0.5],
+    ]),
+    column('3', [['C', 1]]),
+  ];
+  /** @type {any} */
+  const i18n = { lang: 'fr', t: (/** @type {string} */ key) => key, pick: (/** @type {string} */ text) => ({ text }) };
+  const lines = comparisonCsv(i18n, columns, themesOf(columns, [])).split('\r\n');
+  assert.ok(lines.includes(`"'=1+1;'@x ""y""";"compare_share_percent";62,5;50;`));
+  assert.ok(lines.includes(`"'=1+1;'@x ""y""";"compare_change_points";;-12,5;`));
+});
+
+test('a file of matches with another shape is not taken', () => {
+  for (const wrong of [null, {}, [null], [{ theme: 'A', of: [['1', 'v']] }], [{ theme: 7, of: [] }]])
+    assert.equal(readMatches(wrong), null);
+});
