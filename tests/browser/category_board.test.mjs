@@ -5,7 +5,7 @@ import { test } from 'node:test';
 
 import { agenda } from './room/agenda.mjs';
 import { ideasVote, seesElement, swot } from './room/audience.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { settle, violationsWherePossible } from './room/axe.mjs';
 import { Phone, Stage } from './room/people.mjs';
 import { press } from './room/pictures.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
@@ -40,7 +40,7 @@ inEachEngine('ideas in categories', (place) => {
     await phone.page.reload();
     await phone.page.type('[data-word="strengths/1"]', 'المهارة');
     await seesElement(phone, '[data-word="weaknesses/0"]:disabled');
-    assert.deepEqual(await violations(phone.page), []);
+    assert.deepEqual(await violationsWherePossible(phone.page), []);
     await phone.send();
     await phone.seesState('counted');
     await desk.act('close', { item: 'swot' });
@@ -51,7 +51,7 @@ inEachEngine('ideas in categories', (place) => {
     assert.equal(await rowsOfCells(stage), 2);
     assert.equal(await seesElement(phone, '[data-category="threats"] [data-mine] bdi'), 'الاستيراد');
     await settle(phone.page);
-    for (const { page } of [stage, phone]) assert.deepEqual(await violations(page), []);
+    for (const { page } of [stage, phone]) assert.deepEqual(await violationsWherePossible(page), []);
 
     await desk.act('categorise', { item: 'swot', options: ['الاستيراد'], category: 'opportunities' });
     await desk.act('merge', { item: 'swot', options: ['المهارة', 'الخبرة'] });

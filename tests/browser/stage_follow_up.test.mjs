@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { hostile, StrategyDay } from '../plan/strategy_day.mjs';
 import { agenda } from './room/agenda.mjs';
 import { isShown, seesElement } from './room/audience.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { settle, violationsWherePossible } from './room/axe.mjs';
 import { Stage } from './room/people.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
@@ -64,7 +64,7 @@ inEachEngine('the projector', (place) => {
     assert.deepEqual([await marks('1-1'), await marks('4-1')], [['Not started', 'Overdue'], ['Done']]);
     assert.ok(await isShown(stage, '.objective [data-progress="done"]'));
     await settle(stage.page);
-    assert.deepEqual(await violations(stage.page), []);
+    assert.deepEqual(await violationsWherePossible(stage.page), []);
   });
 
   test('says under the table what the groups share and what divides them', async (t) => {
@@ -72,7 +72,7 @@ inEachEngine('the projector', (place) => {
     assert.match(await seesElement(stage, '.groups-foot [data-part="common"] dd'), /Lab/);
     assert.match(await seesElement(stage, '.groups-foot [data-part="divides"] dd'), /Design/);
     assert.ok(await fitsItsPlace(stage, '.matrix'));
-    assert.deepEqual(await violations(stage.page), []);
+    assert.deepEqual(await violationsWherePossible(stage.page), []);
   });
 
   test('gives long sentences about common ground the last page', async (t) => {

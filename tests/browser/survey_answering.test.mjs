@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { isShown, seesElement } from './room/audience.mjs';
-import { violations } from './room/axe.mjs';
+import { violationsWherePossible } from './room/axe.mjs';
 import { Phone, Stage } from './room/people.mjs';
 import { inEachEngine } from './room/suite.mjs';
 import { survey, surveyAgenda } from './room/survey.mjs';
@@ -39,7 +39,7 @@ inEachEngine('a survey', (place) => {
     await stage.shows({ view: 'join' });
     for (const number of [1, 2, 3, 4, 5]) await answers(phone, number, number === 4 ? null : 'lab');
     await phone.sees('five receipts', () => Object.keys(localStorage).every((key) => !key.endsWith('.outbox')));
-    await phone.page.close();
+    await phone.page.open('about:blank');
     await running.kill();
     await running.restart();
 
@@ -48,7 +48,7 @@ inEachEngine('a survey', (place) => {
     assert.equal(await seesElement(phone, '[data-progress]'), '6 من 12');
     assert.match(await seesElement(phone, '.survey-deadline'), /آخر موعد للإجابة: .\p{L}+، \d+ \p{L}+/u);
     assert.equal(await isShown(phone, '[data-time], main > .segments'), false);
-    assert.deepEqual(await violations(phone.page), []);
+    assert.deepEqual(await violationsWherePossible(phone.page), []);
     await phone.presses('survey-back');
     await seesElement(phone, '[data-chosen="lab"]');
     await phone.takesUp();
@@ -58,7 +58,7 @@ inEachEngine('a survey', (place) => {
     await seesElement(phone, '[data-item="q5"][data-answer="answered"]');
     await seesPhase(phone, 'incomplete');
     assert.deepEqual((await states(phone)).slice(2, 6), ['answered', 'skipped', 'answered', 'unanswered']);
-    assert.deepEqual(await violations(phone.page), []);
+    assert.deepEqual(await violationsWherePossible(phone.page), []);
     assert.deepEqual((await ballots()).slice(3), [
       ['q4', {}],
       ['q5', { choice: 'lab' }],
@@ -108,7 +108,7 @@ inEachEngine('a survey', (place) => {
     await answers(tablet, 1, 'lab');
     await answers(tablet, 2, null);
     await seesPhase(tablet, 'complete');
-    assert.deepEqual(await violations(tablet.page), []);
+    assert.deepEqual(await violationsWherePossible(tablet.page), []);
     await tablet.presses('next-person');
     await tablet.seesView('group');
     // Group, Enter past the slide, then an option and Enter for each question.

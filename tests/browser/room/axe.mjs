@@ -33,3 +33,6 @@ export async function violations(page, rules = everything) {
     );
   }, rules);
 }
+
+/** For a test that runs in every engine: only Chromium's driver can load axe. */
+export const violationsWherePossible = async (page) => (page.run ? violations(page) : []);
