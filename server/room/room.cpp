@@ -202,8 +202,10 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     // change it has not seen.
     if (did.done || did.opened) broadcaster_.tell_change(place.what->what(), did, now_ms);
     if (did.done == deed::lock || did.done == deed::unlock || state_.has_cards() != had_cards) turn_lock(now_ms);
-    if (const auto* came = std::get_if<participant_joined>(&place.what->what()); came != nullptr && came->card != 0)
-        answer_claim(came->participant, did.refused ? std::optional(did.refused->why) : std::nullopt, now_ms);
+    if (const auto* came = std::get_if<participant_joined>(&place.what->what());
+        came != nullptr && state_.has_cards() && (came->card != 0 || did.refused))
+        answer_claim(
+            came->participant, did.refused && came->card != 0 ? std::optional(did.refused->why) : std::nullopt, now_ms);
     if (!did.lost_card.empty()) answer_claim(did.lost_card, reason::card_revoked, now_ms);
     admission_.note_entry(place, did, now_ms);
     if (!did.counted_item.empty()) {

@@ -51,7 +51,7 @@ void room::not_saved(std::int64_t now_ms) {
         const auto* came = std::get_if<participant_joined>(&what->what());
         if (came != nullptr) members_.unjoined().insert(came->participant);
         const flight landed = pending_.land(what);
-        if (came != nullptr && came->card != 0) answer_claim(came->participant, reason::not_saving, now_ms);
+        if (came != nullptr && state_.has_cards()) answer_claim(came->participant, reason::not_saving, now_ms);
         secrets_.note_landed(landed);
         members_.answer_all(landed, refusal{reason::not_saving, "", {}});
     }

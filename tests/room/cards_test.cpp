@@ -222,6 +222,16 @@ TEST_CASE("a claim that cannot be saved says so, and can be repeated") {
     CHECK(room.you(room.claim(1, room.code(1)))["card"] == 1);
 }
 
+TEST_CASE("a hello behind a change of group is answered, also if the card is revoked in between") {
+    meeting room;
+    const member_id first = room.claim(1, room.code(4));
+    room.acts(room.desk, "revoke-4", R"("do":"revoke","card":4)");
+    const auto revocation = std::exchange(room.proposed, {});
+    room.says(first, R"({"type":"hello","role":"voter","group":"h"})");
+    room.hall.follow(room.log->append(revocation).value(), room.now);
+    CHECK(room.you(phone(room, 1))["needs_card"] == true);
+}
+
 TEST_CASE("a phone that polls gets its answer when the claim is in the log") {
     meeting room;
     core::posted_hello says;

@@ -45,8 +45,7 @@ bool is_priority_annulled(const workshop& state, const option& theme) {
 }
 
 std::string news_problem(const nlohmann::json& news, const std::vector<project_update>& timeline, const agenda& plan) {
-    const std::string size_limit =
-        "set.news must have texts of at most " + std::to_string(project_edit_bytes_max) + " bytes";
+    std::string size_limit = "set.news must have texts of at most " + std::to_string(project_edit_bytes_max) + " bytes";
     if (news.is_string()) return !fits_news(news) ? size_limit : has_words(news) ? "" : "set.news must not be empty";
     if (!news.is_null() && !news.is_object()) return "set.news must be a text, translations, or null";
     if (latest_news(timeline) == timeline.rend()) return "the project has no news to translate or withdraw";
