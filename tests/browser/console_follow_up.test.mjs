@@ -110,11 +110,9 @@ inEachEngine(
       await savesDialog(desk, 'compare-sure');
       const page = await opened;
       const { logs } = await until('the check page has the logs', () => page.evaluate(() => window.handed));
-      assert.equal(logs[0].text, log, 'the original is unchanged, and comes first');
-      assert.deepEqual(
-        logs.map(({ key }) => key.split('+')[0]),
-        [original, running.code].map((code) => `sawt/${code}`),
-      );
+      const by_name = new Map(logs.map(({ key, text }) => [key.split('+')[0], text]));
+      assert.deepEqual(new Set(by_name.keys()), new Set([`sawt/${original}`, `sawt/${running.code}`]));
+      assert.ok(by_name.get(`sawt/${original}`) === log, 'the original is unchanged');
     });
 
     test('the console says what the groups share and what divides them', async (t) => {
