@@ -76,7 +76,13 @@ inEachEngine('ideas in categories', (place) => {
     await desk.act('show', { page: 1 });
     const stage = await Stage.open(await place.context(t), running);
     await seesElement(stage, '[data-category] .card');
+    // The pages are fitted again when the font has come.
+    await stage.sees('the font is there', () => [...document.fonts].some(({ status }) => status === 'loaded'));
     await settle(stage.page);
+    await desk.act('show', { page: 2 });
+    await stage.seesPage(2);
+    await desk.act('show', { page: 1 });
+    await stage.seesPage(1);
     assert.equal(await rowsOfCells(stage), 1);
     const pages = Number(/\d+$/.exec(await seesElement(stage, '#scene .page'))),
       seen = new Set();

@@ -25,6 +25,7 @@ async function opposedGroups(t, place, texts) {
   await desk.act('reveal', { item: 'one' });
   await desk.act('show', { view: 'groups', page: 1 });
   const stage = await Stage.open(await place.context(t), running, { lang: 'en' });
+  await stage.page.viewport(1280, 720);
   await stage.shows({ view: 'groups' });
   assert.equal(await isShown(stage, '.common-ground'), false, 'not while the vote is open');
   await desk.act('close', { item: 'one' });

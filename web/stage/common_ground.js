@@ -8,7 +8,7 @@ import { firstThatFits, holds, unit } from './fit.js';
 
 const PARTS = /** @type {const} */ (['common', 'divides']);
 // In hundredths of the wall's height.
-const FOOT_HEIGHT_MAX = 13;
+const FOOT_HEIGHT_MAX = 17.5; // four lines
 const SIZES = [4.4, 4, 3.6, 3.2, 2.9, 2.6].map((size) => ({ size, compact: size === 2.6 }));
 
 /** @param {import('../shared/i18n.js').I18n} i18n @param {Element} list @param {Explained|undefined} explained */
