@@ -164,12 +164,12 @@ inEachEngine('the comparison of workshops', (place) => {
     const repeat = await running.get(`/api/workshops/${copy.code}/log.jsonl`, copy.keys.organiser),
       page = await openOffline(place, t, running, '#compare');
     await page.upload('input[type=file]', [
-      saved('repeat.jsonl', repeat),
       saved('first.zip', await day.file('hand-over.zip')),
+      saved('repeat.jsonl', repeat),
     ]);
     await reaches(page, 'unproven unproven');
     await enter(page, 'first.zip', check);
-    await reaches(page, 'unproven proven');
+    await reaches(page, 'proven unproven');
     assert.match((await table(page, 'workshops'))[0][1], /^Proven Project updates that your code does not prove: 8\./);
     assert.deepEqual(
       (await table(page, 'themes')).filter(([name]) => /laboratory|shop/.test(name)),

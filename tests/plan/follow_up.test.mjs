@@ -7,6 +7,8 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
 import { replay } from '../../web/records/recount.js';
+import { Facilitator } from '../browser/room/clients.mjs';
+import { Shim } from '../faults/shim.mjs';
 import { ran, scratchFolder } from '../kill/program.mjs';
 import { agendaOf, serve, vote } from '../releases/client.mjs';
 import { written } from './strategy_day.mjs';
@@ -19,7 +21,20 @@ const { default: readSheets } = createRequire(new URL('../../web/package.json', 
 
 const cleanups = [];
 let day, check, shim, untracked;
-before(async () => ({ day, check, shim, untracked } = await trackedDay({ after: (one) => cleanups.push(one) })));
+
+async function restartAYearLater(morning) {
+  untracked = String(await morning.file('report.html?lang=en'));
+  morning.hall.forEach((voter) => voter.stop());
+  await morning.running.kill();
+  shim = new Shim(morning.running.folder, join(scratchFolder().path, 'control'));
+  shim.setClock(366 * DAY_MS);
+  Object.assign(process.env, shim.env);
+  await morning.running.restart().finally(() => delete process.env.LD_PRELOAD);
+  morning.desk.close();
+  morning.desk = await Facilitator.open(morning.running);
+}
+
+before(async () => ({ day, check } = await trackedDay({ after: (one) => cleanups.push(one) }, restartAYearLater)));
 after(() => Promise.all(cleanups.map((cleanup) => cleanup())));
 
 const planPage = (lang) => day.running.get(`/plan/${day.running.code}?lang=${lang}`);

@@ -1,17 +1,15 @@
-// A strategy day whose plan is corrected and translated the next morning, and whose progress is recorded a year later.
+// A strategy day whose plan is corrected and translated the next morning, and whose progress is then recorded.
 
-import { join } from 'node:path';
-
-import { Facilitator } from '../browser/room/clients.mjs';
-import { Shim } from '../faults/shim.mjs';
-import { scratchFolder } from '../kill/program.mjs';
 import { StrategyDay } from './strategy_day.mjs';
 
 export const DAY_MS = 86_400_000;
 export const news = { first: 'وصل الجهاز <b>', french: 'L’appareil est arrivé <b>', other: 'تأخر التمويل' };
 
-/** The deadline of project 4-1 has passed, and that of project 2-1 is in ten days. @param {import('node:test').TestContext} t */
-export async function trackedDay(t) {
+/**
+ * The deadline of project 4-1 is in 100 days, and that of project 2-1 in 376.
+ * @param {import('node:test').TestContext} t @param {(day: StrategyDay) => Promise<void>} [beforeProgress]
+ */
+export async function trackedDay(t, beforeProgress) {
   const day = await StrategyDay.open(t),
     inDays = (days) => new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 10),
     bases = {};
@@ -24,20 +22,11 @@ export async function trackedDay(t) {
   await edit('1-1', { lead: 'اتحاد الجلود (مثال)', cost: 'c', sign: '', what: { fr: 'Acheter un appareil d’essai' } });
   await edit('4-1', { by: inDays(100) });
   await edit('2-1', { by: inDays(376) });
-  const untracked = String(await day.file('report.html?lang=en'));
-
-  day.hall.forEach((voter) => voter.stop());
-  await day.running.kill();
-  const shim = new Shim(day.running.folder, join(scratchFolder().path, 'control'));
-  shim.setClock(366 * DAY_MS);
-  Object.assign(process.env, shim.env);
-  await day.running.restart().finally(() => delete process.env.LD_PRELOAD);
-  day.desk.close();
-  day.desk = await Facilitator.open(day.running);
+  await beforeProgress?.(day);
   await edit('1-1', { status: 'in-progress' });
   await edit('1-1', { status: 'done', news: news.first });
   await edit('1-1', { news: { fr: news.french } });
   await edit('4-1', { status: 'in-progress', news: news.other });
   await edit('2-1', { status: 'not-started' });
-  return { day, check, shim, untracked };
+  return { day, check };
 }

@@ -13,10 +13,9 @@ import { baselinesOf, changeOf } from './themes.js';
 /** @typedef {import('../../shared/dom.js').Child} Child */
 
 const TITLED_COLUMNS_MAX = 5; // more leave room for their letters only
-const LETTERS = { ar: [...'أبجدهوزحطي'], latin: [...'ABCDEFGHIJ'] };
 
 /** Workshops have letters, because numbers are ranks here. @param {I18n} i18n @param {number} at */
-const letterOf = (i18n, at) => LETTERS[i18n.lang === 'ar' ? 'ar' : 'latin'][at];
+const letterOf = (i18n, at) => i18n.t('compare_letters').split(' ')[at];
 
 /** @param {I18n} i18n @param {Column} column @param {number} at @param {boolean} [with_title] @returns {Child[]} */
 const workshopName = (i18n, { workshop }, at, with_title = true) => [
