@@ -10,6 +10,7 @@ import { pathToFileURL } from 'node:url';
 
 import { ballotOf } from '../load/ballots.mjs';
 import { top, until } from './engines/index.mjs';
+import { ideasVote, submits } from './room/audience.mjs';
 import { kindsAgenda } from './room/kinds.mjs';
 import { Records } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
@@ -75,6 +76,16 @@ async function live(t) {
   const edit = { option: '1-1', base: 0, set: { what: 'Buy a tester' }, was: { what: '' } };
   await byWire.act('project', { item: tables.id, round: 1, ...edit });
   await byWire.act('close', { item: tables.id });
+  await byWire.act('questions', { mode: 'moderated' });
+  const question = await submits(crowd[0], { type: 'ask', text: 'Who pays?' });
+  await byWire.act('moderate', { question, state: 'approved' });
+  await submits(crowd[1], { type: 'upvote', question, on: true });
+  await byWire.act('add', { what: ideasVote('swot') });
+  await byWire.act('open', { item: 'swot' });
+  crowd[0].cast('swot', { words: ['Skills'], categories: ['threats'] });
+  await crowd[0].settled();
+  await byWire.act('close', { item: 'swot' });
+  await byWire.act('categorise', { item: 'swot', options: ['Skills'], category: 'strengths' });
   await byWire.act('add', { what: extra });
   await byWire.act('replace', { item: extra.id, what: { ...extra, title: 'Another one' } });
   await byWire.act('move', { item: extra.id });
@@ -103,10 +114,10 @@ inEachEngine(
       const happened = new Set(recount(log).entries.map(({ type }) => type));
       assert.deepEqual(
         acts.filter((act) => !happened.has(act)),
-        [],
+        ['cards', 'reissue', 'revoke'], // these need a workshop with voting cards: check_cards.test.mjs
         'each act of the log is tried here',
       );
-      const whole = plan.items.map(({ id }) => [id, true]);
+      const whole = [...plan.items, { id: 'swot' }].map(({ id }) => [id, true]);
 
       const records = await Records.open(await place.context(t), running);
       assert.equal(await records.checks(), 'right');

@@ -2,23 +2,20 @@
 // vote in a copy, and the comparison.
 
 import assert from 'node:assert/strict';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { test } from 'node:test';
 
+import { Shim } from '../faults/shim.mjs';
 import { scratchFolder } from '../kill/program.mjs';
 import { until } from './engines/index.mjs';
 import { seesElement } from './room/audience.mjs';
 import { optionsOn } from './room/day.mjs';
 import { Desk, Phone } from './room/people.mjs';
 import { savesDialog } from './room/presenting.mjs';
-import { commandOutput, program } from './room/program.mjs';
+import { commandOutput } from './room/program.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage } from './room/start_page.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 import { wordFile } from './room/word_file.mjs';
-
-// The library that shifts the server's clock is built with the program, and is looked for when its module loads.
-process.env.SAWT_FAULT_SHIM ??= join(dirname(program), 'tests/faults/libfault_shim.so');
-const { Shim } = await import('../faults/shim.mjs');
 
 const DAY_MS = 86_400_000;
 const IDEAS = ['مختبر فحص', 'تدريب الشباب', 'متجر مشترك', 'معرض سنوي', 'مركز تصميم', 'دعم التصدير'];

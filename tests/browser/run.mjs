@@ -25,7 +25,10 @@ const limit_ms = (isFull ? 60 : 15) * 60_000;
 const jobs = Number(process.env.SAWT_JOBS) || Math.ceil(1.5 * availableParallelism());
 
 /** These start first, longest first, so that the run does not end with one long file. */
-const slowest = 'voting first_run start_page pages networks kinds letters pictures ideas day look'.split(' ');
+const slowest =
+  'voting deck_import presenting programme first_run start_page pages networks kinds letters pictures ideas day look'.split(
+    ' ',
+  );
 
 /** @param {string} file */
 function rank(file) {

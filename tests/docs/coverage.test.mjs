@@ -71,7 +71,9 @@ test('log entry types', () => assertSame(sawt.entryTypes(), column(section('docs
 test('agenda fields', () => {
   const fieldsIn = (heading) => column(section('docs/agenda-format.md', heading));
   const tables = [
-    ...['## Top level', '## Groups', '## Settings', '## Letterhead', '## Items'].map(fieldsIn),
+    ...['## Top level', '## Groups', '## Settings', '## Letterhead', '## Branding', '## Images', '## Items'].map(
+      fieldsIn,
+    ),
     column(section('docs/voting-methods.md', '### Axes')),
   ];
   for (const fields of sawt.agendaObjects())

@@ -60,12 +60,14 @@ export const clientMessages = () => find(read('server/core/message.cpp'), /\btyp
 
 export const serverMessages = () =>
   find(
-    ['frames', 'project_frames', 'views'].map((name) => read(`server/core/${name}.cpp`)).join(''),
+    ['core/frames', 'core/project_frames', 'core/question_frames', 'core/views', 'room/question_feed']
+      .map((name) => read(`server/${name}.cpp`))
+      .join(''),
     /"type"(?::|, )"(\w+)"/g,
   );
 
 /** Only the server writes these; they are log entries but not commands. */
-const SERVER_ONLY = ['refused', 'format'];
+const SERVER_ONLY = ['refused', 'format', 'ask', 'upvote'];
 
 export const commands = () =>
   find(read('server/record/state/deeds.cpp'), /^ +\{"(\w+)", "/gm).filter((name) => !SERVER_ONLY.includes(name));

@@ -2,11 +2,11 @@
 
 import { closeSync, existsSync, openSync, readSync, writeSync } from 'node:fs';
 import { constants } from 'node:os';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { dirname, join } from 'node:path';
 
-const top = fileURLToPath(new URL('../..', import.meta.url));
-const shim = process.env.SAWT_FAULT_SHIM ?? join(top, 'build/release/tests/faults/libfault_shim.so');
+import { program } from '../kill/program.mjs';
+
+const shim = process.env.SAWT_FAULT_SHIM ?? join(dirname(program), 'tests/faults/libfault_shim.so');
 
 if (!existsSync(shim)) {
   console.error(`${shim} is not built: ./dev build release, or name another with SAWT_FAULT_SHIM`);

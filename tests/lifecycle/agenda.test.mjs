@@ -25,7 +25,8 @@ test('download, upload and download give the same workshop for every method and 
     if (index % 20 === 0) running = await server(t, null);
     const original = await create(running, file);
     const console = await facilitator(t, original);
-    await console.act('add', { what: poll('added', { results: 'live', batch: 3, seconds: 30, then: 'close' }) });
+    const results = file.settings?.self_paced ? 'hidden' : 'live';
+    await console.act('add', { what: poll('added', { results, batch: 3, seconds: 30, then: 'close' }) });
     await console.act('move', { item: 'added' });
     await console.act('amend', { item: file.items[0].id, text: { en: 'Edited', ar: 'معدّل' } });
     await console.act('agenda', { what: { letterhead: { host: 'Chamber', signs: ['Chair'] } } });
