@@ -86,6 +86,13 @@ inEachEngine(
       assert.equal((await result('several')).ballots, 1);
     });
 
+    test('a phone that only watches is not told that it has joined', async (t) => {
+      const running = await server(t, { ...agenda(), settings: { admission: 'cards' } }),
+        phone = await visits(await place.context(t), running.address('phone', { lang: 'en' }));
+      await phone.click('[data-action="watch"]');
+      assert.equal(await seesElement(phone, '[data-view="waiting"] h1'), 'You are watching');
+    });
+
     test('typed digits work without sockets; a reissued card votes again from the next round', async (t) => {
       const { running, desk, codes, result } = await workshop(t);
       const witness = await Witness.open(running.port);

@@ -82,8 +82,8 @@ async function live(t) {
   await submits(crowd[1], { type: 'upvote', question, on: true });
   await byWire.act('add', { what: ideasVote('swot') });
   await byWire.act('open', { item: 'swot' });
-  crowd[0].cast('swot', { words: ['Skills'], categories: ['threats'] });
-  await crowd[0].settled();
+  crowd[1].cast('swot', { words: ['Skills'], categories: ['threats'] });
+  await crowd[1].settled();
   await byWire.act('close', { item: 'swot' });
   await byWire.act('categorise', { item: 'swot', options: ['Skills'], category: 'strengths' });
   await byWire.act('add', { what: extra });

@@ -112,6 +112,21 @@ TEST_CASE("sockets, HTTP and the tablet refuse a missing, revoked or foreign car
     CHECK(send(room, phone(room, 50), {{"type", "ask"}, {"text", "Why?"}})["reason"] == "card-needed");
 }
 
+TEST_CASE("2,000 clients without cards change no result and add no entry of their own") {
+    meeting room;
+    room.step("open");
+    room.choose(room.claim(1, room.code(1)), "b");
+    const json before = room.round();
+    const entry_number entries = room.hall.state().last();
+    for (int number = 100; number < 2100; ++number) {
+        const member_id who = phone(room, number, {{"group", "g"}});
+        REQUIRE(room.choose(who, "a")["reason"] == "card-needed");
+        room.clients.erase(who);
+    }
+    CHECK(room.round() == before);
+    CHECK(room.hall.state().last() == entries);
+}
+
 TEST_CASE("a used card on a second phone or the tablet reveals and replaces no ballot") {
     meeting room;
     room.step("open");

@@ -57,9 +57,10 @@ export function createWaitView({ i18n, changeGroup, reload, otherCode }) {
     /** @param {State} state @param {unknown} _ @param {unknown} __ @param {{failed: boolean, why?: string, slow: boolean, heard: boolean}} connection */
     update(state, _, __, { failed, why, slow, heard }) {
       setAttr(mark, 'data-alive', !failed);
-      setText(title, i18n.t(failed ? 'failed' : heard ? 'wait_title' : 'connecting'));
+      const is_watching = state.you?.needs_card || state.you?.outside;
+      setText(title, i18n.t(failed ? 'failed' : !heard ? 'connecting' : is_watching ? 'wait_watch' : 'wait_title'));
       setText(text, failed ? (why ?? '') : heard ? i18n.t('wait_text') : slow ? i18n.t('link_lost') : '');
-      setShown(alive.root, heard);
+      setShown(alive.root, heard && !is_watching);
       alive.update(state);
       for (const button of [again, other]) setShown(button, failed);
       setText(again, i18n.t('reload'));
