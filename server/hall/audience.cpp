@@ -1,6 +1,9 @@
 #include "server/hall/audience.hpp"
 
 #include "server/hall/session.hpp"
+#include "server/room/question_feed.hpp"
+
+#include <algorithm>
 
 namespace sawt::hall {
 
@@ -14,7 +17,6 @@ audience::audience(int phone_tallies_a_second) {
     by_role_[static_cast<std::size_t>(core::role::stage)].set_pace(std::chrono::milliseconds(0));
     by_role_[static_cast<std::size_t>(core::role::voter)].set_pace(
         std::chrono::milliseconds(1000 / phone_tallies_a_second));
-    with_questions_.set_pace(std::chrono::milliseconds(1000 / phone_tallies_a_second));
 }
 
 std::uint64_t audience::enter(session& who) {
@@ -37,17 +39,17 @@ void audience::leave(std::uint64_t number) {
     if (find(number) == nullptr) return;
     const auto at = static_cast<std::uint32_t>(number);
     seats_[at].who = nullptr;
+    seats_[at].questions_seen = 0;
     free_.push_back(at);
 }
 
 void audience::hear(std::vector<saying> all) {
     for (saying& one : all) {
         if (one.what == saying::kind::questions) {
-            with_questions_.tell("questions", std::move(one.shared));
+            send_questions_to_some(std::move(one.shared), one.number);
             continue;
         }
         if (one.what == saying::kind::broadcast) {
-            if (one.to == core::role::voter) with_questions_.tell(one.text, one.shared);
             by_role_[static_cast<std::size_t>(one.to)].tell(one.text, std::move(one.shared));
             continue;
         }
@@ -55,17 +57,36 @@ void audience::hear(std::vector<saying> all) {
         if (who == nullptr) continue;  // it has left meanwhile
         // The welcome says how things stand, so what is told from now on follows it.
         if (one.what == saying::kind::welcome) who->listen_to(by_role_[static_cast<std::size_t>(one.to)]);
+        std::uint32_t& questions_seen = seats_[one.number & 0xffffffffu].questions_seen;
+        if (one.what == saying::kind::welcome) questions_seen = 0;
         if (one.what == saying::kind::dismiss)
             who->say_bye(one.text, one.in);
         else if (one.what == saying::kind::subscribe)
-            who->listen_to(with_questions_);
+            questions_seen = questions_version_;  // its welcome has one at least as new
         else
             who->say(std::string(std::move(one.text)));  // let go at once: the next welcome takes its room
     }
 }
 
+// A snapshot is some twenty times the size of a tally. Sent to all at once, it would hold up receipts here and on the
+// venue's Wi-Fi, so each tick serves its share of two seconds. Ticks are most frequent, and shares smallest, while
+// people vote.
+void audience::send_questions_to_some(net::frame newest, std::uint64_t elapsed_ms) {
+    constexpr std::uint64_t cycle_ms = room::question_feed::phone_interval_ms;
+    constexpr std::uint64_t seats_min = 300;  // as if there were this many, so that a small room is served sooner
+    const std::uint64_t share = std::max<std::uint64_t>(seats_.size(), seats_min) * elapsed_ms / cycle_ms + 1;
+    if (newest != questions_) ++questions_version_;
+    questions_ = std::move(newest);
+    for (auto left = std::min<std::uint64_t>(seats_.size(), share); left > 0; --left) {
+        next_seat_ = (next_seat_ + 1) % seats_.size();
+        seat& at = seats_[next_seat_];
+        if (at.questions_seen != 0 && at.questions_seen != questions_version_ && at.who->offer(*questions_))
+            at.questions_seen = questions_version_;
+    }
+}
+
 std::size_t audience::behind() const {
-    std::size_t all = with_questions_.behind();
+    std::size_t all = 0;
     for (const net::fan_out& role : by_role_) all += role.behind();
     return all;
 }

@@ -20,7 +20,7 @@ struct saying {
     kind what;
     core::role to = core::role::voter;  // welcome, broadcast
     core::language in{};                // dismiss
-    std::uint64_t number = 0;           // all but broadcast and questions: the session
+    std::uint64_t number = 0;           // the session; questions: milliseconds since the last of these
     std::string text;                   // welcome, reply; dismiss: the reason; broadcast: the subject
     net::frame shared;                  // broadcast, questions
 };
@@ -42,15 +42,19 @@ public:
 private:
     struct seat {
         session* who = nullptr;
-        std::uint32_t turn = 0;  // how many have sat here before
+        std::uint32_t turn = 0;            // how many have sat here before
+        std::uint32_t questions_seen = 0;  // the version that it has; 0 if it does not follow the questions
     };
 
     session* find(std::uint64_t number) const;
+    void send_questions_to_some(net::frame newest, std::uint64_t elapsed_ms);
 
     std::vector<seat> seats_;
     std::vector<std::uint32_t> free_;
     std::array<net::fan_out, core::role_count> by_role_;
-    net::fan_out with_questions_;  // voters who follow the audience questions; they are not in by_role_
+    net::frame questions_;  // the newest snapshot, without a WebSocket frame
+    std::uint32_t questions_version_ = 1;
+    std::size_t next_seat_ = 0;
 };
 
 }  // namespace sawt::hall

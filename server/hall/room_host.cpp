@@ -260,9 +260,15 @@ void room_host::subscribe_to_questions(room::member_id voter) {
         {.what = saying::kind::subscribe, .number = voter.number, .text = {}, .shared = nullptr});
 }
 
-void room_host::broadcast_questions(room::frame text) {
-    const net::frame shared = net::framed(*text);
-    for (auto& core : sayings_) core.push_back({.what = saying::kind::questions, .text = {}, .shared = shared});
+void room_host::broadcast_questions(room::frame text) { questions_ = std::move(text); }
+
+// The ticks go on for as long as anybody is connected.
+void room_host::spread_questions() {
+    const auto elapsed_ms = static_cast<std::uint64_t>(
+        (ticked_ - std::exchange(questions_spread_, ticked_)) / std::chrono::milliseconds(1));
+    if (questions_ == nullptr) return;
+    for (auto& core : sayings_)
+        core.push_back({.what = saying::kind::questions, .number = elapsed_ms, .text = {}, .shared = questions_});
 }
 
 void room_host::reply(room::member_id to, std::string text) {
@@ -338,6 +344,7 @@ void room_host::tick() {
     figures_.note_tick(ticked_ - timer_.expiry());
     watch_log();
     room_.tick(now_ms());
+    spread_questions();
     if (shared_ != nullptr) shared_->tell_present(code_, room_.present_here());
     if (const auto& rush = room_.rush(); rush && std::exchange(rush_told_, rush->since) != rush->since)
         spdlog::warn(

@@ -163,6 +163,7 @@ private:
     void note_saving();
     void keep_ticking();
     void tick();
+    void spread_questions();
     void say_goodbye();
     void note_label();
 
@@ -191,6 +192,8 @@ private:
     std::chrono::milliseconds rest_{0};  // at least, from one tick to the next
     std::map<std::uint64_t, std::function<void(std::string)>> visitors_;
     std::uint64_t visits_ = 0;
+    room::frame questions_;  // the newest snapshot for voters
+    std::chrono::steady_clock::time_point questions_spread_{};
     entry_number rush_told_ = 0;
     room_queries queries_{room_, signer_};
     std::size_t counts_under_way_ = 0;

@@ -45,6 +45,13 @@ public:
         socket_.send(text);
         socket_.go_on();
     }
+    // For what a newer message will replace. False, and not sent, while the page is hidden or something waits to go
+    // out.
+    bool offer(std::string_view text) {
+        if (hears_ == nullptr || socket_.has_unsent()) return false;
+        socket_.send(text);
+        return true;
+    }
     void listen_to(net::fan_out& all) {
         all.add(socket_);
         hears_ = &all;

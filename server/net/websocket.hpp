@@ -62,6 +62,7 @@ public:
     void drop_unsent();
 
     bool is_open() const { return stage_ == stage::open; }
+    bool has_unsent() const { return unsent_ != nullptr; }
 
 private:
     friend class fan_out;

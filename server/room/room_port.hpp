@@ -27,7 +27,7 @@ public:
     // Follows a voter's welcome. Until its next welcome, that voter also gets what broadcast_questions is given.
     virtual void subscribe_to_questions(member_id voter) = 0;
 
-    // Only the newest of these waits at a slow client.
+    // Delivered within two seconds. A slow client gets only the newest.
     virtual void broadcast_questions(frame text) = 0;
 
     // To one client alone, in order, never dropped.

@@ -11,7 +11,7 @@ const WebSocket = need('ws');
 export const newId = () => randomBytes(12).toString('hex');
 
 /** One connection: what it said, and everything it heard. */
-class Line {
+export class Line {
   heard = [];
   #socket;
 
