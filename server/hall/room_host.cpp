@@ -95,7 +95,7 @@ void room_host::shut_down(const char* reason) {
 void room_host::speak() {
     note_saving();
     if (!room_.idle()) keep_ticking();
-    if (!batch_.empty() && !writing_) submit();
+    if (!writing_ && is_batch_due()) submit();
     for (std::uint32_t core = 0; core < cores_.size(); ++core)
         if (!sayings_[core].empty())
             at_core(core, [this, core, all = taken_from(sayings_[core])](audience& there) mutable {

@@ -153,6 +153,7 @@ private:
     void hear(heard&& one);
     void listen(std::vector<heard> all);
     void speak();
+    bool is_batch_due() const;
     void submit();
     void answered(boost::system::result<std::vector<log::placed>> places);
     void tell_results(const std::function<void(const told_results&)>& done, int counts_to_wait);
@@ -183,6 +184,7 @@ private:
     std::function<void(std::shared_ptr<room_host>)> load_;
     std::vector<std::function<void()>> waiting_for_load_;
     std::vector<log::proposal> batch_;
+    std::chrono::steady_clock::time_point submitted_{};
     bool writing_ = false;
     bool has_failed_ = false;  // the last batch
     bool stopping_ = false;

@@ -5,6 +5,8 @@
 
 #include <spdlog/spdlog.h>
 
+#include <algorithm>
+
 #include <utility>
 
 namespace sawt::hall {
@@ -12,7 +14,20 @@ namespace sawt::hall {
 void room_host::append(log::proposal what) { batch_.push_back(std::move(what)); }
 
 // One batch of a room is with the log at a time; what comes meanwhile is the next one.
+// Upvotes wait a moment for a ballot to share a flush with, so that no ballot waits for a flush of theirs. A room with
+// pending writes is ticked, which asks again.
+bool room_host::is_batch_due() const {
+    const auto is_upvote = [](const log::proposal& one) {
+        const auto* command = std::get_if<act>(&one.what->what());
+        return command != nullptr && command->what == deed::upvote;
+    };
+    if (batch_.empty()) return false;
+    return stopping_ || !std::ranges::all_of(batch_, is_upvote) ||
+        std::chrono::steady_clock::now() - submitted_ >= std::chrono::milliseconds(50);
+}
+
 void room_host::submit() {
+    submitted_ = std::chrono::steady_clock::now();
     writing_ = true;
     writer_.submit(
         taken_from(batch_), [self = shared_from_this()](boost::system::result<std::vector<log::placed>> places) {
