@@ -103,7 +103,7 @@ const cardsOf = (page) =>
   page.eval(() =>
     [...document.querySelectorAll('.round[data-round]')]
       .filter((card) => Number(card.querySelector('[data-fact="ballots"] dd')?.textContent) > 0)
-      .map((card) => [card.dataset.item, card.querySelectorAll('.outcome-table tbody tr').length > 0]),
+      .map((card) => [card.dataset.item, card.querySelector('.outcome-table tbody tr, [data-categories]') !== null]),
   );
 
 inEachEngine(
