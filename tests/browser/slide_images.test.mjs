@@ -139,7 +139,7 @@ inEachEngine(
       await stage.shows({ view: 'deck', item: 'p13' });
     });
 
-    test('the join screen holds four logos, Wi-Fi, the line about cards and a long title', async (t) => {
+    test('the join screen and a vote hold four logos, Wi-Fi, the line about cards and a long title', async (t) => {
       const context = await place.context(t),
         images = new Images(await context.page()),
         plan = agenda(),
@@ -158,6 +158,16 @@ inEachEngine(
           const box = (selector) => document.querySelector(selector).getBoundingClientRect();
           return box('.join-connected').bottom <= box('#scene').bottom + 1 && box('.logo').width > 50;
         });
+      }
+      await (await facilitator(t, running)).act('open', { item: 'one' });
+      await stage.shows({ item: 'one', status: 'open' });
+      for (const width of [1366, 1024]) {
+        await stage.page.viewport(width, 768);
+        await stage.sees(`the workshop's name is readable at ${width} px`, () => {
+          const name = document.querySelector('.heading .place');
+          return name.offsetWidth >= 10 * parseFloat(getComputedStyle(name).fontSize) - 1;
+        });
+        assert.deepEqual(await outside(stage), []);
       }
     });
 
