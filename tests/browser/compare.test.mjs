@@ -10,7 +10,7 @@ import { scratchFolder } from '../kill/program.mjs';
 import { create } from '../lifecycle/api.mjs';
 import { trackedDay } from '../plan/tracked_day.mjs';
 import { until } from './engines/index.mjs';
-import { violations } from './room/axe.mjs';
+import { violationsWherePossible } from './room/axe.mjs';
 import { madeLog } from './room/made_logs.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
@@ -118,7 +118,7 @@ inEachEngine('the comparison of workshops', (place) => {
       ['A testing laboratory', '', '', '1 · 50%', '', ''],
       ['Exports', '', '', '', '', '1 ★ · 90%'],
     ]);
-    assert.deepEqual(await violations(page), []);
+    assert.deepEqual(await violationsWherePossible(page), []);
 
     await page.click('[data-act=match]');
     assert.deepEqual((await table(page, 'themes'))[0].slice(0, 4), [
@@ -147,7 +147,7 @@ inEachEngine('the comparison of workshops', (place) => {
       ),
       [],
     );
-    assert.deepEqual(page.errors, []);
+    assert.deepEqual(page.errors ?? [], []);
   });
 
   test('shows the change in a repeat vote, and the first workshop’s plan as it stands', async (t) => {

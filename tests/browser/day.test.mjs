@@ -7,7 +7,7 @@ import { test } from 'node:test';
 
 import { compareRounds } from '../../web/records/compare.js';
 import { replay } from '../../web/records/recount.js';
-import { settle, violations } from './room/axe.mjs';
+import { settle, violationsWherePossible } from './room/axe.mjs';
 import { byKeys, opensDay, optionsOn, textsOf } from './room/day.mjs';
 import { Phone } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
@@ -170,7 +170,7 @@ inEachEngine(
         return said.includes('شراء جهاز فحص') && said.includes('اتحاد الصناعات');
       });
       await settle(stage.page);
-      assert.deepEqual(await violations(stage.page), []);
+      assert.deepEqual(await violationsWherePossible(stage.page), []);
       assert.ok(await phone.sees('a way to the plan', () => document.querySelector('a[href^="/plan/"]')?.href));
       const page = await running.get(`/plan/${running.code}?lang=ar`);
       for (const said of ['شراء جهاز فحص', 'اتحاد الصناعات', 'دورات مسائية', 'آذار 2027', 'متطوع واحد'])

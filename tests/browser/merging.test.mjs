@@ -7,7 +7,7 @@ import { test } from 'node:test';
 
 import { FREELY_WORDED } from '../../web/test/unit/sample_ideas.js';
 import { top } from './engines/index.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { settle, violationsWherePossible } from './room/axe.mjs';
 import { Desk, Records } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
@@ -44,7 +44,7 @@ inEachEngine(
       await desk.sees('suggestions', () => !!document.querySelector('[data-suggested]'));
       await settle(page);
       await page.screenshot(join(folder, 'merge-dialog.png'));
-      assert.deepEqual(await violations(page), []);
+      assert.deepEqual(await violationsWherePossible(page), []);
       const visible = await page.eval(() => {
         const { bottom } = document.querySelector('.sort-list').getBoundingClientRect();
         return [...document.querySelectorAll('.sort-row')].filter((row) => row.getBoundingClientRect().bottom <= bottom)

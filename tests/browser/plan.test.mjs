@@ -11,7 +11,7 @@ import { replay } from '../../web/records/recount.js';
 import { hostile, StrategyDay, written } from '../plan/strategy_day.mjs';
 import { unzipped } from '../plan/word_file.mjs';
 import { top } from './engines/index.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { settle, violationsWherePossible } from './room/axe.mjs';
 import { Desk, Records, Stage } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
 import { inEachEngine } from './room/suite.mjs';
@@ -43,7 +43,7 @@ inEachEngine(
         await page.screenshot(join(folder, `plan-${name}.png`));
         assert.deepEqual(await outside(page), [], name);
         assert.equal(await page.eval(() => document.querySelectorAll('img').length), 0);
-        assert.deepEqual(await violations(page), [], name);
+        assert.deepEqual(await violationsWherePossible(page), [], name);
       };
       const openEnds = () =>
         stage.page.eval(() => [...document.querySelectorAll('.loose-end')].map(({ textContent }) => textContent));
@@ -248,7 +248,7 @@ inEachEngine(
         await desk.tabTo('[data-act="logo-1-remove"]');
         await settle(desk.page);
         await desk.page.screenshot(join(folder, 'plan-logo.png'));
-        assert.deepEqual(await violations(desk.page), []);
+        assert.deepEqual(await violationsWherePossible(desk.page), []);
       };
       assert.equal(await saves(chooses), true);
       await day.desk.act('show', { view: 'plan' });

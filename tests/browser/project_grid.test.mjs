@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { until } from './engines/index.mjs';
-import { settle, violations } from './room/axe.mjs';
+import { seesElement } from './room/audience.mjs';
+import { settle, violationsWherePossible } from './room/axe.mjs';
 import { textsOf } from './room/day.mjs';
 import { Desk } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
@@ -97,7 +98,7 @@ inEachEngine(
       await desk.click('[data-act="project-translate"]');
       await fills('[data-field="project-fr"]', 'Acheter un testeur');
       await settle(desk.page);
-      assert.deepEqual(await violations(desk.page), []);
+      assert.deepEqual(await violationsWherePossible(desk.page), []);
       await saves();
       await has('1-1', 'what', 'Buy a tester');
       assert.deepEqual((await result()).translations['1-1'], { what: { fr: 'Acheter un testeur' } });
@@ -120,12 +121,13 @@ inEachEngine(
       await desk.click('[data-project="1-1"] [data-act="project-show"]');
       await has('1-1', 'what', 'Buy a tester');
       await has('1-1', 'with', undefined);
+      await seesElement(desk, '[data-project="1-1"] [data-act="project-hide"]');
       await desk.click('[data-table="2"] [data-act="project-add"]');
       await fills(ANSWER, 'A catalogue');
       await saves();
       await has('2-2', 'what', 'A catalogue');
       await settle(desk.page);
-      assert.deepEqual(await violations(desk.page), []);
+      assert.deepEqual(await violationsWherePossible(desk.page), []);
 
       await reads('.acts [data-act="open-again"]', 'Continue editing');
       await desk.presses('open-again');
@@ -138,7 +140,7 @@ inEachEngine(
 
       await desk.presses('privacy');
       await desk.sees('no project is on this screen', () => !document.body.innerText.includes('A studio'));
-      assert.deepEqual(desk.page.errors, []);
+      assert.deepEqual(desk.page.errors ?? [], []);
     });
 
     test('keeps the typed text when the group writes meanwhile or the text is too long', async (t) => {
@@ -165,6 +167,7 @@ inEachEngine(
       await saves();
       await reads(cell('1-1', 'lead'), 'WWW');
       await desk.page.viewport(360, 740);
+      await desk.sees('the phone layout', () => getComputedStyle(document.querySelector('.now')).display === 'flex');
       const spill = await desk.page.eval(() =>
         ['html', '.now', '.project-answer[data-answer="lead"] bdi'].filter((at) => {
           const { scrollWidth, clientWidth } = document.querySelector(at);

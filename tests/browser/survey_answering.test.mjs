@@ -3,10 +3,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { scratchFolder } from '../kill/program.mjs';
+import { launchWithProfile } from './engines/chromium.mjs';
 import { isShown, seesElement } from './room/audience.mjs';
 import { violationsWherePossible } from './room/axe.mjs';
 import { Phone, Stage } from './room/people.mjs';
-import { inEachEngine } from './room/suite.mjs';
+import { atEnd, inEachEngine } from './room/suite.mjs';
 import { survey, surveyAgenda } from './room/survey.mjs';
 
 const seesPhase = (phone, phase) => seesElement(phone, `[data-view="survey"][data-phase="${phase}"]`);
@@ -25,11 +27,23 @@ async function passesSlide(phone) {
 const states = ({ page }) =>
   page.eval(() => [...document.querySelectorAll('[data-answer]')].map((row) => row.dataset.answer));
 
+/** In Chromium the whole browser restarts. The other engines' drivers keep no storage on disk, so there only the page does. */
+async function restartable(t, place) {
+  if (place.engine !== 'chromium') {
+    const context = await place.context(t);
+    return { start: () => context, stop: (phone) => phone.page.open('about:blank') };
+  }
+  const { path } = scratchFolder();
+  let context;
+  atEnd(t, () => context?.close());
+  return { start: async () => (context = await launchWithProfile(path)), stop: () => context.close() };
+}
+
 inEachEngine('a survey', (place) => {
-  test('resumes at question 6 after the page and the server restart, and earlier answers can be changed', async (t) => {
+  test('resumes at question 6 after the browser and the server restart, and earlier answers can be changed', async (t) => {
     const { running, desk, forEachVote, ballots } = await survey(t, surveyAgenda(12)),
-      context = await place.context(t);
-    let phone = await Phone.open(context, running, { group: 'tanneries' });
+      browser = await restartable(t, place);
+    let phone = await Phone.open(await browser.start(), running, { group: 'tanneries' });
     await seesPhase(phone, 'not_started');
     await forEachVote('open');
     await forEachVote('countdown', { seconds: 50 * 86400, then: 'close' });
@@ -39,11 +53,11 @@ inEachEngine('a survey', (place) => {
     await stage.shows({ view: 'join' });
     for (const number of [1, 2, 3, 4, 5]) await answers(phone, number, number === 4 ? null : 'lab');
     await phone.sees('five receipts', () => Object.keys(localStorage).every((key) => !key.endsWith('.outbox')));
-    await phone.page.open('about:blank');
+    await browser.stop(phone);
     await running.kill();
     await running.restart();
 
-    phone = await Phone.open(context, running);
+    phone = await Phone.open(await browser.start(), running);
     await phone.seesVote('السؤال 6');
     assert.equal(await seesElement(phone, '[data-progress]'), '6 من 12');
     assert.match(await seesElement(phone, '.survey-deadline'), /آخر موعد للإجابة: .\p{L}+، \d+ \p{L}+/u);

@@ -44,7 +44,10 @@ async function run(rounds) {
   workshop = new Season(folder.path, chance);
   for (let round = 0; round < rounds && performance.now() < end; round++) {
     const way = chance.in(0.2) ? 'starting' : chance.in(0.1) ? 'stopping' : 'voting';
-    await lifeThatEnds(way);
+    await lifeThatEnds(way).catch((error) => {
+      error.message = `in a run that was to be killed while ${way}: ${error.message}`;
+      throw error;
+    });
     done.kills += 1;
     done[way] += 1;
     if (workshop.code && round % 10 === 9) await workshop.auditFolder();

@@ -94,14 +94,17 @@ class Browser {
   close = () => this.raw.close();
 }
 
-export async function launch({ scripts = true } = {}) {
+function launchOptions() {
   const asRoot = process.getuid() === 0 ? ['--no-sandbox'] : [];
-  return new Browser(
-    await chromium.launch({
-      executablePath: existsSync(headlessShell) ? headlessShell : '/usr/bin/chromium',
-      // There is no graphics card here: drawing by the processor at once is quicker than by way of an imitation of one.
-      args: [...asRoot, '--disable-gpu', '--disable-dev-shm-usage', `--host-resolver-rules=MAP ${lanName} 127.0.0.1`],
-    }),
-    scripts,
-  );
+  return {
+    executablePath: existsSync(headlessShell) ? headlessShell : '/usr/bin/chromium',
+    // There is no graphics card here: drawing by the processor at once is quicker than by way of an imitation of one.
+    args: [...asRoot, '--disable-gpu', '--disable-dev-shm-usage', `--host-resolver-rules=MAP ${lanName} 127.0.0.1`],
+  };
 }
+
+export const launch = async ({ scripts = true } = {}) => new Browser(await chromium.launch(launchOptions()), scripts);
+
+/** A separate browser that keeps its storage in a folder. Closing the context ends that browser. @param {string} folder */
+export const launchWithProfile = async (folder) =>
+  new Context(await chromium.launchPersistentContext(folder, { ...launchOptions(), locale: 'ar' }));

@@ -26,6 +26,7 @@ export const colours = { type: 'rule', values: ['color-contrast', 'link-in-text-
 /** One line each: the rule, the element, and why. */
 export async function violations(page, rules = everything) {
   if (!(await page.eval(() => typeof window.axe === 'object'))) await page.run(axeSource());
+  await settle(page); // text that is still fading in has too little contrast
   return page.eval(async (runOnly) => {
     const { violations: found } = await window.axe.run(document, { resultTypes: ['violations'], runOnly });
     return found.flatMap(({ id, nodes }) =>
