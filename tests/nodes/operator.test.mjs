@@ -17,6 +17,7 @@ import { gunzipSync } from 'node:zlib';
 import { until } from '../browser/engines/until.mjs';
 import { entriesOf } from '../kill/ledger.mjs';
 import { get, Life, ran, scratchFolder, writeAgenda } from '../kill/program.mjs';
+import { assertFeatures } from '../releases/features.mjs';
 import { Databases, freePort, tool } from './databases.mjs';
 import { deskAt, Node, publicUrl, startNodes, stopNodes, voterAt } from './nodes.mjs';
 import { checkCodesAt, recordedKeysIn } from './recorded.mjs';
@@ -153,14 +154,16 @@ describe('an operator', () => {
         { address } = await database(),
         kept = (ending) => readFileSync(inTree(`tests/nodes/earlier/${name.replace('.sql.gz', ending)}`)),
         entries = String(gunzipSync(kept('.sql.jsonl.gz'))),
-        { checkCodes, logKey, keys } = JSON.parse(kept('.sql.json'));
+        { checkCodes, logKey, keys, features } = JSON.parse(kept('.sql.json'));
       chmodSync(path, 0o755);
       writeFileSync(join(path, 'dump.sql'), gunzipSync(kept('.sql.gz')));
       await tool('psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', join(path, 'dump.sql'), address);
       const node = await served(t, ['--log', address, '--one-copy'], recordedKeysIn(join(path, 'data')));
-      assert.deepEqual([node.workshop.log_key, node.workshop.keys], [logKey, keys]);
+      node.ready.workshops = node.ready.workshops.filter(({ log_key }) => log_key === logKey);
+      assert.deepEqual(node.workshop.keys, keys);
       assert.equal(entriesOf((await node.read('log.jsonl')).text), entries);
       assert.deepEqual(await checkCodesAt(node), checkCodes);
+      if (features) await assertFeatures(node.ready, features);
 
       const desk = await deskAt(t, node);
       for (const item of ['open', 'open-secret']) {

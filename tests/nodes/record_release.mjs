@@ -11,6 +11,7 @@ import { gzipSync } from 'node:zlib';
 import { until } from '../browser/engines/until.mjs';
 import { entriesOf } from '../kill/ledger.mjs';
 import { agenda, ran, scratchFolder } from '../kill/program.mjs';
+import { recordFeatures } from '../releases/features.mjs';
 import { Databases, tool } from './databases.mjs';
 import { deskAt, Node, voterAt } from './nodes.mjs';
 import { checkCodesAt, recordedKeysIn } from './recorded.mjs';
@@ -50,6 +51,7 @@ for (const [{ id }, ballots] of votes) {
 await until('the closed votes have check codes', async () => Object.keys(await checkCodesAt(node)).length === 4);
 const entries = entriesOf((await node.read('log.jsonl')).text);
 const expected = { logKey: node.workshop.log_key, keys: node.workshop.keys, checkCodes: await checkCodesAt(node) };
+expected.features = await recordFeatures(node.ready);
 await node.end('SIGTERM');
 const dump = await tool('pg_dump', '--no-owner', databases.address());
 await databases.stop();

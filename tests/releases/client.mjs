@@ -56,18 +56,19 @@ export async function connect(url, hello) {
   };
 }
 
-/** Serves an agenda, or without one the workshop that is in `data`. */
-export async function serve(agenda, data = join(scratchFolder().path, 'data')) {
+/** Serves an agenda, or without one the workshop that is in `data`. If there are several, `code` chooses one. */
+export async function serve(agenda, data = join(scratchFolder().path, 'data'), code) {
   const file = `${data}.json`;
   if (agenda) writeFileSync(file, JSON.stringify(agenda));
   const life = new Life([...(agenda ? [file] : []), '--data', data]),
     ready = await life.ready;
   assert.ok(ready, life.said);
-  const [workshop] = ready.workshops,
+  const workshop = ready.workshops.find((one) => !code || one.code === code),
     url = `ws://${ready.listen}/ws/${workshop.code}`,
     headers = { authorization: `Bearer ${workshop.keys.organiser}` };
   return {
     ready,
+    workshop,
     end: (signal) => life.end(signal),
     voter: (hello) => connect(url, { role: 'voter', ...hello }),
     facilitator: (hello) => connect(url, { role: 'facilitator', key: workshop.keys.facilitator, ...hello }),

@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 
 import { program, scratchFolder } from '../kill/program.mjs';
 import { closedRounds, serve } from './client.mjs';
+import { assertFeatures } from './features.mjs';
 
 const recorded = fileURLToPath(new URL('data', import.meta.url));
 
@@ -17,10 +18,12 @@ for (const name of readdirSync(recorded).filter((file) => file.endsWith('.json')
     const expected = JSON.parse(readFileSync(join(recorded, name))),
       { path } = scratchFolder();
     execFileSync('tar', ['-xzf', join(recorded, name.replace('.json', '.tar.gz')), '--no-same-owner', '-C', path]);
-    const server = await serve(null, join(path, 'data'));
+    const server = await serve(null, join(path, 'data'), expected.workshop.code);
     t.after(() => server.end());
     assert.equal(server.ready.admin_key, expected.admin_key);
-    assert.deepEqual(server.ready.workshops, [expected.workshop]);
+    assert.deepEqual(server.workshop, expected.workshop);
+    assert.equal(server.ready.workshops.length, expected.features ? 3 : 1);
+    if (expected.features) await assertFeatures(server.ready, expected.features);
     assert.equal(await server.get('checkpoint'), expected.checkpoint);
     assert.deepEqual(closedRounds(await server.get('results')), expected.rounds);
 

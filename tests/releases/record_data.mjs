@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 
 import { scratchFolder } from '../kill/program.mjs';
 import { agendaOf, closedRounds, serve, vote } from './client.mjs';
+import { recordFeatures } from './features.mjs';
 
 const beside = (ending) => fileURLToPath(new URL(`data/${process.argv[2]}${ending}`, import.meta.url));
 const pick = (index) => 'aabac'[index % 5];
@@ -50,6 +51,7 @@ const expected = {
   checkpoint: await server.get('checkpoint'),
   rounds: closedRounds(await server.get('results')),
   last_voter: { token: voters[9].welcome.you.token, receipt: receipts.open },
+  features: await recordFeatures(server.ready),
 };
 await server.end('SIGTERM');
 writeFileSync(beside('.json'), `${JSON.stringify(expected, null, 2)}\n`);
