@@ -82,6 +82,11 @@ inEachEngine(
       const phone = await (await place.context(t, { touch: true })).page();
       await phone.open(`http://127.0.0.1:${day.running.port}/plan/${day.running.code}?lang=ar`);
       await looks(phone, 'phone');
+      await phone.open(`http://127.0.0.1:${day.running.port}/plan/${day.running.code}?lang=fr`);
+      const label = await phone.eval(
+        () => getComputedStyle(document.querySelector('.cards td[data-head]:last-child'), '::before').content,
+      );
+      assert.match(label, /\u00a0: "$/, 'French has a space before a colon');
     });
 
     test('begins with the selected projects, corrected and translated, and the records page has them too', async (t) => {

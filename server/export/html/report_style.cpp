@@ -7,7 +7,7 @@ namespace sawt::exporting {
 const std::string_view report_style = R"(
 :root{--ink:#17212b;--soft:#55606b;--line:#d8d2c6;--strong:#8d8778;--act:#0b5d66;--act-soft:#e3efef;--lead:#b7791f;--bar:#2f8f8f;--track:#efeae1;--ground:#faf8f4;--warn:#8a3f00}
 *{box-sizing:border-box}
-html{color-scheme:light;print-color-adjust:exact;-webkit-print-color-adjust:exact}
+html{color-scheme:light;print-color-adjust:exact;-webkit-print-color-adjust:exact;--colon:": "}html:lang(fr){--colon:"\a0: "}
 body{margin:0;background:var(--ground);color:var(--ink);font:400 14px/1.5 cairo,"Noto Sans Arabic","Noto Naskh Arabic","Segoe UI",Tahoma,system-ui,sans-serif;font-variant-numeric:tabular-nums lining-nums}
 html[dir=rtl] body{line-height:1.65}
 main{max-width:860px;margin:0 auto;padding:32px 36px;background:#fff}
@@ -72,7 +72,7 @@ thead .num{white-space:normal}
 .strategy-part{break-inside:auto}
 .strategy{table-layout:fixed}
 .cards>p{font-size:1.15em;font-weight:700}
-@media screen{.cards table,.cards tbody,.cards .strategy td,.cards .strategy tbody th{display:block;width:auto;border:0;padding:2px 0}.cards thead,.cards .strategy td:first-child{display:none}.cards .strategy tr{display:block;margin-block:12px;padding:12px 16px;border:2px solid var(--act);border-radius:10px;font-size:16px}.cards .strategy tbody th{font-size:19px}.cards td[data-head]::before{content:attr(data-head) ": ";color:var(--soft)}}
+@media screen{.cards table,.cards tbody,.cards .strategy td,.cards .strategy tbody th{display:block;width:auto;border:0;padding:2px 0}.cards thead,.cards .strategy td:first-child{display:none}.cards .strategy tr{display:block;margin-block:12px;padding:12px 16px;border:2px solid var(--act);border-radius:10px;font-size:16px}.cards .strategy tbody th{font-size:19px}.cards td[data-head]::before{content:attr(data-head) var(--colon);color:var(--soft)}}
 h1,h2,h3,p,li,.strategy td,.strategy th,.outcomes tbody th{overflow-wrap:anywhere}
 .strategy td,.strategy th,.terms{overflow:hidden}
 .strategy small{display:block}
@@ -90,7 +90,7 @@ html[dir=rtl] .progress{transform:scaleX(-1)}
 .strategy-part ul{padding-inline-start:20px}
 .strategy-part li{margin-block-start:4px}
 .w5{width:5%}.w8{width:8%}.w10{width:10%}.w11{width:11%}.w12{width:12%}.w13{width:13%}.w14{width:14%}.w15{width:15%}.w18{width:18%}.w19{width:19%}.w27{width:27%}.w42{width:42%}
-@media(max-width:640px){main{padding:16px 14px}.strategy,.strategy tbody,.strategy tr,.strategy td,.strategy tbody th{display:block;width:auto}.strategy thead{display:none}.strategy tr{padding-block:10px;border-block-end:1px solid var(--strong)}.strategy td,.strategy tbody th{border:0;padding:2px 0}.strategy td:not(:first-child)[data-head]::before{content:attr(data-head) ": ";color:var(--soft)}}
+@media(max-width:640px){main{padding:16px 14px}.strategy,.strategy tbody,.strategy tr,.strategy td,.strategy tbody th{display:block;width:auto}.strategy thead{display:none}.strategy tr{padding-block:10px;border-block-end:1px solid var(--strong)}.strategy td,.strategy tbody th{border:0;padding:2px 0}.strategy td:not(:first-child)[data-head]::before{content:attr(data-head) var(--colon);color:var(--soft)}}
 .result+h3{margin-block-start:10px}
 .terms{margin-block-start:8px;line-height:1.8}
 .by-name{margin-block-start:4px;font-size:12.5px}
