@@ -38,6 +38,32 @@ inEachEngine('the desk', (place) => {
     await desk.keyUntil({ key: 'ArrowRight', code: 'ArrowRight' }, () => stage.isShowing({ item: 'several' }));
   });
 
+  test('scrolls a long agenda to the current item, but keeps the controls in sight on a tablet', async (t) => {
+    const items = Array.from({ length: 40 }, (_, at) => ({ id: `s${at}`, kind: 'slide', title: `Slide ${at}` })),
+      running = await server(t, { ...agenda(), items }),
+      byWire = await facilitator(t, running),
+      desk = await Desk.open(await place.context(t), running);
+    for (const [width, item] of [
+      [1100, 's39'],
+      [1100, 's0'],
+      [820, 's38'],
+    ]) {
+      await desk.page.viewport(width, 700);
+      await desk.sees('the window is resized', (wanted) => innerWidth === wanted, width);
+      await byWire.act('show', { item });
+      const seen = await desk.sees(
+        `${item} is the current item`,
+        (id) => {
+          const row = document.querySelector(`.agenda [aria-current][data-item="${id}"]`)?.getBoundingClientRect(),
+            list = document.querySelector('.agenda-list').getBoundingClientRect();
+          return row && { scrollY, in_list: row.top >= list.top - 1 && row.bottom <= list.bottom + 1 };
+        },
+        item,
+      );
+      assert.deepEqual(seen, { scrollY: 0, in_list: true }, item);
+    }
+  });
+
   test('makes an open vote of a pasted list, and keys that are typed do nothing else', async (t) => {
     const running = await server(t, agenda());
     const desk = await Desk.open(await place.context(t), running);

@@ -75,8 +75,16 @@ export function createAgenda(desk) {
     ]);
     if (current && side === 'agenda' && current.id !== shown_id) {
       shown_id = current.id;
-      list.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
+      scrollToCurrent();
     }
+  }
+
+  /** Scrolls only the list. On a tablet the agenda is below the controls, which scrollIntoView would move out of sight. */
+  function scrollToCurrent() {
+    const row = list.querySelector('[aria-current]')?.getBoundingClientRect();
+    if (!row) return;
+    const { top, bottom } = list.getBoundingClientRect();
+    list.scrollTop += Math.min(row.top - top, Math.max(0, row.bottom - bottom));
   }
 
   /** @param {Item} item */
