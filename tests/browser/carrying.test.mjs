@@ -53,8 +53,10 @@ inEachEngine(
         if (place.engine === 'chromium') assert.deepEqual(await violations(desk.page), [], lang);
       }
       // One is left out, another one gets better words; the source of both stays.
-      await desk.tabTo('[data-option^="معرض"] [type=checkbox]');
-      await desk.page.press('Space');
+      const tick = '[data-option^="معرض"] [type=checkbox]';
+      await desk.tabTo(tick);
+      // The other drivers send keys to a window that has lost the focus to the projector's, where nothing matches :focus-visible.
+      await (place.engine === 'chromium' ? desk.page.press('Space') : desk.click(tick));
       await desk.page.type('[data-option^="سوق"] textarea', ' مشترك');
       await desk.page.press('Tab');
       await goesOn({ item: 'priorities' });

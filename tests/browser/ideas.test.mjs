@@ -185,6 +185,7 @@ inEachEngine(
       await phone.sees('the phone has the ideas', () => !!document.querySelector('.idea'));
       await looksAt(phone, 'phone');
       const desk = await Desk.open(await place.context(t), running);
+      await settle(desk.page); // the rows move when the font arrives
       await desk.click('.ideas li:first-child [data-act="cover"]');
       await stage.sees('one card less', () => document.querySelectorAll('.card').length === 59);
       await looksAt(desk, 'desk');
