@@ -21,7 +21,7 @@ check_under_wine() {
     start_wine
     export SAWT_PROGRAM=$PWD/tests/windows/under_wine SAWT_EXE=$PWD/build/windows/sawt.exe
     export SAWT_LINUX_PROGRAM=$linux/sawt SAWT_LOAD=$linux/sawt-load SAWT_PROCESS_PROBE=$tests/process_probe.exe
-    check "platform and network" wine "$tests/windows_tests.exe"
+    check "platform and network" setarch -R wine "$tests/windows_tests.exe"
     check "WebSocket conformance" env SAWT_ECHO="$SAWT_PROGRAM" SAWT_EXE="$tests/sawt-echo.exe" "$linux/tests/net/conformance_tests"
     check "counting, folders and exports" node_tests "Windows program" tests/windows/program.test.mjs
     check "the desktop app" node_tests "Windows desktop app" tests/windows/desktop.test.mjs
