@@ -6,7 +6,7 @@ import { test } from 'node:test';
 
 import { settle, violations } from './room/axe.mjs';
 import { byKeys, opensDay, optionsOn, textsOf } from './room/day.mjs';
-import { few, sampled } from './room/sampling.mjs';
+import { sampled } from './room/sampling.mjs';
 import { facilitator, inEachEngine } from './room/suite.mjs';
 
 const ideas = [
@@ -50,13 +50,11 @@ inEachEngine(
       for (const lang of sampled(['en', 'fr', 'es', 'ar'], ['es', 'ar'])) {
         await desk.setsLanguage(lang);
         await settle(desk.page);
-        if (place.engine === 'chromium') assert.deepEqual(await violations(desk.page), [], lang);
+        assert.deepEqual(await violations(desk.page), [], lang);
       }
       // One is left out, another one gets better words; the source of both stays.
-      const tick = '[data-option^="معرض"] [type=checkbox]';
-      await desk.tabTo(tick);
-      // The other drivers send keys to a window that has lost the focus to the projector's, where nothing matches :focus-visible.
-      await (place.engine === 'chromium' ? desk.page.press('Space') : desk.click(tick));
+      await desk.tabTo('[data-option^="معرض"] [type=checkbox]');
+      await desk.page.press('Space');
       await desk.page.type('[data-option^="سوق"] textarea', ' مشترك');
       await desk.page.press('Tab');
       await goesOn({ item: 'priorities' });
@@ -103,7 +101,7 @@ inEachEngine(
             .join(' '),
         ),
       );
-      if (place.engine === 'chromium') assert.deepEqual(await violations(desk.page), []);
+      assert.deepEqual(await violations(desk.page), []);
       await desk.click('[data-act="tablet"]');
       // Its key is in the QR picture alone, since a desk may be mirrored on the wall; without it the address is a phone's.
       assert.doesNotMatch((await textsOf(desk.page, '[data-dialog="tablet"]'))[0], /http|tablet=/u);
@@ -117,5 +115,6 @@ inEachEngine(
       assert.deepEqual([rounds[0].result.scores[one], rounds[0].result.scores[two]], [5, 12]);
     });
   },
-  few('chromium'),
+  // The other drivers send keys to a console window that has lost the focus to the projector's, so controls ignore them.
+  ['chromium'],
 );
