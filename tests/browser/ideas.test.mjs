@@ -185,7 +185,11 @@ inEachEngine(
       await phone.sees('the phone has the ideas', () => !!document.querySelector('.idea'));
       await looksAt(phone, 'phone');
       const desk = await Desk.open(await place.context(t), running);
-      await settle(desk.page); // the rows move when the font arrives
+      // The rows move up when the notice about loading the rest goes.
+      await desk.sees('the whole result', () => {
+        const { innerText } = document.body;
+        return document.querySelectorAll('.ideas li').length === 60 && !innerText.includes('جارٍ تحميل بقية النتائج');
+      });
       await desk.click('.ideas li:first-child [data-act="cover"]');
       await stage.sees('one card less', () => document.querySelectorAll('.card').length === 59);
       await looksAt(desk, 'desk');
