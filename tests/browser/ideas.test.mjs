@@ -64,6 +64,7 @@ const table = (desk) =>
 
 async function sits(desk) {
   await desk.selects('ideas');
+  await new Promise((done) => setTimeout(done, 350)); // an earlier J would make this one a bounce
   await desk.page.press('j');
   await desk.sees('the table is there', () => !!document.querySelector('[data-dialog="sort"] .sort-row'));
 }
