@@ -2,12 +2,12 @@
 
 import { excludeSealed } from './sealed.js';
 
-/** Behind a locked door nobody joins; with `since` those who joined at that entry or later are gone. @param {import('./recount.js').Context} context @param {any} entry */
+/** Behind a locked door nobody joins; with `since` those who joined at that entry or later are gone, except on the tablet. @param {import('./recount.js').Context} context @param {any} entry */
 export function turnLock(context, entry) {
   context.locked = entry.type === 'lock';
   if (!context.locked || entry.since === undefined || context.has_cards) return null;
-  for (const [participant, { came }] of context.participants)
-    if (came >= entry.since) {
+  for (const [participant, { came, on_tablet }] of context.participants)
+    if (came >= entry.since && !on_tablet) {
       context.participants.delete(participant);
       context.named.delete(participant);
     }

@@ -10,13 +10,13 @@ import { METHODS, read } from './read.js';
 import { act, made } from './recount_acts.js';
 import { exceedsCards, joinWithCard, noCards } from './recount_cards.js';
 import { headOf } from './recount_head.js';
-import { isOvertaken } from './recount_projects.js';
+import { sheetFault } from './recount_projects.js';
 import { open, seal } from './sealed.js';
 
 const NAME_BYTES_MAX = 320;
 
 /** @typedef {import('../shared/wire.js').T} T */
-/** @typedef {{ballot: Record<string, unknown>, group: string}} Standing */
+/** @typedef {{ballot: Record<string, unknown>, group: string, entry?: number}} Standing */
 /**
  * @typedef {object} Round
  * @property {number} round
@@ -51,7 +51,7 @@ const NAME_BYTES_MAX = 320;
  * @property {import('../shared/wire.js').Secrecy} secrecy
  */
 /** @typedef {{entry: number, type: string, item?: string, reason: string}} Refusal */
-/** @typedef {import('./recount_head.js').Head & {participants: Map<string, {group: string, came: number}>, locked: boolean, archived: boolean, named: Set<string>, ids: Set<string>, cards: import('./recount_cards.js').Cards}} Context `came`: the entry by which they joined */
+/** @typedef {import('./recount_head.js').Head & {participants: Map<string, {group: string, came: number, on_tablet: boolean}>, locked: boolean, archived: boolean, named: Set<string>, ids: Set<string>, cards: import('./recount_cards.js').Cards}} Context `came`: the entry by which they joined */
 /** @typedef {{line: number, reason: 'not-json'|'out-of-order'|'no-workshop'|'other-leaf'|'other-root'}} Fault */
 /**
  * @typedef {object} Recount
@@ -197,7 +197,11 @@ function apply(book, context, entry, code) {
       : joinFault(context, entry);
     if (refused !== null) return refused;
     const came = context.participants.get(entry.participant)?.came ?? entry.entry;
-    context.participants.set(entry.participant, { group: entry.group ?? '', came });
+    context.participants.set(entry.participant, {
+      group: entry.group ?? '',
+      came,
+      on_tablet: entry.channel === 'tablet',
+    });
     if (typeof entry.name === 'string' && /[^ ]/.test(entry.name)) context.named.add(entry.participant);
     return null;
   }
@@ -258,7 +262,7 @@ function cast(book, context, entry) {
 
 /** A ballot that is not sealed. @param {Context} context @param {Item} item @param {Round} round @param {any} entry @returns {string | null} why it is refused */
 function take(context, item, round, entry) {
-  const refused = voterFault(context, item, entry);
+  const refused = item.method === 'sheets' ? sheetFault(round, entry) : voterFault(context, item, entry);
   if (refused !== null) return refused;
   if (!hasWeight(item, entry.group ?? '')) return 'invalid-ballot';
   if (METHODS.includes(item.method)) {
@@ -270,9 +274,8 @@ function take(context, item, round, entry) {
   }
   if (!categoriesFit(item, entry.ballot)) return 'invalid-ballot';
   if (round.sealed) return 'bad-message';
-  if (item.method === 'sheets' && isOvertaken(round, entry.ballot)) return 'overtaken';
   if (round.ballots.has(entry.voter)) round.superseded += 1;
-  round.ballots.set(entry.voter, { ballot: entry.ballot, group: entry.group ?? '' });
+  round.ballots.set(entry.voter, { ballot: entry.ballot, group: entry.group ?? '', entry: entry.entry });
   return null;
 }
 

@@ -28,7 +28,7 @@ const NOT_COUNTED =
 export function act(book, context, entry, code) {
   // One act has one id; its second entry would be an echo of the first.
   if (entry.id !== undefined && context.ids.has(`act ${entry.id}`)) return 'used-id';
-  context.ids.add(`act ${entry.id}`);
+  if (entry.id !== undefined) context.ids.add(`act ${entry.id}`);
   if (entry.type === 'add') return add(book, context.weights, entry);
   if (entry.type === 'agenda') return change(book, context, entry.what);
   if (entry.type === 'reveal' && isOpenSecret(book.items.get(entry.item))) return 'bad-act';
@@ -81,6 +81,8 @@ export function act(book, context, entry, code) {
       if (entry.type === 'replace') return replace(book, context.weights, item, entry.what);
       book.items.delete(item.id);
       return null;
+    case 'refused':
+      return item.rounds[entry.round - 1] ? null : 'bad-act';
     case 'move':
       return move(book, item, entry.after);
     case 'amend':
@@ -191,8 +193,20 @@ function raise(item, round, { option, count }) {
 function replace(book, weights, old, what) {
   const item = made(what, weights);
   if (item.id !== old.id || unsettles(book, item)) return 'bad-act';
+  if (!hasSources(book, what)) return 'bad-agenda';
   book.items.set(old.id, item);
   return null;
+}
+
+/** Options can come only from rounds that are closed and not annulled. @param {Recount} book @param {any} what an item */
+function hasSources(book, { carries, options = [] }) {
+  if (carries !== undefined && book.items.get(carries)?.kind !== 'vote') return false;
+  /** @type {{item: string, round?: number}[]} */
+  const sources = options.flatMap((/** @type {any} */ option) => option.from ?? []);
+  return sources.every(({ item, round = 1 }) => {
+    const source = book.items.get(item)?.rounds[round - 1];
+    return source?.status === 'closed' && source.void === undefined;
+  });
 }
 
 /** What was once open under an id, also before it was taken away, keeps its secrecy: phones may still hold ballots for it. @param {Recount} book @param {Item} item */
@@ -205,6 +219,7 @@ function unsettles(book, item) {
 function add(book, weights, entry) {
   const item = made(entry.what, weights);
   if (book.items.has(item.id)) return 'bad-act';
+  if (!hasSources(book, entry.what)) return 'bad-agenda';
   if (entry.after !== undefined && !book.items.has(entry.after)) return 'unknown-item';
   if (unsettles(book, item)) return 'bad-act';
   const all = [...book.items];
@@ -253,9 +268,15 @@ function amend(item, entry) {
 /** A vote that says nothing of its own about weights has those of the groups. @param {Record<string, any>} own @param {Record<string, string>} weights */
 const weighed = (own, weights) => (Object.keys(weights).length > 0 ? { group_weights: weights, ...own } : own);
 
+/** A parameter that is null counts as absent, but null weights still replace those of the groups. @param {Record<string, any>} params */
+function ownParams(params) {
+  const given = Object.fromEntries(Object.entries(params).filter(([, value]) => value !== null));
+  return params.group_weights === null ? { ...given, group_weights: {} } : given;
+}
+
 /** @param {any} what an item as in the agenda @param {Record<string, string>} weights @returns {Item} */
 export function made(what, weights) {
-  const own = what.params ?? {};
+  const own = ownParams(what.params ?? {});
   const options = (what.options ?? []).map((/** @type {any} */ option) => ({ id: option.id, text: option.text }));
   return {
     id: what.id,

@@ -41,14 +41,16 @@ export function headOf({ groups, settings }, before) {
  */
 export function headFault(old, next, items, settled, fresh) {
   const rounds = items.flatMap((item) => item.rounds),
-    casts = rounds.flatMap((round) => [...round.ballots.values()]),
-    voted = casts.length > 0 || rounds.some(({ hands, sealed }) => hands.size + (sealed?.size ?? 0) > 0);
+    voted = rounds.some(({ ballots, hands, sealed }) => ballots.size + hands.size + (sealed?.size ?? 0) > 0);
   if (next.limit < old.limit && voted) return true;
   if (next.has_cards !== old.has_cards && (old.participants.size + old.cards.all.length > 0 || voted)) return true;
   if (old.cards.all.some(({ group }) => group !== '' && !next.groups.has(group))) return true;
   if (next.is_survey !== old.is_survey && old.participants.size + settled.size > 0) return true;
   if (fresh) return old.participants.size > 0 || voted || rounds.some(({ status }) => status === 'open');
-  const chosen = new Set([...[...old.participants.values(), ...casts].map(({ group }) => group)]);
+  // Someone who lost their card, and a ballot that is excluded, no longer count for a group.
+  const members = [...old.participants].filter(([id]) => !old.has_cards || old.cards.held.has(id)),
+    counted = rounds.flatMap(({ ballots, excluded }) => [...ballots].filter(([voter]) => !excluded.has(voter))),
+    chosen = new Set([...members, ...counted].map(([, { group }]) => group));
   if ([...old.groups].some(([id, name]) => chosen.has(id) && !keepsWords(next.groups.get(id), name))) return true;
   const weigh = Object.keys(next.weights).length > 0;
   return weigh && items.some(({ id, secrecy, own }) => secrecy === 'secret' && !settled.has(id) && !own.group_weights);

@@ -1,7 +1,10 @@
-// The facilitator's corrections of projects in a replayed log. They change no count, but a table cannot overwrite one it has not seen.
+// Working groups' ballots, and the facilitator's corrections of their projects, in a replayed log. A correction changes no count,
+// but a table cannot overwrite one that it has not seen.
 
 /** @typedef {import('./recount.js').Item} Item */
 /** @typedef {import('./recount.js').Round} Round */
+
+const QUESTIONS = ['what', 'lead', 'with', 'step', 'by', 'cost', 'sign'];
 
 /** @param {Item} item @param {any} entry of type `project` @returns {string | null} why it is refused */
 export function correctProject(item, entry) {
@@ -13,7 +16,8 @@ export function correctProject(item, entry) {
       Number(entry.option.slice(table.length + 1)) - 1
     ],
     isStale = Object.entries(entry.was ?? {}).some(
-      ([name, text]) => text !== (sheet?.[name]?.trim() ? sheet[name] : ''),
+      ([name, text]) =>
+        QUESTIONS.includes(name) && text !== (/[^ \t\r\n]/.test(sheet?.[name] ?? '') ? sheet[name] : ''),
     );
   if (isStale || (entry.base ?? 0) !== (round.corrected.get(entry.option) ?? 0)) return 'overtaken';
   if (entry.set?.status !== undefined || entry.set?.news !== undefined) {
@@ -24,7 +28,17 @@ export function correctProject(item, entry) {
   return null;
 }
 
-/** Whether a table wrote this before it saw the last correction. @param {Round} round @param {any} ballot */
-export const isOvertaken = (round, ballot) =>
-  ballot?.seen >= 0 &&
-  [...round.corrected].some(([id, entry]) => id.slice(0, -2) === ballot.table && ballot.seen < entry);
+/**
+ * A working group's ballot belongs to its table and to no stakeholder group. It must build on the table's last ballot and, if it says
+ * what it has seen, on the last correction.
+ * @param {Round} round @param {any} entry of type `ballot` @returns {string | null} why it is refused
+ */
+export function sheetFault(round, { voter, group, ballot }) {
+  const { table, seen, after = 0 } = ballot;
+  if (typeof table !== 'string' || voter !== `table-${table}` || group !== undefined) return 'bad-message';
+  const missedCorrection =
+    Number.isInteger(seen) &&
+    seen >= 0 &&
+    [...round.corrected].some(([id, entry]) => id.slice(0, -2) === table && seen < entry);
+  return missedCorrection || after !== (round.ballots.get(voter)?.entry ?? 0) ? 'overtaken' : null;
+}
