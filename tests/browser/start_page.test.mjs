@@ -12,7 +12,7 @@ import { Phone, Stage } from './room/people.mjs';
 import { sampled } from './room/sampling.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { wordFile } from './room/word_file.mjs';
-import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
+import { facilitator, inEachEngine, server } from './room/suite.mjs';
 
 const agendaOf = async (running) =>
   JSON.parse(await running.get(`/api/workshops/${running.code}/agenda.json`, running.keys.facilitator));
@@ -104,7 +104,7 @@ inEachEngine(
       await desk.page.raw.keyboard.type('Next cluster');
       await desk.page.raw.dblclick('[data-act="duplicate-sure"]');
       await arrivesInConsole(desk, running, original.code);
-      assert.deepEqual(await agendaOf(running), { ...agenda, title: 'Next cluster' });
+      assert.deepEqual(await agendaOf(running), { ...agenda, title: { ...agenda.title, en: 'Next cluster' } });
       assert.equal((await codes(running)).length, 2);
 
       await backToStart(desk, running);
@@ -132,14 +132,21 @@ inEachEngine(
       await pressesOnRow(desk, original.code, 'rehearse');
       const rehearsal = await arrivesInConsole(desk, running, original.code);
       await (await facilitator(t, running)).act('amend', { item: 'poll', text: 'A better question' });
+      const meanwhile = await facilitator(t, { port: running.port, ...original });
+      await meanwhile.act('agenda', { what: { settings: { admission: 'cards' } } });
+      await meanwhile.act('cards', { count: 2 });
+      await meanwhile.act('add', { what: { id: 'late', kind: 'slide', title: 'Added meanwhile' } });
       await desk.click('[data-act="keep-edits"]');
+      await desk.sees('the dialog names what is lost', () =>
+        document.querySelector('[data-fact="overwritten"]')?.textContent.includes('Added meanwhile'),
+      );
       await desk.click('[data-act="keep-edits-sure"]');
       assert.equal((await arrivesInConsole(desk, running, rehearsal.code)).code, original.code);
       const kept = await agendaOf(running);
       assert.deepEqual([kept.items[0].title, kept.sample], ['A better question', undefined]);
+      assert.equal(kept.settings.admission, 'cards');
 
-      await voters(t, running, [null]);
-      await until('the participant has joined', async () => (await running.log('jsonl')).includes('"join"'));
+      await meanwhile.act('open', { item: 'poll' });
       await backToStart(desk, running);
       await pressesOnRow(desk, rehearsal.code, 'keep-edits');
       await desk.click('[data-act="keep-edits-sure"]');

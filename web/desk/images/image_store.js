@@ -13,6 +13,15 @@ const UPLOAD_WITHIN_MS = 60_000;
 /** @param {Illustrated} item @returns {Image[]} */
 const imagesOf = (item) => [item, ...(item.options ?? [])].flatMap(({ image }) => image ?? []);
 
+/** Of every image in an agenda, whichever field holds it. @param {unknown} part @returns {string[]} */
+function imageHashes(part) {
+  if (typeof part !== 'object' || part === null) return [];
+  const { full, small } = /** @type {Partial<Image>} */ (part);
+  return typeof full === 'string' && typeof small === 'string' && 'w' in part
+    ? [full, small]
+    : Object.values(part).flatMap(imageHashes);
+}
+
 /**
  * @param {import('../../shared/i18n.js').I18n} i18n
  * @param {{code: string, key: string}} workshop with its facilitator key
@@ -68,11 +77,10 @@ export function createImageStore(i18n, { code, key }, onChange = () => {}) {
     },
     /**
      * Copies the images of an agenda from another workshop on this server. Those that it lacks stay missing.
-     * @param {string} source its code @param {{items?: Illustrated[], branding?: {logos?: Image[]}}} agenda
+     * @param {string} source its code @param {object} agenda
      */
-    async copyFrom(source, { items = [], branding }) {
-      const images = [...items.flatMap(imagesOf), ...(branding?.logos ?? [])];
-      for (const hash of new Set(images.flatMap(({ full, small }) => [full, small]))) {
+    async copyFrom(source, agenda) {
+      for (const hash of new Set(imageHashes(agenda))) {
         const answer = await fetch(imageUrl(source, hash)).catch(() => null);
         if (answer?.ok) await put(toBase64(new Uint8Array(await answer.arrayBuffer())));
         else if (answer?.status !== 404) throw new ApiError(i18n.t('no_answer'));

@@ -106,7 +106,7 @@ export function createAdminApi(i18n, admin_key) {
     setArchived: (workshop, archived) => asFacilitator(workshop, archived ? 'archive' : 'unarchive', '{}'),
     /** @param {string} code @param {string} again the code as the user confirmed it */
     remove: (code, again) => request(admin_key, `/${code}/delete`, JSON.stringify({ again })),
-    /** @param {Access} workshop @returns {Promise<Record<string, unknown>>} */
+    /** @param {Access} workshop @returns {Promise<import('../rehearsal/kept_agenda.js').AgendaFile>} */
     agenda: async (workshop) => (await asFacilitator(workshop, 'agenda.json')).json(),
     /** @param {Access} workshop */
     log: async (workshop) => (await asFacilitator(workshop, 'log.jsonl')).text(),

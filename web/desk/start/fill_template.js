@@ -31,7 +31,8 @@ export function fillTemplate({ agenda, fields }, typed) {
   }
   if (fields.includes('eligible') && typed.cards) {
     first.params = { ...first.params, eligible: 'cards' };
-    return { agenda: { ...agenda, settings: { admission: 'cards' }, items: [first, ...agenda.items.slice(1)] } };
+    const settings = { ...agenda.settings, admission: 'cards' };
+    return { agenda: { ...agenda, settings, items: [first, ...agenda.items.slice(1)] } };
   }
   if (fields.includes('eligible')) {
     const eligible = Number(westernDigits(typed.eligible.trim()));

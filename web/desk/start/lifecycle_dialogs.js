@@ -1,6 +1,7 @@
 // The dialogs that duplicate a workshop, download its agenda and delete it.
 
 import { el } from '../../shared/dom.js';
+import { LANGUAGES } from '../../shared/i18n.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { randomId } from '../../shared/random_id.js';
 import { openActionDialog } from './action_dialog.js';
@@ -20,28 +21,48 @@ function createCopyChoice(i18n) {
   };
 }
 
+/** One field for each language of a title, the reader's first. @param {I18n} i18n @param {Listed['title']} old */
+function createTitleFields(i18n, old) {
+  const own = i18n.pick(old).lang;
+  const texts = typeof old === 'string' ? { [own]: old } : /** @type {Record<string, string>} */ (old);
+  const langs = Object.keys(texts).sort((a, b) => Number(b === own) - Number(a === own));
+  const inputs = langs.map((lang, at) =>
+    el('input', { class: 'input', dir: 'auto', 'data-field': at > 0 ? `title-${lang}` : 'title', value: texts[lang] }),
+  );
+  /** @param {string} lang */
+  const label = (lang) =>
+    langs.length > 1 && lang in LANGUAGES
+      ? i18n.t('duplicate_name_in', { language: LANGUAGES[lang].name })
+      : i18n.t('start_name');
+  return {
+    fields: inputs.map((input, at) => el('label', { class: 'field' }, el('span', null, label(langs[at])), input)),
+    select: () => inputs[0].select(),
+    /** An empty field removes its language. If all are empty, the title stays. @returns {Listed['title']} */
+    value() {
+      const typed = langs.map((lang, at) => [lang, inputs[at].value.trim()]).filter(([, text]) => text !== '');
+      if (typed.length === 0) return old;
+      return typeof old === 'string' ? typed[0][1] : Object.fromEntries(typed);
+    },
+  };
+}
+
 /** @param {I18n} i18n @param {AdminApi} api @param {Listed} workshop */
 export function openDuplicateDialog(i18n, api, workshop) {
   const id = randomId();
   const choice = createCopyChoice(i18n);
-  const old_title = i18n.pick(workshop.title).text;
-  const name = el('input', { class: 'input', dir: 'auto', 'data-field': 'title', value: old_title });
-  async function run() {
-    const typed = name.value.trim();
-    const title = typed === '' || typed === old_title ? undefined : typed;
-    openWorkshop(await api.copy({ copy: workshop.code, id, as: choice.value(), title }));
-  }
+  const title = createTitleFields(i18n, workshop.title);
+  const run = () => api.copy({ copy: workshop.code, id, as: choice.value(), title: title.value() }).then(openWorkshop);
   openActionDialog(i18n, {
     name: 'duplicate',
     title: i18n.t('duplicate'),
     body: [
       el('p', null, i18n.t('duplicate_about')),
-      el('label', { class: 'field' }, el('span', null, i18n.t('start_name')), name),
+      ...title.fields,
       choice.root,
     ],
     actions: [{ act: 'duplicate-sure', label: i18n.t('duplicate'), tone: 'act', run }],
   });
-  name.select();
+  title.select();
 }
 
 /** @param {I18n} i18n @param {AdminApi} api @param {Listed} workshop */

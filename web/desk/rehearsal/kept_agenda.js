@@ -1,0 +1,38 @@
+// What "Keep my edits" saves, and what it would overwrite in the original workshop. Pure.
+
+import { isEqual } from '../editor/merge_edit.js';
+
+/** @typedef {{id: string, title: import('../../shared/wire.js').T}} AgendaItem */
+/** @typedef {{sample?: boolean, settings?: Record<string, unknown>, items: AgendaItem[]} & Record<string, unknown>} AgendaFile */
+/** @typedef {{items: AgendaItem[], settings: boolean}} Overwritten `settings` stands for everything but the items */
+
+/**
+ * The rehearsal's whole agenda, without the marks of a rehearsal (`agenda_for_copy` on the server). A rehearsal is
+ * always a sample, and starts without voting cards, so those two come from the original.
+ * @param {AgendaFile} rehearsal @param {AgendaFile} [original] absent if it was deleted @returns {AgendaFile}
+ */
+export function keptAgenda(rehearsal, original) {
+  const settings = { ...rehearsal.settings },
+    admission = settings.admission ?? original?.settings?.admission;
+  return {
+    ...rehearsal,
+    sample: original?.sample ?? false,
+    settings: admission === undefined ? settings : { ...settings, admission },
+  };
+}
+
+/**
+ * What was added to the original or changed there after the rehearsal was made, and is not in the rehearsal.
+ * @param {{first: AgendaFile, rehearsal: AgendaFile, original: AgendaFile}} agendas `first` is what the rehearsal began with
+ * @returns {Overwritten}
+ */
+export function overwrittenEdits({ first, rehearsal, original }) {
+  const copies = [first, rehearsal].map((agenda) => keptAgenda(agenda, original));
+  /** @param {(agenda: AgendaFile) => unknown} part */
+  const isLost = (part) => copies.every((copy) => !isEqual(part(copy), part(keptAgenda(original, original))));
+  const fields = Object.keys({ ...first, ...original }).filter((name) => name !== 'items' && name !== 'rehearsal_of');
+  return {
+    items: original.items.filter(({ id }) => isLost(({ items }) => items.find((item) => item.id === id))),
+    settings: fields.some((name) => isLost((agenda) => agenda[name])),
+  };
+}
