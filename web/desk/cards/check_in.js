@@ -1,9 +1,9 @@
 // The searchable table of cards and people, for checking participants in.
 
 import { el, keyed, setAttr, setText } from '../../shared/dom.js';
-import { sameForm } from '../../shared/same_form.js';
 import { openCardDialog } from './card_dialog.js';
 import { isPresent } from './card_list.js';
+import { containsWords, nameWords } from './name_form.js';
 import { groupName } from './printing.js';
 import { buttonOf, labelled, tableOf, wholeNumber } from './widgets.js';
 
@@ -85,12 +85,11 @@ export function createCheckIn(desk, list, problem) {
   function update() {
     const rows = new Map(list.rows.map((row) => [row.card, row])),
       number = wholeNumber(search.value),
-      terms = sameForm(search.value).split(' ').filter(Boolean);
+      terms = nameWords(search.value);
     /** @param {Line} line */
     const matches = ({ card, row }) => {
       if (terms.length === 0 || !Number.isNaN(number)) return terms.length === 0 || card.card === number;
-      const text = sameForm([row?.name, row?.org, row?.proxy, groupName(desk, card.group)].join(' '));
-      return terms.every((term) => text.includes(term));
+      return containsWords([row?.name, row?.org, row?.proxy, groupName(desk, card.group)], terms);
     };
     const lines = list.cards.map((card) => ({ card, row: rows.get(card.card) })).filter(matches);
     keyed(body, lines.slice(0, LINES_SHOWN), ({ card }) => String(card.card), createLine, updateLine);

@@ -3,13 +3,22 @@
 import { words } from '#words/list_headings';
 import { sameForm } from '../../shared/same_form.js';
 
-/** @typedef {'name' | 'family' | 'org' | 'group' | 'proxy' | 'card'} Field */
+/** @typedef {'name' | 'middle' | 'grandfather' | 'family' | 'second_family' | 'org' | 'group' | 'proxy' | 'card'} Field */
 /** @typedef {Partial<Record<Field, number>>} Columns the index of each field's column */
 /** @typedef {{row: number, matches: number, columns: Columns, ambiguous: Field[]}} Header `ambiguous` fields fit several columns, and are left unset */
 
 /** @type {readonly Field[]} */
-export const FIELDS = ['name', 'family', 'org', 'group', 'proxy', 'card'];
+export const NAME_FIELDS = ['name', 'middle', 'grandfather', 'family', 'second_family'];
+/** These are part of a name only beside a column of family names. Without one, the name is already whole. @type {readonly Field[]} */
+export const FURTHER_NAMES = ['middle', 'grandfather', 'second_family'];
+/** @type {readonly Field[]} */
+export const FIELDS = [...NAME_FIELDS, 'org', 'group', 'proxy', 'card'];
 const ROWS_SEARCHED = 50;
+/** What spreadsheets write for a formula that failed, in any language: #N/A, #REF!, #¿NOMBRE?, Err:502, ####. */
+const ERROR_VALUE = /^(#[¡¿]?[\p{L}\d/_ ]+[!?؟]|#N\/?[ABDV]|#GETTING_DATA|#{3,}|Err ?:\d{3})$/iu;
+
+/** @param {string} cell */
+export const isErrorValue = (cell) => ERROR_VALUE.test(cell);
 
 /** @param {string} key */
 const headingsOf = (key) =>
@@ -17,6 +26,7 @@ const headingsOf = (key) =>
 
 /** Without case, accents and the marks of required columns. @param {string} text */
 export function headingForm(text) {
+  if (isErrorValue(text)) return text; // #NAME? is not the heading "Name"
   return sameForm(
     text
       .replace(/[*#]/gu, ' ')
@@ -46,12 +56,21 @@ export function columnsOf(cells) {
   if (given.length > 0 && (family.length === 0 || names.length === 0))
     found.set('name', given).set('family', family.length > 0 ? family : names);
   else if (given.length > 0) found.set('family', []);
+  // A heading such as "Surname in passport" may or may not be the participant's, so the organiser is asked.
+  const known = [...given, ...family, ...[...found.values()].flat()],
+    mentionsFamily = (/** @type {string} */ form) => form.split(' ').some((word) => HEADINGS.get('family')?.has(word)),
+    is_family_unclear =
+      family.length === 0 &&
+      found.get('name')?.length === 1 &&
+      found.get('family')?.length === 0 &&
+      forms.some(([form], at) => !known.includes(at) && mentionsFamily(form));
+  if (found.get('family')?.length === 0 && !is_family_unclear) for (const field of FURTHER_NAMES) found.delete(field);
   /** @type {Omit<Header, 'row'>} */
   const header = { matches: 0, columns: {}, ambiguous: [] };
   for (const [field, places] of found) {
     if (places.length > 0) header.matches += 1;
     if (places.length === 1) header.columns[field] = places[0];
-    if (places.length > 1) header.ambiguous.push(field);
+    if (places.length > 1 || (field === 'family' && is_family_unclear)) header.ambiguous.push(field);
   }
   return header;
 }

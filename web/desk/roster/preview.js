@@ -2,7 +2,7 @@
 
 import { el } from '../../shared/dom.js';
 import { labelled, selectOf, tableOf } from '../cards/widgets.js';
-import { FIELDS, columnsOf, findHeader, headingForm } from './columns.js';
+import { FIELDS, FURTHER_NAMES, columnsOf, findHeader, headingForm } from './columns.js';
 import { BLOCKING, LEFT_OUT, peopleIn } from './people.js';
 import { DELIMITERS, ENCODINGS, isFilled } from './table_file.js';
 
@@ -20,7 +20,7 @@ const PLAIN_ROWS_SHOWN = 50;
  */
 export function createPreview(i18n, table, known, { reread, changed }) {
   const root = el('div', { class: 'roster-preview' });
-  const matches = table.sheets.map(({ rows }) => findHeader(rows)?.matches ?? 0);
+  const matches = table.sheets.map(({ rows, hidden }) => (hidden ? -1 : (findHeader(rows)?.matches ?? 0)));
   /** @type {import('./people.js').Mapping} */
   const mapping = { header: -1, columns: {}, groups: new Map() };
   /** @type {Map<number, boolean>} the organiser's ticks, by row */
@@ -35,6 +35,10 @@ export function createPreview(i18n, table, known, { reread, changed }) {
   const isTicked = (/** @type {Person} */ { row, flags }) =>
     ticks.get(row) ?? !flags.some((flag) => LEFT_OUT.includes(flag));
   const hasNames = () => (mapping.columns.name ?? mapping.columns.family ?? mapping.columns.org) !== undefined;
+  const isOffered = (/** @type {import('./columns.js').Field} */ field) =>
+    field === 'group'
+      ? known.groups.length > 0
+      : !FURTHER_NAMES.includes(field) || mapping.columns.family !== undefined;
 
   /** @param {number} header */
   function useHeader(header) {
@@ -68,7 +72,7 @@ export function createPreview(i18n, table, known, { reread, changed }) {
         choice(
           'sheet',
           i18n.t('roster_sheet'),
-          sheets.map(({ name }, at) => [String(at), name]),
+          sheets.map(({ name, hidden }, at) => [String(at), hidden ? i18n.t('roster_hidden_sheet', { name }) : name]),
           String(sheet),
           (value) => {
             sheet = Number(value);
@@ -109,7 +113,7 @@ export function createPreview(i18n, table, known, { reread, changed }) {
       String(at),
       `${i18n.number(at + 1)}: ${(examples[at] ?? '').slice(0, 30)}`,
     ]);
-    return FIELDS.filter((field) => field !== 'group' || known.groups.length > 0).map((field) =>
+    return FIELDS.filter(isOffered).map((field) =>
       choice(
         field,
         i18n.t(`cards_field_${field}`),
@@ -177,7 +181,7 @@ export function createPreview(i18n, table, known, { reread, changed }) {
   }
 
   function draw() {
-    people = hasNames() ? peopleIn(rows(), mapping, known) : [];
+    people = hasNames() ? peopleIn(table.sheets[sheet], mapping, known) : [];
     const plain = people.filter(({ flags }) => flags.length === 0),
       above = rows().slice(0, Math.max(0, mapping.header)).filter(isFilled).length;
     const notes = [
@@ -206,7 +210,7 @@ export function createPreview(i18n, table, known, { reread, changed }) {
 
   /** What the organiser must answer before the import; '' if nothing. */
   function question() {
-    const open = ambiguous.find((field) => field !== 'group' || known.groups.length > 0);
+    const open = ambiguous.find(isOffered);
     if (open) return i18n.t('roster_ask_column', { field: i18n.t(`cards_field_${open}`) });
     if (!hasNames()) return i18n.t('roster_ask_names');
     const blocked = people.filter(isTicked).find(({ flags }) => flags.some((flag) => BLOCKING.includes(flag))),

@@ -7,8 +7,16 @@ import readXlsx from 'read-excel-file/universal';
 import { decodeText, detectEncoding } from '../../shared/text_input.js';
 import { trimmed } from '../paste/cells.js';
 import { findHeader } from './columns.js';
+import { shownSheet } from './shown_sheet.js';
+import { worksheetLayouts } from './workbook_layout.js';
 
-/** @typedef {{name: string, rows: string[][]}} Sheet empty rows are kept, so that row numbers match the file */
+/**
+ * @typedef {object} Sheet
+ * @property {string} name
+ * @property {string[][]} rows empty ones are kept, so that row numbers match the file
+ * @property {boolean} [hidden]
+ * @property {Map<number, import('./shown_sheet.js').RowMarks>} [marks] by row, from 0
+ */
 /** @typedef {{encoding?: string, delimiter?: string}} TextChoices */
 /** @typedef {{sheets: Sheet[]} & TextChoices} Table `encoding` is set only if it was not Unicode, and `delimiter` only for text */
 /** @typedef {{problem: 'too_big' | 'not_xlsx' | 'damaged' | 'not_a_table' | 'empty' | 'quotes', row?: number}} Unreadable */
@@ -18,9 +26,12 @@ const UNPACKED_BYTES_MAX = 20_000_000;
 export const DELIMITERS = ['\t', ';', ',', '|', '\u061b', '\u060c'];
 export const ENCODINGS = ['windows-1256', 'windows-1252'];
 
+/** A number that is too large for its date format is shown as in a spreadsheet. @param {Date} date */
+const dayText = (date) => (date.getUTCFullYear() <= 9999 ? date.toISOString().slice(0, 10) : '####');
+
 /** @param {unknown} value */
 function cellText(value) {
-  const text = value instanceof Date ? value.toISOString().slice(0, 10) : String(value ?? '');
+  const text = value instanceof Date ? dayText(value) : String(value ?? '');
   return trimmed(text.replace(/[\s\p{Cc}]+/gu, ' ').replace(/[\u202a-\u202e\u2066-\u2069]/gu, '')).normalize('NFC');
 }
 
@@ -42,8 +53,13 @@ async function readWorkbook(bytes) {
     if (!parts['xl/workbook.xml']) return { problem: 'not_xlsx' };
     // Stored without compression, because the library would inflate large parts in a worker that the page's policy forbids.
     const stored = /** @type {ArrayBuffer} */ (zipSync(parts, { level: 0 }).buffer);
-    const sheets = (await readXlsx(stored, { parseNumber: String }))
-      .map(({ sheet, data }) => ({ name: sheet, rows: data.map((row) => row.map(cellText)) }))
+    const layouts = worksheetLayouts(parts),
+      options = { parseNumber: String, sheets: layouts.map(({ number }) => number) };
+    const sheets = (await readXlsx(stored, options))
+      .map(({ sheet, data }, at) => {
+        const values = data.map((row) => row.map(cellText));
+        return { name: sheet, hidden: layouts[at].hidden, ...shownSheet(values, layouts[at]) };
+      })
       .filter(({ rows }) => rows.some(isFilled));
     return sheets.length > 0 ? { sheets } : { problem: 'empty' };
   } catch {

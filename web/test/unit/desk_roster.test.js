@@ -3,8 +3,9 @@ import { test } from 'node:test';
 
 import { strToU8, zipSync } from 'fflate';
 
+import { containsWords, nameWords } from '../../desk/cards/name_form.js';
 import { findHeader } from '../../desk/roster/columns.js';
-import { assignCards, peopleIn } from '../../desk/roster/people.js';
+import { LEFT_OUT, assignCards, peopleIn } from '../../desk/roster/people.js';
 import { readTableFile, readText } from '../../desk/roster/table_file.js';
 import { csvOf, encoded, xlsxOf } from './spreadsheets.js';
 
@@ -21,14 +22,14 @@ const members = [
 const expected = [
   { name: 'عضو أول', org: 'مدبغة "الأمل", فرع 1', group: 'tanneries', flags: [] },
   { name: 'عضو ثان', org: '', group: 'zone', flags: [] },
-  { name: '=1+1 <b>', org: 'Sample; Co', group: '', flags: [] },
+  { name: '=1+1 <b>', org: 'Sample; Co', group: '', flags: ['no_group'] },
 ];
 const clean = [header, ...members];
 const utf16 = (text) => new Uint8Array(Buffer.from(`\ufeff${text}`, 'utf16le'));
 
-function peopleOf({ sheets: [{ rows }] }, known = {}, chosen = new Map()) {
-  const { row, columns } = findHeader(rows);
-  return peopleIn(rows, { header: row, columns, groups: chosen }, { groups, cards: [], rows: [], ...known });
+function peopleOf({ sheets: [sheet] }, known = {}, chosen = new Map()) {
+  const { row, columns } = findHeader(sheet.rows);
+  return peopleIn(sheet, { header: row, columns, groups: chosen }, { groups, cards: [], rows: [], ...known });
 }
 const flagsOf = (text, known) => peopleOf(readText(text), known).map(({ flags }) => flags.join());
 
@@ -124,33 +125,119 @@ test('every doubtful row is returned with its flag', () => {
     ['احمد', 'a', ''],
     ['أحمد', 'B', ''],
     ['', 'C', ''],
-    ['', '', 'Tanneries'],
     ['NAME', 'Company', 'Group'],
     ['???? ???', 'D', ''],
     ['x'.repeat(321), '', ''],
-    ['One', 'E', 'Weavers'],
     ['Two', 'F', '', 'spilled'],
     ['Listed', 'G', ''],
     ['Total: 11', '', ''],
     ['---', '', ''],
+    ['', '', 'Tanneries'],
+    ['One', 'E', 'Weavers'],
+    ['Three', 'H', ''],
   ]);
   const known = { rows: [{ card: 1, name: 'listed', org: 'g' }] };
   assert.deepEqual(flagsOf(text, known), [
     '',
     'duplicate',
-    '',
+    'same_name',
     'org_only',
-    'blank',
     'header',
     'garbled',
     'long',
-    'group',
     'extra',
     'listed',
     'total',
     'blank',
+    'blank',
+    'group',
+    'no_group',
   ]);
-  assert.equal(peopleOf(readText(text), known, new Map([['weavers', 'zone']]))[8].group, 'zone');
+  assert.equal(peopleOf(readText(text), known, new Map([['weavers', 'zone']]))[12].group, 'zone');
+});
+
+const summaryOf = (table) => peopleOf(table).map(({ name, group, flags }) => [name, group, ...flags].join('|'));
+
+test('a merged group counts for all its rows, and a merged name gets one card', async () => {
+  const rows = [
+    ['Members', '', ''],
+    ['Group', 'Name', 'Phone'],
+    ['Tanneries', 'One', '1'],
+    ['', '', '2'],
+    ['', 'Two', ''],
+    [],
+    ['Zone 2', 'Three', ''],
+    ['', 'Four', ''],
+  ];
+  const merged = ['A1:C1', 'A3:A6', 'B3:B4', 'A7:A1048576'];
+  assert.deepEqual(summaryOf(await readTableFile(xlsxOf({ List: rows }, { List: { merged } }))), [
+    'One|tanneries',
+    'One|tanneries|merged',
+    'Two|tanneries',
+    'Three|zone',
+    'Four|zone',
+  ]);
+});
+
+test('hidden and crossed-out rows and error values start unticked', async () => {
+  const rows = [
+    ['First name', 'Surname', 'Note'],
+    ['Shown', 'One', { struck: 'unpaid' }],
+    ['Filtered', 'Two'],
+    [{ struck: 'Left' }, { struck: 'Three' }],
+    ['Failed', { error: '#REF!' }],
+  ];
+  const table = await readTableFile(xlsxOf({ List: rows }, { List: { hidden_rows: [3] } }));
+  assert.deepEqual(summaryOf(table), [
+    'Shown One|',
+    'Filtered Two||hidden',
+    'Left Three||struck',
+    'Failed #REF!||error',
+  ]);
+  for (const flag of ['hidden', 'struck', 'merged', 'error', 'listed_name']) assert.ok(LEFT_OUT.includes(flag), flag);
+
+  const errors = ['#N/A', '#N/D', '#DIV/0!', '#NAME?', '#¡VALOR!', '#¿NOMBRE?', '#VALEUR!', 'Err:502', '#####'];
+  assert.deepEqual(new Set(flagsOf(`Name\n${errors.join('\n')}`)), new Set(['error']));
+  const [person] = peopleOf(readText('Name,Company\n#1 Shoes,#N/A'));
+  assert.deepEqual([person.name, person.org, person.flags], ['#1 Shoes', '', []]);
+});
+
+test('a chart sheet, a hidden sheet and a number in a date format do not stop the import', async () => {
+  const list = [
+    ['Name', 'Phone', 'Joined'],
+    ['One', { date: 599123456 }, { date: 46037 }],
+  ];
+  const { sheets } = await readTableFile(xlsxOf({ Chart: null, Old: clean, List: list }, { Old: { state: 'hidden' } }));
+  assert.deepEqual(
+    sheets.map(({ name, hidden }) => `${name} ${hidden}`),
+    ['Old true', 'List false'],
+  );
+  assert.deepEqual(sheets[1].rows[1], ['One', '####', '2026-01-15']);
+});
+
+test('a name is joined from all its columns, and an unclear one is asked about', () => {
+  const nameIn = (text) => peopleOf(readText(text))[0].name;
+  assert.equal(nameIn('Apellido paterno;Apellido materno;Nombre\nUno;Dos;Socia'), 'Socia Uno Dos');
+  assert.equal(nameIn('Nombre;Primer apellido;Segundo apellido\nSocia;Uno;Dos'), 'Socia Uno Dos');
+  assert.equal(nameIn('الاسم الأول,اسم الأب,اسم الجد,العائلة\nأول,ثان,ثالث,رابع'), 'أول ثان ثالث رابع');
+  assert.equal(nameIn('الاسم الرباعي,اسم الأب\nأول ثان ثالث رابع,ثان'), 'أول ثان ثالث رابع');
+  assert.deepEqual(findHeader([['Nombre', 'Apellidos del socio', 'Empresa']]).ambiguous, ['family']);
+  assert.deepEqual(findHeader([['Nombre y apellidos', 'Empresa']]).ambiguous, []);
+});
+
+test('people on the list are recognised in another spelling or with another organisation', () => {
+  const rows = [
+    { card: 1, name: 'Zoé Exemple', org: 'Oak' },
+    { card: 2, name: 'عبد الله التجريبي' },
+  ];
+  const text = 'Name;Company\nEXEMPLE, Zoe;oak\nZoé Exemple;Oak Ltd\nعبدالله التجريبى;منشأة\nZoé Autre;Oak';
+  assert.deepEqual(flagsOf(text, { rows }), ['listed', 'listed_name,same_name', 'listed_name', '']);
+});
+
+test('the check-in search ignores accents, hamzas and spaces', () => {
+  const finds = (typed) => containsWords(['Zoé Østby-O’Neil', 'عبد الرؤوف', undefined], nameWords(typed));
+  for (const typed of ['zoe', 'ostby ZOÉ', 'oneil', 'عبدالرووف']) assert.ok(finds(typed), typed);
+  assert.equal(finds('zoe other'), false);
 });
 
 const cards = [
@@ -170,8 +257,8 @@ test('a card number may be in Arabic-Indic digits, and must be of a free card', 
     'card',
     'card',
     'card',
-    'card',
-    '',
+    'no_group,card',
+    'no_group',
   ]);
 });
 
