@@ -98,7 +98,7 @@ page pages::survey_step() const {
     const json& mine = mine_in(step);
     if (is_open(step) && !is_too_late_for(step) && (mine.is_null() || show == "paper")) return filled_paper(step);
     std::string html = heading(step) + fate(step, mine);
-    if (is_too_late_for(step)) html += paragraph("kept", say_(words::card_too_late));
+    if (is_too_late_for(step)) html += paragraph("kept", say_(words::card_too_late_survey));
     if (is_open(step) && !mine.is_null())
         html += link("button", here_.to({{"item", text_at(step, "id")}, {"show", "paper"}}), said(step, words::change));
     return framed("step", html + link("button act", url_after(step), say_(words::survey_next)), step, false);

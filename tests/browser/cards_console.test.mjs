@@ -136,6 +136,35 @@ inEachEngine(
       assert.deepEqual(desk.page.errors, []);
     });
 
+    test('are all reissued in one step, with a warning while a survey is running', async (t) => {
+      const running = await server(t, meeting({ admission: 'cards', self_paced: true })),
+        console = await facilitator(t, running);
+      await console.act('cards', { count: 3 });
+      await console.act('open', { item: console.welcome.workshop.items[0].id });
+      const before = await cardCodes(running);
+      for (const card of before.slice(0, 2))
+        await fetch(`http://127.0.0.1:${running.port}/api/workshops/${running.code}/hello`, {
+          method: 'POST',
+          body: JSON.stringify({ type: 'hello', role: 'voter', card }),
+        });
+      const desk = await openCards(await place.context(t), running);
+      await seesElement(desk, '[data-card="2"][data-state="claimed"]');
+      await desk.click('[data-card="1"] [data-act="open-card"]');
+      await press(desk, 'card', 'reissue');
+      assert.match(await seesElement(desk, '[data-dialog="confirm-reissue"]'), /survey|الاستبيان/);
+      await press(desk, 'confirm-reissue', 'cancel');
+      await press(desk, 'card', 'close-dialog');
+
+      await press(desk, 'cards', 'reissue-all');
+      assert.match(await seesElement(desk, '[data-dialog="confirm-reissue_all"]'), /survey|الاستبيان/);
+      await press(desk, 'confirm-reissue_all', 'confirm');
+      await seesElement(desk, '[data-dialog="print-cards"]');
+      assert.deepEqual(
+        (await cardCodes(running)).map((code, at) => code !== before[at]),
+        [true, true, false],
+      );
+    });
+
     const members = Array.from({ length: 2000 }, (_, at) => [
         `عضو تجريبي ${at + 1}`,
         `منشأة ${at % 70}`,

@@ -4,6 +4,7 @@ import { el, setText } from '../../shared/dom.js';
 import { openDialog } from '../widgets/dialog.js';
 import { openPrintDialog } from './print_dialog.js';
 import { inFours } from './printing.js';
+import { isSurveyRunning } from './reissue.js';
 import { attempt, buttonOf, labelled } from './widgets.js';
 
 /** @typedef {import('./card_list.js').Row} Row */
@@ -26,7 +27,7 @@ export function confirmStep(i18n, step, text, run) {
 /** @param {import('../state/context.js').Desk} desk @param {import('./card_list.js').CardList} list @param {number} card */
 export function openCardDialog(desk, list, card) {
   const { i18n } = desk,
-    { state, claimed_at } = list.cards[card - 1],
+    { state } = list.cards[card - 1],
     rowIn = (/** @type {Row[]} */ rows) => rows.find((row) => row.card === card);
   let original = rowIn(list.rows);
   const inputs = TEXTS.map((name) =>
@@ -61,10 +62,10 @@ export function openCardDialog(desk, list, card) {
     close();
   }
 
-  /** @param {'reissue' | 'revoke'} step @param {string} warning */
+  /** @param {'reissue' | 'revoke'} step @param {() => string} warning its key */
   const stepButton = (step, warning) =>
     buttonOf(step, i18n.t(`cards_${step}`), () =>
-      confirmStep(i18n, step, i18n.t(warning, { card }), () =>
+      confirmStep(i18n, step, i18n.t(warning(), { card }), () =>
         attempt(problem, async () => {
           await list.run({ do: step, card });
           close();
@@ -72,6 +73,11 @@ export function openCardDialog(desk, list, card) {
         }),
       ),
     );
+
+  function reissueWarning() {
+    if (list.cards[card - 1].claimed_at === undefined) return 'cards_reissue_unclaimed';
+    return isSurveyRunning(desk.state) ? 'cards_reissue_survey' : 'cards_reissue_claimed';
+  }
 
   const digits = el('p', { class: 'code', dir: 'ltr' });
   const { close } = openDialog(i18n, {
@@ -90,8 +96,8 @@ export function openCardDialog(desk, list, card) {
           buttonOf('show-digits', i18n.t('cards_show_digits'), () =>
             setText(digits, inFours(list.cards[card - 1].code)),
           ),
-        stepButton('reissue', claimed_at === undefined ? 'cards_reissue_unclaimed' : 'cards_reissue_claimed'),
-        state !== 'revoked' && stepButton('revoke', 'cards_revoke_warning'),
+        stepButton('reissue', reissueWarning),
+        state !== 'revoked' && stepButton('revoke', () => 'cards_revoke_warning'),
       ),
       digits,
     ],

@@ -10,6 +10,7 @@ import { createCardList } from './card_list.js';
 import { createCheckIn } from './check_in.js';
 import { openPrintDialog } from './print_dialog.js';
 import { printAttendance, removePrintout } from './printing.js';
+import { isSurveyRunning, reissueClaimed } from './reissue.js';
 import { attempt, buttonOf, labelled, selectOf, wholeNumber } from './widgets.js';
 
 /** @typedef {import('../state/context.js').Desk} Desk */
@@ -67,6 +68,21 @@ export function openCards(desk, key) {
     saveFile(await response.blob(), `attendance-${desk.state.workshop?.code}-${i18n.lang}.xlsx`);
   }
 
+  const claimedCount = () => list.cards.filter(({ state }) => state === 'claimed').length;
+
+  function confirmReissueAll() {
+    const warning = [
+      i18n.t('cards_reissue_all_warning', { count: claimedCount() }),
+      i18n.t(isSurveyRunning(desk.state) ? 'cards_reissue_all_survey' : 'cards_reissue_all_rounds'),
+    ];
+    confirmStep(i18n, 'reissue_all', warning.join(' '), () =>
+      attempt(problem, async () => {
+        await reissueClaimed(desk, list);
+        openPrintDialog(desk, list, 1, list.cards.length);
+      }),
+    );
+  }
+
   const intro = el(
       'div',
       { class: 'cards-part' },
@@ -95,12 +111,14 @@ export function openCards(desk, key) {
         ),
       'quiet',
     ),
+    reissue_all = buttonOf('reissue-all', i18n.t('cards_reissue_all'), confirmReissueAll, 'quiet'),
     outputs = el(
       'div',
       { class: 'row' },
       buttonOf('print-cards', i18n.t('cards_print'), () => openPrintDialog(desk, list, 1, list.cards.length), 'act'),
       action('print_attendance', () => list.load().then(() => printAttendance(desk, list.cards, list.rows))),
       action('download_attendance', downloadAttendance),
+      reissue_all,
       erase,
     ),
     manage = el(
@@ -130,6 +148,7 @@ export function openCards(desk, key) {
     setShown(manage, hasCards());
     for (const part of [totals, outputs, check_in.root]) setShown(part, cards.length > 0);
     setShown(turn_off, cards.length === 0);
+    setShown(reissue_all, claimedCount() > 0);
     setShown(erase, list.rows.length > 0);
     setShown(own_number, fixed !== undefined);
     if (fixed) setText(own_number, i18n.t('cards_own_number', { title: i18n.pick(fixed.title).text }));

@@ -75,10 +75,11 @@ const text = el('p'),
 
 /** @param {Context} context @param {import('../extras.js').Shown} shown @returns {string} a key of the words, or nothing */
 function noticeFor({ session }, { name, item }) {
-  const { you, mine } = session.state;
+  const { you, mine, workshop } = session.state;
   if (name === 'card' || name === 'failed') return '';
   if (you?.needs_card) return tablet ? '' : session.card_problem === 'card-revoked' ? 'card_revoked' : 'card_watching';
-  if (item?.status === 'open' && you?.too_late?.includes(item.id)) return 'card_too_late';
+  if (item?.status === 'open' && you?.too_late?.includes(item.id))
+    return workshop?.self_paced ? 'card_too_late_survey' : 'card_too_late';
   if (tablet && item && name === 'vote' && !mine[item.id] && you?.entries?.[keyOf(item, item.round)])
     return 'card_voted';
   return other_card && name !== 'vote' ? 'card_other' : '';

@@ -94,6 +94,7 @@ export function createCardView(context, { scanned, claim, watch }, entered) {
   function problemText() {
     if (typeof own_problem === 'number') return i18n.t('card_length', { count: own_problem, all: CARD_DIGITS });
     if (own_problem || isChecking() || scanned() || !session.card_problem) return '';
+    if (session.card_problem === 'card-used' && session.state.workshop?.self_paced) return i18n.t('card_used_survey');
     return i18n.t(PROBLEMS[session.card_problem] ?? 'card_wrong');
   }
 
