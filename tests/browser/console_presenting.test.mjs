@@ -123,8 +123,11 @@ inEachEngine(
       await arrivesInConsole(desk, running, original.code);
       await desk.click('[data-act="workshop"]');
       await desk.click('[data-act="branding"]');
+      const white_svg =
+        '<svg xmlns="http://www.w3.org/2000/svg" width="40" height="20"><circle cx="20" cy="10" r="6" fill="#fff"/></svg>';
       for (const count of [1, 2, 3, 4]) {
-        await desk.page.upload('[data-field="logo"]', [fileFor(running, `logo-${count}.png`, png)]);
+        const file = count < 4 ? fileFor(running, `logo-${count}.png`, png) : fileFor(running, 'white.svg', white_svg);
+        await desk.page.upload('[data-field="logo"]', [file]);
         await desk.sees(`logo ${count}`, (n) => document.querySelectorAll('.logo-list li').length === n, count);
       }
       assert.equal(await desk.page.eval(() => document.querySelector('[data-act="logo-choose"]').hidden), true);
@@ -147,6 +150,10 @@ inEachEngine(
         ['Funder', undefined, undefined],
       );
       for (const size of ['full', 'small']) await bytesOf(running, saved.branding.logos[0][size]);
+      const points = [0.1, 0.5].map((x) => [x, 0.5]);
+      const vector = await pixelsOf(desk.page, imagePath(running, saved.branding.logos[2].full), points);
+      assert.deepEqual([vector.width, vector.height], [800, 400]);
+      assert.ok(vector.colours[0][0] < 60 && vector.colours[1][0] > 245, 'a white logo is on a dark backdrop');
     });
 
     test('moderates questions while another item runs, and rows stay in place under the pointer', async (t) => {

@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { wordsOf } from '../../web/words/books.js';
 import { engines, need, until } from './engines/index.mjs';
 import { settle, violations } from './room/axe.mjs';
-import { arabicPdf, encryptedPdf, plainPdf, scansAndFontsPdf } from './room/pdf_files.mjs';
+import { annotatedPdf, arabicPdf, encryptedPdf, plainPdf, scansAndFontsPdf } from './room/pdf_files.mjs';
 import { Desk } from './room/people.mjs';
 import {
   choosesPdf,
@@ -94,6 +94,12 @@ inEachEngine(
         [true, true, true],
         `text in each standard font: ${means}`,
       );
+
+      await desk.page.eval(() => void (window.requestAnimationFrame = () => 0)); // as in a hidden tab
+      await choosesPdf(desk, fileFor(running, 'annotated.pdf', annotatedPdf()));
+      const halves = [0.25, 0.75].map((x) => [x, 0.5]);
+      const marks = (await pixelsOf(desk.page, (await thumbnails(desk))[0], halves)).colours;
+      assert.ok(marks[0][0] < 10 && marks[1][0] > 245, `only the mark for the screen is drawn: ${marks}`);
       assert.deepEqual(await desk.page.eval(() => window.violated), []);
     });
   },

@@ -26,7 +26,7 @@ export async function arabicPdf(pages) {
 const stream = (entries, data) => `<< ${entries} /Length ${data.length} >>\nstream\n${data}\nendstream`;
 
 /**
- * @param {{content: string, resources?: string}[]} pages of 160 by 90 points
+ * @param {{content: string, resources?: string, annotations?: string}[]} pages of 160 by 90 points
  * @param {{objects?: string[], trailer?: string}} [more] the objects are numbered from 3
  * @returns {Buffer}
  */
@@ -36,8 +36,8 @@ function writePdf(pages, { objects = [], trailer = '' } = {}) {
     '<< /Type /Catalog /Pages 2 0 R >>',
     `<< /Type /Pages /Count ${pages.length} /Kids [${pages.map((_, at) => `${numberOf(at)} 0 R`).join(' ')}] >>`,
     ...objects,
-    ...pages.flatMap(({ content, resources = '' }, at) => [
-      `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 160 90] /Resources << ${resources} >> /Contents ${numberOf(at) + 1} 0 R >>`,
+    ...pages.flatMap(({ content, resources = '', annotations = '' }, at) => [
+      `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 160 90] /Resources << ${resources} >> /Annots [${annotations}] /Contents ${numberOf(at) + 1} 0 R >>`,
       stream('', content),
     ]),
   ];
@@ -92,4 +92,12 @@ export function scansAndFontsPdf() {
       objects: [image('JPXDecode', 8, jpeg2000), image('JBIG2Decode', 1, jbig2)],
     },
   );
+}
+
+/** A page with two black annotations: the left half only on a screen, the right half only in print. */
+export function annotatedPdf() {
+  const stamp = (left, flags) =>
+    `<< /Subtype /Stamp /F ${flags} /Rect [${left} 0 ${left + 80} 90] /AP << /N 3 0 R >> >>`;
+  const objects = [stream('/Subtype /Form /BBox [0 0 80 90]', '0 0 80 90 re f')];
+  return writePdf([{ content: '', annotations: `${stamp(0, 0)} ${stamp(80, 36)}` }], { objects });
 }

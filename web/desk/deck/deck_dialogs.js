@@ -123,8 +123,9 @@ export function openImportDialog(desk, replaces) {
     setText(problem, current?.problem ?? '');
     setAttr(save, 'aria-disabled', is_ready ? null : 'true');
     const { from = 0, to = 0 } = current?.range ?? {};
+    const skipped = current?.skipped ?? [];
     const pages = [...(current?.rendered ?? [])]
-      .filter(([page]) => page >= from && page <= to)
+      .filter(([page]) => page >= from && page <= to && !skipped.includes(page))
       .sort(([a], [b]) => a - b);
     keyed(
       thumbnails,
@@ -186,6 +187,18 @@ function createSettings(i18n, getImport) {
   });
   const target_field = field('deck_target', target);
   const effect = el('p', { class: 'warning small', role: 'status', 'data-part': 'deck-effect' });
+  const omitted = el('input', {
+    type: 'checkbox',
+    'data-field': 'deck-omitted',
+    onchange: changing((job) => {
+      job.adds_omitted = omitted.checked;
+      return job.preview();
+    }),
+  });
+  const omitted_text = el('span');
+  const omitted_field = el('label', { class: 'check deck-omitted' }, omitted, omitted_text);
+  /** @param {number[]} pages */
+  const listOf = (pages) => pages.map((page) => i18n.number(page)).join(i18n.dir === 'rtl' ? '\u060c ' : ', ');
   const root = el(
     'div',
     { class: 'deck-settings' },
@@ -193,6 +206,7 @@ function createSettings(i18n, getImport) {
     ...ends.map(({ end, input }) => field(`deck_${end}`, input)),
     target_field,
     effect,
+    omitted_field,
   );
   let filled_for = /** @type {DeckImport | null} */ (null);
 
@@ -218,7 +232,16 @@ function createSettings(i18n, getImport) {
       setShown(target_field, others.length > 0);
       const surplus = surplusPages(job.items, job.deck, job.count).length;
       setShown(effect, job.deck !== job.new_deck);
-      setText(effect, [i18n.t('deck_keeps'), surplus > 0 ? i18n.t('deck_surplus', { count: surplus }) : ''].join(' '));
+      const { missing } = job;
+      const effects = [
+        i18n.t('deck_keeps'),
+        surplus > 0 && i18n.t('deck_surplus', { count: surplus }),
+        missing.appended.length > 0 && i18n.t('deck_appended', { pages: listOf(missing.appended) }),
+      ];
+      setText(effect, effects.filter(Boolean).join(' '));
+      omitted.checked = job.adds_omitted;
+      setShown(omitted_field, missing.omitted.length > 0);
+      setText(omitted_text, i18n.t('deck_omitted', { pages: listOf(missing.omitted) }));
     },
   };
 }

@@ -8,7 +8,16 @@ import { itemsInOrder } from '../../shared/store.js';
 import { randomSuffix } from '../editor/ids.js';
 import { encodeImage } from '../images/encode.js';
 import { currentItem } from '../state/ui.js';
-import { ITEMS_MAX, PAGES_MAX, deckName, importActs, itemsAfterImport, pagesOf } from './decks.js';
+import {
+  ITEMS_MAX,
+  PAGES_MAX,
+  deckName,
+  importActs,
+  itemsAfterImport,
+  missingPages,
+  newDeckFollows,
+  pagesOf,
+} from './decks.js';
 import { DeckError, readPdf, renderPages } from './pdf_file.js';
 
 /** @typedef {import('../../shared/wire.js').Image} Image */
@@ -36,6 +45,8 @@ export class DeckImport {
     /** Of the file's pages; 0 until it has opened. */
     this.count = 0;
     this.range = { from: 1, to: 0 };
+    /** Whether pages that were deleted from the deck, or never imported, are added. */
+    this.adds_omitted = false;
     this.name = file.name
       .replace(/\.pdf$/i, '')
       .trim()
@@ -51,7 +62,7 @@ export class DeckImport {
     /** @type {Uint8Array} */
     this.bytes = new Uint8Array();
     this.job = new AbortController();
-    this.after = currentItem(desk.state, desk.ui)?.id;
+    this.after = newDeckFollows(this.items, currentItem(desk.state, desk.ui));
     /** @type {import('../editor/revision.js').Pick} */
     this.pick = (text) => desk.i18n.pick(text).text;
   }
@@ -67,12 +78,33 @@ export class DeckImport {
     return [...ids].map((id) => ({ id, name: deckName(pagesOf(items, id), this.pick) }));
   }
 
+  /** The page numbers in the range, as far as they can be imported at once. */
+  get numbers() {
+    const { from, to } = this.range;
+    return Array.from({ length: Math.min(to - from + 1, PAGES_MAX) }, (_, at) => from + at).filter(
+      (page) => page >= 1 && page <= this.count,
+    );
+  }
+
+  /** The pages of the range that the deck lacks. A range of nothing but omitted pages asks for them, so they count as appended. */
+  get missing() {
+    const { numbers } = this;
+    const missing = missingPages(this.items, this.deck, numbers);
+    return missing.omitted.length === numbers.length ? { omitted: [], appended: numbers } : missing;
+  }
+
+  /** The pages of the range that stay off the agenda. */
+  get skipped() {
+    return this.adds_omitted ? [] : this.missing.omitted;
+  }
+
   /** The selected page numbers. Throws a DeckError if the range cannot be imported. */
   selection() {
     const { from, to } = this.range;
     if (!(from >= 1 && from <= to && to <= this.count)) throw new DeckError('deck_wrong_range', { last: this.count });
     if (to - from >= PAGES_MAX) throw new DeckError('deck_too_many_pages', { count: this.count, most: PAGES_MAX });
-    const numbers = Array.from({ length: to - from + 1 }, (_, at) => from + at);
+    const { skipped } = this;
+    const numbers = this.numbers.filter((page) => !skipped.includes(page));
     const excess = itemsAfterImport(this.items, this.deck, numbers, this.count) - ITEMS_MAX;
     if (excess > 0) throw new DeckError('deck_agenda_full', { most: ITEMS_MAX, excess });
     return numbers;

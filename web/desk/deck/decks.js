@@ -73,6 +73,23 @@ export function surplusPages(items, deck, count) {
   return pages.filter((page) => pageNumber(pages, page) > count);
 }
 
+/** The item that a new deck follows: the current one, or the end of its deck. @param {Item[]} items @param {Item | null | undefined} current */
+export const newDeckFollows = (items, current) => (pagesOf(items, current?.deck).pop() ?? current)?.id;
+
+/**
+ * The pages of an import that its deck lacks. Those before the deck's last page were deleted or left out on purpose. Those after it
+ * may be new in the file.
+ * @param {Item[]} items @param {string} deck @param {number[]} numbers of the imported pages
+ * @returns {{omitted: number[], appended: number[]}}
+ */
+export function missingPages(items, deck, numbers) {
+  const pages = pagesOf(items, deck),
+    present = pages.map((page) => pageNumber(pages, page)),
+    last = Math.max(0, ...present),
+    missing = numbers.filter((number) => !present.includes(number));
+  return { omitted: missing.filter((number) => number < last), appended: missing.filter((number) => number > last) };
+}
+
 /**
  * How many items the agenda would have after an import.
  * @param {Item[]} items @param {string} deck @param {number[]} numbers of the imported pages @param {number} count of the file's pages

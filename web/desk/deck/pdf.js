@@ -76,8 +76,9 @@ export function openPdf(data) {
       const viewport = page.getViewport({ scale: longest_px / Math.max(width, height) });
       const [across, down] = [viewport.width, viewport.height].map((side) => Math.max(1, Math.round(side)));
       const { canvas } = new LeftToRightCanvases().create(across, down);
-      // The display intent waits for animation frames, which a hidden tab does not get.
-      const job = page.render({ canvas, viewport, intent: 'print' });
+      const job = page.render({ canvas, viewport, intent: 'display' });
+      // This intent waits for animation frames, which a hidden tab does not get. pdf.js has no public option for that.
+      /** @type {any} */ (job)._internalRenderTask._useRequestAnimationFrame = false;
       rendering = job;
       await job.promise;
       rendering = null;

@@ -6,7 +6,7 @@ import { SLIDE_PX } from '../images/encode.js';
 
 export const FILE_MB_MAX = 50;
 export const PAGE_SECONDS_MAX = 30;
-/** Readers look this far for a PDF's first and last markers. */
+/** Readers look this far for a PDF's first marker. */
 const MARKER_BYTES = 1024;
 
 /** A failure that the catalogue has a message for. */
@@ -20,7 +20,18 @@ export class DeckError extends Error {
 }
 
 /** @param {Uint8Array} bytes */
-const textOf = (bytes) => String.fromCharCode(...bytes);
+const textOf = (bytes) => new TextDecoder('latin1').decode(bytes);
+
+/**
+ * Web sites and mail programs append text after the end marker. An object there means that the file was cut off, because
+ * a linearised or updated PDF has an earlier end marker too.
+ * @param {Uint8Array} bytes
+ */
+function isComplete(bytes) {
+  const text = textOf(bytes),
+    end = text.lastIndexOf('%%EOF');
+  return end >= 0 && !/\d\s{1,9}\d{1,5}\s{1,9}obj\b/.test(text.slice(end));
+}
 
 /**
  * @param {Pick<File, 'name' | 'size' | 'arrayBuffer'>} file
@@ -38,10 +49,7 @@ export async function readPdf(file) {
   if (head.startsWith('PK\x03\x04')) throw new DeckError('deck_export_first'); // an office document under another name
   if (!head.includes('%PDF-')) throw new DeckError('deck_not_pdf');
   // pdf.js opens many truncated files, and would render what they lack as blank pages.
-  let end = bytes.length;
-  while (bytes[end - 1] <= 0x20) end -= 1;
-  if (!textOf(bytes.subarray(Math.max(0, end - MARKER_BYTES), end)).includes('%%EOF'))
-    throw new DeckError('deck_damaged');
+  if (!isComplete(bytes)) throw new DeckError('deck_damaged');
   return bytes;
 }
 

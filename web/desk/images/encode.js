@@ -1,6 +1,7 @@
 // Re-encodes images as the two JPEGs that the server stores. Drawing on a canvas applies the EXIF orientation and drops all metadata.
 
 import { el } from '../../shared/dom.js';
+import { WHITE, backdropFor } from './backdrop.js';
 
 /** @typedef {{px: number, bytes: number, quality: number}} Limit `px` is the longer side */
 /** @typedef {{full: string, small: string, w: number, h: number}} Encoded both JPEGs in base64, and the size of `full` */
@@ -16,16 +17,18 @@ const LIMITS = {
 };
 /** Below this quality, making the image smaller looks better than compressing it further. */
 const QUALITY_MIN = 0.5;
+/** The longer side at which an image is examined for its backdrop. */
+const SAMPLE_PX = 256;
 
 export const SLIDE_PX = LIMITS.slide.full.px;
 export const FILE_MB_MAX = 25;
 
-/** @param {HTMLImageElement | HTMLCanvasElement} source @param {number} scale */
-function drawOnWhite(source, scale) {
+/** @param {HTMLImageElement | HTMLCanvasElement} source @param {number} scale @param {string} [backdrop] */
+function draw(source, scale, backdrop = WHITE) {
   const [width, height] = [source.width, source.height].map((side) => Math.max(1, Math.round(side * scale)));
   const canvas = el('canvas', { width, height });
   const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
-  context.fillStyle = '#fff';
+  context.fillStyle = backdrop;
   context.fillRect(0, 0, width, height);
   context.imageSmoothingQuality = 'high';
   context.drawImage(source, 0, 0, width, height);
@@ -34,12 +37,19 @@ function drawOnWhite(source, scale) {
 
 /**
  * Never enlarges. Shrinks in steps, because some browsers skip pixels when they scale by more than half.
- * @param {HTMLImageElement | HTMLCanvasElement} source @param {number} px @returns {HTMLCanvasElement}
+ * @param {HTMLImageElement | HTMLCanvasElement} source @param {number} px @param {string} [backdrop] @returns {HTMLCanvasElement}
  */
-function shrink(source, px) {
+function shrink(source, px, backdrop) {
   const longest = Math.max(source.width, source.height);
-  if (longest <= 2 * px) return drawOnWhite(source, Math.min(1, px / longest));
-  return drawOnWhite(shrink(source, 2 * px), 0.5);
+  if (longest <= 2 * px) return draw(source, Math.min(1, px / longest), backdrop);
+  return draw(shrink(source, 2 * px, backdrop), 0.5);
+}
+
+/** @param {HTMLImageElement} image */
+function backdropOf(image) {
+  const sample = draw(image, Math.min(1, SAMPLE_PX / Math.max(image.width, image.height)), 'transparent');
+  const context = /** @type {CanvasRenderingContext2D} */ (sample.getContext('2d'));
+  return backdropFor(context.getImageData(0, 0, sample.width, sample.height));
 }
 
 /** @param {HTMLCanvasElement} canvas @param {Limit} limit @returns {{data: string, w: number, h: number}} */
@@ -48,7 +58,7 @@ function compress(canvas, limit) {
     const [, data] = canvas.toDataURL('image/jpeg', quality).split(',');
     if (data.length * 0.75 <= limit.bytes) return { data, w: canvas.width, h: canvas.height };
   }
-  return compress(drawOnWhite(canvas, 0.8), limit);
+  return compress(draw(canvas, 0.8), limit);
 }
 
 /**
@@ -58,7 +68,7 @@ function compress(canvas, limit) {
  */
 export function encodeImage(source, use) {
   const { full, small } = LIMITS[use];
-  const canvas = shrink(source, full.px);
+  const canvas = shrink(source, full.px, source instanceof HTMLImageElement ? backdropOf(source) : WHITE);
   const { data, w, h } = compress(canvas, full);
   return { full: data, small: compress(shrink(canvas, small.px), small).data, w, h };
 }
@@ -79,5 +89,10 @@ export async function decodeFile(file) {
   });
   await image.decode();
   if (image.width === 0 || image.height === 0) throw new Error('the image has no size');
+  // A vector image is sharp at any size, whichever it states.
+  if (file.type === 'image/svg+xml') {
+    const scale = SLIDE_PX / Math.max(image.width, image.height);
+    [image.width, image.height] = [image.width, image.height].map((side) => Math.max(1, Math.round(side * scale)));
+  }
   return image;
 }

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { DeckImport } from '../../desk/deck/deck_import.js';
 import { agendaRows, deckName, importActs, itemsAfterImport, moveRowActs } from '../../desk/deck/decks.js';
 import { readPdf, renderPages } from '../../desk/deck/pdf_file.js';
 
@@ -76,10 +77,40 @@ test('adjacent pages move as one row, and an item passes them in one step', () =
   assert.deepEqual(moveRowActs(rows, 0, -1), []);
 });
 
-test('padding after the end of a PDF is accepted', async () => {
-  const bytes = new Uint8Array(5000);
-  bytes.set(new TextEncoder().encode('%PDF-1.4\n%%EOF\r\n'));
-  assert.equal((await readPdf({ name: 'a.pdf', size: 5000, arrayBuffer: async () => bytes.buffer })).length, 5000);
+/** An import of a file of five pages that has opened. */
+function openedImport(agenda, selected, replaces) {
+  const items = Object.fromEntries(agenda.map((item) => [item.id, item]));
+  const desk = { state: { items, order: Object.keys(items), stage: {} }, ui: { selected } };
+  const job = new DeckImport(desk, { name: 'Talk.pdf' }, replaces, () => {});
+  return Object.assign(job, { count: 5, range: { from: 1, to: 5 } });
+}
+
+test('a new deck follows the whole of the selected deck', () => {
+  const agenda = [vote('a'), page(1), vote('b'), page(2), vote('c')];
+  assert.deepEqual(
+    ['a', 'd-1', 'd-2'].map((selected) => openedImport(agenda, selected).after),
+    ['a', 'd-2', 'd-2'],
+  );
+});
+
+test('a new version leaves out deleted pages unless they are asked for, and names those that it appends', () => {
+  const job = openedImport([page(2), page(4)], 'd-2', 'd');
+  assert.deepEqual([job.selection(), job.missing], [[2, 4, 5], { omitted: [1, 3], appended: [5] }]);
+  job.adds_omitted = true;
+  assert.deepEqual(job.selection(), [1, 2, 3, 4, 5]);
+  Object.assign(job, { adds_omitted: false, range: { from: 3, to: 3 } });
+  assert.deepEqual(job.selection(), [3]);
+});
+
+test('padding or a web page may follow the end of a PDF, but not half an update', async () => {
+  function read(tail) {
+    const bytes = new TextEncoder().encode(`%PDF-1.4\n%%EOF\r\n${tail}`);
+    return readPdf({ name: 'a.pdf', size: bytes.length, arrayBuffer: async () => bytes.buffer });
+  }
+  for (const tail of ['\0'.repeat(5000), '<p>Thank you</p>'.repeat(200)])
+    assert.equal((await read(tail)).length, 16 + tail.length);
+  for (const length of [10, 5000])
+    await assert.rejects(read(`7 0 obj\n<<>>stream\n${'x'.repeat(length)}`), { key: 'deck_damaged' });
 });
 
 /** Renders three pages with a renderer that never finishes the second, and calls `onHang` then. */

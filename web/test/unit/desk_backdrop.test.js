@@ -1,0 +1,26 @@
+// The colour behind an image with transparent areas.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { DARK, WHITE, backdropFor } from '../../desk/images/backdrop.js';
+
+const COLOURS = { ' ': [0, 0, 0, 0], w: [255, 255, 255, 255], k: [0, 0, 0, 255], r: [220, 40, 40, 255] };
+const backdrop = (...rows) =>
+  backdropFor({
+    data: Uint8ClampedArray.from([...rows.join('')].flatMap((pixel) => COLOURS[pixel])),
+    width: rows[0].length,
+    height: rows.length,
+  });
+
+test('white lettering gets a dark backdrop, also beside a coloured emblem', () => {
+  assert.equal(backdrop('     ', ' w w ', '     '), DARK);
+  assert.equal(backdrop('        ', ' rr w w ', '        '), DARK);
+});
+
+test('everything that is visible on white stays on white', () => {
+  assert.equal(backdrop('     ', ' k r ', '     '), WHITE);
+  assert.equal(backdrop('       ', '  rrr  ', '  rwr  ', '  rrr  ', '       '), WHITE, 'white inside a shape');
+  assert.equal(backdrop(' www ', 'wwkww', ' www '), WHITE, 'a white plate with round corners');
+  assert.equal(backdrop('www', 'wkw', 'www'), WHITE, 'no transparency');
+});
