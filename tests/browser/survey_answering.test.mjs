@@ -68,15 +68,28 @@ inEachEngine('a survey', (place) => {
     await phone.takesUp();
     await answers(phone, 5, 'export');
     await phone.seesVote('السؤال 6');
+    await answers(phone, 6, 'lab');
+    await phone.seesVote('السؤال 7');
+    const isAt = (at) =>
+      phone.sees(`question ${at}`, (n) => document.querySelector('[data-progress]')?.textContent === `${n} من 12`, at);
+    await phone.presses('survey-back');
+    await isAt(6);
+    await phone.sees('the history has followed', () => history.state.survey_at === 'q6');
+    await phone.page.eval(() => history.back());
+    await isAt(5);
+    await phone.page.eval(() => history.forward());
+    await isAt(6);
     await phone.presses('survey-summary');
     await seesElement(phone, '[data-item="q5"][data-answer="answered"]');
+    await seesElement(phone, '[data-item="q6"][data-answer="answered"]');
     await seesPhase(phone, 'incomplete');
-    assert.deepEqual((await states(phone)).slice(2, 6), ['answered', 'skipped', 'answered', 'unanswered']);
+    assert.deepEqual((await states(phone)).slice(3, 7), ['skipped', 'answered', 'answered', 'unanswered']);
     assert.deepEqual(await violationsWherePossible(phone.page), []);
     assert.deepEqual((await ballots()).slice(3), [
       ['q4', {}],
       ['q5', { choice: 'lab' }],
       ['q5', { choice: 'export' }],
+      ['q6', { choice: 'lab' }],
     ]);
   });
 

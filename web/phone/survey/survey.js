@@ -4,6 +4,7 @@
 import { el, setAttr, setClass, setShown, setText, setVar } from '../../shared/dom.js';
 import { tablet } from '../identity.js';
 import { viewOfItem } from '../view.js';
+import { onHistoryMove, recordMove, recordPosition, recordStepBack } from './history.js';
 import { progressOf, resumeAt } from './progress.js';
 import { createSummary } from './summary.js';
 
@@ -39,17 +40,36 @@ export const verbs = {
 /** Where each session is. `editing`: the ballot form was shown there last. @type {WeakMap<Session, {at: string, editing: boolean}>} */
 const positions = new WeakMap();
 let moved = false;
+/** @type {Context|undefined} */
+let shown;
 
 /** @param {Session} session @param {string} at */
-function moveTo(session, at) {
+function setPosition(session, at) {
   positions.set(session, { at, editing: false });
   moved = true;
 }
 
+/** @param {Session} session @param {string} at */
+function moveTo(session, at) {
+  const from = positions.get(session)?.at;
+  setPosition(session, at);
+  if (from === undefined || from === at) recordPosition(at);
+  else recordMove(from, at);
+}
+
+onHistoryMove((at) => {
+  if (!shown || (positions.get(shown.session)?.at ?? at) === at) return;
+  setPosition(shown.session, at);
+  shown.refresh();
+});
+
 /** @param {Session} session @param {1|-1} by */
 function step(session, by) {
   const ids = [...progressOf(session).steps.map(({ id }) => id), SUMMARY];
-  moveTo(session, ids[ids.indexOf(positions.get(session)?.at ?? SUMMARY) + by] ?? SUMMARY);
+  const to = ids[ids.indexOf(positions.get(session)?.at ?? SUMMARY) + by] ?? SUMMARY;
+  if (by > 0) return moveTo(session, to);
+  setPosition(session, to);
+  return recordStepBack(to);
 }
 
 /**
@@ -135,6 +155,7 @@ export function decorate(main, context, { name, item }) {
     is_survey = !!session.state.workshop?.self_paced,
     view = main.querySelector('.view'),
     is_step = is_survey && !!item && !['card', 'questions', 'receipts', 'failed'].includes(name);
+  shown = context;
   setAttr(main, 'data-survey', is_survey);
   if (!is_step) bar.remove();
   else if (!bar.isConnected) main.prepend(bar);
