@@ -2,14 +2,17 @@
 
 /** @typedef {import('./wire.js').PlanProject} PlanProject */
 
+/** The day in this device's time zone, as the documents use the server's. @param {number} ms @returns {string} as "2027-01-15" */
+export const localDay = (ms) => new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+
 /**
  * @param {Pick<PlanProject, 'status'|'by'|'void'>} project
- * @param {number} now milliseconds; days are those of UTC, as in the documents
+ * @param {number} now milliseconds
  * @returns {boolean} whether its month or day has passed although it is neither done nor dropped
  */
 export function isOverdue({ status, by, void: annulled }, now) {
   if (!by || annulled || status === 'done' || status === 'dropped') return false;
-  return by < new Date(now).toISOString().slice(0, by.length);
+  return by < localDay(now).slice(0, by.length);
 }
 
 /**
@@ -20,5 +23,5 @@ export function isOverdue({ status, by, void: annulled }, now) {
 export function latestNews({ timeline = [] }, lang) {
   const step = timeline.filter(({ news }) => news).pop();
   if (!step?.news) return null;
-  return { text: step.translations?.[lang] ?? step.news, date: new Date(step.at).toISOString().slice(0, 10) };
+  return { text: step.translations?.[lang] ?? step.news, date: localDay(step.at) };
 }

@@ -2,15 +2,13 @@
 
 import { dateText } from '../../shared/answers.js';
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
+import { localDay } from '../../shared/project_progress.js';
 import { selecting } from '../state/ui.js';
 import { isOverdue, isTracked, latestNews, statusOf, statusText, trackableItem } from './progress.js';
 
 /** @typedef {import('../state/context.js').Desk} Desk */
 /** @typedef {import('./model.js').Project} Project */
 /** @typedef {import('./progress.js').Update} Update */
-
-/** In UTC, as in the plan's documents. @param {number} ms */
-export const dayOf = (ms) => new Date(ms).toISOString().slice(0, 10);
 
 /** @param {Desk['i18n']} i18n @param {Update} update */
 const newsText = (i18n, { news = '', translations = {} }) => translations[i18n.lang] ?? news;
@@ -31,7 +29,7 @@ export const timelineRows = (i18n, { timeline }) =>
       el(
         'li',
         null,
-        el('p', { class: 'small soft' }, `${dateText(i18n, dayOf(update.at))} · ${statusText(i18n, update.status)}`),
+        el('p', { class: 'small soft' }, `${dateText(i18n, localDay(update.at))} · ${statusText(i18n, update.status)}`),
         update.news !== undefined && el('p', { class: 'project-text', dir: 'auto' }, newsText(i18n, update)),
       ),
     );
@@ -55,6 +53,6 @@ export function drawProgressRow(node, { i18n, state, clock }, project) {
   setText(status, statusText(i18n, statusOf(project)));
   setAttr(status, 'data-progress', statusOf(project));
   setShown(status, is_tracked);
-  setShown(overdue, is_tracked && isOverdue(project, dayOf(clock())));
+  setShown(overdue, is_tracked && isOverdue(project, localDay(clock())));
   setText(news, latest ? newsText(i18n, latest) : '');
 }
