@@ -8,16 +8,21 @@ export class Announcer {
   /** @type {string|null} */
   #waiting = null;
   #said = '';
+  /** Whether the sentence that was said, and the one that waits, are a participant's words. */
+  #quoted = { said: false, waiting: false };
 
   /**
    * @param {string} sentence
    * @param {number} now milliseconds
-   * @returns {string|null} what to say now, if anything
+   * @param {boolean} [is_quoted] a participant wrote it. It may be hidden later, so it is removed as soon as it leaves the screen
+   * @returns {string|null} what to say now, if anything; '' empties the region
    */
-  offer(sentence, now) {
+  offer(sentence, now, is_quoted = false) {
     if (sentence === (this.#waiting ?? this.#said)) return this.due(now);
+    const must_clear = this.#quoted.said;
     this.#waiting = sentence;
-    return this.due(now);
+    this.#quoted = { said: false, waiting: is_quoted };
+    return this.due(now) ?? (must_clear ? '' : null);
   }
 
   /** @param {number} now milliseconds */
@@ -26,6 +31,7 @@ export class Announcer {
     const sentence = this.#waiting;
     this.#last = now;
     this.#said = sentence;
+    this.#quoted.said = this.#quoted.waiting;
     this.#waiting = null;
     return sentence;
   }

@@ -115,7 +115,7 @@ export function createWall(wall, places) {
     const refit = fresh || fit_for.some((each, index) => each !== fitted[index]);
     fitted = fit_for;
     part?.update(scene, state, refit, held.since);
-    say(announcer.offer(sentenceOf(scene, state.room, i18n), performance.now()));
+    say(announcer.offer(sentenceOf(scene, state.room, i18n), performance.now(), !!scene.question));
   }
 
   /** @param {State} state */

@@ -27,6 +27,17 @@ test('a listener hears one sentence in ten seconds, and then the newest', () => 
   assert.equal(announcer.offer('three', 30_000), null);
 });
 
+test('a participant’s words leave the status region at once, without waiting for the next sentence', () => {
+  const announcer = new Announcer();
+  assert.equal(announcer.offer('A question', 0, true), 'A question');
+  assert.equal(announcer.offer('A question', 50, true), null);
+  assert.equal(announcer.offer('Another question', 100, true), '');
+  assert.equal(announcer.due(10_000), 'Another question');
+  assert.equal(announcer.offer('Audience questions', 10_100), '');
+  assert.equal(announcer.due(20_000), 'Audience questions');
+  assert.equal(announcer.offer('A slide', 20_100), null);
+});
+
 test('pages go on by themselves from when the picture came, until somebody turns one, and not while frozen', () => {
   const pager = new Pager(),
     since = 500_000;
