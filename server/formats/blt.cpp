@@ -11,6 +11,7 @@
 #include "server/formats/rule_record.hpp"
 #include "server/formats/writing.hpp"
 
+#include <algorithm>
 #include <array>
 
 namespace sawt::formats {
@@ -27,9 +28,36 @@ std::string_view take_word(std::string_view& line) {
     return {};
 }
 
-std::string_view unquoted_name(std::string_view line) {
-    const auto last = line.rfind('"');
-    return line.starts_with('"') && last > 0 ? line.substr(1, last - 1) : line;
+// The texts of a line such as `"A" "B" # comment`. Empty if the line has any other shape.
+std::vector<std::string_view> quoted_fields(std::string_view line) {
+    std::vector<std::string_view> fields;
+    while (!line.empty() && !line.starts_with('#')) {
+        const auto end = line.find('"', 1);
+        if (!line.starts_with('"') || end == std::string_view::npos || line.substr(end + 1).starts_with('"')) return {};
+        fields.push_back(line.substr(1, end - 1));
+        line.remove_prefix(std::min(line.find_first_not_of(blt_separators, end + 1), line.size()));
+    }
+    return fields;
+}
+
+// A spreadsheet saves a line that has quotation marks as one cell, in quotation marks and with its own doubled.
+std::string without_cell_quotes(std::string_view line) {
+    if (!line.starts_with(R"(""")")) return std::string(line);
+    const std::string cell = replaced(std::string(line.substr(1, line.rfind('"') - 1)), R"("")", R"(")");
+    return quoted_fields(cell).empty() ? std::string(line) : cell;
+}
+
+// Of a line that holds one name. Scottish councils put the party after it: `"Name" "Party"` becomes `Name (Party)`.
+std::string candidate_name(std::string_view line) {
+    const auto fields = quoted_fields(line);
+    if (fields.empty()) {
+        const auto last = line.rfind('"');
+        return std::string(line.starts_with('"') && last > 0 ? line.substr(1, last - 1) : line);
+    }
+    std::string name;
+    for (const std::string_view field : fields)
+        if (!field.empty()) name += name.empty() ? std::string(field) : " (" + std::string(field) + ")";
+    return name;
 }
 
 class blt_reader {
@@ -111,21 +139,25 @@ private:
     }
 
     // Names usually have a line each, and may then contain quotation marks.
-    std::vector<std::string_view> take_names() {
+    std::vector<std::string> take_names() {
         const std::size_t wanted = result_.candidates.size() + 1;
-        std::vector<std::string_view> lines, names;
+        std::vector<std::string> lines, names;
         while (const auto line = next_line()) {
             if (lines.empty() && is_digits(line->substr(0, 1)) && line->ends_with(" 0"))
                 fail_at(lines_.number(), "this ballot comes after the line with a single 0 that ends the ballots");
-            if (lines.size() < wanted) lines.push_back(*line);
+            if (lines.size() < wanted) lines.push_back(without_cell_quotes(*line));
         }
+        // Without a title, more texts than names and a title need are the names' parties.
+        std::size_t texts = 0;
+        for (const std::string& line : lines) texts += std::max<std::size_t>(quoted_fields(line).size(), 1);
+        const bool has_line_each = lines.size() == wanted || (lines.size() + 1 == wanted && texts > wanted);
         for (std::string_view line : lines) {
-            if (lines.size() == wanted || !line.starts_with('"')) {
-                names.push_back(unquoted_name(line));
+            if (has_line_each || !line.starts_with('"')) {
+                names.push_back(candidate_name(line));
                 continue;
             }
             for (take_until(line, "\""); !line.empty() && names.size() < wanted; take_until(line, "\""))
-                names.push_back(take_until(line, "\""));
+                names.emplace_back(take_until(line, "\""));
         }
         return names;
     }

@@ -47,6 +47,20 @@ TEST_CASE("the extensions of BLT are read") {
     CHECK(result["option_names"] == json{{"1", "A"}, {"2", "B"}, {"3", "C"}});
 }
 
+TEST_CASE("a BLT name may be followed by its party") {
+    const auto names_in = [](const std::string& lines) {
+        return result_by("2 1\n2 1 0\n1 2 0\n0\n" + lines)["option_names"];
+    };
+    const json with_party{{"1", "One (Hill Party)"}, {"2", "Two"}};
+    CHECK(names_in("\"One\" \"Hill Party\"\r\n\"Two\" \"\"\r\n\"Ward\"\r\n") == with_party);
+    CHECK(names_in("\"One\",\"Hill Party\",\n\"Two\" # \"none\"\n\"Ward\"\n") == with_party);
+    CHECK(names_in("\"One\" \"Hill Party\"\n\"Two\" \"\"\n") == with_party);
+    CHECK(names_in(R"("""One"" ""Hill Party""")"
+                   "\nTwo\nWard\n") == with_party);
+    CHECK(names_in("\"One\"\n\"Two\" \"Ward\"\n") == json{{"1", "One"}, {"2", "Two"}});
+    CHECK(names_in("\"One \"Bud\" Smith\"\nTwo\nWard\n")["1"] == "One \"Bud\" Smith");
+}
+
 TEST_CASE("PrefLib orders keep their ties, in both layouts") {
     const json result = result_by(sample("site.toi"), "schulze");
     CHECK(result["pairwise"]["2"] == json{{"1", 5}, {"3", 3}});
