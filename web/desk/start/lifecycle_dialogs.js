@@ -55,11 +55,7 @@ export function openDuplicateDialog(i18n, api, workshop) {
   openActionDialog(i18n, {
     name: 'duplicate',
     title: i18n.t('duplicate'),
-    body: [
-      el('p', null, i18n.t('duplicate_about')),
-      ...title.fields,
-      choice.root,
-    ],
+    body: [el('p', null, i18n.t('duplicate_about')), ...title.fields, choice.root],
     actions: [{ act: 'duplicate-sure', label: i18n.t('duplicate'), tone: 'act', run }],
   });
   title.select();
