@@ -108,6 +108,10 @@ struct audit_report {
     // Edits and progress updates of projects after the proven entries. They change no vote, so the verdict can still
     // be `sound`; only the log key or a later checkpoint proves them.
     std::uint64_t unproven_updates = 0;
+
+    // Why the checkpoint that the auditor brought cannot be read; empty if it can, or if there is none. That says
+    // nothing against the log, but the verdict is then never `sound`.
+    std::string checkpoint_problem{};
 };
 
 class audit {

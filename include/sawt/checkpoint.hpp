@@ -6,6 +6,8 @@
 #include <sawt/merkle_tree.hpp>
 #include <sawt/signed_note.hpp>
 
+#include <optional>
+
 namespace sawt {
 
 struct checkpoint {
@@ -26,5 +28,10 @@ std::string signed_checkpoint(const merkle_tree& of, std::uint64_t size, const n
 
 // A note with a checkpoint of the log that this key is named after.
 std::variant<checkpoint, note_problem> open_checkpoint(std::string_view note, const note_key& by);
+
+// Finds a workshop's signed checkpoint in a text that a mail program has reformatted, and writes it in its original
+// form. Dashes, quoting marks, spaces, line breaks and surrounding text do not matter. Nothing is verified: pass the
+// result to open_checkpoint. Nothing if a part of the checkpoint is missing.
+std::optional<std::string> recover_checkpoint(std::string_view text);
 
 }  // namespace sawt

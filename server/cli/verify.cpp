@@ -4,6 +4,7 @@
 #include "server/cli/verified.hpp"
 #include "server/downloads/zip_reader.hpp"
 
+#include <sawt/checkpoint.hpp>
 #include <sawt/log_file_reader.hpp>
 
 #include <filesystem>
@@ -44,7 +45,7 @@ std::optional<text_problem> read_log_key(const std::string& given, audit_trust& 
 }
 
 std::optional<text_problem> read_kept_checkpoint(const std::string& given, audit_trust& into) {
-    into.checkpoint_came_along = given.find('\n') == std::string::npos;
+    into.checkpoint_came_along = given.find('\n') == std::string::npos && !recover_checkpoint(given);
     const auto text = into.checkpoint_came_along ? read_text_file(given, small_file_bytes_max) : decode_text(given);
     if (const auto* why = std::get_if<text_problem>(&text)) return text_problem{"the checkpoint " + why->text};
     into.checkpoint = clean_checkpoint(std::get<std::string>(text));
@@ -105,6 +106,10 @@ int verify(const verify_options& with) {
 
     const audit_report found = check.finish();
     if (found.is_not_a_log) return fail(2, name + " is not a Sawt log" + advice);
+    if (!found.checkpoint_problem.empty() && found.is != audit_report::verdict::altered)
+        return fail(2,
+            "the checkpoint cannot be read: " + found.checkpoint_problem +
+                ". This says nothing about the log; copy the whole checkpoint again, or give the log key or a check code");
     if (with.json) {
         std::cout << quoted_json(verdict_json(found, check.state())) << '\n';
     } else {

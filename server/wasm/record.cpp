@@ -122,6 +122,7 @@ SAWT_PAGE("finish") const char* finish() {
     if (found.fault)
         told["fault"] = {{"what", to_text(found.fault->what)}, {"entry", found.fault->entry},
             {"line", found.fault->line}, {"text", found.fault->text}};
+    if (!found.checkpoint_problem.empty()) told["bad_checkpoint"] = true;
     if (found.newer) told["newer"] = found.newer->entry;
     if (found.is == audit_report::verdict::altered || found.newer || state.code().empty()) return answer_with(told);
     told["counts"] = {{"joins", found.joins}, {"acts", found.acts}, {"ballots", found.ballots},

@@ -90,6 +90,36 @@ test('a key or checkpoint may bring spaces, direction marks and Windows line end
   assert.deepEqual(await dropped(utf16(checkpoint)), { checkpoint: key.checkpoint(lines) });
 });
 
+const MAIL_PROGRAMS = {
+  hyphen: (text) => text.replace('\u2014', '-'),
+  'two hyphens': (text) => text.replace('\u2014', '--'),
+  'en dash and non-breaking spaces': (text) => text.replace('\u2014', '\u2013').replaceAll(' ', '\u00a0'),
+  quoted: (text) => `On Monday you wrote:\n${text.replace(/^/gm, '> > ')}Regards`,
+  'rewrapped and quoted': (text) => text.replace(/.{40}/g, '$&\n').replace(/^/gm, '> '),
+  'one line in quotation marks': (text) => `“${text.replace(/\s+/g, ' ')}”`,
+  'double spaced': (text) => text.replaceAll('\n', '\n\n'),
+};
+
+test('a checkpoint that a mail program reformatted still proves the log, and still finds a forgery', async () => {
+  const turned = lines.map((line) => line.replace('"choice":"a"', '"choice":"b"')),
+    forged = saved(`${[...turned, ...seal(turned, key)].join('\n')}\n`, 'forged');
+  for (const [name, reformat] of Object.entries(MAIL_PROGRAMS)) {
+    const mailed = reformat(key.checkpoint(lines));
+    assert.equal(verify(saved(log), ['--checkpoint', mailed]).status, 0, name);
+    assert.equal(verify(forged, ['--checkpoint', mailed]).status, 1, name);
+    assert.ok('checkpoint' in (await dropped(mailed)), name);
+  }
+});
+
+test('a damaged checkpoint cannot be read, and says nothing against the log', () => {
+  const whole = key.checkpoint(lines);
+  for (const damaged of [whole.slice(0, -20), whole.replace('\n3\n', '\n2\n'), whole.split('\u2014')[0], 'Dear\nall']) {
+    const { status, stdout, stderr } = verify(saved(log), ['--key', key.text, '--checkpoint', damaged]);
+    assert.deepEqual([status, stdout], [2, ''], damaged);
+    assert.match(stderr, /the checkpoint cannot be read/);
+  }
+});
+
 test('a huge file is refused by its size or its start, without being read', () => {
   const huge = saved('', 'huge');
   truncateSync(huge, 3e9); // sparse: it takes no disk space

@@ -5,6 +5,8 @@ import { unzipOne } from './zip.js';
 
 const CHECKPOINT_BYTES_MAX = 64 * 1024;
 const START_BYTES = 256;
+/** A checkpoint's first two lines, also quoted or rewrapped by a mail program. The library reads the rest. */
+const CHECKPOINT_START = /sawt\/\d{6}[^\p{L}\d+]+\d/u;
 
 /** @typedef {{log: File, is_archive: boolean} | {checkpoint: string} | {problem: 'file_unknown' | 'archive_damaged'}} Dropped */
 
@@ -40,5 +42,7 @@ export async function readDropped(file) {
   if (start.trimStart().startsWith('{')) return { log: file, is_archive: false };
   const read = file.size <= CHECKPOINT_BYTES_MAX ? decodeText(await first(file.size)) : null,
     text = read && 'text' in read ? cleanPasted(read.text) : '';
-  return text.includes('\n\n\u2014 ') ? { checkpoint: `${text}\n` } : { problem: 'file_unknown' };
+  return text.includes('\n\n\u2014 ') || CHECKPOINT_START.test(text)
+    ? { checkpoint: `${text}\n` }
+    : { problem: 'file_unknown' };
 }

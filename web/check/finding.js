@@ -16,6 +16,7 @@ const newerEntry = ({ finding, book }) =>
 /** The first sentence. @param {'sound'|'altered'|'unproven'} verdict @param {Finding | null} finding */
 function headline(verdict, finding) {
   if (finding?.fault?.what === 'code') return 'flaw_code';
+  if (verdict === 'unproven' && finding?.bad_checkpoint) return 'is_bad_checkpoint';
   if (verdict !== 'unproven' || !finding?.entries) return `is_${verdict}`;
   if (finding.cut_off) return 'is_cut_off';
   if (finding.proven > 0) return 'is_partly';
@@ -23,7 +24,8 @@ function headline(verdict, finding) {
 }
 
 /** What else there is to know or to do, of a log that was not altered. @param {Finding} finding @returns {string[]} */
-function advice({ verdict, entries, covered, proven, cut_off }) {
+function advice({ verdict, entries, covered, proven, cut_off, bad_checkpoint }) {
+  if (bad_checkpoint) return ['bad_checkpoint_why'];
   if (entries === 0) return ['is_empty'];
   if (verdict === 'sound') return ['up_to'];
   if (cut_off) return ['cut_off_why'];

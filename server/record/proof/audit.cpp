@@ -81,6 +81,17 @@ std::string_view unsigned_text(std::string_view note) {
     return blank == note.npos ? note : note.substr(0, blank + 1);
 }
 
+// Whether the signature of a recovered checkpoint claims to be from this key. If it is wrong nevertheless, the
+// checkpoint was damaged; one from another key may mean that the log was signed again.
+bool names_key(std::string_view note, const note_key& key) {
+    note.remove_suffix(1);
+    const auto signature = from_base64(note.substr(note.rfind(' ') + 1));
+    if (!signature) return false;
+    std::uint32_t id = 0;
+    for (std::size_t i = 0; i < sizeof id; ++i) id = id << 8 | signature->at(i);
+    return id == key.id();
+}
+
 }  // namespace
 
 std::string_view to_text(flaw what) {
@@ -113,10 +124,10 @@ void audit::add(std::string_view line) {
     };
     if (!read)
         return spoil(line.starts_with("{\"key\"") ? flaw::checkpoint : flaw::list,
-            "line " + number(lines_) + ", of the end of the file, cannot be read");
+            "line " + number(lines_) + ", in the signed end of the file, cannot be read");
     if (closing_)
-        return spoil(flaw::checkpoint,
-            "line " + number(lines_) + " stands after the checkpoint, which is the last line of a log");
+        return spoil(
+            flaw::checkpoint, "line " + number(lines_) + " comes after the checkpoint, which must be the last line");
     if (const auto* closing = std::get_if<closing_checkpoint>(&*read)) {
         closing_ = *closing;
         closing_line_ = lines_;
@@ -125,7 +136,7 @@ void audit::add(std::string_view line) {
     const auto& listed = std::get<listed_leaves>(*read);
     if (listed.first != listed_.size() + 1)
         return spoil(flaw::list,
-            "the list of leaves goes on at line " + number(lines_) + " with entry " + number(listed.first) +
+            "the list of entry hashes continues on line " + number(lines_) + " with entry " + number(listed.first) +
                 " instead of " + number(listed_.size() + 1));
     take_leaves(listed);
 }
@@ -156,22 +167,19 @@ bool audit::fold(entry_number place, std::string_view line, const hash& leaf) {
     if (const auto* why = std::get_if<entry_problem>(&read)) {
         if (why->is_newer && is_canonical(line)) return newer(why->problem);
         if (line.starts_with('{') && !line.ends_with('}'))
-            return broken(flaw::changed, "is not whole: it breaks off before its end");
+            return broken(flaw::changed, "is incomplete: it breaks off before its end");
         return broken(flaw::changed, "is not an entry: " + beginning(why->problem));
     }
     const entry& what = std::get<entry>(read);
     if (what.number > place)
-        return broken(
-            flaw::missing, "holds entry " + number(what.number) + " where entry " + number(place) + " must be");
+        return broken(flaw::missing, "has entry " + number(what.number) + " instead of entry " + number(place));
     if (what.number < place)
-        return broken(flaw::repeated,
-            "holds entry " + number(what.number) + ", which was there before; entry " + number(place) +
-                " must be here");
+        return broken(
+            flaw::repeated, "repeats entry " + number(what.number) + " instead of having entry " + number(place));
     // Writing an entry again gives the same bytes, unless reading it skipped something.
     if (to_line(what) != line) {
         if (is_canonical(line)) return newer("an unknown field");
-        return broken(
-            flaw::changed, "holds entry " + number(place) + " in another form than the log writes (RFC 8785)");
+        return broken(flaw::changed, "has entry " + number(place) + ", but not in canonical form (RFC 8785)");
     }
     const applied did = state_.apply(what, leaf);
     if (did.refused && did.refused->why == reason::bad_agenda)
@@ -231,16 +239,15 @@ std::optional<audit_fault> audit::fault_of_entries() const {
     const bool one_down = after == differs_->listed;
     if (differs_->next && here == differs_->next) {
         if (one_down)
-            return audit_fault{
-                flaw::swapped, at, line_of(at), name + " and entry " + number(at + 1) + " have changed places"};
+            return audit_fault{flaw::swapped, at, line_of(at), name + " and entry " + number(at + 1) + " were swapped"};
         return audit_fault{
-            flaw::missing, at, line_of(at), name + " is missing: " + line + " holds entry " + number(at + 1)};
+            flaw::missing, at, line_of(at), name + " is missing: " + line + " has entry " + number(at + 1)};
     }
     if (one_down && at > 1 && here == leaf(at - 1))
         return audit_fault{flaw::repeated, at - 1, line_of(at),
-            "entry " + number(at - 1) + " stands there twice: " + line + " repeats the line before it"};
+            "entry " + number(at - 1) + " appears twice: " + line + " repeats the line before it"};
     if (one_down) return audit_fault{flaw::added, at, line_of(at), line + " was added before " + name};
-    std::string text = name + " was changed: its bytes do not give the hash it was recorded with";
+    std::string text = name + " was changed: it does not match its recorded hash";
     if (broken_ && broken_->entry == at) text += "; " + broken_->text;
     return audit_fault{flaw::changed, at, line_of(at), std::move(text)};
 }
@@ -251,8 +258,7 @@ std::optional<audit_fault> audit::fault_under(const checkpoint& point) const {
     const bool proven = proves_list(point);
     if (differs_ || !proven)
         if (auto fault = fault_of_entries()) {
-            if (differs_ && !proven)
-                fault->text += " (so says the list of leaves, which is not as it was signed either)";
+            if (differs_ && !proven) fault->text += " (according to the list of entry hashes, which was changed too)";
             return fault;
         }
     if (tree().size() < point.size)
@@ -261,7 +267,7 @@ std::optional<audit_fault> audit::fault_under(const checkpoint& point) const {
                 " entries"};
     return audit_fault{flaw::checkpoint, 0, 0,
         "an entry from 1 to " + number(point.size) +
-            " was changed: together they do not give the root that was signed. Which one cannot be told, since the file has no sound list of leaves"};
+            " was changed: the entries do not match the signed checkpoint. The file has no valid list of entry hashes, so it does not show which one"};
 }
 
 // A line that is no entry though one must be there. Behind the end's first line it is a spoilt line of the end.
@@ -272,7 +278,7 @@ std::optional<audit_fault> audit::broken_line() const {
     if (is_after_end) {
         fault->what = flaw::checkpoint;
         fault->entry = 0;
-        fault->text = "line " + number(fault->line) + " is neither an entry nor part of the end of a log";
+        fault->text = "line " + number(fault->line) + " is neither an entry nor part of the signed end of the file";
     }
     return fault;
 }
@@ -284,12 +290,12 @@ std::optional<audit_fault> audit::extra_line(const checkpoint& point) const {
     const std::string line = "line " + number(line_of(extra));
     if (point.size > 0 && tree().leaf(extra - 1) == tree().leaf(point.size - 1))
         return audit_fault{flaw::repeated, point.size, line_of(extra),
-            "entry " + number(point.size) + " stands there twice: " + line + " repeats it"};
+            "entry " + number(point.size) + " appears twice: " + line + " repeats it"};
     if (!broken_ || broken_->entry > extra)
         return audit_fault{flaw::added, extra, line_of(extra),
             line + " was added: the checkpoint was signed for " + number(point.size) + " entries"};
     return audit_fault{flaw::added, 0, line_of(extra),
-        line + " does not belong there; the " + number(point.size) + " entries that were signed are all there"};
+        line + " does not belong to the log; the " + number(point.size) + " entries that were signed are all there"};
 }
 
 // What else can be wrong where the entries are those that were signed.
@@ -298,32 +304,33 @@ std::optional<audit_fault> audit::fault_of_end(const checkpoint& point) const {
     if (after_end_ != 0 && after_end_ <= point.size)
         fault = first_of(fault,
             audit_fault{flaw::swapped, after_end_, line_of(after_end_),
-                "entry " + number(after_end_) + " stands after the list of leaves"});
+                "entry " + number(after_end_) + " comes after the list of entry hashes"});
     if (broken_ && broken_->entry <= point.size && !broken_is_newer_)
         fault = first_of(fault,
-            audit_fault{flaw::unreadable, broken_->entry, broken_->line, broken_->text + ", though it was signed so"});
+            audit_fault{
+                flaw::unreadable, broken_->entry, broken_->line, broken_->text + ", and was signed in that state"});
     if (fault) return fault;
-    const std::string sound = "; the entries themselves are those that were signed";
+    const std::string sound = "; the entries themselves match the signed checkpoint";
     if (differs_)
         return audit_fault{flaw::list, 0, differs_->line,
-            "line " + number(differs_->line) + ", in the list of leaves, was changed where it tells of entry " +
+            "line " + number(differs_->line) + ", in the list of entry hashes, was changed at the hash of entry " +
                 number(differs_->entry) + sound};
     if (listed_.size() != point.size)
         return audit_fault{flaw::list, 0, closing_line_,
-            "the list of leaves before line " + number(closing_line_) + " ends with entry " + number(listed_.size()) +
-                " of " + number(point.size) + sound};
+            "the list of entry hashes before line " + number(closing_line_) + " ends with entry " +
+                number(listed_.size()) + " of " + number(point.size) + sound};
     return std::nullopt;
 }
 
 std::optional<audit_fault> audit::fault_against_kept(const checkpoint& kept, bool closed) const {
     if (tree().size() < kept.size)
         return audit_fault{flaw::missing, tree().size() + 1, 0,
-            "entry " + number(tree().size() + 1) + " is missing: the checkpoint you gave is of " + number(kept.size) +
+            "entry " + number(tree().size() + 1) + " is missing: the checkpoint you gave covers " + number(kept.size) +
                 " entries"};
     if (tree().root(kept.size) == kept.root) return std::nullopt;
     return audit_fault{flaw::checkpoint, 0, 0,
         "an entry from 1 to " + number(kept.size) + " was changed since the checkpoint you gave" +
-            (closed ? ", and the log was signed anew" : "") + ". Which one cannot be told from this file"};
+            (closed ? ", and the log was signed again" : "") + ". This file does not show which one"};
 }
 
 // Which checkpoints may be believed, and what is wrong with those that may not.
@@ -345,7 +352,7 @@ audit::signed_log audit::read_checkpoints(audit_report& into) const {
             if (const auto* wrong = std::get_if<note_problem>(&opened)) {
                 spoilt(closing_line_, where + " " + wrong->problem);
             } else if (knows_.key && std::get<note_key>(told) != *knows_.key) {
-                spoilt(closing_line_, where + " names another key than the one you gave");
+                spoilt(closing_line_, where + " names a different key from the one you gave");
             } else {
                 found.closing = std::get<checkpoint>(opened);
                 into.key = key;
@@ -355,10 +362,20 @@ audit::signed_log audit::read_checkpoints(audit_report& into) const {
         spoilt(0, "the checkpoint is missing: the file ends without it");
     }
     if (knows_.checkpoint) {
-        const auto opened =
-            key ? open_checkpoint(*knows_.checkpoint, *key) : read_checkpoint(unsigned_text(*knows_.checkpoint));
+        const auto open = [&](std::string_view note) {
+            return key ? open_checkpoint(note, *key) : read_checkpoint(unsigned_text(note));
+        };
+        const auto recovered = recover_checkpoint(*knows_.checkpoint);
+        auto opened = open(*knows_.checkpoint);
+        // Without a key, a reformatted text can be read as a checkpoint of another log.
+        if (recovered && (!key || std::holds_alternative<note_problem>(opened))) opened = open(*recovered);
         if (const auto* wrong = std::get_if<note_problem>(&opened)) {
-            spoilt(0, "the checkpoint you gave " + wrong->problem);
+            if (!recovered)
+                into.checkpoint_problem = "a part of it is missing or damaged";
+            else if (key && names_key(*recovered, *key))
+                into.checkpoint_problem = "its signature does not match its text";
+            else
+                spoilt(0, "the checkpoint you gave " + wrong->problem);
         } else {
             found.kept = std::get<checkpoint>(opened);
             if (key && !found.closing) into.key = key;
@@ -367,7 +384,7 @@ audit::signed_log audit::read_checkpoints(audit_report& into) const {
     const std::string origin = log_origin(state_.code());
     for (const auto& point : {found.closing, found.kept})
         if (point && !state_.code().empty() && point->origin != origin)
-            spoilt(0, "the checkpoint is of the log " + point->origin + ", and this is " + origin);
+            spoilt(0, "the checkpoint belongs to the log " + point->origin + ", but this log is " + origin);
     return found;
 }
 
@@ -402,7 +419,8 @@ audit_report audit::finish() const {
     if (!fault) measure(points, report);
     if (fault && fault->line == 0 && fault->what == flaw::added) fault->line = line_of(fault->entry);
     if (fault) report.newer.reset();
-    const bool reaches = report.proven > 0 && report.proven >= last_vote_ && !report.newer;
+    const bool reaches =
+        report.proven > 0 && report.proven >= last_vote_ && !report.newer && report.checkpoint_problem.empty();
     report.is = fault ? audit_report::verdict::altered
         : reaches     ? audit_report::verdict::sound
                       : audit_report::verdict::unproven;

@@ -24,6 +24,35 @@ bool read_size(std::string_view digits, std::uint64_t& size) {
     return failed == std::errc{} && end == digits.data() + digits.size();
 }
 
+// Every part of a workshop's checkpoint is written in these characters, and none that a mail program adds is one.
+std::string base64_characters_of(std::string_view text) {
+    std::string kept(text);
+    std::erase_if(kept, [](char c) {
+        const bool is_letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+        return !is_letter && (c < '0' || c > '9') && c != '+' && c != '/' && c != '=';
+    });
+    return kept;
+}
+
+// `run` begins with origin, size, root, origin and signature, without separators. All but the size have a fixed length.
+std::optional<std::string> checkpoint_from_run(std::string_view run) {
+    constexpr std::size_t origin_size = 11, root_size = 44, signature_size = 92, digits_max = 20;
+    const std::string origin(run.substr(0, origin_size));
+    const std::size_t root_end = run.substr(0, origin_size + digits_max + root_size).find('=');
+    if (root_end == std::string_view::npos || root_end < origin_size + root_size) return std::nullopt;
+    const std::size_t root_at = root_end + 1 - root_size;
+    std::string text = origin + "\n";
+    text.append(run.substr(origin_size, root_at - origin_size))
+        .append("\n")
+        .append(run.substr(root_at, root_size))
+        .append("\n");
+    run.remove_prefix(root_end + 1);
+    if (!run.starts_with(origin) || !std::holds_alternative<checkpoint>(read_checkpoint(text))) return std::nullopt;
+    const std::string_view signature = run.substr(origin_size, signature_size);
+    if (signature.size() != signature_size || !signature.ends_with('=') || !from_base64(signature)) return std::nullopt;
+    return text.append("\n\u2014 ").append(origin).append(" ").append(signature).append("\n");
+}
+
 }  // namespace
 
 std::string log_origin(std::string_view workshop_code) { return "sawt/" + std::string(workshop_code); }
@@ -53,8 +82,15 @@ std::variant<checkpoint, note_problem> open_checkpoint(std::string_view note, co
     if (const auto* why = std::get_if<note_problem>(&text)) return *why;
     auto read = read_checkpoint(std::get<std::string>(text));
     if (const auto* point = std::get_if<checkpoint>(&read); point != nullptr && point->origin != by.name)
-        return note_problem{"is of the log " + point->origin + ", and not of " + by.name};
+        return note_problem{"is a checkpoint of the log " + point->origin + ", not of " + by.name};
     return read;
+}
+
+std::optional<std::string> recover_checkpoint(std::string_view text) {
+    const std::string run = base64_characters_of(text), start = log_origin("");
+    for (std::size_t at = run.find(start); at != std::string::npos; at = run.find(start, at + 1))
+        if (auto note = checkpoint_from_run(std::string_view(run).substr(at))) return note;
+    return std::nullopt;
 }
 
 std::string signed_checkpoint(const merkle_tree& of, std::uint64_t size, const note_signer& by) {

@@ -76,7 +76,7 @@ std::variant<signature_line, note_problem> read_signature(std::string_view line)
     if (space == line.npos) return note_problem{"has no name and signature"};
     signature_line read;
     read.name = line.substr(0, space);
-    if (!is_key_name(read.name)) return note_problem{"has a name that is empty or holds a space or a plus sign"};
+    if (!is_key_name(read.name)) return note_problem{"has a name that is empty or contains a space or a plus sign"};
     auto bytes = from_base64(line.substr(space + 1));
     if (!bytes) return note_problem{"has a signature that is not base 64"};
     if (bytes->size() < 5) return note_problem{"has a signature that is too short"};
@@ -110,13 +110,13 @@ std::variant<note_key, note_problem> read_note_key(std::string_view text) {
     if (second == text.npos) return note_problem{"is not NAME+ID+KEY"};
     note_key read;
     read.name = text.substr(0, first);
-    if (!is_key_name(read.name)) return note_problem{"has a name that is empty or holds a space or a plus sign"};
+    if (!is_key_name(read.name)) return note_problem{"has a name that is empty or contains a space or a plus sign"};
     std::uint32_t id = 0;
     if (!read_id(text.substr(first + 1, second - first - 1), id))
-        return note_problem{"has an id that is not eight hexadecimal digits in small letters"};
+        return note_problem{"has an id that is not eight hexadecimal digits in lower case"};
     const auto bytes = from_base64(text.substr(second + 1));
     if (!bytes || bytes->empty()) return note_problem{"has a key that is not base 64"};
-    if (bytes->front() != ed25519_type) return note_problem{"has a key of another kind than Ed25519"};
+    if (bytes->front() != ed25519_type) return note_problem{"has a key that is not an Ed25519 key"};
     if (bytes->size() != 1 + read.key.size()) return note_problem{"has a key that is not 32 bytes long"};
     std::copy(bytes->begin() + 1, bytes->end(), read.key.begin());
     if (read.id() != id) return note_problem{"has an id that does not belong to this name and key"};
@@ -152,10 +152,10 @@ std::string note_signer::sign(std::string_view text) const {
 }
 
 std::variant<std::string, note_problem> open_note(std::string_view note, std::span<const note_key> known) {
-    if (note.size() > note_bytes_max) return note_problem{"is longer than a note may be"};
+    if (note.size() > note_bytes_max) return note_problem{"is too long"};
     if (!is_utf8(note)) return note_problem{"is not UTF-8"};
     if (std::any_of(note.begin(), note.end(), [](char c) { return static_cast<std::uint8_t>(c) < 0x20 && c != '\n'; }))
-        return note_problem{"holds a control character"};
+        return note_problem{"contains a control character"};
     if (!note.ends_with('\n')) return note_problem{"does not end in a line feed"};
     const std::size_t blank = note.rfind("\n\n");
     if (blank == note.npos) return note_problem{"has no empty line before its signatures"};
@@ -169,13 +169,15 @@ std::variant<std::string, note_problem> open_note(std::string_view note, std::sp
         const auto read = read_signature(next_line(rest));
         ++signatures;
         if (const auto* why = std::get_if<note_problem>(&read))
-            return note_problem{"is spoilt: line " + std::to_string(signatures) + " of its signatures " + why->problem};
+            return note_problem{
+                "is damaged: line " + std::to_string(signatures) + " of its signatures " + why->problem};
         if (signatures > signatures_max) return note_problem{"has too many signatures"};
         const auto& line = std::get<signature_line>(read);
         const auto by = std::find_if(known.begin(), known.end(),
             [&](const note_key& one) { return one.name == line.name && one.id() == line.id; });
         if (by == known.end()) continue;
-        if (!verify_ed25519(by->key, text, line.signature)) return note_problem{"has a wrong signature of " + by->name};
+        if (!verify_ed25519(by->key, text, line.signature))
+            return note_problem{"has a wrong signature from " + by->name};
         trusted = true;
     }
     if (!trusted) {

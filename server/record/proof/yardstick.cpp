@@ -51,8 +51,8 @@ std::optional<audit_fault> audit::find_codes(audit_report& into) const {
     const auto strange = std::find_if(found.begin(), found.end(), [](const found_code& one) { return one.entry == 0; });
     if (strange != found.end())
         return audit_fault{flaw::code, 0, 0,
-            "At no moment had this log the check code " + strange->code +
-                ": it was typed wrongly, or this is not the log that the code was shown for"};
+            "This log never had the check code " + strange->code +
+                ": either the code was mistyped, or it was shown for a different log"};
     into.codes = std::move(found);
     return std::nullopt;
 }

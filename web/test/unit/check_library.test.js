@@ -201,6 +201,14 @@ test('one byte anywhere is named at its entry, whatever it makes of the line', a
   }
 });
 
+test('a mailed checkpoint is read, and a damaged one does not make the log altered', async () => {
+  const mailed = key.checkpoint(lines).replace('\u2014', '-').replace(/^/gm, '> '),
+    whole = (await examined(sealed, { checkpoint: mailed, key: key.text })).finding,
+    cut = (await examined(sealed, { checkpoint: mailed.slice(0, -20), key: key.text })).finding;
+  assert.deepEqual([whole?.verdict, whole?.kept_matches], ['sound', true]);
+  assert.deepEqual([cut?.verdict, cut?.bad_checkpoint], ['unproven', true]);
+});
+
 test('a file that ends too early proves nothing by itself, and what a kept checkpoint speaks of is missed', async () => {
   const half = sealed.slice(0, 200);
   assert.equal((await examined(half)).finding.verdict, 'unproven');
