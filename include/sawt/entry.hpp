@@ -104,7 +104,8 @@ enum class deed : std::uint8_t {
     upvote,
     cards,
     reissue,
-    revoke
+    revoke,
+    tiebreak
 };
 
 std::string_view to_text(deed what);
@@ -160,7 +161,7 @@ struct act {
     std::optional<entry_number> since;     // lock, exclude: who joined at that entry or later is meant
     std::vector<std::string> without;      // exclude: the voters of those who did, as the server knows them
     std::optional<std::string> word;       // cover, uncover: as a voter wrote it; ask: the question
-    std::vector<std::string> texts;        // merge, part, categorise: as voters wrote them
+    std::vector<std::string> texts;        // merge, part, categorise: as written; tiebreak: option ids
     std::optional<std::uint32_t> count;    // hands, cards
     bool sealed = false;                   // open: the ballots of this round come sealed
     std::uint32_t version = 0;             // format

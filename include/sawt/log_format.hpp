@@ -7,6 +7,7 @@
 //   3  the entry `project`; commands that name an idea whose normalised form is longer than 1,000 bytes
 //   4  pictures, decks, speaker notes, branding, audience questions, categories of ideas, voting cards, surveys,
 //      and the progress of projects
+//   5  the entry `tiebreak`; `show` with the face `adopted`; a quorum without `eligible` in an agenda with cards
 #pragma once
 
 #include <sawt/entry.hpp>
@@ -17,7 +18,7 @@
 namespace sawt {
 
 // The newest version that this library reads and writes.
-inline constexpr std::uint32_t log_format_max = 4;
+inline constexpr std::uint32_t log_format_max = 5;
 
 // The oldest version whose readers replay this event correctly.
 std::uint32_t log_format_for(const event& what);

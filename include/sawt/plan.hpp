@@ -57,6 +57,8 @@ struct plan_objective {
     std::size_t ideas = 0;               // texts it grew from
     std::vector<plan_project> projects;  // chosen ones first
     local_text annulled{};               // the reason, if the priority was annulled; its projects are then void
+    std::vector<local_text>
+        tied_with{};  // if the facilitator's tie-break adopted it: the options that it was chosen over
 };
 
 // What tomorrow's telephone calls are about.
@@ -94,9 +96,21 @@ struct strategy_plan {
     std::size_t projects_with_cost = 0;
     bool has_chosen = false;
     bool is_tracked = false;  // some project has a timeline. Until then, no output shows a status or "overdue"
+
+    // Priorities that were not adopted, but for which a working group wrote projects. They are in no total.
+    std::vector<plan_objective> not_adopted{};
 };
 
 strategy_plan plan_of(const workshop& of);
+
+// The plan as it was adopted: without the status and news that were recorded for its projects afterwards.
+strategy_plan without_progress(strategy_plan plan);
+
+// Calls `visit` with each objective, and then with each priority that was not adopted.
+template <class Plan, class Visit> void for_each_priority(Plan& plan, Visit visit) {
+    for (auto& one : plan.objectives) visit(one);
+    for (auto& one : plan.not_adopted) visit(one);
+}
 
 // As pages draw it (PROTOCOL.md). Names of helpers are left out unless they may be told.
 nlohmann::json to_json(const strategy_plan& plan, bool with_names);

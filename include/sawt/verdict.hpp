@@ -42,6 +42,14 @@ struct verdict {
 
     std::uint64_t excluded = 0;  // ballots of those who came after the moment that the facilitator named
 
+    // The facilitator's choice between options that were tied for the last places. `options` include the chosen ones.
+    struct tie_choice {
+        std::vector<std::string> chosen;
+        std::vector<std::string> among;  // all that were tied, the chosen ones too
+        std::uint32_t places = 0;        // for which they were tied
+    };
+    std::optional<tie_choice> tie_break{};
+
     bool adopts(std::string_view option) const;
 };
 

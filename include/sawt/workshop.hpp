@@ -49,6 +49,9 @@ struct round_result {
 
     // The ids of annulled options; of all options if the round is annulled. Set by shown_content.
     std::vector<std::string> annulled{};
+
+    // The ids of the options that the facilitator's tie-break adopts. Set by shown_content.
+    std::vector<std::string> tie_break{};
 };
 
 // The ballots of one round as they stood at some moment, to be counted while the workshop goes on, on any thread. Never
@@ -135,6 +138,10 @@ struct vote_round {
     mutable std::shared_ptr<const std::set<std::string, std::less<>>> closed_terms;
 
     std::map<std::string, std::string, std::less<>> moved_ideas;  // by term: the category that the facilitator chose
+
+    // The options that the facilitator chose among those tied for the last places. The verdict uses them for as long
+    // as they are tied; reopening the round clears them.
+    std::vector<std::string> tie_break;
 };
 
 // A wording that was changed when people had voted already: they had read the old one.

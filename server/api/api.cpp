@@ -236,8 +236,12 @@ void api::change_keys(const net::request& asked, room_host* host, const answer& 
 
 // The strategy for everybody, without a key: it was on the wall.
 void api::plan(const net::request& asked, room_host* host, const answer& done) {
-    host->query([asked, done](room_queries& room) {
-        auto page = room.plan_page(page_language(asked));
+    exporting::plan_version version{net::query_value(asked.query, "as") == "adopted", "?lang="};
+    version.other_url.append(facts_of(page_language(asked)).code).append(version.as_adopted ? "" : "&as=adopted");
+    if (const auto who = host->identities(); !who->keys().long_code.empty())
+        version.other_url += "&long=" + who->keys().long_code;
+    host->query([asked, done, version](room_queries& room) {
+        auto page = room.plan_page(page_language(asked), version);
         if (!page) return done(error(404, "not-shown", asked));
         net::response r = text_response(std::move(page->html), 200, "text/html; charset=utf-8");
         r.headers.emplace_back("Cache-Control", "no-cache");

@@ -90,8 +90,9 @@ int export_workshop(const log::event_log& from, const export_options& with, cons
                     "a secret vote is open, so this export ends at entry " + std::to_string(upto) +
                         ", before the vote began; export again after it closes");
             },
-            agenda_copy_named(with.as).value(), exporting::csv_delimiter_named(with.delimiter),
-            [&](int percent) { progress.show(percent); }});
+            agenda_copy_named(with.as).value_or(agenda_copy::as_template),
+            exporting::csv_delimiter_named(with.delimiter), [&](int percent) { progress.show(percent); },
+            with.as == "adopted"});
     progress.erase();
     if (!made) return fail_to_create(std::string(kind.name), made.error());
     return deliver(with, [&](std::ostream& to) { return copy(*made, to); });

@@ -23,8 +23,8 @@ void add_export_command(CLI::App& app, int& status) {
     exporting->add_option("--delimiter", exported.delimiter, "For csv: comma, semicolon or tab (default: by --lang)");
     exporting
         ->add_option("--as", exported.as,
-            "For an agenda: template removes options that came from participants, repeat keeps them")
-        ->check(CLI::IsMember({"template", "repeat"}))
+            "For an agenda: template removes options that came from participants, repeat keeps them. For plan and report: adopted leaves out later status and news")
+        ->check(CLI::IsMember({"template", "repeat", "adopted"}))
         ->capture_default_str();
     exporting->add_option("--lang", exported.language, "Language of the export (default: the workshop's first)")
         ->check(CLI::IsMember(sawt::language_codes()));

@@ -25,6 +25,8 @@ std::optional<std::string> export_option_problem(const export_options& with, con
     if (is_of_round && with.item.empty()) return format + " holds the ballots of one vote; name it with --item";
     if (!is_of_round && (!with.item.empty() || with.round != 0))
         return "--item and --round need --format blt, preflib, pabulib or abif";
+    if (with.as == "adopted" && format != "plan" && format != "report")
+        return "--as adopted needs --format plan or report";
     if (with.delimiter.empty()) return std::nullopt;
     if (format != "csv") return "--delimiter needs --format csv";
     if (!exporting::csv_delimiter_named(with.delimiter)) return "--delimiter must be comma, semicolon or tab";

@@ -1,6 +1,7 @@
 #include "server/core/decide.hpp"
 
 #include "server/core/identity.hpp"
+#include "server/record/state/default_eligible.hpp"
 
 #include <sawt/ballot_limits.hpp>
 #include <sawt/canonical.hpp>
@@ -49,6 +50,7 @@ std::string with_ids(const workshop& state, const std::string& body, const std::
         (*what)["id"] = std::move(id);
     }
     if (auto options = what->find("options"); options != what->end() && options->is_array()) number(*options);
+    if (state.has_cards()) default_eligible_to_cards(*what);
     return canonical(*what).value_or(body);
 }
 
@@ -115,7 +117,7 @@ decision decide(const workshop& state, const actor& who, const act_request& aske
     done.by = to_text(who.as);
     const item_state* it = state.find(done.item);
     const bool of_round = done.what == deed::open || done.what == deed::close || done.what == deed::annul ||
-        done.what == deed::restore || done.what == deed::project;
+        done.what == deed::restore || done.what == deed::project || done.what == deed::tiebreak;
     if (of_round && !done.round && it != nullptr && !it->rounds.empty()) done.round = it->now().number;
     if (it != nullptr) turn_into_project_edit(done, *it);
     if (done.what == deed::open && it != nullptr && !it->rounds.empty())

@@ -1,5 +1,6 @@
 #include "server/downloads/downloads.hpp"
 
+#include "server/export/comparison.hpp"
 #include "server/export/csv.hpp"
 #include "server/export/docx/document.hpp"
 #include "server/export/read_me.hpp"
@@ -34,6 +35,8 @@ constexpr std::array kinds{
         "application/vnd.openxmlformats-officedocument.wordprocessingml.document"},
     download_kind{download_format::hand_over, "hand-over", "hand-over.zip", ".zip", "application/zip"},
     download_kind{download_format::agenda, "agenda", "agenda.json", "-agenda.json", "application/json; charset=utf-8"},
+    download_kind{download_format::comparison, "comparison", "comparison.json", "-comparison.json",
+        "application/json; charset=utf-8"},
 };
 
 utc_seconds seconds_now() {
@@ -190,8 +193,9 @@ boost::system::result<platform::file> make_hand_over(
 
 boost::system::result<platform::file> make_illustrated(
     const entry_pass& entries, download_format format, const download_terms& on) {
-    const auto told = minutes_with_images(entries);
+    auto told = minutes_with_images(entries);
     if (!told) return told.error();
+    if (on.as_adopted) exporting::omit_progress(told->strategy);
     if (format == download_format::plan) return make_document(*told, on.language);
     if (format == download_format::hand_over) return make_hand_over(entries, *told, on.signer);
     auto file = platform::file::scratch();
@@ -214,6 +218,9 @@ boost::system::result<platform::file> make_file(
         failed = write_jsonl(entries, on.signer, *file);
     } else if (format == download_format::csv) {
         failed = write_csv(entries, on.delimiter.value_or(exporting::csv_separator(on.language)), *file);
+    } else if (format == download_format::comparison) {
+        file->write(exporting::comparison_json(folded.state()));
+        failed = file->finish();
     } else {
         file->write(agenda_json(folded.state(), on.as).dump(2) + "\n");
         failed = file->finish();
@@ -231,6 +238,7 @@ int replay_share(download_format format) {
         case download_format::jsonl: return 80;
         case download_format::report:
         case download_format::plan:
+        case download_format::comparison:
         case download_format::agenda: break;
     }
     return 99;

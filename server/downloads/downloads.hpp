@@ -20,8 +20,8 @@
 namespace sawt::hall {
 
 // `hand_over` is one archive with all the others, of one and the same moment, the signed checkpoint and the page that
-// checks.
-enum class download_format : std::uint8_t { jsonl, csv, xlsx, report, plan, hand_over, agenda };
+// checks. `comparison` has the results that the page which compares workshops needs if it lacks the library.
+enum class download_format : std::uint8_t { jsonl, csv, xlsx, report, plan, hand_over, agenda, comparison };
 
 struct download_kind {
     download_format format;
@@ -48,6 +48,7 @@ struct download_terms {
     agenda_copy as = agenda_copy::as_template;    // of the agenda
     std::optional<char> delimiter{};              // of the CSV file, in place of the language's
     std::function<void(int percent)> progress{};  // called with rising values, and with 100 once the file is complete
+    bool as_adopted = false;                      // of the report and the Word file: without later status and news
 };
 
 // Blocks.

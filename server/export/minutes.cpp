@@ -146,10 +146,11 @@ std::vector<public_question> public_questions(const question_board& board) {
 }
 
 void name_helpers(const chronicle& of, strategy_plan& plan) {
-    for (plan_objective& objective : plan.objectives)
+    for_each_priority(plan, [&](plan_objective& objective) {
         for (plan_project& project : objective.projects)
             for (std::string& name : project.helpers)
                 if (const auto listed = of.holder_of(card_in_name(name)); !listed.empty()) name = listed;
+    });
 }
 
 }  // namespace
@@ -181,6 +182,11 @@ strategy_record strategy_record_of(const workshop& of, utc_seconds now) {
         for (const vote_round& round : it->rounds)
             if (round.opened != 0 && (told.held == 0 || round.opened_at < told.held)) told.held = round.opened_at;
     return told;
+}
+
+void omit_progress(strategy_record& told) {
+    told.omits_progress = told.plan.is_tracked;
+    told.plan = without_progress(std::move(told.plan));
 }
 
 minutes minutes_of(const chronicle& of, utc_seconds now) {

@@ -94,12 +94,16 @@ struct strategy_record {
     std::uint64_t voters = 0;
     strategy_plan plan;
     branding look{};
-    bool has_cards = false;  // a helper's name is then "#7" for a card without a listed holder
-    std::string language{};  // the workshop's first
-    utc_seconds now = 0;     // decides what is overdue
+    bool has_cards = false;       // a helper's name is then "#7" for a card without a listed holder
+    std::string language{};       // the workshop's first
+    utc_seconds now = 0;          // decides what is overdue
+    bool omits_progress = false;  // some was recorded, and the plan is shown as adopted
 };
 
 strategy_record strategy_record_of(const workshop& of, utc_seconds now);
+
+// Leaves the plan as it was adopted.
+void omit_progress(strategy_record& told);
 
 // 7 for "#7"; 0 for any other name.
 std::uint32_t card_in_name(std::string_view name);

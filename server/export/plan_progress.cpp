@@ -15,6 +15,9 @@ std::vector<const plan_project*> followed_projects(const strategy_plan& plan) {
     for (const plan_objective& objective : plan.objectives)
         for (const plan_project& one : objective.projects)
             if (is_followed(plan, one)) all.push_back(&one);
+    for (const plan_objective& priority : plan.not_adopted)
+        for (const plan_project& one : priority.projects)
+            if (!one.timeline.empty()) all.push_back(&one);
     return all;
 }
 
@@ -137,9 +140,10 @@ strategy_part timeline_part(const voice& in, const strategy_plan& plan) {
 void mark_untranslated(const voice& in, const strategy_plan& plan, std::vector<strategy_part>& parts) {
     std::set<std::string> texts;
     bool has_begun = plan.is_tracked;
-    for (const plan_objective& objective : plan.objectives)
+    for_each_priority(plan, [&](const plan_objective& objective) {
         for (const plan_project& one : objective.projects)
             has_begun = collect_untranslated(one, std::string(in.language()), texts) || has_begun;
+    });
     if (!has_begun) return;
     std::erase_if(texts, [&](const std::string& text) { return !is_in_other_script(in, text); });
     for (strategy_part& part : parts)

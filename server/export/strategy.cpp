@@ -109,12 +109,13 @@ strategy_part objectives(const voice& in, const strategy_plan& plan) {
         }
         strategy_cell lead = cell_or(in, project.lead, words::plan_nobody);
         lead.beneath = project.what;
-        part.table.rows.push_back(
-            {{in.number(++number), ""}, {in.text(one.text), joined(lines_in(in, one.answers), " · ")},
-                {share.empty() ? people_text(in, one) : share, share.empty() ? "" : people_text(in, one)}, lead,
-                step_cell(in, project),
-                cell_or(in, project.cost ? cost_text(in, *project.cost, plan.money) : "", words::plan_to_fill),
-                cell_or(in, project.sign, words::plan_to_fill)});
+        std::vector<std::string> notes = lines_in(in, one.answers);
+        if (!one.tied_with.empty()) notes.emplace_back(in(words::plan_by_tie_break));
+        part.table.rows.push_back({{in.number(++number), ""}, {in.text(one.text), joined(notes, " · ")},
+            {share.empty() ? people_text(in, one) : share, share.empty() ? "" : people_text(in, one)}, lead,
+            step_cell(in, project),
+            cell_or(in, project.cost ? cost_text(in, *project.cost, plan.money) : "", words::plan_to_fill),
+            cell_or(in, project.sign, words::plan_to_fill)});
     }
     return part;
 }
@@ -124,6 +125,28 @@ std::string helpers_text(const voice& in, const plan_project& of, bool with_name
     std::vector<std::string> names;
     for (const std::string& name : of.helpers) names.push_back(isolated(name));
     return with_names ? in(words::pair, many, joined(names, in(words::and_))) : many;
+}
+
+strategy_table project_table(const voice& in, const strategy_plan& plan, const plan_objective& one, bool with_names) {
+    strategy_table table;
+    for (const word head : {words::number_sign, words::plan_activity, words::plan_lead, words::plan_with,
+             words::plan_first_step, words::plan_by, words::plan_cost, words::plan_sign, words::plan_votes})
+        table.heads.emplace_back(in(head));
+    table.widths = {5, 19, 12, 11, 15, 10, 10, 10, 8};
+    for (const plan_project& each : one.projects) {
+        if (each.is_void) continue;
+        std::vector<std::string> beneath;
+        if (each.is_chosen) beneath.emplace_back(in(words::plan_chosen));
+        if (!each.helpers.empty()) beneath.push_back(helpers_text(in, each, with_names));
+        table.rows.push_back({{each.id, ""},
+            {each.what.empty() ? std::string(in(words::plan_to_fill)) : each.what, joined(beneath, " · "),
+                each.what.empty()},
+            cell_or(in, each.lead, words::plan_nobody), cell_or(in, each.with, words::plan_nobody),
+            cell_or(in, each.step, words::plan_to_fill), cell_or(in, due_text(in, each.by), words::plan_to_fill),
+            cell_or(in, each.cost ? cost_text(in, *each.cost, plan.money) : "", words::plan_to_fill),
+            cell_or(in, each.sign, words::plan_to_fill), {each.votes > 0 ? in.number(each.votes) : "", ""}});
+    }
+    return table;
 }
 
 // Why it is an objective, and what is to be done for it.
@@ -140,28 +163,19 @@ strategy_part objective(
     if (one.ideas > 0) why.push_back(in(words::plan_ideas, rational(one.ideas)));
     if (!one.answers.empty()) why.push_back(in(words::plan_answers, joined(lines_in(in, one.answers), " · ")));
     if (!why.empty()) part.paragraphs.push_back(joined(why, " · "));
+    if (!one.tied_with.empty()) part.paragraphs.push_back(tie_break_text(in, one));
     if (leading(one) == nullptr) {
         part.paragraphs.emplace_back(in(words::plan_no_project));
         return part;
     }
-    for (const word head : {words::number_sign, words::plan_activity, words::plan_lead, words::plan_with,
-             words::plan_first_step, words::plan_by, words::plan_cost, words::plan_sign, words::plan_votes})
-        part.table.heads.emplace_back(in(head));
-    part.table.widths = {5, 19, 12, 11, 15, 10, 10, 10, 8};
-    for (const plan_project& each : one.projects) {
-        if (each.is_void) continue;
-        std::vector<std::string> beneath;
-        if (each.is_chosen) beneath.emplace_back(in(words::plan_chosen));
-        if (!each.helpers.empty()) beneath.push_back(helpers_text(in, each, with_names));
-        part.table.rows.push_back({{each.id, ""},
-            {each.what.empty() ? std::string(in(words::plan_to_fill)) : each.what, joined(beneath, " · "),
-                each.what.empty()},
-            cell_or(in, each.lead, words::plan_nobody), cell_or(in, each.with, words::plan_nobody),
-            cell_or(in, each.step, words::plan_to_fill), cell_or(in, due_text(in, each.by), words::plan_to_fill),
-            cell_or(in, each.cost ? cost_text(in, *each.cost, plan.money) : "", words::plan_to_fill),
-            cell_or(in, each.sign, words::plan_to_fill), {each.votes > 0 ? in.number(each.votes) : "", ""}});
-    }
+    part.table = project_table(in, plan, one, with_names);
     return part;
+}
+
+// What a working group wrote for a priority that was not adopted.
+strategy_part not_adopted_part(const voice& in, const strategy_plan& plan, const plan_objective& one, bool with_names) {
+    return {in(words::plan_not_adopted, isolated(in.text(one.text))), {std::string(in(words::plan_not_adopted_is))},
+        project_table(in, plan, one, with_names), {}};
 }
 
 strategy_part asked(const voice& in, const strategy_plan& plan) {
@@ -195,16 +209,17 @@ std::string loose_end(const voice& in, const plan_loose_end& end) {
 }
 
 void label_cards(const voice& in, strategy_plan& plan) {
-    for (plan_objective& objective : plan.objectives)
+    for_each_priority(plan, [&](plan_objective& objective) {
         for (plan_project& project : objective.projects)
             for (std::string& name : project.helpers)
                 if (const std::uint32_t card = card_in_name(name); card != 0) name = voter_label(in, "", card);
+    });
 }
 
 }  // namespace
 
 strategy_plan translated(const voice& in, strategy_plan plan) {
-    for (plan_objective& objective : plan.objectives)
+    for_each_priority(plan, [&](plan_objective& objective) {
         for (plan_project& one : objective.projects)
             for (const auto& [question, text] : free_answers(one)) {
                 const auto& by_language = one.translations[question];
@@ -215,6 +230,7 @@ strategy_plan translated(const voice& in, strategy_plan plan) {
                         if (end.text == local_text{{{"", one.what}}}) end.text = {{{"", found->second}}};
                 *text = found->second;
             }
+    });
     return plan;
 }
 
@@ -224,6 +240,10 @@ std::string due_text(const voice& in, std::string_view by) {
     std::string text(dates_of(*find_language(in.language())).months.at(month));
     if (by.size() == 10) text = in.digits(std::to_string((by[8] - '0') * 10 + by[9] - '0')) + " " + text;
     return text + " " + in.digits(by.substr(0, 4));
+}
+
+std::string tie_break_text(const voice& in, const plan_objective& of) {
+    return of.tied_with.empty() ? "" : in(words::plan_tie_break, joined(lines_in(in, of.tied_with), in(words::and_)));
 }
 
 std::string cost_text(const voice& in, const cost_band& cost, const std::string& money) {
@@ -256,6 +276,11 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
     std::uint64_t number = 0;
     for (const plan_objective& one : plan.objectives)
         all.parts.push_back(objective(in, plan, one, ++number, with_names));
+    for (const plan_objective& one : plan.not_adopted) all.parts.push_back(not_adopted_part(in, plan, one, with_names));
+    if (told.omits_progress) {
+        auto& first = all.parts.front().paragraphs;
+        first.emplace(first.begin(), in(words::plan_as_adopted_is));
+    }
     if (strategy_part part = timeline_part(in, plan); !part.table.rows.empty()) all.parts.push_back(std::move(part));
     if (in.language() != told.language) mark_untranslated(in, told.plan, all.parts);
     if (strategy_part part = asked(in, plan); !part.points.empty()) all.parts.push_back(std::move(part));
@@ -267,6 +292,16 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
     if (all.signatures.empty()) all.signatures.assign(3, std::string(in(words::sign_here)));
     all.proof =
         plan.check.empty() ? in(words::plan_proof, told.code) : in(words::plan_proof_code, told.code, plan.check);
+    return all;
+}
+
+strategy public_strategy(const voice& in, strategy_record told, const plan_version& version) {
+    const bool has_progress = told.plan.is_tracked;
+    if (version.as_adopted) omit_progress(told);
+    strategy all = strategy_of(in, told, false);
+    if (has_progress)
+        all.other_version = {std::string(in(version.as_adopted ? words::plan_show_progress : words::plan_show_adopted)),
+            version.other_url};
     return all;
 }
 

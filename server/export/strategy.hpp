@@ -48,6 +48,11 @@ struct strategy_part {
     std::vector<status_total> totals{};
 };
 
+struct strategy_link {
+    std::string text;  // "" for no link
+    std::string url;
+};
+
 struct strategy {
     std::string host;  // who invited; "" where nobody said it
     host_logo logo;
@@ -62,11 +67,21 @@ struct strategy {
     std::string proof;                    // how anybody can check it
     std::string code{};                   // of the workshop
     std::vector<document_image> logos{};
-    std::string accent{};  // as in the agenda
+    std::string accent{};           // as in the agenda
+    strategy_link other_version{};  // of the public page: with progress, or as adopted
+};
+
+// Which of its two versions the public page shows, and where the other one is.
+struct plan_version {
+    bool as_adopted = false;
+    std::string other_url;
 };
 
 // Who helps is told by name to those who will call them, and as a number where everybody reads.
 strategy strategy_of(const voice& in, const strategy_record& told, bool with_names);
+
+// The same for the public page, without names.
+strategy public_strategy(const voice& in, strategy_record told, const plan_version& version);
 
 // The same as a paper that stands alone: with what the room also said, and how each vote was decided.
 strategy strategy_of(const voice& in, const minutes& told);
@@ -82,6 +97,9 @@ template <class Project> auto free_answers(Project& of) {
 
 // A month or a day as people write it: "January 2027", "15 February 2027".
 std::string due_text(const voice& in, std::string_view by);
+
+// Why a tied option is an objective; "" unless the facilitator's tie-break adopted it.
+std::string tie_break_text(const voice& in, const plan_objective& of);
 
 // "10,000 to 50,000 EUR"
 std::string cost_text(const voice& in, const cost_band& cost, const std::string& money);

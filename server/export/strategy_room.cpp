@@ -36,6 +36,14 @@ project_answers original_texts(const voice& in, const plan_project& project, con
     return texts;
 }
 
+std::vector<const plan_project*> all_projects(const strategy_plan& plan) {
+    std::vector<const plan_project*> all;
+    for_each_priority(plan, [&](const plan_objective& priority) {
+        for (const plan_project& one : priority.projects) all.push_back(&one);
+    });
+    return all;
+}
+
 // What the tables themselves wrote, wherever this document shows a correction or a translation instead.
 strategy_part original_wording(const voice& in, const minutes& told) {
     strategy_part part{std::string(in(words::plan_original)), {}, {}, {}};
@@ -46,15 +54,15 @@ strategy_part original_wording(const voice& in, const minutes& told) {
         {"with", words::plan_with}, {"step", words::plan_first_step}, {"by", words::plan_by},
         {"cost", words::plan_cost}, {"sign", words::plan_sign}};
     const strategy_plan &plan = told.strategy.plan, shown = translated(in, plan);
-    for (std::size_t i = 0; i < plan.objectives.size(); ++i)
-        for (std::size_t k = 0; k < plan.objectives[i].projects.size(); ++k) {
-            const plan_project& one = plan.objectives[i].projects[k];
-            project_answers now = answer_texts(in, shown.objectives[i].projects[k], plan.money);
-            for (const auto& [question, text] : original_texts(in, one, plan.money))
-                if (!text.empty() && text != now[question])
-                    part.table.rows.push_back(
-                        {{one.id, ""}, {std::string(in(questions.at(question))), ""}, {text, ""}, {now[question], ""}});
-        }
+    const auto as_written = all_projects(plan), as_shown = all_projects(shown);
+    for (std::size_t i = 0; i < as_written.size(); ++i) {
+        const plan_project& one = *as_written[i];
+        project_answers now = answer_texts(in, *as_shown[i], plan.money);
+        for (const auto& [question, text] : original_texts(in, one, plan.money))
+            if (!text.empty() && text != now[question])
+                part.table.rows.push_back(
+                    {{one.id, ""}, {std::string(in(questions.at(question))), ""}, {text, ""}, {now[question], ""}});
+    }
     return part;
 }
 

@@ -29,17 +29,18 @@ nlohmann::json inclusion(const merkle_tree& of, entry_number entry, const note_s
 
 }  // namespace
 
-std::optional<exporting::report> room_queries::plan_page(language in) {
+std::optional<exporting::report> room_queries::plan_page(language in, const exporting::plan_version& version) {
     const workshop& of = state();
     if (!of.stage().has_told_plan) return std::nullopt;
     const std::string language = exporting::report_language(of.plan(), facts_of(in).code);
-    kept_plan& last = plans_[language];
+    kept_plan& last = plans_[language + version.other_url];
     const exporting::voice says(language, of.plan().rules.digits == "arab", &platform::local_offset);
     // The system's calendar, as in downloads.
     const auto now =
         std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now().time_since_epoch()).count();
     if (std::string day = exporting::local_day(says, now); last.entry != of.last() || last.day != day) {
-        const exporting::strategy told = exporting::strategy_of(says, exporting::strategy_record_of(of, now), false);
+        const exporting::strategy told =
+            exporting::public_strategy(says, exporting::strategy_record_of(of, now), version);
         last = {of.last(), exporting::strategy_page(says, told, fonts), std::move(day)};
     }
     return last.page;

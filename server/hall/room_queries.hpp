@@ -2,7 +2,7 @@
 // core, through room_host::query.
 #pragma once
 
-#include "server/export/html/report.hpp"
+#include "server/export/strategy.hpp"
 #include "server/hall/first_pages.hpp"
 #include "server/room/room.hpp"
 
@@ -31,7 +31,7 @@ public:
 
     // The strategy as a page for everybody; nothing before it was on the wall. A hall opens it at the same moment,
     // so it is made once for each entry and day.
-    std::optional<exporting::report> plan_page(language in);
+    std::optional<exporting::report> plan_page(language in, const exporting::plan_version& version);
 
     // All who have no key get the same text, which is made anew after an act, and else twice a second at most.
     const told_results& public_results();
@@ -58,7 +58,7 @@ private:
 
     room::room& room_;
     const note_signer& signer_;
-    std::map<std::string, kept_plan> plans_;  // by language
+    std::map<std::string, kept_plan> plans_;  // by language and version
     first_pages pages_;
     told_results onlookers_;
     entry_number onlookers_act_ = 0;

@@ -50,7 +50,7 @@ void broadcaster::tell_change(const event& what, const applied& did, std::int64_
     if (const auto* last = std::get_if<ballot_opened>(&what); last != nullptr && did.opened)
         moved_.emplace(last->item, last->round);
     if ((did.done == deed::annul || did.done == deed::restore || did.done == deed::exclude ||
-            did.done == deed::project) &&
+            did.done == deed::project || did.done == deed::tiebreak) &&
         done->round)
         moved_.emplace(done->item, *done->round);
 }

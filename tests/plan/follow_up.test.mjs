@@ -50,6 +50,26 @@ async function wordTable(lang, heading) {
   return rows;
 }
 
+test('page, report, Word file and command line give the plan as adopted, without status and news', async () => {
+  const { code, folder } = day.running,
+    current = await planPage('en'),
+    [, link] = current.match(/class="other-version"><a href="([^"]*)"/),
+    adopted = await day.running.get(`/plan/${code}${link.replaceAll('&amp;', '&')}`),
+    exported = (...words) => ran(['export', code, '--data', folder, '--lang', 'en', '--as', 'adopted', ...words]);
+  assert.match(adopted, /<a href="\?lang=en">Show the plan with its progress/);
+  assert.equal(await planPage('en'), current);
+  for (const text of [
+    adopted,
+    String(await day.file('report.html?lang=en&as=adopted')),
+    String(unzipped(await day.file('plan.docx?lang=en&as=adopted')).get('word/document.xml')),
+    (await exported('--format', 'report')).text,
+  ].map(textOf)) {
+    assert.ok(text.includes('This is the plan as it was adopted') && text.includes(written[1][0].step));
+    assert.doesNotMatch(text, new RegExp(`In progress|Overdue|${news.other}`));
+  }
+  assert.match((await exported('--format', 'csv')).said, /--as adopted needs --format plan or report/);
+});
+
 test('a year later, page, report, ZIP, Word file and workbook agree on statuses, overdue projects and the timeline', async () => {
   assert.doesNotMatch(untracked, /<span data-status/, 'corrections alone do not start the tracking');
   const zip = unzipped(await day.file('hand-over.zip')),

@@ -8,7 +8,7 @@
 //   [data-item], [data-round] on a round's card, as on the records page; [data-why] on a line of what was refused
 //   [data-act]      choose, language, theme; input[type=file], input[name=code], input[name=key]
 // With #compare it compares several logs instead. [data-view] is then empty, busy or done, and there are:
-//   [data-source]   on each file, with [data-state]: busy, proven, unproven, excluded; input[name=anchor]
+//   [data-source]   on each file, with [data-state]: busy, proven, unproven, served, excluded; input[name=anchor]
 //   [data-compare]  excluded, workshops, themes, projects
 
 import { words } from '#words/core+result+sheet+pages+costs+plan+records+check';
@@ -167,5 +167,5 @@ function draw() {
 }
 
 window.addEventListener('hashchange', draw);
-if (location.hash === '#compare') receiveFromOpener(comparison.add);
+if (location.hash === '#compare') void receiveFromOpener(comparison.add, comparison.hasLibrary);
 draw();

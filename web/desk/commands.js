@@ -9,7 +9,7 @@ import { isSealed } from '../shared/secrecy.js';
 import { randomId } from '../shared/random_id.js';
 import { itemsInOrder } from '../shared/store.js';
 import { createBegun } from './editor/begun.js';
-import { ballotOf, beginCarry, carriesNext, isCut, needsCosts } from './ideas/carry.js';
+import { ballotOf, beginCarry, carriesNext, isCut, needsCosts, tieBreakOf } from './ideas/carry.js';
 import { mergesNext } from './ideas/merge_step.js';
 import { isWaitingForOptions, neighbour, nextStep, turned } from './state/steps.js';
 import {
@@ -158,12 +158,15 @@ export function createCommands(desk, dialogs) {
   /** Puts it on the ballot and the ballot on the stage, where it waits to be opened. */
   async function takeCarry() {
     const { carry: asked } = desk.ui;
-    if (!asked || isCut(desk.state, asked) || desk.pending('replace') || desk.pending('add')) return;
+    if (!asked || isCut(desk.state, asked) || ['replace', 'add', 'tiebreak'].some((name) => desk.pending(name))) return;
     const { what, wrong } = ballotOf(desk.state, asked, `vote-${randomId().slice(0, 8)}`, desk.i18n.pick),
       id = String(what.id);
     if (wrong.length > 0) return desk.change({ carry: { ...asked, meant: true, tried: asked.tried + 1 } });
     const is_new = !desk.state.items[asked.into],
       begun = begunCarry(desk.state.items[asked.item]);
+    const options = tieBreakOf(desk.state, asked, desk.i18n.pick);
+    if (options && !(await desk.perform({ do: 'tiebreak', item: asked.item, round: asked.round, options })).done)
+      return;
     if (needsCosts(desk.state, asked)) {
       begun.forget(); // the vote's own form keeps it from here on
       return dialogs.costs(what, is_new ? asked.item : null);

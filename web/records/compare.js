@@ -75,6 +75,9 @@ function differencesOf(item, round, counted, shown) {
   same('hands', channels?.hands ?? 0, shown.channels?.hands ?? 0);
   same('tablet', channels?.tablet ?? 0, shown.channels?.tablet ?? 0);
   same('check', round.check, shown.check);
+  // A tie-break in the log lapses when the tie does, but a result can have none that the log lacks.
+  const chosen = shown.result?.decision?.tie_break?.options;
+  if (chosen) same('tie', sorted(round.tie_break ?? []), sorted(chosen));
   if (counted && shown.result) compareResult(counted, shown.result, {}, same);
   for (const group of counted ? (shown.groups ?? []) : []) {
     const part = countRound(item, round, group.merged ?? [group.id === 'none' ? '' : group.id]);

@@ -51,12 +51,13 @@ export function createDownloads({ code, key, i18n }) {
       const got = await request(name);
       return typeof got === 'string' ? { ok: false, problem: got } : { ok: true, text: await got.text() };
     },
-    /** @param {Format} format @param {boolean} open a round is open just now @param {Report} [report] @returns {Promise<string>} what went wrong, or nothing */
-    async save(format, open, report) {
-      const { address: addressIn, ending } = FILES[format];
-      const got = await request(addressIn(i18n.lang), report);
+    /** @param {Format} format @param {boolean} open a round is open just now @param {Report} [report] @param {boolean} [as_adopted] the plan, where the file has it, without later status and news @returns {Promise<string>} what went wrong, or nothing */
+    async save(format, open, report, as_adopted = false) {
+      const { address: addressIn, ending } = FILES[format],
+        omits_progress = as_adopted && (format === 'report' || format === 'plan');
+      const got = await request(addressIn(i18n.lang) + (omits_progress ? '&as=adopted' : ''), report);
       if (typeof got === 'string') return got;
-      saveFile(got, fileName(code, ending, open, new Date()));
+      saveFile(got, fileName(code, omits_progress ? `adopted.${ending}` : ending, open, new Date()));
       return '';
     },
     /** @param {string} format @param {string} item @param {number} round @returns {Promise<string>} what went wrong, or nothing */

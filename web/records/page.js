@@ -53,6 +53,8 @@ export function createPage({ i18n, theme, downloads, checker }) {
   /** @type {WeakMap<Element, ReturnType<typeof createRoundCard>>} */
   const cards = new WeakMap();
 
+  const as_adopted = el('input', { type: 'checkbox', 'data-act': 'as-adopted' }),
+    adopted_choice = el('label', { class: 'take-adopted' }, as_adopted, i18n.t('file_as_adopted'));
   const root = el(
     'div',
     { class: 'records' },
@@ -93,6 +95,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
           file('agenda'),
           checkFile(),
         ),
+        adopted_choice,
         open_note,
         failed,
       ),
@@ -112,7 +115,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
   function file(format) {
     return fileButton(i18n, format, async (report) => {
       setText(failed, '');
-      setText(failed, await downloads.save(format, anyOpen(), report));
+      setText(failed, await downloads.save(format, anyOpen(), report, as_adopted.checked));
     });
   }
 
@@ -164,6 +167,11 @@ export function createPage({ i18n, theme, downloads, checker }) {
         }),
       );
       setText(open_note, i18n.t(itemsInOrder(state).some(isSealed) ? 'open_note_secret' : 'open_note'));
+      const projects = Object.values(state.projects).flatMap((round) => Object.values(round));
+      setShown(
+        adopted_choice,
+        projects.some(({ timeline }) => timeline?.length),
+      );
       setShown(open_note, anyOpen());
       verdict.update(state);
       const items = itemsInOrder(state).filter((item) => item.kind === 'vote');

@@ -31,6 +31,7 @@ const NAME_BYTES_MAX = 320;
  * @property {string} [check] code of the log's tree right after the line that closed it
  * @property {T} [void] why the round does not stand; it is counted all the same
  * @property {Record<string, T>} void_options why single options of it do not
+ * @property {string[]} [tie_break] the tied options that the facilitator chose
  * @property {Set<string>} excluded voters who came after the moment that the facilitator chose
  * @property {Set<string>} on_tablet voters whose last ballot came from the tablet that goes round
  * @property {Map<string, number>} corrected the entry of the facilitator's last correction, by project

@@ -63,6 +63,7 @@ export function act(book, context, entry, code) {
       updateEligible(context, item);
       if (!book.settled.has(item.id)) book.settled.set(item.id, item.secrecy);
       delete round.check;
+      delete round.tie_break;
       return null;
     case 'close':
       if (entry.round !== undefined && entry.round !== round.round) return 'wrong-round';
@@ -94,6 +95,8 @@ export function act(book, context, entry, code) {
       return item.kind === 'vote' ? exclude(item, entry) : 'not-a-vote';
     case 'stands':
       return item.kind === 'vote' ? stand(item, entry) : 'not-a-vote';
+    case 'tiebreak':
+      return item.kind === 'vote' ? breakTie(item, entry) : 'not-a-vote';
     case 'hands':
       if (item.kind !== 'vote') return 'not-a-vote';
       return context.has_cards ? 'bad-act' : raise(item, round, entry);
@@ -176,6 +179,24 @@ function stand(item, entry) {
   if (standing(item)?.round === wanted && (named === undefined || before?.round !== wanted)) return null;
   item.named = named;
   return 'bad-act';
+}
+
+/**
+ * The facilitator chooses between tied options, or withdraws that choice. Who is tied is known only for methods that are recounted here.
+ * @param {Item} item @param {{round?: number, options?: string[]}} entry
+ */
+function breakTie(item, { round: number = item.rounds.length, options = [] }) {
+  const round = item.rounds[number - 1];
+  if (round?.status !== 'closed' || isOpening(round)) return 'bad-act';
+  if (options.length === 0 ? !round.tie_break?.length : round.void !== undefined) return 'bad-act';
+  const counted = countRound(item, round),
+    tied = counted ? (counted.tie?.options ?? []) : item.options.map(({ id }) => id),
+    vacated = Object.keys(round.void_options).length;
+  if (new Set(options).size < options.length || options.length > (counted?.tie?.seats ?? Infinity) + vacated)
+    return 'bad-act';
+  if (options.some((id) => !tied.includes(id) || round.void_options[id] !== undefined)) return 'bad-act';
+  round.tie_break = options;
+  return null;
 }
 
 /** So many hands for an option, in place of what was said of it before. @param {Item} item @param {Round} round @param {any} entry */
@@ -271,6 +292,8 @@ const weighed = (own, weights) => (Object.keys(weights).length > 0 ? { group_wei
 /** A parameter that is null counts as absent, but null weights still replace those of the groups. @param {Record<string, any>} params */
 function ownParams(params) {
   const given = Object.fromEntries(Object.entries(params).filter(([, value]) => value !== null));
+  // Only a workshop with voting cards accepts a quorum without `eligible`.
+  if (given.quorum !== undefined) given.eligible ??= 'cards';
   return params.group_weights === null ? { ...given, group_weights: {} } : given;
 }
 

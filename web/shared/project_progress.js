@@ -25,3 +25,6 @@ export function latestNews({ timeline = [] }, lang) {
   if (!step?.news) return null;
   return { text: step.translations?.[lang] ?? step.news, date: localDay(step.at) };
 }
+
+/** Whether the projector shows the plan as it was adopted, without its progress. @param {{view?: string, face?: string}} stage */
+export const showsAsAdopted = ({ view, face }) => view === 'plan' && face === 'adopted';

@@ -133,7 +133,7 @@ export const BYE = 'bye';
  * @property {boolean} frozen
  * @property {string} [option] of what tables wrote, the one project that is on the wall
  * @property {number} [page] of a long list, or the step of a count, to which somebody turned
- * @property {'picture'|'table'|'working'|'explained'} [face] of a result
+ * @property {'picture'|'table'|'working'|'explained'} [face] of a result; for that of the plan, see showsAsAdopted
  * @property {'ranked'|'paper'} [order] of a result
  * @property {Lang} [lang] the first of the workshop unless said
  * @property {'light'|'dark'} [theme]
@@ -180,6 +180,7 @@ export const BYE = 'bye';
  * @property {string} [best]
  * @property {string} [of]
  * @property {PartedTie[]} [ties]
+ * @property {{options: string[], among: string[], places: number}} [tie_break] the facilitator's choice between tied options
  */
 /** @typedef {{say:string, [place:string]:any}} Said a text of the words `sheet`; a place takes a number, {text:T} or {options:string[]} */
 /** @typedef {null|Wire|{share:Wire}|{from:Wire, to:Wire, share?:boolean}|{text:T}|Said} Cell nothing is no number, which is not 0 */
@@ -238,7 +239,7 @@ export const BYE = 'bye';
 /** @typedef {{reason:string, retry_ms:number|null, text:string}} Bye */
 /** @typedef {{above:number, upto?:number}} Cost */
 /** @typedef {Omit<Project, 'cost'> & {item:string, id:string, table:string, cost?:Cost, void?:boolean, chosen?:boolean, votes?:number, helpers?:number, translations?:Translations, status?:ProjectStatus, timeline?:ProjectUpdate[]}} PlanProject */
-/** @typedef {{option:string, text:T, share?:Wire, people?:number, ideas?:number, answers?:T[], void?:T, projects:PlanProject[]}} Objective */
+/** @typedef {{option:string, text:T, share?:Wire, people?:number, ideas?:number, answers?:T[], void?:T, tied_with?:T[], projects:PlanProject[]}} Objective */
 /** @typedef {{is:string, text:T}} LooseEnd what tomorrow's calls are about */
-/** @typedef {{item:string, round:number, check?:string, ballots:number, voters:number, money?:string, cost?:Cost, uncosted?:number, costed?:number, covers?:'chosen'|'all', equal?:T, tracked?:boolean, objectives:Objective[], open:LooseEnd[]}} Plan the strategy, followed back from the log */
+/** @typedef {{item:string, round:number, check?:string, ballots:number, voters:number, money?:string, cost?:Cost, uncosted?:number, costed?:number, covers?:'chosen'|'all', equal?:T, tracked?:boolean, objectives:Objective[], not_adopted?:Objective[], open:LooseEnd[]}} Plan the strategy, followed back from the log */
 /** @typedef {{type:string, [member:string]:any}} Message */

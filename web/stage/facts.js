@@ -11,15 +11,23 @@ import { compare, rational } from '../shared/numbers.js';
 /** @typedef {import('../shared/wire.js').Result} Result */
 /** @typedef {{key: string, label: string, value: string, code?: boolean, alarm?: boolean}} Fact */
 
+/**
+ * A result's `quorum_met` is also true where no quorum was set. A vote that missed its quorum says so in its verdict.
+ * @param {Item | null} item @param {Result} result @returns {boolean | undefined} whether it was reached, if that is to be announced
+ */
+export function quorumOf(item, { turnout, decision }) {
+  if (!item?.params?.quorum || decision?.is === 'no-quorum') return undefined;
+  return /** @type {{quorum_met?: boolean}} */ (turnout).quorum_met;
+}
+
 /** @param {Wall} wall */
 export function createFacts({ i18n }) {
   const root = el('dl', { class: 'facts' });
 
   /** @param {Scene} scene @param {Result} result @returns {Fact[]} */
-  function factsOf(scene, { turnout, decision }) {
-    // A vote that failed for want of voters says so in its verdict.
-    const quorum =
-      decision?.is === 'no-quorum' ? undefined : /** @type {{quorum_met?: boolean}} */ (turnout).quorum_met;
+  function factsOf(scene, result) {
+    const { turnout, decision } = result,
+      quorum = quorumOf(scene.item, result);
     /** @type {(Fact|null)[]} */
     const facts = [
       quorum === undefined

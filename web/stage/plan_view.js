@@ -4,6 +4,7 @@
 import { dateText } from '../shared/answers.js';
 import { el, keyed, setAttr, setClass, setShown, setText, setVar, setWords } from '../shared/dom.js';
 import { createLogos } from '../shared/logos.js';
+import { showsAsAdopted } from '../shared/project_progress.js';
 import { showSampleLabel } from '../shared/sample_label.js';
 import { dealtOn } from './cards_fit.js';
 import { unit } from './fit.js';
@@ -11,7 +12,7 @@ import { percentOf } from './pictures/told.js';
 import { createChosenCards } from './plan/chosen_cards.js';
 import { createPlanLink } from './plan/link.js';
 import { createProgress } from './plan/progress.js';
-import { totalOf, translated } from './plan/summary.js';
+import { asAdopted, totalOf, translated } from './plan/summary.js';
 
 /** @typedef {import('./stage.js').Wall} Wall */
 /** @typedef {import('../shared/store.js').State} State */
@@ -60,24 +61,28 @@ export function createPlanView({ i18n, pager, plan, now }) {
     el('footer', { class: 'results-foot base-line' }, el('p', { class: 'plan-total' }, sum, ' ', gap), page),
   );
   let drawn = '',
-    pages = [0, 0];
+    pages = [0, 0],
+    shows_progress = false;
 
   /** @param {Plan} told */
-  function draw({ objectives, open: all }) {
-    const projects = objectives.flatMap((objective) => objective.projects);
+  function draw({ objectives, not_adopted = [], open: all, tracked = false }) {
+    shows_progress = tracked;
+    const priorities = [...objectives, ...not_adopted];
+    const projects = priorities.flatMap((objective) => objective.projects);
     const open = all
-      .filter(({ is }) => is !== 'no-project') // which stands under the objective
+      .filter(({ is }) => is !== 'no-project' && is !== 'no-objective') // both are shown under their priority
       .map((point) => {
         const name = projects.find(({ what }) => what === point.text)?.translations?.what?.[i18n.lang];
         return name ? { ...point, text: name } : point;
       });
-    const rows = objectives.map((objective, at) => ({ key: `objective ${objective.option}`, objective, at }));
+    const rows = priorities.map((objective, at) => ({ key: `objective ${objective.option}`, objective, at }));
     keyed(
       list,
       open.length > 0 ? [...rows, { key: 'open', objective: null, at: 0 }] : rows,
       ({ key }) => key,
       ({ objective }) => (objective ? createObjective(objective) : createOpen()),
-      (node, { objective, at }) => (objective ? drawObjective(node, objective, at + 1) : drawOpen(node, open)),
+      (node, { objective, at }) =>
+        objective ? drawObjective(node, objective, at < objectives.length ? at + 1 : null) : drawOpen(node, open),
     );
   }
 
@@ -95,16 +100,22 @@ export function createPlanView({ i18n, pager, plan, now }) {
       el('p', { class: 'objective-none' }),
     );
 
-  /** @param {Element} node @param {Objective} objective @param {number} number */
-  function drawObjective(node, { text, share, people, projects, void: annulled }, number) {
+  /** @param {Element} node @param {Objective} objective @param {number | null} number null for a priority that was not adopted */
+  function drawObjective(node, { text, share, people, projects, tied_with, void: annulled }, number) {
     const [head, all, nothing] = node.children,
       [words, support] = head.children[1].children;
     const kept = projects.filter((project) => !project.void);
-    setText(head.children[0], i18n.number(number));
+    setText(head.children[0], number === null ? '–' : i18n.number(number));
+    setAttr(node, 'data-not-adopted', number === null);
     setWords(words, i18n.pick(text));
     setText(
       support,
-      [share ? percentOf(i18n, share, 1) : '', people ? i18n.t('plan_people', { n: people }) : '']
+      [
+        share ? percentOf(i18n, share, 1) : '',
+        people ? i18n.t('plan_people', { n: people }) : '',
+        tied_with ? i18n.t('plan_by_tie_break') : '',
+        number === null ? i18n.t('plan_not_adopted') : '',
+      ]
         .filter(Boolean)
         .join(' · '),
     );
@@ -121,7 +132,7 @@ export function createPlanView({ i18n, pager, plan, now }) {
       kept,
       ({ id, item }) => `${item}/${id}`,
       createProject,
-      (row, project) => drawProject(row, translated(project, i18n.lang)),
+      (row, project) => drawProject(row, translated(project, i18n.lang), number !== null),
     );
   }
 
@@ -153,8 +164,8 @@ export function createPlanView({ i18n, pager, plan, now }) {
       el('p', { class: 'project-line' }),
     );
 
-  /** @param {Element} node @param {PlanProject} project */
-  function drawProject(node, project) {
+  /** @param {Element} node @param {PlanProject} project @param {boolean} is_objective whether its priority is one */
+  function drawProject(node, project, is_objective) {
     const [what, line, progress] = node.children;
     setAttr(node, 'data-chosen', project.chosen);
     setText(what.children[0], project.what ?? i18n.t('table_n', { n: project.table }));
@@ -162,7 +173,7 @@ export function createPlanView({ i18n, pager, plan, now }) {
     setText(what.children[1], project.chosen ? i18n.t('plan_selected') : '');
     setText(line, planLine(i18n, project).join(' · '));
     progress?.remove();
-    if (plan()?.tracked) node.append(createProgress(i18n, project, now()));
+    if (shows_progress && (is_objective || project.status)) node.append(createProgress(i18n, project, now()));
   }
 
   /** Where columns begin at this size; none where an objective is higher than one. @param {number} size @param {number} across */
@@ -206,9 +217,11 @@ export function createPlanView({ i18n, pager, plan, now }) {
     root,
     /** @param {import('./scene.js').Scene} _scene @param {State} state @param {boolean} refit */
     update(_scene, state, refit) {
-      const told = plan(),
+      const current = plan(),
         { workshop } = state;
-      if (!workshop || !told) return;
+      if (!workshop || !current) return;
+      const omits_progress = current.tracked === true && showsAsAdopted(state.stage),
+        told = omits_progress ? asAdopted(current) : current;
       const today = new Date(now()).toISOString().slice(0, 10), // a project becomes overdue at midnight
         content = JSON.stringify([told, i18n.lang, i18n.digits, today]),
         changed = content !== drawn;
@@ -218,7 +231,7 @@ export function createPlanView({ i18n, pager, plan, now }) {
       setWords(workshop_title, i18n.pick(workshop.title));
       setShown(none, told.objectives.length === 0);
       setText(none, i18n.t('plan_none'));
-      setText(title, i18n.t('plan'));
+      setText(title, i18n.t(omits_progress ? 'plan_as_adopted' : 'plan'));
       const total = totalOf(i18n, told);
       setText(sum, total.sum);
       setText(gap, total.gap);

@@ -3,11 +3,23 @@
 
 import { channelWords } from '../shared/channels.js';
 import { el, setAttr, setShown, setText, setVar } from '../shared/dom.js';
+import { electorateOf } from '../shared/electorate.js';
 import { percentOf } from './pictures/told.js';
 import { turnoutKey, turnoutOf } from './scene.js';
 
 /** @typedef {import('./stage.js').Wall} Wall */
 /** @typedef {import('./scene.js').Scene} Scene */
+
+/**
+ * The two numbers, and the key of their sentence. A vote with a fixed electorate has the same total while it is open and after the close.
+ * @param {Scene} scene @param {import('../shared/store.js').State} state
+ */
+export function shownTurnout(scene, state) {
+  const { voted, voters } = turnoutOf(scene, state.room),
+    entitled = scene.item && scene.status === 'open' ? electorateOf(state, scene.item) : null;
+  if (entitled === null) return { voted, voters, key: turnoutKey(scene) };
+  return { voted, voters: Math.max(voted, entitled), key: turnoutKey({ ...scene, status: 'closed' }) };
+}
 
 /** @param {Wall} wall @param {'hero'|'side'} size */
 export function createTurnout({ i18n }, size) {
@@ -32,12 +44,12 @@ export function createTurnout({ i18n }, size) {
     root,
     /** @param {Scene} scene @param {import('../shared/store.js').State} state @param {number} came ballots since the freeze */
     update(scene, state, came) {
-      const { voted, voters } = turnoutOf(scene, state.room);
+      const { voted, voters, key } = shownTurnout(scene, state);
       const is_open = scene.status === 'open',
         nobody = is_open && voters === 0;
       setText(number, nobody ? '' : i18n.number(voted));
       const final = scene.view === 'closed' && voters > 0;
-      const says = nobody ? i18n.t('nobody_here') : i18n.t(turnoutKey(scene), { n: voted, voters });
+      const says = nobody ? i18n.t('nobody_here') : i18n.t(key, { n: voted, voters });
       setText(rest, final ? `${says} (${percentOf(i18n, voted, voters)})` : says);
       setAttr(root, 'data-fact', final ? 'turnout' : null);
       setAttr(root, 'data-voted', voted);

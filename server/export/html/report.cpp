@@ -52,7 +52,8 @@ report report_of(const minutes& told, const report_options& options) {
         (in_arab_digits ? "arabic-indic" : "decimal") + ")}}";
     std::string body;
     body += front_page(in, told) + "\n";
-    if (!told.strategy.plan.objectives.empty()) body += strategy_html(strategy_of(in, told.strategy, true));
+    if (const strategy_plan& plan = told.strategy.plan; !plan.objectives.empty() || !plan.not_adopted.empty())
+        body += strategy_html(strategy_of(in, told.strategy, true));
     for (const item& one : told.items)
         if (one.kind == item_kind::swot) body += board(in, told, one) + "\n";
     for (const decision& one : told.decisions)

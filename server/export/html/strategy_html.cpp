@@ -66,8 +66,10 @@ report plan_page_html(const voice& in, const strategy& of, std::string_view font
     body += "<p class=\"kind\">" + escaped(of.kind) + "</p><h1>" + bdi(of.title) + "</h1><p class=\"held\">" +
         bdi(of.held) + "</p>";
     if (!of.sample.empty()) body += "<p class=\"sample\">" + escaped(of.sample) + "</p>";
-    body += "<p class=\"people\">" + bdi(of.people) + "</p></header>" + strategy_html(of) +
-        "<table class=\"signatures\"><tbody><tr>";
+    body += "<p class=\"people\">" + bdi(of.people) + "</p>";
+    if (const strategy_link& link = of.other_version; !link.text.empty())
+        body += R"(<p class="other-version"><a href=")" + escaped(link.url) + "\">" + escaped(link.text) + "</a></p>";
+    body += "</header>" + strategy_html(of) + "<table class=\"signatures\"><tbody><tr>";
     for (const std::string& who : of.signatures) body += "<td>" + bdi(who) + "</td>";
     body += "</tr></tbody></table><p class=\"soft proof\">" + bdi(of.proof) + "</p>";
     return whole_page(in, of.title, std::string(font_faces) + std::string(report_style) + accent_style(of.accent),

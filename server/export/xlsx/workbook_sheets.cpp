@@ -119,7 +119,7 @@ void workbook::inside::write_decisions() {
 // A row for each project, under its objective: what the ministry sorts and the funder adds up.
 void workbook::inside::write_plan() {
     const strategy_plan plan = translated(in, told.strategy.plan);
-    if (plan.objectives.empty()) return;
+    if (plan.objectives.empty() && plan.not_adopted.empty()) return;
     lxw_worksheet* on = sheet(std::string(in(words::sheet_plan)));
     std::vector<std::pair<word, double>> columns{{words::number_sign, 5}, {words::plan_objective, 36},
         {words::plan_support, 10}, {words::plan_activity, 40}, {words::plan_lead, 24}, {words::plan_with, 24},
@@ -129,6 +129,9 @@ void workbook::inside::write_plan() {
         columns.insert(columns.end(),
             {{words::report_status, 14}, {words::report_overdue, 11}, {words::report_updated, 17},
                 {words::report_latest_news, 44}});
+    const bool has_notes = !plan.not_adopted.empty() ||
+        std::ranges::any_of(plan.objectives, [](const plan_objective& one) { return !one.tied_with.empty(); });
+    if (has_notes) columns.emplace_back(words::plan_note, 44);
     std::vector<std::string> names;
     for (const auto& [name, width] : columns) {
         const auto column = static_cast<lxw_col_t>(names.size());
@@ -140,11 +143,14 @@ void workbook::inside::write_plan() {
     heads(on, 0, names);
     lxw_row_t row = 0;
     std::uint64_t number = 0;
-    for (const plan_objective& objective : plan.objectives) {
-        ++number;
+    for_each_priority(plan, [&](const plan_objective& objective) {
+        const bool is_objective = ++number <= plan.objectives.size();
+        const std::string note = is_objective ? without_directions(exporting::tie_break_text(in, objective))
+                                              : std::string(in(words::plan_not_adopted_is));
         const auto begin = [&] {
             ++row;
-            value(on, row, 0, number);
+            if (is_objective) value(on, row, 0, number);
+            if (!note.empty()) text(on, row, static_cast<lxw_col_t>(names.size() - 1), note, wrapped);
             text(on, row, 1, in.text(objective.text), objective.annulled.empty() ? wrapped_strong : struck);
             if (objective.share) share(on, row, 2, *objective.share);
         };
@@ -160,9 +166,10 @@ void workbook::inside::write_plan() {
                 text(on, row, column++, without_directions(answer), wrapped);
             if (one.votes > 0) value(on, row, column, one.votes);
             if (one.is_chosen) text(on, row, static_cast<lxw_col_t>(column + 1), "✓");
-            if (is_followed(plan, one)) write_progress(on, row, static_cast<lxw_col_t>(column + 2), one);
+            if (is_objective ? is_followed(plan, one) : !one.timeline.empty())
+                write_progress(on, row, static_cast<lxw_col_t>(column + 2), one);
         }
-    }
+    });
     worksheet_autofilter(on, 0, 0, row, static_cast<lxw_col_t>(names.size() - 1));
 }
 

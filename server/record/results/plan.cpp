@@ -61,6 +61,19 @@ std::vector<local_text> answered_lines(const workshop& of, const option& one) {
     return lines;
 }
 
+// The options over which the facilitator's tie-break chose this one; none if it did not.
+std::vector<local_text> passed_over_for(const held_vote& vote, const std::string& id) {
+    const auto has = [](const std::vector<std::string>& ids, const std::string& one) {
+        return std::find(ids.begin(), ids.end(), one) != ids.end();
+    };
+    const auto& choice = vote.decided.tie_break;
+    std::vector<local_text> others;
+    if (!choice || !has(choice->chosen, id)) return others;
+    for (const option& one : vote.it->plan.options)
+        if (has(choice->among, one.id) && !has(choice->chosen, one.id)) others.push_back(one.text);
+    return others;
+}
+
 // Held, and nobody voted.
 bool has_no_voter(const item_state& it) {
     const auto& rounds = it.rounds;
@@ -77,8 +90,11 @@ public:
         auto vote = priorities == nullptr ? std::nullopt : held(of_, *priorities);
         if (vote) add_adopted(*vote);
         add_themes();
-        for (plan_objective& one : plan_.objectives) chosen_first(one.projects);
-        each_project([&](const plan_project& one) { plan_.is_tracked = plan_.is_tracked || !one.timeline.empty(); });
+        for_each_priority(plan_, [&](plan_objective& priority) {
+            chosen_first(priority.projects);
+            for (const plan_project& one : priority.projects)
+                plan_.is_tracked = plan_.is_tracked || (!one.is_void && !one.timeline.empty());
+        });
         add_costs();
         add_loose_projects();
         if (vote) {
@@ -122,6 +138,7 @@ private:
             objective.share = *score / vote.counted.total.base;
         objective.people = supporters(vote, option);
         objective.answers = answered_lines(of_, one);
+        objective.tied_with = passed_over_for(vote, id);
         for (const option_source& from : one.from) objective.ideas += from.options.size();
         for (const working_table& table : tables_)
             if (grew_from(of_, *table.theme, vote.it->plan.id, id)) take_projects(objective, table);
@@ -130,18 +147,18 @@ private:
 
     // Tables that were given a theme by hand work on what no vote has adopted, and yet it is what the room works on. A
     // theme that came from a vote and was not adopted, or no longer is, is no objective, unless it was annulled
-    // (then it is shown with the reason) or one of its projects was chosen.
+    // (then it is shown with the reason) or one of its projects was chosen. Its projects are listed apart.
     void add_themes() {
         for (const working_table& table : tables_) {
             if (taken_.contains(&table)) continue;
             const local_text annulled = annulment_of(*table.theme);
             const bool has_chosen = std::any_of(
                 table.projects.begin(), table.projects.end(), [](const plan_project& one) { return one.is_chosen; });
-            if (!table.theme->from.empty() && annulled.empty() && !has_chosen) {
+            const bool is_objective = table.theme->from.empty() || !annulled.empty() || has_chosen;
+            if (!is_objective && table.projects.empty()) continue;
+            if (!is_objective)
                 for (const plan_project& one : table.projects) leave(plan_loose_end::kind::no_objective, name_of(one));
-                continue;
-            }
-            auto& all = plan_.objectives;
+            auto& all = is_objective ? plan_.objectives : plan_.not_adopted;
             auto same = std::find_if(
                 all.begin(), all.end(), [&](const plan_objective& one) { return one.text == table.theme->text; });
             if (same == all.end()) {
@@ -275,5 +292,13 @@ bool is_overdue(const plan_project& project, std::string_view today) {
 }
 
 strategy_plan plan_of(const workshop& of) { return planner(of).make(); }
+
+strategy_plan without_progress(strategy_plan plan) {
+    plan.is_tracked = false;
+    for_each_priority(plan, [](plan_objective& priority) {
+        for (plan_project& one : priority.projects) one.timeline.clear();
+    });
+    return plan;
+}
 
 }  // namespace sawt

@@ -43,6 +43,18 @@ json project_json(const plan_project& one, bool with_names) {
     return project;
 }
 
+json objective_json(const plan_objective& one, bool with_names) {
+    json objective{{"option", one.option}, {"text", to_json(one.text)}, {"projects", json::array()}};
+    if (!one.annulled.empty()) objective["void"] = to_json(one.annulled);
+    if (one.share) objective["share"] = exact_json(*one.share);
+    if (one.people > 0) objective["people"] = one.people;
+    if (one.ideas > 0) objective["ideas"] = one.ideas;
+    for (const local_text& line : one.answers) objective["answers"].push_back(to_json(line));
+    for (const plan_project& project : one.projects) objective["projects"].push_back(project_json(project, with_names));
+    for (const local_text& other : one.tied_with) objective["tied_with"].push_back(to_json(other));
+    return objective;
+}
+
 }  // namespace
 
 json to_json(const strategy_plan& plan, bool with_names) {
@@ -56,17 +68,8 @@ json to_json(const strategy_plan& plan, bool with_names) {
     if (plan.is_tracked) told["tracked"] = true;
     told["costed"] = plan.projects_with_cost;
     if (!plan.equal.empty()) told["equal"] = to_json(plan.equal);
-    for (const plan_objective& one : plan.objectives) {
-        json objective{{"option", one.option}, {"text", to_json(one.text)}, {"projects", json::array()}};
-        if (!one.annulled.empty()) objective["void"] = to_json(one.annulled);
-        if (one.share) objective["share"] = exact_json(*one.share);
-        if (one.people > 0) objective["people"] = one.people;
-        if (one.ideas > 0) objective["ideas"] = one.ideas;
-        for (const local_text& line : one.answers) objective["answers"].push_back(to_json(line));
-        for (const plan_project& project : one.projects)
-            objective["projects"].push_back(project_json(project, with_names));
-        told["objectives"].push_back(std::move(objective));
-    }
+    for (const plan_objective& one : plan.objectives) told["objectives"].push_back(objective_json(one, with_names));
+    for (const plan_objective& one : plan.not_adopted) told["not_adopted"].push_back(objective_json(one, with_names));
     for (const plan_loose_end& end : plan.open)
         told["open"].push_back({{"is", name_of(end.is)}, {"text", to_json(end.text)}});
     return told;

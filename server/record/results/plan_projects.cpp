@@ -70,7 +70,8 @@ public:
     }
 
     // Projects of earlier rounds stay in the plan if they were voted on.
-    std::vector<plan_project> of_table(const std::string& table, const vote_round& current) {
+    std::vector<plan_project> of_table(const std::string& table, const vote_round& official) {
+        const vote_round& current = round_of_table(table, official);
         std::vector<plan_project> projects;
         for (const vote_round& round : it_.rounds)
             for (int number = 1; number <= 3; ++number)
@@ -85,6 +86,16 @@ private:
         const option* one;
         const carried_project* carried;
     };
+
+    // A table that wrote nothing in the official round keeps what it wrote last before it.
+    const vote_round& round_of_table(const std::string& table, const vote_round& official) const {
+        if (!official.annulled.empty() || official.annulled_options.contains(table)) return official;
+        for (round_number number = official.number; number >= 1; --number) {
+            const vote_round& round = *it_.round(number);
+            if (round.ballots.find(voter_of_table(table)) || last_edit_of_table(round, table) != 0) return round;
+        }
+        return official;
+    }
 
     std::vector<ballot_option> options_from(const vote_round& round, const std::string& id) const {
         std::vector<ballot_option> found;

@@ -196,6 +196,7 @@ std::vector<sheet_words> sentence_of(
             break;
         case verdict::kind::empty: says.push_back({"empty"}); break;
     }
+    if (decided.tie_break) says.push_back({"tie_broken", {{"options", named_options{decided.tie_break->chosen}}}});
     if (decided.is != verdict::kind::tied && !decided.open.empty()) says.push_back({"void_next", {{"options", open}}});
     if (decided.excluded > 0) says.push_back({"without_late", {{"n", rational(decided.excluded)}}});
     return says;

@@ -51,6 +51,7 @@ public:
         if (!decides(vote_)) return as(verdict::kind::opinion);
         if (misses_quorum()) return as(verdict::kind::no_quorum);
         take_winners();
+        apply_tie_break();
         part_with_void();
         for (const std::uint32_t option : adopted_) says_.options.push_back(id(option));
         for (const std::uint32_t option : open_) says_.open.push_back(id(option));
@@ -112,6 +113,31 @@ private:
             if (may_pass(option) && !contains(open_, option)) adopted_.push_back(option);
         std::erase_if(open_, [&](std::uint32_t option) { return !may_pass(option); });
         if (open_.empty()) places_ = 0;
+    }
+
+    // The facilitator's choice counts only while all chosen options are tied and there are places for them. It may
+    // fill the place of an annulled option.
+    void apply_tie_break() {
+        const auto& chosen = round_.tie_break;
+        const auto is_chosen = [&](std::uint32_t option) {
+            return std::find(chosen.begin(), chosen.end(), id(option)) != chosen.end();
+        };
+        const auto is_annulled = [&](std::uint32_t option) { return is_void(option); };
+        const auto taken = static_cast<std::uint32_t>(std::count_if(open_.begin(), open_.end(), is_chosen));
+        const auto room =
+            places_ + static_cast<std::uint32_t>(std::count_if(adopted_.begin(), adopted_.end(), is_annulled));
+        if (taken == 0 || taken != chosen.size() || taken > room) return;
+        for (; places_ < taken; ++places_) adopted_.erase(std::find_if(adopted_.begin(), adopted_.end(), is_annulled));
+        verdict::tie_choice choice{{}, {}, room};
+        for (const std::uint32_t option : open_) {
+            choice.among.push_back(id(option));
+            if (!is_chosen(option)) continue;
+            choice.chosen.push_back(id(option));
+            adopted_.push_back(option);
+        }
+        says_.tie_break = std::move(choice);
+        places_ -= taken;
+        std::erase_if(open_, [&](std::uint32_t option) { return places_ == 0 || is_chosen(option); });
     }
 
     // What is void leaves its place open, and nobody moves up by themselves: who is next is told.
@@ -206,6 +232,8 @@ nlohmann::json to_json(const verdict& what) {
         if (value) object[name] = to_text(*value);
     };
     if (what.excluded > 0) object["excluded"] = what.excluded;
+    if (const auto& choice = what.tie_break)
+        object["tie_break"] = {{"options", choice->chosen}, {"among", choice->among}, {"places", choice->places}};
     number("needed", what.needed);
     number("best", what.best);
     number("of", what.of);

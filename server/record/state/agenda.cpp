@@ -3,6 +3,7 @@
 #include "agenda_file.hpp"
 #include "server/record/counting/exact_json.hpp"
 #include "server/record/counting/params.hpp"
+#include "server/record/state/default_eligible.hpp"
 #include "server/record/state/survey.hpp"
 
 #include <sawt/languages.hpp>
@@ -289,12 +290,15 @@ enum class source : std::uint8_t { people, log };
 const std::initializer_list<std::string_view> agenda_members = {
     "sawt", "title", "languages", "sample", "groups", "settings", "letterhead", "items", "rehearsal_of", "branding"};
 
-std::vector<item> read_items(const node& list, const std::vector<stakeholder_group>& all_groups, source of) {
+std::vector<item> read_items(const node& list, const agenda& head, source of) {
     std::vector<item> all;
     std::set<std::string> taken;
     for (std::size_t i = 0; i < list.is_list(items_max).value.size(); ++i) {
         try {
-            all.push_back(read_one(list.element(i), all_groups));
+            const node from = list.element(i);
+            json filled = from.value;
+            if (head.rules.cards) default_eligible_to_cards(filled);
+            all.push_back(read_one({filled, from.path}, head.groups));
         } catch (const agenda_problem& problem) {
             if (of == source::people || !problem.is_too_long) throw;
             continue;
@@ -332,7 +336,7 @@ agenda read_whole(const node& from, source of) {
     if (const auto paper = from.maybe("letterhead")) all.paper = read_letterhead(*paper);
     if (const auto look = from.maybe("branding")) all.look = read_branding(*look);
     if (of == source::people) check_weights(all.groups);
-    all.items = read_items(from.at("items"), all.groups, of);
+    all.items = read_items(from.at("items"), all, of);
     if (auto problem = survey_problem(all)) throw *std::move(problem);
     return all;
 }
@@ -361,7 +365,7 @@ agenda read_changed(const node& from, agenda all) {
     if (const auto paper = from.maybe("letterhead")) all.paper = read_letterhead(*paper);
     if (const auto look = from.maybe("branding")) all.look = read_branding(*look);
     check_weights(all.groups);
-    if (const auto list = from.maybe("items")) all.items = read_items(*list, all.groups, source::people);
+    if (const auto list = from.maybe("items")) all.items = read_items(*list, all, source::people);
     return all;
 }
 

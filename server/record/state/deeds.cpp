@@ -12,7 +12,7 @@ struct deed_facts {
     std::string_view name;
     std::string_view members;  // each between blanks
 };
-constexpr std::array<deed_facts, 39> deeds = {{
+constexpr std::array<deed_facts, 40> deeds = {{
     {"open", " item round "},
     {"close", " item round "},
     {"reveal", " item "},
@@ -52,6 +52,7 @@ constexpr std::array<deed_facts, 39> deeds = {{
     {"cards", " count group "},
     {"reissue", " card "},
     {"revoke", " card "},
+    {"tiebreak", " item round options "},
 }};
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include <sawt/log_format.hpp>
 
+#include "server/record/state/default_eligible.hpp"
 #include "server/record/state/project_progress.hpp"
 
 #include <sawt/agenda.hpp>
@@ -46,6 +47,8 @@ std::uint32_t format_for_item(const nlohmann::json& item) {
 }
 
 std::uint32_t format_for_agenda(const nlohmann::json& file) {
+    if (const auto items = file.find("items"); items != file.end())
+        if (std::any_of(items->begin(), items->end(), has_quorum_without_eligible)) return 5;
     if (file.contains("branding")) return 4;
     if (const auto rules = file.find("settings"); rules != file.end())
         if (rules->contains("admission") || rules->contains("self_paced")) return 4;
@@ -75,7 +78,8 @@ std::uint32_t log_format_for(const event& what) {
         case deed::cards:
         case deed::reissue:
         case deed::revoke: return 4;
-        case deed::show: return command->view == "questions" ? 4 : 1;
+        case deed::tiebreak: return 5;
+        case deed::show: return command->look.face == "adopted" ? 5 : command->view == "questions" ? 4 : 1;
         case deed::project: return sets_progress(parse_agenda_part(command->set)) ? 4 : 3;
         case deed::cover:
         case deed::uncover: return is_long_idea(command->word.value_or("")) ? 3 : 1;

@@ -29,8 +29,8 @@ stage_picture picture_on(const workshop& of) {
 }
 
 std::string problem_of(const stage_look& wanted, const std::vector<std::string>& languages) {
-    if (!is_one_of(wanted.face, {"picture", "table", "working", "explained"}))
-        return "face must be picture, table, working or explained";
+    if (!is_one_of(wanted.face, {"picture", "table", "working", "explained", "adopted"}))
+        return "face must be picture, table, working, explained or adopted";
     if (!is_one_of(wanted.order, {"ranked", "paper"})) return "order must be ranked or paper";
     if (!is_one_of(wanted.theme, {"light", "dark"})) return "theme must be light or dark";
     if (!has_language(languages, wanted.lang)) return "lang must be one of the workshop's languages";

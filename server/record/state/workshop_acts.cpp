@@ -81,6 +81,7 @@ void workshop::take_open(item_state& it, const act& done, const moment& at) {
     round.status = item_status::open;
     round.check.clear();
     round.could_vote.reset();
+    round.tie_break.clear();
     update_eligible(it);
     stage_.frozen = false;
     put_on_stage(stage_view::item, it, round.number);
@@ -356,6 +357,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
         case deed::refused:
             for (const auto& [reason, many] : done.turned_away) it->rounds[*done.round - 1].turned_away[reason] += many;
             break;
+        case deed::tiebreak: it->rounds[done.round.value_or(it->now().number) - 1].tie_break = done.texts; break;
         case deed::stands: it->named = done.round.value_or(it->now().number); break;
         case deed::remove:
             if (stage_.item == done.item) {

@@ -7,6 +7,7 @@
 
 #include <sawt/categories.hpp>
 #include <sawt/content.hpp>
+#include <sawt/verdict.hpp>
 #include <sawt/workshop.hpp>
 
 #include <nlohmann/json.hpp>
@@ -117,6 +118,29 @@ std::optional<refusal> objection_to_standing(const item_state& it, const vote_ro
     if (round->box->cast().counted() == 0) return no("the round has no counted ballot");
     return it.standing() == round && it.named != 0 ? std::optional(no("it is already the official round"))
                                                    : std::nullopt;
+}
+
+// A tie-break replaces the round's earlier one, and one without options withdraws it.
+std::optional<refusal> check_tie_break(const act& command, const item_state& it, const workshop& state) {
+    const vote_round* round = it.round(command.round.value_or(it.now().number));
+    if (round == nullptr) return no("the item has no such round");
+    if (round->status != item_status::closed || round->is_opening()) return no("close the vote before you break a tie");
+    if (command.texts.empty())
+        return round->tie_break.empty() ? std::optional(no("options must name the tied options that you chose"))
+                                        : std::nullopt;
+    const verdict decided = verdict_on(it.plan, *round, state.count(it, *round));
+    if (it.plan.options.empty() || (decided.is != verdict::kind::tied && !decided.tie_break))
+        return no("the round has no tie for the last place");
+    const auto& tied = decided.tie_break ? decided.tie_break->among : decided.open;
+    const std::uint32_t places = decided.tie_break ? decided.tie_break->places : decided.places;
+    std::set<std::string_view> chosen;
+    for (const std::string& id : command.texts)
+        if (std::find(tied.begin(), tied.end(), id) == tied.end() || round->annulled_options.contains(id) ||
+            !chosen.insert(id).second)
+            return no("options must be different options that are tied for the last place");
+    if (chosen.size() > places)
+        return no("options must name at most " + std::to_string(places) + " of the tied options");
+    return std::nullopt;
 }
 
 // Without `since` all are counted again.
@@ -234,7 +258,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         done.what == deed::annul || done.what == deed::restore || done.what == deed::stands ||
         done.what == deed::refused || done.what == deed::exclude || done.what == deed::cover ||
         done.what == deed::uncover || done.what == deed::merge || done.what == deed::part || done.what == deed::hands ||
-        done.what == deed::categorise;
+        done.what == deed::categorise || done.what == deed::tiebreak;
     if (of_votes && it->rounds.empty()) return refusal{reason::not_a_vote, "", {}};
     // Open and close mean the round they were pressed for: a countdown that ends must not close the round after it.
     if ((done.what == deed::open || done.what == deed::close) && done.round && *done.round != it->now().number)
@@ -335,6 +359,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
             if (done.by != "server") return refusal{reason::not_allowed, "", {}};
             return !done.round || it->round(*done.round) == nullptr ? std::optional(no("the item has no such round"))
                                                                     : std::nullopt;
+        case deed::tiebreak: return check_tie_break(done, *it, *this);
         case deed::stands: return objection_to_standing(*it, done.round ? it->round(*done.round) : &it->now());
         case deed::annul:
         case deed::restore: return objection_to_annulment(done, *it, done.round ? it->round(*done.round) : &it->now());

@@ -7,6 +7,7 @@ import { pageHeader } from '../page_header.js';
 import { LOGS_MAX } from './comparison.js';
 import { comparisonCsv } from './csv.js';
 import { matchingControls, smallButton } from './matching.js';
+import { verificationOf } from './summary.js';
 import { comparisonTables } from './tables.js';
 import { themesOf } from './themes.js';
 
@@ -14,11 +15,11 @@ import { themesOf } from './themes.js';
 /** @typedef {import('./comparison.js').Source} Source */
 /** @typedef {ReturnType<typeof import('./comparison.js').createComparison>} Comparison */
 
-/** @param {Source} source @param {import('./themes.js').Column[]} columns @returns {string} the key of the reason, or '' */
-function exclusionOf({ found }, columns) {
+/** @param {I18n} i18n @param {Source} source @param {import('./themes.js').Column[]} columns @returns {string} the reason, or '' */
+function exclusionOf(i18n, { found }, columns) {
   if (!found) return '';
-  if ('problem' in found) return found.problem;
-  return columns.some(({ workshop }) => workshop === found) ? '' : 'compare_repeated';
+  if ('problem' in found) return i18n.t(found.problem, { entry: found.entry ?? 0 });
+  return columns.some(({ workshop }) => workshop === found) ? '' : i18n.t('compare_repeated');
 }
 
 /** @param {I18n} i18n @param {Comparison} comparison @param {Source} source */
@@ -33,7 +34,7 @@ function sourceRow(i18n, comparison, source) {
     'li',
     { 'data-source': source.log.name },
     el('div', null, el('bdi', null, source.log.name), el('p', { class: 'small', role: 'status' })),
-    el('label', { class: 'small' }, i18n.t('compare_anchor'), anchor),
+    !source.served && el('label', { class: 'small' }, i18n.t('compare_anchor'), anchor),
     el('label', { class: 'small' }, i18n.t('compare_vote'), vote),
     smallButton('remove', i18n.t('compare_remove'), () => comparison.remove(source)),
   );
@@ -42,11 +43,11 @@ function sourceRow(i18n, comparison, source) {
 /** @param {I18n} i18n @param {HTMLElement} row @param {Source} source @param {import('./themes.js').Column[]} columns */
 function updateSourceRow(i18n, row, source, columns) {
   const column = columns.find(({ workshop }) => workshop === source.found),
-    exclusion = exclusionOf(source, columns),
+    exclusion = exclusionOf(i18n, source, columns),
     select = /** @type {HTMLSelectElement} */ (row.querySelector('select')),
-    state = column ? (column.workshop.is_proven ? 'proven' : 'unproven') : exclusion ? 'excluded' : 'busy';
+    state = column ? verificationOf(column.workshop) : exclusion ? 'excluded' : 'busy';
   setAttr(row, 'data-state', state);
-  setText(/** @type {Element} */ (row.querySelector('p')), i18n.t(exclusion || `compare_${state}`));
+  setText(/** @type {Element} */ (row.querySelector('p')), exclusion || i18n.t(`compare_${state}`));
   setShown(/** @type {Element} */ (select.parentElement), (column?.workshop.votes.length ?? 0) > 1);
   keyed(
     select,
@@ -122,7 +123,7 @@ export function createComparePage({ i18n, theme, comparison }) {
     update() {
       const { sources, refused, matches, columns } = comparison.state,
         themes = themesOf(columns, matches),
-        left_out = sources.filter((source) => exclusionOf(source, columns));
+        left_out = sources.filter((source) => exclusionOf(i18n, source, columns));
       refusals.replaceChildren(
         ...refused.map(({ problem, name }) => el('p', { class: 'wrong' }, i18n.t(problem, { name, n: LOGS_MAX }))),
       );
@@ -135,7 +136,7 @@ export function createComparePage({ i18n, theme, comparison }) {
       );
       excluded.replaceChildren(
         ...left_out.map((source) =>
-          el('li', null, el('bdi', null, source.log.name), ' · ', i18n.t(exclusionOf(source, columns))),
+          el('li', null, el('bdi', null, source.log.name), ' · ', exclusionOf(i18n, source, columns)),
         ),
       );
       setShown(excluded, left_out.length > 0);

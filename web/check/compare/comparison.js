@@ -4,6 +4,7 @@ import { cleanPasted } from '../../shared/text_input.js';
 import { readDropped } from '../dropped_file.js';
 import { Unreadable, examine } from '../examine.js';
 import { dayOf } from './csv.js';
+import { asLibrary } from './served_results.js';
 import { summarise, withoutRepeats } from './summary.js';
 import { readMatches } from './themes.js';
 
@@ -15,9 +16,10 @@ const MATCHES_BYTES_MAX = 1024 * 1024;
  * @typedef {object} Source
  * @property {number} id
  * @property {File} log
+ * @property {import('./served_results.js').Served} [served] its results, if the server counted them
  * @property {string} anchor a check code or a log key, as typed
  * @property {string} vote the id of the vote that the user chose to compare; '' for the plan's
- * @property {import('./summary.js').Summary | {problem: string} | null} found null until it is verified
+ * @property {import('./summary.js').Summary | import('./summary.js').Problem | null} found null until it is verified
  */
 
 /** @param {File} file @returns {Promise<Match[] | null>} null unless it is a file of matches */
@@ -47,14 +49,14 @@ export function createComparison({ openLibrary, storage, changed }) {
   let opened = null;
 
   /** @param {Source} source @param {() => boolean} stopped */
-  async function read({ log, anchor }, stopped) {
+  async function read({ log, anchor, served }, stopped) {
     try {
-      const library = await (opened ??= openLibrary());
+      const library = served ? asLibrary(served) : await (opened ??= openLibrary());
       if (!library) return { problem: 'compare_no_library' };
       const typed = cleanPasted(anchor),
         knows = { checkpoint: '', ...(typed.includes('+') ? { key: typed } : { key: '', code: typed }) },
         examined = await examine(log, knows, library, { progress() {}, stopped });
-      return examined && summarise(examined, library.plan, dayOf(new Date()));
+      return examined && { ...summarise(examined, library.plan, dayOf(new Date())), is_served: served !== undefined };
     } catch (error) {
       console.warn(error);
       opened = null; // its state is lost
@@ -82,8 +84,8 @@ export function createComparison({ openLibrary, storage, changed }) {
     changed();
   }
 
-  /** @param {File} file @param {string} anchor */
-  async function addOne(file, anchor) {
+  /** @param {File} file @param {string} anchor @param {Source['served']} served */
+  async function addOne(file, anchor, served) {
     const dropped = await readDropped(file),
       saved = 'log' in dropped ? null : await matchesIn(file);
     if (saved) return setMatches([...matches, ...saved]);
@@ -92,7 +94,7 @@ export function createComparison({ openLibrary, storage, changed }) {
         'problem' in dropped ? dropped.problem : 'log' in dropped ? 'compare_too_many' : 'compare_checkpoint';
       return void refused.push({ problem, name: file.name });
     }
-    const source = { id: ++last_id, log: dropped.log, anchor, vote: '', found: null };
+    const source = { id: ++last_id, log: dropped.log, served, anchor, vote: '', found: null };
     sources.push(source);
     verify(source, anchor);
   }
@@ -100,10 +102,11 @@ export function createComparison({ openLibrary, storage, changed }) {
   return {
     verify,
     setMatches,
-    /** @param {{file: File, key?: string}[]} files logs, archives or saved matches */
+    hasLibrary: async () => (await (opened ??= openLibrary())) !== null,
+    /** @param {{file: File, key?: string, served?: Source['served']}[]} files logs, archives or saved matches */
     async add(files) {
       refused = [];
-      for (const { file, key = '' } of files) await addOne(file, key);
+      for (const { file, key = '', served } of files) await addOne(file, key, served);
       changed();
     },
     /** @param {Source} source */

@@ -1,7 +1,7 @@
 // The comparison as a spreadsheet file: a column for each workshop. Pure.
 
 import { toNumber } from '../../shared/numbers.js';
-import { STATUSES } from './summary.js';
+import { STATUSES, verificationOf } from './summary.js';
 import { baselinesOf, changeOf, optionsOf } from './themes.js';
 
 /** @typedef {string | number | null | undefined} Cell */
@@ -46,7 +46,7 @@ export function comparisonCsv(i18n, columns, themes) {
     row('workshop', ({ workshop }) => i18n.pick(workshop.title).text, i18n.t('compare_theme')),
     row('code', ({ workshop }) => workshop.code),
     row('created', ({ workshop }) => dayOf(new Date(1000 * workshop.created))),
-    row('verification', ({ workshop }) => i18n.t(workshop.is_proven ? 'compare_proven' : 'compare_unproven')),
+    row('verification', ({ workshop }) => i18n.t(`compare_${verificationOf(workshop)}`)),
     row('unproven_updates', ({ workshop }) => workshop.unproven_updates),
     row('participants', ({ workshop }) => workshop.participants),
     row('vote', ({ vote }) => vote && i18n.pick(vote.title).text),
@@ -64,7 +64,11 @@ export function comparisonCsv(i18n, columns, themes) {
     ...themes.flatMap((theme) => {
       const name = themeName(i18n, theme);
       return [
-        row('rank', (_, at) => theme.cells[at]?.rank, name),
+        row(
+          'rank',
+          (_, at) => (theme.cells[at]?.rank === null ? i18n.t('compare_annulled') : theme.cells[at]?.rank),
+          name,
+        ),
         row('share_percent', (_, at) => percent(theme.cells[at]?.share), name),
         row('change_points', (_, at) => changeOf(theme, at, baselines[at]), name),
       ];

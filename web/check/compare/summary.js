@@ -3,7 +3,16 @@
 import { toNumber } from '../../shared/numbers.js';
 
 /** @typedef {import('../../shared/wire.js').T} T */
-/** @typedef {{id: string, text: T, rank: number, share: number | null, adopted: boolean}} Standing `share` is from 0 to 1 */
+/**
+ * @typedef {object} Standing
+ * @property {string} id
+ * @property {T} text
+ * @property {number | null} rank null if the option is annulled
+ * @property {number | null} share from 0 to 1
+ * @property {boolean} adopted
+ * @property {boolean} is_carried it came from an earlier vote, so its id says nothing outside its workshop
+ */
+/** @typedef {{problem: string, entry?: number}} Problem the key of a message, and the first wrong entry of an altered log */
 /**
  * @typedef {object} Vote the official round of a closed vote with options
  * @property {string} id
@@ -12,7 +21,7 @@ import { toNumber } from '../../shared/numbers.js';
  * @property {string} rules equal for votes with the same method and parameters
  * @property {number} ballots
  * @property {number} voters
- * @property {Standing[]} options without annulled ones
+ * @property {Standing[]} options annulled ones last
  */
 /**
  * @typedef {object} Projects
@@ -30,12 +39,17 @@ import { toNumber } from '../../shared/numbers.js';
  * @property {number} created seconds since 1970
  * @property {number} entries
  * @property {boolean} is_proven
+ * @property {boolean} [is_served] the server counted it
  * @property {number} unproven_updates
  * @property {number} participants
  * @property {Vote[]} votes
+ * @property {T[]} open_votes their titles
  * @property {string} priorities the id of the vote that adopted the plan's objectives; '' if there is none
  * @property {Projects} projects
  */
+
+/** @param {Summary} workshop @returns {'proven' | 'unproven' | 'served'} */
+export const verificationOf = ({ is_proven, is_served }) => (is_served ? 'served' : is_proven ? 'proven' : 'unproven');
 
 export const STATUSES = ['done', 'in-progress', 'not-started', 'dropped'];
 
@@ -52,12 +66,15 @@ function voteOf(item, tallies) {
   const options = [];
   for (const tier of result.ranking) {
     const rank = options.length + 1;
-    for (const { id, text } of item.options ?? []) {
+    for (const { id, text, from } of item.options ?? []) {
       if (![tier].flat().includes(id) || round.void_options?.[id]) continue;
       const share = base > 0 ? toNumber(result.scores[id] ?? 0) / base : null;
-      options.push({ id, text, rank, share, adopted: adopted.includes(id) });
+      options.push({ id, text, rank, share, adopted: adopted.includes(id), is_carried: from !== undefined });
     }
   }
+  for (const { id, text, from } of item.options ?? [])
+    if (round.void_options?.[id])
+      options.push({ id, text, rank: null, share: null, adopted: false, is_carried: from !== undefined });
   const { id, title, method = '', params = {} } = item,
     { ballots, voters } = tally;
   return options.length === 0
@@ -88,13 +105,14 @@ function projectsOf(plan, today) {
  * @param {import('../examine.js').Examined} examined
  * @param {() => any} readPlan of the same log
  * @param {string} today
- * @returns {Summary | {problem: string}} the problem is the key of a message
+ * @returns {Summary | Problem}
  */
 export function summarise({ end, finding, workshop, tallies, verdicts }, readPlan, today) {
   if (end === 'bad-code' || end === 'bad-key') return { problem: 'compare_bad_anchor' };
   if (finding?.newer) return { problem: 'compare_newer' };
-  if (finding?.verdict === 'altered')
-    return { problem: finding.fault?.what === 'code' ? 'compare_other_code' : 'compare_altered' };
+  if (finding?.fault?.what === 'code') return { problem: 'compare_other_code' };
+  if (finding?.fault?.entry) return { problem: 'compare_altered_at', entry: finding.fault.entry };
+  if (finding?.verdict === 'altered') return { problem: 'compare_altered' };
   if (end !== 'done' || !finding || !workshop) return { problem: 'compare_no_log' };
   if (verdicts.some(({ differences }) => differences.length > 0)) return { problem: 'compare_counts_differ' };
   const plan = readPlan();
@@ -108,6 +126,7 @@ export function summarise({ end, finding, workshop, tallies, verdicts }, readPla
     unproven_updates: finding.unproven_updates ?? 0,
     participants: finding.voters ?? 0,
     votes: workshop.items.flatMap((item) => voteOf(item, tallies)),
+    open_votes: workshop.items.filter(({ status }) => status === 'open').map(({ title }) => title),
     priorities: plan.item ?? '',
     projects: projectsOf(plan, today),
   };

@@ -5,8 +5,8 @@ import { el } from '../../shared/dom.js';
 import { inDigits, toNumber } from '../../shared/numbers.js';
 import { methodName } from '../../shared/rules.js';
 import { dayOf, statusName, themeName } from './csv.js';
-import { STATUSES } from './summary.js';
-import { baselinesOf, changeOf } from './themes.js';
+import { STATUSES, verificationOf } from './summary.js';
+import { baselinesOf, changeOf, isReworded } from './themes.js';
 
 /** @typedef {import('../../shared/i18n.js').I18n} I18n */
 /** @typedef {import('./themes.js').Column} Column */
@@ -76,19 +76,24 @@ function workshopTable(i18n, columns) {
       [...workshopName(i18n, column, at), note(facts.join(' · ')), workshop.is_sample && note(i18n.t('sample_long'))],
       [
         [
-          el(
-            'span',
-            { 'data-proven': String(workshop.is_proven) },
-            i18n.t(workshop.is_proven ? 'compare_proven' : 'compare_unproven'),
-          ),
+          el('span', { 'data-proven': String(workshop.is_proven) }, i18n.t(`compare_${verificationOf(workshop)}`)),
           workshop.is_proven &&
             workshop.unproven_updates > 0 &&
             note(i18n.t('unproven_updates', { n: workshop.unproven_updates })),
         ],
         [i18n.number(workshop.participants)],
-        vote
-          ? [el('bdi', null, i18n.pick(vote.title).text), note(methodName(i18n, vote.method))]
-          : [note(i18n.t('compare_no_vote'))],
+        [
+          ...(vote
+            ? [el('bdi', null, i18n.pick(vote.title).text), note(methodName(i18n, vote.method))]
+            : [note(i18n.t('compare_no_vote'))]),
+          ...workshop.open_votes.map((title) =>
+            el(
+              'div',
+              { class: 'small', 'data-open-vote': true },
+              i18n.t('compare_still_open', { title: `\u2068${i18n.pick(title).text}\u2069` }),
+            ),
+          ),
+        ],
         vote
           ? [
               percentOf(i18n, turnout),
@@ -111,6 +116,7 @@ function themeTable(i18n, columns, themes) {
     const cell = theme.cells[at],
       change = changeOf(theme, at, baselines[at]);
     if (!cell) return [];
+    if (cell.rank === null) return [el('span', { class: 'soft', 'data-annulled': true }, i18n.t('compare_annulled'))];
     const sign = ['−', '±', '+'][Math.sign(change ?? 0) + 1];
     return [
       el('b', { 'data-rank': cell.rank }, i18n.number(cell.rank)),
@@ -132,7 +138,12 @@ function themeTable(i18n, columns, themes) {
   const heads = columns.map((column, at) => workshopName(i18n, column, at, columns.length <= TITLED_COLUMNS_MAX)),
     rows = themes.map((theme) =>
       row(
-        [el('bdi', null, themeName(i18n, theme)), theme.matches.length > 0 && note(i18n.t('compare_matched'))],
+        [
+          el('bdi', null, themeName(i18n, theme)),
+          theme.matches.length > 0
+            ? note(i18n.t('compare_matched'))
+            : isReworded(theme) && note(i18n.t('compare_reworded')),
+        ],
         columns.map((_, at) => cellOf(theme, at)),
       ),
     );

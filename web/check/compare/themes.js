@@ -1,5 +1,5 @@
-// Which options of different workshops are the same theme. Equal texts match by themselves, similar ones only once the
-// user confirms them, and ids never do. Pure.
+// Which options of different workshops are the same theme. Equal texts match by themselves, and so do equal ids in a
+// duplicated vote. Texts that are only similar match once the user confirms them. Pure.
 
 import { likenessAmong } from '../../desk/ideas/likeness.js';
 import { sameForm } from '../../shared/same_form.js';
@@ -11,6 +11,10 @@ import { sameForm } from '../../shared/same_form.js';
 
 const LIKENESS_MIN = 0.45;
 const SUGGESTIONS_MAX = 10;
+/** The random id of a vote that was made in the console. */
+const RANDOM_VOTE_ID = /^(vote|i)-(?=.*[\dA-Z])[\w-]{8}$/;
+/** An id such as "3" or "b", which only tells an option's position. */
+const POSITION_ID = /^([a-z]|[a-z]?\d+)$/i;
 
 /** @param {Standing} option @returns {string[]} in all its languages */
 const textsOf = ({ text }) => (typeof text === 'string' ? [text] : Object.values(text));
@@ -36,6 +40,36 @@ function join(themes, [first, ...others]) {
   return first;
 }
 
+/**
+ * The options that are the same in a vote and its duplicate. A log does not say what it was copied from, and unrelated workshops from one
+ * template share ids. So a vote counts as a duplicate only if its own id is random, or if most options with the same id are recognisable.
+ * @param {import('./summary.js').Vote | null} a @param {import('./summary.js').Vote | null} b @returns {Standing[][]} pairs
+ */
+function duplicatedOptions(a, b) {
+  if (!a || !b || a.id !== b.id) return [];
+  const pairs = a.options.flatMap((one) =>
+    b.options
+      .filter((other) => other.id === one.id && !(one.is_carried && other.is_carried))
+      .map((other) => [one, other]),
+  );
+  if (RANDOM_VOTE_ID.test(a.id)) return pairs;
+  const likeness = likenessAmong([...new Set(pairs.flat().flatMap(textsOf))]),
+    recognisable = pairs.filter(
+      ([one, other]) =>
+        !POSITION_ID.test(one.id) ||
+        textsOf(one).some((text) =>
+          textsOf(other).some((its) => sameForm(text) === sameForm(its) || likeness(text, its) >= LIKENESS_MIN),
+        ),
+    );
+  return 2 * recognisable.length > pairs.length ? pairs : [];
+}
+
+/** Whether its options have different texts in every language. @param {Theme} theme */
+export function isReworded(theme) {
+  const [first, ...others] = optionsOf(theme).map((option) => textsOf(option).map(sameForm));
+  return others.some((forms) => !forms.some((form) => first.includes(form)));
+}
+
 /** @param {Column[]} columns @param {Match[]} matches @returns {Theme[]} those in most workshops first, then by mean rank */
 export function themesOf(columns, matches) {
   /** @type {Theme[]} */
@@ -48,7 +82,10 @@ export function themesOf(columns, matches) {
       for (const form of new Set(textsOf(option).map(sameForm)))
         by_form.set(form, [...(by_form.get(form) ?? []), option]);
     }
-  for (const options of by_form.values())
+  const by_id = columns.flatMap(({ vote }, at) =>
+    columns.slice(0, at).flatMap((earlier) => duplicatedOptions(earlier.vote, vote)),
+  );
+  for (const options of [...by_form.values(), ...by_id])
     if (options.length > 1)
       join(
         themes,
@@ -59,8 +96,11 @@ export function themesOf(columns, matches) {
       same = themes.filter((theme) => placesOf(columns, theme).some((place) => wanted.has(String(place))));
     if (same.length > 1) join(themes, same)?.matches.push(match);
   }
-  const meanRank = (/** @type {Theme} */ theme) =>
-    optionsOf(theme).reduce((all, { rank }) => all + rank, 0) / optionsOf(theme).length;
+  /** @param {Theme} theme */
+  function meanRank(theme) {
+    const ranks = optionsOf(theme).flatMap(({ rank }) => rank ?? []);
+    return ranks.length === 0 ? Number.MAX_SAFE_INTEGER : ranks.reduce((all, rank) => all + rank, 0) / ranks.length;
+  }
   return themes.sort((a, b) => optionsOf(b).length - optionsOf(a).length || meanRank(a) - meanRank(b));
 }
 

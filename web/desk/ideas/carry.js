@@ -237,6 +237,32 @@ export function runOff(state, carry, pick) {
   };
 }
 
+/**
+ * The tie-break that these ticks amount to: some of the options tied for the last places go on, and no more than there are places.
+ * @param {State} state @param {Carry} carry @param {Pick} pick
+ * @returns {string[] | null} the chosen options; null if there is nothing new to record
+ */
+export function tieBreakOf(state, carry, pick) {
+  const decision = tallyOf(state, carry.item, carry.round)?.result?.decision,
+    earlier = decision?.tie_break;
+  if (!decision || (!earlier && decision.is !== 'tied') || !state.items[carry.item]?.options?.length) return null;
+  const tied = earlier?.among ?? decision.open ?? [],
+    { rows } = rowsOf(state, carry, pick),
+    chosen = rows.filter(({ id, ticked }) => ticked && tied.includes(id)).map(({ id }) => id),
+    winners = rows.filter(({ id, is }) => is === 'in' && !tied.includes(id));
+  if (chosen.length === 0 || chosen.length > (earlier?.places ?? decision.places ?? 0)) return null;
+  // A ballot without any clear winner is a runoff, which is still to decide.
+  if (winners.length > 0 && !winners.some(({ ticked }) => ticked)) return null;
+  const dropped = earlier?.options.filter((id) => !chosen.includes(id)) ?? [];
+  if (earlier && dropped.length === 0 && chosen.length === earlier.options.length) return null;
+  // Another vote, such as that of the working groups, may already rest on the earlier choice.
+  const isRelied = itemsInOrder(state)
+    .filter(({ id }) => id !== carry.into)
+    .flatMap(({ options = [] }) => options.flatMap(({ from = [] }) => from))
+    .some(({ item, options }) => item === carry.item && options.some((id) => dropped.includes(id)));
+  return isRelied ? null : chosen;
+}
+
 /** Whether the words on the ballot are those of a text that no longer speaks for its stack. What the facilitator wrote is nobody's, and stays. @param {Outcome} outcome @param {string} words @param {Pick} pick */
 function isOlder({ said = [], option }, words, pick) {
   const is_same = (/** @type {string} */ text) => sameForm(text) === sameForm(words);

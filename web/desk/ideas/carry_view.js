@@ -7,7 +7,7 @@ import { isByTables } from '../../shared/projects.js';
 import { ruleParts } from '../../shared/rules.js';
 import { secrecyOf } from '../../shared/secrecy.js';
 import { FAMILIES, hasOptions, kindOf } from '../editor/catalogue.js';
-import { ballotOf, ballotsFor, reworded, rowsOf, runOff, seatsFor } from './carry.js';
+import { ballotOf, ballotsFor, reworded, rowsOf, runOff, seatsFor, tieBreakOf } from './carry.js';
 import { wrongWords } from '../editor/kind_fields.js';
 import { isCarrying } from '../state/ui.js';
 
@@ -97,6 +97,7 @@ export function createCarryView(desk) {
         answer('carry-all', 'carry_all', true),
       ),
     );
+  const tie_break = el('p', { class: 'small soft', role: 'status', 'data-part': 'carry-tie-break' });
   const there = el('summary'),
     there_list = el('ol', { class: 'carry-there' }),
     there_part = el('details', { class: 'rule-more' }, there, there_list);
@@ -117,6 +118,7 @@ export function createCarryView(desk) {
     categories,
     wrong,
     asking,
+    tie_break,
     there_part,
     list,
   );
@@ -177,6 +179,9 @@ export function createCarryView(desk) {
     setShown(again, item.form?.ballot !== 'texts'); // ideas are not yet options
     const tied = rows.filter((row) => row.asked).length;
     setText(asks, places > 0 ? i18n.t('carry_asks', { tied, places }) : '');
+    const breaks_tie = tieBreakOf(state, carry, i18n.pick) !== null;
+    setShown(tie_break, breaks_tie);
+    setText(tie_break, breaks_tie ? i18n.t('carry_tie_break') : '');
     const others = (target?.options ?? []).filter(({ id }) => !rows.some(({ own }) => own.includes(id)));
     setShown(there_part, others.length > 0);
     setText(there, i18n.t('carry_there', { n: others.length }));

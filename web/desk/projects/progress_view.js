@@ -2,7 +2,7 @@
 
 import { dateText } from '../../shared/answers.js';
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
-import { localDay } from '../../shared/project_progress.js';
+import { localDay, showsAsAdopted } from '../../shared/project_progress.js';
 import { selecting } from '../state/ui.js';
 import { isOverdue, isTracked, latestNews, statusOf, statusText, trackableItem } from './progress.js';
 
@@ -18,7 +18,19 @@ export function trackButtons(desk) {
   const item = trackableItem(desk.state);
   if (!item) return [];
   const run = () => desk.change({ ...selecting(desk.state, item), carry: null, hidden: false });
-  return [{ act: 'track-plan', label: desk.i18n.t('track_plan'), icon: 'clock', tone: 'quiet', run }];
+  return [
+    { act: 'track-plan', label: desk.i18n.t('track_plan'), icon: 'clock', tone: 'quiet', run },
+    ...adoptedButtons(desk),
+  ];
+}
+
+/** Puts the plan on the projector without its progress, or with it again. @param {Desk} desk @returns {import('../widgets/button.js').Button[]} */
+function adoptedButtons(desk) {
+  const { stage, workshop } = desk.state,
+    on = showsAsAdopted(stage);
+  if (!isTracked(desk.state) || workshop?.archived) return [];
+  const run = () => desk.perform({ do: 'show', view: 'plan', face: on ? 'picture' : 'adopted' });
+  return [{ act: 'plan-as-adopted', label: desk.i18n.t('track_as_adopted'), tone: 'quiet', on, run }];
 }
 
 /** @param {Desk['i18n']} i18n @param {Project} project @returns {HTMLElement[]} list items, newest first */

@@ -110,6 +110,8 @@ export function createAdminApi(i18n, admin_key) {
     agenda: async (workshop) => (await asFacilitator(workshop, 'agenda.json')).json(),
     /** @param {Access} workshop */
     log: async (workshop) => (await asFacilitator(workshop, 'log.jsonl')).text(),
+    /** @param {Access} workshop @returns {Promise<object>} the results for a comparison, as the server counts them */
+    comparison: async (workshop) => (await asFacilitator(workshop, 'comparison.json')).json(),
     /** @param {Access} workshop @param {object} agenda */
     replaceAgenda: (workshop, agenda) => asFacilitator(workshop, 'agenda.json', JSON.stringify(agenda)),
     /** @param {Access} workshop @param {string} path @param {string} ending of the file's name */

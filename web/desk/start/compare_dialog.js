@@ -9,19 +9,20 @@ import { openActionDialog } from './action_dialog.js';
 export const COMPARED = { least: 2, most: 10 };
 const READY_WITHIN_MS = 60_000;
 
-/** @param {Window} page @returns {Promise<boolean>} whether it has asked for the logs in time */
+/** @param {Window} page @returns {Promise<{has_library: boolean} | null>} null unless it asks for the logs in time */
 function whenReady(page) {
   return new Promise((resolve) => {
-    const timer = setTimeout(settle, READY_WITHIN_MS, false);
+    const timer = setTimeout(settle, READY_WITHIN_MS, null);
     /** @param {MessageEvent} event */
     function hear({ source, origin, data }) {
-      if (source === page && origin === location.origin && data?.type === 'sawt-compare-ready') settle(true);
+      if (source === page && origin === location.origin && data?.type === 'sawt-compare-ready')
+        settle({ has_library: data.has_library !== false });
     }
-    /** @param {boolean} is_ready */
-    function settle(is_ready) {
+    /** @param {{has_library: boolean} | null} ready */
+    function settle(ready) {
       clearTimeout(timer);
       removeEventListener('message', hear);
-      resolve(is_ready);
+      resolve(ready);
     }
     addEventListener('message', hear);
   });
@@ -37,10 +38,11 @@ export function openCompareDialog(i18n, api, workshops) {
     box: el('input', { type: 'checkbox', 'data-compare': workshop.code }),
   }));
 
-  /** @param {Listed} workshop */
-  async function load(workshop) {
-    const text = await api.log(workshop);
-    return { name: i18n.pick(workshop.title).text, text, key: logKeyIn(text) };
+  /** The results come before the log, which then has all the entries that they count. @param {Listed} workshop @param {boolean} has_library */
+  async function load(workshop, has_library) {
+    const served = has_library ? undefined : await api.comparison(workshop),
+      text = await api.log(workshop);
+    return { name: i18n.pick(workshop.title).text, text, key: logKeyIn(text), served };
   }
 
   async function run() {
@@ -51,11 +53,9 @@ export function openCompareDialog(i18n, api, workshops) {
     const page = window.open('/check#compare');
     if (!page) throw new Error(i18n.t('compare_blocked'));
     try {
-      const [is_ready, logs] = await Promise.all([
-        whenReady(page),
-        Promise.all(chosen.map(({ workshop }) => load(workshop))),
-      ]);
-      if (!is_ready) throw new Error(i18n.t('compare_blocked'));
+      const ready = await whenReady(page);
+      if (!ready) throw new Error(i18n.t('compare_blocked'));
+      const logs = await Promise.all(chosen.map(({ workshop }) => load(workshop, ready.has_library)));
       page.postMessage({ type: 'sawt-compare', logs }, location.origin);
     } catch (error) {
       page.close();

@@ -9,6 +9,9 @@ import { costText } from '../../shared/answers.js';
 /** The project with its answers in a language, as far as they are translated. @param {PlanProject} project @param {string} lang @returns {PlanProject} */
 export const translated = (project, lang) => translatedAnswers(project, project.translations, lang);
 
+/** The plan as it was adopted: no page shows a status or news of a plan that is not tracked. @param {Plan} plan @returns {Plan} */
+export const asAdopted = (plan) => ({ ...plan, tracked: false });
+
 /** Each selected project once, the most votes first. @param {Plan} plan */
 export function chosenOf({ objectives }) {
   const all = objectives

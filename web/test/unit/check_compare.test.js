@@ -1,8 +1,8 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
 import { comparisonCsv } from '../../check/compare/csv.js';
-import { withoutRepeats } from '../../check/compare/summary.js';
-import { baselinesOf, readMatches, themesOf } from '../../check/compare/themes.js';
+import { summarise, withoutRepeats } from '../../check/compare/summary.js';
+import { baselinesOf, changeOf, readMatches, themesOf } from '../../check/compare/themes.js';
 
 /** @param {string} code @param {[any, number][]} themes text and share @param {string} [rules] @returns {any} */
 const column = (code, themes, rules = 'dots') => ({
@@ -82,4 +82,72 @@ test('the CSV file keeps text from running as a formula, numbers as numbers, and
 test('a file of matches with another shape is not taken', () => {
   for (const wrong of [null, {}, [null], [{ theme: 'A', of: [['1', 'v']] }], [{ theme: 7, of: [] }]])
     assert.equal(readMatches(wrong), null);
+});
+
+/** @param {string} code @param {string[]} texts @param {object} [more] of each option */
+function ballotColumn(code, texts, more) {
+  const made = column(
+    code,
+    texts.map((text) => [text, 0]),
+  );
+  made.vote.options.forEach((/** @type {object} */ option) => Object.assign(option, more));
+  return made;
+}
+
+test('the options of a duplicated vote match by id, and those of an unrelated vote with the same ids do not', () => {
+  const texts = ['Laboratory', 'Training', 'Water'],
+    reworded = ['Laboratory', 'Training', 'Effluent'],
+    carried = { is_carried: true };
+  assert.deepEqual(idsOf([ballotColumn('1', texts, carried), ballotColumn('2', reworded)]), ['00', '11', '22']);
+  assert.equal(idsOf([ballotColumn('1', texts, carried), ballotColumn('2', reworded, carried)]).length, 4);
+  const unrelated = [ballotColumn('1', texts), ballotColumn('2', ['Laboratory', 'Exports', 'Fair'])];
+  assert.equal(idsOf(unrelated).length, 5);
+  for (const { vote } of unrelated) vote.id = 'vote-x7Kq2m0a';
+  assert.equal(idsOf(unrelated).length, 3);
+});
+
+/** @param {string} code @param {Record<string, number>} scores @param {object} [round] @returns {any} */
+function summaryOf(code, scores, round) {
+  const options = Object.keys(scores).map((id) => ({ id, text: id })),
+    rounds = [{ round: 1, status: 'closed', ...round }],
+    result = { scores, ranking: Object.keys(scores), base: { value: 10 }, turnout: { counted: 10 } };
+  /** @type {any} */
+  const examined = {
+    ...{ end: 'done', finding: {}, verdicts: [], tallies: [{ item: 'v', round: 1, result }] },
+    workshop: {
+      code,
+      items: [
+        { id: 'v', round: 1, rounds, options, form: { shares: true } },
+        { id: 'later', title: 'Later', status: 'open' },
+      ],
+    },
+  };
+  return summarise(examined, () => ({ objectives: [] }), '2028-03-15');
+}
+
+test('an annulled option stays in the comparison, and the others keep their changes', () => {
+  const columns = [
+      summaryOf('1', { A: 5, B: 3, C: 2 }),
+      summaryOf('2', { B: 6, A: 3, C: 1 }, { void_options: { B: 'Sample reason' } }),
+    ].map((workshop) => ({ workshop, vote: workshop.votes[0] })),
+    themes = themesOf(columns, []),
+    [, baseline] = baselinesOf(columns, themes);
+  assert.deepEqual(
+    themes.map((theme) => [theme.cells[1]?.id, theme.cells[1]?.rank, changeOf(theme, 1, baseline)]),
+    [
+      ['A', 1, -20],
+      ['B', null, null],
+      ['C', 2, -10],
+    ],
+  );
+});
+
+test('an open vote, and the first wrong entry of an altered log, are named', () => {
+  assert.deepEqual(summaryOf('1', { A: 10 }).open_votes, ['Later']);
+  /** @type {any} */
+  const altered = { end: 'done', finding: { verdict: 'altered', fault: { what: 'changed', entry: 7 } } };
+  assert.deepEqual(
+    summarise(altered, () => null, ''),
+    { problem: 'compare_altered_at', entry: 7 },
+  );
 });

@@ -10,6 +10,7 @@ import {
   reworded,
   rowsOf,
   runOff,
+  tieBreakOf,
 } from '../../desk/ideas/carry.js';
 import { isWaitingForOptions } from '../../desk/state/steps.js';
 import { mergesNext } from '../../desk/ideas/merge_step.js';
@@ -345,4 +346,33 @@ test('one idea goes on a ballot whose rule was planned for more', () => {
       { what, wrong } = sent(state, begun(state));
     assert.deepEqual([wrong, what.options.length, what.params], [[], 1, { ...planned, ...fitted }]);
   }
+});
+
+test('choosing between options tied for the last place is a tie-break; taking none, too many or a runoff is not', () => {
+  const tie = {
+      ranking: ['a', ['b', 'c', 'd']],
+      decision: { is: 'tied', options: ['a'], open: ['b', 'c', 'd'], places: 1 },
+    },
+    state = stateOf(closed(vote('ideas', 'approval', { options }), tie));
+  /** @param {Record<string, boolean>} ticks */
+  const recorded = (ticks) =>
+    tieBreakOf(
+      state,
+      begun(state, { marks: Object.fromEntries(Object.entries(ticks).map(([id, ticked]) => [id, { ticked }])) }),
+      pick,
+    );
+  assert.deepEqual(recorded({ c: true }), ['c']);
+  for (const ticks of [{}, { b: false }, { b: true, c: true }, { a: false, c: true }])
+    assert.equal(recorded(ticks), null);
+});
+
+test('a tie-break is replaced by another choice, unless a different vote rests on it', () => {
+  const tie_break = { options: ['b'], among: ['b', 'c'], places: 1 },
+    result = { ranking: ['a', ['b', 'c']], decision: { is: 'adopted', options: ['a', 'b'], tie_break } },
+    tables = vote('tables', 'sheets', { options: [{ id: '1', text: 'b', from: from('ideas', 'b') }] }),
+    state = stateOf(closed(vote('ideas', 'approval', { options }), result), tables),
+    marks = { a: { ticked: true }, b: { ticked: false }, c: { ticked: true } };
+  assert.equal(tieBreakOf(state, begun(state, { into: '' }), pick), null);
+  assert.deepEqual(tieBreakOf(state, begun(state, { into: 'tables', marks }), pick), ['c']);
+  assert.equal(tieBreakOf(state, begun(state, { into: '', marks }), pick), null);
 });

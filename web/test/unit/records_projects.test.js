@@ -75,6 +75,6 @@ test('an answer that is only a non-breaking space can be corrected', () => {
   assert.deepEqual(replay(log([...opened, sheet('\u00a0', '1'), correction]).join('\n')).refusals, []);
 });
 
-test('version 5 of the log needs a newer Sawt', () => {
-  assert.equal(replay(log([{ type: 'format', version: 5 }]).join('\n')).newer, 2);
+test('version 6 of the log needs a newer Sawt', () => {
+  assert.equal(replay(log([{ type: 'format', version: 6 }]).join('\n')).newer, 2);
 });
