@@ -94,16 +94,19 @@ class Browser {
   close = () => this.raw.close();
 }
 
-function launchOptions() {
+/** @param {boolean} [only_lan] no other host resolves, so a page cannot connect to an address that it only shows */
+function launchOptions(only_lan = false) {
+  const hosts = `MAP ${lanName} 127.0.0.1${only_lan ? ', MAP * ~NOTFOUND' : ''}`;
   const asRoot = process.getuid() === 0 ? ['--no-sandbox'] : [];
   return {
     executablePath: existsSync(headlessShell) ? headlessShell : '/usr/bin/chromium',
     // There is no graphics card here: drawing by the processor at once is quicker than by way of an imitation of one.
-    args: [...asRoot, '--disable-gpu', '--disable-dev-shm-usage', `--host-resolver-rules=MAP ${lanName} 127.0.0.1`],
+    args: [...asRoot, '--disable-gpu', '--disable-dev-shm-usage', `--host-resolver-rules=${hosts}`],
   };
 }
 
-export const launch = async ({ scripts = true } = {}) => new Browser(await chromium.launch(launchOptions()), scripts);
+export const launch = async ({ scripts = true, only_lan = false } = {}) =>
+  new Browser(await chromium.launch(launchOptions(only_lan)), scripts);
 
 /** A separate browser that keeps its storage in a folder. Closing the context ends that browser. @param {string} folder */
 export const launchWithProfile = async (folder) =>

@@ -1,0 +1,80 @@
+// Whole workshops on the real server, each with another mix of settings and mistakes, to find faults between features.
+// docs/testing.md describes the invariants and how to choose seeds.
+
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { rmSync } from 'node:fs';
+import { test } from 'node:test';
+
+import { top } from './engines/packages.mjs';
+import { isFull } from './room/sampling.mjs';
+import { atEnd, inEachEngine, server } from './room/suite.mjs';
+import { agendaOf, schema } from './whole_workshop/agenda.mjs';
+import { runDay } from './whole_workshop/day.mjs';
+import { followUp } from './whole_workshop/follow_up.mjs';
+import { prepare } from './whole_workshop/prepare.mjs';
+import { CYCLE, allPairs, describeScenario, pairsIn, randomOf, scenarioOf } from './whole_workshop/scenario.mjs';
+import { Workshop } from './whole_workshop/workshop.mjs';
+
+const SAMPLE = 5;
+const range = (from, count) => Array.from({ length: count }, (_, at) => from + at);
+
+/** Each commit takes the next seeds, so a few commits in a row cover every pair of settings. */
+function seeds() {
+  if (process.env.SAWT_WORKSHOPS)
+    return process.env.SAWT_WORKSHOPS.split(',').flatMap((part) => {
+      const [first, last = first] = part.split('-').map(Number);
+      assert.ok(first <= last, `SAWT_WORKSHOPS must be like 7 or 0-99 or 3,8, not "${part}"`);
+      return range(first, last - first + 1);
+    });
+  if (isFull) return range(0, CYCLE);
+  const commits = Number(spawnSync('git', ['rev-list', '--count', 'HEAD'], { cwd: top }).stdout);
+  return range(commits * SAMPLE, SAMPLE).map((seed) => seed % CYCLE);
+}
+
+test('one cycle of seeds covers every pair of settings', () => {
+  const covered = new Set(range(0, CYCLE).flatMap((seed) => pairsIn(scenarioOf(seed))));
+  assert.deepEqual(covered, allPairs());
+});
+
+test('every field of an agenda is used by some seed', async () => {
+  const image = { full: '', small: '', w: 1, h: 1, alt: '' };
+  const agendas = await Promise.all(range(0, CYCLE).map((at) => agendaOf(scenarioOf(at), randomOf(at), () => image)));
+  const used = JSON.stringify(agendas);
+  const parts = ['group', 'settings', 'letterhead', 'branding', 'image', 'slide', 'swot', 'vote', 'option'];
+  const fields = [schema, ...parts.map((part) => schema.definitions[part])].flatMap((part) =>
+    Object.keys(part.properties),
+  );
+  // Sawt sets these two itself: in a rehearsal, and when a result goes on a ballot.
+  assert.deepEqual(
+    fields.filter((field) => !used.includes(`"${field}":`)),
+    ['rehearsal_of', 'from'],
+  );
+});
+
+inEachEngine(
+  'a whole workshop',
+  (place) => {
+    for (const seed of seeds())
+      test(`seed ${seed}: ${describeScenario(scenarioOf(seed))}`, async (t) => {
+        const workshop = new Workshop(seed),
+          { address, wifi } = workshop.scenario;
+        rmSync(workshop.folder, { recursive: true, force: true });
+        atEnd(t, () => workshop.leave());
+        const network = wifi ? ['--wifi-name', 'Chamber-Hall-5G', '--wifi-password', 'sample-2031-pass'] : [];
+        workshop.running = await server(t, null, ['--public-url', `http://${address}`, ...network]);
+        try {
+          const organiser = await place.context(t, { still: true });
+          await prepare(workshop, organiser);
+          await runDay(workshop, (look) => place.context(t, { still: true, ...look }));
+          await followUp(workshop, organiser);
+        } catch (error) {
+          workshop.faults.add('progress', error.stack);
+          await workshop.screens.photographAll();
+        }
+        if (workshop.faults.size > 0) assert.fail(`SAWT_WORKSHOPS=${seed} repeats this.\n${workshop.faults}`);
+      });
+  },
+  ['chromium'],
+  { only_lan: true },
+);

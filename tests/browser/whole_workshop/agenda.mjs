@@ -1,0 +1,98 @@
+// The agenda of a scenario: its template with its settings applied.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { top } from '../engines/packages.mjs';
+import { GROUPS, TITLE } from './texts.mjs';
+
+const readJson = (path) => JSON.parse(readFileSync(join(top, path), 'utf8'));
+export const schema = readJson('docs/agenda.schema.json');
+
+const PIXEL = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==';
+
+export const yesOrNo = (id, title) => ({
+  id,
+  kind: 'vote',
+  method: 'plurality',
+  title,
+  options: [
+    { id: 'yes', text: { ar: 'نعم', en: 'Yes' }, detail: 'ابتداء من الشهر القادم' },
+    { id: 'no', text: { ar: 'لا', en: 'No' } },
+  ],
+});
+
+/** Every setting of the schema gets a random value, so a new one is tried without being listed. */
+function settingsFromSchema(random) {
+  const valuesOf = ({ type, enum: listed, minimum = 0 }, name) => {
+    if (listed) return listed;
+    if (type === 'boolean') return [false, true];
+    if (type === 'integer') return [1, 2, 3, 4].map((more) => minimum + more);
+    throw new Error(`add values for settings.${name}`);
+  };
+  return Object.fromEntries(
+    Object.entries(schema.definitions.settings.properties).map(([name, rule]) => [
+      name,
+      random.pick(`settings.${name}`, valuesOf(rule, name)),
+    ]),
+  );
+}
+
+function applyToVote(vote, { secrecy, survey, groups, cards, participants }) {
+  if (vote.method !== 'sheets' && vote.secrecy !== 'named') vote.secrecy = secrecy;
+  if (vote.secrecy === 'secret' || survey) for (const field of ['results', 'batch']) delete vote[field];
+  if (vote.secrecy === 'secret' && groups === 'weighted') vote.params = { ...vote.params, group_weights: {} };
+  if (vote.params?.eligible) vote.params.eligible = cards ? 'cards' : participants + 1;
+  if (vote.seconds) vote.seconds += 1800; // no timer ends on a slow machine
+}
+
+/** @param {(label: string, width: number, height: number) => Promise<object>} draw makes an image */
+export async function agendaOf(scenario, random, draw) {
+  const { template, groups, languages, survey, participants } = scenario;
+  const agenda = { ...readJson(`server/agendas/${template}.json`), title: TITLE, languages };
+  agenda.settings = {
+    ...settingsFromSchema(random),
+    digits: scenario.digits,
+    self_paced: survey,
+    admission: scenario.cards ? 'cards' : 'open',
+    ...(participants === 1 && { group_limit: 1 }),
+    ...(groups === 'none' && { group_required: false }),
+  };
+  agenda.groups = GROUPS.map((group, at) => (groups === 'weighted' ? { ...group, weight: 1 + (at % 2) } : group));
+  if (groups === 'none') delete agenda.groups;
+
+  if (survey) agenda.items = agenda.items.filter(({ carries }) => !carries);
+  const votes = agenda.items.filter(({ kind }) => kind === 'vote');
+  for (const vote of votes) applyToVote(vote, scenario);
+  for (const item of agenda.items) item.speaker_note = 'ملاحظة للميسّر وحده';
+
+  if (scenario.questions !== 'off' && !survey && !agenda.items.some(({ questions }) => questions))
+    agenda.items.unshift({ id: 'questions', kind: 'slide', title: { ar: 'أسئلتكم', en: 'Questions' }, questions: 3 });
+  if (scenario.questions === 'off') agenda.items = agenda.items.filter(({ questions }) => !questions);
+
+  if (scenario.deck) {
+    for (const page of [2, 1]) {
+      const image = await draw(`${page}`, 1280, 720);
+      agenda.items.unshift({ id: `page-${page}`, kind: 'slide', title: `صفحة ${page}`, deck: 'deck', image });
+    }
+    for (const option of votes.find(({ method }) => method === 'plurality')?.options ?? [])
+      option.image = await draw(option.id, 400, 300);
+  }
+  if (scenario.logos) {
+    const logos = [];
+    for (const label of 'ABCD') logos.push(await draw(label, 600, 200));
+    agenda.branding = { accent: '#7a1f3d', logos };
+    agenda.letterhead = {
+      host: 'غرفة التجارة والصناعة (عيّنة)',
+      place: 'القاعة الكبرى',
+      signs: ['رئيس الغرفة', 'مدير التجمع'],
+      logo: `data:image/png;base64,${PIXEL}`,
+    };
+  }
+  if (scenario.deleted_item) {
+    agenda.items.push(yesOrNo('unwanted', 'سؤال أضيف بالخطأ'));
+    if (!survey)
+      agenda.items.push({ id: 'dependent', kind: 'vote', method: 'approval', title: 'تابعه', carries: 'unwanted' });
+  }
+  return agenda;
+}

@@ -1,0 +1,195 @@
+// The day itself. The facilitator uses Space and answers what the console asks, and makes the scenario's mistakes.
+
+import assert from 'node:assert/strict';
+
+import { BOUNCE_MS } from '../../../web/desk/state/keys.js';
+import { until } from '../engines/until.mjs';
+import { savesDialog } from '../room/presenting.mjs';
+import { yesOrNo } from './agenda.mjs';
+import { readConsole } from './page_probes.mjs';
+import { keepsSettings } from './settings.mjs';
+import { askQuestions, hideStrayIdea, joinWithPhone, voteOnPhone, voteOnProtocol } from './voting.mjs';
+
+/** @typedef {import('./workshop.mjs').Workshop} Workshop */
+
+/** The log entries that the next key may cause. None of them changes what anyone wrote. */
+const STEPS = ['show', 'open', 'countdown', 'close', 'opened', 'reveal', 'moderate', 'format'];
+const STEPS_MAX = 150;
+
+/** Remembers which log entries came from the next key. */
+class NextKey {
+  #pressed_at = 0;
+  #presses = [];
+
+  /** @param {Workshop} workshop */
+  constructor(workshop) {
+    this.workshop = workshop;
+  }
+
+  /** The console, once it has no request pending and has stopped changing. */
+  async settled() {
+    let last = '';
+    return until('the console is at rest', async () => {
+      const now = await this.workshop.desk.page.eval(readConsole),
+        is_same = JSON.stringify(now) === last;
+      last = JSON.stringify(now);
+      return is_same && !now.is_busy && now;
+    });
+  }
+
+  #logSize = async () => Number((await this.workshop.get('checkpoint')).split('\n')[1]);
+
+  async press() {
+    const { page } = this.workshop.desk;
+    await until('the press is no bounce', () => Date.now() - this.#pressed_at > BOUNCE_MS + 20);
+    const [from, before] = [await this.#logSize(), await this.settled()];
+    const view = (state) => JSON.stringify({ ...state, entry: Math.max(from, state.entry) });
+    await page.press('Space');
+    this.#pressed_at = Date.now();
+    await until(`Space does something at ${view(before)}`, async () => view(await this.settled()) !== view(before));
+    // A further command may follow the first, such as the timer after an opening.
+    await until('the console has sent everything', () => Date.now() - this.#pressed_at > BOUNCE_MS / 2);
+    const after = await this.settled();
+    this.#presses.push({ from, to: await this.#logSize(), before });
+    return after;
+  }
+
+  async reportEdits() {
+    for (const { entry, type, by } of await this.workshop.entries()) {
+      const before = this.#presses.find(({ from, to }) => from < entry && entry <= to)?.before;
+      // Putting a result on the next ballot is a step that the console announces and shows in full beforehand.
+      if (before && by === 'facilitator' && !STEPS.includes(type) && before.next !== 'carry-take')
+        this.workshop.faults.add('edits', `Space caused "${type}"`, JSON.stringify(before));
+    }
+  }
+}
+
+/** Deletes a vote, looks at the one that depended on it, and deletes that too. @param {Workshop} workshop */
+async function deleteItems({ desk, screens, scenario }) {
+  async function remove(item) {
+    await desk.selects(item);
+    await desk.presses('remove');
+    await savesDialog(desk, 'remove-sure');
+    await desk.sees(`${item} is gone`, (id) => !document.querySelector(`[data-item="${id}"]`), item);
+  }
+  await remove('unwanted');
+  if (scenario.survey) return;
+  await desk.selects('dependent');
+  await desk.presses('open');
+  await screens.look('source deleted');
+  await remove('dependent');
+}
+
+/** Opens another vote without closing this one, and comes back. @param {Workshop} workshop */
+async function openSecondVote(workshop, first) {
+  const { remote, desk, screens } = workshop;
+  await remote.act('add', { what: yesOrNo('break', 'هل نأخذ استراحة الآن قبل أن نكمل التصويت؟') });
+  await remote.act('move', { item: 'break' });
+  await desk.opens('break');
+  await voteOnProtocol(workshop, await workshop.item('break'));
+  await screens.look('two open votes', { console: 1, phone: 0.3 });
+  await desk.closes();
+  await desk.click('[data-act="show-left"]');
+  await workshop.stage.shows({ item: first.id });
+}
+
+/** The votes in which a mistake happens. @param {Workshop} workshop */
+async function planMistakes(workshop) {
+  const ids = (await workshop.state()).items.flatMap(({ id, kind, method }) =>
+    kind === 'vote' && method !== 'sheets' ? [id] : [],
+  );
+  const at = (mistake) => workshop.scenario[mistake] && workshop.random.pick(mistake, ids);
+  return { late: at('late_joiner'), restart: at('restart'), second: at('two_open_votes'), share: 1 / ids.length };
+}
+
+/** @param {Workshop} workshop */
+async function collectBallots(workshop, id, mistakes) {
+  const item = await workshop.item(id),
+    half = workshop.crowd.length >> 1;
+  await voteOnProtocol(workshop, item, 0, half);
+  if (mistakes.restart === id) await keepsSettings(workshop, 'a restart', () => workshop.restart());
+  await voteOnPhone(workshop, item);
+  if (mistakes.second === id && !workshop.scenario.survey) await openSecondVote(workshop, item);
+  if (mistakes.late === id) await workshop.addParticipants(1);
+  await voteOnProtocol(workshop, item, half);
+  // A live result is where an open page is most likely to fall behind.
+  const { share } = mistakes,
+    is_live = item.results === 'live' || item.method === 'sheets';
+  await workshop.screens.look(`${id} voted`, { projector: is_live ? 1 : share, console: share, phone: share });
+}
+
+/** Records the result as the room sees it. @param {Workshop} workshop */
+async function lookAtResult(workshop, id, { share }) {
+  const { stage, screens, model } = workshop,
+    item = await workshop.item(id);
+  await hideStrayIdea(workshop, item);
+  await stage.shows({ item: id, status: 'closed' });
+  await screens.look(`${id} result`, { projector: 2 * share, console: share, phone: share });
+  const check = await workshop.desk.page.eval(() => document.querySelector('.check-code .code')?.textContent);
+  model.shown.set(id, { check });
+  if (item.form.result !== 'sums') return;
+  await stage.shows({ view: 'closed' });
+  model.shown.set(id, { check: await stage.fact('check'), counts: await stage.counts() });
+}
+
+/** Goes through the agenda with Space. @param {Workshop} workshop @param {NextKey} key */
+async function leadWithSpace(workshop, key, mistakes) {
+  const { desk, screens, model, scenario } = workshop;
+  let now = await key.settled();
+  for (let step = 0; now.next !== 'to-records'; step++) {
+    assert.ok(step < STEPS_MAX, `Space does not reach the end of the agenda: ${JSON.stringify(now)}`);
+    const { item, next } = now,
+      is_voted = model.ballots.has(item);
+    if (next === 'close' && !is_voted) await collectBallots(workshop, item, mistakes);
+    else if (is_voted && !['close', 'reveal', 'show'].includes(next) && !model.shown.has(item))
+      await lookAtResult(workshop, item, mistakes);
+    else await screens.look(`${item} before ${next} ${step}`, { projector: is_voted ? 0 : mistakes.share / 2 });
+
+    if (now.asks_about_tie && next === 'carry-take') await desk.click('.carry-row[data-asked] [data-act="carry-tick"]');
+    if (now.dialog === 'sort' && !scenario.extra_key) await desk.click('dialog [data-act="sort-accept-all"]:visible, dialog [data-act="sort-next"]:visible >> nth=0');
+    if (now.dialog === 'sort' && !scenario.extra_key) await desk.page.press('Escape');
+    now = await key.press();
+    // Release 0.3.0 would otherwise stay in this dialog.
+    if (now.dialog && now.dialog === (await key.settled()).dialog && next !== 'sort-ideas') await desk.page.press('Escape');
+  }
+  if (model.ballots.has(now.item) && !model.shown.has(now.item) && model.projects.length === 0)
+    await lookAtResult(workshop, now.item, mistakes);
+  await screens.look('the end', { projector: 1, console: mistakes.share, phone: mistakes.share });
+}
+
+/** Everyone answers every question, and the facilitator then shows the results. @param {Workshop} workshop @param {NextKey} key */
+async function runSurvey(workshop, key, mistakes) {
+  const { desk, phone, screens, remote } = workshop;
+  await key.press();
+  await screens.look('starting the survey');
+  await savesDialog(desk, 'survey-start-sure');
+  for (const { id, kind } of (await workshop.state()).items) {
+    if (kind === 'vote') await collectBallots(workshop, id, mistakes);
+    else await phone.presses('survey-next');
+  }
+  await key.press();
+  await savesDialog(desk, 'survey-end-sure');
+  await screens.look('the survey has ended', { console: 1, phone: 1 });
+  for (const item of workshop.model.ballots.keys()) {
+    await remote.act('reveal', { item });
+    await remote.act('show', { item });
+    await desk.selects(item);
+    await lookAtResult(workshop, item, mistakes);
+  }
+}
+
+/** @param {Workshop} workshop @param {(look?: object) => Promise<object>} newContext */
+export async function runDay(workshop, newContext) {
+  const { screens, scenario } = workshop;
+  workshop.stage = await screens.open('projector', await newContext());
+  workshop.desk = await screens.open('console', await newContext());
+  await joinWithPhone(workshop, await newContext({ touch: true }));
+  await workshop.addParticipants(scenario.participants - 1);
+  await screens.look('everyone has joined', { projector: 1, console: 0.3, phone: 0.3 });
+  if (scenario.deleted_item) await deleteItems(workshop);
+  if (scenario.questions !== 'off') await askQuestions(workshop);
+
+  const key = new NextKey(workshop);
+  await (scenario.survey ? runSurvey : leadWithSpace)(workshop, key, await planMistakes(workshop));
+  await key.reportEdits();
+}

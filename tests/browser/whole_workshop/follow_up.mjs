@@ -1,0 +1,150 @@
+// The days after: the plan is updated, the workshop moves to a restored backup, and everything is verified and exported.
+
+import { renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { paragraphsOf, unzipped } from '../../plan/word_file.mjs';
+import { lanName } from '../engines/packages.mjs';
+import { Records } from '../room/people.mjs';
+import { savesDialog } from '../room/presenting.mjs';
+import { commandOutput, runCommand } from '../room/program.mjs';
+import { bytes } from '../room/taken_home.mjs';
+import { keepsSettings } from './settings.mjs';
+
+/** @typedef {import('./workshop.mjs').Workshop} Workshop */
+
+const NEWS = 'وصلت ثلاثة عروض أسعار';
+
+/** @param {Workshop} workshop */
+async function recordProgress({ desk, screens, model }) {
+  await desk.click('.agenda [data-act="track-plan"]');
+  await desk.click('[data-project] [data-act="project-progress"] >> nth=0');
+  await desk.click('[data-act="status-in-progress"]');
+  await desk.page.raw.fill('[data-field="project-news"]', NEWS);
+  await savesDialog(desk, 'progress-save');
+  model.written.add(NEWS);
+  await screens.look('progress recorded', { projector: 1 });
+}
+
+/** @param {Workshop} workshop */
+async function restoreBackup(workshop) {
+  const [data, backup] = ['data', 'backup'].map((name) => join(workshop.running.folder, name));
+  commandOutput(['backup', backup, '--data', data]);
+  await workshop.restart(() => {
+    rmSync(data, { recursive: true });
+    renameSync(backup, data);
+  });
+}
+
+/** The scores of a vote that only adds up, from the ballots that the test cast. */
+function sumsOf(ballots) {
+  const sums = {};
+  for (const { choice, approve = choice ? [choice] : [], points } of ballots)
+    for (const [id, value] of points ? Object.entries(points) : approve.map((each) => [each, 1]))
+      sums[id] = (sums[id] ?? 0) + value;
+  return sums;
+}
+
+/** @param {Workshop} workshop @param {string} log its path @param {string} key */
+function verifyWithCommand({ faults, model, scenario }, log, key) {
+  const { status, stdout } = runCommand(['verify', log, '--key', key, '--json']),
+    { verdict, results, counts } = JSON.parse(stdout);
+  faults.compare('verification', 'sawt verify', { status, verdict }, { status: 0, verdict: 'sound' });
+  faults.compare('verification', 'sawt verify: refused entries', counts?.refused, {});
+  for (const [id, ballots] of model.ballots) {
+    const { method, rounds } = results.items.find((item) => item.id === id),
+      [{ check, result }] = rounds,
+      shown = model.shown.get(id);
+    const compare = (what, ...values) => faults.compare('verification', `sawt verify: ${what} of ${id}`, ...values);
+    if (method !== 'sheets') compare('ballots', rounds[0].ballots, ballots.length);
+    if (shown?.check) compare('check code on the screen', shown.check.match(/\w{4}-\w{4}/)?.[0], check);
+    for (const [option, count] of Object.entries(shown?.counts ?? {}))
+      compare(`${option} on the projector`, count, String(result.scores[option]));
+    if (shown?.counts && scenario.groups !== 'weighted')
+      for (const [option, sum] of Object.entries(sumsOf(ballots))) compare(option, result.scores[option], sum);
+  }
+}
+
+/** Runs in a page with round cards. */
+function readRounds() {
+  return Object.fromEntries(
+    [...document.querySelectorAll('.round[data-status="closed"]')].map((card) => [
+      card.dataset.item,
+      {
+        check: card.querySelector('[data-fact="check"] dd').textContent,
+        differs: card.querySelector('.round-verdict').dataset.verdict === 'wrong',
+      },
+    ]),
+  );
+}
+
+/** @param {Workshop} workshop @param {string} log its path @param {string} key */
+async function verifyInBrowser(workshop, context, log, key) {
+  const { running, screens, faults, random } = workshop,
+    lang = random.pick('results language', ['ar', 'en']);
+  const closed = (await running.results()).items.filter(({ rounds }) => rounds[0]?.check);
+  const expected = Object.fromEntries(closed.map(({ id, rounds }) => [id, { check: rounds[0].check, differs: false }]));
+
+  const records = new Records(await screens.newPage(context, 'results page')),
+    { page } = records;
+  await page.open(running.address('records', { lang }));
+  faults.compare('verification', 'Verify now', await records.checks(), 'right');
+  faults.compare('verification', 'Verify now: rounds', await page.eval(readRounds), expected);
+  await screens.lookAt('results page', page, 'verified');
+
+  await page.open(`http://${lanName}:${running.port}/check?lang=${lang}`);
+  await page.click('details.elsewhere summary');
+  await page.raw.fill('#key', key);
+  await page.press('Tab');
+  await page.upload('input[type=file]', [log]);
+  const finding = await records.sees(
+    'the verification page is done',
+    () => document.body.dataset.view === 'done' && document.querySelector('.finding').dataset.verdict,
+  );
+  faults.compare('verification', 'verification page', finding, 'sound');
+  faults.compare('verification', 'verification page: rounds', await page.eval(readRounds), expected);
+  await screens.lookAt('verification page', page, 'verified');
+  return page;
+}
+
+/** @param {Workshop} workshop @param {object} page any tab */
+async function checkExports(workshop, page) {
+  const { running, model, faults, screens, random, scenario, search } = workshop,
+    lang = random.pick('export language', scenario.languages);
+  const plain = (text) => text.replace(/[\u200e\u200f\u2066-\u2069]/g, '');
+  function expectIn(name, content, texts) {
+    for (const text of texts) if (!plain(content).includes(text)) faults.add('completeness', `${name} lacks "${text}"`);
+    for (const text of model.hidden) if (content.includes(text)) faults.add('completeness', `${name} shows "${text}"`);
+  }
+  const answers = model.projects.flatMap(({ what, lead, with: partners, step, sign }) =>
+    [what, lead, partners, step, sign].filter(Boolean),
+  );
+  const textOfPage = () => page.eval(() => document.body.textContent);
+
+  const report = join(running.folder, 'report.html');
+  writeFileSync(report, await workshop.get(`report.html?lang=${lang}`));
+  await page.open(`file://${report}`);
+  expectIn('the report', await textOfPage(), [...model.written, ...answers]);
+  if (answers.length === 0) return;
+
+  const word = unzipped((await bytes(running, `plan.docx?lang=${lang}`)).body).get('word/document.xml');
+  const paragraphs = paragraphsOf(String(word)).map(({ text }) => text);
+  expectIn('the Word plan', paragraphs.join('\n'), answers);
+  await page.open(`http://${lanName}:${running.port}/plan/${running.code}?lang=${lang}${search.replace('?', '&')}`);
+  expectIn('the plan page', await textOfPage(), answers);
+  await screens.lookAt('plan page', page, 'follow-up');
+}
+
+/** @param {Workshop} workshop @param {object} context the organiser's browser */
+export async function followUp(workshop, context) {
+  if (workshop.model.projects.length > 0) await recordProgress(workshop);
+  await keepsSettings(workshop, 'a restore', () => restoreBackup(workshop));
+  await workshop.screens.look('restored', { projector: 0.3, phone: 0.3 });
+
+  const text = await workshop.get('log.jsonl'),
+    log = join(workshop.running.folder, 'log.jsonl'),
+    { key } = JSON.parse(text.trimEnd().split('\n').pop());
+  writeFileSync(log, text);
+  verifyWithCommand(workshop, log, key);
+  await checkExports(workshop, await verifyInBrowser(workshop, context, log, key));
+}

@@ -1,0 +1,60 @@
+// Participants without a page, and what each participant answers.
+
+import assert from 'node:assert/strict';
+
+import { ballotOf } from '../../../web/desk/rehearsal/ballots.js';
+import { Line, newId } from '../room/clients.mjs';
+import { IDEAS, WORDS } from './texts.mjs';
+
+export class Participant {
+  #waiting = new Map();
+
+  /** @param {{port: number, code: string}} server @param {string} search of the join URL @param {object} hello */
+  constructor(server, search, hello) {
+    Object.assign(this, { server, search, hello });
+  }
+
+  get uses_tablet() {
+    return this.hello.key !== undefined;
+  }
+
+  async connect() {
+    const hello = { role: 'voter', compact: true, ...this.hello };
+    this.line = await Line.open(this.server.port, this.server.code + this.search, hello);
+    this.line.onMessage = (message) => this.#waiting.get(message.id)?.(message);
+    const answer = await this.line.hear('a welcome', ({ type }) => type === 'welcome' || type === 'bye');
+    assert.ok(answer.you && !answer.you.needs_card, `a participant was not admitted: ${JSON.stringify(answer.you)}`);
+    if (answer.you.token) this.hello.token = answer.you.token;
+  }
+
+  /** @returns {Promise<object>} the receipt */
+  async send(message) {
+    const id = newId(),
+      answered = new Promise((resolve) => this.#waiting.set(id, resolve));
+    this.line.send({ ...message, id });
+    const answer = await Promise.race([answered, this.line.closed.then(() => ({ text: 'the socket closed' }))]);
+    assert.equal(answer.type, 'receipt', `${JSON.stringify(message)} was refused: ${answer.text}`);
+    return answer;
+  }
+
+  leave = () => this.line?.close();
+}
+
+/** All agree on the leading options, and each two neighbours split between the next two, which then tie for the last place. */
+function tyingBallot({ method, options, params }, index, is_paired) {
+  const seats = params?.seats ?? 1,
+    ids = options.map(({ id }) => id);
+  const chosen = [...ids.slice(0, seats - 1), ...(is_paired ? [ids[seats - 1 + (index % 2)]] : [])];
+  if (chosen.length === 0) return {};
+  if (method === 'plurality') return { choice: chosen[0] };
+  return method === 'dots' ? { points: Object.fromEntries(chosen.map((id) => [id, 1])) } : { approve: chosen };
+}
+
+export const canTie = ({ method, options, params }) =>
+  ['plurality', 'approval', 'dots'].includes(method) && options.length > (params?.seats ?? 1);
+
+/** @param {{index: number, group: string | null, is_paired: boolean}} who @param {boolean} tie */
+export function answerOf({ index, group, is_paired }, item, seed, tie) {
+  if (tie && canTie(item)) return tyingBallot(item, index, is_paired);
+  return ballotOf(`${seed}/${index}`, group, item, item.as === 'cards' ? IDEAS : WORDS);
+}

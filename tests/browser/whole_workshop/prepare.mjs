@@ -1,0 +1,90 @@
+// The days before: the workshop is created, duplicated and rehearsed, and the rehearsal's edits are kept.
+
+import { call, create } from '../../images/client.mjs';
+import { Images } from '../room/images.mjs';
+import { Desk } from '../room/people.mjs';
+import { arrivesInConsole, backToStart, pressesOnRow } from '../room/start_page.mjs';
+import { agendaOf } from './agenda.mjs';
+import { except, keepsSettings, settingsOf } from './settings.mjs';
+import { nameOf } from './texts.mjs';
+
+// The dialogs say that a copy has a new code and no participants, and that a rehearsal is labelled and needs no cards.
+const NOT_IN_A_COPY = ['state.code', 'cards', 'roster'];
+const NOT_IN_A_REHEARSAL = [
+  ...NOT_IN_A_COPY,
+  ...['sample', 'rehearsal_of', 'settings.admission'].map((path) => `agenda.${path}`),
+  ...['sample', 'rehearsal_of', 'rehearsal', 'admission'].map((path) => `state.${path}`),
+];
+const EDITED_TITLE = 'عنوان صُحح في البروفة';
+
+async function createWorkshop(workshop, page) {
+  const { running, scenario, random } = workshop,
+    images = new Images(page);
+  const agenda = await agendaOf(scenario, random, (...image) => images.draw(...image));
+  const created = await create(running.ready, agenda);
+  running.knows(created);
+  await images.upload(running);
+  await workshop.connect();
+  if (!scenario.cards) return;
+  const count = scenario.participants + 3; // one for a late joiner, and two for people who stay away
+  await workshop.remote.act('cards', { count });
+  const rows = Array.from({ length: count }, (_, at) => ({ card: at + 1, name: nameOf(at), org: 'ورشة أحذية' }));
+  await call(created, 'roster', { edition: 0, rows });
+}
+
+/** Opens the first vote for simulated participants, and corrects the last item's title. @returns {Promise<string>} that item */
+async function rehearse(workshop, desk) {
+  await workshop.connect();
+  const { items } = await workshop.state(),
+    vote = items.find(({ kind }) => kind === 'vote');
+  await desk.page.raw.fill('[data-field="simulated"]', '6');
+  await desk.click('[data-act="add-simulated"]');
+  await workshop.remote.act('open', { item: vote.id });
+  await workshop.remote.line.hear('all have voted', ({ type, ballots }) => type === 'tally' && ballots === 6);
+  await workshop.remote.act('close', { item: vote.id });
+  await workshop.remote.act('amend', { item: items.at(-1).id, text: EDITED_TITLE });
+  await workshop.screens.lookAt('console', desk.page, 'rehearsal');
+}
+
+/** @param {import('./workshop.mjs').Workshop} workshop @param {object} context the organiser's browser */
+export async function prepare(workshop, context) {
+  const { running, screens, faults, random, scenario } = workshop;
+  const desk = new Desk(await screens.newPage(context, 'start page'));
+  await createWorkshop(workshop, desk.page);
+  const original = { code: running.code, keys: running.keys };
+
+  await backToStart(desk, running);
+  await desk.setsLanguage(random.pick('start page language', scenario.languages));
+  await screens.lookAt('start page', desk.page, 'list');
+  async function duplicate() {
+    await pressesOnRow(desk, original.code, 'duplicate');
+    await desk.click('[data-act="duplicate-sure"]');
+    await arrivesInConsole(desk, running, original.code);
+  }
+  await keepsSettings(workshop, 'Duplicate', duplicate, NOT_IN_A_COPY);
+
+  running.knows(original);
+  const expected = await settingsOf(workshop);
+  async function startRehearsal() {
+    await backToStart(desk, running);
+    await pressesOnRow(desk, original.code, 'rehearse');
+    await arrivesInConsole(desk, running, original.code);
+  }
+  await keepsSettings(workshop, 'Rehearse', startRehearsal, NOT_IN_A_REHEARSAL);
+  await rehearse(workshop, desk);
+
+  await desk.click('[data-act="keep-edits"]');
+  await desk.click('[data-act="keep-edits-sure"]');
+  const refusal = await desk.sees(
+    'the original opens, or the dialog says why not',
+    (code) => (location.pathname.endsWith(code) ? ' ' : document.querySelector('dialog [role="alert"]').textContent),
+    original.code,
+  );
+  if (refusal.trim()) faults.add('settings', `Keep my edits was refused: ${refusal}`);
+  else await arrivesInConsole(desk, running, running.code);
+  running.knows(original);
+  for (const { items } of [expected.agenda, expected.state]) items.at(-1).title = EDITED_TITLE;
+  faults.compare('settings', 'after Keep my edits, ', except(await settingsOf(workshop), []), expected);
+  await desk.page.close();
+  await workshop.connect();
+}

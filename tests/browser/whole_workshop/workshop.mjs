@@ -1,0 +1,107 @@
+// One workshop under test: its server, its people, and the model of what they did.
+
+import { join } from 'node:path';
+
+import { top } from '../engines/packages.mjs';
+import { until } from '../engines/until.mjs';
+import { cardCodes } from '../room/audience.mjs';
+import { Facilitator } from '../room/clients.mjs';
+import { Faults } from './faults.mjs';
+import { Participant } from './participants.mjs';
+import { randomOf, scenarioOf } from './scenario.mjs';
+import { Screens } from './screens.mjs';
+import { GROUPS, nameOf } from './texts.mjs';
+
+export class Workshop {
+  faults = new Faults();
+  screens = new Screens(this);
+  /** @type {Participant[]} everyone but the person with the phone */
+  crowd = [];
+  /** What the test did and saw, for comparison with what Sawt reports. */
+  model = {
+    /** @type {Map<string, object[]>} by item */
+    ballots: new Map(),
+    /** @type {Map<string, {check: string, counts: object}>} by item, as on the projector */
+    shown: new Map(),
+    written: new Set(),
+    hidden: new Set(),
+    projects: [],
+  };
+
+  constructor(seed) {
+    this.seed = seed;
+    this.scenario = scenarioOf(seed);
+    this.random = randomOf(seed);
+    this.folder = join(top, `build/screenshots/whole-workshop/${seed}`);
+  }
+
+  /** Connects to the server's current workshop as a second facilitator, for what is not done in the console. */
+  async connect() {
+    this.remote?.close();
+    this.remote = await Facilitator.open(this.running);
+    this.search = new URL(this.remote.welcome.join.url).search;
+    this.tablet_key = new URLSearchParams(new URL(this.remote.welcome.pages.tablet.url).hash.slice(1)).get('key');
+  }
+
+  /** The workshop as the facilitator is told it now. */
+  async state() {
+    const observer = await Facilitator.open(this.running);
+    observer.close();
+    return observer.welcome.workshop;
+  }
+
+  item = async (id) => (await this.state()).items.find((item) => item.id === id);
+
+  get = (route) => this.running.get(`/api/workshops/${this.running.code}/${route}`, this.running.keys.facilitator);
+
+  entries = async () =>
+    (await this.get('log.jsonl'))
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line))
+      .filter(({ entry }) => entry !== undefined);
+
+  /** Neighbours 0 and 1, 2 and 3, and so on share a group, so that their ballots weigh the same. */
+  groupOf = (index) => (this.scenario.groups === 'none' ? null : GROUPS[[0, 1, 0, 2, 0, 1, 3][(index >> 1) % 7]].id);
+
+  /** Card 1 belongs to the phone. */
+  async addParticipants(count) {
+    const { cards, tablet } = this.scenario,
+      codes = cards ? await cardCodes(this.running) : [];
+    const added = Array.from({ length: count }, (_, at) => {
+      const index = this.crowd.length + at,
+        group = this.groupOf(index);
+      return new Participant(this.running, this.search, {
+        ...(group && { group }),
+        ...(cards ? { card: codes[index + 1] } : { name: nameOf(index + 1) }),
+        ...(tablet && index % 5 === 4 && { key: this.tablet_key }),
+      });
+    });
+    this.crowd.push(...added);
+    await Promise.all(added.map((participant) => participant.connect()));
+  }
+
+  /** Kills the server, and waits until everyone is back. @param {() => unknown} [meanwhile] */
+  async restart(meanwhile) {
+    const { running, screens } = this,
+      { code, keys } = running;
+    screens.is_offline = true;
+    await running.kill();
+    await meanwhile?.();
+    await running.restart();
+    running.knows({ code, keys });
+    await this.connect();
+    await Promise.all(this.crowd.map((participant) => participant.connect()));
+    await this.stage.sees('the projector is back', () => document.getElementById('wall').dataset.link === 'open');
+    await this.desk.sees('the console is back', () => !document.querySelector('[data-fact="link"]'));
+    await until('the phone is back', () =>
+      this.remote.line.heard.some(({ type, connected }) => type === 'room' && connected > this.crowd.length),
+    );
+    screens.is_offline = false;
+  }
+
+  leave() {
+    this.remote?.close();
+    for (const participant of this.crowd) participant.leave();
+  }
+}
