@@ -40,7 +40,8 @@ export function createWordsPicture({ i18n, pager }) {
   const list = el('ol', { class: 'cloud', 'aria-hidden': 'true' });
   const place = el('div', { class: 'picture-rows' }, list);
   const root = el('div', { class: 'picture' }, place);
-  let per_page = 60;
+  let per_page = 60,
+    fitted = '';
 
   /** @param {Told} told */
   const wordsIn = (told) => wordsOf(stacksIn(told.item, told));
@@ -70,9 +71,11 @@ export function createWordsPicture({ i18n, pager }) {
     root,
     /** @param {Told} told @param {boolean} refit */
     update(told, refit) {
-      if (!refit) return draw(told);
       const words = wordsIn(told),
-        total = words.length,
+        content = JSON.stringify(words.map(({ text, size, count }) => [text, size, String(count).length]));
+      if (!refit && content === fitted) return draw(told);
+      fitted = content;
+      const total = words.length,
         sizes = words.every(({ size }) => size === 1) ? [...ALIKE, ...SIZES] : SIZES;
       const blocks = PER_PAGE.filter((per, index) => index === 0 || per < total).map((per) =>
         sizes.map((size) => ({ per, size, compact: size === sizes[sizes.length - 1] })),
