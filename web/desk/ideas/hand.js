@@ -128,6 +128,7 @@ export function createHand(desk, item, round, looked, onChange) {
         id: terms[0],
         ideas: terms
           .flatMap((term) => free.get(term) ?? [])
+          .sort((a, b) => b.count - a.count) // the first names the topic; among equals it is the most typical
           .map((idea) => ({ ...idea, ticked: !unticked.has(idea.term) })),
       }))
       .filter(({ ideas }) => ideas.length > 1);
@@ -194,7 +195,8 @@ export function createHand(desk, item, round, looked, onChange) {
       query = '';
       chosen = rows.slice(rows.indexOf(row) + 1).find(({ is }) => is === 'free')?.term ?? row.term;
       // What comes into the hand last is worded least like the others, so it must not rename the stack that it joins.
-      const both = row.stack.ideas.length > now.ideas.length ? [row.stack, now] : [now, row.stack];
+      const is_larger = (row.stack.ideas.length - now.ideas.length || row.stack.count - now.count) > 0;
+      const both = is_larger ? [row.stack, now] : [now, row.stack];
       void send({ do: 'merge', options: both.map((each) => each.term) });
     },
     /** @param {string|null} [term] a row */

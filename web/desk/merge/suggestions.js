@@ -7,7 +7,7 @@ const LARGEST = 6;
 /**
  * Average-linkage clustering that goes once through the pairs, the most alike first.
  * @param {readonly string[]} terms @param {(one: string, other: string) => number} likeness
- * @returns {string[][]} the surest first; each begins with its most typical idea, which names it
+ * @returns {string[][]} the surest first; each begins with its most typical idea
  */
 export function suggestGroups(terms, likeness) {
   const pairs = terms

@@ -9,9 +9,12 @@ const SIXTY = [...FREELY_WORDED, ['حضانة لأطفال العاملات', '�
 const VISIBLE = 7;
 
 /** The dialog's model on a server that accepts everything, unless told to refuse. @param {string[]} texts */
-function dialogWith(texts) {
+function dialogWith(texts, counts = {}) {
   const server = { stacks: /** @type {string[][]} */ ([]), entry: 1, refuses: false };
-  const result = { scores: Object.fromEntries(texts.map((text) => [text, 1])), ranking: [[...texts].sort()] };
+  const result = {
+    scores: Object.fromEntries(texts.map((text) => [text, counts[text] ?? 1])),
+    ranking: [[...texts].sort()],
+  };
   const desk = /** @type {any} */ ({
     get state() {
       const rounds = [{ round: 1, status: 'closed', stacks: server.stacks }];
@@ -106,6 +109,21 @@ test('a suggestion is merged only when confirmed, and without the idea that was 
   await answered();
   assert.deepEqual(sorted(server.stacks), [['a test lab', 'test lab']]);
   assert.equal(hand.now.suggested.length, 1);
+});
+
+test('a topic is named after the wording that most people used', async () => {
+  for (const common of TEXTS.slice(0, 3)) {
+    const { hand, server } = dialogWith(TEXTS, { [common]: 5 });
+    hand.accept();
+    await answered();
+    assert.equal(server.stacks.find((stack) => stack.length === 3)[0], common);
+  }
+  for (const common of TEXTS.slice(3, 5)) {
+    const { hand, server } = dialogWith(TEXTS.slice(3, 5), { [common]: 2 });
+    hand.join();
+    await answered();
+    assert.equal(server.stacks[0][0], common);
+  }
 });
 
 test('search ignores the article, marks and letter forms, and ends with a merge', () => {
