@@ -63,7 +63,8 @@ export function createCommands(desk, dialogs) {
     if (isSurvey(desk.state)) return void openStartDialog(desk);
     if (isWaitingForOptions(item)) {
       const source = desk.state.items[item.carries ?? ''];
-      return desk.notices.refuse(desk.i18n.t('waits_open', { title: desk.i18n.pick(source?.title).text }));
+      const title = desk.i18n.pick(source?.title).text;
+      return desk.notices.refuse(source ? desk.i18n.t('waits_open', { title }) : desk.i18n.t('waits_deleted'));
     }
     const answer = await send({ do: 'open', item: item.id }, null);
     if (answer.done && item.status === 'waiting' && item.seconds)

@@ -135,7 +135,7 @@ export function ballotsFor(state, item) {
 
 /** Says so where it stands; nothing for all other items. @param {import('../../shared/i18n.js').I18n} i18n @param {State} state @param {Item} item */
 export const waitsWords = (i18n, state, item) =>
-  isWaitingForOptions(item)
+  isWaitingForOptions(item) && state.items[item.carries ?? '']
     ? i18n.t('waits_for', { title: i18n.pick(state.items[item.carries ?? '']?.title).text })
     : '';
 
