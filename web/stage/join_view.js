@@ -52,13 +52,7 @@ export function createJoinView({ i18n }) {
       invite,
       el('div', { class: 'join-connected' }, card, el('p', null, connected, ' ', connected_rest), locked),
     ),
-    el(
-      'section',
-      { class: 'join-end' },
-      scan.root,
-      alone,
-      el('div', { class: 'join-address' }, el('div', null, or, host), code),
-    ),
+    el('section', { class: 'join-end' }, scan.root, alone, el('div', { class: 'join-address' }, host, or, code)),
   );
   let drawn = '';
 

@@ -114,13 +114,20 @@ export function createTablesView(wall) {
       draw(item);
       if (!refit) return;
       const columns = columnsOf(list.children.length);
+      // Long themes first get more lines, then the heading and the projects give up room, and last the themes are shortened.
+      const blocks = ['short', 'long', 'dense', 'shortened'].map((fit) =>
+        SIZES.flatMap((size) => columns.map((across) => ({ size, across, fit, compact: size === SMALLEST }))),
+      );
       firstThatFits(
-        [SIZES.flatMap((size) => columns.map((across) => ({ size, across, compact: size === SMALLEST })))],
-        ({ size, across }) => {
+        blocks,
+        ({ size, across, fit }) => {
+          setAttr(root, 'data-dense', fit === 'dense' || fit === 'shortened');
+          setAttr(list, 'data-shortened', fit === 'shortened');
           setVar(list, '--type', size);
           setVar(list, '--columns', across);
         },
-        () => holds(place, list) && [...list.querySelectorAll('.tile-theme')].every(isShort),
+        ({ fit }) =>
+          holds(place, list) && (fit !== 'short' || [...list.querySelectorAll('.tile-theme')].every(isShort)),
       );
     },
   };

@@ -1,8 +1,9 @@
 // Puts the right view on the wall and keeps it in step: one scene from the state, one view for it, the side, what lies
 // over it, and the sentence for those who listen. A view is asked to fit its type anew only when its words or its place change.
 
-import { setAttr, setText } from '../shared/dom.js';
+import { setAttr, setText, setVar } from '../shared/dom.js';
 import { isCards } from '../shared/stacks.js';
+import { addressWidth } from './address_width.js';
 import { Announcer } from './announcer.js';
 import { createBallotView } from './ballot_view.js';
 import { createDeckView } from './deck_view.js';
@@ -87,6 +88,7 @@ export function createWall(wall, places) {
     held = hold(held, scene.tally, scene.frozen);
     scene.tally = held.held;
     describe(scene);
+    setVar(places.wall, '--address-width', addressWidth(state.join));
     const fresh = mount(scene);
     rail.update(scene, state, held.since);
     over.update(scene, state, link);
@@ -99,6 +101,7 @@ export function createWall(wall, places) {
       scene.option,
       loaded,
       state.workshop,
+      state.join?.url,
       i18n.lang,
       i18n.digits,
       scene.check,
