@@ -29,7 +29,7 @@ async function joinsTwins(desk, stage) {
     assert.ok(left > 0, 'one of the twins comes up');
     await desk.page.press('Enter');
   }
-  await desk.page.press('Space'); // the likest stands first
+  await desk.page.press('Shift+Enter'); // the likest stands first
   await stage.sees('two ideas are one stack', () => document.querySelectorAll('.card[data-pile]').length === 1);
   await desk.page.press('Escape');
 }

@@ -74,7 +74,7 @@ async function joins(desk, text) {
   const { rows, chosen } = await table(desk),
     to = rows.findIndex((row) => row.text === text);
   for (let at = chosen; at !== to; at += Math.sign(to - at)) await desk.page.press(to > at ? 'ArrowDown' : 'ArrowUp');
-  await desk.page.press('Space');
+  await desk.page.press('Shift+Enter');
 }
 
 /** All stacks of two and more that a desk shows. */
@@ -223,12 +223,13 @@ inEachEngine(
       for (const desk of desks) await sits(desk);
       // Both have the same idea in the hand; one joins from the top of the list, the other from its end.
       await desks[1].page.press('End');
-      const keys = ['Space', 'Space', 'Backspace', 'Space', 'Enter', 'Space', 'Space', 'Backspace', 'Space'];
+      const merge = 'Shift+Enter',
+        keys = [merge, merge, 'Backspace', merge, 'Enter', merge, merge, 'Backspace', merge];
       await Promise.all(
         desks.map(async ({ page }, at) => {
           for (const key of keys) {
             await page.press(key);
-            if (at === 1 && key === 'Space') await page.press('ArrowUp');
+            if (at === 1 && key === merge) await page.press('ArrowUp');
           }
         }),
       );

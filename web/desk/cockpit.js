@@ -26,6 +26,7 @@ import { whenNothingIsPressed } from './widgets/pressed.js';
 import { createRehearsalBar } from './rehearsal/bar.js';
 import { createSimulation } from './rehearsal/simulation.js';
 import { createRoom } from './live/room.js';
+import { createStillOpen } from './live/still_open.js';
 import { createSorting } from './ideas/sort.js';
 import { createArchivedBar } from './start/archived_bar.js';
 import { drawEnded } from './ended.js';
@@ -143,7 +144,7 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
   function build() {
     language = i18n.lang + i18n.digits;
     const head = createHeader(desk),
-      bars = [createRehearsalBar(desk, code, simulation), createArchivedBar(desk)],
+      bars = [createRehearsalBar(desk, code, simulation), createArchivedBar(desk), createStillOpen(desk)],
       room = createRoom(desk),
       wake_hint = wake.createHint(desk),
       columns = [createAgenda(desk), createNow(desk), room],
@@ -225,8 +226,9 @@ function listenToKeys(desk) {
   const obeyed = steady();
   document.addEventListener('keydown', (event) => {
     const target = event.target instanceof Element ? event.target : null;
-    // The clicker must not get stuck in the merge dialog, which it opens itself.
-    const leaves = event.key === 'PageDown' && desk.sorting.is_open;
+    // The next key opens the merge dialog, so it must also lead out of it. In a search, Space is typed.
+    const is_next = event.key === 'PageDown' || (event.key === ' ' && !isTyping(target));
+    const leaves = is_next && desk.sorting.is_open;
     if (isBusy() && !leaves) return;
     const command = commandOf(event, {
       direction: desk.i18n.dir === 'rtl' ? 'rtl' : 'ltr',

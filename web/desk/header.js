@@ -9,7 +9,6 @@ import { nearby, savedAdminKey } from '../shared/page_keys.js';
 import { showSampleLabel } from '../shared/sample_label.js';
 import { createDoorStrip } from './access/door.js';
 import { createMenu } from './widgets/menu.js';
-import { createStillOpen } from './live/still_open.js';
 import { labelWithPending } from './questions/questions_pane.js';
 import { QUESTIONS_PANE } from './state/ui.js';
 
@@ -61,8 +60,7 @@ export function createHeader(desk) {
     records = pageLink('records', i18n.t('page_records'));
   const language = languageSelect(i18n);
   const view = createMenu();
-  const door = createDoorStrip(desk),
-    still_open = createStillOpen(desk);
+  const door = createDoorStrip(desk);
   const root = el(
     'header',
     { class: 'head' },
@@ -83,7 +81,6 @@ export function createHeader(desk) {
     sample,
     link,
     pending,
-    still_open.root,
     el('div', { class: 'head-end' }, join, links, stage, records, language, view.root),
     door.root,
   );
@@ -116,7 +113,6 @@ export function createHeader(desk) {
       { act: 'keys', label: i18n.t('keys_title'), icon: 'keys', tone: 'quiet', run: desk.dialogs.keys },
     ]);
     door.update();
-    still_open.update();
   }
   return { root, update };
 }

@@ -85,7 +85,7 @@ function createTable(desk, item, take) {
 
   /** @type {Record<string, () => void>} */
   const KEYS = {
-    ' ': () => hand.join(),
+    'Shift+Enter': () => hand.join(),
     Backspace: () => hand.part(),
     Enter: () => (hand.now.stack ? hand.next() : onward()),
     PageUp: hand.back,
@@ -124,14 +124,15 @@ function createTable(desk, item, take) {
       on_button =
         event.target instanceof Element &&
         event.target.matches('button:focus-visible, [type="checkbox"]:focus-visible');
-    let run = (searching ? SEARCH_KEYS : KEYS)[event.key];
+    const name = event.shiftKey && event.key === 'Enter' && !searching ? 'Shift+Enter' : event.key;
+    let run = (searching ? SEARCH_KEYS : KEYS)[name];
     if (event.ctrlKey || event.metaKey) {
       // By its place too, for an Arabic keyboard has no Z.
       const is_undo = /^[a-z]$/i.test(event.key) ? event.key === 'z' : event.code === 'KeyZ';
       if (is_undo && hand.now.query === '') run = hand.undo;
       else if (event.key === 'Enter') run = () => hand.accept();
       else return;
-    } else if (on_button && (event.key === ' ' || event.key === 'Enter')) return;
+    } else if (on_button && name === 'Enter') return;
     // A letter typed anywhere starts a search.
     if (!run && !in_search && /^[\p{L}\p{N}]{1,2}$/u.test(event.key) && !/^F\d/.test(event.key)) beside.search.focus();
     if (!run) return;
@@ -164,7 +165,7 @@ function createTable(desk, item, take) {
       run: () => act(KEYS[key]),
     });
     // In a search, Enter merges the match.
-    const [join_cap, next_cap] = query === '' ? ['Space', 'Enter'] : ['Enter', undefined];
+    const [join_cap, next_cap] = query === '' ? ['Shift+Enter', 'Enter'] : ['Enter', undefined];
     setButtons(foot, [
       { ...button('back', 'PgUp', 'PageUp'), icon: 'back', tone: 'quiet', off: !passed },
       {
@@ -176,7 +177,7 @@ function createTable(desk, item, take) {
         run: () => act(hand.undo),
       },
       { ...button('part', '⌫', 'Backspace'), icon: 'cross', off: last === null },
-      { ...button('join', join_cap, ' '), icon: 'plus', off: !stack || !chosen || chosen.is === 'held' },
+      { ...button('join', join_cap, 'Shift+Enter'), icon: 'plus', off: !stack || !chosen || chosen.is === 'held' },
       stack
         ? { ...button('next', next_cap, 'Enter'), icon: 'next', tone: 'act' }
         : { act: 'sort-finish', label: i18n.t('act_carry'), icon: 'next', cap: next_cap, tone: 'act', run: onward },

@@ -1,5 +1,4 @@
-// Votes that go on while the room looks at something else: named at the top of the desk until they are closed. On a laptop the line takes
-// the place of the title, so that no button moves when it comes.
+// Votes that go on while the room looks at something else: named in a bar under the console's header until they are closed.
 
 import { el, keyed, setAttr, setShown, setText } from '../../shared/dom.js';
 import { icon } from '../../shared/icons.js';
@@ -18,7 +17,7 @@ export function leftOpen(state) {
 export function createStillOpen(desk) {
   const { i18n, commands } = desk;
   const list = el('ul', { class: 'still-open' }),
-    root = el('div', { class: 'left-open', role: 'status' }, list);
+    root = el('div', { role: 'status' }, list);
 
   function update() {
     const open = leftOpen(desk.state);
