@@ -56,7 +56,7 @@ export async function agendaOf(scenario, random, draw) {
     self_paced: survey,
     admission: scenario.cards ? 'cards' : 'open',
     ...(participants === 1 && { group_limit: 1 }),
-    ...(groups === 'none' && { group_required: false }),
+    group_required: groups !== 'none' && random.number('a group is required') < 0.8,
   };
   agenda.groups = GROUPS.map((group, at) => (groups === 'weighted' ? { ...group, weight: 1 + (at % 2) } : group));
   if (groups === 'none') delete agenda.groups;

@@ -44,7 +44,9 @@ class NextKey {
     await until('the press is no bounce', () => Date.now() - this.#pressed_at > BOUNCE_MS + 20);
     const [from, before] = [await this.#logSize(), await this.settled()];
     const view = (state) => JSON.stringify({ ...state, entry: Math.max(from, state.entry) });
-    await page.press('Space');
+    await page.raw.keyboard.down('Space');
+    if (this.workshop.scenario.extra_key) await page.raw.keyboard.down('Space'); // held for too long
+    await page.raw.keyboard.up('Space');
     this.#pressed_at = Date.now();
     await until(`Space does something at ${view(before)}`, async () => view(await this.settled()) !== view(before));
     // A further command may follow the first, such as the timer after an opening.
@@ -87,7 +89,7 @@ async function openSecondVote(workshop, first) {
   await remote.act('move', { item: 'break' });
   await desk.opens('break');
   await voteOnProtocol(workshop, await workshop.item('break'));
-  await screens.look('two open votes', { console: 1, phone: 0.3 });
+  await screens.look('two open votes', { console: 0.5, phone: 0.2 });
   await desk.closes();
   await desk.click('[data-act="show-left"]');
   await workshop.stage.shows({ item: first.id });
@@ -99,7 +101,12 @@ async function planMistakes(workshop) {
     kind === 'vote' && method !== 'sheets' ? [id] : [],
   );
   const at = (mistake) => workshop.scenario[mistake] && workshop.random.pick(mistake, ids);
-  return { late: at('late_joiner'), restart: at('restart'), second: at('two_open_votes'), share: 1 / ids.length };
+  return {
+    late: at('late_joiner'),
+    restart: at('restart'),
+    second: at('two_open_votes'),
+    share: 0.5 / Math.sqrt(ids.length),
+  };
 }
 
 /** @param {Workshop} workshop */
@@ -115,7 +122,7 @@ async function collectBallots(workshop, id, mistakes) {
   // A live result is where an open page is most likely to fall behind.
   const { share } = mistakes,
     is_live = item.results === 'live' || item.method === 'sheets';
-  await workshop.screens.look(`${id} voted`, { projector: is_live ? 1 : share, console: share, phone: share });
+  await workshop.screens.look(`${id} voted`, { projector: is_live ? 1 : share, console: share / 2, phone: share / 2 });
 }
 
 /** Records the result as the room sees it. @param {Workshop} workshop */
@@ -124,12 +131,19 @@ async function lookAtResult(workshop, id, { share }) {
     item = await workshop.item(id);
   await hideStrayIdea(workshop, item);
   await stage.shows({ item: id, status: 'closed' });
-  await screens.look(`${id} result`, { projector: 2 * share, console: share, phone: share });
+  await screens.look(`${id} result`, { projector: 1.5 * share, console: share / 2, phone: share / 2 });
   const check = await workshop.desk.page.eval(() => document.querySelector('.check-code .code')?.textContent);
   model.shown.set(id, { check });
   if (item.form.result !== 'sums') return;
   await stage.shows({ view: 'closed' });
   model.shown.set(id, { check: await stage.fact('check'), counts: await stage.counts() });
+}
+
+/** @param {Workshop} workshop */
+async function mergeSuggestions({ desk, screens }) {
+  if (await desk.page.raw.isVisible('[data-act="sort-accept-all"]')) await desk.click('[data-act="sort-accept-all"]');
+  await screens.look('merged');
+  await desk.page.press('Escape');
 }
 
 /** Goes through the agenda with Space. @param {Workshop} workshop @param {NextKey} key */
@@ -143,18 +157,20 @@ async function leadWithSpace(workshop, key, mistakes) {
     if (next === 'close' && !is_voted) await collectBallots(workshop, item, mistakes);
     else if (is_voted && !['close', 'reveal', 'show'].includes(next) && !model.shown.has(item))
       await lookAtResult(workshop, item, mistakes);
-    else await screens.look(`${item} before ${next} ${step}`, { projector: is_voted ? 0 : mistakes.share / 2 });
+    else await screens.look(`${item} before ${next} ${step}`, { projector: is_voted ? 0 : mistakes.share / 4 });
 
     if (now.asks_about_tie && next === 'carry-take') await desk.click('.carry-row[data-asked] [data-act="carry-tick"]');
-    if (now.dialog === 'sort' && !scenario.extra_key) await desk.click('dialog [data-act="sort-accept-all"]:visible, dialog [data-act="sort-next"]:visible >> nth=0');
-    if (now.dialog === 'sort' && !scenario.extra_key) await desk.page.press('Escape');
+    if (now.dialog === 'sort' && !scenario.extra_key) await mergeSuggestions(workshop);
+    const was_in_dialog = now.dialog !== undefined;
     now = await key.press();
-    // Release 0.3.0 would otherwise stay in this dialog.
-    if (now.dialog && now.dialog === (await key.settled()).dialog && next !== 'sort-ideas') await desk.page.press('Escape');
+    if (was_in_dialog && now.dialog) {
+      workshop.faults.add('edits', `Space does not lead out of the dialog "${now.dialog}"`);
+      await desk.page.press('Escape');
+    }
   }
   if (model.ballots.has(now.item) && !model.shown.has(now.item) && model.projects.length === 0)
     await lookAtResult(workshop, now.item, mistakes);
-  await screens.look('the end', { projector: 1, console: mistakes.share, phone: mistakes.share });
+  await screens.look('the end', { projector: model.projects.length > 0 ? 1 : 0.2, console: 0.2, phone: 0.2 });
 }
 
 /** Everyone answers every question, and the facilitator then shows the results. @param {Workshop} workshop @param {NextKey} key */
@@ -169,7 +185,7 @@ async function runSurvey(workshop, key, mistakes) {
   }
   await key.press();
   await savesDialog(desk, 'survey-end-sure');
-  await screens.look('the survey has ended', { console: 1, phone: 1 });
+  await screens.look('the survey has ended', { console: 0.5, phone: 0.5 });
   for (const item of workshop.model.ballots.keys()) {
     await remote.act('reveal', { item });
     await remote.act('show', { item });
@@ -185,7 +201,7 @@ export async function runDay(workshop, newContext) {
   workshop.desk = await screens.open('console', await newContext());
   await joinWithPhone(workshop, await newContext({ touch: true }));
   await workshop.addParticipants(scenario.participants - 1);
-  await screens.look('everyone has joined', { projector: 1, console: 0.3, phone: 0.3 });
+  await screens.look('everyone has joined', { projector: 0.6, console: 0.1, phone: 0.2 });
   if (scenario.deleted_item) await deleteItems(workshop);
   if (scenario.questions !== 'off') await askQuestions(workshop);
 

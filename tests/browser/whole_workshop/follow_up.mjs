@@ -139,7 +139,7 @@ async function checkExports(workshop, page) {
 export async function followUp(workshop, context) {
   if (workshop.model.projects.length > 0) await recordProgress(workshop);
   await keepsSettings(workshop, 'a restore', () => restoreBackup(workshop));
-  await workshop.screens.look('restored', { projector: 0.3, phone: 0.3 });
+  await workshop.screens.look('restored', { projector: 0.15, console: 0.1, phone: 0.15 });
 
   const text = await workshop.get('log.jsonl'),
     log = join(workshop.running.folder, 'log.jsonl'),

@@ -5,7 +5,7 @@ import { Images } from '../room/images.mjs';
 import { Desk } from '../room/people.mjs';
 import { arrivesInConsole, backToStart, pressesOnRow } from '../room/start_page.mjs';
 import { agendaOf } from './agenda.mjs';
-import { except, keepsSettings, settingsOf } from './settings.mjs';
+import { keepsSettings, settingsOf } from './settings.mjs';
 import { nameOf } from './texts.mjs';
 
 // The dialogs say that a copy has a new code and no participants, and that a rehearsal is labelled and needs no cards.
@@ -32,7 +32,7 @@ async function createWorkshop(workshop, page) {
   await call(created, 'roster', { edition: 0, rows });
 }
 
-/** Opens the first vote for simulated participants, and corrects the last item's title. @returns {Promise<string>} that item */
+/** Opens the first vote for simulated participants, and corrects the last item's title. */
 async function rehearse(workshop, desk) {
   await workshop.connect();
   const { items } = await workshop.state(),
@@ -84,7 +84,7 @@ export async function prepare(workshop, context) {
   else await arrivesInConsole(desk, running, running.code);
   running.knows(original);
   for (const { items } of [expected.agenda, expected.state]) items.at(-1).title = EDITED_TITLE;
-  faults.compare('settings', 'after Keep my edits, ', except(await settingsOf(workshop), []), expected);
+  faults.compare('settings', 'after Keep my edits, ', await settingsOf(workshop), expected);
   await desk.page.close();
   await workshop.connect();
 }

@@ -20,6 +20,7 @@ const SCREENS = {
     Person: Desk,
     sizes: ['1366x768', '1024x768', '390x844'],
     ready: '[data-view="cockpit"]',
+    unsaved: 'dialog[open], [data-carrying]',
     // A console remembers which offers it has declined, and that changes its buttons once a vote has closed.
     changing: `.notices, .chip-time, [data-act="countdown"], [data-fact="latency"], [data-fact="behind"],
       .now-body:has([data-status="closed"]) .acts`,
@@ -68,7 +69,7 @@ export class Screens {
       { random, scenario } = this.workshop;
     // The console's controls are used, and they are all in view only in its two larger sizes.
     screen.size = random.pick(`${name} size`, name === 'console' ? screen.sizes.slice(0, 2) : screen.sizes);
-    screen.lang = name === 'projector' ? scenario.languages[0] : random.pick(`${name} language`, scenario.languages);
+    screen.lang = random.pick(`${name} language`, scenario.languages);
     screen.page = await this.newPage(context, name);
     screen.spare = await this.newPage(context, name);
     await this.#load(screen, screen.page, screen.lang, hash);
@@ -122,9 +123,9 @@ export class Screens {
     for (const { name, page } of Object.values(this.#screens)) await this.#photograph(page, `${name}-stopped`);
   }
 
-  /** Compares the open page with a fresh one, then checks the fresh one at every size in both directions. */
-  async #checkFresh(screen, moment) {
-    const { name, page, spare, sizes, lang } = screen;
+  async #compareWithFresh(screen, moment) {
+    const { name, page, spare, lang, unsaved } = screen;
+    if (unsaved && (await page.eval((selector) => !!document.querySelector(selector), unsaved))) return;
     await this.#load(screen, spare, lang);
     const is_same = await this.#check('stale', moment, async () => {
       const [old, fresh] = await Promise.all([page, spare].map(async (each) => (await this.#read(screen, each)).texts));
@@ -133,35 +134,45 @@ export class Screens {
       return [`${name}: only the open page has [${only_old}], only a fresh one has [${only_fresh}]`];
     });
     if (!is_same) for (const each of [page, spare]) await this.#photograph(each, `${name}-${each === page}-${moment}`);
-    for (const language of [lang, lang === 'ar' ? 'en' : 'ar']) {
-      if (language !== lang) await this.#load(screen, spare, language);
-      for (const size of sizes) {
-        await spare.viewport(...sizeOf(size));
-        await this.#checkLayout(screen, spare, moment, `${size} ${language}`);
-      }
+    await spare.open('about:blank');
+  }
+
+  /** Resizing the open page would repair a stale layout, so another tab is used. */
+  async #checkOtherViews(screen, moment) {
+    const { spare, size: own, sizes } = screen,
+      lang = screen.lang === 'ar' ? 'en' : 'ar';
+    await this.#load(screen, spare, lang);
+    for (const size of new Set([own, ...sizes])) {
+      await spare.viewport(...sizeOf(size));
+      await this.#checkLayout(screen, spare, moment, `${size} ${lang}`);
     }
     await spare.open('about:blank');
   }
 
   /**
-   * Checks the open pages, and compares some of them with fresh ones.
-   * @param {string} moment @param {Record<string, number>} [chances] of that comparison, by screen
+   * Checks the open pages. Loading a page costs far more, so only some are also compared with a fresh one, or checked at every size in
+   * the other direction.
+   * @param {string} moment @param {Record<string, number>} [chances] of the comparison, by screen
    */
   async look(moment, chances = {}) {
     this.#moments += 1;
     const screens = Object.values(this.#screens);
     await Promise.all(screens.map((each) => this.#checkLayout(each, each.page, moment, `${each.size} ${each.lang}`)));
-    for (const screen of screens)
-      if (this.workshop.random.number(`${screen.name} at ${moment}`) < (chances[screen.name] ?? 0))
-        await this.#checkFresh(screen, moment);
+    for (const screen of screens) {
+      const isDrawn = (check, factor) =>
+        this.workshop.random.number(`${check} ${screen.name} at ${moment}`) < factor * (chances[screen.name] ?? 0);
+      if (isDrawn('fresh', 1)) await this.#compareWithFresh(screen, moment);
+      if (isDrawn('views', 0.4)) await this.#checkOtherViews(screen, moment);
+    }
   }
 
-  /** Checks a page that is only visited, such as the start page, in its own language. */
+  /** Checks a page that is only visited, such as the start page, at one of the console's sizes. */
   async lookAt(name, page, moment) {
-    const screen = { name, changing: 'time' };
-    for (const size of [...SCREENS.console.sizes].reverse()) {
-      await page.viewport(...sizeOf(size));
-      await this.#checkLayout(screen, page, moment, size);
-    }
+    const screen = { name, changing: 'time' },
+      size = this.workshop.random.pick(`${name} size at ${moment}`, SCREENS.console.sizes),
+      before = page.raw.viewportSize();
+    await page.viewport(...sizeOf(size));
+    await this.#checkLayout(screen, page, moment, size);
+    await page.viewport(before.width, before.height);
   }
 }

@@ -22,7 +22,7 @@ export async function settingsOf(workshop) {
 }
 
 /** A copy of the snapshot without the values at these paths. */
-export function except(snapshot, paths) {
+function except(snapshot, paths) {
   const copy = structuredClone(snapshot);
   for (const path of paths) {
     const keys = path.split('.'),

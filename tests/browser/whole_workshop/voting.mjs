@@ -122,6 +122,6 @@ export async function askQuestions(workshop) {
     if (!is_hidden) await askers.at(-1)?.send({ type: 'upvote', question, on: true });
     (is_hidden ? model.hidden : model.written).add(text);
   }
-  await workshop.screens.look('questions asked', { console: 0.3 });
+  await workshop.screens.look('questions asked', { console: 0.1, phone: 0.2 });
   if (await isOnPage(phone, '[data-action="close-questions"]')) await phone.click('[data-action="close-questions"]');
 }
