@@ -28,9 +28,13 @@ std::string_view take_word(std::string_view& line) {
     return {};
 }
 
-// The texts of a line such as `"A" "B" # comment`. Empty if the line has any other shape.
+// The texts of a line such as `"A" "B" # comment` or `A "B"`. Empty if the line has any other shape.
 std::vector<std::string_view> quoted_fields(std::string_view line) {
     std::vector<std::string_view> fields;
+    if (const auto gap = line.find(" \""); !line.starts_with('"') && gap != std::string_view::npos) {
+        fields.push_back(trimmed(line.substr(0, gap)));
+        line.remove_prefix(gap + 1);
+    }
     while (!line.empty() && !line.starts_with('#')) {
         const auto end = line.find('"', 1);
         if (!line.starts_with('"') || end == std::string_view::npos || line.substr(end + 1).starts_with('"')) return {};
@@ -42,9 +46,12 @@ std::vector<std::string_view> quoted_fields(std::string_view line) {
 
 // A spreadsheet saves a line that has quotation marks as one cell, in quotation marks and with its own doubled.
 std::string without_cell_quotes(std::string_view line) {
-    if (!line.starts_with(R"(""")")) return std::string(line);
-    const std::string cell = replaced(std::string(line.substr(1, line.rfind('"') - 1)), R"("")", R"(")");
-    return quoted_fields(cell).empty() ? std::string(line) : cell;
+    const auto last = line.rfind('"');
+    if (!line.starts_with('"') || last == 0) return std::string(line);
+    const std::string inside(line.substr(1, last - 1));
+    const std::string cell = replaced(inside, R"("")", R"(")");
+    const bool is_doubled = cell != inside && replaced(cell, R"(")", R"("")") == inside;
+    return is_doubled && !quoted_fields(cell).empty() ? cell : std::string(line);
 }
 
 // Of a line that holds one name. Scottish councils put the party after it: `"Name" "Party"` becomes `Name (Party)`.

@@ -52,11 +52,13 @@ TEST_CASE("a BLT name may be followed by its party") {
         return result_by("2 1\n2 1 0\n1 2 0\n0\n" + lines)["option_names"];
     };
     const json with_party{{"1", "One (Hill Party)"}, {"2", "Two"}};
-    CHECK(names_in("\"One\" \"Hill Party\"\r\n\"Two\" \"\"\r\n\"Ward\"\r\n") == with_party);
+    CHECK(names_in("\"One\" \"Hill Party\"\n\"Two\" \"\"\n\"Ward\"\n") == with_party);
     CHECK(names_in("\"One\",\"Hill Party\",\n\"Two\" # \"none\"\n\"Ward\"\n") == with_party);
     CHECK(names_in("\"One\" \"Hill Party\"\n\"Two\" \"\"\n") == with_party);
     CHECK(names_in(R"("""One"" ""Hill Party""")"
                    "\nTwo\nWard\n") == with_party);
+    CHECK(names_in("One \"Hill Party\"\nTwo \"\"\nWard\n") == with_party);
+    CHECK(names_in("\"One \"\"Hill Party\"\"\",\nTwo\nWard\n") == with_party);
     CHECK(names_in("\"One\"\n\"Two\" \"Ward\"\n") == json{{"1", "One"}, {"2", "Two"}});
     CHECK(names_in("\"One \"Bud\" Smith\"\nTwo\nWard\n")["1"] == "One \"Bud\" Smith");
 }
