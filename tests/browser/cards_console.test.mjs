@@ -8,6 +8,7 @@ import { test } from 'node:test';
 
 import { csvOf, encoded, xlsxOf } from '../../web/test/unit/spreadsheets.js';
 import { cardCodes, seesElement } from './room/audience.mjs';
+import { Line } from './room/clients.mjs';
 import { Desk, Phone } from './room/people.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
 
@@ -142,11 +143,11 @@ inEachEngine(
       await console.act('cards', { count: 3 });
       await console.act('open', { item: console.welcome.workshop.items[0].id });
       const before = await cardCodes(running);
-      for (const card of before.slice(0, 2))
-        await fetch(`http://127.0.0.1:${running.port}/api/workshops/${running.code}/hello`, {
-          method: 'POST',
-          body: JSON.stringify({ type: 'hello', role: 'voter', card }),
-        });
+      for (const card of before.slice(0, 2)) {
+        const line = await Line.open(running.port, running.code, { role: 'voter', card });
+        await line.hear('the card is claimed', ({ type }) => type === 'welcome');
+        line.close();
+      }
       const desk = await openCards(await place.context(t), running);
       await seesElement(desk, '[data-card="2"][data-state="claimed"]');
       await desk.click('[data-card="1"] [data-act="open-card"]');

@@ -197,8 +197,11 @@ function createSettings(i18n, getImport) {
   });
   const omitted_text = el('span');
   const omitted_field = el('label', { class: 'check deck-omitted' }, omitted, omitted_text);
-  /** @param {number[]} pages */
-  const listOf = (pages) => pages.map((page) => i18n.number(page)).join(i18n.dir === 'rtl' ? '\u060c ' : ', ');
+  /** A single number would read as a count. @param {number[]} pages */
+  const listOf = (pages) =>
+    pages.length === 1
+      ? i18n.t('deck_page', { page: pages[0] })
+      : pages.map((page) => i18n.number(page)).join(i18n.dir === 'rtl' ? '\u060c\u200f ' : ', ');
   const root = el(
     'div',
     { class: 'deck-settings' },
