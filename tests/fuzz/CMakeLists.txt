@@ -41,3 +41,6 @@ if(SAWT_FUZZ)
 else()
   target_link_libraries(${target} PRIVATE sawt_random_ballots)
 endif()
+
+find_program(NODE node REQUIRED)
+add_test(NAME room_fuzz_commands COMMAND ${NODE} --test --test-reporter=spec ${CMAKE_CURRENT_SOURCE_DIR}/commands.test.mjs)

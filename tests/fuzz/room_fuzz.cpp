@@ -1,7 +1,8 @@
 // Desks, walls and voters of one workshop, all at once and in any order: acts, votes with strange numbers, ballots of
 // every kind, clients that come, go and repeat themselves, a disk that is full, and what is taken home at the end. Each
-// byte of the input is one throw of the dice. Whatever they do, everybody gets an answer that can be read, a secret
-// vote tells nothing, and the log leads a second reader to the same results.
+// byte of the input is one throw of the dice. A second set of dice reads the input backwards, and decides on cards,
+// surveys, questions, categories, tie-breaks and progress. Whatever they do, everybody gets an answer that can be read,
+// a secret vote tells nothing, and the log leads a second reader to the same results.
 #include "server/core/views.hpp"
 #include "server/export/csv.hpp"
 #include "server/export/docx/document.hpp"
@@ -102,17 +103,27 @@ std::string text_of(const json& said) { return said.dump(-1, ' ', false, json::e
 
 class game final : public room::room_port {
 public:
-    explicit game(dice& chance) : chance_(chance) {
+    game(dice& chance, dice& extras) : chance_(chance), extras_(extras) {
         json items = json::array();
         for (const char* id : {"one", "two"}) items.push_back(some_vote(chance_, id));
         json plan{{"sawt", 1}, {"title", "W"}, {"languages", {"ar", "en"}}, {"items", items},
             {"groups", {{{"id", "a"}, {"name", "A"}}, {{"id", "b"}, {"name", "B"}}, {{"id", "c"}, {"name", "C"}}}},
             {"settings", {{"group_limit", 1 + chance_.below(5)}, {"group_required", chance_.below(2) == 0}}}};
+        if (extras_.one_in(5)) plan["settings"]["admission"] = "cards";
+        if (extras_.one_in(3)) plan["items"].push_back(json::parse(sorted_ideas));
+        json survey = plan;
+        survey["settings"]["self_paced"] = true;
+        if (extras_.one_in(3) && std::holds_alternative<agenda>(read_agenda(survey))) plan = std::move(survey);
         // What a rule refuses, nobody can found; then the samples as they are.
         if (!std::holds_alternative<agenda>(read_agenda(plan))) plan["items"] = {sample_votes().front()};
         const auto first = log_->found({"482913", "{}"}, {"482913", canonical(plan).value()}, 1795507200);
         hall_.replay(std::get<entry>(read_entry(first->line)), first->leaf);
-        for (std::uint64_t i = 0; i < clients; ++i) greet(i);
+        for (std::uint64_t i = 0; i < clients; ++i) {
+            greet(i);
+            if (i != 0 || !hall_.state().has_cards()) continue;
+            say(socket_of(0), {{"type", "act"}, {"id", new_id()}, {"do", "cards"}, {"count", clients}});
+            settle();
+        }
     }
 
     void play() {
@@ -125,6 +136,9 @@ public:
 private:
     static constexpr std::uint64_t clients = 14;  // a desk, a wall, an organiser, and voters
     static constexpr std::uint64_t turns = 100;
+
+    static constexpr const char* sorted_ideas = R"({"id":"three","kind":"vote","title":"I","method":"words",
+        "params":{"categories":[{"id":"a","name":"A"},{"id":"b","name":"B"}]}})";
 
     std::string new_id() { return "message-" + std::to_string(++made_); }
     std::string some_item() { return chance_.one_of(std::array{"one", "one", "two", "three", "four"}); }
@@ -140,6 +154,8 @@ private:
             if (!chance_.one_in(8)) hello["group"] = chance_.one_of(std::array{"a", "a", "b", "c"});
             if (chance_.one_in(3)) hello["name"] = "N";
             if (chance_.one_in(3)) hello["table"] = "1";
+            if (const voting_card* card = hall_.state().cards().find(some_card(client)))
+                hello["card"] = hall_.identities().card_code(card->number, card->generation);
             if (const auto known = tokens_.find(client); known != tokens_.end()) hello["token"] = known->second;
             if (hello.contains("token") && chance_.one_in(2)) return poll(std::move(hello));
         }
@@ -176,6 +192,7 @@ private:
             case 9: act(); break;
             default: cast(); break;
         }
+        if (extras_.one_in(3)) extra_step();
         if (!chance_.one_in(4)) settle();
     }
 
@@ -208,6 +225,51 @@ private:
         if (deed == "merge" || deed == "part") asked["options"] = {option_of(item, option), "leather", "wool"};
         if (deed == "show") asked["view"] = chance_.one_of(std::array{"item", "groups", "join", "plan", "black"});
         say(socket_of(chance_.one_in(10) ? 1 + chance_.below(5) : 0), std::move(asked));
+    }
+
+    // Mostly the client's own.
+    std::uint32_t some_card(std::uint64_t client) {
+        return static_cast<std::uint32_t>(extras_.one_in(6) ? extras_.below(clients + 2) : client);
+    }
+
+    void extra_step() {
+        static constexpr std::array commands{"tiebreak", "tiebreak", "categorise", "questions", "moderate", "ask",
+            "ask", "upvote", "cards", "reissue", "revoke", "refused", "show", "project"};
+        const std::string name = extras_.one_of(commands), item = extras_.one_of(std::array{"one", "two", "three"});
+        const auto& questions = hall_.state().questions().all();
+        const entry_number question = questions.empty() ? 1 : extras_.one_of(questions).id;
+        if (name == "ask" || name == "upvote")
+            return say(socket_of(2 + extras_.below(clients - 2)),
+                {{"type", name}, {"id", new_id()}, {"question", question}, {"on", !extras_.one_in(3)},
+                    {"text", extras_.one_of(std::array{"Why?", "لماذا؟", " "})}});
+        json asked{{"type", "act"}, {"id", new_id()}, {"do", name}};
+        if (name == "tiebreak" || name == "categorise") asked.update({{"item", item}, {"options", some_results(item)}});
+        if (name == "categorise") asked["category"] = extras_.one_of(std::array{"a", "b", "x"});
+        if (name == "questions") asked["mode"] = extras_.one_of(std::array{"open", "moderated", "closed", "off"});
+        if (name == "moderate")
+            asked.update({{"question", question},
+                {"state", extras_.one_of(std::array{"approved", "answered", "hidden", "pending"})}});
+        if (name == "cards")
+            asked.update(
+                {{"count", extras_.one_of(std::array{0, 2, 2001})}, {"group", extras_.one_of(std::array{"a", "x"})}});
+        if (name == "reissue" || name == "revoke") asked["card"] = extras_.below(clients + 2);
+        if (name == "show")
+            asked.update(extras_.one_in(2) ? json{{"view", "plan"}, {"face", "adopted"}}
+                                           : json{{"view", "questions"}, {"question", question}});
+        if (name == "project")
+            asked.update({{"item", item}, {"option", extras_.one_of(std::array{"a-1", "1-1"})},
+                {"set", {{"status", "done"}, {"news", "wool"}}}});
+        say(socket_of(0), std::move(asked));
+    }
+
+    // Up to two options of a vote, or texts that were written in it.
+    json some_results(const std::string& item) {
+        json some = json::array();
+        const item_state* it = hall_.state().find(item);
+        if (it == nullptr || it->rounds.empty()) return some;
+        const auto all = it->plan.option_ids.empty() ? it->now().box->count().terms : it->plan.option_ids;
+        for (std::size_t left = extras_.below(3); left > 0 && !all.empty(); --left) some.push_back(extras_.one_of(all));
+        return some;
     }
 
     json option_of(const std::string& item, const json& else_this) {
@@ -339,6 +401,7 @@ private:
     }
 
     dice& chance_;
+    dice& extras_;
     std::unique_ptr<log::event_log> log_ = log::make_memory_log();
     std::vector<log::proposal> proposed_;
     std::vector<core::round_id> keys_;  // of secret votes, on their way to the disk
@@ -355,7 +418,9 @@ private:
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-    dice chance({data, size});
-    game(chance).play();
+    const std::vector<std::uint8_t> backwards(
+        std::make_reverse_iterator(data + size), std::make_reverse_iterator(data));
+    dice chance({data, size}), extras(backwards);
+    game(chance, extras).play();
     return 0;
 }

@@ -10,3 +10,11 @@ add_executable(cards_sim cards_sim.cpp)
 target_link_libraries(cards_sim PRIVATE sawt_room sawt_log sawt_options)
 add_test(NAME cards_sim COMMAND cards_sim {100/2000} {seed})
 set_tests_properties(cards_sim PROPERTIES ENVIRONMENT ASAN_OPTIONS=malloc_context_size=0:quarantine_size_mb=4)
+
+# Whole workshops. Their logs, and those of the two simulations above, are recounted in JavaScript.
+add_executable(workshop_sim workshop_sim.cpp)
+target_link_libraries(workshop_sim PRIVATE sawt_room sawt_log sawt_options)
+find_program(NODE node REQUIRED)
+add_test(NAME sim_recount COMMAND ${NODE} --test --test-reporter=spec ${CMAKE_CURRENT_SOURCE_DIR}/recount.test.mjs)
+set_tests_properties(sim_recount PROPERTIES ENVIRONMENT
+  "SAWT_SIMULATIONS=$<TARGET_FILE_DIR:workshop_sim>;ASAN_OPTIONS=malloc_context_size=0:quarantine_size_mb=4")

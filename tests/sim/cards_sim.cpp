@@ -2,7 +2,8 @@
 // and reopen, and questions are asked and upvoted. Writes are late, lost, or kept without an answer, and nodes restart.
 // The log is then checked by a plain replay of its own: no card has two voters in a round.
 //
-//   cards_sim SEEDS [FIRST]
+//   cards_sim SEEDS [FIRST [--logs]]
+#include "tests/sim/log_output.hpp"
 #include "tests/sim/node.hpp"
 
 #include <nlohmann/json.hpp>
@@ -95,6 +96,8 @@ public:
         expect(unanswered_.empty(), "a hello gets no welcome");
         check_log();
     }
+
+    const world& shared() const { return in_; }
 
 private:
     struct device {
@@ -240,11 +243,16 @@ int main(int argc, char** argv) {
     unsigned long seed = 0;
     try {
         const unsigned long seeds = argc > 1 ? std::stoul(argv[1]) : 300, first = argc > 2 ? std::stoul(argv[2]) : 1;
-        for (seed = first; seed < first + seeds; ++seed) sawt::sim::meeting(seed, seen).play();
+        for (seed = first; seed < first + seeds; ++seed) {
+            sawt::sim::meeting meeting(seed, seen);
+            meeting.play();
+            if (sawt::sim::wants_logs(argc, argv)) sawt::sim::print_log(seed, meeting.shared());
+        }
     } catch (const std::exception& fault) {
         std::cout << "seed " << seed << ": " << fault.what() << "\n";
         return 1;
     }
+    if (sawt::sim::wants_logs(argc, argv)) return 0;
     std::cout << seen.ballots << " ballots, " << seen.lost_races << " claims that lost a race, " << seen.too_late
               << " ballots refused after a reissue, " << seen.questions << " questions\n";
     return seen.ballots > 0 && seen.lost_races > 0 && seen.too_late > 0 && seen.questions > 0 ? 0 : 1;

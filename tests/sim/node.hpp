@@ -18,6 +18,7 @@ struct world {
     std::map<core::round_id, core::sealing_key> keys{};
     std::function<void(std::uint64_t client, const std::string& text)> hear{};
     std::function<void(std::uint64_t client, const std::string& text)> welcomed{};
+    std::function<void(std::uint64_t client)> dismissed{};  // without it, a dismissal is a failure
     std::int64_t now = 1795507200000;
     bool is_shared = false;
     bool counts_slowly = false;
@@ -104,7 +105,8 @@ private:
     }
     std::int64_t stopwatch_us() override { return watch_ += takes_us(); }
     std::size_t behind() override { return 0; }
-    void dismiss(room::member_id, std::string_view reason, core::language) override {
+    void dismiss(room::member_id who, std::string_view reason, core::language) override {
+        if (in_.dismissed) return in_.dismissed(who.number);
         throw std::runtime_error("somebody was sent away: " + std::string(reason));
     }
 

@@ -2,7 +2,8 @@
 // batch. Nodes look late, stand still and start anew. At the end what people were told is held against the log, and
 // every node against a count that is too plain to be wrong. A seed plays the same hall again.
 //
-//   sim SEEDS [FIRST]
+//   sim SEEDS [FIRST [--logs]]
+#include "tests/sim/log_output.hpp"
 #include "tests/sim/node.hpp"
 
 #include <cstdio>
@@ -51,6 +52,8 @@ public:
         settle();
         return audit();
     }
+
+    const world& shared() const { return in_; }
 
 private:
     struct person {
@@ -268,12 +271,15 @@ int main(int argc, char** argv) {
     std::size_t ballots = 0;
     for (unsigned long seed = first; seed < first + seeds; ++seed) {
         try {
-            ballots += sawt::sim::hall(seed, false).play();
+            sawt::sim::hall hall(seed, false);
+            ballots += hall.play();
+            if (sawt::sim::wants_logs(argc, argv)) sawt::sim::print_log(seed, hall.shared());
         } catch (const std::exception& fault) {
             std::printf("seed %lu: %s\n", seed, fault.what());
             return 1;
         }
     }
+    if (sawt::sim::wants_logs(argc, argv)) return 0;
     const bool notices = sawt::sim::notices_a_ballot_kept_twice();
     std::printf("%lu halls, %zu ballots counted; the control was %s\n", seeds, ballots, notices ? "caught" : "MISSED");
     return notices ? 0 : 1;

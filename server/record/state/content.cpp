@@ -70,6 +70,8 @@ void place_in_categories(const vote_round& round, outcome& result) {
 
 round_result shown_content(const item& vote, const vote_round& round, round_result counted) {
     counted = without_covered(vote, std::move(counted));
+    // A count may be reused after cards were issued or revoked.
+    if (round.box) counted.eligible = round.box->entitled().eligible;
     counted.annulled.clear();
     for (const std::string& id : vote.option_ids)
         if (!round.annulled.empty() || round.annulled_options.contains(id)) counted.annulled.push_back(id);
