@@ -106,6 +106,7 @@ export function createPlanView({ i18n, pager, plan, now }) {
       [words, support] = head.children[1].children;
     const kept = projects.filter((project) => !project.void);
     setText(head.children[0], number === null ? '–' : i18n.number(number));
+    setAttr(node, 'data-tie-break', tied_with !== undefined);
     setAttr(node, 'data-not-adopted', number === null);
     setWords(words, i18n.pick(text));
     setText(

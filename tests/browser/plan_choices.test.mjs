@@ -1,0 +1,118 @@
+// A tie-break in the console, the plan as adopted, and the comparison of workshops on a page without the WebAssembly library.
+
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { create } from '../lifecycle/api.mjs';
+import { StrategyDay } from '../plan/strategy_day.mjs';
+import { trackedDay } from '../plan/tracked_day.mjs';
+import { until } from './engines/index.mjs';
+import { Desk, Records, Stage } from './room/people.mjs';
+import { savesDialog } from './room/presenting.mjs';
+import { openStartPage } from './room/start_page.mjs';
+import { facilitator, inEachEngine, voters } from './room/suite.mjs';
+
+const THEMES = ['lab', 'school', 'water'];
+const tiedAgenda = {
+  items: [
+    {
+      ...{ id: 'priorities', kind: 'vote', title: 'Priorities', method: 'approval', params: { seats: 2 } },
+      options: THEMES.map((id) => ({ id, text: `Theme ${id}` })),
+    },
+    { id: 'tables', kind: 'vote', title: 'Tables', method: 'sheets', carries: 'priorities' },
+  ],
+};
+
+/** A copy that repeats the vote on the priorities, with one option reworded. @param {import('node:test').TestContext} t @param {any} running */
+async function repeatOf(t, running) {
+  const copy = await create(running, { copy: running.code, as: 'repeat' }),
+    desk = await facilitator(t, copy),
+    [voter] = await voters(t, copy, [null]);
+  await desk.act('amend', { item: 'priorities', option: 'shop', text: 'Selling online' });
+  await desk.act('open', { item: 'priorities' });
+  voter.cast('priorities', { points: { shop: 3, lab: 1, water: 1 } });
+  await voter.settled();
+  await desk.act('close', { item: 'priorities' });
+  return { code: copy.code, desk };
+}
+
+inEachEngine(
+  'choices about the plan',
+  (place) => {
+    test('ticking one of two tied priorities records a tie-break, which the projector explains', async (t) => {
+      const day = await StrategyDay.open(t, tiedAgenda);
+      await day.holds('priorities', [{ approve: THEMES }, { approve: ['lab'] }]);
+      const context = await place.context(t),
+        [stage, desk] = [await Stage.open(context, day.running), await Desk.open(context, day.running)];
+      await stage.setsLanguage('en');
+      await desk.presses('carry');
+      await desk.click('[data-option="water"] [data-act="carry-tick"]');
+      await desk.sees('a note', () => document.querySelector('[data-part="carry-tie-break"]').checkVisibility());
+      await desk.presses('carry-take');
+      await stage.shows({ item: 'tables' });
+      await day.desk.act('show', { view: 'plan' });
+      await stage.sees('the reason', () =>
+        /tie-break/.test(document.querySelector('.objective[data-option="water"]')?.textContent ?? ''),
+      );
+      const records = await Records.open(context, day.running);
+      assert.equal(await records.checks(), 'right');
+    });
+
+    test('the projector and the report show the plan as adopted on request', async (t) => {
+      const { running } = (await trackedDay(t)).day,
+        context = await place.context(t),
+        [stage, desk] = [await Stage.open(context, running), await Desk.open(context, running)],
+        seesProgress = (/** @type {boolean} */ is) =>
+          stage.sees(`progress: ${is}`, (wanted) => !!document.querySelector('.project-progress') === wanted, is);
+      for (const is_shown of [true, false]) {
+        await seesProgress(is_shown);
+        await desk.click('[data-act="plan-as-adopted"]');
+      }
+      await seesProgress(true);
+
+      const records = await Records.open(context, running),
+        asked = records.page.raw.waitForRequest(/report\.html/);
+      await records.click('[data-act="as-adopted"]');
+      await records.click('[data-act="download-report"]');
+      assert.match((await asked).url(), /&as=adopted/);
+    });
+
+    test('five workshops are compared without the library, and print on one landscape page', async (t) => {
+      const { running } = (await trackedDay(t)).day,
+        copies = [];
+      while (copies.length < 4) copies.push(await repeatOf(t, running));
+      await copies[0].desk.act('void', { item: 'priorities', option: 'water', text: 'Sample reason' });
+      await copies[1].desk.act('open', { item: 'monthly' });
+      const context = await place.context(t),
+        withoutLibrary = (await running.get('/check')).replace(/(id="library"[^>]*>)[^<]*/, '$1');
+      await context.raw.route('**/check', (route) => route.fulfill({ contentType: 'text/html', body: withoutLibrary }));
+      const desk = await openStartPage(context, running);
+      await desk.click('[data-act="compare"]');
+      for (const { code } of [running, ...copies]) await desk.click(`[data-compare="${code}"]`);
+      const opened = context.raw.waitForEvent('page');
+      await savesDialog(desk, 'compare-sure');
+      const page = await opened,
+        count = (/** @type {string} */ selector) => page.locator(selector).count();
+      await until('all are compared', async () => (await count('[data-source][data-state="served"]')) === 5);
+      assert.deepEqual(
+        await Promise.all(['[data-compare=themes] tbody tr', '[data-annulled]', '[data-open-vote]'].map(count)),
+        [4, 1, 1],
+      );
+      // Of 16 changes, only those to and from the annulled option are missing.
+      assert.ok((await count('[data-change]')) >= 14);
+      for (const lang of ['ar', 'en']) {
+        const path = join(running.folder, `comparison-${lang}.pdf`);
+        await page.selectOption('.language select, select.language', lang);
+        await page.pdf({ path, preferCSSPageSize: true });
+        assert.match(
+          execFileSync('pdfinfo', [path], { encoding: 'utf8' }),
+          /Pages: +1\n[^]*Page size: +84\d\S* x 59\d/,
+          lang,
+        );
+      }
+    });
+  },
+  ['chromium'],
+);
