@@ -30,7 +30,7 @@ bool is_on_projects(const workshop& of, const item& vote, int votes_between = 4)
 }
 
 // The priorities are what tables work on. Without tables they are the vote that adopted most, of equal ones the first.
-const item_state* priorities_of(const workshop& of) {
+const item_state* priorities_of(const workshop& of, const round_filter& admits) {
     for (const auto& it : of.items()) {
         if (!is_by_tables(it->plan)) continue;
         for (const option& table : it->plan.options)
@@ -42,7 +42,7 @@ const item_state* priorities_of(const workshop& of) {
     for (const auto& it : of.items()) {
         const bool is_candidate =
             !it->rounds.empty() && decides(it->plan) && !is_by_tables(it->plan) && !is_on_projects(of, it->plan);
-        const auto vote = is_candidate ? held(of, *it) : std::nullopt;
+        const auto vote = is_candidate ? held(of, *it, admits) : std::nullopt;
         if (!vote || vote->decided.options.size() <= adopted) continue;
         most = it.get();
         adopted = vote->decided.options.size();
@@ -83,11 +83,12 @@ bool has_no_voter(const item_state& it) {
 
 class planner {
 public:
-    explicit planner(const workshop& of) : of_(of), tables_(working_tables(of)) {}
+    planner(const workshop& of, const round_filter& admits)
+        : of_(of), admits_(admits), tables_(working_tables(of, admits)) {}
 
     strategy_plan make() {
-        const item_state* priorities = priorities_of(of_);
-        auto vote = priorities == nullptr ? std::nullopt : held(of_, *priorities);
+        const item_state* priorities = priorities_of(of_, admits_);
+        auto vote = priorities == nullptr ? std::nullopt : held(of_, *priorities, admits_);
         if (vote) add_adopted(*vote);
         add_themes();
         for_each_priority(plan_, [&](plan_objective& priority) {
@@ -249,7 +250,7 @@ private:
 
     void add_contradictions(const held_vote& priorities) {
         for (const auto& it : of_.items()) {
-            const auto vote = it->rounds.empty() || it.get() == priorities.it ? std::nullopt : held(of_, *it);
+            const auto vote = it->rounds.empty() || it.get() == priorities.it ? std::nullopt : held(of_, *it, admits_);
             if (!vote) continue;
             for (const option& one : it->plan.options)
                 for (const option& wanted : priorities.it->plan.options)
@@ -279,6 +280,7 @@ private:
     }
 
     const workshop& of_;
+    const round_filter& admits_;
     const std::vector<working_table> tables_;
     std::set<const working_table*> taken_;  // tables that belong to an objective
     strategy_plan plan_;
@@ -291,7 +293,9 @@ bool is_overdue(const plan_project& project, std::string_view today) {
     return is_expected && !project.is_void && !project.by.empty() && project.by < today.substr(0, project.by.size());
 }
 
-strategy_plan plan_of(const workshop& of) { return planner(of).make(); }
+strategy_plan plan_of(const workshop& of, const round_filter& admits) { return planner(of, admits).make(); }
+
+strategy_plan plan_of(const workshop& of) { return plan_of(of, {}); }
 
 strategy_plan without_progress(strategy_plan plan) {
     plan.is_tracked = false;

@@ -62,7 +62,8 @@ bool is_same_project(const project_answers& voted_on, const project_answers& now
 // Collects the projects of one `sheets` vote.
 class project_collector {
 public:
-    project_collector(const workshop& state, const item_state& it) : state_(state), it_(it) {
+    project_collector(const workshop& state, const item_state& it, const round_filter& admits)
+        : state_(state), it_(it), admits_(admits) {
         for (const vote_round& round : it.rounds) written_.push_back(written_projects(round));
         for (const auto& other : state.items())
             if (!other->rounds.empty() && !other->plan.options.empty() && other.get() != &it)
@@ -75,7 +76,8 @@ public:
         std::vector<plan_project> projects;
         for (const vote_round& round : it_.rounds)
             for (int number = 1; number <= 3; ++number)
-                collect(projects, round, table + "-" + std::to_string(number), &round == &current);
+                if (!admits_ || admits_(it_, round))
+                    collect(projects, round, table + "-" + std::to_string(number), &round == &current);
         return projects;
     }
 
@@ -162,7 +164,7 @@ private:
 
     const std::optional<held_vote>& result_of(const item_state& vote) {
         const auto [place, is_new] = results_.try_emplace(&vote);
-        if (is_new) place->second = held(state_, vote);
+        if (is_new) place->second = held(state_, vote, admits_);
         return place->second;
     }
 
@@ -200,6 +202,7 @@ private:
 
     const workshop& state_;
     const item_state& it_;
+    const round_filter& admits_;
     std::vector<std::map<std::string, project_answers>> written_;  // by round
     std::vector<const item_state*> votes_;
     std::map<const item_state*, std::optional<held_vote>> results_;
@@ -207,8 +210,19 @@ private:
 
 }  // namespace
 
-std::optional<held_vote> held(const workshop& of, const item_state& it) {
-    const vote_round* round = it.rounds.empty() ? nullptr : it.standing();
+const vote_round* official_round(const item_state& it, const round_filter& admits) {
+    const vote_round* official = it.standing();
+    if (official == nullptr || !admits || admits(it, *official)) return official;
+    for (round_number number = official->number - 1; number > 0; --number) {
+        const vote_round& round = *it.round(number);
+        if (admits(it, round) && !round.is_opening() && round.annulled.empty() && round.box->cast().counted() > 0)
+            return &round;
+    }
+    return nullptr;
+}
+
+std::optional<held_vote> held(const workshop& of, const item_state& it, const round_filter& admits) {
+    const vote_round* round = it.rounds.empty() ? nullptr : official_round(it, admits);
     if (round == nullptr) return std::nullopt;
     held_vote vote{&it, round, shown_content(it.plan, *round, of.count(it, *round)), {}};
     vote.decided = verdict_on(it.plan, *round, vote.counted);
@@ -243,13 +257,14 @@ std::uint64_t supporters(const held_vote& vote, std::uint32_t option) {
     return people;
 }
 
-std::vector<working_table> working_tables(const workshop& of) {
+std::vector<working_table> working_tables(const workshop& of, const round_filter& admits) {
     std::vector<working_table> all;
     for (const auto& it : of.items()) {
         if (!is_by_tables(it->plan) || it->rounds.empty()) continue;
-        const vote_round& round = it->standing() != nullptr ? *it->standing() : it->now();
-        if (round.status == item_status::waiting) continue;
-        project_collector collector(of, *it);
+        const vote_round* official = official_round(*it, admits);
+        const vote_round& round = official != nullptr ? *official : it->now();
+        if (round.status == item_status::waiting || (admits && !admits(*it, round))) continue;
+        project_collector collector(of, *it, admits);
         for (const option& theme : it->plan.options) all.push_back({&theme, collector.of_table(theme.id, round)});
     }
     return all;

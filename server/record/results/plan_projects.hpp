@@ -1,6 +1,8 @@
 // The projects of the action plan, each linked to the votes that were held on it. Pure functions.
 #pragma once
 
+#include "server/record/results/round_filter.hpp"
+
 #include <sawt/plan.hpp>
 #include <sawt/verdict.hpp>
 
@@ -19,7 +21,7 @@ struct held_vote {
 };
 
 // Nothing while the vote has no official round.
-std::optional<held_vote> held(const workshop& of, const item_state& it);
+std::optional<held_vote> held(const workshop& of, const item_state& it, const round_filter& admits);
 
 // Whether provenance links lead from an option back to the option `of_item` of `item`, directly or through other
 // votes. `round` 0 matches any round.
@@ -35,6 +37,6 @@ struct working_table {
 };
 
 // Includes tables that are still writing, so that a plan can be printed at any time.
-std::vector<working_table> working_tables(const workshop& of);
+std::vector<working_table> working_tables(const workshop& of, const round_filter& admits);
 
 }  // namespace sawt
