@@ -200,7 +200,8 @@ std::string verdict_json(const audit_report& found, const workshop& state) {
     if (const card_totals& cards = state.cards().totals(); state.has_cards())
         out["cards"] = {{"issued", cards.issued}, {"claimed", cards.claimed}, {"reissued", cards.reissued},
             {"revoked", cards.revoked}};
-    const std::string results = core::results_view(state, true, core::counting_at_once(state));
+    const std::string results =
+        core::results_view({state, disclosure::audience::organiser}, disclosure::counting_at_once(state));
     return core::with_members(out, {{"results", results}});
 }
 

@@ -1,6 +1,7 @@
 #include "server/core/decide.hpp"
 
 #include "server/core/identity.hpp"
+#include "server/disclosure/rules.hpp"
 #include "server/record/state/default_eligible.hpp"
 
 #include <sawt/ballot_limits.hpp>
@@ -104,11 +105,6 @@ std::optional<refusal> objection(const workshop& state, role as, bool gave_name,
     return refusal{reason::invalid_ballot, std::string(odd->reason), std::move(odd->path)};
 }
 
-bool is_too_late_for(const item_state& vote, const voting_card& card) {
-    return !card.earlier_holders.empty() && !vote.rounds.empty() && vote.now().opened != 0 &&
-        !is_by_tables(vote.plan) && card_registry::is_too_late(card, vote.now().opened);
-}
-
 decision decide(const workshop& state, const actor& who, const act_request& asked, utc_seconds now,
     const std::array<unsigned char, 16>& random) {
     if (who.as != role::facilitator && !(who.as == role::stage && is_turn(asked.what)))
@@ -128,6 +124,7 @@ decision decide(const workshop& state, const actor& who, const act_request& aske
     }
     if (done.what == deed::add) done.body = with_ids(state, done.body, "", random);
     if (done.what == deed::replace) done.body = with_ids(state, done.body, done.item, random);
+    if (auto why = disclosure::check_command(state, done)) return *std::move(why);
     return if_lawful(state, std::move(done));
 }
 

@@ -28,10 +28,6 @@ using decision = std::variant<event, refusal>;
 event ballot_of(const workshop& state, actor who, cast asked);
 std::optional<refusal> objection(const workshop& state, role as, bool gave_name, const event& ballot);
 
-// Whether an earlier holder of the card may have voted in the item's current round. Working groups' sheets are not
-// counted per person, so nobody is too late for them.
-bool is_too_late_for(const item_state& vote, const voting_card& card);
-
 // `now` in seconds since 1970, for a countdown's end; `random` for the id of a new item that has none.
 decision decide(const workshop& state, const actor& who, const act_request& asked, utc_seconds now,
     const std::array<unsigned char, 16>& random);

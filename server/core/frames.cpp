@@ -1,9 +1,7 @@
 #include "server/core/frames.hpp"
 
-#include "server/core/decide.hpp"
 #include "server/core/project_frames.hpp"
 #include "server/core/refusal_text.hpp"
-#include "server/core/views.hpp"
 
 #include <sawt/plan.hpp>
 
@@ -62,34 +60,11 @@ std::string card_totals_view(const card_totals& cards) {
     return view + "}";
 }
 
-std::string room_view(const workshop& of, const presence& here, role who) {
-    const item_state* it = of.find(of.stage().item);
-    const vote_round* now = it != nullptr && !it->rounds.empty() ? &it->now() : nullptr;
-    std::string view = R"({"type":"room")";
-    add_number(view, "connected", here.connected);
-    add_number(view, "voters", of.voters());
-    add_number(view, "voted", std::uint64_t{now == nullptr ? 0 : now->ballots_told()});
-    // Whoever voted and went home has voted; whoever went home without is not waited for. Tables neither come nor go.
-    add_number(view, "here",
-        now == nullptr               ? here.connected
-            : is_by_tables(it->plan) ? std::uint64_t{it->plan.options.size()}
-                                     : now->ballots_told() + here.missing);
-    if (now != nullptr) add_id(view, "item", it->plan.id);
-    add_flag(view, "saving", here.saving);
-    if (of.is_locked()) add_flag(view, "locked", true);
-    if (who != role::voter && of.has_cards()) add_json(view, "cards", card_totals_view(of.cards().totals()));
-    if (who == role::stage) add_number(view, "shown", here.shown_ms);
-    if (who != role::voter && here.last_ballot_ms != 0) add_number(view, "last", here.last_ballot_ms);
-    if (!sees_all(who)) return view + "}";
-    std::string walls = "[";
-    for (const screen_size& wall : here.walls)
-        walls.append(walls.size() == 1 ? "[" : ",[")
-            .append(std::to_string(wall.width))
-            .append(1, ',')
-            .append(std::to_string(wall.height) + "]");
-    add_json(view, "walls", walls + "]");
+// What the console shows about connections.
+void add_connections(std::string& view, const presence& here, bool is_locked) {
+    add_json(view, "walls", json(here.walls).dump());
     add_number(view, "behind", here.behind);
-    if (here.rush && !of.is_locked()) {
+    if (here.rush && !is_locked) {
         std::string rush = "{";
         add_number(rush, "voters", here.rush->voters);
         add_number(rush, "seconds", here.rush->seconds);
@@ -103,32 +78,11 @@ std::string room_view(const workshop& of, const presence& here, role who) {
         add_text(full, "from", here.full->from);
         add_json(view, "full", full + "}");
     }
-    std::string groups = "[";
-    for (const stakeholder_group& group : of.plan().groups) {
-        const auto present = here.by_group.find(group.id);
-        groups += groups.size() == 1 ? "{" : ",{";
-        add_id(groups, "id", group.id);
-        add_number(groups, "connected", present == here.by_group.end() ? 0 : present->second);
-        add_number(groups, "voters", of.voters_of(group.id));
-        if (now == nullptr || it->plan.ballots != secrecy::secret) {  // where nobody knows
-            const auto voted = now == nullptr ? decltype(now->voted.begin()){} : now->voted.find(group.id);
-            const std::uint64_t ballots = now == nullptr || voted == now->voted.end() ? 0 : voted->second;
-            const auto missing = here.missing_by_group.find(group.id);
-            add_number(groups, "voted", ballots);
-            if (now != nullptr)
-                add_number(groups, "here", ballots + (missing == here.missing_by_group.end() ? 0 : missing->second));
-        }
-        groups += '}';
-    }
-    add_json(view, "groups", groups + "]");
-    return view + "}";
 }
 
 // What this voter's ballots are now, by item: the voter is found by another pseudonym in each.
-std::string mine_view(const workshop& of, const guest& who) {
+std::string mine_view(const visible_voter& of, const guest& who) {
     std::string mine = "{";
-    // Anyone who types a card's digits into the tablet would read its ballots.
-    if (who.on_tablet && of.has_cards()) return "{}";
     for (const auto& [id, voter] : who.voter_of)
         if (const std::string ballot = newest_ballot(of, id, voter); !ballot.empty()) add_json(mine, id, ballot);
     return mine + "}";
@@ -136,41 +90,34 @@ std::string mine_view(const workshop& of, const guest& who) {
 
 // Which entry holds the ballot that stands for this voter, in each round, and in which rounds it is left out of the
 // count: what a receipt is compared with.
-void add_entries(std::string& you, const workshop& of, const guest& who) {
+void add_entries(std::string& you, const visible_voter& of, const guest& who) {
     std::string entries = "{", left_out = "[";
     for (const auto& [id, voter] : who.voter_of)
-        for (const vote_round& round : of.find(id)->rounds) {
-            const auto kept = round.by_voter().find(voter);
-            if (!kept) continue;
-            const std::string name = id + "/" + std::to_string(round.number);
-            add_number(entries, name, kept->entry);
-            if (round.excluded.contains(voter))
-                left_out.append(left_out.size() == 1 ? "\"" : ",\"").append(name).append(1, '"');
+        for (const disclosure::own_entry& own : of.entries(id, voter)) {
+            const std::string name = id + "/" + std::to_string(own.round);
+            add_number(entries, name, own.entry);
+            if (own.is_excluded) left_out.append(left_out.size() == 1 ? "\"" : ",\"").append(name).append(1, '"');
         }
     if (entries.size() > 1) add_json(you, "entries", entries + "}");
     if (left_out.size() > 1) add_json(you, "left_out", left_out + "]");
 }
 
-void add_card(std::string& you, const workshop& of, const guest& who) {
-    const voting_card* card = of.cards().held_by(who.participant);
-    if (card == nullptr) {
+void add_card(std::string& you, const visible_voter& of, const guest& who) {
+    const auto card = of.card(who.participant);
+    if (!card) {
         add_flag(you, "needs_card", true);
         if (who.card_problem) add_id(you, "card_problem", to_text(*who.card_problem));
         return;
     }
     add_number(you, "card", std::uint64_t{card->number});
-    if (!card->group.empty()) add_flag(you, "card_group", true);
-    json too_late = json::array();
-    for (const auto& it : of.items())
-        if (!it->rounds.empty() && it->now().status == item_status::open && is_too_late_for(*it, *card))
-            too_late.push_back(it->plan.id);
-    if (!too_late.empty()) add_json(you, "too_late", too_late.dump());
+    if (card->fixes_group) add_flag(you, "card_group", true);
+    if (!card->too_late.empty()) add_json(you, "too_late", json(card->too_late).dump());
 }
 
-std::string you_view(const workshop& of, const guest& who) {
+std::string you_view(const visible_voter& of, const guest& who) {
     std::string you = "{";
     add_id(you, "voter", who.participant);
-    if (!who.token.empty()) add_id(you, "token", who.token);
+    if (!who.token.empty() && of.sees_history()) add_id(you, "token", who.token);
     if (who.group.empty())
         add_json(you, "group", "null");
     else
@@ -181,7 +128,7 @@ std::string you_view(const workshop& of, const guest& who) {
         add_text(you, "name", who.name);
     if (who.is_outside) add_flag(you, "outside", true);
     if (who.on_tablet) add_flag(you, "tablet", true);
-    if (of.has_cards()) add_card(you, of, who);
+    if (of.uses_cards()) add_card(you, of, who);
     add_entries(you, of, who);
     return you + "}";
 }
@@ -189,109 +136,125 @@ std::string you_view(const workshop& of, const guest& who) {
 }  // namespace
 
 std::string newest_ballot(
-    const workshop& of, const std::string& item, const std::string& voter, const ballot_cast* sealed) {
-    const item_state* it = of.find(item);
-    const auto found = it == nullptr || it->rounds.empty() ? std::nullopt : it->now().by_voter().find(voter);
-    const bool is_table = it != nullptr && !it->rounds.empty() && !it->now().edits.empty() && !voter.empty();
-    const std::string table = is_table ? voter.substr(voter_of_table("").size()) : std::string{};
-    const std::string edits = is_table ? table_edits(it->now(), table) : std::string{};
-    if (!found && edits.empty()) return {};
+    const visible_voter& of, const std::string& item, const std::string& voter, const ballot_cast* sealed) {
+    const auto own = of.ballot(item, voter, sealed);
+    if (!own) return {};
     std::string one = "{";
-    add_number(one, "round", std::uint64_t{it->now().number});
-    if (!edits.empty()) add_json(one, "edits", edits);
-    if (!found) return one + R"(,"id":"","entry":0,"ballot":{"table":")" + table + R"(","sheets":[]}})";
-    if (!it->now().is_sealed) {
-        add_id(one, "id", found->id);
-        add_json(one, "ballot", found->ballot);
-    } else if (sealed != nullptr) {
-        add_id(one, "id", sealed->id);
-        add_json(one, "ballot", sealed->ballot);
+    add_number(one, "round", std::uint64_t{own->round});
+    if (own->edits.last != 0) add_json(one, "edits", table_edits(own->edits));
+    if (own->entry == 0)
+        return one + R"(,"id":"","entry":0,"ballot":{"table":")" + voter.substr(voter_of_table("").size()) +
+            R"(","sheets":[]}})";
+    if (!own->ballot.empty()) {
+        add_id(one, "id", own->id);
+        add_json(one, "ballot", own->ballot);
     }
-    add_number(one, "entry", found->entry);
-    add_id(one, "code", short_code(of.leaf(found->entry)));
+    add_number(one, "entry", own->entry);
+    add_id(one, "code", short_code(own->leaf));
     return one + "}";
 }
 
 std::string common_welcome(
-    const workshop& of, role who, const result_finder& results, std::optional<language> in, welcome_scope scope) {
-    const bool with_past_items = scope == welcome_scope::with_past_items;
+    const visible_workshop& of, const result_finder& results, std::optional<language> in, welcome_scope scope) {
+    const item_scope items = scope == welcome_scope::with_past_items ? item_scope::all : item_scope::current;
     std::string common = "{";
-    add_json(common, "workshop", in_language(workshop_view(of, who, with_past_items), in).dump());
-    auto rounds = tallies_for(of, who, with_past_items);
-    if (scope == welcome_scope::within_budget)
-        std::ranges::stable_sort(rounds, std::greater{}, [](const auto& one) { return one.second->opened; });
+    add_json(common, "workshop", in_language(workshop_view(of, items), in).dump());
+    std::vector<visible_round> rounds = of.current_rounds(items);
+    if (scope == welcome_scope::within_budget) std::ranges::stable_sort(rounds, std::greater{}, &visible_round::opened);
+    const disclosure::projector_state stage = of.projector();
     std::string tallies = "[";
     bool is_partial = false;
-    for (const auto& [it, round] : rounds) {
-        const bool is_needed = scope != welcome_scope::within_budget || round->status == item_status::open ||
-            of.stage().item == it->plan.id;
+    for (const visible_round& round : rounds) {
+        const bool is_needed = scope != welcome_scope::within_budget || round.status() == item_status::open ||
+            stage.item == round.item_id();
         if (is_needed || common.size() + tallies.size() < welcome_bytes_budget)
-            tallies.append(tallies.size() == 1 ? "" : ",").append(tally_view(of, *it, *round, who, results));
+            tallies.append(tallies.size() == 1 ? "" : ",").append(tally_view(round, results));
         else
             is_partial = true;
     }
     add_json(common, "tallies", tallies + "]");
     if (is_partial) add_flag(common, "partial", true);
-    if (const std::string projects = sees_all(who) ? projects_frames(of) : ""; !projects.empty())
-        add_json(common, "projects", projects);
-    if (who != role::voter && of.stage().view == stage_view::plan)
-        add_json(common, "plan", to_json(plan_of(of), false).dump());
+    if (const std::string projects = projects_frames(of); !projects.empty()) add_json(common, "projects", projects);
+    if (is_presenter(of.reader()) && stage.view == stage_view::plan)
+        add_json(common, "plan", to_json(of.plan(), false).dump());
     return common + "}";
 }
 
 std::string welcome_frame(
-    const workshop& of, const guest& who, const presence& here, std::int64_t now_ms, std::string_view common) {
+    const visible_workshop& of, const guest& who, const presence& here, std::int64_t now_ms, std::string_view common) {
     std::string text;
     text.reserve(1024 + common.size() + who.join.size() + who.pages.size());
     text = R"({"type":"welcome")";
     add_id(text, "role", to_text(who.as));
     add_number(text, "now", now_ms);
-    add_number(text, "entry", of.last());
+    add_number(text, "entry", of.last_entry());
     if (who.as == role::voter) {
-        add_json(text, "you", you_view(of, who));
-        add_json(text, "mine", mine_view(of, who));
+        const visible_voter own(of);
+        add_json(text, "you", you_view(own, who));
+        add_json(text, "mine", mine_view(own, who));
         if (!who.also.empty()) add_json(text, "also", "[" + who.also + "]");
         if (!who.tag.empty()) add_id(text, "tag", who.tag);
     }
     if (!who.questions.empty()) text.append(1, ',').append(who.questions);
-    add_json(text, "room", room_view(of, here, who.as));
+    add_json(text, "room", room_frame(of, here));
     if (!who.join.empty()) add_json(text, "join", who.join);
     if (!who.pages.empty()) add_json(text, "pages", who.pages);
     return text.append(1, ',').append(common.substr(1));  // its members and the end
 }
 
 std::string change_frame(
-    const workshop& of, const applied& did, role who, std::int64_t now_ms, std::int64_t shown_ms, bool is_compact) {
+    const visible_workshop& of, const applied& did, std::int64_t now_ms, std::int64_t shown_ms, bool is_compact) {
     json items = json::array();
     for (const std::string& id : did.items)
-        if (const item_state* it = of.find(id); it != nullptr && sees_item(who, *it))
-            items.push_back(item_view(of, *it, who));
+        if (const auto it = of.find(id)) items.push_back(item_view(*it));
     // Options are most of an item, and phones have had them since it was opened.
     const bool ends = did.opened || did.done == deed::close || did.done == deed::reveal || did.done == deed::hide;
-    if (who == role::voter && is_compact && ends && !items.empty() && items[0].value("status", "") == "closed")
+    if (is_participant(of.reader()) && is_compact && ends && !items.empty() && items[0].value("status", "") == "closed")
         items[0].erase("options");
-    json change{{"type", "change"}, {"entry", of.last()}, {"now", now_ms},
-        {"do", did.done ? to_text(*did.done) : "opened"}, {"items", std::move(items)}, {"order", order_view(of, who)},
-        {"stage", stage_view_of(of, who)}};
-    if (who == role::stage) change["shown"] = shown_ms;
+    json change{{"type", "change"}, {"entry", of.last_entry()}, {"now", now_ms},
+        {"do", did.done ? to_text(*did.done) : "opened"}, {"items", std::move(items)}, {"order", order_view(of)},
+        {"stage", stage_view_of(of)}};
+    if (of.reader() == disclosure::audience::projector) change["shown"] = shown_ms;
     const bool is_archiving = did.done == deed::archive || did.done == deed::unarchive;
-    if (did.done == deed::agenda || is_archiving) change["workshop"] = head_view(of, who);
+    if (did.done == deed::agenda || is_archiving) change["workshop"] = head_view(of);
     return change.dump();
 }
 
-std::string tally_frame(
-    const workshop& of, const item_state& it, const vote_round& round, role who, const result_finder& results) {
-    return tally_view(of, it, round, who, results);
-}
-
-std::string plan_frame(const workshop& of) {
+std::string plan_frame(const visible_workshop& of) {
     std::string text = R"({"type":"plan")";
-    add_number(text, "entry", of.last());
-    add_json(text, "plan", to_json(plan_of(of), false).dump());
+    add_number(text, "entry", of.last_entry());
+    add_json(text, "plan", to_json(of.plan(), false).dump());
     return text + "}";
 }
 
-std::string room_frame(const workshop& of, const presence& here, role who) { return room_view(of, here, who); }
+std::string room_frame(const visible_workshop& of, const presence& here) {
+    const disclosure::visible_turnout turnout = of.turnout(here);
+    std::string view = R"({"type":"room")";
+    add_number(view, "connected", turnout.connected);
+    add_number(view, "voters", turnout.voters);
+    add_number(view, "voted", turnout.voted);
+    add_number(view, "here", turnout.here);
+    if (!turnout.item.empty()) add_id(view, "item", turnout.item);
+    add_flag(view, "saving", turnout.is_saving);
+    if (turnout.is_locked) add_flag(view, "locked", true);
+    if (turnout.cards != nullptr) add_json(view, "cards", card_totals_view(*turnout.cards));
+    if (turnout.shown_ms) add_number(view, "shown", *turnout.shown_ms);
+    if (turnout.last_ballot_ms != 0) add_number(view, "last", turnout.last_ballot_ms);
+    if (turnout.details == nullptr) return view + "}";
+    add_connections(view, *turnout.details, turnout.is_locked);
+    std::string groups = "[";
+    for (const disclosure::group_turnout& group : turnout.groups) {
+        groups += groups.size() == 1 ? "{" : ",{";
+        add_id(groups, "id", group.id);
+        add_number(groups, "connected", group.connected);
+        add_number(groups, "voters", group.voters);
+        if (group.voted) add_number(groups, "voted", *group.voted);
+        if (group.here) add_number(groups, "here", *group.here);
+        groups += '}';
+    }
+    add_json(view, "groups", groups + "]");
+    return view + "}";
+}
 
 std::string beat_frame(std::string_view room, std::int64_t now_ms) {
     std::string text(room.empty() ? R"({"type":"beat")" : room.substr(0, room.size() - 1));

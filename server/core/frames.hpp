@@ -2,10 +2,8 @@
 // one person. Pure.
 #pragma once
 
-#include "server/core/message.hpp"
-#include "server/core/shown_result.hpp"
-
-#include <sawt/workshop.hpp>
+#include "server/core/views.hpp"
+#include "server/disclosure/visible_voter.hpp"
 
 #include <map>
 #include <optional>
@@ -15,37 +13,10 @@
 
 namespace sawt::core {
 
-// New voters came faster than people do, the first of them at the entry `since`.
-struct rush {
-    entry_number since = 0;
-    std::uint64_t voters = 0;
-    std::uint64_t seconds = 1;
-};
-
-// The server has no more places but those that are kept for who is known.
-struct full_house {
-    std::uint64_t connected = 0;
-    std::uint64_t largest = 0;  // so many of them
-    std::string from;           // come from this address
-};
-
-// How many are here, for `room` messages: of each stakeholder group, by its id ("" for none).
-struct presence {
-    std::uint64_t connected = 0;
-    std::uint64_t behind = 0;  // clients that do not take what waits for them
-    std::map<std::string, std::uint64_t, std::less<>> by_group;
-
-    // Of those, who have no ballot in the current round of the item on the stage.
-    std::uint64_t missing = 0;
-    std::map<std::string, std::uint64_t, std::less<>> missing_by_group;
-    bool saving = true;
-    std::optional<core::rush> rush;
-    std::optional<full_house> full;
-
-    std::vector<screen_size> walls;   // stages that the room sees
-    std::int64_t shown_ms = 0;        // when what is on them came there
-    std::int64_t last_ballot_ms = 0;  // when the newest ballot of the item on the stage came; 0: not known
-};
+using disclosure::full_house;
+using disclosure::presence;
+using disclosure::rush;
+using disclosure::visible_voter;
 
 // Who is welcomed. Voter members are for voters; `join` and `pages` are JSON texts for the others, or empty.
 struct guest {
@@ -68,7 +39,7 @@ struct guest {
 // The ballot of a voter in the current round of an item, as a welcome tells it; "" where there is none. What a sealed
 // one says only its phone knows, and whoever has it at hand.
 std::string newest_ballot(
-    const workshop& of, const std::string& item, const std::string& voter, const ballot_cast* sealed = nullptr);
+    const visible_voter& of, const std::string& item, const std::string& voter, const ballot_cast* sealed = nullptr);
 
 enum class welcome_scope : std::uint8_t {
     current,          // voters get the items that are open or on the projector; other roles get all that they may see
@@ -78,16 +49,14 @@ enum class welcome_scope : std::uint8_t {
 
 // What all of a role are welcomed with alike: the workshop and its tallies, as one object. It is the larger part by
 // far, and stays as it is while nothing moves.
-std::string common_welcome(const workshop& of, role who, const result_finder& results, std::optional<language> in = {},
+std::string common_welcome(const visible_workshop& of, const result_finder& results, std::optional<language> in = {},
     welcome_scope scope = welcome_scope::current);
 std::string welcome_frame(
-    const workshop& of, const guest& who, const presence& here, std::int64_t now_ms, std::string_view common);
-std::string change_frame(const workshop& of, const applied& did, role who, std::int64_t now_ms,
-    std::int64_t shown_ms = 0, bool is_compact = true);
-std::string tally_frame(
-    const workshop& of, const item_state& it, const vote_round& round, role who, const result_finder& results);
-std::string plan_frame(const workshop& of);
-std::string room_frame(const workshop& of, const presence& here, role who);
+    const visible_workshop& of, const guest& who, const presence& here, std::int64_t now_ms, std::string_view common);
+std::string change_frame(const visible_workshop& of, const applied& did, std::int64_t now_ms, std::int64_t shown_ms = 0,
+    bool is_compact = true);
+std::string plan_frame(const visible_workshop& of);
+std::string room_frame(const visible_workshop& of, const presence& here);
 
 // `room` with the time that it is told at; where `room` is empty, the time alone. Either is a sign of life.
 std::string beat_frame(std::string_view room, std::int64_t now_ms);

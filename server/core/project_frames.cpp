@@ -1,10 +1,7 @@
 #include "server/core/project_frames.hpp"
 
 #include "server/core/frames.hpp"
-#include "server/record/state/project_editing.hpp"
 #include "server/record/state/project_progress.hpp"
-
-#include <sawt/content.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -14,7 +11,8 @@ namespace {
 
 using nlohmann::json;
 
-void add_visible_edits(json& into, const project_edit& edit) {
+// `edit` is a project_edit or a sheet_edit.
+void add_visible_edits(json& into, const auto& edit) {
     if (!edit.corrected.empty()) into["corrected"] = edit.corrected;
     if (!edit.hidden_answers.empty()) into["hidden"] = edit.hidden_answers;
     if (edit.is_hidden) into["hidden"] = true;
@@ -22,10 +20,12 @@ void add_visible_edits(json& into, const project_edit& edit) {
 
 }  // namespace
 
-std::string projects_frame(const workshop& of, const item_state& it, const vote_round& round) {
+std::string projects_frame(const visible_round& round) {
+    const auto records = round.projects();
+    if (!records) return {};
     json projects = json::object();
-    for (const auto& [id, answers] : written_projects(round)) projects[id] = {{"base", 0}, {"written", answers}};
-    for (const auto& [id, edit] : round.edits) {
+    for (const auto& [id, answers] : records->written) projects[id] = {{"base", 0}, {"written", answers}};
+    for (const auto& [id, edit] : records->edits) {
         json& project = projects[id];
         project["base"] = edit.entry;
         project.emplace("written", json::object());
@@ -33,35 +33,29 @@ std::string projects_frame(const workshop& of, const item_state& it, const vote_
         if (!edit.timeline.empty()) project["timeline"] = timeline_json(edit.timeline);
         add_visible_edits(project, edit);
     }
-    return json{{"type", "projects"}, {"item", it.plan.id}, {"round", round.number}, {"entry", of.last()},
-        {"projects", std::move(projects)}}
+    return json{{"type", "projects"}, {"item", round.item_id()}, {"round", round.number()},
+        {"entry", round.last_entry()}, {"projects", std::move(projects)}}
         .dump();
 }
 
-std::string projects_frames(const workshop& of) {
+std::string projects_frames(const visible_workshop& of) {
     std::string list;
-    for (const auto& it : of.items())
-        for (const vote_round& round : it->rounds)
-            if (is_by_tables(it->plan) && round.status != item_status::waiting)
-                list.append(list.empty() ? "[" : ",").append(projects_frame(of, *it, round));
+    for (const visible_round& round : of.current_rounds(item_scope::all))
+        if (const std::string one = round.status() == item_status::waiting ? "" : projects_frame(round); !one.empty())
+            list.append(list.empty() ? "[" : ",").append(one);
     return list.empty() ? list : list + "]";
 }
 
-std::string table_edits(const vote_round& round, const std::string& table) {
-    const entry_number seen = last_edit_of_table(round, table);
-    if (seen == 0) return {};
+std::string table_edits(const disclosure::sheet_edits& edits) {
     json projects = json::array();
-    for (const auto& [id, edit] : round.edits) {
-        if (table_of_project(id) != table) continue;
-        json& project = projects[static_cast<std::size_t>(id.back() - '1')] = json::object();
-        add_visible_edits(project, edit);
-    }
-    return json{{"seen", seen}, {"projects", std::move(projects)}}.dump();
+    for (const disclosure::sheet_edit& edit : edits.all)
+        add_visible_edits(projects[edit.position] = json::object(), edit);
+    return json{{"seen", edits.last}, {"projects", std::move(projects)}}.dump();
 }
 
-std::string sheet_frame(const workshop& of, const item_state& it, const std::string& table) {
-    const std::string mine = newest_ballot(of, it.plan.id, voter_of_table(table));
-    return mine.empty() ? mine : R"({"type":"sheet","item":")" + it.plan.id + R"(","mine":)" + mine + "}";
+std::string sheet_frame(const visible_voter& of, const std::string& item, const std::string& table) {
+    const std::string mine = newest_ballot(of, item, voter_of_table(table));
+    return mine.empty() ? mine : R"({"type":"sheet","item":")" + item + R"(","mine":)" + mine + "}";
 }
 
 }  // namespace sawt::core

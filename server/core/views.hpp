@@ -1,11 +1,8 @@
-// Who may see what of a workshop: its parts as JSON for one role. Voters and the stage see the items that were shown,
-// and results once they are revealed; facilitator and organiser see all. Pure.
+// The parts of a workshop as JSON, written from what the disclosure policy lets one audience know. Pure.
 #pragma once
 
 #include "server/core/message.hpp"
-#include "server/core/shown_result.hpp"
-
-#include <sawt/workshop.hpp>
+#include "server/disclosure/visible_workshop.hpp"
 
 #include <nlohmann/json_fwd.hpp>
 
@@ -13,23 +10,24 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace sawt::core {
 
-bool sees_all(role who);
-bool sees_item(role who, const item_state& it);
-bool sees_results(role who, const item_state& it, const vote_round& round);
+using disclosure::extent;
+using disclosure::item_scope;
+using disclosure::result_finder;
+using disclosure::visible_item;
+using disclosure::visible_round;
+using disclosure::visible_workshop;
 
-// Whether a newcomer is told of it unasked: a voter only of what is open or on the wall, however long the day was.
-bool is_in_welcome(const workshop& of, role who, const item_state& it);
+disclosure::audience audience_of(role who, bool on_tablet = false);
 
 // The workshop itself, without items and stage.
-nlohmann::json head_view(const workshop& of, role who);
+nlohmann::json head_view(const visible_workshop& of);
 
-nlohmann::json workshop_view(const workshop& of, role who, bool with_past_items = false);
-nlohmann::json item_view(const workshop& of, const item_state& it, role who);
-nlohmann::json stage_view_of(const workshop& of, role who);
+nlohmann::json workshop_view(const visible_workshop& of, item_scope scope = item_scope::current);
+nlohmann::json item_view(const visible_item& it);
+nlohmann::json stage_view_of(const visible_workshop& of);
 
 // The view of a workshop or of an item with each text in this language alone, or in the first one that it has.
 nlohmann::json in_language(nlohmann::json view, std::optional<language> in);
@@ -38,20 +36,13 @@ nlohmann::json in_language(nlohmann::json view, std::optional<language> in);
 std::string with_members(
     const nlohmann::json& object, std::initializer_list<std::pair<const char*, std::string_view>> more);
 
-// The ids of the items this role sees, in agenda order.
-nlohmann::json order_view(const workshop& of, role who);
+// The ids of the items, in agenda order.
+nlohmann::json order_view(const visible_workshop& of);
 
-// The newest state of one round, as a `tally` message. A frozen stage holds back what came since from stage and voters.
-// As a message it has at most 32 KB; as a document it is whole.
-std::string tally_view(const workshop& of, const item_state& it, const vote_round& round, role who,
-    const result_finder& results, extent to = extent::message);
-
-// The rounds a newcomer of this role needs: the current ones for voters and stage (and the one re-shown on the stage,
-// and of a Delphi vote the one before), all for the others.
-std::vector<std::pair<const item_state*, const vote_round*>> tallies_for(
-    const workshop& of, role who, bool with_past_items = false);
+// The newest state of one round, as a `tally` message. As a message it has at most 32 KB; as a document it is whole.
+std::string tally_view(const visible_round& round, const result_finder& results, extent to = extent::message);
 
 // The answer of GET …/results.
-std::string results_view(const workshop& of, bool with_key, const result_finder& results);
+std::string results_view(const visible_workshop& of, const result_finder& results);
 
 }  // namespace sawt::core

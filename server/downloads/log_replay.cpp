@@ -1,5 +1,6 @@
 #include "server/downloads/log_replay.hpp"
 
+#include "server/disclosure/rules.hpp"
 #include "server/log/advice.hpp"
 
 #include <limits>
@@ -30,7 +31,7 @@ boost::system::error_code replay_all(
 boost::system::error_code replay_public(
     const log::event_log& from, const std::string& code, exporting::chronicle& into, progress_meter* progress) {
     if (const auto failed = replay_all(from, code, into, progress)) return failed;
-    const entry_number last_public = into.state().last_public();
+    const entry_number last_public = disclosure::last_exported_entry(into.state());
     if (last_public == into.state().last()) return {};
     into = exporting::chronicle();
     into.end_early();

@@ -1,6 +1,6 @@
 #include "server/export/minutes.hpp"
 
-#include "server/core/shown_result.hpp"
+#include "server/disclosure/shown_result.hpp"
 
 #include <sawt/content.hpp>
 
@@ -80,7 +80,8 @@ round_number speaking_round(const item_state& it) {
 decision decision_of(const chronicle& of, const item_state& it, const vote_round& round) {
     const round_result counted = shown_content(it.plan, round, of.state().count(it, round));
     const round_result merged = with_ideas_merged(it.plan, round, counted);
-    const core::shown_result shown = core::show(of.state(), it, round, counted, core::extent::document);
+    const disclosure::shown_result shown =
+        disclosure::show(of.state(), it, round, counted, disclosure::extent::document);
     decision told;
     told.plan = it.plan;
     told.round = round.number;

@@ -1,6 +1,6 @@
 // What a workshop decided, in numbers for people: the one source of the report and of the sheets of results, and equal
-// to what the wall shows, since a round's numbers here are those of core::show. Small stakeholder groups are merged
-// with their complement here already. Pure.
+// to what the wall shows, since a round's numbers here are those of disclosure::show. Small stakeholder groups are
+// merged with their complement here already. Pure.
 #pragma once
 
 #include "server/export/chronicle.hpp"

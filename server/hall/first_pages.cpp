@@ -19,30 +19,28 @@ constexpr std::string_view state_mark = R"(<script type="application/json" id="n
 constexpr std::string_view script_end = "</script>";
 
 // The vote on the wall, else the first that is open; null for none. Where a survey resumes depends on the voter.
-const item_state* first_vote(const workshop& of) {
-    if (of.plan().rules.self_paced) return nullptr;
-    const item_state* found = nullptr;
-    for (const auto& it : of.items()) {
-        const bool is_open = it->shown && !it->rounds.empty() && it->now().status == item_status::open;
-        if (is_open && (found == nullptr || it->plan.id == of.stage().item)) found = it.get();
-    }
+std::optional<core::visible_item> first_vote(const core::visible_workshop& of) {
+    std::optional<core::visible_item> found;
+    if (of.heading().rules.self_paced) return found;
+    for (const core::visible_item& it : of.items())
+        if (it.is_open() && (!found || it.is_on_projector())) found = it;
     return found;
 }
 
 // Without what ballots change, so that whoever comes back during the vote has this page already; and without the
 // countdown, which needs the server's clock.
-json first_state(const workshop& of, language in) {
-    json view = core::head_view(of, core::role::voter);
+json first_state(const core::visible_workshop& of, language in) {
+    json view = core::head_view(of);
     view.erase("methods");   // the page does not use them
     view.erase("branding");  // hashes do not compress, so pictures come with the welcome
     view["items"] = json::array();
-    if (const item_state* vote = first_vote(of)) {
-        view["items"].push_back(core::item_view(of, *vote, core::role::voter));
+    if (const auto vote = first_vote(of)) {
+        view["items"].push_back(core::item_view(*vote));
         for (const char* moving : {"rounds", "ends"}) view["items"][0].erase(moving);
         for (json& option : view["items"][0]["options"])
             if (option.contains("image")) option["image"] = json::object();
     }
-    if (of.is_locked()) view["locked"] = true;
+    if (of.heading().is_locked) view["locked"] = true;
     return core::in_language(std::move(view), in);
 }
 
@@ -68,12 +66,13 @@ std::string gzipped(std::string_view text, std::size_t first) {
 
 }  // namespace
 
-net::page first_pages::page(const room::room& of, language in) {
+net::page first_pages::page(
+    const core::visible_workshop& of, entry_number last_act, const std::string& long_code, language in) {
     const std::string lang(facts_of(in).code);
     const net::page& bare = *net::find_page("phone-" + lang);
     kept& last = by_language_[in];
-    if (std::exchange(last.act, of.last_act()) != of.last_act()) {
-        const json state = first_state(of.state(), in);
+    if (std::exchange(last.act, last_act) != last_act) {
+        const json state = first_state(of, in);
         std::string inside = boost::replace_all_copy(state.dump(), "<", "\\u003c");  // no text ends the element
         last.scripts = bare.script_hash;
         for (const json& vote : state["items"])
@@ -82,9 +81,8 @@ net::page first_pages::page(const room::room& of, language in) {
                     inside.append(script_end).append("<script>").append(part->plain);
                     last.scripts.append(" ").append(part->script_hash);
                 }
-        const std::string& long_code = of.identities().keys().long_code;
         last.plain = boost::replace_all_copy(std::string(bare.plain), "/plain?",
-            "/plain/" + of.state().code() + (long_code.empty() ? "?" : "?long=" + long_code + "&amp;"));
+            "/plain/" + of.heading().code + (long_code.empty() ? "?" : "?long=" + long_code + "&amp;"));
         last.plain.insert(last.plain.find(state_mark) + state_mark.size(), inside);
         const std::string etag = "W/\"" + to_hex(sha256(last.plain)).substr(0, 16) + '"';
         if (std::exchange(last.etag, etag) != etag) last.gzip = gzipped(last.plain, last.plain.rfind("<style>"));

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "server/assets/pages.hpp"
-#include "server/room/room.hpp"
+#include "server/core/views.hpp"
 
 #include <map>
 #include <optional>
@@ -15,7 +15,7 @@ namespace sawt::hall {
 class first_pages {
 public:
     // Good until the next call. A hall opens it at the same moment, so it is made anew only after an act.
-    net::page page(const room::room& of, language in);
+    net::page page(const core::visible_workshop& of, entry_number last_act, const std::string& long_code, language in);
 
 private:
     struct kept {

@@ -1,8 +1,5 @@
 #include "server/hall/room_queries.hpp"
 
-#include "server/export/plan_progress.hpp"
-#include "server/platform/clock.hpp"
-
 #include <sawt/checkpoint.hpp>
 
 #include <nlohmann/json.hpp>
@@ -10,10 +7,6 @@
 namespace sawt::hall {
 
 namespace {
-
-constexpr std::string_view fonts =
-    "@font-face{font-family:cairo;font-weight:200 1000;src:url(/fonts/cairo-latin.woff2) format(\"woff2\")}"
-    "@font-face{font-family:cairo;font-weight:200 1000;src:url(/fonts/cairo-arabic.woff2) format(\"woff2\")}";
 
 nlohmann::json texts_of(const std::vector<hash>& hashes) {
     auto texts = nlohmann::json::array();
@@ -28,23 +21,6 @@ nlohmann::json inclusion(const merkle_tree& of, entry_number entry, const note_s
 }
 
 }  // namespace
-
-std::optional<exporting::report> room_queries::plan_page(language in, const exporting::plan_version& version) {
-    const workshop& of = state();
-    if (!of.stage().has_told_plan) return std::nullopt;
-    const std::string language = exporting::report_language(of.plan(), facts_of(in).code);
-    kept_plan& last = plans_[language + version.other_url];
-    const exporting::voice says(language, of.plan().rules.digits == "arab", &platform::local_offset);
-    // The system's calendar, as in downloads.
-    const auto now =
-        std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now().time_since_epoch()).count();
-    if (std::string day = exporting::local_day(says, now); last.entry != of.last() || last.day != day) {
-        const exporting::strategy told =
-            exporting::public_strategy(says, exporting::strategy_record_of(of, now), version);
-        last = {of.last(), exporting::strategy_page(says, told, fonts), std::move(day)};
-    }
-    return last.page;
-}
 
 const told_results& room_queries::public_results() {
     const auto now = std::chrono::steady_clock::now();
@@ -70,16 +46,11 @@ std::optional<std::string> room_queries::prove(entry_number entry) const {
 }
 
 std::optional<std::string> room_queries::prove_opened(const core::round_id& of, const std::string& code) const {
-    const auto& [item, number] = of;
-    const item_state* it = state().find(item);
-    const vote_round* round = it == nullptr ? nullptr : it->round(number);
-    const auto kept = round == nullptr || !round->is_sealed ? std::nullopt : round->ballots.find(code);
-    if (!kept) return std::nullopt;
-    const std::string id(kept->id);
-    const ballot_opened one{
-        item, number, std::stoull(id), code, std::string(kept->ballot), id.substr(id.find(' ') + 1)};
-    nlohmann::json proof = inclusion(state().tree(), kept->entry, signer_);
-    proof["line"] = to_line({kept->entry, round->closed_at, one});
+    const core::visible_voter holder(visible_to(disclosure::audience::everyone));
+    const auto ballot = holder.decrypted_ballot(of.first, of.second, code);
+    if (!ballot) return std::nullopt;
+    nlohmann::json proof = inclusion(state().tree(), ballot->number, signer_);
+    proof["line"] = to_line(*ballot);
     return proof.dump();
 }
 

@@ -2,8 +2,8 @@
 // core, through room_host::query.
 #pragma once
 
-#include "server/export/strategy.hpp"
 #include "server/hall/first_pages.hpp"
+#include "server/hall/plan_pages.hpp"
 #include "server/room/room.hpp"
 
 #include <sawt/signed_note.hpp>
@@ -21,17 +21,25 @@ class room_queries {
 public:
     room_queries(room::room& of, const note_signer& signer) : room_(of), signer_(signer) {}
 
+    core::visible_workshop visible_to(disclosure::audience reader) const { return room_.visible_to(reader); }
+
+    // The whole state, for the facilitator's cards and lists and for copies. tests/lint/layers.mjs names its users.
     const workshop& state() const { return room_.state(); }
+
     std::optional<std::string> whole_round(const core::round_id& of, core::role as) {
         return room_.whole_round(of, as);
     }
 
     // The phone's page with what is open now.
-    net::page first_page(language in) { return pages_.page(room_, in); }
+    net::page first_page(language in) {
+        return pages_.page(
+            visible_to(disclosure::audience::everyone), room_.last_act(), room_.identities().keys().long_code, in);
+    }
 
-    // The strategy as a page for everybody; nothing before it was on the wall. A hall opens it at the same moment,
-    // so it is made once for each entry and day.
-    std::optional<exporting::report> plan_page(language in, const exporting::plan_version& version);
+    // The strategy as a page for everybody; nothing before it was on the wall.
+    std::optional<exporting::report> plan_page(language in, const exporting::plan_version& version) {
+        return plans_.page(visible_to(disclosure::audience::everyone), in, version);
+    }
 
     // All who have no key get the same text, which is made anew after an act, and else twice a second at most.
     const told_results& public_results();
@@ -50,15 +58,9 @@ public:
     std::optional<std::string> prove_growth(entry_number from, std::optional<entry_number> upto) const;
 
 private:
-    struct kept_plan {
-        entry_number entry = 0;
-        exporting::report page;
-        std::string day{};  // projects become overdue without an entry
-    };
-
     room::room& room_;
     const note_signer& signer_;
-    std::map<std::string, kept_plan> plans_;  // by language and version
+    plan_pages plans_;
     first_pages pages_;
     told_results onlookers_;
     entry_number onlookers_act_ = 0;

@@ -1,7 +1,7 @@
 #include "server/room/admission.hpp"
 
-#include "server/core/decide.hpp"
 #include "server/core/refusal_text.hpp"
+#include "server/disclosure/rules.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -41,7 +41,7 @@ std::optional<refusal> admission::check_voter(const member& who, const item_stat
     if (card == nullptr)
         return refusal{
             state_.participants().contains(participant) ? reason::card_revoked : reason::card_needed, "", {}};
-    if (vote != nullptr && core::is_too_late_for(*vote, *card)) return refusal{reason::card_too_late, "", {}};
+    if (vote != nullptr && disclosure::is_too_late_for(*vote, *card)) return refusal{reason::card_too_late, "", {}};
     return std::nullopt;
 }
 
@@ -173,6 +173,7 @@ std::string admission::arrivals_answer(const member& who, const core::arrivals_r
     if (who.as != role::facilitator || round == nullptr)
         return core::refused_frame("", asked.item,
             {who.as != role::facilitator ? reason::not_allowed : reason::unknown_item, "", {}}, who.lang);
+    if (!disclosure::sees_arrivals(state_, *it, *round)) return core::arrivals_frame(asked.item, asked.round, {});
     std::vector<entry_number> voters, ballots;
     for (const auto& [participant, one] : state_.participants()) voters.push_back(one.came);
     for (const auto& [came, voter] : newcomers_first(*it, *round)) ballots.push_back(came);

@@ -1,7 +1,7 @@
 #include "server/room/broadcaster.hpp"
 
 #include "server/core/project_frames.hpp"
-#include "server/core/views.hpp"
+#include "server/disclosure/rules.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -29,8 +29,8 @@ void broadcaster::tell_change(const event& what, const applied& did, std::int64_
     if (std::exchange(pictured_, state_.stage().pictured) != state_.stage().pictured) members_.here().shown_ms = now_ms;
     for (const role to : all_roles)
         out_.broadcast(to, "",
-            std::make_shared<const std::string>(
-                core::change_frame(state_, did, to, now_ms, members_.here().shown_ms, !members_.has_full_voters())));
+            std::make_shared<const std::string>(core::change_frame(
+                visible_to(to), did, now_ms, members_.here().shown_ms, !members_.has_full_voters())));
     // The tallies follow at once: a tally that waits somewhere from before a `hide` must be replaced by one without
     // results.
     for (const std::string& id : did.items)
@@ -75,20 +75,22 @@ void broadcaster::tell_tally(const std::string& item, round_number number, bool 
     const item_state* it = state_.find(item);
     const vote_round* round = it == nullptr ? nullptr : it->round(number);
     if (round == nullptr) return;
-    if (is_by_tables(it->plan)) tell_projects(*it, *round);
+    if (is_by_tables(it->plan)) tell_projects(item, number);
     // Also while nobody without a key may look: a step cannot be made up for later.
-    const auto step = core::sees_results(role::facilitator, *it, *round) ? counts_.find_in_steps(*it, *round) : nullptr;
+    const auto step = disclosure::sees_results(disclosure::audience::facilitator, *it, *round)
+        ? counts_.find_in_steps(*it, *round)
+        : nullptr;
     const bool has_stepped = std::exchange(steps_told_[{item, number}], step) != step;
     const auto next = it->plan.batch || step == nullptr ? counts_.next_step(*it, *round) : std::nullopt;
     const std::uint64_t needs = next && *next > round->ballots_told() ? *next - round->ballots_told() : 0;
     const bool counts_down = std::exchange(needs_told_[{item, number}], needs) != needs;
     for (const role to : all_roles) {
-        if (to == role::voter && !view_changed &&
-            !((has_stepped || counts_down) && core::sees_results(to, *it, *round)))
+        const auto visible = visible_to(to).find(item, number);
+        if (!visible) continue;
+        if (to == role::voter && !view_changed && !((has_stepped || counts_down) && visible->shows_results()))
             continue;  // it would say nothing new
-        if (!it->shown && (to == role::voter || to == role::stage)) continue;
         out_.broadcast(to, subject_of(item, number),
-            std::make_shared<const std::string>(core::tally_frame(state_, *it, *round, to, find_results_)));
+            std::make_shared<const std::string>(core::tally_view(*visible, find_results_)));
     }
 }
 
@@ -96,8 +98,9 @@ void broadcaster::tell_tally(const std::string& item, round_number number, bool 
 void broadcaster::tell_plan() {
     if (state_.stage().view != stage_view::plan || planned_ == state_.last()) return;
     planned_ = state_.last();
-    const auto plan = std::make_shared<const std::string>(core::plan_frame(state_));
-    for (const role to : {role::stage, role::facilitator, role::organiser}) out_.broadcast(to, "plan", plan);
+    out_.broadcast(role::stage, "plan", std::make_shared<const std::string>(core::plan_frame(visible_to(role::stage))));
+    const auto whole = std::make_shared<const std::string>(core::plan_frame(visible_to(role::organiser)));
+    for (const role to : {role::facilitator, role::organiser}) out_.broadcast(to, "plan", whole);
 }
 
 void broadcaster::tell_room(std::int64_t now_ms, bool at_once) {
@@ -117,7 +120,7 @@ void broadcaster::tell_room(std::int64_t now_ms, bool at_once) {
         const bool is_phone = to == role::voter && !members_.has_full_voters();
         const std::int64_t next_beat_ms = now_ms + (is_phone && is_calm ? calm_heartbeat_ms : heartbeat_ms);
         const bool is_due = now_ms >= told.beat_ms || told.beat_ms > next_beat_ms;
-        std::string text = core::room_frame(state_, everybody, to);
+        std::string text = core::room_frame(visible_to(to), everybody);
         const std::int64_t gap = to == role::voter ? phone_room_ms(everybody.connected, is_calm) : room_ms;
         const bool is_news = text != told.text && (now_ms >= told.next_ms || told.next_ms > now_ms + 2 * gap);
         if (at_once || is_news || (is_due && !is_phone)) {
@@ -135,9 +138,11 @@ void broadcaster::tell_room(std::int64_t now_ms, bool at_once) {
 }
 
 // Keeps the console's project grid up to date with the working groups' sheets.
-void broadcaster::tell_projects(const item_state& it, const vote_round& round) {
-    const auto text = std::make_shared<const std::string>(core::projects_frame(state_, it, round));
-    const std::string subject = "projects/" + it.plan.id + "/" + std::to_string(round.number);
+void broadcaster::tell_projects(const std::string& item, round_number number) {
+    const auto round = visible_to(role::organiser).find(item, number);
+    if (!round) return;
+    const auto text = std::make_shared<const std::string>(core::projects_frame(*round));
+    const std::string subject = "projects/" + subject_of(item, number);
     for (const core::role to : {core::role::facilitator, core::role::organiser}) out_.broadcast(to, subject, text);
 }
 
@@ -150,7 +155,7 @@ void broadcaster::tell_table(const event& what, const applied& did) {
     if (!is_by_tables(it.plan)) return;
     const std::string table = cast != nullptr ? cast->voter.substr(voter_of_table("").size())
                                               : table_of_project(command->option.value_or(""));
-    const std::string text = core::sheet_frame(state_, it, table);
+    const std::string text = core::sheet_frame(core::visible_voter(visible_to(role::voter)), it.plan.id, table);
     if (text.empty()) return;
     for (const auto& [id, who] : members_.all())
         if (who.table != nullptr && *who.table == table && !who.polls && !who.visiting) out_.reply(id, text);

@@ -15,7 +15,7 @@ public:
     static constexpr int calm_heartbeat_ms = 6000;  // to phones while no vote is open every six
     static constexpr int full_ms = 10'000;          // so long a full house is told after it was noticed last
 
-    broadcaster(const workshop& state, counts& counted, const core::result_finder& find_results,
+    broadcaster(const workshop& state, counts& counted, const disclosure::result_finder& find_results,
         member_registry& members, const arrivals& arrived, room_port& out)
         : state_(state),
           counts_(counted),
@@ -40,20 +40,21 @@ public:
     void tick(std::int64_t now_ms);
 
 private:
+    core::visible_workshop visible_to(core::role to) const { return {state_, core::audience_of(to)}; }
     bool has_moved(const std::string& item, round_number round);
     void tell_plan();
-    void tell_projects(const item_state& it, const vote_round& round);
+    void tell_projects(const std::string& item, round_number number);
     void tell_table(const event& what, const applied& did);
 
     const workshop& state_;
     counts& counts_;
-    const core::result_finder& find_results_;
+    const disclosure::result_finder& find_results_;
     member_registry& members_;
     const arrivals& arrivals_;
     room_port& out_;
     entry_number pictured_ = 0;                            // of the stage that was told last
     std::map<core::round_id, std::int64_t> last_ballots_;  // when the newest one of a round came
-    std::map<core::round_id, std::shared_ptr<const core::shown_result>> steps_told_;  // to phones, last
+    std::map<core::round_id, std::shared_ptr<const disclosure::shown_result>> steps_told_;  // to phones, last
     std::map<core::round_id, std::uint64_t> needs_told_;  // votes needed for the next step, as phones last heard
 
     std::pair<std::string, round_number> newest_moved_;  // since the last tick; it is in the set below

@@ -9,9 +9,9 @@ namespace sawt::room {
 namespace {
 
 // Of the ballots of one step a single one may be of a group, whose numbers would then tell it.
-std::shared_ptr<const core::shown_result> without_groups(core::shown_result shown) {
+std::shared_ptr<const disclosure::shown_result> without_groups(disclosure::shown_result shown) {
     shown.groups.clear();
-    return std::make_shared<const core::shown_result>(std::move(shown));
+    return std::make_shared<const disclosure::shown_result>(std::move(shown));
 }
 
 // Each step of a weighted vote would be one more equation, and its one ballot of another weight plain to see. A vote
@@ -31,7 +31,8 @@ bool counts::is_heavy(const item_state& it, const vote_round& round) const {
     return now(round, false).casts * options * options > heavy;
 }
 
-std::shared_ptr<const core::shown_result> counts::find(const item_state& it, const vote_round& round, bool frozen) {
+std::shared_ptr<const disclosure::shown_result> counts::find(
+    const item_state& it, const vote_round& round, bool frozen) {
     const count_key key{it.plan.id, round.number, frozen};
     known& of = known_[key];
     if (of.shown == nullptr && !frozen && is_heavy(it, round)) of.slow = true;
@@ -53,7 +54,7 @@ std::shared_ptr<const core::shown_result> counts::find(const item_state& it, con
     return of.shown;
 }
 
-std::shared_ptr<const core::shown_result> counts::find_in_steps(const item_state& it, const vote_round& round) {
+std::shared_ptr<const disclosure::shown_result> counts::find_in_steps(const item_state& it, const vote_round& round) {
     const auto frozen = of_.stage().item == it.plan.id && of_.stage().round == round.number ? of_.frozen() : nullptr;
     if (frozen != nullptr && frozen->closed) return find(it, round, true);
     const auto newest = find(it, round, false);
@@ -63,10 +64,10 @@ std::shared_ptr<const core::shown_result> counts::find_in_steps(const item_state
     if (of.covered != it.plan.covered) {
         of.covered = it.plan.covered;
         for (step* one : {&of.told, &of.next})
-            if (one->shown != nullptr) one->shown = without_groups(core::show(of_, it, round, *one->counted));
+            if (one->shown != nullptr) one->shown = without_groups(disclosure::show(of_, it, round, *one->counted));
     }
     if (frozen != nullptr || newest == nullptr) return of.told.shown;
-    const std::uint64_t least = core::batch_size(of_, it.plan);
+    const std::uint64_t least = disclosure::batch_size(of_, it.plan);
     if (least > 1 && round.status == item_status::waiting) return newest;  // zeros, which are no step
     // A slow count from before the close may lack just one ballot, so the last one is waited for.
     if (least <= 1 || of.as_of.closed)
@@ -77,20 +78,20 @@ std::shared_ptr<const core::shown_result> counts::find_in_steps(const item_state
 }
 
 std::optional<std::uint64_t> counts::next_step(const item_state& it, const vote_round& round) const {
-    const std::uint64_t batch = core::batch_size(of_, it.plan);
+    const std::uint64_t batch = disclosure::batch_size(of_, it.plan);
     if (batch <= 1 || round.status != item_status::open || !has_steps(it.plan)) return std::nullopt;
     const auto found = known_.find({it.plan.id, round.number, false});
     const bool has_first_step = found != known_.end() && found->second.next.shown != nullptr;
     return batch + (has_first_step ? found->second.next.shown->ballots : std::max(batch, round.ballots_told()));
 }
 
-std::shared_ptr<const core::shown_result> counts::find(
-    const item_state& it, const vote_round& round, core::picture which) {
-    if (which == core::picture::in_steps) return find_in_steps(it, round);
-    if (which != core::picture::next_step) return find(it, round, which == core::picture::frozen);
+std::shared_ptr<const disclosure::shown_result> counts::find(
+    const item_state& it, const vote_round& round, disclosure::picture which) {
+    if (which == disclosure::picture::in_steps) return find_in_steps(it, round);
+    if (which != disclosure::picture::next_step) return find(it, round, which == disclosure::picture::frozen);
     const auto ballots = next_step(it, round);
     if (!ballots) return nullptr;
-    auto threshold = std::make_shared<core::shown_result>();
+    auto threshold = std::make_shared<disclosure::shown_result>();
     threshold->ballots = *ballots;
     return threshold;
 }
@@ -105,12 +106,12 @@ void counts::step_if_full(known& of, std::uint64_t batch) {
 }
 
 void counts::note_voter(const applied& did, entry_number came, std::int64_t now_ms) {
-    if (core::batch_size(of_, of_.find(did.counted_item)->plan) <= 1) return;
+    if (disclosure::batch_size(of_, of_.find(did.counted_item)->plan) <= 1) return;
     now_ms_ = now_ms;
     known& of = known_[{did.counted_item, did.counted_round, false}];
     if (of.late_step_ms == 0) of.late_step_ms = now_ms + latecomers::step_ms;
     const item_state& it = *of_.find(did.counted_item);
-    of.late.note(of_, *it.round(did.counted_round), came, core::batch_size(of_, it.plan));
+    of.late.note(of_, *it.round(did.counted_round), came, disclosure::batch_size(of_, it.plan));
 }
 
 std::vector<count_key> counts::steps_due(std::int64_t now_ms) {
@@ -123,13 +124,13 @@ std::vector<count_key> counts::steps_due(std::int64_t now_ms) {
     return due;
 }
 
-std::shared_ptr<const core::shown_result> counts::find_told(
+std::shared_ptr<const disclosure::shown_result> counts::find_told(
     const item_state& it, const vote_round& round, entry_number since) {
     const known& of = known_[{it.plan.id, round.number, false}];
     return of.stepped != 0 && of.stepped >= since ? of.told.shown : find_in_steps(it, round);
 }
 
-std::shared_ptr<const core::shown_result> counts::find_now(const item_state& it, const vote_round& round) {
+std::shared_ptr<const disclosure::shown_result> counts::find_now(const item_state& it, const vote_round& round) {
     known& of = known_[{it.plan.id, round.number, false}];
     if ((of.slow || of.shown == nullptr) && is_heavy(it, round)) return find(it, round, false);
     if (of.shown == nullptr || of.entry != of_.last()) {
@@ -143,7 +144,7 @@ std::shared_ptr<const core::shown_result> counts::find_now(const item_state& it,
 
 void counts::show(
     known& of, const item_state& it, const vote_round& round, std::shared_ptr<const round_result> counted) {
-    of.shown = std::make_shared<const core::shown_result>(core::show(of_, it, round, *counted));
+    of.shown = std::make_shared<const disclosure::shown_result>(disclosure::show(of_, it, round, *counted));
     of.entry = of_.last();
     of.counted = std::move(counted);
 }

@@ -4,7 +4,7 @@
 // room_port.
 #pragma once
 
-#include "server/core/shown_result.hpp"
+#include "server/disclosure/shown_result.hpp"
 #include "server/room/latecomers.hpp"
 
 #include <compare>
@@ -36,18 +36,19 @@ public:
     counts(const workshop& of, room_port& out) : of_(of), out_(out) {}
 
     // Null while nothing has been counted yet.
-    std::shared_ptr<const core::shown_result> find(const item_state& it, const vote_round& round, bool frozen);
+    std::shared_ptr<const disclosure::shown_result> find(const item_state& it, const vote_round& round, bool frozen);
 
     // For the wall, and whoever has no key. While people vote it moves in steps of as many ballots as the vote's batch
     // size, and stays a step behind: neither two of these results nor the last one and the final one differ by less.
     // Null until there are two steps, and until the close where groups have weights and the vote has no `batch`.
-    std::shared_ptr<const core::shown_result> find_in_steps(const item_state& it, const vote_round& round);
+    std::shared_ptr<const disclosure::shown_result> find_in_steps(const item_state& it, const vote_round& round);
 
     // The number of ballots at which that result changes next; nothing if more ballots would not change it.
     std::optional<std::uint64_t> next_step(const item_state& it, const vote_round& round) const;
 
     // Whichever of these a view asks for.
-    std::shared_ptr<const core::shown_result> find(const item_state& it, const vote_round& round, core::picture which);
+    std::shared_ptr<const disclosure::shown_result> find(
+        const item_state& it, const vote_round& round, disclosure::picture which);
 
     // A voter's first ballot in a round was counted. They joined at the entry `came`; 0 for who is no latecomer.
     void note_voter(const applied& did, entry_number came, std::int64_t now_ms);
@@ -56,11 +57,11 @@ public:
     std::vector<count_key> steps_due(std::int64_t now_ms);
 
     // The steps for onlookers, who make nobody count: as it was last worked out, unless that was before this entry.
-    std::shared_ptr<const core::shown_result> find_told(
+    std::shared_ptr<const disclosure::shown_result> find_told(
         const item_state& it, const vote_round& round, entry_number since);
 
     // As of now; of a heavy round as of its last count, and null where there is none yet.
-    std::shared_ptr<const core::shown_result> find_now(const item_state& it, const vote_round& round);
+    std::shared_ptr<const disclosure::shown_result> find_now(const item_state& it, const vote_round& round);
 
     // Groups stand together in another way from now on: what is kept was cut in the old one.
     void cut_anew();
@@ -82,14 +83,14 @@ private:
 
     // A result for those without a key.
     struct step {
-        std::shared_ptr<const core::shown_result> shown;
+        std::shared_ptr<const disclosure::shown_result> shown;
         std::shared_ptr<const round_result> counted;
         std::uint64_t late = 0;  // of its ballots
     };
 
     struct known {
         bool is_outdated = false;  // the count that is under way
-        std::shared_ptr<const core::shown_result> shown;
+        std::shared_ptr<const disclosure::shown_result> shown;
         std::shared_ptr<const round_result> counted;  // what is shown, kept where counting is slow
         moment as_of;
         entry_number entry = 0;  // that it was made at, 0 where ballots are missing

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "server/core/identity.hpp"
+#include "server/core/views.hpp"
 
 #include <sawt/refusal.hpp>
 
@@ -49,6 +50,8 @@ struct member {
     bool is_compact = true;  // as in core::hello
     bool wants_questions = false;
     std::optional<reason> card_problem;  // why the card in its last hello was not accepted
+
+    disclosure::audience audience() const { return core::audience_of(as, on_tablet); }
 
     // A compact voter who has named a language is told texts in that one alone.
     std::optional<core::language> wording() const {

@@ -1,6 +1,7 @@
 #include "server/room/member_registry.hpp"
 
 #include "server/core/decide.hpp"
+#include "server/disclosure/rules.hpp"
 
 #include <algorithm>
 
@@ -151,6 +152,23 @@ event member_registry::ballot_by(member& who, core::cast asked) {
     return core::ballot_of(state_, std::move(actor), std::move(asked));
 }
 
+// A repeated id gets the first receipt again, and ids are in the log. Someone who has the log and a card's digits could
+// resend each id on the tablet until one matches, so the log gets a keyed hash of the id instead.
+std::shared_ptr<const keyed_event> member_registry::with_private_id(
+    const member& who, std::shared_ptr<const keyed_event>& asked) const {
+    if (who.as != role::voter || disclosure::sees_own_history(state_, who.audience())) return nullptr;
+    event logged = asked->what();
+    if (auto* cast = std::get_if<ballot_cast>(&logged)) {
+        if (cast->voter.starts_with(voter_of_table(""))) return nullptr;
+        cast->id = who_is_who_.once(cast->voter, cast->id);
+    } else if (auto* question = std::get_if<act>(&logged)) {
+        question->id = who_is_who_.once(question->voter, question->id);
+    }
+    auto keyed = std::make_shared<const keyed_event>(std::move(logged));
+    asked = std::make_shared<const keyed_event>(asked->what(), keyed->once());
+    return keyed;
+}
+
 void member_registry::answer(member_id who, const event& asked, const place_or_refusal& with) {
     const auto found = members_.find(who);
     if (found == members_.end()) return;
@@ -158,9 +176,10 @@ void member_registry::answer(member_id who, const event& asked, const place_or_r
     core::receipt says = question_of(asked);
     if (const auto* why = std::get_if<refusal>(&with)) {
         const auto* cast = why->why == reason::overtaken ? std::get_if<ballot_cast>(&asked) : nullptr;
+        const core::visible_voter table({state_, disclosure::audience::voter});  // only a table's sheet is overtaken
         out_.reply(who,
             core::refused_frame(says.id, says.item, *why, found->second.lang,
-                cast == nullptr ? std::string{} : core::newest_ballot(state_, cast->item, cast->voter)));
+                cast == nullptr ? std::string{} : core::newest_ballot(table, cast->item, cast->voter)));
     } else {
         says.entry = std::get<log::place>(with).number;
         says.leaf = std::get<log::place>(with).leaf;
@@ -177,7 +196,7 @@ void member_registry::answer_all(const flight& landed, const place_or_refusal& w
 
 void member_registry::tell_walls() {
     here_.walls.clear();
-    for (const auto& [wall, screen] : walls_) here_.walls.push_back(screen);
+    for (const auto& [wall, screen] : walls_) here_.walls.push_back({screen.width, screen.height});
 }
 
 void member_registry::count_in(member_id id, member& who) {
@@ -195,7 +214,7 @@ void member_registry::count_in(member_id id, member& who) {
     }
     here.group = who.group;
     ++here_.by_group[group_id(here.group)];
-    set_missing(here, can_vote(who.participant, here.group) && (on == nullptr || !has_voted(who, *on)));
+    set_missing(here, is_awaited(who.participant, here.group) && (on == nullptr || !has_voted(who, *on)));
 }
 
 void member_registry::count_out(member_id id, const member& who) {
@@ -214,9 +233,12 @@ void member_registry::count_out(member_id id, const member& who) {
 }
 
 // Whoever has yet to choose a stakeholder group is only looking at the page, and so is who came after the door was
-// locked.
-bool member_registry::can_vote(const core::pseudonym& participant, std::uint32_t group) const {
-    return !lacks_group(group) && !pending_.is_outside(participant);
+// locked. Nor is a card on the tablet waited for: the count would tell whoever types it in whether it has voted yet.
+bool member_registry::is_awaited(const core::pseudonym& participant, std::uint32_t group) const {
+    if (lacks_group(group) || pending_.is_outside(participant)) return false;
+    if (disclosure::sees_own_history(state_, disclosure::audience::tablet)) return true;
+    const auto known = state_.participants().find(core::to_text(participant));
+    return known != state_.participants().end() && !known->second.on_tablet;
 }
 
 bool member_registry::lacks_group(std::uint32_t group) const {
@@ -263,7 +285,7 @@ const item_state* member_registry::watch(bool anew) {
     if (on != nullptr) now = {on->plan.id, on->now().number};
     if (now == watched_ && !anew) return on;
     watched_ = std::move(now);
-    for (auto& [participant, here] : connected_) set_missing(here, can_vote(participant, here.group));
+    for (auto& [participant, here] : connected_) set_missing(here, is_awaited(participant, here.group));
     if (on != nullptr && !on->now().by_voter().empty())
         for (auto& [id, who] : members_)
             if (who.as == role::voter && !who.visiting && has_voted(who, *on)) mark_voted(who.participant);
@@ -290,7 +312,7 @@ std::optional<attendance> member_registry::heads_in(const item_state& it) {
         std::unordered_set<core::pseudonym, key_hash> seen;
         for (auto& [id, who] : members_)
             if (who.as == role::voter && !who.visiting && seen.insert(who.participant).second &&
-                can_vote(who.participant, who.group) && !has_voted(who, it))
+                is_awaited(who.participant, who.group) && !has_voted(who, it))
                 ++heads.by_group[group_of(who)];
     }
     // What other nodes say is a moment old: who has voted since must not make more people than have joined.
@@ -366,9 +388,9 @@ void member_registry::tell_other_phones(const present& here, const flight& cast,
     const auto* said = std::get_if<ballot_cast>(&cast.question());
     for (const member_id id : here.sockets) {
         if (id == cast.by || members_.at(id).polls) continue;  // whose next welcome says it
-        if (members_.at(id).on_tablet && state_.has_cards()) continue;
+        const core::visible_voter own({state_, members_.at(id).audience()});
         const std::string newest =
-            core::newest_ballot(state_, did.counted_item, voter_in(members_.at(id), it->plan), said);
+            core::newest_ballot(own, did.counted_item, voter_in(members_.at(id), it->plan), said);
         if (!newest.empty()) out_.reply(id, core::changed_ballot_frame(did.counted_item, leaf, newest));
     }
 }

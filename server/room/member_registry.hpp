@@ -36,6 +36,10 @@ public:
     std::string voter_in(member& who, const item& vote);
     event ballot_by(member& who, core::cast asked);
 
+    // For a card on the tablet: the ballot or question as it is to be logged, and `asked` gets its key. Else null.
+    std::shared_ptr<const keyed_event> with_private_id(
+        const member& who, std::shared_ptr<const keyed_event>& asked) const;
+
     void answer(member_id who, const event& asked, const place_or_refusal& with);
     void answer_all(const flight& landed, const place_or_refusal& with);
     void refuse(member_id who, const event& asked, const refusal& why) { answer(who, asked, why); }
@@ -74,7 +78,7 @@ private:
     void count_in(member_id id, member& who);
     void count_out(member_id id, const member& who);
     void note_caster(member& who, bool is_here);
-    bool can_vote(const core::pseudonym& participant, std::uint32_t group) const;
+    bool is_awaited(const core::pseudonym& participant, std::uint32_t group) const;
     bool has_voted(member& who, const item_state& it);
     void set_missing(present& here, bool missing);
     void mark_voted(const core::pseudonym& participant);

@@ -8,10 +8,8 @@ namespace sawt::room {
 
 std::string other_nodes::text_of(const core::presence& here, const core::round_id& watched) {
     if (here.connected == 0 && here.walls.empty()) return {};
-    auto walls = nlohmann::json::array();
-    for (const core::screen_size& wall : here.walls) walls.push_back({wall.width, wall.height});
     return nlohmann::json{{"item", watched.first}, {"round", watched.second}, {"connected", here.by_group},
-        {"missing", here.missing_by_group}, {"behind", here.behind}, {"walls", std::move(walls)}}
+        {"missing", here.missing_by_group}, {"behind", here.behind}, {"walls", here.walls}}
         .dump();
 }
 

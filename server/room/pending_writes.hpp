@@ -24,7 +24,7 @@ struct flight {
     bool is_own = false;                         // of this node
     std::vector<waiter> repeated{};              // the same message, come again meanwhile
     core::pseudonym caster{};                    // of a ballot: who joined as that
-    std::shared_ptr<const keyed_event> asked{};  // what was asked, where that is sealed in the log
+    std::shared_ptr<const keyed_event> asked{};  // what was asked, where the log has it encrypted or under another id
 
     const event& question() const { return (asked == nullptr ? what : asked)->what(); }
 };

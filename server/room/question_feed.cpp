@@ -16,11 +16,12 @@ bool question_feed::schedule::take(entry_number newest, std::int64_t now_ms, int
 
 const frame& question_feed::snapshot_for(core::role who) {
     const question_board& board = state_.questions();
+    const disclosure::audience reader = core::audience_of(who);
     const std::pair version{
-        core::sees_all(who) ? board.last_change() : board.last_public_change(), state_.stage().question};
+        is_staff(reader) ? board.last_change() : board.last_public_change(), state_.stage().question};
     snapshot& kept = snapshots_[static_cast<std::size_t>(who)];
     if (kept.text == nullptr || kept.version != version)
-        kept = {std::make_shared<const std::string>(core::questions_frame(state_, who)), version};
+        kept = {std::make_shared<const std::string>(core::questions_frame({state_, reader})), version};
     return kept.text;
 }
 
@@ -29,11 +30,11 @@ std::string question_feed::welcome_members(const member& who) {
     if (state_.questions().mode() == question_mode::off || (is_voter && !who.wants_questions)) return {};
     std::string members = R"("questions":)" + *snapshot_for(who.as);
     if (!is_voter) return members;
-    if (who.on_tablet && state_.has_cards()) return members + R"(,"asked":[],"upvoted":[])";  // as with its ballots
+    const core::visible_voter own({state_, who.audience()});
     const std::string token = who.token.text();
-    const nlohmann::json upvoted = state_.questions().upvoted_by(core::to_text(identities_.upvoter(token)));
+    const nlohmann::json upvoted = own.upvoted(core::to_text(identities_.upvoter(token)));
     return members.append(R"(,"asked":)")
-        .append(core::asked_view(state_, core::to_text(identities_.asker(token))))
+        .append(core::asked_view(own, core::to_text(identities_.asker(token))))
         .append(R"(,"upvoted":)")
         .append(upvoted.dump());
 }
@@ -55,7 +56,8 @@ void question_feed::notify_author(const question& moderated) {
     for (const auto& [id, who] : members_.all()) {
         if (!who.wants_questions || who.polls || who.on_tablet) continue;
         if (core::to_text(identities_.asker(who.token.text())) != moderated.author) continue;
-        out_.reply(id, R"({"type":"asked","asked":)" + core::asked_view(state_, moderated.author) + "}");
+        const core::visible_voter own({state_, who.audience()});
+        out_.reply(id, R"({"type":"asked","asked":)" + core::asked_view(own, moderated.author) + "}");
     }
 }
 

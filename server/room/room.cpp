@@ -70,7 +70,8 @@ void room::take_question(member_id id, member& who, act asked, std::int64_t now_
     const std::string token = who.token.text();
     asked.voter = core::to_text(asked.what == deed::ask ? who_is_who_.asker(token) : who_is_who_.upvoter(token));
     if (asked.word) asked.word = clean_question(*asked.word);
-    const auto entry = std::make_shared<const keyed_event>(std::move(asked));
+    auto entry = std::make_shared<const keyed_event>(std::move(asked));
+    const auto logged = members_.with_private_id(who, entry);
     if (answer_if_known(id, entry)) return;
     auto why = log_.is_paused() ? refusal{reason::not_saving, "", {}} : admission_.check_voter(who, nullptr);
     if (!why && members_.lacks_group(who.group)) why = refusal{reason::group_needed, "", {}};
@@ -78,7 +79,7 @@ void room::take_question(member_id id, member& who, act asked, std::int64_t now_
     if (!why && (who.waiting > waiting_max || !asks_.take(who.participant, now_ms)))
         why = refusal{reason::too_busy, "", {}};
     if (why) return members_.refuse(id, entry->what(), *why);
-    pending_.propose(entry, id, whole_minute(now_ms / 1000));
+    pending_.propose(logged ? logged : entry, id, whole_minute(now_ms / 1000)).asked = entry;
 }
 
 void room::visit(
@@ -108,7 +109,8 @@ void room::take_cast(member_id id, member& who, core::cast asked, std::int64_t n
     ++who.waiting;
     const vote_round* round = it == nullptr ? nullptr : it->round(asked.round);
     const bool is_sealed = round != nullptr && round->is_sealed;
-    const auto ballot = secrets_.asked_as(members_.ballot_by(who, std::move(asked)), is_sealed);
+    auto ballot = secrets_.asked_as(members_.ballot_by(who, std::move(asked)), is_sealed);
+    const auto logged = is_sealed ? nullptr : members_.with_private_id(who, ballot);
     state_.expect(*ballot);
     auto why = core::objection(state_, who.as, gave_name, ballot->what());
     // A secret ballot names no group, but who has none has not joined: the desk would not see them come.
@@ -128,7 +130,10 @@ void room::take_cast(member_id id, member& who, core::cast asked, std::int64_t n
     // Of a secret ballot the log tells the minute its round was opened in.
     const bool secret = it != nullptr && it->plan.ballots == secrecy::secret;
     if (is_sealed) return secrets_.propose_sealed(id, who.participant, ballot);
-    pending_.propose(ballot, id, secret ? it->now().opened_at : whole_minute(now_ms / 1000)).caster = who.participant;
+    flight& proposed =
+        pending_.propose(logged ? logged : ballot, id, secret ? it->now().opened_at : whole_minute(now_ms / 1000));
+    proposed.caster = who.participant;
+    if (logged) proposed.asked = ballot;
 }
 
 void room::run_command(member_id from, act command, core::language in, std::int64_t now_ms) {
@@ -250,18 +255,18 @@ void room::tick(std::int64_t now_ms) {
 }
 
 std::string room::results(bool with_key) {
+    const auto reader = with_key ? disclosure::audience::organiser : disclosure::audience::everyone;
     return core::results_view(
-        state_, with_key, [this](const item_state& it, const vote_round& round, core::picture which) {
-            return which == core::picture::in_steps ? counts_.find_told(it, round, last_act_)
-                                                    : counts_.find_now(it, round);
+        visible_to(reader), [this](const item_state& it, const vote_round& round, disclosure::picture which) {
+            return which == disclosure::picture::in_steps ? counts_.find_told(it, round, last_act_)
+                                                          : counts_.find_now(it, round);
         });
 }
 
 std::optional<std::string> room::whole_round(const core::round_id& of, core::role as) {
-    const item_state* it = state_.find(of.first);
-    const vote_round* round = it == nullptr || !core::sees_item(as, *it) ? nullptr : it->round(of.second);
-    if (round == nullptr) return std::nullopt;
-    return core::tally_view(state_, *it, *round, as, find_results_, core::extent::document);
+    const auto round = visible_to(core::audience_of(as)).find(of.first, of.second);
+    if (!round) return std::nullopt;
+    return core::tally_view(*round, find_results_, disclosure::extent::document);
 }
 
 void room::counted(const count_key& of, const round_result& result, std::int64_t took_us) {

@@ -40,6 +40,7 @@ public:
     applied replay(const entry& what, const hash& leaf);
 
     const workshop& state() const { return state_; }
+    core::visible_workshop visible_to(disclosure::audience reader) const { return {state_, reader}; }
     const core::identity& identities() const { return who_is_who_; }
     bool saving() const { return members_.here().saving; }
     const std::optional<core::rush>& rush() const { return members_.here().rush; }  // voters come faster than people do
@@ -162,8 +163,10 @@ private:
     log_watch log_;
     entry_number last_act_ = 0;
     counts counts_{state_, out_};
-    const core::result_finder find_results_ = [this](const item_state& it, const vote_round& round,
-                                                  core::picture which) { return counts_.find(it, round, which); };
+    const disclosure::result_finder find_results_ = [this](const item_state& it, const vote_round& round,
+                                                        disclosure::picture which) {
+        return counts_.find(it, round, which);
+    };
     welcomes welcomes_{state_, find_results_};
 
     // Each of these uses only those before it.

@@ -150,8 +150,7 @@ void room::take_keys(const core::page_keys& fresh) {
 core::guest room::voter_as_guest(member& who, const core::wishes& wants) {
     core::guest guest;
     guest.participant = core::to_text(who.participant);
-    // With a card, the tablet has no use for the token, which could read that person's ballots.
-    if (!who.proves && !(who.on_tablet && state_.has_cards())) guest.token = who.token.text();
+    if (!who.proves) guest.token = who.token.text();
     guest.group = members_.group_of(who);
     if (who.name != nullptr) guest.name = *who.name;
     guest.is_outside = !state_.has_cards() && pending_.is_outside(who);
@@ -159,17 +158,17 @@ core::guest room::voter_as_guest(member& who, const core::wishes& wants) {
     if (!who.card_problem && state_.has_cards() && state_.participants().contains(guest.participant))
         guest.card_problem = reason::card_revoked;  // if it needs a card, it has had one
     guest.on_tablet = who.on_tablet;
-    for (const auto& it : state_.items()) {
-        if (!it->shown) continue;
-        const bool is_present = !who.is_compact || core::is_in_welcome(state_, role::voter, *it);
-        bool is_told = is_present || std::ranges::count(wants.also, it->plan.id) > 0;
-        if (!it->rounds.empty() && (is_told || wants.since)) {
-            std::string voter = members_.voter_in(who, it->plan);
-            if (!is_told) {
-                const auto kept = it->now().by_voter().find(voter);
-                is_told = kept && kept->entry > *wants.since;
-            }
-            if (is_told) guest.voter_of[it->plan.id] = std::move(voter);
+    const core::visible_workshop visible = visible_to(who.audience());
+    const core::visible_voter own(visible);
+    for (const auto& state : state_.items()) {
+        const auto it = visible.view_of(*state);
+        if (!it) continue;
+        const bool is_present = !who.is_compact || it->is_current();
+        bool is_told = is_present || std::ranges::count(wants.also, it->id()) > 0;
+        if (it->is_vote() && (is_told || wants.since)) {
+            std::string voter = members_.voter_in(who, state->plan);
+            is_told = is_told || own.has_voted_since(it->id(), voter, *wants.since);
+            if (is_told) guest.voter_of[it->id()] = std::move(voter);
         }
         if (is_told && !is_present)
             guest.also.append(guest.also.empty() ? "" : ",").append(welcomes_.earlier(*it, who.wording()));
@@ -180,8 +179,9 @@ core::guest room::voter_as_guest(member& who, const core::wishes& wants) {
 std::string room::welcome_of(const member& who, core::guest guest, std::int64_t now_ms) {
     guest.questions = questions_.welcome_members(who);
     const std::string& common = welcomes_.common(who.as, who.wording(), who.is_compact);
-    return log_.is_shared() ? core::welcome_frame(state_, guest, members_.everybody(), now_ms, common)
-                            : core::welcome_frame(state_, guest, members_.here(), now_ms, common);
+    const core::visible_workshop visible = visible_to(who.audience());
+    return log_.is_shared() ? core::welcome_frame(visible, guest, members_.everybody(), now_ms, common)
+                            : core::welcome_frame(visible, guest, members_.here(), now_ms, common);
 }
 
 void room::welcome(member_id id, member& who, const core::wishes& wants, std::int64_t now_ms) {

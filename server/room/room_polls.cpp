@@ -45,15 +45,15 @@ void room::answer_if_due(member_id id, held_poll& asked, std::int64_t now_ms) {
     core::guest guest = voter_as_guest(who, asked.wants);
     guest.tag = welcomes_.tag() + (saving() ? "" : "-");
     if (who.wants_questions) guest.tag += "-" + std::to_string(state_.questions().last_public_change());
-    const bool has_voted_since = std::ranges::any_of(guest.voter_of, [&](const auto& one) {
-        const auto kept = state_.find(one.first)->now().by_voter().find(one.second);
-        return kept && kept->entry > asked.entry;
-    });
+    const core::visible_workshop visible = visible_to(who.audience());
+    const core::visible_voter own(visible);
+    const bool has_voted_since = std::ranges::any_of(
+        guest.voter_of, [&](const auto& one) { return own.has_voted_since(one.first, one.second, asked.entry); });
     const bool is_behind = asked.entry > state_.last();  // a node that is cut off takes no phone back in time
     if (!is_behind && (is_urgent || has_voted_since || guest.tag != asked.tag)) {
         out_.reply(id, welcome_of(who, std::move(guest), now_ms));
     } else if (is_behind || waited >= (asked.last == state_.last() ? poll_ms : counter_ms)) {
-        out_.reply(id, core::beat_frame(core::room_frame(state_, members_.everybody(), who.as), now_ms));
+        out_.reply(id, core::beat_frame(core::room_frame(visible, members_.everybody()), now_ms));
     } else {
         return;
     }

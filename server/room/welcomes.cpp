@@ -10,24 +10,25 @@ using core::role;
 
 const std::string& welcomes::common(role to, wording in, bool is_compact) {
     using enum core::welcome_scope;
-    const auto scope = !is_compact ? with_past_items : core::sees_all(to) ? within_budget : current;
+    const disclosure::audience reader = core::audience_of(to);
+    const auto scope = !is_compact ? with_past_items : is_staff(reader) ? within_budget : current;
     std::string& text = common_[{to, in, is_compact}];
-    if (text.empty()) text = core::common_welcome(of_, to, results_, in, scope);
+    if (text.empty()) text = core::common_welcome({of_, reader}, results_, in, scope);
     return text;
 }
 
 const std::string& welcomes::tag() {
     if (!tag_.empty()) return tag_;
     std::string seen;
-    for (const auto& [it, round] : core::tallies_for(of_, role::voter))
-        if (core::sees_results(role::voter, *it, *round))
-            if (const auto shown = results_(*it, *round, core::picture::in_steps)) seen += shown->result;
+    const core::visible_workshop visible(of_, disclosure::audience::voter);
+    for (const core::visible_round& round : visible.current_rounds(core::item_scope::current))
+        if (const auto shown = round.listed_result(results_)) seen += shown->result;
     return tag_ = to_hex(sha256(seen)).substr(0, 12);
 }
 
-const std::string& welcomes::earlier(const item_state& it, wording in) {
-    std::string& text = earlier_[{it.plan.id, in}];
-    if (text.empty()) text = core::in_language(core::item_view(of_, it, role::voter), in).dump();
+const std::string& welcomes::earlier(const core::visible_item& it, wording in) {
+    std::string& text = earlier_[{it.id(), in}];
+    if (text.empty()) text = core::in_language(core::item_view(it), in).dump();
     return text;
 }
 

@@ -15,7 +15,7 @@ class welcomes {
 public:
     using wording = std::optional<core::language>;  // nothing: all languages
 
-    welcomes(const workshop& of, const core::result_finder& results) : of_(of), results_(results) {}
+    welcomes(const workshop& of, const disclosure::result_finder& results) : of_(of), results_(results) {}
 
     const std::string& common(core::role to, wording in, bool is_compact);
 
@@ -23,7 +23,7 @@ public:
     const std::string& tag();
 
     // An item that is neither open nor on the wall, for a voter who asks for it.
-    const std::string& earlier(const item_state& it, wording in);
+    const std::string& earlier(const core::visible_item& it, wording in);
 
     void after_act();
     void after_count() {
@@ -34,7 +34,7 @@ public:
 
 private:
     const workshop& of_;
-    const core::result_finder& results_;
+    const disclosure::result_finder& results_;
     std::map<std::tuple<core::role, wording, bool>, std::string> common_;
     std::string tag_;
     std::map<std::pair<std::string, wording>, std::string> earlier_;

@@ -45,7 +45,9 @@ add_custom_command(OUTPUT ${words}/explanations.cpp ${words}/languages.inc
   DEPENDS ${books} ${top}/web/build/tables.mjs ${top}/web/build/embed.mjs
   COMMENT "Making the tables of words")
 
-set(others ${words}/explanations.cpp ${top}/server/core/views.cpp ${top}/server/core/shown_result.cpp stand_ins/sha256.cpp stand_ins/sodium.cpp stand_ins/utf8proc.cpp)
+file(GLOB policy CONFIGURE_DEPENDS ${top}/server/disclosure/*.cpp)
+list(APPEND sources ${policy})
+set(others ${words}/explanations.cpp ${top}/server/core/views.cpp stand_ins/sha256.cpp stand_ins/sodium.cpp stand_ins/utf8proc.cpp)
 add_executable(record record.cpp ${sources} ${others} ${words}/languages.inc ${tables}/unicode_tables.inc)
 target_include_directories(record PRIVATE stand_ins ${tables} ${words} ${headers} ${top}/include ${top})
 # Exceptions of the engine itself: a line that is no entry is told by one, and the page must live on.

@@ -131,18 +131,16 @@ SAWT_PAGE("finish") const char* finish() {
     told["unproven_updates"] = found.unproven_updates;
     told["created"] = state.created_at();
     told["voters"] = state.voters();
-    told["workshop"] = core::workshop_view(state, core::role::organiser);
+    told["workshop"] = core::workshop_view({state, disclosure::audience::organiser});
     return answer_with(told);
 }
 
 // The tally of one round, as the server would send it to an organiser.
 SAWT_PAGE("tally") const char* tally_of(const char* item, std::size_t size, std::uint32_t number) {
     const workshop& state = now->check.state();
-    const item_state* it = state.find({item, size});
-    const vote_round* round = it == nullptr ? nullptr : it->round(number);
-    answer = round == nullptr ? "null"
-                              : core::tally_view(state, *it, *round, core::role::organiser,
-                                    core::counting_at_once(state), core::extent::document);
+    const auto round = core::visible_workshop(state, disclosure::audience::organiser).find({item, size}, number);
+    answer =
+        round ? core::tally_view(*round, disclosure::counting_at_once(state), disclosure::extent::document) : "null";
     return answer.c_str();
 }
 

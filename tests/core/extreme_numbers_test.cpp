@@ -1,6 +1,6 @@
 // A rule may bring any number. Whatever it is, it is either refused with a sentence, or the vote is counted, shown and
 // taken home: once a budget of 400 digits ended the server, and a threshold of 17 the report.
-#include "server/core/shown_result.hpp"
+#include "server/disclosure/shown_result.hpp"
 #include "server/export/csv.hpp"
 #include "server/export/html/report.hpp"
 #include "tests/catch.hpp"
@@ -123,7 +123,7 @@ struct hall_of_extremes {
                 std::string(1, "ghk"[i % 3]), "phone", *canonical(ballots[i % ballots.size()])});
         w.acts(deed::close, id);
         const item_state& it = *w.state.find(id);
-        const auto shown = core::show(w.state, it, it.now(), w.state.count(it, it.now()));
+        const auto shown = disclosure::show(w.state, it, it.now(), w.state.count(it, it.now()));
         REQUIRE(json::parse(shown.result).contains("winners"));
         REQUIRE(shown.result.size() < 40'000);  // a wall is sent this ten times a second
     }

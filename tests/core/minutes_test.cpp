@@ -38,8 +38,8 @@ chronicle chronicle_of(const running& w) {
 
 TEST_CASE("the minutes of every kind of vote have the numbers of the wall") {
     const minutes told = minutes_of(chronicle_of(every_kind()));
-    const json wall =
-        json::parse(core::results_view(every_kind().state, false, core::counting_at_once(every_kind().state)));
+    const json wall = json::parse(core::results_view(
+        {every_kind().state, disclosure::audience::everyone}, disclosure::counting_at_once(every_kind().state)));
     std::size_t compared = 0;
     for (const json& item : wall["items"])
         for (const json& round : item["rounds"]) {

@@ -69,16 +69,14 @@ TEST_CASE("a table is the voter: whoever writes goes on from its newest ballot, 
     const entry_number first = w.state.last();
     CHECK(w.state.find("tables")->now().ballots.find("table-1")->entry == first);
     CHECK(w.writes("1", {{{"lead", "Union"}}}).refused->why == reason::overtaken);
-    CHECK(json::parse(core::newest_ballot(w.state, "tables", "table-1"))["ballot"]["sheets"][0]["what"] == "Quotes");
+    CHECK(json::parse(core::newest_ballot(core::visible_voter(w.visible_to(core::role::voter)), "tables",
+              "table-1"))["ballot"]["sheets"][0]["what"] == "Quotes");
     CHECK_FALSE(w.writes("1", {{{"what", "Quotes"}, {"lead", "Union"}}}, first).refused);
     CHECK(w.does(ballot_cast{"id-forged-1", "tables", 1, "table-2", "", "phone", R"({"sheets":[],"table":"1"})"})
               .refused->why == reason::bad_message);
 
     // While they write, the wall sees it, and phones are sent nothing.
-    const auto tally = [&](core::role who) {
-        return json::parse(core::tally_view(
-            w.state, *w.state.find("tables"), w.state.find("tables")->now(), who, core::counting_at_once(w.state)));
-    };
+    const auto tally = [&](core::role who) { return json::parse(w.tally_for(who, "tables")); };
     CHECK(tally(core::role::stage)["result"]["sheets"]["1-1"]["lead"] == "Union");
     CHECK_FALSE(tally(core::role::voter).contains("result"));
     CHECK(tally(core::role::stage)["voters"] == 3);
@@ -209,14 +207,14 @@ TEST_CASE("the wall shows one project, or the plan, and then everybody may read 
     CHECK(w.does(show).refused->problem == "option must be a working group's project");
     show.option = "1-1";
     CHECK_FALSE(w.does(show).refused);
-    CHECK(core::stage_view_of(w.state, core::role::stage)["option"] == "1-1");
+    CHECK(core::stage_view_of(w.visible_to(core::role::stage))["option"] == "1-1");
     act plan;
     plan.what = deed::show;
     plan.view = "plan";
     w.does(plan);
-    CHECK(core::stage_view_of(w.state, core::role::voter)["view"] == "plan");
-    CHECK(json::parse(core::common_welcome(w.state, core::role::stage, core::counting_at_once(w.state)))
+    CHECK(core::stage_view_of(w.visible_to(core::role::voter))["view"] == "plan");
+    CHECK(json::parse(core::common_welcome(w.visible_to(core::role::stage), disclosure::counting_at_once(w.state)))
               .contains("plan"));
     w.acts(deed::close, "tables");
-    CHECK(core::stage_view_of(w.state, core::role::voter)["plan"] == true);
+    CHECK(core::stage_view_of(w.visible_to(core::role::voter))["plan"] == true);
 }

@@ -1,6 +1,8 @@
 // A small workshop in a given state, for the tests of the floors above the fold.
 #pragma once
 
+#include "server/core/views.hpp"
+
 #include <sawt/workshop.hpp>
 
 #include <map>
@@ -20,6 +22,14 @@ struct running {
     std::vector<std::string> lines;
 
     explicit running(const std::string& plan = small_plan) { does(workshop_made{"482913", plan}); }
+
+    core::visible_workshop visible_to(core::role who) const { return {state, core::audience_of(who)}; }
+
+    // The tally of the item's current round. The item must be visible to that role.
+    std::string tally_for(core::role who, const std::string& item, core::extent to = core::extent::message) const {
+        const core::visible_round round = visible_to(who).find(item).value().last_round();
+        return core::tally_view(round, disclosure::counting_at_once(state), to);
+    }
 
     applied does(event what) {
         const entry next{state.last() + 1, 1795507200, std::move(what)};

@@ -1,4 +1,4 @@
-#include "server/core/shown_result.hpp"
+#include "server/disclosure/shown_result.hpp"
 
 #include "tests/catch.hpp"
 #include "tests/core/running.hpp"
@@ -9,7 +9,7 @@
 #include <set>
 
 using namespace sawt;
-using namespace sawt::core;
+using namespace sawt::disclosure;
 using nlohmann::json;
 
 namespace {

@@ -22,16 +22,15 @@ json long_list(const std::string& method, int options, std::size_t id_letters) {
     return plan;
 }
 
-std::string tally_text(const tests::running& w, core::role who, core::extent to = core::extent::message) {
-    const item_state& it = *w.state.find("priorities");
-    return core::tally_view(w.state, it, it.now(), who, core::counting_at_once(w.state), to);
+std::string tally_text(const tests::running& w, core::role who, disclosure::extent to = disclosure::extent::message) {
+    return w.tally_for(who, "priorities", to);
 }
 
 json whole_of_closed(const tests::running& w) {
     for (const auto who : {core::role::voter, core::role::stage, core::role::facilitator})
         CHECK(tally_text(w, who).size() <= 32 * 1024);
     json told = json::parse(tally_text(w, core::role::stage));
-    json whole = json::parse(tally_text(w, core::role::stage, core::extent::document));
+    json whole = json::parse(tally_text(w, core::role::stage, disclosure::extent::document));
     CHECK(told.contains("whole") == (told != whole));
     CHECK(told["whole"] == whole["whole"]);
     return whole;

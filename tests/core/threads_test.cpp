@@ -56,11 +56,9 @@ struct room : tests::running {
         casts("ideas", "v3", {{"words", {"تَدريب الشباب!"}}});
         acts(deed::close, "ideas");
     }
-    json item(const char* id, role who) const { return item_view(state, *state.find(id), who); }
+    json item(const char* id, role who) const { return item_view(visible_to(who).find(id).value()); }
     json round(const char* id, role who) const { return item(id, who)["rounds"][0]; }
-    json tally(const char* id, role who) const {
-        return json::parse(tally_view(state, *state.find(id), state.find(id)->now(), who, counting_at_once(state)));
-    }
+    json tally(const char* id, role who) const { return json::parse(tally_for(who, id)); }
 };
 
 json priorities_from(const json& source) {
@@ -80,7 +78,7 @@ TEST_CASE("a vote that waits for its options is there, does not open, and says w
     CHECK(w.item("priorities", role::facilitator)["carries"] == "ideas");
     CHECK_FALSE(w.tally("priorities", role::facilitator).contains("result"));
     CHECK(problem_of(w.acts(deed::open, "priorities")).starts_with("the vote has no options yet"));
-    CHECK_FALSE(common_welcome(w.state, role::facilitator, counting_at_once(w.state)).empty());
+    CHECK_FALSE(common_welcome(w.visible_to(role::facilitator), disclosure::counting_at_once(w.state)).empty());
 }
 
 TEST_CASE("every method can wait for its options") {
@@ -105,7 +103,7 @@ TEST_CASE("every method can wait for its options") {
         if (const auto* problem = std::get_if<agenda_problem>(&read)) FAIL(problem->path << " " << problem->problem);
         const tests::running w(plan.dump());
         CHECK(w.state.items().size() == 3);
-        CHECK_FALSE(common_welcome(w.state, role::facilitator, counting_at_once(w.state)).empty());
+        CHECK_FALSE(common_welcome(w.visible_to(role::facilitator), disclosure::counting_at_once(w.state)).empty());
     }
 }
 

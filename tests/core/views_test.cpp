@@ -12,12 +12,10 @@ using tests::running;
 
 namespace {
 
-json tally_of(const running& w, role who) {
-    return json::parse(tally_view(
-        w.state, *w.state.find("priorities"), w.state.find("priorities")->now(), who, counting_at_once(w.state)));
-}
+json tally_of(const running& w, role who) { return json::parse(w.tally_for(who, "priorities")); }
 json results_of(const running& w, bool with_key) {
-    return json::parse(results_view(w.state, with_key, counting_at_once(w.state)));
+    const auto reader = with_key ? disclosure::audience::organiser : disclosure::audience::everyone;
+    return json::parse(results_view({w.state, reader}, disclosure::counting_at_once(w.state)));
 }
 
 void six_vote(running& w) {
@@ -116,11 +114,11 @@ TEST_CASE("while the stage is frozen, the desk sees on, and is told what came si
 
 TEST_CASE("voters are told of an item once it was shown") {
     running w;
-    CHECK(workshop_view(w.state, role::voter)["items"].empty());
-    CHECK(workshop_view(w.state, role::facilitator)["items"].size() == 2);
+    CHECK(workshop_view(w.visible_to(role::voter))["items"].empty());
+    CHECK(workshop_view(w.visible_to(role::facilitator))["items"].size() == 2);
     const applied did = w.acts(deed::show, "hello");
-    CHECK(workshop_view(w.state, role::voter)["items"].size() == 1);
-    const json change = json::parse(change_frame(w.state, did, role::voter, 5));
+    CHECK(workshop_view(w.visible_to(role::voter))["items"].size() == 1);
+    const json change = json::parse(change_frame(w.visible_to(role::voter), did, 5));
     CHECK(change["items"][0]["id"] == "hello");
     CHECK(change["order"] == json::array({"hello"}));
     CHECK(change["do"] == "show");
@@ -128,8 +126,8 @@ TEST_CASE("voters are told of an item once it was shown") {
 
 TEST_CASE("voters are told which kinds of ballots the agenda has, before any item is shown") {
     running w;
-    CHECK(workshop_view(w.state, role::voter)["ballots"] == json::array({"dots"}));
-    CHECK(workshop_view(w.state, role::voter)["items"].empty());
+    CHECK(workshop_view(w.visible_to(role::voter))["ballots"] == json::array({"dots"}));
+    CHECK(workshop_view(w.visible_to(role::voter))["items"].empty());
 }
 
 TEST_CASE("in a later round of a Delphi vote a newcomer gets the round before, with its result if that was revealed") {
@@ -142,8 +140,8 @@ TEST_CASE("in a later round of a Delphi vote a newcomer gets the round before, w
     const bool shown = GENERATE(false, true);
     if (shown) w.acts(deed::reveal, "priorities");
     w.acts(deed::round, "priorities");
-    const json view = json::parse(
-        welcome_frame(w.state, guest{}, {}, 7, common_welcome(w.state, role::voter, counting_at_once(w.state))));
+    const json view = json::parse(welcome_frame(w.visible_to(role::voter), guest{}, {}, 7,
+        common_welcome(w.visible_to(role::voter), disclosure::counting_at_once(w.state))));
     REQUIRE(view["tallies"].size() == 2);
     CHECK(view["tallies"][0]["round"] == 1);
     CHECK(view["tallies"][0].contains("result") == shown);
@@ -158,8 +156,8 @@ TEST_CASE("a welcome brings a voter's own ballot back") {
     who.participant = "p";
     who.token = "t";
     who.voter_of["priorities"] = "pseudonym-there";
-    const json view =
-        json::parse(welcome_frame(w.state, who, {}, 7, common_welcome(w.state, who.as, counting_at_once(w.state))));
+    const json view = json::parse(welcome_frame(w.visible_to(role::voter), who, {}, 7,
+        common_welcome(w.visible_to(who.as), disclosure::counting_at_once(w.state))));
     CHECK(view["mine"]["priorities"]["ballot"] == json::parse(R"({"points":{"a":2}})"));
     CHECK(view["mine"]["priorities"]["id"] == "my-ballot-1");
     CHECK(view["mine"]["priorities"]["code"].get<std::string>().size() == 9);
@@ -174,9 +172,9 @@ TEST_CASE("room counts tell voters how many, and the desk how many of each group
     presence here;
     here.connected = 3;
     here.by_group["tanneries"] = 2;
-    const json desk = json::parse(room_frame(w.state, here, role::facilitator));
+    const json desk = json::parse(room_frame(w.visible_to(role::facilitator), here));
     CHECK(desk["groups"][1] == json{{"id", "tanneries"}, {"connected", 2}, {"voters", 7}, {"voted", 6}, {"here", 6}});
-    const json phone = json::parse(room_frame(w.state, here, role::voter));
+    const json phone = json::parse(room_frame(w.visible_to(role::voter), here));
     CHECK(phone["voted"] == 14);
     CHECK(phone["connected"] == 3);
     CHECK_FALSE(phone.contains("groups"));

@@ -341,7 +341,8 @@ private:
             "a log that cannot be read");
         for (const log::stored_entry& one : lines) again.apply(std::get<entry>(read_entry(one.line)), one.leaf);
         const json live = json::parse(hall_.results(true));
-        const json anew = json::parse(core::results_view(again, true, core::counting_at_once(again)));
+        const json anew = json::parse(
+            core::results_view({again, disclosure::audience::organiser}, disclosure::counting_at_once(again)));
         if (live != anew) std::cerr << json::diff(live, anew).dump(1) << "\n";
         must(live == anew, "a second reader comes to other results");
         lines.resize(again.last_public());

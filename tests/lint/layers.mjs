@@ -1,5 +1,6 @@
-// Checks the includes of the C++ sources: none points to a higher layer, and only server/platform includes system
-// headers. Prints each finding and exits with 1 if there is any. Usage: node tests/lint/layers.mjs [ROOT]
+// Checks the C++ sources: no include points to a higher layer, only server/platform includes system headers, and code
+// that writes messages and pages reads a workshop only through the disclosure policy.
+// Prints each finding and exits with 1 if there is any. Usage: node tests/lint/layers.mjs [ROOT]
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
@@ -28,6 +29,7 @@ const LAYERS = [
     'include/sawt',
     'include/sawt/detail',
   ],
+  ['server/disclosure'],
   ['server/core'],
   ['server/wasm', 'server/wasm/stand_ins', 'server/wasm/stand_ins/openssl'],
   ['server/export', 'server/export/html'],
@@ -68,6 +70,20 @@ const NOT_PORTABLE = /^boost\/asio\/(posix|windows)\//;
 
 /** Generated into the build folder from web/words, or by server/wasm. */
 const GENERATED = ['languages.inc', 'plain_words.hpp', 'report_words.hpp', 'sentences.inc', 'unicode_tables.inc'];
+
+/**
+ * The code that writes messages and public pages. It gets the views of server/disclosure, which do not expose the state
+ * behind them, so it cannot reach the state unless it names one of the state's types or asks a room for it.
+ */
+const WRITERS = [/^server\/core\/(?!(decide|sealing)\.)/, /^server\/plain\//, /^server\/hall\/(first|plan)_pages\./];
+const STATE_TYPES = [
+  /\b(item_state|vote_round|question_board|card_registry|room::room|room_queries|sawt::workshop)\b/,
+  /\bworkshop(&|\*|>|::|\.hpp|\s+\w)/, // variables have this name too
+];
+
+/** Route handlers ask a room for a view. These ones serve only the facilitator and the administrator. */
+const HANDLERS_WITH_STATE = /^server\/api\/api_(cards|lifecycle|roster)\.cpp$/;
+const STATE_ACCESS = /(\.|->)\s*state\s*\(/;
 
 /**
  * @param {string} file
@@ -112,6 +128,26 @@ function problemWith(root, file, name) {
   return 'is a system header or an unknown library; use it from a subfolder of server/platform';
 }
 
+/**
+ * @param {string} source
+ * @returns {string} the same lines without comments and literals
+ */
+const codeOf = (source) =>
+  source.replace(/\/\/.*|\/\*[^]*?\*\/|R"(\w*)\([^]*?\)\1"|"(?:\\.|[^"\\\n])*"|(?<!\w)'(?:\\.|[^'\\\n])*'/g, (text) =>
+    text.replace(/[^\n]/g, ''),
+  );
+
+/**
+ * @param {string} file
+ * @param {string} code one line, without comments and literals
+ * @returns {boolean}
+ */
+function bypassesPolicy(file, code) {
+  if (WRITERS.some((pattern) => pattern.test(file)))
+    return [...STATE_TYPES, STATE_ACCESS].some((pattern) => pattern.test(code));
+  return file.startsWith('server/api/') && !HANDLERS_WITH_STATE.test(file) && STATE_ACCESS.test(code);
+}
+
 const root = process.argv[2] ?? fileURLToPath(new URL('../..', import.meta.url));
 const findings = [];
 for (const file of [...sourcesIn(root, 'include'), ...sourcesIn(root, 'server')]) {
@@ -119,7 +155,11 @@ for (const file of [...sourcesIn(root, 'include'), ...sourcesIn(root, 'server')]
     findings.push(`${file}: its folder is missing from the table in tests/lint/layers.mjs`);
     continue;
   }
-  for (const [index, line] of readFileSync(join(root, file), 'utf8').split('\n').entries()) {
+  const source = readFileSync(join(root, file), 'utf8');
+  for (const [index, code] of codeOf(source).split('\n').entries())
+    if (bypassesPolicy(file, code))
+      findings.push(`${file}:${index + 1}: reads the state past the disclosure policy; use a visible_workshop`);
+  for (const [index, line] of source.split('\n').entries()) {
     const name = line.match(/^\s*#\s*include\s*[<"]([^>"]+)[>"]/)?.[1];
     const problem = name && problemWith(root, file, name);
     if (problem) findings.push(`${file}:${index + 1}: ${name} ${problem}`);

@@ -16,13 +16,13 @@ const HEADERS = [
   'tests/catch.hpp',
 ];
 
-/** Runs the check on a small tree in which `file` has these includes. */
-function check(file, ...includes) {
+/** Runs the check on a small tree in which `file` has this source. */
+function checkSource(file, source) {
   const root = mkdtempSync(join(tmpdir(), 'sawt-layers-'));
   try {
     for (const path of [...HEADERS, file]) {
       mkdirSync(dirname(join(root, path)), { recursive: true });
-      writeFileSync(join(root, path), path === file ? includes.map((one) => `#include ${one}\n`).join('') : '');
+      writeFileSync(join(root, path), path === file ? source : '');
     }
     const script = fileURLToPath(new URL('layers.mjs', import.meta.url));
     const { status, stderr } = spawnSync(process.execPath, [script, root], { encoding: 'utf8' });
@@ -31,6 +31,8 @@ function check(file, ...includes) {
     rmSync(root, { recursive: true });
   }
 }
+
+const check = (file, ...includes) => checkSource(file, includes.map((one) => `#include ${one}\n`).join(''));
 
 function assertFails(found, pattern) {
   assert.equal(found.status, 1);
@@ -68,4 +70,35 @@ test('only the implementations of the platform layer may include system headers'
 test('a folder that is missing from the table fails, also below a known one', () => {
   assertFails(check('server/images/a.cpp'), /missing from the table/);
   assertFails(check('server/room/questions/a.cpp'), /missing from the table/);
+});
+
+test('code that writes messages or pages cannot name the state or ask a room for it', () => {
+  const writers = [
+    'server/core/new_frames.cpp',
+    'server/plain/a.hpp',
+    'server/hall/first_pages.cpp',
+    'server/hall/plan_pages.cpp',
+  ];
+  for (const file of writers)
+    assertFails(
+      checkSource(file, '/* one\n two */\nstd::string frame(const workshop& of);'),
+      /:3: .* disclosure policy/,
+    );
+  for (const line of ['const sawt::item_state* it;', `f('"', 1'000, vote_round{}, '"');`, 'auto& all = host->state();'])
+    assertFails(checkSource('server/core/views.cpp', line), /disclosure policy/);
+  assertFails(check('server/core/views.cpp', '<sawt/workshop.hpp>'), /disclosure policy/);
+  assertFails(check('server/disclosure/a.cpp', '"server/core/frames.hpp"'), /higher layer/);
+});
+
+test('views, comments and texts pass, and so does code that needs the state', () => {
+  const source =
+    'f(const visible_workshop& of, json& workshop, "a workshop here", R"({"workshop":")");  // of a workshop';
+  assert.deepEqual(checkSource('server/core/views.cpp', source), PASSES);
+  for (const file of ['server/core/decide.cpp', 'server/disclosure/a.cpp', 'server/room/a.cpp'])
+    assert.deepEqual(checkSource(file, 'void f(const workshop& state);'), PASSES);
+});
+
+test('only the listed route handlers may ask a room for its state', () => {
+  assertFails(checkSource('server/api/api_new.cpp', 'done(text_of(room.state()));'), /disclosure policy/);
+  assert.deepEqual(checkSource('server/api/api_cards.cpp', 'room.state().cards();'), PASSES);
 });

@@ -146,7 +146,7 @@ TEST_CASE("on the tablet a card is the same voter in every turn, and its ballots
     const member_id first = room.tablet(1, room.code(1));
     room.choose(first, "a");
     const member_id second = room.tablet(2, room.code(1));
-    CHECK(room.you(second)["entries"].contains("v/1"));
+    CHECK_FALSE(room.you(second).contains("entries"));
     room.choose(second, "b");
     CHECK(room.round()["ballots"] == 1);
     for (const member_id who : {first, second}) {
@@ -154,6 +154,20 @@ TEST_CASE("on the tablet a card is the same voter in every turn, and its ballots
         CHECK_FALSE(room.you(who).contains("token"));
     }
     CHECK(room.you(room.claim(3, room.code(1)))["card_problem"] == "card-used");
+}
+
+TEST_CASE("a ballot that the tablet resends gets its receipt again, but the id in the log does not") {
+    meeting room;
+    room.step("open");
+    json cast{{"type", "cast"}, {"id", "from-the-tablet"}, {"item", "v"}, {"round", 1}, {"ballot", {{"choice", "a"}}}};
+    const json receipt = send(room, room.tablet(1, room.code(1)), cast);
+    REQUIRE(receipt["type"] == "receipt");
+    const json logged = json::parse(room.lines().back());
+    room.step("close");
+    const member_id again = room.tablet(2, room.code(1));
+    CHECK(send(room, again, cast) == receipt);
+    cast["id"] = logged["id"];
+    CHECK(send(room, again, cast)["reason"] == "closed");
 }
 
 TEST_CASE("after a reissue one ballot counts, also in a secret or reopened round, and the next round works") {

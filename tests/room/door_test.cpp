@@ -101,6 +101,12 @@ TEST_CASE("the desk is told when voters come faster than people do, and a round 
     CHECK(rush["voters"] == 50);
     CHECK(rush["seconds"] == 1);
 
+    const std::string since = R"("since":)" + rush["since"].dump();
+    b.acts(desk, "exclude-0", R"("do":"exclude","item":"priorities",)" + since);
+    b.flush();
+    CHECK(b.last(desk, "refused")["reason"] == "bad-act");  // while people vote
+    b.acts(desk, "close-1-1", R"("do":"close","item":"priorities")");
+    b.flush();
     b.says(desk, R"({"type":"arrivals","item":"priorities","round":1})");
     const json moments = b.last(desk, "arrivals")["moments"];
     const auto chosen =
@@ -110,12 +116,6 @@ TEST_CASE("the desk is told when voters come faster than people do, and a round 
     CHECK((*chosen)["voters"] == 50);
     CHECK(moments.front()["ballots"] == 56);
 
-    const std::string since = R"("since":)" + rush["since"].dump();
-    b.acts(desk, "exclude-0", R"("do":"exclude","item":"priorities",)" + since);
-    b.flush();
-    CHECK(b.last(desk, "refused")["reason"] == "bad-act");  // while people vote
-    b.acts(desk, "close-1-1", R"("do":"close","item":"priorities")");
-    b.flush();
     const std::string check = priorities(b).check;
     b.acts(desk, "exclude-1", R"("do":"exclude","item":"priorities",)" + since);
     b.acts(desk, "lock-1-1", R"("do":"lock",)" + since);

@@ -57,7 +57,8 @@ TEST_CASE("a pending question reaches only the console and its author") {
         CHECK_FALSE(has_heard(room, who, "unreviewed"));
     CHECK(room.hall.results(false).find("unreviewed") == std::string::npos);
     CHECK(room.last(room.desk, "questions")["pending"] == 1);
-    CHECK(json::parse(core::questions_page(room.hall.state(), 0))["list"][0]["text"] == "unreviewed words");
+    CHECK(json::parse(core::questions_page(
+              room.hall.visible_to(disclosure::audience::organiser), 0))["list"][0]["text"] == "unreviewed words");
     CHECK(room.last(room.follower(1), "welcome")["asked"][0]["state"] == "pending");
 
     room.moderate(id, "approved");
@@ -129,7 +130,7 @@ TEST_CASE("with 1,000 long questions, snapshots are bounded, spaced out, and sen
         CHECK(frame["list"].back()["question"] == newest);
         CHECK(frame["list"].size() + frame["more"].get<std::size_t>() == 1000);
     }
-    const json page = json::parse(core::questions_page(room.hall.state(), middle));
+    const json page = json::parse(core::questions_page(room.hall.visible_to(disclosure::audience::organiser), middle));
     CHECK(page["list"].size() == 200);
     CHECK(page["more"] == 299);
 

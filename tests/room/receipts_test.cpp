@@ -86,7 +86,9 @@ TEST_CASE("a ballot that was replaced says by which one, also after a restart") 
 }
 
 TEST_CASE("a voter is told which of their ballots stand, in each round, and which are left out") {
-    bench b;
+    json agenda = json::parse(plan);
+    agenda["settings"]["group_limit"] = 1;
+    bench b(agenda.dump());
     b.open();
     const member_id desk = b.facilitator(), early = b.voter();
     b.flush();

@@ -244,7 +244,8 @@ TEST_CASE("who comes after a slow count is in its numbers as in those of a recou
     b.flush();
     const json groups = b.last(b.facilitator(), "welcome")["tallies"][0]["groups"];
     CHECK(groups[1]["voters"] == 6);
-    const json recount = json::parse(core::results_view(b.hall.state(), true, core::counting_at_once(b.hall.state())));
+    const json recount = json::parse(core::results_view(
+        b.hall.visible_to(disclosure::audience::organiser), disclosure::counting_at_once(b.hall.state())));
     CHECK(groups == recount["items"][0]["rounds"][0]["groups"]);
 }
 

@@ -191,7 +191,8 @@ private:
 };
 
 void print_log(const tests::running& held) {
-    const auto results = core::results_view(held.state, true, core::counting_at_once(held.state));
+    const auto results =
+        core::results_view({held.state, disclosure::audience::organiser}, disclosure::counting_at_once(held.state));
     std::cout << json{{"log", held.lines}, {"results", json::parse(results)}}.dump() << "\n";
 }
 

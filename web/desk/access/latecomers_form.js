@@ -1,6 +1,7 @@
 // Counting a closed round without those who came after a moment. The room knows the moments in which people came, and how many ballots would go.
 
 import { el, setShown, setText } from '../../shared/dom.js';
+import { isByTables } from '../../shared/projects.js';
 import { openDialog } from '../widgets/dialog.js';
 import { roundOf, viewedRound } from '../state/ui.js';
 
@@ -14,6 +15,8 @@ export async function openLatecomersForm(desk, item) {
   const { i18n } = desk,
     round = viewedRound(item, desk.ui),
     without = (roundOf(item, round)?.excluded ?? 0) > 0;
+  // The server refuses this, and offers no times.
+  const is_barred = desk.state.workshop?.admission === 'cards' && item.secrecy === 'pseudonymous' && !isByTables(item);
   const moments = await desk.arrivals(item.id, round);
   const known = moments.filter(({ ballots }) => ballots > 0).slice(-MOMENTS);
   const time = new Intl.DateTimeFormat(`${i18n.lang}-u-nu-${i18n.digits}`, { timeStyle: 'medium' });
@@ -31,9 +34,9 @@ export async function openLatecomersForm(desk, item) {
     title: i18n.t('late_title', { n: round }),
     foot: wrong,
     body: [
-      el('p', { class: 'soft' }, i18n.t('late_text')),
+      is_barred ? null : el('p', { class: 'soft' }, i18n.t('late_text')),
       known.length === 0
-        ? el('p', null, i18n.t('late_none'))
+        ? el('p', null, i18n.t(is_barred ? 'late_cards' : 'late_none'))
         : el('div', { class: 'field' }, el('label', { for: choice.id }, i18n.t('late_from')), choice),
       known.length === 0 ? null : el('label', { class: 'check' }, lock, el('span', null, i18n.t('late_lock'))),
     ],

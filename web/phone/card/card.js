@@ -3,6 +3,7 @@
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { keyOf } from '../drafts.js';
 import { tablet } from '../identity.js';
+import { usedCards } from '../tablet/used_cards.js';
 import { openVotes } from '../view.js';
 import { CARD_DIGITS, cardDigits, numberOf } from './card_code.js';
 import { createCardView } from './card_view.js';
@@ -80,8 +81,9 @@ function noticeFor({ session }, { name, item }) {
   if (you?.needs_card) return tablet ? '' : session.card_problem === 'card-revoked' ? 'card_revoked' : 'card_watching';
   if (item?.status === 'open' && you?.too_late?.includes(item.id))
     return workshop?.self_paced ? 'card_too_late_survey' : 'card_too_late';
-  if (tablet && item && name === 'vote' && !mine[item.id] && you?.entries?.[keyOf(item, item.round)])
-    return 'card_voted';
+  const used =
+    tablet && item && name === 'vote' && !mine[item.id] ? usedCards(session.code, keyOf(item, item.round)) : [];
+  if (you?.card && used.includes(you.card)) return 'card_voted';
   return other_card && name !== 'vote' ? 'card_other' : '';
 }
 

@@ -5,6 +5,7 @@
 import { openStorage } from '../../shared/storage.js';
 import { keyOf } from '../drafts.js';
 import { openVotes } from '../view.js';
+import { addUsedCard } from './used_cards.js';
 
 /** @typedef {import('../session.js').Session} Session */
 
@@ -25,10 +26,10 @@ const countedFor = ({ storage }) => storage.get(COUNTED) ?? [];
 export function countBallots(session) {
   const counter = counterOf(session);
   const { you, mine } = session.state;
-  for (const [id, { round, entry }] of Object.entries(mine)) {
+  for (const [id, { round }] of Object.entries(mine)) {
     const key = keyOf({ id }, round);
     if (countedFor(session).includes(key) || session.state.items[id]?.form?.ballot === 'sheets') continue;
-    const replaces = you?.card && (you.entries?.[key] ?? entry) !== entry; // this card's ballot of an earlier turn
+    const replaces = you?.card && !addUsedCard(session.code, key, you.card); // this card's ballot of an earlier turn
     if (!replaces) counter.set(key, counter.get(key) + 1);
     counter.set('last', key);
     session.storage.set(COUNTED, [...countedFor(session), key]);

@@ -8,7 +8,7 @@
 #include <memory>
 #include <string>
 
-namespace sawt::core {
+namespace sawt::disclosure {
 
 // Each is JSON text, ready to stand in a message.
 struct shown_result {
@@ -53,4 +53,4 @@ using result_finder =
 // Counts whenever it is asked.
 result_finder counting_at_once(const workshop& of);
 
-}  // namespace sawt::core
+}  // namespace sawt::disclosure

@@ -1,4 +1,4 @@
-#include "server/core/shown_result.hpp"
+#include "server/disclosure/shown_result.hpp"
 
 #include <sawt/content.hpp>
 #include <sawt/explain.hpp>
@@ -9,7 +9,7 @@
 #include <set>
 #include <vector>
 
-namespace sawt::core {
+namespace sawt::disclosure {
 
 namespace {
 
@@ -233,4 +233,4 @@ result_finder counting_at_once(const workshop& of) {
     };
 }
 
-}  // namespace sawt::core
+}  // namespace sawt::disclosure

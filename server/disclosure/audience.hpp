@@ -1,0 +1,23 @@
+// The readers that the disclosure policy distinguishes.
+#pragma once
+
+#include <cstdint>
+
+namespace sawt::disclosure {
+
+enum class audience : std::uint8_t {
+    everyone,  // the public: anyone who has the join code and has not joined
+    voter,     // on their own device
+    tablet,    // whoever holds the shared tablet or its key
+    projector,
+    facilitator,
+    organiser,
+};
+
+constexpr bool is_staff(audience who) { return who == audience::facilitator || who == audience::organiser; }
+constexpr bool is_participant(audience who) { return who == audience::voter || who == audience::tablet; }
+
+// The projector and the staff, who get what is needed to present a workshop.
+constexpr bool is_presenter(audience who) { return who == audience::projector || is_staff(who); }
+
+}  // namespace sawt::disclosure

@@ -1,0 +1,59 @@
+#include "server/disclosure/rules.hpp"
+
+#include <algorithm>
+
+namespace sawt::disclosure {
+
+namespace {
+
+// Its ballots are readable in the log, under pseudonyms that must not lead to people.
+bool has_anonymous_ballots(const item& vote) { return vote.ballots == secrecy::pseudonymous && !is_by_tables(vote); }
+
+}  // namespace
+
+bool sees_item(audience who, const item_state& it) { return is_staff(who) || it.shown; }
+
+bool sees_results(audience who, const item_state& it, const vote_round& round) {
+    if (awaits_options(it.plan) || it.is_hidden(round)) return false;
+    if (is_staff(who)) return true;
+    // The projector shows the working groups' progress. While they write, no phone is sent the other groups' sheets.
+    if (is_by_tables(it.plan) && who == audience::projector) return true;
+    if (is_by_tables(it.plan) && is_participant(who) && round.status == item_status::open) return false;
+    return round.revealed;
+}
+
+bool is_frozen(const workshop& state, const item_state& it, const vote_round& round) {
+    return state.stage().frozen && state.stage().item == it.plan.id && state.stage().round == round.number &&
+        state.frozen() != nullptr;
+}
+
+bool sees_own_history(const workshop& state, audience who) {
+    return who == audience::voter || (who == audience::tablet && !state.has_cards());
+}
+
+entry_number last_exported_entry(const workshop& state) { return state.last_public(); }
+
+// An exclusion logs the pseudonyms of everyone who joined after a cut-off, and `join` entries have names and card
+// numbers. Two cut-offs therefore identify whoever joined between them. Pseudonyms last for all rounds of a vote.
+std::optional<refusal> check_command(const workshop& state, const act& command) {
+    if (command.what != deed::exclude || !command.since) return std::nullopt;
+    const item_state* it = state.find(command.item);
+    if (it == nullptr || it->rounds.empty() || !has_anonymous_ballots(it->plan)) return std::nullopt;
+    if (state.has_cards()) return refusal{reason::bad_act, "exclude-with-cards", {}};
+    const vote_round* round = it->round(command.round.value_or(it->now().number));
+    if (round == nullptr || round->status != item_status::closed || command.without.empty())
+        return std::nullopt;  // the state machine refuses these
+    const auto has_other_cut_off = [&](const vote_round& one) { return one.since != 0 && one.since != *command.since; };
+    if (std::ranges::any_of(it->rounds, has_other_cut_off)) return refusal{reason::bad_act, "exclude-again", {}};
+    const std::uint64_t least = state.plan().rules.group_limit;
+    if (command.without.size() < least || round->ballots.size() < command.without.size() + least)
+        return refusal{reason::bad_act, "exclude-too-few", {}};
+    return std::nullopt;
+}
+
+// Asking after each ballot of an open vote would tell when its voter joined.
+bool sees_arrivals(const workshop& state, const item_state& it, const vote_round& round) {
+    return !has_anonymous_ballots(it.plan) || (!state.has_cards() && round.status == item_status::closed);
+}
+
+}  // namespace sawt::disclosure

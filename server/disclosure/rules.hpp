@@ -1,0 +1,33 @@
+// The rules of the disclosure policy that several views share, and those for exports and commands. Code that writes
+// messages or pages uses visible_workshop instead. docs/ballot-privacy.md states the promises. Pure functions.
+#pragma once
+
+#include "server/disclosure/audience.hpp"
+
+#include <sawt/workshop.hpp>
+
+#include <optional>
+
+namespace sawt::disclosure {
+
+bool sees_item(audience who, const item_state& it);
+bool sees_results(audience who, const item_state& it, const vote_round& round);
+
+// Whether the facilitator has frozen this round on the projector and phones.
+bool is_frozen(const workshop& state, const item_state& it, const vote_round& round);
+
+// Whether a client may learn what its voter has done: ballots, their log entries, questions and upvotes. A card on
+// the shared tablet does not identify its holder, because the facilitator has the tablet key and every card's digits.
+bool sees_own_history(const workshop& state, audience who);
+
+// The organiser's exports are made from the log up to this entry, which is before any secret vote that is still open.
+entry_number last_exported_entry(const workshop& state);
+
+// Refuses a command whose log entry would help to link anonymous ballots to people. Replay does not ask this, so
+// existing logs keep their results. An `exclude` must have its `without` filled in.
+std::optional<refusal> check_command(const workshop& state, const act& command);
+
+// Whether the facilitator may learn how many of a round's ballots came from people who joined after a given time.
+bool sees_arrivals(const workshop& state, const item_state& it, const vote_round& round);
+
+}  // namespace sawt::disclosure

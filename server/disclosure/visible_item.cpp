@@ -1,0 +1,84 @@
+#include "server/disclosure/visible_item.hpp"
+
+#include <sawt/verdict.hpp>
+
+namespace sawt::disclosure {
+
+namespace {
+
+std::vector<option_source> visible_sources(const workshop& state, const option& one, audience who) {
+    std::vector<option_source> all;
+    for (const option_source& from : one.from) {
+        const item_state* source = state.find(from.item);
+        const vote_round* round = source == nullptr ? nullptr : source->round(from.round);
+        if (!is_staff(who) && (round == nullptr || !round->seen)) continue;
+        option_source shown{from.item, from.round, {}};
+        for (const std::string& text : from.options)
+            if (source == nullptr || !is_covered(source->plan, text)) shown.options.push_back(text);
+        if (!shown.options.empty()) all.push_back(std::move(shown));
+    }
+    return all;
+}
+
+}  // namespace
+
+item_content visible_item::content() const {
+    const item& plan = item_->plan;
+    return {plan.kind, plan.title, plan.note, is_staff(who_) ? &plan.speaker_note : nullptr, plan.image, plan.deck,
+        plan.questions, plan.lines};
+}
+
+bool visible_item::is_current() const {
+    return !is_participant(who_) || state_->plan().rules.self_paced || is_on_projector() || is_open();
+}
+
+std::optional<visible_round> visible_item::round(round_number number) const {
+    const vote_round* found = item_->round(number);
+    if (found == nullptr) return std::nullopt;
+    return visible_round(*state_, *item_, *found, who_);
+}
+
+std::vector<visible_round> visible_item::rounds() const {
+    std::vector<visible_round> all;
+    all.reserve(item_->rounds.size());
+    for (const vote_round& one : item_->rounds) all.push_back({*state_, *item_, one, who_});
+    return all;
+}
+
+std::optional<visible_round> visible_item::official_round() const {
+    const vote_round* official = item_->standing();
+    return official == nullptr ? std::nullopt : round(official->number);
+}
+
+std::vector<visible_round> visible_item::current_rounds() const {
+    std::vector<visible_round> all = rounds();
+    if (is_staff(who_)) return all;
+    const vote_round* official = item_->standing();
+    std::erase_if(all, [&](const visible_round& one) {
+        const bool is_projected = is_on_projector() && state_->stage().round == one.number();
+        return one.number() + 1 < item_->now().number && one.round_ != official && !is_projected;
+    });
+    return all;
+}
+
+vote_settings visible_item::settings() const {
+    const item& plan = item_->plan;
+    vote_settings vote{plan.method, plan.params, plan.ballots, plan.as_cards, decides(plan), item_->settled,
+        plan.shuffle, plan.live_results, plan.batch, plan.seconds, item_->ends,
+        item_->ends ? item_->close_at_zero : plan.close_at_zero};
+    if (is_staff(who_)) {
+        vote.carries = plan.carries;
+        vote.covered = &plan.covered;
+    }
+    return vote;
+}
+
+std::vector<visible_option> visible_item::options() const {
+    std::vector<visible_option> all;
+    all.reserve(item_->plan.options.size());
+    for (const option& one : item_->plan.options)
+        all.push_back({one.id, one.text, one.detail, one.answers, one.image, visible_sources(*state_, one, who_)});
+    return all;
+}
+
+}  // namespace sawt::disclosure

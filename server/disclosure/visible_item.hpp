@@ -1,0 +1,78 @@
+// One agenda item as one audience may know it. See visible_workshop.hpp for lifetimes and threads.
+#pragma once
+
+#include "server/disclosure/visible_round.hpp"
+
+namespace sawt::disclosure {
+
+struct item_content {
+    item_kind kind = item_kind::slide;
+    const local_text& title;
+    const local_text& note;
+    const local_text* speaker_note = nullptr;  // staff only
+    const std::optional<picture_ref>& image;
+    std::string_view deck;
+    std::uint32_t questions = 0;
+    const swot_board& lines;
+};
+
+// The members are those of `item` and `item_state`.
+struct vote_settings {
+    const std::string& method;
+    const std::string& params;
+    secrecy ballots = secrecy::pseudonymous;
+    bool as_cards = false;
+    bool decides = false;
+    bool settled = false;
+    bool shuffle = false;
+    bool live_results = false;
+    std::optional<std::uint32_t> batch;
+    std::optional<std::uint32_t> seconds;
+    std::optional<utc_seconds> ends;
+    bool close_at_zero = false;                                               // of the countdown, if one is running
+    std::string_view carries{};                                               // staff only
+    const std::map<std::string, local_text, std::less<>>* covered = nullptr;  // staff only
+};
+
+struct visible_option {
+    const std::string& id;
+    const local_text& text;
+    const local_text& detail;
+    const std::vector<std::string>& answers;
+    const std::optional<picture_ref>& image;
+    std::vector<option_source> from;  // only results that the reader has seen, without hidden responses
+};
+
+class visible_item {
+public:
+    const std::string& id() const { return item_->plan.id; }
+    item_content content() const;
+    bool is_vote() const { return !item_->rounds.empty(); }
+    bool is_open() const { return is_vote() && item_->now().status == item_status::open; }
+    bool is_on_projector() const { return state_->stage().item == id(); }
+
+    // Whether a client is sent it without asking. Participants get only what is open or on the projector.
+    bool is_current() const;
+
+    std::optional<visible_round> round(round_number number) const;
+    std::vector<visible_round> rounds() const;
+    std::optional<visible_round> official_round() const;
+
+    // The rounds whose tallies a new client gets: all for staff, else those that pages show or compare with.
+    std::vector<visible_round> current_rounds() const;
+
+    // These three require is_vote().
+    visible_round last_round() const { return {*state_, *item_, item_->now(), who_}; }
+    vote_settings settings() const;
+    std::vector<visible_option> options() const;
+
+private:
+    friend class visible_workshop;
+    visible_item(const workshop& state, const item_state& it, audience who) : state_(&state), item_(&it), who_(who) {}
+
+    const workshop* state_;
+    const item_state* item_;
+    audience who_;
+};
+
+}  // namespace sawt::disclosure

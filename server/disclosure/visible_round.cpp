@@ -1,0 +1,99 @@
+#include "server/disclosure/visible_round.hpp"
+
+#include "server/disclosure/rules.hpp"
+
+#include <sawt/content.hpp>
+
+namespace sawt::disclosure {
+
+namespace {
+
+// The room sees who votes when, so the projector moves in batches as the phones do. Written responses are the
+// exception: a text is one person's in any batch, and is written to be read.
+bool sees_batches(const workshop& state, const item& vote, audience who) {
+    if (who != audience::projector) return !is_staff(who);
+    return batch_size(state, vote) > 1 && !vote.options.empty() && !is_by_tables(vote);
+}
+
+}  // namespace
+
+visible_result::visible_result(std::shared_ptr<const shown_result> whole, audience who, bool with_groups)
+    : result(whole->result),
+      brief(whole->brief),
+      lines(whole->lines),
+      is_too_long(whole->is_too_long),
+      whole_(std::move(whole)) {
+    if (is_participant(who)) return;
+    sheet = whole_->sheet;
+    explained = whole_->explained;
+    tag = whole_->tag;
+    if (with_groups) groups = whole_->groups;
+}
+
+round_summary visible_round::summary() const {
+    const vote_round& round = *round_;
+    std::uint64_t refused = 0;
+    for (const auto& [why, many] : round.turned_away) refused += many;
+    const bool is_decrypted =
+        round.is_sealed && round.status == item_status::closed && round.to_open > 0 && !round.is_opening();
+    return {round.ballots_told(), round.by_channel(), round.excluded.size(), refused, is_decrypted, round.seen,
+        round.check, round.annulled, round.annulled_options};
+}
+
+bool visible_round::shows_results() const { return sees_results(who_, *item_, *round_); }
+
+visible_tally visible_round::tally(const result_finder& results) const {
+    const std::uint64_t cast = round_->ballots_told();
+    visible_tally tally;
+    tally.ballots = cast;
+    if (!is_participant(who_)) tally.by_channel = round_->by_channel();
+    if (!shows_results()) return tally;
+    const bool frozen = is_frozen(*state_, *item_, *round_);
+    const std::uint64_t at_freeze = frozen ? state_->frozen()->box.cast().ballots : 0;
+    if (frozen) tally.since_freeze = cast - at_freeze;
+    const bool in_batches = sees_batches(*state_, item_->plan, who_);
+    const picture unbatched = frozen && !is_staff(who_) ? picture::frozen : picture::newest;
+    auto shown = results(*item_, *round_, in_batches ? picture::in_steps : unbatched);
+    // A result that was counted a moment ago comes with its own number of ballots. With batches, the number is current.
+    if (shown != nullptr && !in_batches) tally.ballots = shown->ballots;
+    if (frozen && in_batches && who_ == audience::projector) tally.ballots = at_freeze;
+    // Without `batch`, phones get a tally only with each batch, so a countdown sent in between would go stale.
+    if (in_batches && !frozen && (who_ == audience::projector || item_->plan.batch || shown == nullptr))
+        if (const auto next = results(*item_, *round_, picture::next_step); next && next->ballots > cast)
+            tally.needs = next->ballots - cast;
+    if (shown != nullptr) tally.result = visible_result(std::move(shown), who_, true);
+    return tally;
+}
+
+std::optional<visible_result> visible_round::listed_result(const result_finder& results) const {
+    if (!shows_results()) return std::nullopt;
+    auto shown = results(*item_, *round_, is_staff(who_) ? picture::newest : picture::in_steps);
+    if (shown == nullptr) return std::nullopt;
+    // Weighted totals by group help to deduce ballots, and groups that change with each ballot show its voter's group.
+    const bool groups_move = round_->status == item_status::open && state_->plan().rules.group_limit > 1;
+    const bool with_groups = is_staff(who_) || (item_->plan.weighting.weights.empty() && !groups_move);
+    return visible_result(std::move(shown), who_, with_groups);
+}
+
+const std::map<std::string, std::uint32_t, std::less<>>* visible_round::hands() const {
+    return is_staff(who_) ? &round_->hands : nullptr;
+}
+
+std::vector<std::vector<std::string_view>> visible_round::merged_ideas() const {
+    std::vector<std::vector<std::string_view>> all;
+    if (!is_presenter(who_) || !shows_results()) return all;
+    for (const auto& merged : round_->stacks.all()) {
+        std::vector<std::string_view> shown;
+        for (const std::string& term : merged)
+            if (!item_->plan.covered.contains(term)) shown.emplace_back(term);
+        if (shown.size() > 1) all.push_back(std::move(shown));
+    }
+    return all;
+}
+
+std::optional<project_records> visible_round::projects() const {
+    if (!is_staff(who_) || !is_by_tables(item_->plan)) return std::nullopt;
+    return project_records{written_projects(*round_), round_->edits};
+}
+
+}  // namespace sawt::disclosure

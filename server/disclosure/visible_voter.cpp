@@ -1,0 +1,111 @@
+#include "server/disclosure/visible_voter.hpp"
+
+#include "server/disclosure/rules.hpp"
+#include "server/record/state/project_editing.hpp"
+
+namespace sawt::disclosure {
+
+namespace {
+
+sheet_edits edits_of_sheet(const vote_round& round, const std::string& voter) {
+    sheet_edits edits;
+    if (round.edits.empty() || voter.empty()) return edits;
+    const std::string table = voter.substr(voter_of_table("").size());
+    edits.last = last_edit_of_table(round, table);
+    for (const auto& [id, edit] : round.edits)
+        if (table_of_project(id) == table)
+            edits.all.push_back(
+                {static_cast<std::size_t>(id.back() - '1'), edit.corrected, edit.hidden_answers, edit.is_hidden});
+    return edits;
+}
+
+}  // namespace
+
+visible_voter::visible_voter(const visible_workshop& of)
+    : state_(of.state_), sees_history_(sees_own_history(*of.state_, of.who_)) {}
+
+// Null if there is no such vote, or the client may not know what its voter did in it.
+const item_state* visible_voter::own_vote(std::string_view item) const {
+    const item_state* it = sees_history_ ? state_->find(item) : nullptr;
+    return it == nullptr || it->rounds.empty() ? nullptr : it;
+}
+
+std::optional<own_ballot> visible_voter::ballot(
+    std::string_view item, const std::string& voter, const ballot_cast* just_cast) const {
+    const item_state* it = own_vote(item);
+    if (it == nullptr) return std::nullopt;
+    const vote_round& round = it->now();
+    const auto kept = round.by_voter().find(voter);
+    own_ballot own{round.number};
+    own.edits = edits_of_sheet(round, voter);
+    if (!kept) return own.edits.last == 0 ? std::nullopt : std::optional(std::move(own));
+    own.entry = kept->entry;
+    own.leaf = state_->leaf(kept->entry);
+    if (!round.is_sealed) {
+        own.id = kept->id;
+        own.ballot = kept->ballot;
+    } else if (just_cast != nullptr) {
+        // This and decrypted_ballot are the only places where a secret choice goes back to a client in clear.
+        own.id = just_cast->id;
+        own.ballot = just_cast->ballot;
+    }
+    return own;
+}
+
+std::vector<own_entry> visible_voter::entries(std::string_view item, const std::string& voter) const {
+    std::vector<own_entry> all;
+    const item_state* it = own_vote(item);
+    if (it == nullptr) return all;
+    for (const vote_round& round : it->rounds)
+        if (const auto kept = round.by_voter().find(voter))
+            all.push_back({round.number, kept->entry, round.excluded.contains(voter)});
+    return all;
+}
+
+bool visible_voter::has_voted_since(std::string_view item, const std::string& voter, entry_number entry) const {
+    const item_state* it = own_vote(item);
+    const auto kept = it == nullptr ? std::nullopt : it->now().by_voter().find(voter);
+    return kept && kept->entry > entry;
+}
+
+std::vector<visible_question> visible_voter::asked(const std::string& voter) const {
+    std::vector<visible_question> all;
+    if (!sees_history_) return all;
+    for (const entry_number id : state_->questions().asked_by(voter)) {
+        const question& one = *state_->questions().find(id);
+        all.push_back({one.id, one.text, one.state});
+    }
+    return all;
+}
+
+std::vector<entry_number> visible_voter::upvoted(const std::string& voter) const {
+    return sees_history_ ? state_->questions().upvoted_by(voter) : std::vector<entry_number>{};
+}
+
+std::optional<own_card> visible_voter::card(const std::string& participant) const {
+    const voting_card* held = state_->cards().held_by(participant);
+    if (held == nullptr) return std::nullopt;
+    own_card card{held->number, !held->group.empty(), {}};
+    for (const auto& it : state_->items())
+        if (!it->rounds.empty() && it->now().status == item_status::open && is_too_late_for(*it, *held))
+            card.too_late.emplace_back(it->plan.id);
+    return card;
+}
+
+std::optional<entry> visible_voter::decrypted_ballot(
+    const std::string& item, round_number round, const std::string& code) const {
+    const item_state* it = state_->find(item);
+    const vote_round* found = it == nullptr ? nullptr : it->round(round);
+    const auto kept = found == nullptr || !found->is_sealed ? std::nullopt : found->ballots.find(code);
+    if (!kept) return std::nullopt;
+    const std::string id(kept->id);  // "PLACE SALT"
+    return entry{kept->entry, found->closed_at,
+        ballot_opened{item, round, std::stoull(id), code, std::string(kept->ballot), id.substr(id.find(' ') + 1)}};
+}
+
+bool is_too_late_for(const item_state& vote, const voting_card& card) {
+    return !card.earlier_holders.empty() && !vote.rounds.empty() && vote.now().opened != 0 &&
+        !is_by_tables(vote.plan) && card_registry::is_too_late(card, vote.now().opened);
+}
+
+}  // namespace sawt::disclosure

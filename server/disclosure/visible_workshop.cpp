@@ -1,0 +1,171 @@
+#include "server/disclosure/visible_workshop.hpp"
+
+#include "server/disclosure/rules.hpp"
+#include "server/record/results/round_filter.hpp"
+
+#include <algorithm>
+
+namespace sawt::disclosure {
+
+namespace {
+
+// The first slide with a picture after the item on the projector, or null.
+const picture_ref* next_picture(const workshop& state) {
+    bool is_after = state.stage().item.empty();
+    for (const auto& it : state.items()) {
+        if (is_after && it->plan.image) return &*it->plan.image;
+        is_after = is_after || it->plan.id == state.stage().item;
+    }
+    return nullptr;
+}
+
+std::uint64_t count_of_group(const std::map<std::string, std::uint64_t, std::less<>>& counts, const std::string& id) {
+    const auto found = counts.find(id);
+    return found == counts.end() ? 0 : found->second;
+}
+
+// `vote` may be null.
+std::vector<group_turnout> turnout_by_group(const workshop& state, const item_state* vote, const presence& here) {
+    std::vector<group_turnout> all;
+    for (const stakeholder_group& group : state.plan().groups) {
+        group_turnout one{group.id, count_of_group(here.by_group, group.id), state.voters_of(group.id)};
+        if (vote == nullptr) {
+            one.voted = 0;
+        } else if (vote->plan.ballots != secrecy::secret) {
+            one.voted = count_of_group(vote->now().voted, group.id);
+            one.here = *one.voted + count_of_group(here.missing_by_group, group.id);
+        }
+        all.push_back(one);
+    }
+    return all;
+}
+
+void remove_private_details(strategy_plan& plan) {
+    for_each_priority(plan, [](plan_objective& objective) {
+        for (plan_project& project : objective.projects) {
+            for (std::string& name : project.helpers) name.clear();  // their number stays
+            project.original.clear();
+            project.original_cost.reset();
+        }
+    });
+}
+
+}  // namespace
+
+entry_number visible_workshop::last_exported_entry() const { return disclosure::last_exported_entry(*state_); }
+
+workshop_heading visible_workshop::heading() const {
+    const agenda& plan = state_->plan();
+    workshop_heading heading{state_->code(), plan.title, plan.languages, plan.groups, plan.rules, plan.look,
+        plan.sample, !plan.rehearsal_of.empty(), state_->is_archived(), state_->is_locked()};
+    for (const auto& it : state_->items())
+        if (!it->rounds.empty() && std::ranges::find(heading.methods, it->plan.method) == heading.methods.end())
+            heading.methods.emplace_back(it->plan.method);
+    if (who_ == audience::facilitator) heading.rehearsal_of = plan.rehearsal_of;
+    if (is_staff(who_)) heading.paper = &plan.paper;
+    return heading;
+}
+
+projector_state visible_workshop::projector() const {
+    const stage_state& stage = state_->stage();
+    projector_state shown{stage.view, stage.item, stage.round, stage.option, stage.qr, stage.frozen,
+        stage.has_told_plan, state_->questions().mode(), stage.question};
+    if (!is_presenter(who_)) return shown;
+    shown.questions_taken = stage.questions_taken;
+    shown.look = &stage.look;
+    shown.next_picture = next_picture(*state_);
+    return shown;
+}
+
+visible_turnout visible_workshop::turnout(const presence& here) const {
+    const item_state* vote = state_->find(state_->stage().item);
+    if (vote != nullptr && vote->rounds.empty()) vote = nullptr;
+    visible_turnout turnout;
+    turnout.connected = turnout.here = here.connected;
+    turnout.voters = state_->voters();
+    turnout.is_saving = here.saving;
+    turnout.is_locked = state_->is_locked();
+    if (vote != nullptr) {
+        turnout.item = vote->plan.id;
+        turnout.voted = vote->now().ballots_told();
+        // Someone who left without voting is not waited for. Working groups neither come nor go.
+        turnout.here = is_by_tables(vote->plan) ? vote->plan.options.size() : turnout.voted + here.missing;
+    }
+    if (!is_presenter(who_)) return turnout;
+    if (state_->has_cards()) turnout.cards = &state_->cards().totals();
+    turnout.last_ballot_ms = here.last_ballot_ms;
+    if (who_ == audience::projector) turnout.shown_ms = here.shown_ms;
+    if (!is_staff(who_)) return turnout;
+    turnout.details = &here;
+    turnout.groups = turnout_by_group(*state_, vote, here);
+    return turnout;
+}
+
+std::vector<visible_item> visible_workshop::items(item_scope scope) const {
+    std::vector<visible_item> all;
+    all.reserve(state_->items().size());
+    for (const auto& it : state_->items())
+        if (const auto one = view_of(*it); one && (scope == item_scope::all || one->is_current())) all.push_back(*one);
+    return all;
+}
+
+std::optional<visible_item> visible_workshop::view_of(const item_state& it) const {
+    if (!sees_item(who_, it)) return std::nullopt;
+    return visible_item(*state_, it, who_);
+}
+
+std::optional<visible_item> visible_workshop::find(std::string_view item) const {
+    const item_state* it = state_->find(item);
+    return it == nullptr ? std::nullopt : view_of(*it);
+}
+
+std::optional<visible_round> visible_workshop::find(std::string_view item, round_number round) const {
+    const auto it = find(item);
+    return it ? it->round(round) : std::nullopt;
+}
+
+std::vector<visible_round> visible_workshop::current_rounds(item_scope scope) const {
+    std::vector<visible_round> all;
+    for (const visible_item& it : items(scope))
+        for (const visible_round& round : it.current_rounds()) all.push_back(round);
+    return all;
+}
+
+std::vector<visible_question> visible_workshop::public_questions() const {
+    std::vector<visible_question> all;
+    for (const question* one : state_->questions().ranked())
+        all.push_back({one->id, one->text, one->state, one->votes});
+    return all;
+}
+
+std::vector<visible_question> visible_workshop::all_questions() const {
+    std::vector<visible_question> all;
+    if (!is_staff(who_)) return all;
+    for (const question& one : state_->questions().all()) all.push_back({one.id, one.text, one.state, one.votes});
+    return all;
+}
+
+std::optional<std::uint64_t> visible_workshop::pending_questions() const {
+    if (!is_staff(who_)) return std::nullopt;
+    return std::ranges::count(state_->questions().all(), question_state::pending, &question::state);
+}
+
+strategy_plan visible_workshop::plan() const {
+    strategy_plan plan = plan_of(*state_, [this](const item_state& it, const vote_round& round) {
+        const bool is_held_back = !is_staff(who_) && is_frozen(*state_, it, round) && !state_->frozen()->closed;
+        return sees_results(who_, it, round) && !is_held_back;
+    });
+    if (!is_staff(who_)) remove_private_details(plan);
+    return plan;
+}
+
+std::optional<plan_heading> visible_workshop::published_plan() const {
+    if (!state_->stage().has_told_plan) return std::nullopt;
+    utc_seconds held = 0;
+    for (const auto& it : state_->items())
+        for (const vote_round& round : it->rounds)
+            if (round.opened != 0 && (held == 0 || round.opened_at < held)) held = round.opened_at;
+    return plan_heading{state_->plan().paper, held, state_->voters()};
+}
+
+}  // namespace sawt::disclosure
