@@ -1,0 +1,8 @@
+# Two workshops that differ only in a secret must look the same to everyone who may not learn it.
+if(SAWT_SANITIZE MATCHES thread)
+  return()  # that tier has its own tests for threads
+endif()
+
+find_program(NODE node REQUIRED)
+add_test(NAME privacy COMMAND ${NODE} --test --test-reporter=spec ${CMAKE_CURRENT_SOURCE_DIR}/disclosure.test.mjs)
+set_tests_properties(privacy PROPERTIES TIMEOUT 600 ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)

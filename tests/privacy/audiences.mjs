@@ -1,0 +1,103 @@
+// Everything that each audience can ask a workshop for. A probe returns text, changes nothing and may be repeated.
+
+import { IMAGE, ITEMS, tokenOf } from './workshop_day.mjs';
+import { nameOf, routes } from './routes.mjs';
+
+/** @typedef {import('./world.mjs').World} World */
+/** @typedef {{name: string, route?: string, ask: (world: World) => Promise<{status?: number, text: string}>}} Probe */
+
+const VOTER = tokenOf('voter'),
+  TABLET = tokenOf('tablet');
+
+/** Pushed on a timer, so two runs get different ones. A `welcome` has the same content, and that is compared. */
+const TIMED = ['room', 'beat', 'questions', 'plan'];
+/** A client gets the newest of these, and may miss others. */
+const SUPERSEDED = ['tally', 'projects'];
+
+/** What makes a request meaningful, by handler. Other routes get only the common query, and `{}` as their body. */
+const EXAMPLES = {
+  hello: { body: { type: 'hello', role: 'voter', since: 0, questions: true } },
+  cast: { body: { type: 'cast', id: 'probe-cast', item: 'priorities', round: 99, ballot: {} } },
+  post_question: { body: { type: 'upvote', id: 'probe-upvote', question: 1, on: true } },
+  post_roster: { body: { edition: 0, rows: [] } },
+  upload_image: { body: { data: IMAGE.data } },
+  image: { wildcard: IMAGE.hash },
+  whole_round: { each_round: true },
+  download_ballots: { query: 'format=abif' },
+};
+
+/** @param {string} audience @param {World} world @returns {{hello?: object, key?: string, cookie?: string}} */
+function credentialsOf(audience, world) {
+  const voter = { role: 'voter', lang: 'en', questions: true };
+  if (audience === 'public') return {};
+  if (audience === 'voter')
+    return { hello: { ...voter, token: VOTER }, key: VOTER, cookie: `voter=${VOTER}; joined=1` };
+  if (audience === 'tablet')
+    return { hello: { ...voter, token: TABLET, key: world.keys.tablet }, key: `${TABLET}~${world.keys.tablet}` };
+  const role = audience === 'projector' ? 'stage' : audience;
+  return { hello: { role, key: world.keys[role] }, key: world.keys[role] };
+}
+
+export class Audience {
+  /** @type {Map<World, {listener: any, asker: any}>} */
+  #lines = new Map();
+
+  /** @param {string} name @param {boolean} is_compact whether its sockets ask for compact messages */
+  constructor(name, is_compact) {
+    Object.assign(this, { name, is_compact });
+  }
+
+  #hello = (world) => ({ type: 'hello', ...credentialsOf(this.name, world).hello, compact: this.is_compact });
+
+  /** @param {World} world @param {'listener'|'asker'} socket the first only listens, and the second sends the probes */
+  async connect(world, socket) {
+    if (this.name === 'public') return;
+    this.#lines.set(world, { ...this.#lines.get(world), [socket]: await world.connect(this.#hello(world)) });
+  }
+
+  /** @param {World} world @returns {object[]} all that was pushed to it */
+  heard = (world) => this.#lines.get(world)?.listener.heard ?? [];
+
+  /** @param {World} world @param {{type: string}} message */
+  say = (world, message) => world.ask(this.#lines.get(world).asker, message);
+
+  /** @param {World[]} worlds @returns {Probe[]} */
+  socketProbes(worlds) {
+    if (this.name === 'public') return [];
+    const probe = (name, ask) => ({ name, ask: async (world) => ({ text: JSON.stringify(await ask(world)) }) });
+    const newest = (world) =>
+      new Map(
+        this.heard(world)
+          .filter(({ type }) => SUPERSEDED.includes(type))
+          .map((message) => [`${message.type} ${message.item} ${message.round}`, message]),
+      );
+    return [
+      probe('welcome', (world) => this.say(world, { ...this.#hello(world), also: ITEMS })),
+      probe('pushed messages', (world) =>
+        this.heard(world).filter(({ type }) => type !== 'welcome' && ![...TIMED, ...SUPERSEDED].includes(type)),
+      ),
+      probe('pushed tallies', (world) => {
+        const other = newest(worlds[1 - world.index]);
+        return [...newest(world)].filter(([subject, { entry }]) => other.get(subject)?.entry === entry).sort();
+      }),
+    ];
+  }
+
+  /** @param {import('./routes.mjs').Route[]} chosen @param {{item: string, round: number}[]} rounds @returns {Probe[]} */
+  routeProbes(chosen = routes, rounds = []) {
+    return chosen.flatMap((route) => {
+      const { body = {}, query = '', wildcard = 'x', each_round } = EXAMPLES[route.handler] ?? {};
+      const role = this.name === 'projector' ? 'stage' : '';
+      return (each_round ? rounds : [{ item: 'priorities', round: 1 }]).map(({ item, round }) => ({
+        name: nameOf(route) + (each_round ? ` ${item}/${round}` : ''),
+        route: nameOf(route),
+        ask: (world) =>
+          world.http(
+            route.method,
+            `${route.path.replace('*', wildcard)}?item=${item}&round=${round}&role=${role}&entry=2&from=1&lang=en&${query}`,
+            { ...credentialsOf(this.name, world), body: route.method === 'POST' ? body : undefined },
+          ),
+      }));
+    });
+  }
+}

@@ -1,0 +1,93 @@
+// The disclosure policy as a property of the whole program. Two workshops get the same random day and differ only in secrets.
+// Whoever must not learn them gets the same from both, on sockets and on every route, apart from hashes, nonces and times.
+
+import assert from 'node:assert/strict';
+import { cpSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, before, describe, test } from 'node:test';
+
+import { Server } from '../browser/room/server.mjs';
+import { chances } from '../kill/chance.mjs';
+import { mustSucceed, nameOf, parseRoutes, routes } from './routes.mjs';
+import { Twins } from './twins.mjs';
+import { agendaOf, WorkshopDay } from './workshop_day.mjs';
+import { World } from './world.mjs';
+
+const seed = Number(process.env.SAWT_SEED ?? 1);
+const ROOM = ['public', 'voter', 'tablet', 'projector'];
+
+const is_full = process.env.SAWT_FULL === '1';
+
+/**
+ * The facilitator can get all that the others can. Unless the run is full, a case has only the `parts` of the day that concern it.
+ * @type {{secrets: import('./workshop_day.mjs').Secret[], audiences: string[], parts?: string[], has_cards?: boolean}[]}
+ */
+const CASES = [
+  {
+    secrets: ['unrevealed ballots', 'secret ballots', 'pending questions', 'hidden answers', 'speaker notes', 'names'],
+    audiences: ROOM,
+    has_cards: seed % 2 === 0,
+  },
+  { secrets: ['card on a phone'], audiences: ['facilitator'], parts: [], has_cards: true },
+  { secrets: ['card on the tablet'], audiences: ['facilitator'], parts: ['questions'], has_cards: true },
+  { secrets: ['name behind a ballot'], audiences: ['facilitator'], parts: ['priorities'] },
+  { secrets: ['secret ballots'], audiences: ['organiser', 'facilitator'], parts: ['election'] },
+  { secrets: ['unrevealed projects'], audiences: ['public', 'voter', 'tablet'], parts: ['projects'] },
+];
+
+const servers = [],
+  workshops = [],
+  succeeded = new Set();
+
+// The second server gets a copy of the first one's data, so that codes, keys and cards are the same in both.
+before(async () => {
+  const options = ['--public-url', 'http://vote.example.org', '--messages-per-10s', '100000', '--phone-tallies', '10'];
+  servers.push(...(await Promise.all([0, 1].map(() => Server.start(null, options)))));
+  const admin = new World(0, servers[0].port, { code: '', keys: {} });
+  for (const { has_cards = false } of CASES) {
+    const made = await admin.http('POST', '/api/workshops', {
+      key: servers[0].ready.admin_key,
+      body: agendaOf(has_cards),
+    });
+    assert.equal(made.status, 201, made.text);
+    workshops.push(JSON.parse(made.text));
+  }
+  await Promise.all(servers.map((server) => server.kill()));
+  const [original, copy] = servers.map(({ folder }) => join(folder, 'data'));
+  rmSync(copy, { recursive: true });
+  cpSync(original, copy, { recursive: true });
+  await Promise.all(servers.map((server) => server.restart()));
+});
+after(() => Promise.all(servers.map((server) => server.stop())));
+
+describe(`with SAWT_SEED=${seed}, two workshops look the same although they differ in`, { concurrency: true }, () => {
+  for (const [index, { secrets, audiences, parts, has_cards = false }] of CASES.entries())
+    test(secrets.join(', '), async (t) => {
+      const random = chances(seed * 100 + index),
+        worlds = servers.map(({ port }, at) => new World(at, port, structuredClone(workshops[index]))),
+        twins = new Twins(worlds, audiences, random.in(0.5));
+      t.after(() => worlds.forEach((world) => world.close()));
+      await new WorkshopDay(twins, secrets, has_cards, random).run(is_full ? undefined : parts);
+      try {
+        await twins.finish();
+      } finally {
+        twins.succeeded.forEach((route) => succeeded.add(route));
+      }
+    });
+});
+
+describe('the route table', () => {
+  test('has no route that was only refused', () => {
+    const refused = routes.filter((route) => mustSucceed(route) && !succeeded.has(nameOf(route))).map(nameOf);
+    assert.deepEqual(refused, [], 'give these a request that succeeds, in EXAMPLES of audiences.mjs');
+  });
+
+  test('cannot have a row that the test overlooks', () => {
+    const table = (row) => `api::route_table() {\n  {get, "/a", anyone, &api::a},\n  ${row}\n}`;
+    assert.equal(
+      parseRoutes(table('{post, workshop + "new", voter, &api::b},'), ['log'])[1].path,
+      '/api/workshops/CODE/new',
+    );
+    assert.throws(() => parseRoutes(table('{get, computed_path, anyone, &api::b},'), ['log']), /unknown form/);
+  });
+});
