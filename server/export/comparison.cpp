@@ -9,13 +9,13 @@
 namespace sawt::exporting {
 
 std::string comparison_json(const workshop& of) {
+    const core::visible_workshop visible(of, disclosure::audience::organiser);
     nlohmann::json all{{"entries", of.last()}, {"created", of.created_at()}, {"voters", of.voters()},
-        {"workshop", core::workshop_view(of, core::role::organiser)}, {"tallies", nlohmann::json::array()},
-        {"plan", to_json(plan_of(of), false)}};
-    for (const auto& it : of.items())
-        for (const vote_round& round : it->rounds)
-            all["tallies"].push_back(nlohmann::json::parse(core::tally_view(
-                of, *it, round, core::role::organiser, core::counting_at_once(of), core::extent::document)));
+        {"workshop", core::workshop_view(visible)}, {"tallies", nlohmann::json::array()},
+        {"plan", to_json(visible.plan(), false)}};
+    for (const core::visible_round& round : visible.current_rounds(core::item_scope::all))
+        all["tallies"].push_back(
+            nlohmann::json::parse(core::tally_view(round, disclosure::counting_at_once(of), core::extent::document)));
     return all.dump();
 }
 
