@@ -25,7 +25,8 @@ inline void print_log(unsigned long seed, const world& of) {
         if (state.apply(what, one.at.leaf).refused) refused.push_back(what.number);
         log.append(line).append("\n");
     }
-    const auto results = nlohmann::json::parse(core::results_view(state, true, core::counting_at_once(state)));
+    const auto results = nlohmann::json::parse(
+        core::results_view({state, disclosure::audience::organiser}, disclosure::counting_at_once(state)));
     std::cout << nlohmann::json{{"seed", seed}, {"log", log}, {"refused", refused}, {"results", results}} << "\n";
 }
 
