@@ -367,6 +367,7 @@ export class WorkshopDay {
       if (state !== 'pending') await this.#must({ do: 'moderate', question: entry, state });
     }
     for (const question of this.#questions) await this.#try({ do: 'show', view: 'questions', question });
+    await this.#must({ do: 'show', item: 'slide' }); // so that the vote is a past item
     await this.#pry('priorities', 1);
     await this.twins.glance();
   }
