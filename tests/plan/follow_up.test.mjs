@@ -55,7 +55,8 @@ test('page, report, Word file and command line give the plan as adopted, without
     current = await planPage('en'),
     [, link] = current.match(/class="other-version"><a href="([^"]*)"/),
     adopted = await day.running.get(`/plan/${code}${link.replaceAll('&amp;', '&')}`),
-    exported = (...words) => ran(['export', code, '--data', folder, '--lang', 'en', '--as', 'adopted', ...words]);
+    exported = (...words) =>
+      ran(['export', code, '--data', join(folder, 'data'), '--lang', 'en', '--as', 'adopted', ...words]);
   assert.match(adopted, /<a href="\?lang=en">Show the plan with its progress/);
   assert.equal(await planPage('en'), current);
   for (const text of [
