@@ -195,6 +195,22 @@ TEST_CASE("a question on which nobody voted is still open, and an annulled prior
     CHECK(w.told()["objectives"].back()["projects"][0]["void"] == true);
 }
 
+TEST_CASE("a table that writes nothing in a second round keeps its projects of the first") {
+    afternoon w;
+    w.votes_on_priorities();
+    w.sits_at_tables();
+    w.writes("1", {{{"what", "Quotes"}}});
+    w.writes("3", {{{"what", "Evening courses"}}});
+    for (const deed step : {deed::close, deed::round, deed::open}) w.acts(step, "tables");
+    w.writes("1", {{{"what", "A testing machine"}}});
+    w.acts(deed::close, "tables");
+    const json objectives = w.told()["objectives"];
+    REQUIRE(objectives[0]["projects"].size() == 1);
+    CHECK(objectives[0]["projects"][0]["what"] == "A testing machine");
+    REQUIRE(objectives[1]["projects"].size() == 1);
+    CHECK(objectives[1]["projects"][0]["what"] == "Evening courses");
+}
+
 TEST_CASE("the wall shows one project, or the plan, and then everybody may read it") {
     afternoon w;
     w.votes_on_priorities();

@@ -260,4 +260,82 @@ TEST_CASE("a wording that changes after the first ballot is kept with how many h
     CHECK(asked.it().amended.front().ballots == 3);
 }
 
+namespace {
+
+// "a" is adopted, and "b", "c" and "d" are tied for the other places.
+struct tied_vote : vote {
+    explicit tied_vote(int seats) : vote("approval", {{"seats", seats}}, 5) {
+        cast(1, R"({"approve":["a","b","c","d"]})").cast(1, R"({"approve":["a"]})");
+    }
+
+    // The reason if it is refused, else "".
+    std::string choose(std::vector<std::string> options) {
+        act command;
+        command.what = deed::tiebreak;
+        command.item = "q";
+        command.texts = std::move(options);
+        const applied did = w.does(command);
+        return did.refused ? did.refused->problem : "";
+    }
+};
+
+}  // namespace
+
+TEST_CASE("a tie-break adopts the chosen option, and can be changed and withdrawn") {
+    tied_vote tie(2);
+    const json undecided = tie.closed();
+    const std::string check = tie.it().now().check;
+    REQUIRE(tie.choose({"c"}).empty());
+    CHECK(tie.now() == json::parse(R"({"is":"adopted","options":["a","c"],
+        "tie_break":{"options":["c"],"among":["b","c","d"],"places":1}})"));
+    REQUIRE(tie.choose({"d"}).empty());
+    CHECK(tie.now()["options"] == json::array({"a", "d"}));
+    CHECK(tie.it().now().check == check);
+    REQUIRE(tie.choose({}).empty());
+    CHECK(tie.now() == undecided);
+}
+
+TEST_CASE("a tie-break names only tied options of a closed round, and no more than there are places") {
+    tied_vote tie(2);
+    CHECK(tie.choose({"b"}) == "close the vote before you break a tie");
+    const json undecided = tie.closed();
+    CHECK(tie.choose({"b", "c"}) == "options must name at most 1 of the tied options");
+    for (const std::vector<std::string>& wrong : {std::vector<std::string>{"a"}, {"e"}, {"x"}, {}})
+        CHECK_FALSE(tie.choose(wrong).empty());
+    CHECK(tie.now() == undecided);
+
+    tied_vote clear(1);
+    clear.closed();
+    CHECK(clear.choose({"b"}) == "the round has no tie for the last place");
+}
+
+TEST_CASE("a tie-break for fewer places leaves the others tied, and reopening the round clears it") {
+    tied_vote tie(3);
+    const json undecided = tie.closed();
+    CHECK_FALSE(tie.choose({"b", "b"}).empty());
+    REQUIRE(tie.choose({"b"}).empty());
+    CHECK(tie.now()["is"] == "tied");
+    CHECK(tie.now()["open"] == json::array({"c", "d"}));
+    CHECK(tie.now()["places"] == 1);
+    tie.w.acts(deed::open, "q");
+    CHECK(tie.closed() == undecided);
+}
+
+TEST_CASE("a tie-break can fill an annulled option's place, and nobody moves up if its own choice is annulled") {
+    tied_vote tie(2);
+    tie.closed();
+    REQUIRE(tie.choose({"b"}).empty());
+    tie.w.annuls("q", "sample", "b");
+    CHECK(tie.now()["options"] == json::array({"a"}));
+    CHECK(tie.now()["open"] == json::array({"c", "d"}));
+
+    tied_vote vacated(2);
+    vacated.closed();
+    vacated.w.annuls("q", "sample", "a");
+    REQUIRE(vacated.choose({"b", "d"}).empty());
+    CHECK(vacated.now()["is"] == "adopted");
+    CHECK(vacated.now()["options"] == json::array({"b", "d"}));
+    CHECK_FALSE(vacated.now().contains("open"));
+}
+
 }  // namespace sawt::tests
