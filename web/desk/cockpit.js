@@ -229,6 +229,8 @@ function listenToKeys(desk) {
     // The next key opens the merge dialog, so it must also lead out of it. In a search, Space is typed.
     const is_next = event.key === 'PageDown' || (event.key === ' ' && !isTyping(target));
     const leaves = is_next && desk.sorting.is_open;
+    // A Space that is still held down must not press a button of the dialog that it has opened.
+    if (event.repeat && is_next) event.preventDefault();
     if (isBusy() && !leaves) return;
     const command = commandOf(event, {
       direction: desk.i18n.dir === 'rtl' ? 'rtl' : 'ltr',

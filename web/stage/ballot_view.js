@@ -80,7 +80,6 @@ export function createBallotView(wall) {
       turnout.update(scene, state, came);
       setAttr(root, 'data-status', scene.status);
       setAttr(list, 'data-pictures', hasPictures(options));
-      const said = standing.textContent;
       const pending = scene.item ? pendingText(i18n, state, scene.item, scene.tally) : '';
       setText(
         standing,
@@ -92,7 +91,7 @@ export function createBallotView(wall) {
       setShown(check, scene.check !== null);
       setText(check_label, i18n.t('check'));
       setText(check_code, scene.check ?? '');
-      if (!refit && said === standing.textContent) return draw(options);
+      if (!refit) return draw(options);
       firstThatFits(
         hasPictures(options) ? tilesFor(options.length) : candidatesFor(options.length),
         ({ per, size, columns, dense, compact }) => {

@@ -55,9 +55,14 @@ export function createWall(wall, places) {
   let part = /** @type {ViewPart|null} */ (null);
   let part_of = '',
     fitted = /** @type {unknown[]} */ ([]),
+    fitted_sizes = '',
     refits = 0;
   /** @type {import('./latch.js').Held} */
   let held = { held: null, since: 0 };
+
+  /** Of the view's heading, content and footer. */
+  const sizesOfParts = () =>
+    [...(part?.root.children ?? [])].map((child) => `${child.clientWidth}x${child.clientHeight}`).join();
 
   /** @param {Scene} scene */
   function mount(scene) {
@@ -118,6 +123,9 @@ export function createWall(wall, places) {
     const refit = fresh || fit_for.some((each, index) => each !== fitted[index]);
     fitted = fit_for;
     part?.update(scene, state, refit, held.since);
+    // A counter or a line that appears takes room from the content, whatever the view.
+    if (!refit && sizesOfParts() !== fitted_sizes) part?.update(scene, state, true, held.since);
+    fitted_sizes = sizesOfParts();
     say(announcer.offer(sentenceOf(scene, state.room, i18n), performance.now(), !!scene.question));
   }
 

@@ -7,6 +7,7 @@ import { until } from '../engines/until.mjs';
 import { Desk, Phone, Stage } from '../room/people.mjs';
 import { readPage, whenDrawn } from './page_probes.mjs';
 
+/** `changing` is left out of comparisons. `unsaved` is something that a person has opened, which a fresh page does not have. */
 const SCREENS = {
   projector: {
     route: 'stage',
@@ -30,6 +31,7 @@ const SCREENS = {
     Person: Phone,
     sizes: ['390x844', '320x568', '768x1024'],
     ready: 'body[data-link="socket"] main [data-view]',
+    unsaved: '[data-view="questions"] #question',
     changing: '[data-time]',
   },
 };

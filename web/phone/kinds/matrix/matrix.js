@@ -136,7 +136,7 @@ function createMap(i18n) {
     dots = svg('g');
   const picture = svg(
     'svg',
-    { class: 'matrix-map', viewBox: '-6 -6 112 112', 'aria-hidden': 'true' },
+    { class: 'matrix-map', viewBox: '-15 -15 130 130', 'aria-hidden': 'true' },
     svg('rect', { width: 100, height: 100, rx: 4 }),
     cross,
     dots,
@@ -164,10 +164,17 @@ function createMap(i18n) {
         (node, { option, number }) => {
           const marks = ballot.scores?.[option.id],
             along_x = share(x, marks[x.id]);
+          const alike = placed.filter((other) =>
+            [x, y].every(({ id }) => ballot.scores?.[other.option.id][id] === marks[id]),
+          );
+          const [dx, dy] = offsetAmong(
+            alike.length,
+            alike.findIndex((other) => other.option === option),
+          );
           setAttr(
             node,
             'transform',
-            `translate(${i18n.dir === 'rtl' ? 100 - along_x : along_x} ${100 - share(y, marks[y.id])})`,
+            `translate(${dx + (i18n.dir === 'rtl' ? 100 - along_x : along_x)} ${dy + 100 - share(y, marks[y.id])})`,
           );
           setAttr(node, 'data-now', rows[at].option.id === option.id);
           setText(/** @type {Element} */ (node.lastElementChild), i18n.number(number));
@@ -175,6 +182,13 @@ function createMap(i18n) {
       );
     },
   };
+}
+
+/** Options with the same place form a ring around it, so that none hides another. @param {number} count @param {number} index */
+function offsetAmong(count, index) {
+  const radius = count > 1 ? Math.min(9, 6 / Math.sin(Math.PI / count)) : 0,
+    angle = (2 * Math.PI * index) / count;
+  return [radius * Math.cos(angle), radius * Math.sin(angle)];
 }
 
 export const kindOf = () => matrix;
