@@ -26,7 +26,7 @@ const jobs = Number(process.env.SAWT_JOBS) || Math.ceil(1.5 * availableParalleli
 
 /** These start first, longest first, so that the run does not end with one long file. */
 const slowest =
-  'voting deck_import presenting programme first_run start_page pages networks kinds letters pictures ideas day look'.split(
+  'whole_workshop voting deck_import presenting programme first_run start_page pages networks kinds letters pictures ideas day look'.split(
     ' ',
   );
 

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
-import { test } from 'node:test';
+import { describe, test } from 'node:test';
 
 import { top } from './engines/packages.mjs';
 import { isFull } from './room/sampling.mjs';
@@ -16,7 +16,7 @@ import { prepare } from './whole_workshop/prepare.mjs';
 import { CYCLE, allPairs, describeScenario, pairsIn, randomOf, scenarioOf } from './whole_workshop/scenario.mjs';
 import { Workshop } from './whole_workshop/workshop.mjs';
 
-const SAMPLE = 5;
+const SAMPLE = 6;
 const range = (from, count) => Array.from({ length: count }, (_, at) => from + at);
 
 /** Each commit takes the next seeds, so a few commits in a row cover every pair of settings. */
@@ -55,25 +55,28 @@ test('every field of an agenda is used by some seed', async () => {
 inEachEngine(
   'a whole workshop',
   (place) => {
-    for (const seed of seeds())
-      test(`seed ${seed}: ${describeScenario(scenarioOf(seed))}`, async (t) => {
-        const workshop = new Workshop(seed),
-          { address, wifi } = workshop.scenario;
-        rmSync(workshop.folder, { recursive: true, force: true });
-        atEnd(t, () => workshop.leave());
-        const network = wifi ? ['--wifi-name', 'Chamber-Hall-5G', '--wifi-password', 'sample-2031-pass'] : [];
-        workshop.running = await server(t, null, ['--public-url', `http://${address}`, ...network]);
-        try {
-          const organiser = await place.context(t, { still: true });
-          await prepare(workshop, organiser);
-          await runDay(workshop, (look) => place.context(t, { still: true, ...look }));
-          await followUp(workshop, organiser);
-        } catch (error) {
-          workshop.faults.add('progress', error.stack);
-          await workshop.screens.photographAll();
-        }
-        if (workshop.faults.size > 0) assert.fail(`SAWT_WORKSHOPS=${seed} repeats this.\n${workshop.faults}`);
-      });
+    // A workshop spends about half of its time waiting.
+    describe('by seed', { concurrency: Number(process.env.SAWT_JOBS) || 2 }, () => {
+      for (const seed of seeds())
+        test(`seed ${seed}: ${describeScenario(scenarioOf(seed))}`, async (t) => {
+          const workshop = new Workshop(seed),
+            { address, wifi } = workshop.scenario;
+          rmSync(workshop.folder, { recursive: true, force: true });
+          atEnd(t, () => workshop.leave());
+          const network = wifi ? ['--wifi-name', 'Chamber-Hall-5G', '--wifi-password', 'sample-2031-pass'] : [];
+          workshop.running = await server(t, null, ['--public-url', `http://${address}`, ...network]);
+          try {
+            const organiser = await place.context(t, { still: true });
+            await prepare(workshop, organiser);
+            await runDay(workshop, (look) => place.context(t, { still: true, ...look }));
+            await followUp(workshop, organiser);
+          } catch (error) {
+            workshop.faults.add('progress', error.stack);
+            await workshop.screens.photographAll();
+          }
+          if (workshop.faults.size > 0) assert.fail(`SAWT_WORKSHOPS=${seed} repeats this.\n${workshop.faults}`);
+        });
+    });
   },
   ['chromium'],
   { only_lan: true },

@@ -4,7 +4,7 @@
 import { dateText } from '../shared/answers.js';
 import { el, keyed, setAttr, setClass, setShown, setText, setVar, setWords } from '../shared/dom.js';
 import { createLogos } from '../shared/logos.js';
-import { showsAsAdopted } from '../shared/project_progress.js';
+import { localDay, showsAsAdopted } from '../shared/project_progress.js';
 import { showSampleLabel } from '../shared/sample_label.js';
 import { dealtOn } from './cards_fit.js';
 import { unit } from './fit.js';
@@ -223,7 +223,7 @@ export function createPlanView({ i18n, pager, plan, now }) {
       if (!workshop || !current) return;
       const omits_progress = current.tracked === true && showsAsAdopted(state.stage),
         told = omits_progress ? asAdopted(current) : current;
-      const today = new Date(now()).toISOString().slice(0, 10), // a project becomes overdue at midnight
+      const today = localDay(now()), // a project becomes overdue at midnight
         content = JSON.stringify([told, i18n.lang, i18n.digits, today]),
         changed = content !== drawn;
       drawn = content;

@@ -91,7 +91,9 @@ html[dir=rtl] .progress{transform:scaleX(-1)}
 .strategy-part ul{padding-inline-start:20px}
 .strategy-part li{margin-block-start:4px}
 .w5{width:5%}.w8{width:8%}.w10{width:10%}.w11{width:11%}.w12{width:12%}.w13{width:13%}.w14{width:14%}.w15{width:15%}.w18{width:18%}.w19{width:19%}.w27{width:27%}.w42{width:42%}
-@media(max-width:640px){main{padding:16px 14px}.strategy,.strategy tbody,.strategy tr,.strategy td,.strategy tbody th{display:block;width:auto}.strategy thead{display:none}.strategy tr{padding-block:10px;border-block-end:1px solid var(--strong)}.strategy td,.strategy tbody th{border:0;padding:2px 0}.strategy td:not(:first-child)[data-head]::before{content:attr(data-head) var(--colon);color:var(--soft)}}
+@media screen and (min-width:1200px){main:has(.strategy){max-width:1180px}}
+@media(max-width:640px){main{padding:16px 14px}}
+@media screen and (max-width:1199px),(max-width:640px){.strategy,.strategy tbody,.strategy tr,.strategy td,.strategy tbody th{display:block;width:auto}.strategy thead{display:none}.strategy tr{padding-block:10px;border-block-end:1px solid var(--strong)}.strategy td,.strategy tbody th{border:0;padding:2px 0}.strategy td:not(:first-child)[data-head]::before{content:attr(data-head) var(--colon);color:var(--soft)}}
 .result+h3{margin-block-start:10px}
 .terms{margin-block-start:8px;line-height:1.8}
 .by-name{margin-block-start:4px;font-size:12.5px}

@@ -175,7 +175,7 @@ async function leadWithSpace(workshop, key, mistakes) {
 
 /** Everyone answers every question, and the facilitator then shows the results. @param {Workshop} workshop @param {NextKey} key */
 async function runSurvey(workshop, key, mistakes) {
-  const { desk, phone, screens, remote } = workshop;
+  const { desk, phone, screens } = workshop;
   await key.press();
   await screens.look('starting the survey');
   await savesDialog(desk, 'survey-start-sure');
@@ -187,8 +187,7 @@ async function runSurvey(workshop, key, mistakes) {
   await savesDialog(desk, 'survey-end-sure');
   await screens.look('the survey has ended', { console: 0.5, phone: 0.5 });
   for (const item of workshop.model.ballots.keys()) {
-    await remote.act('reveal', { item });
-    await remote.act('show', { item });
+    for (const command of ['reveal', 'show']) await workshop.remote.act(command, { item });
     await desk.selects(item);
     await lookAtResult(workshop, item, mistakes);
   }

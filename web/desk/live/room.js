@@ -92,7 +92,7 @@ export function createRoom(desk) {
     setShown(cards, room.cards !== undefined);
     const secret = secrecyOf(vote) === 'secret';
     setShown(unrecorded, secret);
-    drawGroups(secret || isByTables(vote) ? null : vote); // how many are there of each group is all that is known then
+    drawGroups(secret || isByTables(vote) || vote?.status === 'waiting' ? null : vote); // how many are there of each group is all that is known then
     drawFacts(vote !== null);
     door.update();
     setText(alone, state.join?.alone ? i18n.t('alone') : '');

@@ -3,6 +3,7 @@
 
 import { el, keyed, setAttr, setShown, setText, svg } from '../../shared/dom.js';
 import { toNumber } from '../../shared/numbers.js';
+import { apartOnSquare } from '../../shared/scatter.js';
 import { adoptedBy } from '../../shared/sheet.js';
 import { createRowFigure } from './rows.js';
 
@@ -42,17 +43,17 @@ export function createPlane(i18n) {
       const placed = (item.options ?? [])
         .map(({ id }, i) => ({ id, number: i + 1, at: stats[id] ?? {} }))
         .filter(({ at }) => [x, y].every((axis) => (at[axis.id] ?? null) !== null));
+      const places = apartOnSquare(
+        placed.map(({ at }) => ({ x: across(share(x, at[x.id])), y: 100 - share(y, at[y.id]) })),
+        5.5,
+      );
       keyed(
         dots,
         placed,
         ({ id }) => id,
         () => svg('g', null, svg('circle', { r: 5.5 }), svg('text', { dy: '0.36em' })),
-        (node, { id, number, at }) => {
-          setAttr(
-            node,
-            'transform',
-            `translate(${across(share(x, at[x.id])).toFixed(2)} ${(100 - share(y, at[y.id])).toFixed(2)})`,
-          );
+        (node, { id, number }, index) => {
+          setAttr(node, 'transform', places[index]);
           setAttr(node, 'data-lead', adopted.has(id));
           setText(/** @type {Element} */ (node.lastElementChild), i18n.number(number));
         },

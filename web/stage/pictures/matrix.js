@@ -7,7 +7,7 @@ import { fitRows } from '../rows_fit.js';
 import { pagesOf } from '../scale.js';
 import { axisName } from './marks.js';
 import { createRows } from './rows.js';
-import { apart } from './scatter.js';
+import { apart } from '../../shared/scatter.js';
 
 /** @typedef {import('./told.js').Told} Told */
 /** @typedef {import('../../shared/wire.js').Axis} Axis */

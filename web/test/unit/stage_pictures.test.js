@@ -10,7 +10,7 @@ import { concordOf } from '../../stage/pictures/marks.js';
 import { cutOf, pointsOf } from '../../stage/pictures/matrix.js';
 import { boxOf } from '../../stage/pictures/ranges.js';
 import { folded } from '../../stage/pictures/rounds.js';
-import { apart } from '../../stage/pictures/scatter.js';
+import { apart } from '../../shared/scatter.js';
 import { classesOf, partsOf } from '../../stage/pictures/spread.js';
 import { stacksOf } from '../../shared/stacks.js';
 import { wordsOf } from '../../stage/pictures/word_cloud.js';

@@ -2,6 +2,7 @@
 // dots show where my options lie so far.
 
 import { el, keyed, setAttr, setShown, setText, setWords, svg } from '../../../shared/dom.js';
+import { apartOnSquare } from '../../../shared/scatter.js';
 import { shownOptions } from '../../order.js';
 import { badgeElement, linesOf, showText, textElements } from '../../paper.js';
 import { cellsOf, createScale } from '../scale.js';
@@ -136,7 +137,7 @@ function createMap(i18n) {
     dots = svg('g');
   const picture = svg(
     'svg',
-    { class: 'matrix-map', viewBox: '-15 -15 130 130', 'aria-hidden': 'true' },
+    { class: 'matrix-map', viewBox: '-6 -6 112 112', 'aria-hidden': 'true' },
     svg('rect', { width: 100, height: 100, rx: 4 }),
     cross,
     dots,
@@ -156,39 +157,25 @@ function createMap(i18n) {
       setText(along, `${nameOf(i18n, x).text} ${i18n.dir === 'rtl' ? '←' : '→'}`);
       const share = (/** @type {Axis} */ axis, /** @type {number} */ value) =>
         (100 * (value - axis.min)) / (axis.max - axis.min || 1);
+      const points = placed.map(({ option }) => {
+        const marks = ballot.scores?.[option.id],
+          along_x = share(x, marks[x.id]);
+        return { x: i18n.dir === 'rtl' ? 100 - along_x : along_x, y: 100 - share(y, marks[y.id]) };
+      });
+      const places = apartOnSquare(points, 6);
       keyed(
         dots,
         placed,
         ({ option }) => option.id,
         () => svg('g', null, svg('circle', { r: 6 }), svg('text', { dy: '0.36em' })),
-        (node, { option, number }) => {
-          const marks = ballot.scores?.[option.id],
-            along_x = share(x, marks[x.id]);
-          const alike = placed.filter((other) =>
-            [x, y].every(({ id }) => ballot.scores?.[other.option.id][id] === marks[id]),
-          );
-          const [dx, dy] = offsetAmong(
-            alike.length,
-            alike.findIndex((other) => other.option === option),
-          );
-          setAttr(
-            node,
-            'transform',
-            `translate(${dx + (i18n.dir === 'rtl' ? 100 - along_x : along_x)} ${dy + 100 - share(y, marks[y.id])})`,
-          );
+        (node, { option, number }, index) => {
+          setAttr(node, 'transform', places[index]);
           setAttr(node, 'data-now', rows[at].option.id === option.id);
           setText(/** @type {Element} */ (node.lastElementChild), i18n.number(number));
         },
       );
     },
   };
-}
-
-/** Options with the same place form a ring around it, so that none hides another. @param {number} count @param {number} index */
-function offsetAmong(count, index) {
-  const radius = count > 1 ? Math.min(9, 6 / Math.sin(Math.PI / count)) : 0,
-    angle = (2 * Math.PI * index) / count;
-  return [radius * Math.cos(angle), radius * Math.sin(angle)];
 }
 
 export const kindOf = () => matrix;

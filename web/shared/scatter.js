@@ -30,3 +30,11 @@ export function apart(points, box, radius) {
   }
   return drawn;
 }
+
+/** The same on a square from 0 to 100, whose edges a point may lie on, as SVG transforms. @param {readonly Point[]} points @param {number} radius */
+export const apartOnSquare = (points, radius) =>
+  apart(
+    points.map(({ x, y }) => ({ x: x + radius, y: y + radius })),
+    { width: 100 + 2 * radius, height: 100 + 2 * radius },
+    radius,
+  ).map(({ x, y }) => `translate(${(x - radius).toFixed(2)} ${(y - radius).toFixed(2)})`);
