@@ -168,10 +168,10 @@ void counts::cut_anew() {
 void counts::forget(const std::string& item) {
     for (auto& [key, of] : known_) {
         if (key.item != item) continue;
-        known fresh;
-        fresh.is_outdated = of.asked.has_value();
-        fresh.asked = std::move(of.asked);
-        of = std::move(fresh);
+        const std::optional<moment> asked = of.asked;
+        of = known{};
+        of.is_outdated = asked.has_value();
+        of.asked = asked;
     }
 }
 

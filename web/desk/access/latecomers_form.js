@@ -32,23 +32,29 @@ export async function openLatecomersForm(desk, item) {
   const { dialog, close } = openDialog(i18n, {
     name: 'late',
     title: i18n.t('late_title', { n: round }),
-    foot: wrong,
     body: [
       is_barred ? null : el('p', { class: 'soft' }, i18n.t('late_text')),
       known.length === 0
         ? el('p', null, i18n.t(is_barred ? 'late_cards' : 'late_none'))
         : el('div', { class: 'field' }, el('label', { for: choice.id }, i18n.t('late_from')), choice),
       known.length === 0 ? null : el('label', { class: 'check' }, lock, el('span', null, i18n.t('late_lock'))),
+      wrong,
     ],
     answers: [
       { act: 'cancel', label: i18n.t('cancel') },
       { act: 'late-back', label: i18n.t('late_back'), run: () => send(undefined) },
+      {
+        act: 'late-lock',
+        label: i18n.t('late_only_lock'),
+        run: () => void desk.perform({ do: 'lock', since: Number(choice.value) }),
+      },
       { act: 'late-sure', label: i18n.t('late_sure'), tone: 'danger', run: () => send(Number(choice.value)) },
     ],
   });
   const button = (/** @type {string} */ act) =>
     /** @type {HTMLElement} */ (dialog.querySelector(`[data-act="${act}"]`));
   setShown(button('late-back'), without);
+  setShown(button('late-lock'), false);
   setShown(button('late-sure'), known.length > 0);
 
   /** @param {Moment} moment */
@@ -66,7 +72,11 @@ export async function openLatecomersForm(desk, item) {
   /** @param {number | undefined} since */
   async function ask(since) {
     const answer = await desk.ask({ do: 'exclude', item: item.id, round, ...(since === undefined ? {} : { since }) });
-    if (!answer.done) return setText(wrong, answer.text ?? i18n.t('no_answer'));
+    if (!answer.done) {
+      // If their votes cannot be excluded, they can still be kept out of the next round.
+      setShown(button('late-lock'), since !== undefined);
+      return setText(wrong, answer.text ?? i18n.t('no_answer'));
+    }
     close();
     if (since !== undefined && lock.checked) desk.perform({ do: 'lock', since });
   }
