@@ -44,7 +44,8 @@ std::optional<refusal> check_command(const workshop& state, const act& command) 
     if (round == nullptr || round->status != item_status::closed || command.without.empty())
         return std::nullopt;  // the state machine refuses these
     const auto has_other_cut_off = [&](const vote_round& one) { return one.since != 0 && one.since != *command.since; };
-    if (std::ranges::any_of(it->rounds, has_other_cut_off)) return refusal{reason::bad_act, "exclude-again", {}};
+    if (std::any_of(it->rounds.begin(), it->rounds.end(), has_other_cut_off))
+        return refusal{reason::bad_act, "exclude-again", {}};
     const std::uint64_t least = state.plan().rules.group_limit;
     if (command.without.size() < least || round->ballots.size() < command.without.size() + least)
         return refusal{reason::bad_act, "exclude-too-few", {}};

@@ -59,7 +59,7 @@ workshop_heading visible_workshop::heading() const {
     workshop_heading heading{state_->code(), plan.title, plan.languages, plan.groups, plan.rules, plan.look,
         plan.sample, !plan.rehearsal_of.empty(), state_->is_archived(), state_->is_locked()};
     for (const auto& it : state_->items())
-        if (!it->rounds.empty() && std::ranges::find(heading.methods, it->plan.method) == heading.methods.end())
+        if (!it->rounds.empty() && std::count(heading.methods.begin(), heading.methods.end(), it->plan.method) == 0)
             heading.methods.emplace_back(it->plan.method);
     if (who_ == audience::facilitator) heading.rehearsal_of = plan.rehearsal_of;
     if (is_staff(who_)) heading.paper = &plan.paper;
@@ -147,7 +147,9 @@ std::vector<visible_question> visible_workshop::all_questions() const {
 
 std::optional<std::uint64_t> visible_workshop::pending_questions() const {
     if (!is_staff(who_)) return std::nullopt;
-    return std::ranges::count(state_->questions().all(), question_state::pending, &question::state);
+    const std::vector<question>& all = state_->questions().all();
+    return std::count_if(
+        all.begin(), all.end(), [](const question& one) { return one.state == question_state::pending; });
 }
 
 strategy_plan visible_workshop::plan() const {
