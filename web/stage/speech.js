@@ -3,13 +3,13 @@
 import { isByTables } from '../shared/projects.js';
 import { isCards } from '../shared/stacks.js';
 import { standingOf, statusOf, verdictOf } from './heading.js';
-import { turnoutKey, turnoutOf } from './scene.js';
+import { shownTurnout } from './turnout.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
 /** @typedef {import('../shared/i18n.js').I18n} I18n */
 
-/** @param {Scene} scene @param {import('../shared/wire.js').Room} room @param {I18n} i18n */
-export function sentenceOf(scene, room, i18n) {
+/** @param {Scene} scene @param {import('../shared/store.js').State} state @param {I18n} i18n */
+export function sentenceOf(scene, state, i18n) {
   const { item, view, status, tally } = scene;
   if (view === 'black') return i18n.t('key_black');
   if (view === 'plan') return i18n.t('plan');
@@ -21,8 +21,8 @@ export function sentenceOf(scene, room, i18n) {
   if (isByTables(item)) return `${title}. ${statusOf(i18n, scene).text}`;
   if (view === 'hidden' || !tally?.result) {
     if (status === 'waiting') return `${title}. ${statusOf(i18n, scene).text}`;
-    const { voted, voters } = turnoutOf(scene, room);
-    const turnout = `${i18n.number(voted)} ${i18n.t(turnoutKey(scene), { n: voted, voters })}`;
+    const { voted, voters, key } = shownTurnout(scene, state);
+    const turnout = `${i18n.number(voted)} ${i18n.t(key, { n: voted, voters })}`;
     if (isCards(item)) return `${title}. ${statusOf(i18n, scene).text}. ${turnout}`;
     return status === 'open' ? `${i18n.t('say_open', { title })}. ${turnout}` : `${i18n.t('closed')}. ${turnout}`;
   }

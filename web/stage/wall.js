@@ -126,7 +126,7 @@ export function createWall(wall, places) {
     // A counter or a line that appears takes room from the content, whatever the view.
     if (!refit && sizesOfParts() !== fitted_sizes) part?.update(scene, state, true, held.since);
     fitted_sizes = sizesOfParts();
-    say(announcer.offer(sentenceOf(scene, state.room, i18n), performance.now(), !!scene.question));
+    say(announcer.offer(sentenceOf(scene, state, i18n), performance.now(), !!scene.question));
   }
 
   /** @param {State} state */

@@ -1,13 +1,14 @@
 // How many have voted, of how many: while voting is open of those who are here, once it is closed of those who could vote then. Pure but
 // for the words.
 
+import { electorateOf } from '../../shared/electorate.js';
 import { tallyOf } from '../../shared/store.js';
 import { progressOf } from '../projects/model.js';
 import { verbOf } from './verbs.js';
 
 /** @typedef {import('../../shared/i18n.js').I18n} I18n */
 /** @typedef {import('../../shared/wire.js').Item} Item */
-/** @typedef {{voted: number, of: number, here: boolean, incomplete?: number, channels?: import('../../shared/wire.js').Channels}} Turnout here: of those who are here now; incomplete: projects with gaps */
+/** @typedef {{voted: number, of: number, here: boolean, present?: number, incomplete?: number, channels?: import('../../shared/wire.js').Channels}} Turnout here: of those who are here now; present: how many those are, where `of` is a fixed electorate; incomplete: projects with gaps */
 
 /** @param {import('../../shared/store.js').State} state @param {import('../../shared/wire.js').Item} item @param {number} [round] the current one if absent @returns {Turnout} */
 export function turnoutOf(state, item, round = item.round) {
@@ -23,12 +24,14 @@ export function turnoutOf(state, item, round = item.round) {
     room.here !== undefined;
   // The two numbers come in two messages, and whoever has voted counts as here.
   const could = item.status === 'waiting' && round === item.round ? room.voters : (tally?.voters ?? room.voters);
-  const of = Math.max(voted, here ? (room.here ?? 0) : could);
+  const entitled = item.status !== 'closed' && round === item.round ? electorateOf(state, item) : null,
+    of = Math.max(voted, entitled ?? (here ? (room.here ?? 0) : could));
   const { incomplete } = progressOf(state, item, round);
   return {
     voted,
     of,
-    here,
+    here: here && entitled === null,
+    ...(here && entitled !== null ? { present: room.here } : {}),
     ...(incomplete > 0 ? { incomplete } : {}),
     ...(tally?.channels ? { channels: tally.channels } : {}),
   };
@@ -39,7 +42,8 @@ export const turnoutWords = (i18n, item, { voted, of, here }) =>
   i18n.t(verbOf(item, here ? 'voted_here' : 'voted_of'), { voted, voters: of });
 
 /** How many are still missing, in words. @param {I18n} i18n @param {Item} item @param {Turnout} turnout */
-export function missingWords(i18n, item, { voted, of, incomplete }) {
+export function missingWords(i18n, item, { voted, of: all, present, incomplete }) {
+  const of = present ?? all; // nobody waits for those who stayed away
   if (of > voted) return i18n.t(verbOf(item, 'not_yet'), { n: of - voted });
   if (incomplete) return i18n.t('projects_incomplete', { n: incomplete });
   return of > 0 ? i18n.t(verbOf(item, 'all_voted')) : i18n.t('nobody_here');

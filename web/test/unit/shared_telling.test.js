@@ -146,6 +146,12 @@ test('turnout is of those who are here while voting is open, and fixed afterward
     'Voted: 80 of 84',
     'another vote is on the wall',
   );
+  const with_cards = {
+    ...state({ here: 82, cards: { valid: 84 } }),
+    workshop: { admission: 'cards' },
+  };
+  assert.deepEqual(words_of(with_cards, open), ['Voted: 80 of 84', '2 have not voted yet']);
+  assert.equal(words_of(with_cards, vote())[0], 'Voted: 80 of 84', 'with cards, the close changes no total');
 });
 
 test('how the votes came is said where not all came by phone', () => {
