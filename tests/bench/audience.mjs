@@ -1,5 +1,5 @@
-// What audience questions and voting cards cost: ./dev bench audience [ROUNDS [ROW ...]]. Each row runs a case and its
-// reference in turn on fresh servers, and the result is the median of their ratios. Prints a Markdown table.
+// What audience questions, voting cards and word clouds cost: ./dev bench audience [ROUNDS [ROW ...]]. Each row runs a
+// case and its reference in turn on fresh servers, and the result is the median of their ratios. Prints a Markdown table.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,11 +16,11 @@ const SECONDS = 8;
 const median = (values) => [...values].sort((a, b) => a - b)[values.length >> 1];
 let servers = 0;
 
-/** Starts a server with one vote, and stops it after `use`. */
-async function withWorkshop({ results = 'live', admission = 'open' }, use) {
+/** Starts a server with one vote and any `more` items, and stops it after `use`. */
+async function withWorkshop({ results = 'live', admission = 'open', more = [] }, use) {
   const agenda = join(scratch, `agenda-${++servers}.json`),
     options = [...'abcde'].map((id) => ({ id, text: `Option ${id}` })),
-    items = [{ id: 'v', kind: 'vote', title: 'Sample', method: 'plurality', results, batch: 1, options }];
+    items = [{ id: 'v', kind: 'vote', title: 'Sample', method: 'plurality', results, batch: 1, options }, ...more];
   writeFileSync(
     agenda,
     JSON.stringify({ sawt: 1, title: 'Sample', languages: ['en'], settings: { admission }, items }),
@@ -106,6 +106,24 @@ const joins = (admission) => () =>
     return { rate: 2e6 / (performance.now() - began) };
   });
 
+/** One ballot of 500 words that nobody else writes arrives every 80 ms, from each of `writers` in turn. */
+const wordCloud = (writers) => () =>
+  withWorkshop(
+    {
+      more: [{ id: 'w', kind: 'vote', title: 'Sample', method: 'words', results: 'live', params: { max_words: 500 } }],
+    },
+    async ({ url, run }) => {
+      const phones = await connectMany(url, Array(writers).fill({})),
+        words = (i) => Array.from({ length: 500 }, (_, k) => `word${i}x${k}`);
+      for (const item of ['v', 'w']) await run({ do: 'open', item });
+      return receiptTimes(url, Array(50).fill({}), () => [
+        paced(writers / SECONDS, SECONDS, (i) =>
+          phones[i].request({ type: 'cast', item: 'w', round: 1, ballot: { words: words(i) } }),
+        ),
+      ]);
+    },
+  );
+
 const upvoting = (results) => ({
   jobs: [questions(results, true), questions(results, false)],
   p99: [`Ballot receipt, p99, 1,000 phones upvoting 200 questions, ${results} results`, '≤ 1.2 x', 'ms'],
@@ -117,6 +135,10 @@ const rows = {
     jobs: [withoutCards(2000), withoutCards(0)],
     p50: ["A card holder's receipt, median, while 2,000 clients without cards each vote once a second", '≤ 2 x', 'ms'],
     p99: ['The same, p99', '', 'ms'],
+  },
+  words: {
+    jobs: [wordCloud(100), wordCloud(0)],
+    p95: ["Another vote's receipt, p95, while 100 voters each submit 500 distinct words", '< 50 ms', 'ms'],
   },
   claims: {
     jobs: [joins('cards'), joins('open')],

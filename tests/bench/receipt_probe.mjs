@@ -12,4 +12,5 @@ const times = await paced(400, workerData.seconds, async (i) => {
   return performance.now() - began;
 });
 times.sort((a, b) => a - b);
-parentPort.postMessage({ p50: times[times.length >> 1], p99: times[Math.floor(times.length * 0.99)] });
+const percentile = (share) => times[Math.floor(times.length * share)];
+parentPort.postMessage({ p50: percentile(0.5), p95: percentile(0.95), p99: percentile(0.99) });
