@@ -25,14 +25,6 @@ std::size_t length_of(unsigned char first) {
     return first < 0xE0 ? 2 : first < 0xF0 ? 3 : 4;
 }
 
-char32_t value_of(std::string_view character) {
-    const auto first = static_cast<unsigned char>(character.front());
-    if (character.size() == 1) return first;
-    char32_t value = first & (0x7Fu >> character.size());
-    for (const char c : character.substr(1)) value = (value << 6) | (static_cast<unsigned char>(c) & 0x3Fu);
-    return value;
-}
-
 enum class kind : std::uint8_t {
     plain,
     steers,
@@ -64,7 +56,7 @@ template <class Take> void each_character(std::string_view& text, Take take) {
 void append_shown(std::string& to, std::string_view& text, char line_break) {
     each_character(text, [&](std::string_view character) {
         if (character == "\n") return to.push_back(line_break);
-        const kind is = character.empty() ? kind::steers : kind_of(value_of(character));
+        const kind is = character.empty() ? kind::steers : kind_of(first_character(character).value);
         if (is == kind::plain) to.append(character);
         if (is == kind::steers) to.append(character == "\t" ? " " : lost);
     });
@@ -93,7 +85,7 @@ std::string one_line(std::string_view text) {
 std::string quoted_json(std::string_view json) {
     std::string shown;
     each_character(json, [&](std::string_view character) {
-        const char32_t value = character.empty() ? 0xFFFD : value_of(character);
+        const char32_t value = character.empty() ? 0xFFFD : first_character(character).value;
         if (character == "\n" || kind_of(value) == kind::plain) {
             shown.append(character.empty() ? lost : character);
         } else {  // all of them are below U+10000, and stand in a string: nowhere else may JSON have them

@@ -4,10 +4,9 @@
 #include <sawt/merkle.hpp>
 
 #include <nlohmann/json.hpp>
-// OpenSSL's HMAC looks its digest up and hashes the key anew each time, which costs ten times what a short text does.
-#define OPENSSL_SUPPRESS_DEPRECATED
 #include <openssl/crypto.h>
-#include <openssl/sha.h>
+#include <openssl/evp.h>
+#include <sodium.h>
 
 #include <algorithm>
 #include <cassert>
@@ -30,13 +29,11 @@ std::string of_tablet(const workshop_keys& keys) {
     return keys.changed ? "tablet token " + keys.facilitator : "tablet token";
 }
 
-constexpr std::string_view alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-
 std::string text_of(std::span<const unsigned char> bytes) {
     return to_base64url({reinterpret_cast<const char*>(bytes.data()), bytes.size()});
 }
 
-pseudonym first_16(const std::array<unsigned char, SHA256_DIGEST_LENGTH>& mac) {
+pseudonym first_16(const std::array<unsigned char, crypto_auth_hmacsha256_BYTES>& mac) {
     pseudonym first;
     std::copy_n(mac.begin(), first.size(), first.begin());
     return first;
@@ -87,30 +84,20 @@ std::string rewritten(const std::string& json_text, const workshop_keys& keys) {
 
 }  // namespace
 
+// Every ballot's pseudonym passes through here, and libsodium's encoder takes six times as long as OpenSSL's.
 std::string to_base64url(std::string_view bytes) {
-    std::string text((bytes.size() * 4 + 2) / 3, ' ');
-    char* to = text.data();
-    std::uint32_t bits = 0;
-    int have = 0;
-    for (const char c : bytes) {
-        bits = bits << 8 | static_cast<unsigned char>(c);
-        for (have += 8; have >= 6; have -= 6) *to++ = alphabet[bits >> (have - 6) & 63];
-    }
-    if (have > 0) *to = alphabet[bits << (6 - have) & 63];
+    std::string text((bytes.size() + 2) / 3 * 4, ' ');  // its terminator takes the one that OpenSSL writes
+    EVP_EncodeBlock(reinterpret_cast<unsigned char*>(text.data()), reinterpret_cast<const unsigned char*>(bytes.data()),
+        static_cast<int>(bytes.size()));
+    text.resize((bytes.size() * 4 + 2) / 3);
+    for (char& c : text) c = c == '+' ? '-' : c == '/' ? '_' : c;
     return text;
 }
 
+// Decoding stops at the first character that does not fit; the bytes before it are kept.
 void from_base64url(std::string_view text, std::span<unsigned char> into) {
-    std::uint32_t bits = 0;
-    int have = 0;
-    auto to = into.begin();
-    for (auto c = text.begin(); c != text.end() && to != into.end(); ++c) {
-        bits = bits << 6 | static_cast<std::uint32_t>(alphabet.find(*c) & 63);
-        have += 6;
-        if (have < 8) continue;
-        have -= 8;
-        *to++ = static_cast<unsigned char>(bits >> have);
-    }
+    [[maybe_unused]] const int status = sodium_base642bin(into.data(), into.size(), text.data(), text.size(), nullptr,
+        nullptr, nullptr, sodium_base64_VARIANT_URLSAFE_NO_PADDING);
 }
 
 bool same_key(std::string_view a, std::string_view b) {
@@ -175,26 +162,13 @@ std::string with_page_keys(const std::string& json_text, const page_keys& fresh)
     return rewritten(json_text, *keys);
 }
 
-// HMAC-SHA-256 (RFC 2104), as far as it depends on the key alone.
+// HMAC-SHA-256 after its key. Each use copies this state, which needs no lookup, allocation or lock.
 struct identity::keyed_hash {
     explicit keyed_hash(std::string_view key) {
-        std::array<unsigned char, SHA256_CBLOCK> block{};
-        if (key.size() > block.size()) {
-            const hash shorter = sha256(key);
-            std::copy(shorter.begin(), shorter.end(), block.begin());
-        } else {
-            std::copy(key.begin(), key.end(), block.begin());
-        }
-        for (const auto& [state, pad] : {std::pair{&inner, 0x36}, {&outer, 0x5c}}) {
-            std::array<unsigned char, SHA256_CBLOCK> padded;
-            std::transform(block.begin(), block.end(), padded.begin(),
-                [of = pad](unsigned char byte) { return static_cast<unsigned char>(byte ^ of); });
-            SHA256_Init(state);
-            SHA256_Update(state, padded.data(), padded.size());
-        }
+        crypto_auth_hmacsha256_init(&state, reinterpret_cast<const unsigned char*>(key.data()), key.size());
     }
 
-    SHA256_CTX inner, outer;
+    crypto_auth_hmacsha256_state state{};
 };
 
 identity::identity(workshop_keys keys)
@@ -215,19 +189,19 @@ bool identity::opens(role as, const shown_key& key) const {
     return false;
 }
 
-std::array<unsigned char, SHA256_DIGEST_LENGTH> identity::mac(
+std::array<unsigned char, crypto_auth_hmacsha256_BYTES> identity::mac(
     std::string_view purpose, std::initializer_list<std::string_view> texts) const {
-    std::array<unsigned char, SHA256_DIGEST_LENGTH> out;
-    SHA256_CTX working = hash_->inner;
-    SHA256_Update(&working, purpose.data(), purpose.size());
+    crypto_auth_hmacsha256_state working = hash_->state;
+    const auto add = [&working](std::string_view text) {
+        crypto_auth_hmacsha256_update(&working, reinterpret_cast<const unsigned char*>(text.data()), text.size());
+    };
+    add(purpose);
     for (const std::string_view text : texts) {
-        SHA256_Update(&working, "", 1);  // a zero stands between two
-        SHA256_Update(&working, text.data(), text.size());
+        add({"\0", 1});  // the separator
+        add(text);
     }
-    SHA256_Final(out.data(), &working);
-    working = hash_->outer;
-    SHA256_Update(&working, out.data(), out.size());
-    SHA256_Final(out.data(), &working);
+    std::array<unsigned char, crypto_auth_hmacsha256_BYTES> out{};
+    crypto_auth_hmacsha256_final(&working, out.data());
     return out;
 }
 

@@ -21,16 +21,12 @@ std::string fit_for_xml(std::string_view text) {
             ++i;
             continue;
         }
-        const std::size_t size = first < 0xE0 ? 2 : first < 0xF0 ? 3 : 4;
-        const std::string_view character = text.substr(i, size);
-        const bool is_text = character.size() == size && is_utf8(character);
-        const bool is_none = size == 3 && (character == "\xEF\xBF\xBE" || character == "\xEF\xBF\xBF");
-        const unsigned code =
-            is_text && size == 2 ? (first & 0x1FU) << 6U | (static_cast<unsigned char>(character[1]) & 0x3FU) : 0;
+        const auto [code, size] = first_character(text.substr(i));
+        const bool is_allowed = size > 0 && code != 0xFFFE && code != 0xFFFF;
         const bool is_mark = (code >= 0x0300 && code <= 0x036F) || (code >= 0x064B && code <= 0x065F);
         marks = is_mark ? marks + 1 : 0;
-        if (marks <= marks_max) fit.append(is_text && !is_none ? character : lost);
-        i += is_text ? size : 1;
+        if (marks <= marks_max) fit.append(is_allowed ? text.substr(i, size) : lost);
+        i += std::max<std::size_t>(size, 1);
     }
     return fit;
 }

@@ -1,6 +1,7 @@
 #include "server/net/typed_address.hpp"
 
 #include "server/net/static_site.hpp"
+#include "server/record/utf8.hpp"
 
 #include <algorithm>
 #include <array>
@@ -14,14 +15,9 @@ constexpr std::array<std::string_view, 4> pages{"stage", "desk", "records", "che
 
 // Takes the next code point off a text; where it is no UTF-8, some letter that nobody typed.
 char32_t take_point(std::string_view& text) {
-    const auto lead = static_cast<unsigned char>(text.front());
-    const std::size_t size = lead < 0x80 ? 1 : lead < 0xe0 ? 2 : lead < 0xf0 ? 3 : 4;
-    char32_t point = size == 1 ? lead : lead & (0x7fu >> size);
-    const auto part = text.substr(0, size);
-    text.remove_prefix(part.size());
-    if (part.size() < size) return U'\uFFFD';
-    for (const char more : part.substr(1)) point = point << 6 | (static_cast<unsigned char>(more) & 0x3f);
-    return point;
+    const utf8_character next = first_character(text);
+    text.remove_prefix(std::max<std::size_t>(next.bytes, 1));
+    return next.bytes > 0 ? next.value : U'\uFFFD';
 }
 
 // The value of a digit in the numerals that keyboards of the hall may write.

@@ -2,6 +2,8 @@
 
 #include "server/record/utf8.hpp"
 
+#include <utf8proc.h>
+
 #include <algorithm>
 #include <array>
 
@@ -11,26 +13,10 @@ namespace {
 
 constexpr std::string_view utf8_byte_order_mark = "\xEF\xBB\xBF";
 
-struct utf8_character {
-    char32_t value = 0;
-    std::size_t bytes = 0;  // 0: not valid UTF-8
-};
-
-utf8_character first_character(std::string_view text) {
-    const auto lead = static_cast<std::uint8_t>(text.front());
-    if (lead < 0x80) return {lead, 1};
-    const std::size_t bytes = 2U + (lead >= 0xE0 ? 1U : 0U) + (lead >= 0xF0 ? 1U : 0U);
-    if (!is_utf8(text.substr(0, bytes))) return {};
-    char32_t value = lead & (0x7FU >> bytes);
-    for (const char next : text.substr(1, bytes - 1)) value = value << 6U | (static_cast<std::uint8_t>(next) & 0x3FU);
-    return {value, bytes};
-}
-
 void append_character(char32_t value, std::string& into) {
-    constexpr std::array<char32_t, 4> leads = {0, 0xC0, 0xE0, 0xF0};
-    unsigned rest = (value >= 0x80 ? 1U : 0U) + (value >= 0x800 ? 1U : 0U) + (value >= 0x10000 ? 1U : 0U);
-    into.push_back(static_cast<char>(leads.at(rest) | value >> (6 * rest)));
-    while (rest-- > 0) into.push_back(static_cast<char>(0x80U | ((value >> (6 * rest)) & 0x3FU)));
+    std::array<utf8proc_uint8_t, 4> bytes{};
+    into.append(
+        bytes.begin(), bytes.begin() + utf8proc_encode_char(static_cast<utf8proc_int32_t>(value), bytes.data()));
 }
 
 // The soft hyphen, zero-width characters, and direction marks, embeddings and isolates.

@@ -1,32 +1,26 @@
 #include "utf8.hpp"
 
+#include <utf8proc.h>
+
 #include <algorithm>
 #include <cstdint>
 
 namespace sawt {
 
+utf8_character first_character(std::string_view text) {
+    utf8proc_int32_t value = 0;
+    const auto bytes = utf8proc_iterate(
+        reinterpret_cast<const utf8proc_uint8_t*>(text.data()), static_cast<utf8proc_ssize_t>(text.size()), &value);
+    if (bytes <= 0) return {};
+    return {static_cast<char32_t>(value), static_cast<std::size_t>(bytes)};
+}
+
 bool is_utf8(std::string_view text) {
-    auto at = text.begin();
-    const auto end = text.end();
-    // The first continuation byte has a narrower range after some lead bytes; that alone rules out surrogates, long
-    // forms and what is too big.
-    const auto continues = [&](std::uint8_t least, std::uint8_t most) {
-        if (at == end) return false;
-        const auto byte = static_cast<std::uint8_t>(*at++);
-        return byte >= least && byte <= most;
-    };
-    while (at != end) {
-        const auto lead = static_cast<std::uint8_t>(*at++);
-        if (lead < 0x80) continue;
-        bool good = false;
-        if (lead >= 0xC2 && lead <= 0xDF)
-            good = continues(0x80, 0xBF);
-        else if (lead >= 0xE0 && lead <= 0xEF)
-            good = continues(lead == 0xE0 ? 0xA0 : 0x80, lead == 0xED ? 0x9F : 0xBF) && continues(0x80, 0xBF);
-        else if (lead >= 0xF0 && lead <= 0xF4)
-            good = continues(lead == 0xF0 ? 0x90 : 0x80, lead == 0xF4 ? 0x8F : 0xBF) && continues(0x80, 0xBF) &&
-                continues(0x80, 0xBF);
-        if (!good) return false;
+    while (!text.empty()) {
+        const bool is_ascii = static_cast<std::uint8_t>(text.front()) < 0x80;  // most of a ballot, and needs no call
+        const std::size_t bytes = is_ascii ? 1 : first_character(text).bytes;
+        if (bytes == 0) return false;
+        text.remove_prefix(bytes);
     }
     return true;
 }

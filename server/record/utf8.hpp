@@ -6,6 +6,13 @@
 
 namespace sawt {
 
+struct utf8_character {
+    char32_t value = 0;
+    std::size_t bytes = 0;  // 0 if the text is empty or does not begin with a well-formed character
+};
+
+utf8_character first_character(std::string_view text);
+
 // Well-formed as Unicode defines it (table 3-7): no surrogates, nothing beyond U+10FFFF, no longer form than needed.
 bool is_utf8(std::string_view text);
 

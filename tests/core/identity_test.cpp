@@ -54,6 +54,28 @@ TEST_CASE("tokens and pseudonyms are what they have always been") {
     CHECK(to_text(here.voter(token, "priorities")) == "XAkOQ_54N0ByEPqSfk0PAg");
 }
 
+// Computed with Python's hmac from the definitions of 0.3.0, for secrets around the block size of SHA-256.
+TEST_CASE("card codes, tablet tokens and private ids are those of earlier releases") {
+    struct known_answer {
+        std::size_t secret_bytes;
+        std::string card, tablet_token, private_id;
+    };
+    const std::vector<known_answer> answers{
+        {43, "0007200075884643", "oXsQ3b8Co_JKn3kq5srFkwv_COdKYwL2TI", "AChbMgD9_G2fQiDwKK4ulQ"},
+        {64, "0007682336136227", "pOnoGEMwWanevJYkxt8qHAoIdoZNhPBt-e", "1SGN1DE6D46EmldQWPxqug"},
+        {65, "0007278333425609", "qRSrnwGoUMMDsYwNHjth-ga0TfApGfs8X_", "GTS2bljKXBWrO7BRlq9HDg"},
+    };
+    for (const known_answer& known : answers) {
+        workshop_keys keys = some_keys();
+        keys.secret.assign(known.secret_bytes, 'k');
+        const identity here(keys);
+        CHECK(here.card_code(7, 2) == known.card);
+        CHECK(here.tablet_token(known.card) == known.tablet_token);
+        CHECK(packed_token(known.tablet_token).text() == known.tablet_token);
+        CHECK(here.once("voter", std::string(64, 'i')) == known.private_id);
+    }
+}
+
 TEST_CASE("each key opens its role, and the facilitator's also stage and records") {
     const identity here(some_keys());
     CHECK(here.opens(role::facilitator, "facilitator-key-1234567"));
@@ -92,6 +114,11 @@ TEST_CASE("base64url has no padding and no characters that an address would chan
     CHECK(to_base64url("fo") == "Zm8");
     CHECK(to_base64url("foo") == "Zm9v");
     CHECK(to_base64url("\xfb\xff") == "-_8");
+    std::array<unsigned char, 2> bytes{};
+    from_base64url("-_8", bytes);
+    CHECK(bytes == std::array<unsigned char, 2>{0xfb, 0xff});
+    from_base64url("Zm9vYmFy", bytes);
+    CHECK(bytes == std::array<unsigned char, 2>{'f', 'o'});
 }
 
 TEST_CASE("the key of a secret round stands with the others until it is taken out, and nothing else changes") {

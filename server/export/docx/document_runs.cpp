@@ -1,6 +1,7 @@
 #include "server/export/docx/document_runs.hpp"
 
 #include "server/export/html.hpp"
+#include "server/record/utf8.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -9,19 +10,17 @@ namespace sawt::exporting {
 
 namespace {
 
-std::size_t character_size(char first) {
-    const auto byte = static_cast<unsigned char>(first);
-    if (byte < 0xC0) return 1;
-    return byte < 0xE0 ? 2 : (byte < 0xF0 ? 3 : 4);
+// A byte that begins no character is taken alone.
+std::string_view character_at(std::string_view text, std::size_t at) {
+    return text.substr(at, std::max<std::size_t>(first_character(text.substr(at)).bytes, 1));
 }
 
 // Whether a letter is written from right to left; nothing for digits, spaces and signs.
 std::optional<bool> letter_direction(std::string_view character) {
-    const auto byte = static_cast<unsigned char>(character.front());
-    if ((byte >= 'A' && byte <= 'Z') || (byte >= 'a' && byte <= 'z') || (byte >= 0xC3 && byte <= 0xD5)) return false;
-    const bool is_presentation_form =
-        (character >= "\uFB1D" && character <= "\uFDFF") || (character >= "\uFE70" && character <= "\uFEFC");
-    if ((byte >= 0xD6 && byte <= 0xDF) || is_presentation_form) return true;
+    const char32_t c = first_character(character).value;
+    if ((c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= 0xC0 && c <= 0x57F)) return false;
+    const bool is_presentation_form = (c >= 0xFB1D && c <= 0xFDFF) || (c >= 0xFE70 && c <= 0xFEFC);
+    if ((c >= 0x580 && c <= 0x7FF) || is_presentation_form) return true;
     return std::nullopt;
 }
 
@@ -41,8 +40,8 @@ std::string runs_by_direction(std::string_view text, bool right_to_left, std::st
         xml += one_run(text.substr(other_from, other_to - other_from), !right_to_left, format);
         written = other_to;
     };
-    for (std::size_t at = 0; at < text.size(); at += character_size(text[at])) {
-        const std::string_view character = text.substr(at, character_size(text[at]));
+    for (std::size_t at = 0; at < text.size(); at += character_at(text, at).size()) {
+        const std::string_view character = character_at(text, at);
         const auto direction = letter_direction(character);
         const bool is_digit = text[at] >= '0' && text[at] <= '9';
         if (direction == right_to_left) end_other_run();
@@ -57,8 +56,8 @@ std::string runs_by_direction(std::string_view text, bool right_to_left, std::st
 }  // namespace
 
 bool runs_right_to_left(std::string_view text) {
-    for (std::size_t at = 0; at < text.size(); at += character_size(text[at]))
-        if (const auto direction = letter_direction(text.substr(at, character_size(text[at])))) return *direction;
+    for (std::size_t at = 0; at < text.size(); at += character_at(text, at).size())
+        if (const auto direction = letter_direction(character_at(text, at))) return *direction;
     return false;
 }
 
