@@ -1,5 +1,7 @@
 #include "server/disclosure/shown_result.hpp"
 
+#include "server/disclosure/leading_terms.hpp"
+
 #include <sawt/content.hpp>
 #include <sawt/explain.hpp>
 #include <sawt/sheet.hpp>
@@ -156,7 +158,8 @@ json group_view(const workshop& of, const item_state& it, const attendance& coul
     const bool merged = stands_for_small(of, group);
     const std::string name = merged ? "others" : group.groups.front().empty() ? "none" : group.groups.front();
     // Quorum and eligible voters are the whole room's.
-    json result = without_matrices(to_json(group.result, group.cast, {}, it.plan.option_ids));
+    json result =
+        without_matrices(leading_terms_json(group.result, group.cast, {}, it.plan.option_ids, words.terms + 1));
     if (!group.result.terms.empty()) result = with_best_terms(std::move(result), words);
     tell_only(result, {});
     json view{{"id", name}, {"ballots", group.cast.ballots}, {"voters", voters}, {"result", std::move(result)}};
@@ -186,7 +189,9 @@ shown_result show(
         round.stacks.all().empty() ? std::nullopt : std::optional(with_ideas_merged(it.plan, round, counted));
     shown_result shown;
     shown.ballots = round.withheld_under > 0 ? round.ballots_told() : counted.cast.ballots;
-    json result = to_json(counted.total, counted.cast, round.box->entitled(), it.plan.option_ids);
+    // One term more than a message holds, so that with_best_terms always makes the last cut.
+    json result = leading_terms_json(counted.total, counted.cast, round.box->entitled(), it.plan.option_ids,
+        to == extent::message ? on_wall.terms + 1 : counted.total.terms.size());
     if (it.plan.option_ids.size() > matrix_options_max) result = without_matrices(std::move(result));
     const bool is_written = !counted.total.terms.empty();
     const bool is_live = round.status == item_status::open;

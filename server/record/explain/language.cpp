@@ -9,7 +9,6 @@ namespace sawt {
 namespace {
 
 // A longer list says its first three, and how many more there are.
-constexpr std::size_t listed_max = 5;
 constexpr std::size_t listed_of_more = 3;
 
 }  // namespace
@@ -73,7 +72,8 @@ bool speaker::write(std::string& into, const sentence& what, std::string_view pl
 
 bool speaker::write(std::string& into, const enumeration& list) const {
     if (list.of.empty()) return false;
-    const bool cut = list.of.size() > listed_max;
+    const std::size_t members = list.of.size() + list.omitted;
+    const bool cut = members > enumeration::listed_max;
     const std::size_t listed = cut ? listed_of_more : list.of.size();
     const auto joint_of = [&](enumeration::joint by) { return words_.joints[static_cast<std::size_t>(by)]; };
     const auto [between, last] = joint_of(list.by);
@@ -83,7 +83,7 @@ bool speaker::write(std::string& into, const enumeration& list) const {
     }
     if (!cut) return true;
     into += joint_of(list.by == enumeration::joint::any ? enumeration::joint::any : enumeration::joint::all).last;
-    return write_number(into, to_decimal(rational(list.of.size() - listed)), "more");
+    return write_number(into, to_decimal(rational(members - listed)), "more");
 }
 
 bool speaker::write_number(std::string& into, const decimal& number, std::string_view with_phrase) const {

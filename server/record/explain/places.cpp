@@ -12,15 +12,18 @@ constexpr std::size_t places_listed_max = 3;
 
 argument places_of(const facts& f) { return {"seats", rational(f.seats())}; }
 
-enumeration members(const std::vector<std::uint32_t>& options, const place_words& words) {
-    enumeration list;
-    for (const std::uint32_t option : options) list.of.push_back(words.member(option));
+// Tens of thousands of words can be tied, so sentences are made only for the members that a list can name.
+template <class Describe>
+enumeration list_of_options(std::span<const std::uint32_t> options, enumeration::joint by, Describe describe) {
+    const std::size_t described = std::min(options.size(), enumeration::listed_max);
+    enumeration list{by, {}, options.size() - described};
+    for (const std::uint32_t option : options.first(described)) list.of.push_back(describe(option));
     return list;
 }
 
 void tell_several(const facts& f, telling& t, const place_words& words) {
     const auto& winners = f.total().winners;
-    const argument list{"list", members(winners, words)};
+    const argument list{"list", list_of_options(winners, enumeration::joint::all, words.member)};
     const argument chosen{"n", rational(winners.size())};
     if (winners.size() > f.seats()) {
         t.decided.push_back({say::seats_more, {places_of(f), chosen, list}});
@@ -54,9 +57,7 @@ sentence with_weight(const local_text& name, const rational& weight, say as) {
 }
 
 enumeration names_of(const facts& f, std::span<const std::uint32_t> options, enumeration::joint by) {
-    enumeration names{by, {}};
-    for (const std::uint32_t option : options) names.of.push_back(named(f, option));
-    return names;
+    return list_of_options(options, by, [&f](std::uint32_t option) { return named(f, option); });
 }
 
 std::optional<place_boundary> boundary_of(const facts& f) {

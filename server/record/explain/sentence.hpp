@@ -28,6 +28,9 @@ struct sentence;
 struct enumeration {
     enum class joint : std::uint8_t { all, any, series } by = joint::all;
     std::vector<sentence> of;
+    std::size_t omitted = 0;  // members after those in `of`, which are only counted
+
+    static constexpr std::size_t listed_max = 5;  // a longer list names only its first three
 };
 
 struct argument;
