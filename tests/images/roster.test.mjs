@@ -121,6 +121,13 @@ test('the attendance sheet has a row for every card', async (t) => {
   ]);
 });
 
+test('text that looks like an escape of the workbook format stays as it is', async (t) => {
+  const { workshop } = await withCards(t);
+  await save(workshop, 0, [{ card: 2, name: 'a_x000D_x00e9_ _x41_ _xZZZZ_ _x0041' }]);
+  const parts = [...unzipped(await bytesOf(workshop, 'attendance.xlsx')).values()].join();
+  assert.ok(parts.includes('>a_x005F_x000D_x005F_x00e9_ _x41_ _xZZZZ_ _x0041<'));
+});
+
 test('after erasure no name, key or ciphertext is in the folder or in new exports, and check codes are the same', async (t) => {
   const { data, server, workshop } = await withCards(t),
     folder = () => Buffer.concat(readdirSync(data).map((name) => readFileSync(join(data, name)))),

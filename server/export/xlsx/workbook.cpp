@@ -20,11 +20,24 @@ constexpr lxw_color_t colour_of_act = 0x0B5D66, colour_of_heads = 0x55606B, colo
 
 }  // namespace
 
-std::string cell_text(std::string_view text) {
+std::string title_text(std::string_view text) {
     std::size_t size = std::min(text.size(), text_bytes_max);
     while (size > 0 && size < text.size() && (static_cast<unsigned char>(text[size]) & 0xC0) == 0x80)
         --size;  // between two characters
     return exporting::fit_for_xml(exporting::without_overrides(std::string(text.substr(0, size))));
+}
+
+// ECMA-376, ST_Xstring: _xHHHH_ stands for a character, unless its first underscore is itself escaped.
+std::string cell_text(std::string_view text) {
+    constexpr std::string_view escape_end = "x005F_";
+    std::string safe = title_text(text);
+    for (std::size_t at = safe.find("_x"); at != std::string::npos; at = safe.find("_x", at + 1)) {
+        const std::string_view rest = std::string_view(safe).substr(at + 2, 5);
+        if (rest.find_first_not_of("0123456789ABCDEFabcdef") != 4 || rest[4] != '_') continue;
+        safe.insert(at + 1, escape_end);
+        at += escape_end.size();
+    }
+    return safe;
 }
 
 bool workbook::inside::open() {
@@ -37,7 +50,7 @@ bool workbook::inside::open() {
     if (book == nullptr) return false;
     add_formats();
     lxw_doc_properties about{};
-    std::string name = cell_text(in.text(told.plan.title));
+    std::string name = title_text(in.text(told.plan.title));
     about.title = name.data();                                                  // copied
     about.created = static_cast<time_t>(std::max<utc_seconds>(told.until, 1));  // 0 would mean the time of export
     workbook_set_properties(book, &about);

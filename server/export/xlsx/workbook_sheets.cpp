@@ -254,7 +254,7 @@ void workbook::inside::chart(lxw_worksheet* on, const std::string& name, const d
         chart_legend_set_position(made, LXW_CHART_LEGEND_BOTTOM);
     else
         chart_legend_set_position(made, LXW_CHART_LEGEND_NONE);
-    const std::string asked = cell_text(in.text(one.plan.title));
+    const std::string asked = title_text(in.text(one.plan.title));
     chart_title_set_name(made, (asked.starts_with('=') ? " " + asked : asked).c_str());  // else it would be a formula
     lxw_chart_font small{};
     small.size = 11;
