@@ -230,8 +230,8 @@ boost::system::result<std::vector<placed>> sqlite_writer::append(std::span<const
     return places;
 }
 
-// Its pages are overwritten with zeros, and the write-ahead log is emptied: what was taken out is gone from the disk as
-// far as a program can say so.
+// Its pages are overwritten with zeros, and the write-ahead log is emptied once no reader needs it: what was taken out
+// is then gone from the disk as far as a program can say so.
 boost::system::error_code sqlite_writer::take_out(const std::string& workshop) {
     const std::scoped_lock lock(mutex_);
     if (refusing_) return errc::make_error_code(errc::io_error);
@@ -247,7 +247,7 @@ boost::system::error_code sqlite_writer::take_out(const std::string& workshop) {
     if (result == SQLITE_OK) result = commit_.run();
     if (result != SQLITE_OK) return give_up(result);
     heads_.erase(workshop);
-    sqlite3_wal_checkpoint_v2(file_.get(), "main", SQLITE_CHECKPOINT_TRUNCATE, nullptr, nullptr);
+    forget_replaced();
     return {};
 }
 

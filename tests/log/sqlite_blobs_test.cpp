@@ -40,6 +40,25 @@ TEST_CASE("a replaced or erased blob is in no file of the running log") {
     CHECK_FALSE(folder_holds(folder.path, "second-edition"));
 }
 
+TEST_CASE("a workshop that is removed beside a reader leaves the files once the reader has gone") {
+    const scratch_folder folder;
+    const auto log = opened(folder.path);
+    fill(*log, "482913", 3);
+    fill(*log, "111111", 3);
+    log->put_blob("482913", "list", list_of("removed-text")).value();
+    sqlite3* reader = nullptr;
+    REQUIRE(sqlite3_open((folder.path / "sawt.db").c_str(), &reader) == SQLITE_OK);
+    REQUIRE(sqlite3_exec(reader, "begin; select count(*) from entry", nullptr, nullptr, nullptr) == SQLITE_OK);
+    REQUIRE_FALSE(log->take_out("482913"));
+    sqlite3_close(reader);
+    REQUIRE(folder_holds(folder.path, "removed-text"));
+    // The writer tries again after an append, at most once a second.
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(30);
+    while (folder_holds(folder.path, "removed-text") && std::chrono::steady_clock::now() < deadline)
+        log->append(std::vector{ballot("111111", "ballot-0")}).value();
+    CHECK_FALSE(folder_holds(folder.path, "removed-text"));
+}
+
 TEST_CASE("a reader that opened the file before its first blob sees that blob") {
     const scratch_folder folder;
     const auto log = opened(folder.path);
