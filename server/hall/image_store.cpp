@@ -15,6 +15,10 @@ namespace {
 
 constexpr std::size_t cache_overhead_bytes = 512;  // per image, so that tiny images cannot grow the cache without bound
 
+// In a cluster, other nodes add images too, so a node lists them again after this much.
+constexpr std::uint64_t node_allowance_bytes = 2'000'000;
+constexpr std::size_t node_allowance_images = 100;
+
 // Wherever an agenda has an image, it has the members `full` and `small`.
 std::set<std::string> image_hashes_in(const nlohmann::json& agenda) {
     std::set<std::string> hashes;
@@ -38,16 +42,42 @@ boost::system::error_code image_store::write(const std::function<boost::system::
     return done.error();
 }
 
-boost::system::result<std::string> image_store::put(const std::string& workshop, std::string_view bytes) {
-    std::string name = log::image_hash(bytes);
-    auto others = log::list_images(log_, workshop);
-    if (!others) return others.error();
-    if (std::ranges::find(*others, name, &log::blob_info::name) == others->end()) {
-        std::uint64_t total = bytes.size();
-        for (const log::blob_info& one : *others) total += one.size;
-        if (total > workshop_bytes_max || others->size() >= workshop_images_max)
+// Repeated and failed uploads use the allowance too. That only brings the next listing forward, and only a listing
+// refuses an image.
+boost::system::error_code image_store::reserve(
+    const std::string& workshop, const std::string& hash, std::size_t bytes) {
+    std::unique_lock guard(lock_);
+    if (usage& left = allowances_[workshop]; left.images > 0 && left.bytes >= bytes) {
+        left = {left.bytes - bytes, left.images - 1};
+        return {};
+    }
+    guard.unlock();
+    const auto stored = log::list_images(log_, workshop);
+    if (!stored) return stored.error();
+    usage used{0, stored->size()};
+    for (const log::blob_info& one : *stored) used.bytes += one.size;
+    if (std::ranges::find(*stored, hash, &log::blob_info::name) == stored->end()) {
+        used = {used.bytes + bytes, used.images + 1};
+        if (used.bytes > workshop_bytes_max || used.images > workshop_images_max)
             return make_error_code(boost::system::errc::file_too_large);
     }
+    usage left{workshop_bytes_max - std::min(used.bytes, workshop_bytes_max),
+        workshop_images_max - std::min(used.images, workshop_images_max)};
+    if (log_.shared() != nullptr)
+        left = {std::min(left.bytes, node_allowance_bytes), std::min(left.images, node_allowance_images)};
+    guard.lock();
+    allowances_[workshop] = left;
+    return {};
+}
+
+void image_store::forget_allowance(const std::string& workshop) {
+    const std::scoped_lock guard(lock_);
+    allowances_.erase(workshop);
+}
+
+boost::system::result<std::string> image_store::put(const std::string& workshop, std::string_view bytes) {
+    std::string name = log::image_hash(bytes);
+    if (const auto refused = reserve(workshop, name, bytes.size())) return refused;
     // Also if it is there already: the earlier write may not have been confirmed, or its bytes may be damaged.
     if (const auto failed = write([&] { return log_.put_blob(workshop, log::image_blob_name(name), bytes); }))
         return failed;
@@ -71,11 +101,13 @@ boost::system::error_code image_store::copy(const std::string& from, const std::
         if (!bytes) continue;
         if (const auto failed = write([&] { return log_.put_blob(to, log::image_blob_name(one.name), *bytes); }))
             return failed;
+        forget_allowance(to);
     }
     return {};
 }
 
 boost::system::error_code image_store::erase_all(const std::string& workshop) {
+    forget_allowance(workshop);
     const auto images = log::list_images(log_, workshop);
     if (!images) return images.error();
     for (const log::blob_info& one : *images)

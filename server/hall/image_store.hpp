@@ -25,7 +25,7 @@ public:
     image_store(log::event_log& log, log::log_writer& writer) : log_(log), writer_(writer) {}
 
     // Returns the hash once the image is durable; errc::file_too_large if the workshop has no room for it. Blocks. Each
-    // node checks the quota by itself, so simultaneous uploads can exceed it by one image per node.
+    // node checks the quota by itself, so uploads through several nodes can exceed it by 2 MB or 100 images per node.
     boost::system::result<std::string> put(const std::string& workshop, std::string_view bytes);
 
     // Does not block. Calls `done` once, here or on another thread, with null if there is no such image.
@@ -44,6 +44,13 @@ private:
     using key = std::pair<std::string, std::string>;  // workshop and hash
     using cached_images = std::list<std::pair<key, image>>;
 
+    struct usage {
+        std::uint64_t bytes = 0;
+        std::size_t images = 0;
+    };
+
+    boost::system::error_code reserve(const std::string& workshop, const std::string& hash, std::size_t bytes);
+    void forget_allowance(const std::string& workshop);
     boost::system::error_code write(const std::function<boost::system::result<void>()>& change);
     boost::system::result<image> read(const key& wanted) const;
     void load(const key& wanted);
@@ -52,12 +59,13 @@ private:
     log::event_log& log_;
     log::log_writer& writer_;
 
-    std::mutex lock_;       // guards the next five
+    std::mutex lock_;       // guards the next six
     cached_images cached_;  // most recently used first
     std::map<key, cached_images::iterator> index_;
     std::size_t cached_bytes_ = 0;
     std::map<key, std::vector<receiver>> waiting_;  // all requests for an image share one read
     std::size_t waiting_count_ = 0;
+    std::map<std::string, usage> allowances_;  // what each workshop may add before its images are listed again
 
     boost::asio::thread_pool reading_{1};  // last: its work uses all of the above
 };

@@ -99,6 +99,21 @@ test('a workshop holds 100 MB of images, and serves them all through a smaller c
   await assertServes(workshop, ...all.slice(0, 60), all[0]);
 });
 
+test('an upload does not read the images that are already stored', async (t) => {
+  const { life, workshop } = await served(t),
+    reads = () => Number(/^syscr: (\d+)/m.exec(readFileSync(`/proc/${life.child.pid}/io`, 'utf8'))[1]),
+    images = (from, count) =>
+      Array.from({ length: count }, (_, i) => jpeg(from + i, { width: 8, height: 8, bytes: 8000 }));
+  async function readsFor(batch) {
+    const before = reads();
+    await upload(workshop, ...batch);
+    return reads() - before;
+  }
+  await upload(workshop, ...images(0, 100));
+  const count = await readsFor(images(100, 20));
+  assert.ok(count < 20 * 10, `${count} reads for 20 uploads`);
+});
+
 test('a full disk is named as the cause, leaves no half of a copy, and passes', async (t) => {
   const { ready, workshop, shim } = await served(t, { with_shim: true });
   shim.fail('ENOSPC');
