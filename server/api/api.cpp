@@ -86,6 +86,7 @@ std::vector<route> api::route_table() {
         {post, "/api/app/restore/upload", admin, &api::app_upload, {.desktop_only = true}},
         {post, "/api/app/restore/check", admin, &api::app_check, {.desktop_only = true}},
         {post, "/api/app/restore/apply", admin, &api::app_restore, {.desktop_only = true}},
+        {post, "/api/app/restore/cancel", admin, &api::app_cancel, {.desktop_only = true}},
         {post, workshop + "delete", admin, &api::delete_workshop, {.when_stopped = true}},
         {post, workshop + "agenda.json", facilitator, &api::replace_agenda, {.when_stopped = true}},
         {post, workshop + "archive", facilitator, &api::set_archived, {.when_stopped = true}},

@@ -56,7 +56,7 @@ private:
     route::handler hello, cast, results, whole_round, checkpoint, prove, prove_growth;
     route::handler list_questions, post_question, list_cards;
     route::handler connection_status, connection_test;
-    route::handler app_open, app_status, app_quit, app_backup, app_upload, app_check, app_restore;
+    route::handler app_open, app_status, app_quit, app_backup, app_upload, app_check, app_restore, app_cancel;
 
     void answer_created(const net::request& asked, const hall::founding& made, const answer& done);
     void duplicate(const net::request& asked, const nlohmann::json& body, const answer& done);

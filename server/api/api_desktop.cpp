@@ -96,4 +96,11 @@ void api::app_restore(const net::request& asked, room_host* /*unused*/, const an
     });
 }
 
+void api::app_cancel(const net::request& /*unused*/, room_host* /*unused*/, const answer& done) {
+    rooms_.in_background("", [this, done] {
+        if (app_->wanted != desktop::request::restore) app_->saved.cancel_restore();
+        done(json_response("{}"));
+    });
+}
+
 }  // namespace sawt::hall

@@ -9,6 +9,7 @@
 #include "server/log/data_folder.hpp"
 #include "server/platform/desktop.hpp"
 #include "server/platform/process.hpp"
+#include "server/platform/system_name.hpp"
 
 #include <iostream>
 #include <thread>
@@ -29,8 +30,18 @@ std::vector<std::string> addresses_to_try(const std::filesystem::path& port_file
     return addresses;
 }
 
-void show_start_page(const std::string& link) {
-    if (platform::open_in_browser(link)) return;
+void show_start_page(const desktop::app& app, const std::string& link) {
+    // Windows hides command lines from other users, and may open an HTML file in an editor.
+    const bool takes_link = platform::system_name == "windows";
+    const std::filesystem::path page = app.link.redirect_page();
+    std::error_code failed;
+    if (takes_link ? platform::open_in_browser(link)
+                   : std::filesystem::exists(page, failed) && platform::open_in_browser(page.string())) {
+        // A sandboxed browser may not be allowed to read the page.
+        if (!takes_link && platform::is_terminal(platform::stream::output))
+            std::cout << "If the start page does not appear, open this link: " << link << std::endl;
+        return;
+    }
     // The link can be used once, but a system log is no place for it.
     std::cout << (platform::prints_into_journal() ? "No browser could be started"
                                                   : "Open this link in your browser: " + link)
@@ -55,6 +66,7 @@ public:
     int run() {
         int status = serve_once();
         while (status == 0 && app_.wanted == desktop::request::restore) status = restore_and_serve();
+        app_.saved.cancel_restore();
         return status;
     }
 
@@ -81,7 +93,7 @@ private:
         std::cout << "Sawt is running. Keep this window open; to stop, choose Quit on the start page.\n"
                   << "Start page: " << local_url << "/desk (start Sawt again to open it)\n"
                   << "Data: " << one_line(app_.data_folder.string()) << std::endl;
-        show_start_page(link);
+        show_start_page(app_, link);
     }
 
     // If the restored data cannot be served, the old data is put back.
@@ -122,7 +134,7 @@ int start_or_open() {
         if (!link) return fail(1, "Sawt is already running but does not respond; close it and start it again");
         if (!link->empty()) {
             std::cout << "Sawt is already running." << std::endl;
-            show_start_page(*link);
+            show_start_page(app, *link);
             return 0;
         }
     }

@@ -45,6 +45,7 @@ std::variant<platform::file, problem> zip_folder(const fs::path& folder, utc_sec
     };
     auto archive = hall::zip_archive::make(now);
     if (!archive) return cannot(archive.error());
+    archive->make_private();
     for (const std::string& name : backup_file_names()) {
         if (std::error_code failed; !fs::exists(folder / name, failed) && !failed) continue;
         auto file = platform::file::open(folder / name, platform::file::mode::open_or_create);
@@ -81,7 +82,7 @@ std::variant<platform::file, problem> backups::create(utc_seconds now) const {
 std::variant<std::uint64_t, problem> backups::receive(std::uint64_t offset, std::string_view piece) {
     is_checked_ = false;
     if (offset == 0) {
-        upload_.reset();
+        cancel_restore();
         auto file = platform::file::open(folder_ / upload_name, platform::file::mode::overwrite);
         if (!file) return problem{log::sentence("cannot save the upload", file.error())};
         upload_.emplace(std::move(*file));
@@ -132,6 +133,14 @@ std::variant<log::backup_content, problem> backups::check() {
     discard(folder_ / upload_name);
     is_checked_ = std::holds_alternative<log::backup_content>(result);
     return result;
+}
+
+void backups::cancel_restore() {
+    is_checked_ = false;
+    upload_.reset();
+    discard(folder_ / upload_name);
+    // Without a data folder a restore has stopped halfway, and recover() needs the checked backup to complete it.
+    if (std::error_code failed; fs::exists(data_, failed)) discard(folder_ / checked_name);
 }
 
 std::variant<fs::path, problem> backups::apply(utc_seconds now) {

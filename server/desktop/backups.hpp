@@ -32,6 +32,9 @@ public:
     std::variant<log::backup_content, problem> check();
     bool is_checked() const { return is_checked_; }
 
+    // Removes the upload and the checked backup, which hold keys and ballots.
+    void cancel_restore();
+
     // Puts the checked backup in the data folder's place, while no server has that open. The old data is kept, and its
     // new folder is returned.
     std::variant<std::filesystem::path, problem> apply(utc_seconds now);

@@ -21,14 +21,18 @@ std::string start_link::renew() {
     randombytes_buf(random.data(), random.size());
     token_ = core::to_base64url(random);
     std::string link = base_url_ + "/api/app/open?token=" + token_;
+    const std::string page = R"(<!doctype html><meta charset="utf-8"><title>Sawt</title>)"
+                             R"(<meta http-equiv="refresh" content="0;url=)" +
+        link + R"("><a href=")" + link + R"(">Sawt</a>)";
     // If this fails, a second start cannot open the start page, and says so.
-    if (log::write_private_file(file_, link + "\n")) withdraw();
+    if (log::write_private_file(redirect_page(), page) || log::write_private_file(file_, link + "\n")) withdraw();
     return link;
 }
 
 void start_link::withdraw() const {
     std::error_code ignored;
     std::filesystem::remove(file_, ignored);
+    std::filesystem::remove(redirect_page(), ignored);
 }
 
 std::string start_link::read() const {

@@ -1,6 +1,6 @@
-// The link that opens the start page. Other users of a computer can read a browser's command line, so the link holds a
-// short-lived token instead of the admin key. It is kept in a file that only the owner can read, where a second start
-// of the program finds it. Any thread.
+// The link that opens the start page, with a short-lived token instead of the admin key. It is kept in two files that
+// only the owner can read: as text for a second start of the program, and as a page that redirects to it. Other users
+// of a computer can read a browser's command line, so the browser is given that page. Any thread.
 #pragma once
 
 #include <chrono>
@@ -21,6 +21,8 @@ public:
 
     // The link of the running program; empty if it has published none.
     std::string read() const;
+
+    std::filesystem::path redirect_page() const { return file_.string() + ".html"; }
 
     // Whether the token is valid. Its first use replaces the link, and it expires ten seconds later.
     bool redeem(std::string_view token, std::chrono::steady_clock::time_point now);

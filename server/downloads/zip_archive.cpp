@@ -82,7 +82,7 @@ template <class Take> void zip_archive::read_all(const platform::file& from, Tak
 // APPNOTE 4.3.7 (local header), 4.3.12 (central directory) and 4.5.3 (ZIP64 field).
 void zip_archive::write_header(const std::string& name, const member& facts) {
     constexpr std::uint16_t name_is_utf8 = 1U << 11U, zip64_tag = 1, unix_time_tag = 0x5455;
-    constexpr std::uint32_t regular_file_644 = 0100644U << 16U;
+    const std::uint32_t file_mode = (is_private_ ? 0100600U : 0100644U) << 16U;
     const bool is_zip64 = std::max({facts.plain_size, facts.packed_size, offset_}) >= zip64_from_;
     const std::uint16_t version = is_zip64 ? version_zip64 : version_plain;
     const bool is_ascii = std::ranges::all_of(name, [](unsigned char c) { return c < 0x80; });
@@ -103,7 +103,7 @@ void zip_archive::write_header(const std::string& name, const member& facts) {
     zip_record central;
     central.text("PK\1\2").u16(made_on_unix | version).text(shared.bytes).u16(central_extra.bytes.size());
     central.u16(0).u16(0).u16(0);  // comment length, disk, internal attributes
-    central.u32(regular_file_644).u32(is_zip64 ? in_zip64_field : offset_).text(name).text(central_extra.bytes);
+    central.u32(file_mode).u32(is_zip64 ? in_zip64_field : offset_).text(name).text(central_extra.bytes);
     directory_ += central.bytes;
     ++members_;
 

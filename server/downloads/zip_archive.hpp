@@ -21,6 +21,9 @@ public:
     // `zip64_from` on use the ZIP64 fields; only tests lower it.
     static boost::system::result<zip_archive> make(utc_seconds at, std::uint32_t zip64_from = 0xFFFFFFFF);
 
+    // Files added from now on are unpacked readable by their owner only.
+    void make_private() { is_private_ = true; }
+
     // The name has its folders in it, with slashes. After an error nothing more is written, and finish() returns it.
     void add(const std::string& name, std::string_view content);
     void add(const std::string& name, const platform::file& content);
@@ -51,6 +54,7 @@ private:
     std::uint32_t zip64_from_;
     std::uint64_t offset_ = 0;
     std::uint64_t members_ = 0;
+    bool is_private_ = false;
     std::string directory_;
     boost::system::error_code failed_;
 };

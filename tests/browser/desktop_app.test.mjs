@@ -1,13 +1,16 @@
 // The start page of the desktop app: the connection check, Back up, Restore and Quit.
 
 import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { pathToFileURL } from 'node:url';
 
 import { computer, PHONE, visitFrom } from '../cli/desktop_app.mjs';
 import { agendaOf, create, poll } from '../lifecycle/api.mjs';
+import { until } from './engines/until.mjs';
 import { violations } from './room/axe.mjs';
 import { Desk } from './room/people.mjs';
 import { inEachEngine } from './room/suite.mjs';
@@ -92,6 +95,13 @@ inEachEngine(
       assert.deepEqual([await textsOf(desk, 'dialog'), desk.page.errors], [[], []]);
     });
 
+    test('opens the start page from the file that the browser is given', async (t) => {
+      const { app, desk } = await start(t);
+      await desk.page.raw.goto(pathToFileURL(app.page).href, { waitUntil: 'commit' });
+      await desk.page.raw.waitForURL(`${app.origin}/desk*`);
+      await seesText(desk, '[data-act="backup"]');
+    });
+
     test('backs up, restores and quits', async (t) => {
       const { mine, app, desk } = await start(t);
       await create(app, agendaOf([poll('one')], { title: 'Backed up' }));
@@ -121,6 +131,11 @@ inEachEngine(
       await seesText(desk, '[data-dialog="restore-failed"]', 'log-key is damaged');
       assert.equal((await textsOf(desk, '[data-act="enter"]')).length, 2);
       await desk.click('[data-act="ok"]');
+
+      await desk.click('[data-act="restore"]');
+      await chooses(zipSync(files));
+      await desk.click('[data-dialog="restore-confirm"] [data-act="cancel"]');
+      await until('the cancelled backup is removed', () => !existsSync(join(mine.folder, 'restore-checked')));
 
       await desk.click('[data-act="restore"]');
       const padding = new Uint8Array(1_500_000); // more than one request can carry

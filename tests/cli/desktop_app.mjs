@@ -10,8 +10,8 @@ import { join } from 'node:path';
 import { until } from '../browser/engines/until.mjs';
 import { program, scratchFolder } from '../kill/program.mjs';
 
-/** A user's computer. `t` ends every process that was started. */
-export function computer(t) {
+/** A user's computer. `t` ends every process that was started, and `more_env` is added to their environment. */
+export function computer(t, more_env = {}) {
   const home = join(scratchFolder().path, 'مستخدم'),
     folder = join(home, 'sawt'),
     opened_file = join(home, 'opened');
@@ -19,10 +19,17 @@ export function computer(t) {
   writeFileSync(join(folder, 'port'), '0\n');
   writeFileSync(join(home, 'browser'), `#!/bin/sh\necho "$1" >> "${opened_file}"\n`, { mode: 0o755 });
   // Without a PATH, nothing of the real desktop is started, such as a sleep inhibitor.
-  const env = { ...process.env, XDG_DATA_HOME: home, BROWSER: join(home, 'browser'), PATH: home, TMPDIR: home },
+  const env = {
+      ...process.env,
+      ...more_env,
+      XDG_DATA_HOME: home,
+      BROWSER: join(home, 'browser'),
+      PATH: home,
+      TMPDIR: home,
+    },
     opened = () => (existsSync(opened_file) ? readFileSync(opened_file, 'utf8').split('\n').slice(0, -1) : []);
 
-  /** Resolves once the browser has been given something: a link, or the file of an error page. */
+  /** Resolves once the browser has been given a file: the page that redirects to the link, or an error page. */
   async function start() {
     const before = opened().length,
       child = spawn(program, [], { env, stdio: ['ignore', 'pipe', 'pipe'] }),
@@ -30,7 +37,8 @@ export function computer(t) {
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (run.output += text));
     t.after(() => child.kill('SIGKILL'));
     await until('the browser is opened', () => opened().length > before);
-    return Object.assign(run, { link: opened()[before] });
+    const page = opened()[before];
+    return Object.assign(run, { page, link: /content="0;url=([^"]+)"/.exec(readFileSync(page, 'utf8'))?.[1] });
   }
 
   /** Starts the app and follows its link, as the browser would. */

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { createRequire } from 'node:module';
 import { createServer } from 'node:net';
@@ -43,7 +43,8 @@ test('it opens the start page, a second start opens the same one, and Quit keeps
   const mine = computer(t),
     app = await mine.open();
   assert.ok(!app.link.includes(app.key) && !app.output.includes(app.key), 'the key is in no command line or output');
-  assert.equal(statSync(join(mine.folder, 'start-link')).mode & 0o077, 0);
+  assert.equal(app.page, join(mine.folder, 'start-link.html'), 'nor is the token');
+  for (const file of [app.page, join(mine.folder, 'start-link')]) assert.equal(statSync(file).mode & 0o077, 0);
   assert.equal((await json(app.call('/api/app'))).data_folder, join(mine.folder, 'data'));
   await add(app, 'Kept');
 
@@ -62,6 +63,7 @@ test('it opens the start page, a second start opens the same one, and Quit keeps
   assert.equal(from_elsewhere.resume().statusCode, 404);
   await app.call('/api/app/quit', '');
   assert.equal(await app.ended, 0);
+  assert.ok(!existsSync(app.page));
 
   const again = await mine.open();
   assert.deepEqual([again.port, await titles(again)], [app.port, ['Kept']]);
@@ -116,12 +118,35 @@ test('a backup is restored on another computer, whose own data is kept', async (
   assert.equal((await get(ready, '/api/app', ready.admin_key)).status, 404, '`sawt serve` has no such routes');
 });
 
+test('a backup unpacks to private files, and a restore that is not applied leaves none behind', async (t) => {
+  const mine = computer(t),
+    app = await mine.open(),
+    backup = await backUp(app),
+    leftovers = () => readdirSync(mine.folder).filter((name) => name.startsWith('restore-'));
+  const modes = [];
+  // The offsets are those of the end record and the central directory (APPNOTE 4.3.16 and 4.3.12).
+  for (let at = backup.readUInt32LE(backup.length - 6); at >= 0; at = backup.indexOf('PK\x01\x02', at + 46))
+    modes.push(backup.readUInt16LE(at + 40));
+  assert.deepEqual(
+    modes,
+    Object.keys(unzipSync(backup)).map(() => 0o100600),
+  );
+
+  await check(app, backup);
+  assert.deepEqual(leftovers(), ['restore-checked']);
+  await app.call('/api/app/restore/cancel', '');
+  assert.deepEqual([leftovers(), (await app.call('/api/app/restore/apply', '')).status], [[], 409]);
+
+  await check(app, backup);
+  await app.call('/api/app/quit', '');
+  assert.deepEqual([await app.ended, leftovers()], [0, []]);
+});
+
 test('a start-up error is shown in the browser', async (t) => {
   const mine = computer(t);
   mkdirSync(join(mine.folder, 'data'));
   writeFileSync(join(mine.folder, 'data/sawt.db'), 'not a database, but long enough to be read as one '.repeat(20));
   const run = await mine.start();
   assert.notEqual(await run.ended, 0);
-  assert.ok(existsSync(run.link));
-  assert.match(readFileSync(run.link, 'utf8'), /تعذّر[^]*Sawt could not start[^]*sawt\.db/);
+  assert.match(readFileSync(run.page, 'utf8'), /تعذّر[^]*Sawt could not start[^]*sawt\.db/);
 });

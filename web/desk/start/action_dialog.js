@@ -53,4 +53,5 @@ export function openActionDialog(i18n, { name, title, body, actions }) {
     }
     setAttr(button, 'aria-busy', null);
   }
+  return dialog;
 }

@@ -97,6 +97,8 @@ export function createAdminApi(i18n, admin_key) {
       /** @returns {Promise<{workshops: number, entries: number}>} */
       checkUpload: async () => (await call(admin_key, '/app/restore/check', '')).json(),
       restore: () => call(admin_key, '/app/restore/apply', ''),
+      // If this fails, the server removes the upload when it stops.
+      cancelRestore: () => void call(admin_key, '/app/restore/cancel', '').catch(() => {}),
     },
     /** @param {Body} agenda JSON text, or a file's bytes for the server to decode @returns {Promise<Access>} */
     create: (agenda) => asAdmin(agenda),

@@ -61,10 +61,10 @@ export function openRestoreDialog(i18n, api, onRestored) {
     setShown(working, true);
     try {
       await upload(file);
-      if (!dialog.open) return;
+      if (!dialog.open) return api.app.cancelRestore();
       const content = await api.app.checkUpload();
       const { connected } = await api.app.status();
-      if (!dialog.open) return;
+      if (!dialog.open) return api.app.cancelRestore();
       close();
       openConfirmation(i18n, api, { name: file.name, connected, ...content }, onRestored);
     } catch (error) {
@@ -81,13 +81,15 @@ export function openRestoreDialog(i18n, api, onRestored) {
  * @param {() => Promise<void>} onRestored
  */
 function openConfirmation(i18n, api, { name, workshops, entries, connected }, onRestored) {
+  let is_restoring = false;
   async function run() {
     const { restores } = await api.app.status();
     await api.app.restore();
+    is_restoring = true;
     // After this dialog has closed, so that it does not take the focus from the next one.
     setTimeout(() => showRestart(i18n, api, restores, onRestored));
   }
-  openActionDialog(i18n, {
+  const dialog = openActionDialog(i18n, {
     name: 'restore-confirm',
     title: i18n.t('restore_title'),
     body: [
@@ -97,6 +99,9 @@ function openConfirmation(i18n, api, { name, workshops, entries, connected }, on
       connected > 0 && el('p', { class: 'start-warning' }, i18n.t('app_connected', { count: connected })),
     ],
     actions: [{ act: 'restore-sure', label: i18n.t('restore_sure'), tone: 'danger', run }],
+  });
+  dialog.addEventListener('close', () => {
+    if (!is_restoring) api.app.cancelRestore();
   });
 }
 
