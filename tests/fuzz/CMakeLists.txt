@@ -30,6 +30,10 @@ target_link_libraries(${target} PRIVATE sawt::sawt)
 sawt_fuzz_target(formats formats formats_fuzz.cpp)
 target_link_libraries(${target} PRIVATE sawt_formats)
 
+sawt_fuzz_target(jpeg jpeg jpeg_fuzz.cpp ${PROJECT_SOURCE_DIR}/server/api/jpeg_header.cpp)
+target_include_directories(${target} PRIVATE ${PROJECT_SOURCE_DIR})
+target_link_libraries(${target} PRIVATE sawt_options)
+
 sawt_fuzz_target(request requests request_fuzz.cpp ${PROJECT_SOURCE_DIR}/tests/net/fake_pages.cpp)
 target_link_libraries(${target} PRIVATE sawt_net sawt_options)
 
