@@ -3,6 +3,8 @@
 
 #include "server/core/question_frames.hpp"
 
+#include <sawt/canonical.hpp>
+
 namespace sawt::hall {
 
 void api::list_questions(const net::request& asked, room_host* host, const answer& done) {
@@ -13,6 +15,8 @@ void api::list_questions(const net::request& asked, room_host* host, const answe
 }
 
 void api::post_question(const net::request& asked, room_host* host, const answer& done) {
+    if (asked.body.size() > json_limits{}.bytes_max)
+        return done(error(400, "bad-message", asked, "the body must have at most 64 KiB"));
     std::string token = voter_token(asked, *host);
     if (token.empty()) return done(error(401, "wrong-token", asked));
     core::message says = core::read_message(asked.body);

@@ -2,6 +2,7 @@
 #include "server/api/api.hpp"
 
 #include "server/api/api_requests.hpp"
+#include "server/core/input_limits.hpp"
 #include "server/downloads/roster_store.hpp"
 #include "server/export/xlsx/attendance_sheet.hpp"
 #include "server/log/advice.hpp"
@@ -15,14 +16,19 @@ namespace sawt::hall {
 
 namespace {
 
-// Null if the body is not JSON, or is encrypted with another key.
-nlohmann::json roster_message(const std::string& body, const std::string& key) {
-    const json_limits limits{.bytes_max = body.size()};
-    nlohmann::json message = parse_json(body, limits).value_or(nullptr);
+bool has_long_nonce(const nlohmann::json& message) {
+    const auto nonce = message.find("number");
+    return message.contains("veiled") && nonce != message.end() && nonce->is_string() &&
+        nonce->get_ref<const std::string&>().size() > core::nonce_bytes_max;
+}
+
+// The message as it is if it was sent in clear; null if it is encrypted with another key.
+nlohmann::json decrypt_roster(nlohmann::json message, const std::string& key) {
     if (!message.contains("veiled")) return message;
     if (!message["veiled"].is_string() || !message["number"].is_string()) return nullptr;
-    const auto text = core::unveiled(message["veiled"].get<std::string>(), key, message["number"].get<std::string>());
-    return parse_json(text.value_or(""), limits).value_or(nullptr);
+    const std::string text =
+        core::unveiled(message["veiled"].get<std::string>(), key, message["number"].get<std::string>()).value_or("");
+    return parse_json(text, {.bytes_max = text.size()}).value_or(nullptr);
 }
 
 net::response refuse_roster(const net::request& asked, const exporting::roster_problem& why) {
@@ -44,7 +50,11 @@ net::response unreadable_roster(const net::request& asked, const std::string& co
 }
 
 net::response store_roster(hall& rooms, const room_host& host, const net::request& asked, std::uint64_t issued) {
-    const nlohmann::json message = roster_message(asked.body, host.identities()->keys().facilitator);
+    nlohmann::json sent = parse_json(asked.body, {.bytes_max = asked.body.size()}).value_or(nullptr);
+    if (has_long_nonce(sent))
+        return error(
+            400, "bad-message", asked, "number must have at most " + std::to_string(core::nonce_bytes_max) + " bytes");
+    const nlohmann::json message = decrypt_roster(std::move(sent), host.identities()->keys().facilitator);
     if (!message.contains("rows") || !message.contains("edition") || !message["edition"].is_number_unsigned())
         return error(400, "bad-message", asked, "the body must have edition and rows");
     auto rows = exporting::read_roster_rows(message["rows"], issued);

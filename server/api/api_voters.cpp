@@ -4,6 +4,8 @@
 #include "server/api/api_requests.hpp"
 #include "server/net/static_site.hpp"
 
+#include <sawt/canonical.hpp>
+
 #include <algorithm>
 
 namespace sawt::hall {
@@ -43,6 +45,8 @@ std::string api::voter_token(const net::request& asked, const room_host& host) {
 }
 
 void api::cast(const net::request& asked, room_host* host, const answer& done) {
+    if (asked.body.size() > json_limits{}.bytes_max)
+        return done(error(400, "bad-message", asked, "the body must have at most 64 KiB"));
     std::string token = voter_token(asked, *host);
     if (token.empty()) return done(error(401, "wrong-token", asked));
     auto says = core::read_posted_cast(asked.body);

@@ -1,6 +1,7 @@
 #include "server/auth/letter_box.hpp"
 
 #include "server/core/identity.hpp"
+#include "server/core/input_limits.hpp"
 #include "server/core/shown_key.hpp"
 
 #include <sawt/merkle.hpp>
@@ -72,6 +73,7 @@ letter_box::letter_box() : key_(std::async(std::launch::async, [] { return std::
 const std::string& letter_box::modulus() const { return key_.get()->modulus; }
 
 std::optional<secret_token> letter_box::open(std::string_view sealed, std::string_view request) const {
+    if (sealed.size() > core::sealed_token_bytes_max) return std::nullopt;
     const std::string answer = next_part(sealed);
     const std::string answered = std::string("seal\n").append(sealed).append("\n").append(request);
     std::string number = next_part(sealed);

@@ -1,6 +1,7 @@
 #include "server/auth/once_numbers.hpp"
 
 #include "server/core/identity.hpp"
+#include "server/core/input_limits.hpp"
 #include "server/core/shown_key.hpp"
 
 #include <charconv>
@@ -14,7 +15,7 @@ std::string once_numbers::make(const std::array<unsigned char, 16>& random, std:
 
 bool once_numbers::is_good(std::string_view number, std::int64_t now_ms) const {
     const auto cut = number.rfind('.');
-    if (cut == std::string_view::npos) return false;
+    if (cut == std::string_view::npos || number.size() > nonce_bytes_max) return false;
     const std::string_view made = number.substr(0, cut);
     if (!same_key(number.substr(cut + 1), answer_to(made, secret_))) return false;
     std::int64_t at_ms = 0;

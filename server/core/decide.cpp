@@ -76,6 +76,15 @@ void turn_into_project_edit(act& command, const item_state& it) {
     command.what = deed::project;
 }
 
+// Reading a written ballot normalises every text in it, so a large one is checked against the vote's limits first.
+bool is_oversized_text_ballot(const item_state& it, const ballot_cast& says) {
+    constexpr std::size_t small_ballot_bytes = 8192;  // up to here the counting rule names the fault, more precisely
+    if (says.ballot.size() <= small_ballot_bytes || it.rounds.empty()) return false;
+    const method_traits* traits = traits_of(it.plan.method);
+    return it.now().status == item_status::open && it.now().number == says.round && traits != nullptr &&
+        traits->ballot == ballot_form::texts && misfit_in(it.plan, says.ballot).has_value();
+}
+
 }  // namespace
 
 event ballot_of(const workshop& state, actor who, cast asked) {
@@ -96,9 +105,11 @@ event ballot_of(const workshop& state, actor who, cast asked) {
 std::optional<refusal> objection(const workshop& state, role as, bool gave_name, const event& ballot) {
     if (as != role::voter) return refusal{reason::not_allowed, "", {}};
     const auto& says = std::get<ballot_cast>(ballot);
-    const auto why = state.objection_to_ballot(says);
-    if (why && !(why->why == reason::name_needed && gave_name)) return why;
     const item_state* it = state.find(says.item);
+    if (it == nullptr || !is_oversized_text_ballot(*it, says)) {
+        const auto why = state.objection_to_ballot(says);
+        if (why && !(why->why == reason::name_needed && gave_name)) return why;
+    }
     if (it == nullptr) return std::nullopt;
     auto odd = misfit_in(it->plan, says.ballot);
     if (!odd) return std::nullopt;

@@ -1,5 +1,7 @@
 #include "server/core/message.hpp"
 
+#include "server/core/input_limits.hpp"
+
 #include <sawt/agenda.hpp>
 #include <sawt/canonical.hpp>
 #include <sawt/detail/plain_json.hpp>
@@ -156,6 +158,12 @@ stage_look read_look(const json& from) {
     return look;
 }
 
+// Ideas that a command names are normalised in the room.
+void check_idea_length(const std::string& idea, const char* name) {
+    if (idea.size() > normalised_idea_bytes_max)
+        throw wrong{std::string(name) + " must have at most " + std::to_string(normalised_idea_bytes_max) + " bytes"};
+}
+
 act_request read_act(const json& from) {
     act a;
     a.id = request_id_of(from);
@@ -188,6 +196,8 @@ act_request read_act(const json& from) {
     if (names("question")) a.question = whole_of(from, "question");
     if (names("group")) a.group = id_of(from, "group");
     if (names("card")) a.card = whole_of(from, "card");
+    if (a.word) check_idea_length(*a.word, "word");
+    for (const std::string& idea : a.texts) check_idea_length(idea, "each text in options");
     return {std::move(a)};
 }
 

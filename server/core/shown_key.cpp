@@ -1,6 +1,7 @@
 #include "server/core/shown_key.hpp"
 
 #include "server/core/identity.hpp"
+#include "server/core/input_limits.hpp"
 
 #include <sawt/merkle.hpp>
 
@@ -57,6 +58,7 @@ std::string veiled(std::string_view text, std::string_view key, std::string_view
 }
 
 std::optional<std::string> unveiled(std::string_view base64, std::string_view key, std::string_view number) {
+    if (number.size() > nonce_bytes_max) return std::nullopt;  // it is hashed again for every 32 bytes
     const auto bytes = from_base64(base64);
     if (!bytes) return std::nullopt;
     return changed({reinterpret_cast<const char*>(bytes->data()), bytes->size()}, key, number);

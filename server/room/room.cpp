@@ -1,6 +1,7 @@
 #include "server/room/room.hpp"
 
 #include "server/core/decide.hpp"
+#include "server/core/input_limits.hpp"
 #include "server/core/refusal_text.hpp"
 
 #include <sawt/log_format.hpp>
@@ -69,12 +70,16 @@ void room::take_question(member_id id, member& who, act asked, std::int64_t now_
     if (who.as != role::voter) return members_.refuse(id, asked, {reason::not_allowed, "", {}});
     const std::string token = who.token.text();
     asked.voter = core::to_text(asked.what == deed::ask ? who_is_who_.asker(token) : who_is_who_.upvoter(token));
-    if (asked.word) asked.word = clean_question(*asked.word);
+    auto why = log_.is_paused() ? refusal{reason::not_saving, "", {}} : admission_.check_voter(who, nullptr);
+    if (!why && members_.lacks_group(who.group)) why = refusal{reason::group_needed, "", {}};
+    // A text that is left as it came is refused below, for its sender, the mode or its length.
+    const question_mode mode = state_.questions().mode();
+    const bool may_ask = !why && (mode == question_mode::open || mode == question_mode::moderated);
+    if (may_ask && asked.word && asked.word->size() <= core::question_bytes_max)
+        asked.word = clean_question(*asked.word);
     auto entry = std::make_shared<const keyed_event>(std::move(asked));
     const auto logged = members_.with_private_id(who, entry);
     if (answer_if_known(id, entry)) return;
-    auto why = log_.is_paused() ? refusal{reason::not_saving, "", {}} : admission_.check_voter(who, nullptr);
-    if (!why && members_.lacks_group(who.group)) why = refusal{reason::group_needed, "", {}};
     if (!why) why = state_.objection(entry->what());
     if (!why && (who.waiting > waiting_max || !asks_.take(who.participant, now_ms)))
         why = refusal{reason::too_busy, "", {}};
@@ -96,7 +101,8 @@ void room::visit(
         return members_.refuse(from, ballot, {reason::too_busy, "", {}});
     }
     // Nobody joins with what is refused at the door: it would be one more entry for nothing.
-    if (!core::objection(state_, who.as, who.name != nullptr, ballot)) join_if_new(who, now_ms);
+    if (!admission_.check_voter(who, nullptr) && !core::objection(state_, who.as, who.name != nullptr, ballot))
+        join_if_new(who, now_ms);
     take_cast(from, who, says.what, now_ms);
 }
 
@@ -112,10 +118,11 @@ void room::take_cast(member_id id, member& who, core::cast asked, std::int64_t n
     auto ballot = secrets_.asked_as(members_.ballot_by(who, std::move(asked)), is_sealed);
     const auto logged = is_sealed ? nullptr : members_.with_private_id(who, ballot);
     state_.expect(*ballot);
-    auto why = core::objection(state_, who.as, gave_name, ballot->what());
+    // Admission comes first, because reading a ballot normalises its texts.
+    auto why = who.as == role::voter ? admission_.check_voter(who, it) : std::nullopt;
+    if (!why) why = core::objection(state_, who.as, gave_name, ballot->what());
     // A secret ballot names no group, but who has none has not joined: the desk would not see them come.
     if (!why && is_sealed && members_.lacks_group(who.group)) why = refusal{reason::group_needed, "", {}};
-    if (auto outside = who.as == role::voter ? admission_.check_voter(who, it) : std::nullopt) why = std::move(outside);
     // A repeat is answered as the first was, whatever has happened to the item since.
     if (answer_if_known(id, ballot)) return;
     // Before any other refusal: a node that is cut off does not know what is open.

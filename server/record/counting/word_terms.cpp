@@ -2,8 +2,11 @@
 
 #include <utf8proc.h>
 
+#include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <memory>
+#include <vector>
 
 namespace sawt {
 
@@ -13,7 +16,44 @@ using code_point = utf8proc_int32_t;
 
 bool within(code_point c, code_point first, code_point last) { return c >= first && c <= last; }
 
+#ifndef __EMSCRIPTEN__  // there the browser normalises
+// The steps of utf8proc_map, except that combining marks are ordered by a merge sort. Its own takes quadratic time.
+std::optional<std::string> mapped_with_merge_sort(std::string_view text, utf8proc_option_t options) {
+    std::vector<code_point> points;
+    points.reserve(text.size() + 1);
+    std::array<code_point, 32> parts{};  // the longest decomposition, of U+FDFA, has 18
+    int boundary = 0;
+    while (!text.empty()) {
+        code_point c = 0;
+        const auto size = utf8proc_iterate(
+            reinterpret_cast<const utf8proc_uint8_t*>(text.data()), static_cast<utf8proc_ssize_t>(text.size()), &c);
+        if (size <= 0) return std::nullopt;
+        text.remove_prefix(static_cast<std::size_t>(size));
+        const auto count = utf8proc_decompose_char(c, parts.data(), std::ssize(parts), options, &boundary);
+        if (count < 0 || count > std::ssize(parts)) return std::nullopt;
+        points.insert(points.end(), parts.begin(), parts.begin() + count);
+    }
+    const auto class_of = [](code_point c) { return utf8proc_get_property(c)->combining_class; };
+    const auto is_mark = [&](code_point c) { return class_of(c) != 0; };
+    for (auto end = points.begin(); end != points.end();) {
+        const auto begin = std::find_if(end, points.end(), is_mark);
+        end = std::find_if_not(begin, points.end(), is_mark);
+        if (end - begin > 1)
+            std::stable_sort(begin, end, [&](code_point a, code_point b) { return class_of(a) < class_of(b); });
+    }
+    points.push_back(0);  // room for the terminator: the UTF-8 is written over the code points
+    const auto size = utf8proc_reencode(points.data(), std::ssize(points) - 1, options);
+    if (size < 0) return std::nullopt;
+    return std::string(reinterpret_cast<const char*>(points.data()), static_cast<std::size_t>(size));
+}
+#endif
+
 std::optional<std::string> mapped(std::string_view text, int options) {
+#ifndef __EMSCRIPTEN__
+    constexpr std::size_t short_text_bytes = 64;  // too few marks for their order to cost anything
+    if (text.size() > short_text_bytes)
+        return mapped_with_merge_sort(text, static_cast<utf8proc_option_t>(UTF8PROC_STABLE | options));
+#endif
     utf8proc_uint8_t* made = nullptr;
     const auto size = utf8proc_map(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
         static_cast<utf8proc_ssize_t>(text.size()), &made, static_cast<utf8proc_option_t>(UTF8PROC_STABLE | options));
