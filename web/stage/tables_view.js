@@ -14,6 +14,8 @@ import { createHeading } from './heading.js';
 const SMALLEST = 2.7;
 const SIZES = [6.6, 5.8, 5, 4.5, 4, 3.6, 3.2, 2.9, SMALLEST]; // of the type, in hundredths of the wall's height
 const WIDEST = 5; // tiles beside each other
+/** The most lines of a theme in each way of fitting, the best first. Two can be read in passing. @type {Record<string, number>} */
+const THEME_LINES = { short: 2, long: 4, dense: 4, shortened: Infinity };
 
 /**
  * What each table writes now: its last project, and which of the questions have an answer.
@@ -115,8 +117,11 @@ export function createTablesView(wall) {
       if (!refit) return;
       const columns = columnsOf(list.children.length);
       // Long themes first get more lines, then the heading and the projects give up room, and last the themes are shortened.
-      const blocks = ['short', 'long', 'dense', 'shortened'].map((fit) =>
-        SIZES.flatMap((size) => columns.map((across) => ({ size, across, fit, compact: size === SMALLEST }))),
+      const wide_tiles = columns.filter((across) => across <= Math.max(3, Math.ceil(list.children.length / 4)));
+      const blocks = Object.keys(THEME_LINES).map((fit) =>
+        SIZES.flatMap((size) =>
+          (fit === 'short' ? columns : wide_tiles).map((across) => ({ size, across, fit, compact: size === SMALLEST })),
+        ),
       );
       firstThatFits(
         blocks,
@@ -127,11 +132,9 @@ export function createTablesView(wall) {
           setVar(list, '--columns', across);
         },
         ({ fit }) =>
-          holds(place, list) && (fit !== 'short' || [...list.querySelectorAll('.tile-theme')].every(isShort)),
+          holds(place, list) &&
+          [...list.querySelectorAll('.tile-theme')].every((theme) => linesIn(theme) <= THEME_LINES[fit]),
       );
     },
   };
 }
-
-/** A theme of more than two lines is read by nobody in passing. @param {Element} theme */
-const isShort = (theme) => linesIn(theme) <= 2;

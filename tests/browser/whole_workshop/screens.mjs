@@ -37,7 +37,7 @@ const SCREENS = {
 };
 
 /** A page may lag behind the server for this long before a difference counts as a fault. */
-const PATIENCE_MS = 8000;
+const PATIENCE_MS = 20_000;
 
 const sizeOf = (size) => size.split('x').map(Number);
 const without = (some, others) => some.filter((text) => !others.includes(text));

@@ -2,11 +2,12 @@
 
 import { costText, dateText } from '../../shared/answers.js';
 import { el, setClass, setShown, setVar, setWords } from '../../shared/dom.js';
-import { holds } from '../fit.js';
+import { holds, unit } from '../fit.js';
 import { createProgress } from './progress.js';
 import { chosenOf, translated } from './summary.js';
 
 const SIZES = [6, 5.4, 4.8, 4.4, 4, 3.6, 3.2, 3];
+const CARD_WIDTH_MIN = 38; // in hundredths of the screen's height; a narrower card has one word per line
 const MOST = 9; // cards on a page
 
 /** @param {import('../../shared/i18n.js').I18n} i18n */
@@ -71,7 +72,8 @@ export function createChosenCards(i18n) {
       setShown(root, count > 0);
       for (let most = Math.min(count, MOST); most > 0; most -= 1) {
         per_page = Math.ceil(count / Math.ceil(count / most));
-        const columns = [1, 2, 3].filter((each) => each <= per_page);
+        const widest = Math.max(1, root.clientWidth / (CARD_WIDTH_MIN * unit())),
+          columns = [1, 2, 3].filter((each) => each <= Math.min(per_page, widest));
         if (!columns.some((each) => fitsWith(SIZES[SIZES.length - 1], each))) continue;
         if (SIZES.some((size) => columns.some((each) => fitsWith(size, each)))) return;
       }
