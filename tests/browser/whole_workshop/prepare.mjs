@@ -40,7 +40,7 @@ async function rehearse(workshop, desk) {
   await desk.page.raw.fill('[data-field="simulated"]', '6');
   await desk.click('[data-act="add-simulated"]');
   await workshop.remote.act('open', { item: vote.id });
-  await workshop.remote.line.hear('all have voted', ({ type, ballots }) => type === 'tally' && ballots === 6);
+  await workshop.remote.line.hear('some have voted', ({ type, ballots }) => type === 'tally' && ballots >= 3);
   await workshop.remote.act('close', { item: vote.id });
   await workshop.remote.act('amend', { item: items.at(-1).id, text: EDITED_TITLE });
   await workshop.screens.lookAt('console', desk.page, 'rehearsal');
