@@ -119,6 +119,7 @@ async function collectBallots(workshop, id, mistakes) {
   if (mistakes.second === id && !workshop.scenario.survey) await openSecondVote(workshop, item);
   if (mistakes.late === id) await workshop.addParticipants(1);
   await voteOnProtocol(workshop, item, half);
+  await hideStrayIdea(workshop, item);
   // A live result is where an open page is most likely to fall behind.
   const { share } = mistakes,
     is_live = item.results === 'live' || item.method === 'sheets';
@@ -129,7 +130,6 @@ async function collectBallots(workshop, id, mistakes) {
 async function lookAtResult(workshop, id, { share }) {
   const { stage, screens, model } = workshop,
     item = await workshop.item(id);
-  await hideStrayIdea(workshop, item);
   await stage.shows({ item: id, status: 'closed' });
   await screens.look(`${id} result`, { projector: 1.5 * share, console: share / 2, phone: share / 2 });
   const check = await workshop.desk.page.eval(() => document.querySelector('.check-code .code')?.textContent);

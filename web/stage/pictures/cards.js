@@ -139,6 +139,8 @@ export function createCards({ i18n, pager }, view) {
       const changed = now !== dealt,
         settle = changed && dealt !== '' ? slide(list) : null;
       if (changed) write(stacks);
+      // Only merging keeps the layout that it finds. Otherwise an open page would differ from a fresh one.
+      if (refit || (changed && !told.final)) deal = null;
       if (changed || refit) fit();
       dealt = now;
       setShown(none, stacks.length === 0 && told.result.decision?.is !== 'withheld');
