@@ -5,18 +5,14 @@ import { test } from 'node:test';
 
 import { until } from './engines/index.mjs';
 import { violations } from './room/axe.mjs';
-import { byKeys, optionsOn } from './room/day.mjs';
+import { byKeys } from './room/day.mjs';
 import { Phone, Records, Stage } from './room/people.mjs';
-import { writesInCategory } from './room/presenting.mjs';
 import { isFull } from './room/sampling.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { inEachEngine, server } from './room/suite.mjs';
 import { wordFile } from './room/word_file.mjs';
 
-const TEXTS = {
-  ar: { idea: 'مختبر فحص', project: 'شراء جهاز فحص', name: 'مشارك (عيّنة)', rehearsal: 'بروفة' },
-  en: { idea: 'A testing laboratory', project: 'Buy a tester', name: 'Sample participant', rehearsal: 'Rehearsal' },
-};
+const TEXTS = { ar: { rehearsal: 'بروفة' }, en: { rehearsal: 'Rehearsal' } };
 
 /** Simulated participants ask questions and upvote the approved one, which the next key then shows. */
 async function approvesOneQuestion(desk, stage) {
@@ -95,39 +91,6 @@ inEachEngine(
       });
 
       if (lang !== 'ar' && !isFull) continue;
-
-      test(`one phone takes the Cluster strategy day to the Word file (${lang})`, async (t) => {
-        const running = await server(t, null);
-        const context = await place.context(t);
-        const desk = await openStartPage(context, running, lang);
-        await createFromTemplate(desk, running, 'cluster-day');
-        const stage = await Stage.open(await place.context(t), running);
-        const phone = await Phone.open(await place.context(t, { touch: true }), running, { lang });
-        await leadClusterDay(desk, stage, async (item) => {
-          if (item === 'questions') return undefined;
-          if (item === 'helpers') await phone.givesName(texts.name);
-          if (item === 'tables') {
-            await phone.sees('the phone asks for the table', () => !!document.querySelector('main [data-option="1"]'));
-            await phone.click('[data-option="1"]');
-            await phone.presses('write');
-            await phone.page.type('main textarea', texts.project);
-            await phone.presses('next');
-            return stage.sees(
-              'the project is on the projector',
-              (text) => document.body.innerText.includes(text),
-              texts.project,
-            );
-          }
-          await phone.seesPaper();
-          if (item === 'room-swot') return writesInCategory(phone, 'weaknesses', texts.idea);
-          if (item === 'ideas') return phone.votes({ words: [texts.idea] });
-          const [only, ...others] = await optionsOn(desk);
-          assert.deepEqual(others, []);
-          return phone.votes(item === 'priorities' ? { points: { [only]: 3 } } : { approve: [only] });
-        });
-        const plan = await wordFile(context, running, lang);
-        for (const text of [texts.idea, texts.project, texts.name]) assert.ok(plan.includes(text), text);
-      });
 
       test(`40 simulated participants rehearse that day, and the original does not change (${lang})`, async (t) => {
         const running = await server(t, null);

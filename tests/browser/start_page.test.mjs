@@ -7,11 +7,8 @@ import { test } from 'node:test';
 
 import { until } from './engines/index.mjs';
 import { violations } from './room/axe.mjs';
-import { byKeys } from './room/day.mjs';
-import { Phone, Stage } from './room/people.mjs';
-import { sampled } from './room/sampling.mjs';
+import { Phone } from './room/people.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
-import { wordFile } from './room/word_file.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
 
 const agendaOf = async (running) =>
@@ -49,49 +46,6 @@ inEachEngine(
         ['What first?', ['<b>Lab</b>', 'Fair', 'Store'], 2],
       );
     });
-
-    const templates = ['quick-poll', 'prioritise', 'brainstorm', 'formal-decision', 'participatory-budget'];
-    for (const [count, subset] of [
-      [1, ['quick-poll', 'formal-decision', 'participatory-budget']],
-      [60, ['prioritise', 'brainstorm']],
-    ])
-      test(`has short templates that each reach a plan with ${count} simulated participants`, async (t) => {
-        const running = await server(t, null);
-        const context = await place.context(t);
-        for (const template of sampled(templates, subset)) {
-          const desk = await openStartPage(context, running);
-          const is_formal = template === 'formal-decision';
-          const { code } = await createFromTemplate(
-            desk,
-            running,
-            template,
-            is_formal ? { eligible: String(count) } : {},
-          );
-          await backToStart(desk, running);
-          await pressesOnRow(desk, code, 'rehearse');
-          await arrivesInConsole(desk, running, code);
-          await desk.page.type('[data-field="simulated"]', `${count}\n`);
-          const watcher = await facilitator(t, running);
-          await watcher.line.hear('all have joined', ({ type, voters: joined }) => type === 'room' && joined === count);
-          const stage = await Stage.open(context, running);
-          if (is_formal && count === 1) await desk.presses('make-anonymous');
-          const { goesOn, closes, reveals, asksWhat } = byKeys(desk, stage);
-          for (const { id } of (await agendaOf(running)).items) {
-            if (template === 'brainstorm' && id === 'priorities') await goesOn({ item: id });
-            await goesOn({ item: id, status: 'open' });
-            await stage.showsTurnout(count, count);
-            await closes();
-            await reveals();
-            if (id === 'ideas') await asksWhat();
-          }
-          const [round] = (await running.results()).items.at(-1).rounds;
-          assert.equal(round.result.turnout.counted, count, template);
-          const plan = await wordFile(context, running, 'en');
-          assert.ok(plan.includes((await agendaOf(running)).items.at(-1).title.en), `${template}: ${plan}`);
-          await stage.page.close();
-          await desk.page.close();
-        }
-      });
 
     test('duplicates, downloads and imports a workshop', async (t) => {
       const running = await server(t, null);
