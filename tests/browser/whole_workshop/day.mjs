@@ -187,7 +187,9 @@ async function runSurvey(workshop, key, mistakes) {
   await savesDialog(desk, 'survey-end-sure');
   await screens.look('the survey has ended', { console: 0.5, phone: 0.5 });
   for (const item of workshop.model.ballots.keys()) {
-    for (const command of ['reveal', 'show']) await workshop.remote.act(command, { item });
+    await workshop.remote.act('reveal', { item });
+    const { entry } = await workshop.remote.act('show', { item });
+    await until('the console knows what is shown', async () => (await desk.entry()) >= entry);
     await desk.selects(item);
     await lookAtResult(workshop, item, mistakes);
   }

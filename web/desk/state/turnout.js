@@ -23,7 +23,9 @@ export function turnoutOf(state, item, round = item.round) {
     room.item === item.id &&
     room.here !== undefined;
   // The two numbers come in two messages, and whoever has voted counts as here.
-  const could = item.status === 'waiting' && round === item.round ? room.voters : (tally?.voters ?? room.voters);
+  // A join sends no new tally, so an open question of a survey takes the room's number too.
+  const is_growing = item.status === 'waiting' || (item.status === 'open' && state.workshop?.self_paced);
+  const could = is_growing && round === item.round ? room.voters : (tally?.voters ?? room.voters);
   const entitled = item.status !== 'closed' && round === item.round ? electorateOf(state, item) : null,
     of = Math.max(voted, entitled ?? (here ? (room.here ?? 0) : could));
   const { incomplete } = progressOf(state, item, round);
