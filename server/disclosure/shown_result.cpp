@@ -184,7 +184,7 @@ json groups_view(
 
 shown_result show(
     const workshop& of, const item_state& it, const vote_round& round, const round_result& whole, extent to) {
-    const round_result counted = shown_content(it.plan, round, whole);
+    round_result counted = shown_content(it.plan, round, whole);
     const auto merged =
         round.stacks.all().empty() ? std::nullopt : std::optional(with_ideas_merged(it.plan, round, counted));
     shown_result shown;
@@ -192,6 +192,9 @@ shown_result show(
     // One term more than a message holds, so that with_best_terms always makes the last cut.
     json result = leading_terms_json(counted.total, counted.cast, round.box->entitled(), it.plan.option_ids,
         to == extent::message ? on_wall.terms + 1 : counted.total.terms.size());
+    // The explanation names no term far beyond the last place, so it need not parse every spelling again.
+    if (result.contains("untold") && json::parse(it.plan.params).value("seats", std::size_t{1}) < on_wall.terms / 2)
+        counted.total.more = json{{"spellings", result["spellings"]}}.dump();
     if (it.plan.option_ids.size() > matrix_options_max) result = without_matrices(std::move(result));
     const bool is_written = !counted.total.terms.empty();
     const bool is_live = round.status == item_status::open;

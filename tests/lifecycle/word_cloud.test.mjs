@@ -8,7 +8,7 @@ import { Line, newId } from '../browser/room/clients.mjs';
 import { atEnd, facilitator, server } from '../browser/room/suite.mjs';
 import { agendaOf, request } from './api.mjs';
 
-/** Casts a ballot for each list of words, and closes the vote, and returns the console and the whole result. */
+/** Casts a ballot for each list of words, and closes the vote, and returns its complete tally. */
 async function counted(t, lists) {
   const cloud = { id: 'w', kind: 'vote', title: 'Sample', method: 'words', params: { max_words: 500 } };
   const running = await server(t, agendaOf([cloud]));
@@ -22,11 +22,10 @@ async function counted(t, lists) {
     assert.equal((await phone.hear('the answer', (message) => message.id === id)).type, 'receipt');
   }
   await desk.act('close', { item: 'w' });
-  const whole = await until('every ballot is counted', async () => {
+  return until('every ballot is counted', async () => {
     const { body } = await request(running, `/${running.code}/round?item=w&round=1`, running.keys.facilitator);
     return body.result?.turnout.ballots === lists.length && body;
   });
-  return { desk, whole };
 }
 
 test('long runs of combining marks get the normal forms of Unicode', async (t) => {
@@ -35,20 +34,21 @@ test('long runs of combining marks get the normal forms of Unicode', async (t) =
   const letters = ['e', 'É', 'ﬁ', '\u1112\u1161\u11AB', 'ǆ', 'ệ'];
   const run = (seed) => Array.from({ length: 100 }, (_, i) => marks[(seed + i * i + (i >> 2)) % marks.length]).join('');
   const words = letters.map((letter, i) => letter + run(i) + letters[(i + 1) % letters.length] + run(i + 3));
-  const { result } = (await counted(t, [words])).whole;
+  const { result } = await counted(t, [words]);
   const term = (word) => word.normalize('NFKC').toLowerCase().normalize('NFC');
   assert.deepEqual(result.spellings, Object.fromEntries(words.map((word) => [term(word), word.normalize('NFC')])));
 });
 
-test('a tally has the leading words of the whole result, and counts the others', async (t) => {
+test('a tally has the 300 leading words, and counts the others', async (t) => {
   const words = (from, count) => Array.from({ length: count }, (_, i) => `Word${from + i}`);
-  const { desk, whole } = await counted(t, [words(1000, 500), words(1490, 500), words(1495, 3)]);
-  // While the vote is open, a tally has fewer words.
-  const tally = await desk.line.hear('the final tally', ({ result }) => result?.untold === 990 - 300);
-  const leading = whole.result.ranking.flat().slice(0, 300);
-  const only = (by_term) => Object.fromEntries(leading.map((term) => [term, by_term[term]]));
-  assert.deepEqual(tally.result.ranking, [...whole.result.ranking.slice(0, 2), leading.slice(10)]);
-  assert.deepEqual(tally.result.scores, only(whole.result.scores));
-  assert.deepEqual(tally.result.spellings, only(whole.result.spellings));
-  assert.deepEqual([tally.result.winners, tally.result.tie], [whole.result.winners, whole.result.tie]);
+  const { result, explained } = await counted(t, [words(1000, 500), words(1490, 500), words(1492, 7)]);
+  const tiers = [words(1492, 7), ['Word1490', 'Word1491', 'Word1499'], words(1000, 290)];
+  const terms = tiers.map((tier) => tier.map((word) => word.toLowerCase()));
+  assert.deepEqual([result.ranking, result.untold], [terms, 690]);
+  assert.deepEqual([result.winners, result.tie], [terms[0], { options: terms[0], seats: 1 }]);
+  assert.deepEqual(
+    terms.flat().map((term) => [result.spellings[term], Number(result.scores[term])]),
+    tiers.flatMap((tier, place) => tier.map((word) => [word, 3 - place])),
+  );
+  assert.match(explained.tie.en, /Word1492.*Word1493.*Word1494.* and 4 more/);
 });
