@@ -60,9 +60,11 @@ export function createWall(wall, places) {
   /** @type {import('./latch.js').Held} */
   let held = { held: null, since: 0 };
 
-  /** Of the view's heading, content and footer. */
+  /** Of the view's heading, content and footer, and of its list. Idea cards keep their layout while they are merged. */
   const sizesOfParts = () =>
-    [...(part?.root.children ?? [])].map((child) => `${child.clientWidth}x${child.clientHeight}`).join();
+    [...(part?.root.querySelectorAll(':scope > *, .picture-rows > :not(.cards), .matrix-place > *') ?? [])]
+      .map((child) => `${child.clientWidth}x${child.clientHeight}`)
+      .join();
 
   /** @param {Scene} scene */
   function mount(scene) {
@@ -123,7 +125,7 @@ export function createWall(wall, places) {
     const refit = fresh || fit_for.some((each, index) => each !== fitted[index]);
     fitted = fit_for;
     part?.update(scene, state, refit, held.since);
-    // A counter or a line that appears takes room from the content, whatever the view.
+    // In any view, a counter that appears takes room from the content, and a longer number can make a label wrap.
     if (!refit && sizesOfParts() !== fitted_sizes) part?.update(scene, state, true, held.since);
     fitted_sizes = sizesOfParts();
     say(announcer.offer(sentenceOf(scene, state, i18n), performance.now(), !!scene.question));
