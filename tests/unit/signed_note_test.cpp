@@ -94,7 +94,7 @@ TEST_CASE("a key that is not exactly one is refused with the reason") {
     CHECK(contains(why_no_key("sawt/482913+" + id + "+AQAA"), "32 bytes"));
     std::string upper = id;
     std::transform(id.begin(), id.end(), upper.begin(), [](char c) { return static_cast<char>(std::toupper(c)); });
-    if (upper != id) CHECK(contains(why_no_key("sawt/482913+" + upper + "+" + bytes), "small letters"));
+    if (upper != id) CHECK(contains(why_no_key("sawt/482913+" + upper + "+" + bytes), "lower case"));
     for (std::size_t at = 0; at < text.size(); ++at)
         for (int bit = 0; bit < 8; ++bit) {
             std::string changed = text;
@@ -162,5 +162,5 @@ TEST_CASE("what is not exactly a note is refused with the reason") {
     CHECK(contains(why("a text\n\n\u2014 sawt/482913 Zg\n"), "base 64"));
     CHECK(contains(why("a text\n\n" + line.substr(0, line.size() - 1) + " \n"), "base 64"));
     CHECK(contains(why("a text\n\n" + line + "more\n"), "line 2"));
-    CHECK(contains(why(std::string(100'000, 'a') + "\n\n" + line), "longer"));
+    CHECK(contains(why(std::string(100'000, 'a') + "\n\n" + line), "too long"));
 }
