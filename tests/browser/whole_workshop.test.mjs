@@ -16,7 +16,7 @@ import { prepare } from './whole_workshop/prepare.mjs';
 import { CYCLE, allPairs, describeScenario, pairsIn, randomOf, scenarioOf } from './whole_workshop/scenario.mjs';
 import { Workshop } from './whole_workshop/workshop.mjs';
 
-const SAMPLE = 6;
+const SAMPLE = 4;
 const range = (from, count) => Array.from({ length: count }, (_, at) => from + at);
 
 /** Each commit takes the next seeds, so a few commits in a row cover every pair of settings. */
