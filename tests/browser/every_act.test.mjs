@@ -86,6 +86,13 @@ async function live(t) {
   await crowd[1].settled();
   await byWire.act('close', { item: 'swot' });
   await byWire.act('categorise', { item: 'swot', options: ['Skills'], category: 'strengths' });
+  const sides = ['a', 'b'].map((id) => ({ id, text: id }));
+  await byWire.act('add', { what: { id: 'tied', kind: 'vote', method: 'plurality', title: 'Tied', options: sides } });
+  await byWire.act('open', { item: 'tied' });
+  for (const [at, { id }] of sides.entries()) crowd[at + 1].cast('tied', { choice: id });
+  await Promise.all(crowd.slice(1).map((voter) => voter.settled()));
+  await byWire.act('close', { item: 'tied' });
+  await byWire.act('tiebreak', { item: 'tied', options: ['b'] });
   await byWire.act('add', { what: extra });
   await byWire.act('replace', { item: extra.id, what: { ...extra, title: 'Another one' } });
   await byWire.act('move', { item: extra.id });
@@ -117,7 +124,7 @@ inEachEngine(
         ['cards', 'reissue', 'revoke'], // these need a workshop with voting cards: check_cards.test.mjs
         'each act of the log is tried here',
       );
-      const whole = [...plan.items, { id: 'swot' }].map(({ id }) => [id, true]);
+      const whole = [...plan.items, { id: 'swot' }, { id: 'tied' }].map(({ id }) => [id, true]);
 
       const records = await Records.open(await place.context(t), running);
       assert.equal(await records.checks(), 'right');

@@ -35,7 +35,8 @@ export const unit = () => Math.min(innerHeight, innerWidth * 0.75) / 100;
  * @param {HTMLElement} place @param {HTMLElement} content
  */
 export function holds(place, content) {
-  return content.offsetHeight <= place.clientHeight + 1 && content.scrollWidth <= place.clientWidth + 1;
+  const excess = content.getBoundingClientRect().height - place.getBoundingClientRect().height;
+  return excess <= 1 && content.offsetHeight <= place.clientHeight + 1 && content.scrollWidth <= place.clientWidth + 1;
 }
 
 /** How many lines a text takes. It has a box for each change of direction too: an Arabic line with a number in it has three. @param {Element} text */

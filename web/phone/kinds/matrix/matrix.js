@@ -2,7 +2,6 @@
 // dots show where my options lie so far.
 
 import { el, keyed, setAttr, setShown, setText, setWords, svg } from '../../../shared/dom.js';
-import { apartOnSquare } from '../../../shared/scatter.js';
 import { shownOptions } from '../../order.js';
 import { badgeElement, linesOf, showText, textElements } from '../../paper.js';
 import { cellsOf, createScale } from '../scale.js';
@@ -157,19 +156,19 @@ function createMap(i18n) {
       setText(along, `${nameOf(i18n, x).text} ${i18n.dir === 'rtl' ? '←' : '→'}`);
       const share = (/** @type {Axis} */ axis, /** @type {number} */ value) =>
         (100 * (value - axis.min)) / (axis.max - axis.min || 1);
-      const points = placed.map(({ option }) => {
-        const marks = ballot.scores?.[option.id],
-          along_x = share(x, marks[x.id]);
-        return { x: i18n.dir === 'rtl' ? 100 - along_x : along_x, y: 100 - share(y, marks[y.id]) };
-      });
-      const places = apartOnSquare(points, 6);
       keyed(
         dots,
         placed,
         ({ option }) => option.id,
         () => svg('g', null, svg('circle', { r: 6 }), svg('text', { dy: '0.36em' })),
-        (node, { option, number }, index) => {
-          setAttr(node, 'transform', places[index]);
+        (node, { option, number }) => {
+          const marks = ballot.scores?.[option.id],
+            along_x = share(x, marks[x.id]);
+          setAttr(
+            node,
+            'transform',
+            `translate(${i18n.dir === 'rtl' ? 100 - along_x : along_x} ${100 - share(y, marks[y.id])})`,
+          );
           setAttr(node, 'data-now', rows[at].option.id === option.id);
           setText(/** @type {Element} */ (node.lastElementChild), i18n.number(number));
         },
