@@ -21,7 +21,7 @@ const SCREENS = {
     Person: Desk,
     sizes: ['1366x768', '1024x768', '390x844'],
     ready: '[data-view="cockpit"]',
-    unsaved: 'dialog[open], [data-carrying]',
+    unsaved: 'dialog[open], [data-carrying], .away:not([hidden])',
     // A console remembers which offers it has declined, and that changes its buttons once a vote has closed.
     changing: `.notices, .chip-time, [data-act="countdown"], [data-fact="latency"], [data-fact="behind"],
       .now-body:has([data-status="closed"]) .acts`,
