@@ -22,9 +22,10 @@ async function counted(t, lists) {
     assert.equal((await phone.hear('the answer', (message) => message.id === id)).type, 'receipt');
   }
   await desk.act('close', { item: 'w' });
-  return until('every ballot is counted', async () => {
+  // A slow count runs on another thread, and the last live tally is served until it ends. That one has no verdict.
+  return until('the final count has arrived', async () => {
     const { body } = await request(running, `/${running.code}/round?item=w&round=1`, running.keys.facilitator);
-    return body.result?.turnout.ballots === lists.length && body;
+    return body.sheet?.says !== undefined && body;
   });
 }
 
