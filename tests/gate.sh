@@ -36,7 +36,7 @@ lint() {
     local failed_checks=() bin=node_modules/.bin
     check "layers" node tests/lint/layers.mjs
     check "types" env -C web $bin/tsc --project .
-    check "JavaScript formatting" web/$bin/prettier --log-level warn --check 'web/**/*.{js,mjs}' 'tests/**/*.mjs'
+    check "JavaScript formatting" web/$bin/prettier --log-level warn --check 'web/**/*.{js,jsx,mjs}' 'tests/**/*.mjs'
     check "C++ formatting" cpp_look
     check "scripts" node web/$bin/eslint --config web/eslint.config.js --max-warnings 0 web tests
     check "style sheets" env -C web $bin/stylelint --max-warnings 0 '{phone,stage,desk,records,check,shared}/**/*.css'

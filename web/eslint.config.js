@@ -2,6 +2,7 @@
 //   web/node_modules/.bin/eslint --config web/eslint.config.js web tests
 
 import js from '@eslint/js';
+import hooks from 'eslint-plugin-react-hooks';
 import globals from 'globals';
 
 // A title or an option is typed by people: text goes in as textContent, never as markup.
@@ -24,6 +25,10 @@ const browserRules = {
       message: 'Use textContent or shared/dom.js.',
     })),
     {
+      selector: `JSXAttribute[name.name=/^(dangerouslySetInnerHTML|${markupProperties.join('|')})$/]`,
+      message: 'Render text as children.',
+    },
+    {
       selector:
         "CallExpression[callee.property.name='setAttribute'] > Literal.arguments:first-child[value=/^(style|on)/]",
       message: 'The content security policy refuses it.',
@@ -35,6 +40,14 @@ const browserRules = {
     { name: 'confirm', message: 'Use a dialog.' },
     { name: 'prompt', message: 'Use a dialog.' },
   ],
+};
+
+/** ESLint 9 does not count `<Name />` as a use of `Name`. @type {import('eslint').Rule.RuleModule} */
+const jsxUsesVariables = {
+  create: (context) => ({
+    'JSXOpeningElement JSXIdentifier': (/** @type {any} */ node) =>
+      /^[A-Z]/.test(node.name) && context.sourceCode.markVariableAsUsed(node.name, node),
+  }),
 };
 
 export default [
@@ -54,9 +67,15 @@ export default [
     },
   },
   {
-    files: ['web/{phone,stage,desk,records,check,shared}/**/*.js'],
+    files: ['web/{phone,stage,desk,records,check,shared}/**/*.{js,jsx}'],
     languageOptions: { globals: globals.browser },
     rules: browserRules,
+  },
+  {
+    files: ['web/**/*.jsx', 'web/stage/**/*.js'],
+    languageOptions: { parserOptions: { ecmaFeatures: { jsx: true } } },
+    plugins: { hooks, jsx: { rules: { 'uses-variables': jsxUsesVariables } } },
+    rules: { 'hooks/rules-of-hooks': 'error', 'hooks/exhaustive-deps': 'error', 'jsx/uses-variables': 'error' },
   },
   {
     files: ['web/*.{js,mjs}', 'web/{build,test,words}/**/*.{js,mjs}', 'tests/**/*.{js,mjs}'],

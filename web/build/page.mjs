@@ -40,6 +40,8 @@ export async function bundle(web, contents, loader, page, plugins = [], format =
       metafile: true,
       format,
       target: 'es2020',
+      jsx: 'automatic',
+      jsxImportSource: 'preact',
       charset: 'utf8',
       legalComments: 'inline', // whose code it is goes with the code
       external: ['/fonts/*'],

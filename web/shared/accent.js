@@ -1,7 +1,7 @@
 // Turns a workshop's accent colour into the pages' colour tokens. The colour is used as given where its contrast allows. Otherwise it
 // is darkened (light theme) or lightened (dark theme) until text reaches 4.5:1 and graphics 3:1, as WCAG AA requires.
 
-/** @typedef {'light'|'dark'} Theme */
+/** @typedef {'light'|'dark'|'contrast'} Theme */
 /** @typedef {Record<typeof TOKENS[number], string>} Palette */
 
 const TEXT_CONTRAST = 4.5;
@@ -12,6 +12,7 @@ const TOKENS = /** @type {const} */ (['--act', '--act-press', '--act-ink', '--ac
 const THEMES = {
   light: { surface: '#ffffff', sunk: '#f1ede5', track: '#eae5da', ink: '#ffffff', limit: '#000000' },
   dark: { surface: '#162026', sunk: '#1e2a31', track: '#22303a', ink: '#07191a', limit: '#ffffff' },
+  contrast: { surface: '#000000', sunk: '#333333', track: '#555555', ink: '#000000', limit: '#ffffff' },
 };
 
 /** @param {string} colour #rrggbb */

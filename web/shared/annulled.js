@@ -1,5 +1,6 @@
 // What is void keeps its place and its numbers and is struck through, with the reason beside it: a round, or single options of one.
 
+import { annulmentsOf } from './annulments.js';
 import { el, keyed, setShown, setWords } from './dom.js';
 
 /** @typedef {import('./i18n.js').I18n} I18n */
@@ -44,20 +45,7 @@ export function createAnnulledNote(i18n) {
     root,
     /** @param {Item|null} item @param {number|null} round */
     update(item, round) {
-      const record = item && round !== null ? recordOf(item, round) : undefined;
-      const options = (item?.options ?? []).filter(({ id }) => record?.void_options?.[id] !== undefined);
-      const lines = [
-        ...(record?.void === undefined
-          ? []
-          : [{ id: '', text: i18n.t('void_round', { why: i18n.pick(record.void).text }) }]),
-        ...options.map(({ id, text }) => ({
-          id,
-          text: i18n.t('void_option', {
-            a: i18n.pick(text).text,
-            b: i18n.pick(record?.void_options?.[id]).text,
-          }),
-        })),
-      ];
+      const lines = annulmentsOf(i18n, item, round);
       setShown(root, lines.length > 0);
       keyed(
         root,

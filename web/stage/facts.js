@@ -1,15 +1,11 @@
-// The words beside the picture: the base of the percentages, and for a closed round the facts that make the result final:
-// abstentions, quorum, check code.
+// What a screen shows besides its content: the base of the percentages, the quorum, abstentions and joining details. Pure.
 
-import { el, keyed, setAttr, setShown, setText } from '../shared/dom.js';
-import { isCards } from '../shared/stacks.js';
 import { compare, rational } from '../shared/numbers.js';
+import { isCards } from '../shared/stacks.js';
 
-/** @typedef {import('./stage.js').Wall} Wall */
 /** @typedef {import('./scene.js').Scene} Scene */
 /** @typedef {import('../shared/wire.js').Item} Item */
 /** @typedef {import('../shared/wire.js').Result} Result */
-/** @typedef {{key: string, label: string, value: string, code?: boolean, alarm?: boolean}} Fact */
 
 /**
  * A result's `quorum_met` is also true where no quorum was set. A vote that missed its quorum says so in its verdict.
@@ -20,61 +16,26 @@ export function quorumOf(item, { turnout, decision }) {
   return /** @type {{quorum_met?: boolean}} */ (turnout).quorum_met;
 }
 
-/** @param {Wall} wall */
-export function createFacts({ i18n }) {
-  const root = el('dl', { class: 'facts' });
+/**
+ * The facts of a final result that are worth a mention.
+ * @param {import('../shared/i18n.js').I18n} i18n @param {Scene} scene @returns {{key: string, text: string, alarm?: boolean}[]}
+ */
+export function factsOf(i18n, { view, item, tally }) {
+  if (view !== 'closed' || !tally?.result) return [];
+  const { empty, invalid } = tally.result.turnout,
+    quorum = quorumOf(item, tally.result),
+    facts = [];
+  if (quorum !== undefined)
+    facts.push({ key: 'quorum', text: i18n.t(quorum ? 'quorum_met' : 'quorum_missed'), alarm: !quorum });
+  if (empty > 0 && !isCards(item)) facts.push({ key: 'abstained', text: i18n.t('abstained', { n: empty }) });
+  if (invalid > 0) facts.push({ key: 'invalid', text: i18n.t('invalid', { n: invalid }) });
+  return facts;
+}
 
-  /** @param {Scene} scene @param {Result} result @returns {Fact[]} */
-  function factsOf(scene, result) {
-    const { turnout, decision } = result,
-      quorum = quorumOf(scene.item, result);
-    /** @type {(Fact|null)[]} */
-    const facts = [
-      quorum === undefined
-        ? null
-        : { key: 'quorum', label: '', value: i18n.t(quorum ? 'quorum_met' : 'quorum_missed'), alarm: !quorum },
-      decision?.is === 'withheld'
-        ? null
-        : {
-            key: 'abstained',
-            label: i18n.t(isCards(scene.item) ? 'fact_nothing' : 'fact_abstained'),
-            value: i18n.number(turnout.empty),
-          },
-      turnout.invalid > 0
-        ? { key: 'invalid', label: i18n.t('fact_invalid'), value: i18n.number(turnout.invalid) }
-        : null,
-      scene.check === null ? null : { key: 'check', label: i18n.t('check'), value: scene.check, code: true },
-    ];
-    return facts.filter((fact) => fact !== null);
-  }
-
-  return {
-    root,
-    /** @param {Scene} scene */
-    update(scene) {
-      const result = scene.tally?.result;
-      setShown(root, scene.view === 'closed' && result !== undefined);
-      if (scene.view !== 'closed' || result === undefined) return;
-      keyed(
-        root,
-        factsOf(scene, result),
-        ({ key }) => key,
-        ({ key, code }) =>
-          el(
-            'div',
-            { class: 'fact', 'data-fact': key },
-            el('dt'),
-            el('dd', null, el('bdi', { class: code ? 'code' : 'num', dir: code ? 'ltr' : null })),
-          ),
-        (node, { label, value, alarm }) => {
-          const [term, told] = node.children;
-          setText(term, label);
-          setText(told.children[0], value);
-          setAttr(node, 'data-alarm', !!alarm);
-        },
-      );
-    },
-  };
+/** Whether somebody who joined now could take part in what is on screen, or follow it. @param {Scene} scene @param {import('../shared/store.js').State} state */
+export function showsJoinDetails({ view, status, qr }, { join, stage, room }) {
+  if (join === null || stage.corner === false || room.locked || qr) return false;
+  return status !== 'closed' && !['join', 'deck', 'poster', 'plan'].includes(view);
 }
 
 /** Names what the percentages are percentages of, or what was counted. @param {import('../shared/i18n.js').I18n} i18n @param {Item} item @param {Result} result */

@@ -21,9 +21,10 @@
 //   [data-mark]             link | saving: small marks, [hidden] while all is well
 //   #status                 the one polite status region
 
+import { h, render } from 'preact';
+
 import { words } from '#words/core+result+swot+pages+phone/scores+sheet+pictures+wall+costs+plan+loose_ends+stage';
-import { applyAccent } from '../shared/accent.js';
-import { setAttr, setText } from '../shared/dom.js';
+import { setText } from '../shared/dom.js';
 import { createI18n } from '../shared/i18n.js';
 import { connectWith } from '../shared/key_socket.js';
 import { keyOfPage } from '../shared/page_keys.js';
@@ -37,32 +38,24 @@ import { createRemote, followCalls } from '../shared/remote.js';
 import { NOTHING_SEEN, createTeller } from '../shared/seen.js';
 import { nameTab } from '../shared/tab.js';
 import { ACT, CHANGE, PLAN, ROOM, TALLY, WELCOME } from '../shared/wire.js';
+import { Announcer } from './announcer.js';
+import { createMeasure } from './charts/text_layout.js';
+import { hasBreakdown, isSorted } from './faces.js';
 import { createLanguageChoice } from './language.js';
+import { hold } from './latch.js';
 import { paced } from './pace.js';
 import { Pager } from './pager.js';
 import { openPrefs } from './prefs.js';
-import { createWall } from './wall.js';
-import { createHelp } from './help.js';
-import { WORKINGS } from './pictures/index.js';
-import { isSorted } from './results_view.js';
+import { keepAwake, toggleFull, watchKeys, watchPointer, watchSize } from './presence.js';
+import { Projector, keyOf } from './projector.jsx';
 import { postersOf, sceneOf } from './scene.js';
 import { createSlideImages } from './slide_images.js';
-import { createTools } from './tools.js';
+import { sentenceOf } from './speech.js';
 import { heldTogether } from './texts.js';
+import { applyTheme } from './theme.js';
 import { turnOf } from './turns.js';
-import { keepAwake, toggleFull, watchKeys, watchPointer, watchSize } from './presence.js';
 
-/**
- * @typedef {object} Wall what each view is given
- * @property {import('../shared/i18n.js').I18n} i18n
- * @property {ReturnType<typeof openPrefs>} prefs
- * @property {Pager} pager
- * @property {string} code of the workshop
- * @property {ReturnType<typeof createSlideImages>} images
- * @property {() => number} now the server's time in milliseconds
- * @property {() => import('../shared/wire.js').Plan|null} plan as it was told last
- * @property {() => number} since when the picture that is on all walls came there, in the server's time
- */
+/** @typedef {import('./scene.js').Scene} Scene */
 
 /** @param {string} id */
 const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -84,29 +77,32 @@ let since = 0,
   seen = NOTHING_SEEN,
   plan = /** @type {import('../shared/wire.js').Plan|null} */ (null);
 
-/** @type {Wall} */
-const wall = {
+const pager = new Pager(),
+  announcer = new Announcer(),
+  reduced_motion = matchMedia('(prefers-reduced-motion: reduce)');
+/** @type {import('./latch.js').Held} */
+let held = { held: null, since: 0 };
+let view_key = '',
+  shown_pages = '';
+
+/** @type {import('./context.js').Projector} */
+const projector = {
   i18n,
-  prefs,
-  pager: new Pager(),
   code: code ?? '',
+  pager,
+  pagesChanged() {
+    if (pagesNow() !== shown_pages) queueMicrotask(() => pagesNow() !== shown_pages && show());
+  },
+  measure: createMeasure(),
   images: createSlideImages(code ?? '', () => {
     pace.hurry();
     store.schedule();
   }),
   now: () => socket?.now() ?? Date.now(),
-  since: () => since,
-  plan: () => plan,
+  get still() {
+    return is_picture || reduced_motion.matches;
+  },
 };
-const page = createWall(wall, {
-  wall: byId('wall'),
-  scene: byId('scene'),
-  rail: byId('rail'),
-  over: byId('over'),
-  status: byId('status'),
-});
-const help = createHelp(wall, act);
-const tools = createTools(wall, act);
 const blackout = createBlackout(),
   tellDesk = createTeller();
 const askDesk = code && !is_picture ? createRemote(code) : async () => null;
@@ -118,33 +114,61 @@ const pace = paced({
 });
 const store = createStore(show, pace.soon);
 
+const pagesNow = () => `${pager.page}/${pager.pages}/${pager.story}`;
+
+/** @returns {boolean} whether the time has come for another page */
+const followPages = () =>
+  pager.follow({ page: store.state.stage.page, since, still: store.state.stage.frozen }, projector.now());
+
+/** @param {string | null} sentence for screen readers */
+function announce(sentence) {
+  if (sentence !== null) setText(byId('status'), sentence);
+}
+
 function show() {
-  const { workshop, stage } = store.state;
-  // A hall is lit: dark only where someone chose it.
-  setAttr(document.documentElement, 'data-theme', stage.theme ?? 'light');
-  applyAccent(document.documentElement, workshop?.branding?.accent, stage.theme ?? 'light');
+  const { state } = store,
+    { workshop, stage } = state;
+  const scene = state.welcomed ? sceneOf(state) : null;
+  if (scene?.item?.image && ['slide', 'deck'].includes(scene.view)) {
+    const { status } = projector.images.get(scene.item.image.full);
+    if (status === 'loading') return; // the previous view stays until the image can be drawn
+    if (status === 'missing') scene.view = 'slide';
+  }
+  if (stage.next_image) projector.images.get(stage.next_image);
+  applyTheme(document.documentElement, stage.theme ?? 'light', workshop?.branding?.accent);
   if (workshop) {
     i18n.setDigits(workshop.digits ?? 'latn');
-    i18n.setLang(language.resolve(store.state));
+    i18n.setLang(language.resolve(state));
   }
   nameTab(workshop ? `${i18n.pick(workshop.title).text} · ${i18n.t('sawt')}` : i18n.t('page_title'));
-  page.show(store.state, link);
-  help.update();
-  const scene = store.state.welcomed ? sceneOf(store.state) : null;
-  const { page: at, pages, story } = wall.pager;
-  seen = {
-    page: at + 1,
-    pages,
-    story,
+  if (scene) {
+    held = hold(held, scene.tally, scene.frozen);
+    scene.tally = held.held;
+    const key = `${keyOf(scene)}/${stage.face}`;
+    if (key !== view_key) pager.set(1);
+    view_key = key;
+    announce(announcer.offer(sentenceOf(scene, state, i18n), performance.now(), !!scene.question));
+  }
+  followPages();
+  shown_pages = pagesNow();
+  seen = seenIn(scene);
+  render(h(Projector, { projector: { ...projector }, scene, state, since: held.since, plan, link }), byId('root'));
+  if (is_picture) tellDesk(seen);
+}
+
+/** What the console and the projector's own buttons need to know. @param {Scene | null} scene */
+function seenIn(scene) {
+  return {
+    page: pager.page + 1,
+    pages: pager.pages,
+    story: pager.story,
     results: scene?.view === 'results' || scene?.view === 'closed',
-    working: WORKINGS[scene?.item?.form?.result ?? 'sums'] !== undefined,
+    working: hasBreakdown(scene?.item),
     explained: scene?.tally?.explained !== undefined,
     cards: isCards(scene?.item),
-    sorted: scene !== null && isSorted(stage, scene),
+    sorted: scene !== null && isSorted(store.state.stage, scene),
     posters: scene === null ? [] : postersOf(scene),
   };
-  tools.update(seen, stage.face);
-  if (is_picture) tellDesk(seen);
 }
 
 /** @param {import('./keys.js').Action} action */
@@ -185,7 +209,7 @@ function turn(action) {
     languages: state.workshop?.languages ?? [],
     sorted: isSorted(state.stage, sceneOf(state)),
     cards: isCards(stageItem(state)) || isByTables(stageItem(state)),
-    pager: wall.pager,
+    pager,
   });
   if (wanted?.lang) language.release();
   if (wanted) ask(wanted);
@@ -222,7 +246,6 @@ function start() {
     },
     onState(state) {
       link = state;
-      setAttr(byId('wall'), 'data-link', state.phase);
       store.schedule();
     },
   });
@@ -230,8 +253,6 @@ function start() {
 }
 
 if (!is_picture) {
-  document.body.append(help.dialog);
-  byId('over').append(tools.root);
   watchKeys(() => prefs.now.letters, act);
   watchPointer(document.documentElement);
   watchSize(() => socket?.hello());
@@ -239,20 +260,12 @@ if (!is_picture) {
   followCalls(() => store.state.room.connected === 0);
   keepAwake();
 }
-/** The place has changed. */
-function refit() {
-  page.refit();
+document.fonts?.addEventListener?.('loadingdone', () => {
+  projector.measure = createMeasure();
   show();
-}
-// Another language may run the other way: no mark glides in from where its mirror image stood.
-i18n.subscribe(() => {
-  for (const each of document.getAnimations?.() ?? []) each.finish();
 });
-addEventListener('resize', refit);
-document.fonts?.ready.then(refit);
-document.fonts?.addEventListener?.('loadingdone', refit);
 setInterval(() => {
-  if (page.tick(store.state)) show();
+  announce(announcer.due(performance.now()));
+  if (followPages()) show();
 }, 200);
-setText(byId('status'), '');
 start();

@@ -10,6 +10,7 @@ import { nextLang } from './texts.js';
 
 /** @type {Partial<Record<Action, NonNullable<Stage['face']>>>} */
 const FACES = { table: 'table', working: 'working', explain: 'explained' };
+const NEXT_THEME = /** @type {const} */ ({ light: 'dark', dark: 'contrast', contrast: 'light' });
 
 /**
  * @param {Action} action
@@ -34,7 +35,7 @@ export function turnOf(action, { stage, lang, languages, sorted, cards = false, 
     case 'language':
       return languages.length > 1 ? { lang: nextLang(lang, languages) } : null;
     case 'theme':
-      return { theme: stage.theme === 'dark' ? 'light' : 'dark' };
+      return { theme: NEXT_THEME[stage.theme ?? 'light'] };
     case 'sort':
       return { order: sorted ? 'paper' : 'ranked' };
     case 'first':

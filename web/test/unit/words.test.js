@@ -94,7 +94,7 @@ const codeOf = (path) =>
     ? [path]
     : readdirSync(new URL(path, web), { recursive: true }).map((name) => `${path}/${name}`)
   )
-    .filter((name) => name.endsWith('.js'))
+    .filter((name) => /\.jsx?$/.test(name))
     .map((name) => readFileSync(new URL(name, web), 'utf8'))
     .join('\n');
 
@@ -134,7 +134,7 @@ function modulesOf(path, found = new Map()) {
   if (found.has(path)) return found;
   const code = readFileSync(new URL(path, web), 'utf8').replace(/^\s*\/?\*.*|^\s*\/\/.*/gm, '');
   found.set(path, code);
-  for (const [, other] of code.matchAll(/\bfrom '(\.[^']+\.js)'/g))
+  for (const [, other] of code.matchAll(/\bfrom '(\.[^']+\.jsx?)'/g))
     modulesOf(new URL(other, new URL(path, web)).href.slice(web.href.length), found);
   return found;
 }

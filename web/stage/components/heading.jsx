@@ -1,0 +1,53 @@
+import { annulmentsOf } from '../../shared/annulments.js';
+import { useProjector } from '../context.js';
+import { shortVerdictOf, standingOf } from '../heading.js';
+import { secondOf } from '../texts.js';
+import { UserText } from './user_text.jsx';
+
+/** A title of more characters than these is set one step smaller. */
+const LENGTHS = [45, 90, 180];
+
+/**
+ * The item's title. Under it is the verdict, or else the title in a second language.
+ * @param {Pick<import('../context.js').ViewProps, 'scene' | 'state'> & {
+ *   title?: import('../../shared/wire.js').T,
+ *   brief?: boolean,
+ *   children?: import('preact').ComponentChildren,
+ * }} props `brief`: without the verdict or the second language; `children`: further lines
+ */
+export function Heading({ scene, state, title = scene.item?.title, brief = false, children }) {
+  const { i18n } = useProjector();
+  const words = i18n.pick(title),
+    verdict = brief ? null : shortVerdictOf(i18n, scene),
+    second = brief || verdict ? null : secondOf(title, words.lang, state.workshop?.languages ?? []),
+    official = standingOf(i18n, scene),
+    annulments = annulmentsOf(i18n, scene.item, scene.round);
+  return (
+    <header class="heading">
+      <h1 class="question" data-length={LENGTHS.filter((length) => words.text.length > length).length}>
+        <UserText words={words} />
+      </h1>
+      {verdict && (
+        <p class="verdict" data-tone={verdict.tone}>
+          {verdict.text}
+        </p>
+      )}
+      {second && (
+        <p class="second">
+          <UserText words={second} />
+        </p>
+      )}
+      {official && <p class="verdict-note">{official}</p>}
+      {children}
+      {annulments.length > 0 && (
+        <ul class="annulled">
+          {annulments.map(({ id, text }) => (
+            <li key={id} data-void={id || 'round'}>
+              {text}
+            </li>
+          ))}
+        </ul>
+      )}
+    </header>
+  );
+}

@@ -1,0 +1,62 @@
+import { badgeText, secrecyOf } from '../../shared/secrecy.js';
+import { useProjector } from '../context.js';
+import { factsOf } from '../facts.js';
+import { statusOf } from '../heading.js';
+import { Countdown } from './countdown.jsx';
+import { Logos } from './logos.jsx';
+import { Turnout } from './turnout.jsx';
+
+/** @typedef {Omit<import('../context.js').ViewProps, 'plan'>} Props */
+
+/** @param {Props} props */
+function VoteStatus({ scene, state, since }) {
+  const { i18n } = useProjector();
+  const { item, round, status, view } = scene,
+    { text, is } = statusOf(i18n, scene),
+    secrecy = badgeText(i18n, item);
+  return (
+    <>
+      <p class="tag-status" data-status={is}>
+        {text}
+      </p>
+      {((item?.rounds?.length ?? 0) > 1 || (round ?? 1) > 1) && <p>{i18n.t('round', { n: round ?? 0 })}</p>}
+      {secrecy && (
+        <p class="tag-secrecy" data-secrecy={secrecyOf(item)}>
+          {scene.uncut ? `${secrecy} · ${i18n.t('secret_no_groups')}` : secrecy}
+        </p>
+      )}
+      {status !== 'waiting' && ['results', 'closed', 'groups'].includes(view) && (
+        <Turnout scene={scene} state={state} since={since} size="line" />
+      )}
+      {factsOf(i18n, scene).map(({ key, text: fact, alarm }) => (
+        <p key={key} data-fact={key} data-alarm={alarm ? '' : undefined}>
+          {fact}
+        </p>
+      ))}
+    </>
+  );
+}
+
+/** The line at the foot of a screen. @param {Props & {children?: import('preact').ComponentChildren}} props */
+export function StatusLine({ scene, state, since, children }) {
+  const { i18n } = useProjector();
+  const { workshop, room } = state,
+    { item, check, ends } = scene;
+  return (
+    <footer class="status-line">
+      <div class="status-facts">
+        {item?.kind === 'vote' && <VoteStatus scene={scene} state={state} since={since} />}
+        {children}
+        {room.locked && <p data-locked="">{i18n.t('door_closed')}</p>}
+        {workshop?.sample && <p class="tag-sample">{i18n.t(workshop.rehearsal ? 'rehearsal' : 'sample')}</p>}
+      </div>
+      {check !== null && (
+        <p class="status-check" data-fact="check">
+          {i18n.t('check')} <bdi class="code">{check}</bdi>
+        </p>
+      )}
+      {ends !== null && <Countdown ends={ends} seconds={state.items[item?.id ?? '']?.seconds} />}
+      <Logos branding={workshop?.branding} size="small" />
+    </footer>
+  );
+}

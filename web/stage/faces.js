@@ -1,0 +1,23 @@
+// The ways in which a result can be shown: its chart, its table, its breakdown and its explanation. Pure.
+
+import { isCards } from '../shared/stacks.js';
+
+/** @typedef {import('../shared/wire.js').Stage} Stage */
+/** @typedef {import('./scene.js').Scene} Scene */
+
+/** Options keep the ballot's order until the close, unless the facilitator says otherwise. @param {Stage} stage @param {Scene} scene */
+export const isSorted = ({ order }, { status }) => (order === undefined ? status === 'closed' : order === 'ranked');
+
+/** @param {import('../shared/wire.js').Item | null | undefined} item */
+export const hasBreakdown = (item) => item?.form?.result === 'rounds' || item?.form?.result === 'matrix';
+
+/** The face that was asked for, or the chart if this result has no such face. @param {Stage} stage @param {Scene} scene */
+export function faceOf({ face = 'picture' }, { item, tally }) {
+  const has = {
+    picture: true,
+    table: !isCards(item) && !(tally?.short && !tally.sheet?.tables),
+    working: hasBreakdown(item),
+    explained: !isCards(item) && tally?.explained !== undefined,
+  };
+  return has[face] ? face : 'picture';
+}

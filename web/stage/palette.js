@@ -1,0 +1,62 @@
+// The colours of a chart's options. The first is the workshop's accent. The others are picked one by one, each as far as possible
+// from those before it, both for typical colour vision and for the three kinds of colour blindness. Pure.
+
+import {
+  filterDeficiencyDeuter,
+  filterDeficiencyProt,
+  filterDeficiencyTrit,
+  modeOklab,
+  modeRgb,
+  useMode as registerMode,
+} from 'culori/fn';
+
+import { accentPalette } from '../shared/accent.js';
+
+/** @typedef {NonNullable<import('../shared/wire.js').Stage['theme']>} Theme */
+
+export const SERIES_COUNT = 6;
+
+/** The first of each is the default accent. All have a contrast of 3:1 on their theme's background, or 7:1 for high contrast. */
+const CANDIDATES = {
+  light: ['#0b6e75', '#cf7a14', '#5a5fd0', '#c23d7a', '#2b3a67', '#3d97cf', '#7a3410', '#4a9a5c', '#9b72cf', '#6b1f5c'],
+  dark: ['#62c6c4', '#f2a93b', '#8c8cf5', '#e8618c', '#f5ecc8', '#3d8fc4', '#d9622b', '#7fd68f', '#d9c2ff', '#a86a9e'],
+  contrast: [
+    '#ffe600',
+    '#4dd8ff',
+    '#ff7a3d',
+    '#ffffff',
+    '#b085ff',
+    '#2eb88a',
+    '#ff9ecb',
+    '#b8ffb0',
+    '#4d9fff',
+    '#d9b24d',
+  ],
+};
+
+const toRgb = registerMode(modeRgb),
+  toOklab = registerMode(modeOklab);
+const VISIONS = [filterDeficiencyProt(0), filterDeficiencyProt(1), filterDeficiencyDeuter(1), filterDeficiencyTrit(1)];
+
+/** The smallest distance in Oklab at which anybody sees two colours. @param {string} one #rrggbb @param {string} other */
+export function distance(one, other) {
+  const distances = VISIONS.map((see) => {
+    const [a, b] = [one, other].map((colour) => toOklab(see(/** @type {import('culori').Rgb} */ (toRgb(colour)))));
+    return Math.hypot(a.l - b.l, a.a - b.a, a.b - b.b);
+  });
+  return Math.min(...distances);
+}
+
+/** A candidate that is this far from all earlier colours is taken in its turn, which keeps the familiar order. */
+const FAR_ENOUGH = 0.1;
+
+/** @param {Theme} theme @param {string} [accent] #rrggbb @returns {string[]} */
+export function seriesOf(theme, accent) {
+  const candidates = CANDIDATES[theme],
+    series = [accent ? accentPalette(accent, theme)['--bar'] : candidates[0]];
+  while (series.length < SERIES_COUNT) {
+    const gaps = candidates.map((colour) => Math.min(FAR_ENOUGH, ...series.map((taken) => distance(colour, taken))));
+    series.push(candidates[gaps.indexOf(Math.max(...gaps))]);
+  }
+  return series;
+}

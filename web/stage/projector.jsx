@@ -1,0 +1,63 @@
+// The projector's root component, which picks the view for a scene.
+
+import { isCards } from '../shared/stacks.js';
+import { addressWidth } from './address_width.js';
+import { ProjectorContext, useProjector } from './context.js';
+import { GroupsView } from './views/groups_view.jsx';
+import { ResultsView } from './views/results_view.jsx';
+
+/** @typedef {import('./context.js').ViewProps} ViewProps */
+/** @typedef {import('./scene.js').Scene} Scene */
+
+/** @type {Record<string, import('preact').FunctionComponent<ViewProps>>} */
+const VIEWS = {
+  results: ResultsView,
+  groups: GroupsView,
+};
+
+/** Live and final results are one view, so that bars slide into rank at the close. @param {Scene} scene */
+const viewOf = ({ view, item }) =>
+  view === 'closed' ? 'results' : view === 'hidden' && isCards(item) ? 'envelopes' : view;
+
+/** A view is mounted again when this changes. @param {Scene} scene */
+export const keyOf = (scene) => `${viewOf(scene)}/${scene.item?.id ?? ''}/${scene.round ?? ''}`;
+
+function PageNumber() {
+  const { i18n, pager } = useProjector();
+  if (pager.pages < 2) return null;
+  return <p class="page num">{i18n.t(pager.story ? 'step' : 'page', { page: pager.page + 1, pages: pager.pages })}</p>;
+}
+
+/**
+ * @param {Omit<ViewProps, 'scene'> & {
+ *   projector: import('./context.js').Projector,
+ *   scene: Scene | null,
+ *   link: import('../shared/socket.js').State,
+ *   children?: import('preact').ComponentChildren,
+ * }} props `scene` is null until the server has answered; `children` lie over the view
+ */
+export function Projector({ projector, scene, link, children, ...rest }) {
+  const View = scene && VIEWS[viewOf(scene)];
+  return (
+    <ProjectorContext.Provider value={projector}>
+      <main
+        id="wall"
+        class="wall"
+        style={{ '--address-width': addressWidth(rest.state.join) }}
+        data-view={scene?.view ?? 'waiting'}
+        data-status={scene?.item?.kind === 'vote' ? scene.status : undefined}
+        data-item={scene?.item?.id}
+        data-round={scene?.round ?? undefined}
+        data-frozen={scene?.frozen ? '' : undefined}
+        data-link={link.phase}
+        data-still={projector.still ? '' : undefined}
+      >
+        <div id="scene" class="scene">
+          {View && <View key={keyOf(scene)} scene={scene} {...rest} />}
+          <PageNumber />
+        </div>
+        {children}
+      </main>
+    </ProjectorContext.Provider>
+  );
+}

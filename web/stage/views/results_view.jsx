@@ -1,0 +1,35 @@
+// A vote's result: its chart, or else its table, breakdown or explanation.
+
+import { isWithheld, pendingText } from '../../shared/result_status.js';
+import { Heading } from '../components/heading.jsx';
+import { Screen } from '../components/screen.jsx';
+import { useProjector } from '../context.js';
+import { faceOf, isSorted } from '../faces.js';
+import { baseText } from '../facts.js';
+import { tell } from '../pictures/told.js';
+import { isCards } from '../../shared/stacks.js';
+import { ResultChart } from '../charts/result_chart.jsx';
+
+/** @param {import('../context.js').ViewProps} props */
+export function ResultsView({ scene, state, since }) {
+  const { i18n } = useProjector();
+  const { item, tally, status } = scene;
+  if (!item || !tally?.result) return null;
+  const told = tell({ item, tally, final: status === 'closed' }, i18n, isSorted(state.stage, scene)),
+    before = scene.before && tell({ item, tally: scene.before, final: true }, i18n),
+    face = faceOf(state.stage, scene),
+    pending = isWithheld(tally) ? i18n.t('stays_hidden') : pendingText(i18n, state, item, tally);
+  const heading = (
+    <Heading scene={scene} state={state}>
+      {pending && <p class="pending">{pending}</p>}
+    </Heading>
+  );
+  const base = item.form?.shares && told.counted > 0 && <p class="base">{baseText(i18n, item, tally.result)}</p>;
+  return (
+    <Screen class="results" scene={scene} state={state} since={since} face={face} heading={heading} status={base}>
+      {!isCards(item) && (face === 'picture' || face === 'working') && (
+        <ResultChart told={told} before={before} breakdown={face === 'working'} numbered={!!tally.channels?.hands} />
+      )}
+    </Screen>
+  );
+}
