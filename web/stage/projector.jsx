@@ -2,6 +2,7 @@
 
 import { isCards } from '../shared/stacks.js';
 import { addressWidth } from './address_width.js';
+import { Overlays } from './components/overlays.jsx';
 import { ProjectorContext, useProjector } from './context.js';
 import { GroupsView } from './views/groups_view.jsx';
 import { ResultsView } from './views/results_view.jsx';
@@ -33,10 +34,11 @@ function PageNumber() {
  *   projector: import('./context.js').Projector,
  *   scene: Scene | null,
  *   link: import('../shared/socket.js').State,
+ *   hint: string,
  *   children?: import('preact').ComponentChildren,
  * }} props `scene` is null until the server has answered; `children` lie over the view
  */
-export function Projector({ projector, scene, link, children, ...rest }) {
+export function Projector({ projector, scene, link, hint, children, ...rest }) {
   const View = scene && VIEWS[viewOf(scene)];
   return (
     <ProjectorContext.Provider value={projector}>
@@ -49,6 +51,7 @@ export function Projector({ projector, scene, link, children, ...rest }) {
         data-item={scene?.item?.id}
         data-round={scene?.round ?? undefined}
         data-frozen={scene?.frozen ? '' : undefined}
+        data-black={scene?.view === 'black' ? '' : undefined}
         data-link={link.phase}
         data-still={projector.still ? '' : undefined}
       >
@@ -56,6 +59,7 @@ export function Projector({ projector, scene, link, children, ...rest }) {
           {View && <View key={keyOf(scene)} scene={scene} {...rest} />}
           <PageNumber />
         </div>
+        <Overlays scene={scene} state={rest.state} link={link} hint={hint} />
         {children}
       </main>
     </ProjectorContext.Provider>

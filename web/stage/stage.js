@@ -40,6 +40,7 @@ import { nameTab } from '../shared/tab.js';
 import { ACT, CHANGE, PLAN, ROOM, TALLY, WELCOME } from '../shared/wire.js';
 import { Announcer } from './announcer.js';
 import { createMeasure } from './charts/text_layout.js';
+import { Help, Tools } from './components/controls.jsx';
 import { hasBreakdown, isSorted } from './faces.js';
 import { createLanguageChoice } from './language.js';
 import { hold } from './latch.js';
@@ -56,6 +57,8 @@ import { applyTheme } from './theme.js';
 import { turnOf } from './turns.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
+
+const HINT_MS = 6000; // as long as a first press of "close" waits for the second
 
 /** @param {string} id */
 const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -83,7 +86,10 @@ const pager = new Pager(),
 /** @type {import('./latch.js').Held} */
 let held = { held: null, since: 0 };
 let view_key = '',
-  shown_pages = '';
+  shown_pages = '',
+  hint = '',
+  hint_timer = 0,
+  shows_help = false;
 
 /** @type {import('./context.js').Projector} */
 const projector = {
@@ -152,8 +158,30 @@ function show() {
   followPages();
   shown_pages = pagesNow();
   seen = seenIn(scene);
-  render(h(Projector, { projector: { ...projector }, scene, state, since: held.since, plan, link }), byId('root'));
+  render(
+    h(
+      Projector,
+      { projector: { ...projector }, scene, state, since: held.since, plan, link, hint },
+      !is_picture && h(Tools, { seen, face: stage.face, act }),
+      shows_help && h(Help, { prefs, act, onClose: () => showHelp(false) }),
+    ),
+    byId('root'),
+  );
   if (is_picture) tellDesk(seen);
+}
+
+/** @param {boolean} is_shown */
+function showHelp(is_shown) {
+  shows_help = is_shown;
+  show();
+}
+
+/** @param {string} text disappears after a moment; "" removes it at once */
+function showHint(text) {
+  hint = text;
+  clearTimeout(hint_timer);
+  if (text !== '') hint_timer = window.setTimeout(showHint, HINT_MS, '');
+  show();
 }
 
 /** What the console and the projector's own buttons need to know. @param {Scene | null} scene */
@@ -180,12 +208,12 @@ function act(action) {
     case 'full':
       return toggleFull();
     case 'keys':
-      return help.open();
+      return showHelp(true);
     case 'black':
-      help.close();
+      showHelp(false);
       return ask({ view: blackout(store.state.stage) });
     case 'close':
-      if (help.close()) return undefined;
+      if (shows_help) return showHelp(false);
       if (store.state.stage.view === 'black') return ask({ view: blackout(store.state.stage) });
   }
   return turn(action);
@@ -194,8 +222,8 @@ function act(action) {
 /** As at the desk, if it is open in this browser too; else through the pages of what is on the wall. @param {'step'|'previous'} press */
 async function goOn(press) {
   const says = await askDesk(press, seen);
-  if (says !== null) page.hint(says);
-  else if (!turn(press === 'step' ? 'next' : 'back')) page.hint(i18n.t('no_desk_here'));
+  if (says !== null) showHint(says);
+  else if (!turn(press === 'step' ? 'next' : 'back')) showHint(i18n.t('no_desk_here'));
 }
 
 /** @param {import('./keys.js').Action} action @returns {boolean} whether there was something to turn */

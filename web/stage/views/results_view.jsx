@@ -1,14 +1,18 @@
 // A vote's result: its chart, or else its table, breakdown or explanation.
 
 import { isWithheld, pendingText } from '../../shared/result_status.js';
+import { isCards } from '../../shared/stacks.js';
+import { ResultChart } from '../charts/result_chart.jsx';
 import { Heading } from '../components/heading.jsx';
 import { Screen } from '../components/screen.jsx';
 import { useProjector } from '../context.js';
 import { faceOf, isSorted } from '../faces.js';
 import { baseText } from '../facts.js';
 import { tell } from '../pictures/told.js';
-import { isCards } from '../../shared/stacks.js';
-import { ResultChart } from '../charts/result_chart.jsx';
+import { Explanation } from './explanation.jsx';
+import { HiddenTables, ShownTables } from './result_tables.jsx';
+
+const EXPLAINED = /** @type {const} */ (['how', 'decided', 'tie', 'margin', 'robust', 'equal']);
 
 /** @param {import('../context.js').ViewProps} props */
 export function ResultsView({ scene, state, since }) {
@@ -25,11 +29,14 @@ export function ResultsView({ scene, state, since }) {
     </Heading>
   );
   const base = item.form?.shares && told.counted > 0 && <p class="base">{baseText(i18n, item, tally.result)}</p>;
+  const Tables = face === 'table' ? ShownTables : HiddenTables;
   return (
     <Screen class="results" scene={scene} state={state} since={since} face={face} heading={heading} status={base}>
       {!isCards(item) && (face === 'picture' || face === 'working') && (
         <ResultChart told={told} before={before} breakdown={face === 'working'} numbered={!!tally.channels?.hands} />
       )}
+      {face === 'explained' && <Explanation explained={tally.explained} parts={EXPLAINED} />}
+      {!isCards(item) && <Tables item={item} tally={tally} is_final={status === 'closed'} />}
     </Screen>
   );
 }
