@@ -1,1 +1,80 @@
-export const GroupsView = () => null;
+// The same vote as each stakeholder group saw it.
+
+import { ChartArea } from '../charts/chart.jsx';
+import { EVERYONE, columnsOf, ratedBy } from '../charts/group_cells.js';
+import { HeatMap } from '../charts/heat_map.jsx';
+import { Heading } from '../components/heading.jsx';
+import { Screen } from '../components/screen.jsx';
+import { useProjector } from '../context.js';
+import { isSorted } from '../faces.js';
+import { tell } from '../pictures/told.js';
+import { Explanation } from './explanation.jsx';
+
+/** What the figures are where they are neither shares nor ranks. @type {Record<string, string>} */
+const UNITS = { ratings: 'mean', grades: 'grade', estimates: 'median', budget: 'votes', words: 'mentions' };
+/** @type {Record<string, string>} */
+const SPECIAL_GROUPS = { [EVERYONE]: 'everyone', others: 'other_groups', none: 'no_group', '': 'no_group' };
+const FINDINGS = /** @type {const} */ (['common', 'divides']);
+const SUBTITLE_LENGTH_MAX = 110; // longer findings get a page of their own
+
+/** @param {import('../../shared/i18n.js').I18n} i18n @param {import('../../shared/wire.js').Item} item */
+function baseOf(i18n, { form }) {
+  if (form?.shares) return i18n.t(form.unit === 'points' ? 'base_groups_dots' : 'base_groups');
+  const unit = UNITS[form?.result ?? ''];
+  return unit ? i18n.t('base_groups_unit', { unit: i18n.t(unit) }) : i18n.t('groups_places');
+}
+
+/** @param {import('../context.js').ViewProps} props */
+export function GroupsView({ scene, state, since }) {
+  const { i18n } = useProjector();
+  const { tally, status } = scene;
+  if (!scene.item || !tally?.result) return null;
+  const item = ratedBy(scene.item, tally.result),
+    { order, adopted } = tell({ item, tally, final: status === 'closed' }, i18n, isSorted(state.stage, scene));
+  const nameOf = (/** @type {string} */ id) =>
+    Object.keys(SPECIAL_GROUPS).includes(id)
+      ? { text: i18n.t(SPECIAL_GROUPS[id]), lang: i18n.lang, dir: i18n.dir }
+      : i18n.pick(state.workshop?.groups.find((group) => group.id === id)?.name ?? id);
+  const columns = columnsOf(tally, tally.result).map((column) => ({
+    ...column,
+    name: nameOf(column.id),
+    // While the vote is open, the number present changes with every phone.
+    turnout:
+      status === 'open'
+        ? i18n.number(column.ballots)
+        : i18n.t('n_of_m', { a: column.ballots, b: Math.max(column.voters, column.ballots) }),
+  }));
+  const merged = columns.flatMap((column) => column.merged).map((id) => nameOf(id).text),
+    findings = FINDINGS.flatMap((part) =>
+      tally.explained?.[part] ? [i18n.pick(tally.explained[part]).text] : [],
+    ).join(' '),
+    has_page = findings.length > SUBTITLE_LENGTH_MAX;
+  const heading = (
+    <Heading scene={scene} state={state} brief>
+      {findings && !has_page ? <p class="common-ground">{findings}</p> : <p>{i18n.t('groups_title')}</p>}
+    </Heading>
+  );
+  const notes = (
+    <>
+      <p class="base">{baseOf(i18n, item)}</p>
+      {merged.length > 0 && <p class="base">{i18n.t('group_merged', { names: merged.join(i18n.t('and')) })}</p>}
+    </>
+  );
+  return (
+    <Screen class="groups" scene={scene} state={state} since={since} heading={heading} status={notes}>
+      <ChartArea>
+        {(box) => (
+          <HeatMap
+            item={item}
+            order={order}
+            columns={columns}
+            adopted={adopted}
+            box={box}
+            label={`${i18n.t('groups_title')}. ${i18n.pick(item.title).text}`}
+            appendix={has_page && tally.explained && <Explanation explained={tally.explained} parts={FINDINGS} />}
+          />
+        )}
+      </ChartArea>
+    </Screen>
+  );
+}

@@ -1,0 +1,191 @@
+// Horizontal bars on a common axis, each with its value at its end.
+
+import { toNumber } from '../../shared/numbers.js';
+import { useProjector } from '../context.js';
+import { percentOf } from '../pictures/told.js';
+import { Chart, Glide, Grow, Invitation, Text } from './chart.jsx';
+import { Legend, layoutLegend } from './legend.jsx';
+import { fillOf, lengthOf, majorityOf, rankOf, valueOf } from './options.js';
+import { PagedRows, rowsOf } from './rows.jsx';
+import { WEIGHT } from './text_layout.js';
+import { ValueLabel, layoutParts, noteParts, outcomeParts, scoreParts } from './value_label.jsx';
+
+/** @typedef {import('./chart.jsx').ChartProps} ChartProps */
+/** @typedef {import('../pictures/told.js').Told} Told */
+/** @typedef {import('./value_label.jsx').Part} Part */
+/** @typedef {{length: (told: Told, id: string) => number, parts: (told: Told, id: string) => Part[], unit?: string}} Values */
+
+export const LABEL_GAP = 18;
+export const THRESHOLD_HEIGHT = 42;
+const STUB = 5; // what is left of a bar of zero
+
+/**
+ * The bar is as long as the whole track and slides out from behind the axis, so that growing needs no layout.
+ * @param {{length: number, most: number, thickness: number, fill: string, y?: number, class?: string}} props `length` may be negative
+ */
+export function Bar({ length, most, thickness, fill, y = 0, class: name = 'fill' }) {
+  const radius = Math.min(9, thickness / 4);
+  return (
+    <g transform={length < 0 ? 'scale(-1 1)' : undefined}>
+      <svg y={y - thickness / 2} width={most + STUB} height={thickness}>
+        <Grow x={Math.max(STUB, Math.abs(length))}>
+          <rect class={name} x={-most - 20} width={most + 20} height={thickness} rx={radius} style={{ fill }} />
+        </Grow>
+      </svg>
+    </g>
+  );
+}
+
+/** A line across the rows, such as the required majority. @param {{x: number, track: import('./rows.jsx').Track, name: string}} props */
+export function Threshold({ x, track, name }) {
+  const { measure } = useProjector();
+  const size = 28,
+    overhang = Math.max(0, x + measure(name, size, WEIGHT.bold) / 2 - track.width);
+  return (
+    <Glide x={x}>
+      <line class="threshold" y1={track.top - 4} y2={track.bottom} />
+      <Text
+        class="need-name"
+        lines={[name]}
+        x={-overhang}
+        y={track.top - 24}
+        size={size}
+        weight={WEIGHT.bold}
+        align="middle"
+      />
+    </Glide>
+  );
+}
+
+/** Where a value starts: after its bar, or after the threshold if that would cross it. @param {number} end @param {number} width @param {number | null} threshold */
+export const clearOf = (end, width, threshold) =>
+  (threshold !== null && end < threshold && end + width + 2 * LABEL_GAP > threshold ? threshold : end) + LABEL_GAP;
+
+/** @param {Told} told @param {string} id */
+const scoreAndNotes = (told, id) => [...scoreParts(told, id), ...noteParts(told.counted > 0 ? told.noted(id) : [])];
+
+/** What the bars mean, by the layout of the result. @type {Record<string, Values>} */
+const VALUES = {
+  sums: { length: lengthOf, parts: scoreParts },
+  rounds: { length: lengthOf, parts: scoreAndNotes },
+  budget: { length: lengthOf, parts: scoreAndNotes, unit: 'votes' },
+  committee: { length: lengthOf, parts: scoreAndNotes },
+  duels: {
+    length: (told, id) => toNumber(told.notes(id).find((said) => said.of !== undefined)?.n ?? 0),
+    parts: (told, id) => noteParts(told.counted > 0 ? told.noted(id) : []),
+    unit: 'won',
+  },
+};
+
+/** @param {Told} before @param {string} id @returns {Part} */
+function previousPart(before, id) {
+  const { i18n, item, result } = before;
+  const figure = item.form?.shares
+    ? percentOf(i18n, result.scores[id] ?? 0, result.base.value)
+    : item.form?.result === 'duels'
+      ? i18n.t('place_n', { n: rankOf(before, id) ?? before.options.length })
+      : before.short(valueOf(before, id));
+  return { kind: 'before', text: `(${figure})` };
+}
+
+/**
+ * @param {ChartProps & {remarks?: string[], top?: {height: number, content: import('./chart.jsx').Children}}} props
+ *   `remarks` go into the legend; `top` is drawn under it
+ */
+export function BarChart({ told, before, box, numbered, remarks = [], top }) {
+  const { i18n, measure, code } = useProjector();
+  const { form } = told.item,
+    values = VALUES[form?.result ?? 'sums'] ?? VALUES.sums,
+    unit = values.unit ?? (form?.shares ? undefined : form?.unit),
+    majority = majorityOf(told);
+  const bars = new Map(
+    told.order.map((id) => [
+      id,
+      {
+        length: told.counted > 0 ? values.length(told, id) : 0,
+        previous: before ? values.length(before, id) : 0,
+        parts: [...values.parts(told, id), ...(before ? [previousPart(before, id)] : []), ...outcomeParts(told, id)],
+      },
+    ]),
+  );
+  const all = [...bars.values()],
+    low = Math.min(0, ...all.flatMap(({ length, previous }) => [length, previous]));
+  const notes = [
+    ...(unit ? [i18n.t('bars_show', { unit: i18n.t(unit) })] : []),
+    ...(before ? [i18n.t('bars_before', { n: before.round })] : []),
+  ];
+  const legend = layoutLegend(
+      [...remarks.map((text) => ({ text, strong: true })), ...notes.map((text) => ({ text }))],
+      box.width,
+      measure,
+    ),
+    y = legend.height + (top?.height ?? 0) + (majority === null ? 0 : THRESHOLD_HEIGHT);
+  const widthOf = (/** @type {Part[]} */ parts, /** @type {number} */ size) => layoutParts(parts, size, measure).width;
+
+  /** The largest scale at which every bar and its value fit. @param {import('./rows.jsx').Track} track */
+  function computeScale({ width, size }) {
+    const limits = all.map(({ length, previous, parts }) => {
+      const end = Math.max(length, previous, majority ?? 0, 0);
+      return Math.max(STUB, width - LABEL_GAP - widthOf(parts, size)) / (end - low || 1e-9);
+    });
+    const factor = Math.min(...limits, 1e6);
+    return { factor, zero: -low * factor, threshold: majority === null ? null : (majority - low) * factor };
+  }
+  /** @type {ReturnType<typeof computeScale> | undefined} */
+  let scale;
+  const scaleOf = (/** @type {import('./rows.jsx').Track} */ track) => (scale ??= computeScale(track));
+
+  return (
+    <Chart kind="bars" box={box}>
+      <Legend layout={legend} />
+      <g transform={`translate(0 ${legend.height})`}>{top?.content}</g>
+      <g transform={`translate(0 ${y})`}>
+        <PagedRows
+          rows={rowsOf(told, numbered, code)}
+          box={{ width: box.width, height: box.height - y }}
+          final={told.final}
+          reserve={(size) => Math.max(...all.map(({ parts }) => widthOf(parts, size)))}
+          behind={(track) => {
+            const { threshold } = scaleOf(track),
+              name = i18n.t('needed', { n: toNumber(told.result.decision?.needed ?? 0) });
+            if (threshold !== null) return <Threshold x={threshold} track={track} name={name} />;
+            return !before && <Invitation told={told} box={{ width: track.width, height: box.height - y }} />;
+          }}
+        >
+          {(track, { id, thickness, delay_ms }) => {
+            const { length, previous, parts } = /** @type {typeof all[0]} */ (bars.get(id)),
+              { factor, zero, threshold } = scaleOf(track),
+              end = zero + Math.max(STUB, length * factor, previous * factor),
+              main = before ? thickness * 0.72 : thickness;
+            return (
+              <>
+                <g transform={`translate(${zero.toFixed(1)} 0)`}>
+                  <Bar
+                    length={length * factor}
+                    most={track.width}
+                    thickness={main}
+                    y={(main - thickness) / 2}
+                    fill={fillOf(told, id)}
+                  />
+                  {before && (
+                    <Bar
+                      class="fill-before"
+                      length={previous * factor}
+                      most={track.width}
+                      thickness={thickness * 0.18}
+                      y={thickness * 0.41}
+                      fill="var(--line-strong)"
+                    />
+                  )}
+                </g>
+                <Grow x={clearOf(end, widthOf(parts, track.size), threshold)}>
+                  <ValueLabel parts={parts} size={track.size} delay_ms={delay_ms} />
+                </Grow>
+              </>
+            );
+          }}
+        </PagedRows>
+      </g>
+    </Chart>
+  );
+}

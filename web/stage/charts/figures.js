@@ -1,0 +1,119 @@
+// Positions and names that the charts take from a result. Pure; the numbers are for drawing and decide nothing.
+
+import { compare, toNumber } from '../../shared/numbers.js';
+import { classesOf } from '../pictures/spread.js';
+
+/** @typedef {import('../pictures/told.js').Told} Told */
+/** @typedef {import('../pictures/flows.js').Step} Step */
+/** @typedef {import('../../shared/wire.js').Axis} Axis */
+/** @typedef {{from: number, to: number, median: number}} Box shares of the scale */
+
+const STEPS_NAMED = 5; // a scale of agreement with so many values has a word for each
+
+/** The scale, and its grades in words where it has them. @param {Told} told @returns {{min: number, max: number, words: string[]|null}} */
+export function scaleOf({ params, i18n }) {
+  if (!params.grades) return { min: params.min ?? 0, max: params.max ?? 10, words: null };
+  return {
+    min: 0,
+    max: Math.max(0, params.grades.length - 1),
+    words: params.grades.map((grade) => i18n.pick(grade).text),
+  };
+}
+
+/** What the classes of a scale are called, worst first. @param {Told} told @returns {string[]} */
+export function classNames(told) {
+  const { i18n, item } = told,
+    { min, max, words } = scaleOf(told);
+  const classes = classesOf(min, max);
+  const asks_agreement = item.form?.unit === 'agreement';
+  return classes.map((values, index) => {
+    if (words) return words[values[0]] ?? '';
+    const range = [...new Set([values[0], values[values.length - 1]])].map(i18n.number).join('–');
+    const ends = asks_agreement ? ['agree_0', 'agree_4'] : ['score_low', 'score_high'];
+    const name =
+      asks_agreement && classes.length === STEPS_NAMED
+        ? `agree_${index}`
+        : index === 0
+          ? ends[0]
+          : index === classes.length - 1
+            ? ends[1]
+            : null;
+    return name === null ? range : `${range} ${i18n.t(name)}`;
+  });
+}
+
+/** @param {Record<string, any>|undefined} stats of one option @param {number} min @param {number} max @returns {Box|null} */
+export function boxOf(stats, min, max) {
+  if (!stats || stats.median === null || stats.median === undefined) return null;
+  const at = (/** @type {any} */ value) => (toNumber(value) - min) / (max - min || 1);
+  return { from: at(stats.q1), to: at(stats.q3), median: at(stats.median) };
+}
+
+/** Kendall's W in a word: 0 is chance, 1 is one ranking. @param {import('../../shared/wire.js').Wire} w @returns {'weak'|'moderate'|'strong'|'none'} */
+export function concordOf(w) {
+  const value = toNumber(w);
+  return value >= 0.7 ? 'strong' : value >= 0.5 ? 'moderate' : value >= 0.3 ? 'weak' : 'none';
+}
+
+/** @param {import('../../shared/i18n.js').I18n} i18n @param {Axis} axis */
+export const axisName = (i18n, axis) => i18n.pick(axis.name ?? axis.id).text;
+
+/** Where each option stands, as shares of the two scales; those without both means are left out. @param {Told} told @returns {{id: string, x: number, y: number}[]} */
+export function pointsOf({ result, params, options }) {
+  const [up, along] = params.axes ?? [];
+  if (!up || !along) return [];
+  const at = (/** @type {Axis} */ axis, /** @type {any} */ mean) =>
+    (toNumber(mean) - axis.min) / (axis.max - axis.min || 1);
+  return options
+    .map(({ id }) => ({ id, stats: result.stats?.[id] ?? {} }))
+    .filter(({ stats }) => [up, along].every(({ id }) => stats[id] !== null && stats[id] !== undefined))
+    .map(({ id, stats }) => ({ id, x: at(along, stats[along.id]), y: at(up, stats[up.id]) }));
+}
+
+/** Where the plane is cut, as shares of the two scales; at the edge where all or nothing is high. @param {Axis[]} axes first the one that goes up @returns {{x: number, y: number}} */
+export function cutOf([up, along]) {
+  const at = (/** @type {Axis} */ { min, max, threshold }) =>
+    threshold === undefined ? 0.5 : Math.min(1, Math.max(0, (toNumber(threshold) - min) / (max - min || 1)));
+  return { x: at(along), y: at(up) };
+}
+
+/** "High impact · little effort" @param {Told} told @param {'low'|'high'} up @param {'low'|'high'} along */
+export function quarterName({ params, i18n }, up, along) {
+  return (params.axes ?? [])
+    .slice(0, 2)
+    .map((axis, index) => axisEnd(i18n, axis, index === 0 ? up : along))
+    .join(' · ');
+}
+
+/** @param {import('../../shared/i18n.js').I18n} i18n @param {Axis} axis @param {'low'|'high'} end */
+function axisEnd(i18n, axis, end) {
+  const words = axis[end];
+  return words ? i18n.pick(words).text : i18n.t(`axis_${end}`, { name: axisName(i18n, axis) });
+}
+
+/** Where each funded project stands in the bar, as shares of the budget. @param {Told} told @returns {{id: string, from: number, wide: number}[]} */
+export function piecesOf({ result, params, counted }) {
+  const whole = toNumber(params.budget ?? 0) || 1;
+  let from = 0;
+  return (counted > 0 ? (result.bought ?? []) : []).map((id) => {
+    const wide = toNumber(params.costs?.[id] ?? 0) / whole,
+      begin = from;
+    from += wide;
+    return { id, from: begin, wide };
+  });
+}
+
+/** Rows that fit: those who matter in this step first, the others summed up in one. @param {Step} step @param {number} most @param {ReadonlySet<string>} [leaders] who must be seen, whatever else happens */
+export function folded({ rows, exhausted }, most, leaders = /** @type {ReadonlySet<string>} */ (new Set())) {
+  const lapsed = compare(exhausted, 0) > 0 ? 1 : 0;
+  const standing = rows.filter(({ state }) => state !== 'out');
+  if (standing.length + lapsed <= most) return { shown: standing, rest: /** @type {typeof rows} */ ([]) };
+  const order = [...standing].sort(
+    (a, b) =>
+      Number(leaders.has(b.id)) - Number(leaders.has(a.id)) ||
+      Number(b.state !== 'in') - Number(a.state !== 'in') ||
+      compare(b.votes, a.votes),
+  );
+  const kept = new Set(order.slice(0, Math.max(1, most - lapsed - 1)));
+  return { shown: standing.filter((row) => kept.has(row)), rest: standing.filter((row) => !kept.has(row)) };
+}

@@ -1,0 +1,132 @@
+// A priority matrix: each option is a numbered point on a plane of four quarters, and a list beside it has the names.
+
+import { apart } from '../../shared/scatter.js';
+import { useProjector } from '../context.js';
+import { Chart, Glide, Text } from './chart.jsx';
+import { axisName, cutOf, pointsOf, quarterName } from './figures.js';
+import { outcomeOf } from './options.js';
+import { PagedRows, rowsOf } from './rows.jsx';
+import { LINE_HEIGHT, WEIGHT, wrap } from './text_layout.js';
+import { ValueLabel, layoutParts, outcomeParts } from './value_label.jsx';
+
+/** @typedef {import('./chart.jsx').Box} Box */
+/** @typedef {import('../pictures/told.js').Told} Told */
+
+const PLANE_SHARE = 0.54; // of the width
+const GAP = 50;
+const SIZE = 27;
+const AXIS = 46; // for the name of an axis
+const ENDS = /** @type {const} */ (['low', 'high']);
+
+/** @param {Told} told @param {string} id */
+const colourOf = (told, id) =>
+  ({ undecided: 'var(--series-0)', adopted: 'var(--series-0)', tied: 'var(--kept)', other: 'var(--line-strong)' })[
+    outcomeOf(told, id)
+  ];
+
+/** @param {{told: Told, box: Box}} props */
+function Points({ told, box }) {
+  const points = pointsOf(told).sort((a, b) => Number(told.adopted.has(b.id)) - Number(told.adopted.has(a.id))),
+    radius = Math.max(22, Math.min(34, 0.2 * Math.sqrt((box.width * box.height) / told.options.length)));
+  const exact = points.map(({ x, y }) => ({
+      x: radius + x * (box.width - 2 * radius),
+      y: box.height - radius - y * (box.height - 2 * radius),
+    })),
+    drawn = apart(exact, box, radius + 2),
+    marks = points.map(({ id }, at) => ({ id, at })).sort((a, b) => told.number(a.id) - told.number(b.id));
+  return (
+    <>
+      <path class="leader" d={drawn.map(({ x, y }, at) => `M${exact[at].x} ${exact[at].y}L${x} ${y}`).join('')} />
+      {marks.map(({ id, at }) => (
+        <Glide key={id} {...drawn[at]}>
+          <g
+            class="badge appear"
+            style={{ '--colour': colourOf(told, id) }}
+            data-point={id}
+            data-lead={told.adopted.has(id) ? '' : undefined}
+          >
+            <circle r={radius} />
+            <Text
+              lines={[told.i18n.number(told.number(id))]}
+              size={radius * 1.15}
+              weight={WEIGHT.bold}
+              align="middle"
+            />
+          </g>
+        </Glide>
+      ))}
+    </>
+  );
+}
+
+/** The quarters' names are above and below the plane, where no point can cover them. @param {{told: Told, box: Box}} props */
+function Plane({ told, box }) {
+  const { i18n, measure } = useProjector();
+  const axes = told.params.axes ?? [],
+    width = box.width - AXIS,
+    wrapped = (/** @type {string} */ text, /** @type {number} */ room, /** @type {number} */ most) =>
+      wrap(text, room, (line) => measure(line, SIZE, WEIGHT.bold), most);
+  const names = ENDS.map((up) => ENDS.map((along) => wrapped(quarterName(told, up, along), width / 2 - 20, 2))),
+    band = Math.max(...names.flat().map(({ length }) => length)) * SIZE * LINE_HEIGHT + 10,
+    plane = { width, height: box.height - 2 * band - AXIS },
+    cut = cutOf(axes),
+    [x, y] = [cut.x * width, (1 - cut.y) * plane.height],
+    axis = { size: SIZE, weight: WEIGHT.bold, align: /** @type {const} */ ('middle') };
+  return (
+    <g class="plane" transform={`translate(${AXIS} ${band})`}>
+      <rect class="plane-ground" {...plane} rx="14" />
+      <path class="plane-cut" d={`M${x} 0V${plane.height}M0 ${y}H${width}`} />
+      {ENDS.flatMap((up, row) =>
+        ENDS.map((along, column) => (
+          <Text
+            key={`${up}-${along}`}
+            class="quarter-name soft"
+            lines={names[row][column]}
+            x={column * width}
+            y={row === 1 ? -band / 2 : plane.height + band / 2}
+            size={SIZE}
+            align={column === 0 ? 'start' : 'end'}
+          />
+        )),
+      )}
+      <g transform={`translate(${-AXIS / 2 - 4} ${plane.height / 2}) rotate(-90)`}>
+        <Text lines={wrapped(axisName(i18n, axes[0]), plane.height, 1)} {...axis} />
+      </g>
+      <Text
+        lines={wrapped(axisName(i18n, axes[1]), width, 1)}
+        x={width / 2}
+        y={plane.height + band + AXIS / 2}
+        {...axis}
+      />
+      <Points told={told} box={plane} />
+    </g>
+  );
+}
+
+/** @param {import('./chart.jsx').ChartProps} props */
+export function MatrixChart({ told, box }) {
+  const { i18n, measure, code } = useProjector();
+  const plane = { width: box.width * PLANE_SHARE, height: box.height };
+  const rows = rowsOf(told, false, code).map((row) => ({
+    ...row,
+    badge: { text: i18n.number(told.number(row.id)), colour: colourOf(told, row.id) },
+  }));
+  const partsOf = (/** @type {string} */ id) =>
+    outcomeParts(told, id).map((part) => (part.kind === 'tag' ? { ...part, text: i18n.t('tie') } : part));
+  return (
+    <Chart kind="matrix" box={box}>
+      <Plane told={told} box={plane} />
+      <g transform={`translate(${plane.width + GAP} 0)`}>
+        <PagedRows
+          rows={rows}
+          box={{ width: box.width - plane.width - GAP, height: box.height }}
+          final={told.final}
+          reserve={(size) => Math.max(...told.order.map((id) => layoutParts(partsOf(id), size, measure).width))}
+          is_list
+        >
+          {({ size }, { id }) => <ValueLabel parts={partsOf(id)} size={size} />}
+        </PagedRows>
+      </g>
+    </Chart>
+  );
+}

@@ -1,0 +1,72 @@
+// Chooses the type size, the width of the label column and the number of rows on a page. Pure.
+
+import { pagesOf } from '../scale.js';
+import { LINE_HEIGHT, WEIGHT, wrap } from './text_layout.js';
+
+/** @typedef {import('./text_layout.js').Measure} Measure */
+/** @typedef {{size: number, label_width: number, lines_max: number, per_page: number}} RowFit */
+
+export const LABEL_SIZE_MIN = 32;
+const SIZES = [54, 48, 44, 40, 37, 34, LABEL_SIZE_MIN];
+const ONE_LINE_SIZE_MIN = 37; // below this, larger type on two lines reads better
+const PADDING = 0.22; // of a row, in ems
+const SPACING_MAX = 1.1; // added to each row where there is height to spare, in ems
+export const DIVIDER_HEIGHT = 14;
+
+/** Labels are measured in bold, so that adopting an option moves nothing. @param {string} text @param {Omit<RowFit, 'per_page'>} fit @param {Measure} measure */
+export const linesOf = (text, { size, label_width, lines_max }, measure) =>
+  wrap(text, label_width, (line) => measure(line, size, WEIGHT.bold), lines_max);
+
+/** @param {number} lines @param {number} size */
+const heightOf = (lines, size) => (lines * LINE_HEIGHT + PADDING) * size;
+const sum = (/** @type {number[]} */ values) => values.reduce((total, value) => total + value, 0);
+
+/**
+ * One page if the labels can be 32 pixels or more, and otherwise as few pages as possible.
+ * @param {string[]} labels in the order shown
+ * @param {object} space
+ * @param {number} space.height
+ * @param {(size: number) => number[]} space.widths that the label column may take, the preferred one first
+ * @param {number} [space.size_max]
+ * @param {Measure} measure @returns {RowFit}
+ */
+export function fitRows(labels, { height, widths, size_max = Infinity }, measure) {
+  const candidates = SIZES.filter((size) => size <= size_max).flatMap((size) => {
+    const widest = Math.max(0, ...labels.map((text) => measure(text, size, WEIGHT.bold))),
+      lines_max = Math.max(1, Math.floor((height / size - PADDING) / LINE_HEIGHT));
+    return widths(size).map((width, rank) => {
+      const fit = { size, label_width: Math.max(3 * size, Math.min(widest, width)), lines_max },
+        lines = labels.map((text) => linesOf(text, fit, measure).length);
+      return { fit, rank, lines: Math.max(...lines), heights: lines.map((count) => heightOf(count, size)) };
+    });
+  });
+  const preferred = [
+    ...candidates.filter(({ fit, rank, lines }) => lines === 1 && rank === 0 && fit.size >= ONE_LINE_SIZE_MIN),
+    ...candidates.filter(({ fit, lines }) => lines <= 2 || fit.size === LABEL_SIZE_MIN),
+  ];
+  const most = Math.max(1, Math.floor(height / heightOf(1, LABEL_SIZE_MIN)));
+  for (let per_page = Math.min(labels.length, most); per_page > 1; per_page--) {
+    const found = preferred.find(({ heights }) => pagesOf(heights, per_page).every((page) => sum(page) <= height));
+    if (found) return { ...found.fit, per_page };
+  }
+  return {
+    ...(preferred.find(({ heights }) => Math.max(...heights) <= height) ?? candidates[candidates.length - 1]).fit,
+    per_page: 1,
+  };
+}
+
+/**
+ * Spreads one page of rows over the height.
+ * @param {{lines: number, divided: boolean}[]} rows `divided`: a line is drawn above it @param {number} size @param {number} height
+ * @returns {{y: number, height: number}[]} `y` is the middle of the row
+ */
+export function placeRows(rows, size, height) {
+  const needed = sum(rows.map(({ lines, divided }) => heightOf(lines, size) + (divided ? DIVIDER_HEIGHT : 0))),
+    extra = Math.min(SPACING_MAX * size, (height - needed) / rows.length);
+  let top = (height - needed - extra * rows.length) / 2;
+  return rows.map(({ lines, divided }) => {
+    const own = heightOf(lines, size) + extra;
+    top += own + (divided ? DIVIDER_HEIGHT : 0);
+    return { y: top - own / 2, height: own };
+  });
+}

@@ -1,0 +1,300 @@
+// Results on a scale: the distribution of ratings or grades, the middle half of estimates, mean ranks, and the two means of a matrix.
+
+import { toNumber } from '../../shared/numbers.js';
+import { cellText } from '../../shared/sheet.js';
+import { useProjector } from '../context.js';
+import { partsOf } from '../pictures/spread.js';
+import { Bar, LABEL_GAP } from './bar_chart.jsx';
+import { Chart, Glide, Invitation, Text } from './chart.jsx';
+import { axisName, boxOf, classNames, concordOf, scaleOf } from './figures.js';
+import { Legend, layoutLegend } from './legend.jsx';
+import { PagedRows, rowsOf } from './rows.jsx';
+import { WEIGHT, wrap } from './text_layout.js';
+import { ValueLabel, layoutParts, noteParts, outcomeParts } from './value_label.jsx';
+
+/** @typedef {import('./chart.jsx').ChartProps} ChartProps */
+/** @typedef {import('../pictures/told.js').Told} Told */
+/** @typedef {import('./value_label.jsx').Part} Part */
+/** @typedef {{id: string, width: number, thickness: number}} Mark where one option's scale is drawn */
+
+const SMALL = 27;
+const AXIS_HEIGHT = 40;
+
+/** @param {Told} told @param {string} id @returns {string} */
+function figureOf(told, id) {
+  const cell = told.line(id)?.value;
+  return typeof cell === 'object' || cell === undefined ? cellText(told.i18n, told.item, cell) : told.short(cell);
+}
+
+/**
+ * Rows whose scales have one length, with the figures in a column after them.
+ * @param {ChartProps & {
+ *   kind: string,
+ *   legend: import('./legend.jsx').Entry[],
+ *   column?: string,
+ *   notes?: (id: string) => string[],
+ *   ticks?: (width: number) => {x: number, text: string, align?: 'start' | 'end', line?: boolean}[],
+ *   children: (mark: Mark) => import('./chart.jsx').Children,
+ * }} props `column`: the heading of the figures, which are left out without it
+ */
+function ScaleRows({ told, before, box, numbered, kind, legend: entries, column, notes, ticks, children }) {
+  const { i18n, measure, code } = useProjector();
+  const compared = before && column ? [{ text: i18n.t('bars_before', { n: before.round }) }] : [],
+    legend = layoutLegend([...entries, ...compared], box.width, measure),
+    y = legend.height + AXIS_HEIGHT;
+  /** @param {string} id @returns {Part[]} */
+  const partsFor = (id) => {
+    if (told.counted === 0) return [];
+    /** @type {Part[]} */
+    const figures = column ? [{ kind: 'figure', text: figureOf(told, id) }] : [];
+    if (column && before) figures.push({ kind: 'before', text: `(${figureOf(before, id)})` });
+    return [...figures, ...noteParts(before ? [] : (notes?.(id) ?? [])), ...outcomeParts(told, id)];
+  };
+  const parts = new Map(told.order.map((id) => [id, partsFor(id)]));
+  /** In steps, so that the scales keep their length while votes arrive. @param {number} size */
+  const reserve = (size) => {
+    const widths = [...parts.values()].map((own) => layoutParts(own, size, measure).width);
+    return Math.ceil((Math.max(measure(column ?? '', SMALL), ...widths) + LABEL_GAP * 2) / 60) * 60;
+  };
+  /** @type {number | undefined} */
+  let scale_width;
+  const widthOf = (/** @type {import('./rows.jsx').Track} */ { width, size }) =>
+    (scale_width ??= width - reserve(size));
+  const is_empty = !told.final && told.counted === 0 && !before;
+  return (
+    <Chart kind={kind} box={box}>
+      <Legend layout={legend} />
+      <g transform={`translate(0 ${y})`}>
+        <PagedRows
+          rows={rowsOf(told, numbered, code)}
+          box={{ width: box.width, height: box.height - y }}
+          final={told.final}
+          reserve={reserve}
+          behind={(track) => {
+            if (is_empty) return <Invitation told={told} box={{ width: track.width, height: box.height - y }} />;
+            const head = { y: track.top - AXIS_HEIGHT / 2, size: SMALL, class: 'soft' };
+            return (
+              <>
+                {ticks?.(widthOf(track)).map(({ x, text, align, line = true }, at) => (
+                  <g key={at}>
+                    {line && <line class="grid" x1={x} x2={x} y1={track.top} y2={track.bottom} />}
+                    <Text lines={[text]} x={x} align={align ?? 'middle'} {...head} />
+                  </g>
+                ))}
+                {column && <Text lines={[column]} x={widthOf(track) + 2 * LABEL_GAP} {...head} />}
+              </>
+            );
+          }}
+        >
+          {(track, { id, thickness }) => (
+            <>
+              {is_empty ? (
+                <Bar length={0} most={0} thickness={thickness} fill="var(--bar-muted)" />
+              ) : (
+                children({ id, width: widthOf(track), thickness })
+              )}
+              <ValueLabel parts={parts.get(id) ?? []} size={track.size} x={widthOf(track) + 2 * LABEL_GAP} />
+            </>
+          )}
+        </PagedRows>
+      </g>
+    </Chart>
+  );
+}
+
+/** Two ramps that meet in a neutral middle. @param {number} at from 0, the worst, to 1 */
+const tint = (at) =>
+  `color-mix(in oklab, var(--series-${at < 0.5 ? 1 : 0}) ${Math.round(Math.abs(at - 0.5) * 200)}%, var(--scale-middle))`;
+
+/** A rectangle that moves and stretches without layout. @param {{from: number, to: number, y: number, height: number, fill: string}} props */
+function Span({ from, to, y, height, fill }) {
+  const transform = `translateX(${from.toFixed(1)}px) scaleX(${(Math.max(0, to - from) / 100).toFixed(4)})`;
+  return <rect class="glide part" y={y} width="100" height={height} style={{ transform, fill }} />;
+}
+
+/** @param {ChartProps} props */
+export function DistributionChart(props) {
+  const { i18n } = useProjector();
+  const { told, before } = props,
+    { min, max, words } = scaleOf(told),
+    names = classNames(told),
+    legend = names.map((text, at) => ({ text, colour: tint(names.length > 1 ? at / (names.length - 1) : 1) }));
+  const partsIn = (/** @type {Told} */ round, /** @type {string} */ id) =>
+    partsOf(round.result.stats?.[id]?.distribution, min, max);
+  // In majority judgement the grade in the middle of the bar is the result.
+  const middle = (/** @type {number} */ width) => (words ? [{ x: width / 2, text: i18n.percent('50') }] : []);
+  return (
+    <ScaleRows
+      {...props}
+      kind="distribution"
+      legend={legend.reverse()}
+      column={i18n.t(words ? 'grade' : 'mean')}
+      notes={told.noted}
+      ticks={middle}
+    >
+      {({ id, width, thickness }) => {
+        const height = before ? thickness * 0.74 : thickness,
+          y = -thickness / 2;
+        return (
+          <>
+            {partsIn(told, id).map(({ from, to, at }) => (
+              <g key={at}>
+                <Span from={from * width} to={to * width - 2} y={y} height={height} fill={tint(at)} />
+                {(to - from) * width > 3 * SMALL && height > SMALL + 4 && (
+                  <Text
+                    class={Math.abs(at - 0.5) > 0.35 ? 'inverse' : undefined}
+                    lines={[i18n.percent(String(Math.round((to - from) * 100)))]}
+                    x={((from + to) / 2) * width}
+                    y={y + height / 2}
+                    size={SMALL}
+                    weight={WEIGHT.medium}
+                    align="middle"
+                  />
+                )}
+              </g>
+            ))}
+            {before &&
+              partsIn(before, id).map(({ from, to, at }) => (
+                <Span
+                  key={at}
+                  from={from * width}
+                  to={to * width - 2}
+                  y={thickness * 0.32}
+                  height={thickness * 0.18}
+                  fill={tint(at)}
+                />
+              ))}
+          </>
+        );
+      }}
+    </ScaleRows>
+  );
+}
+
+/** Round values of a scale, as many as have room. @param {import('../../shared/i18n.js').I18n} i18n @param {number} min @param {number} max @param {number} width */
+function ticksOf(i18n, min, max, width) {
+  const room = Math.max(80, (i18n.number(max).length + 2) * SMALL * 0.6),
+    least = Math.max(1, (max - min) / Math.max(1, Math.floor(width / room))),
+    power = 10 ** Math.floor(Math.log10(least)),
+    step = power * ([1, 2, 5].find((factor) => factor * power >= least) ?? 10),
+    first = Math.ceil(min / step) * step;
+  return Array.from({ length: Math.floor((max - first) / step) + 1 }, (_, at) => first + at * step).map((value) => ({
+    x: ((value - min) / (max - min || 1)) * width,
+    text: i18n.number(value),
+    align: value === max ? /** @type {const} */ ('end') : undefined,
+  }));
+}
+
+/** @param {{x: number, radius: number}} props */
+const Dot = ({ x, radius }) => (
+  <Glide x={x}>
+    <circle class="dot" r={radius} />
+  </Glide>
+);
+
+/** @param {ChartProps} props */
+export function EstimateChart(props) {
+  const { i18n } = useProjector();
+  const { told, before } = props,
+    { min, max } = scaleOf(told);
+  return (
+    <ScaleRows
+      {...props}
+      kind="estimates"
+      legend={[{ text: i18n.t('ranges') }]}
+      column={i18n.t('median')}
+      ticks={(width) => ticksOf(i18n, min, max, width)}
+    >
+      {({ id, width, thickness }) => {
+        const now = boxOf(told.result.stats?.[id], min, max),
+          was = before && boxOf(before.result.stats?.[id], min, max);
+        return (
+          <>
+            {now && (
+              <Span
+                from={now.from * width}
+                to={now.to * width}
+                y={-thickness * 0.3}
+                height={thickness * 0.6}
+                fill={tint(0.75)}
+              />
+            )}
+            {was && (
+              <Span
+                from={was.from * width - 2}
+                to={was.to * width + 2}
+                y={thickness * 0.42}
+                height={thickness * 0.16}
+                fill="var(--line-strong)"
+              />
+            )}
+            {now && <Dot x={now.median * width} radius={thickness * 0.4} />}
+          </>
+        );
+      }}
+    </ScaleRows>
+  );
+}
+
+/** @param {ChartProps} props */
+export function MeanRankChart(props) {
+  const { i18n } = useProjector();
+  const { told } = props,
+    count = told.options.length,
+    agreement = told.result.measures?.kendall_w ?? null,
+    legend = agreement === null ? [] : [{ text: i18n.t(`concord_${concordOf(agreement)}`), strong: true }];
+  return (
+    <ScaleRows
+      {...props}
+      kind="mean-ranks"
+      legend={legend}
+      column={i18n.t('mean_rank')}
+      ticks={(width) => ticksOf(i18n, 1, count, width)}
+    >
+      {({ id, width, thickness }) => {
+        const rank = told.line(id)?.value;
+        if (rank === undefined || typeof rank === 'object') return null;
+        return (
+          <>
+            <line class="grid" x2={width} />
+            <Dot x={((toNumber(rank) - 1) / Math.max(1, count - 1)) * width} radius={thickness * 0.4} />
+          </>
+        );
+      }}
+    </ScaleRows>
+  );
+}
+
+/** The breakdown of a priority matrix: each option's mean on each axis. @param {ChartProps} props */
+export function AxesChart(props) {
+  const { i18n, measure } = useProjector();
+  const { told } = props,
+    axes = told.params.axes ?? [],
+    figure_width = 90;
+  const heads = (/** @type {number} */ width) =>
+    axes.map((axis, at) => ({
+      x: (at * width) / axes.length,
+      text: wrap(axisName(i18n, axis), width / axes.length - LABEL_GAP, (text) => measure(text, SMALL), 1)[0],
+      align: /** @type {const} */ ('start'),
+      line: false,
+    }));
+  return (
+    <ScaleRows {...props} kind="axes" legend={[]} ticks={heads}>
+      {({ id, width, thickness }) =>
+        axes.map(({ id: axis, min, max }, at) => {
+          const mean = told.result.stats?.[id]?.[axis] ?? null,
+            most = Math.max(10, width / axes.length - figure_width - LABEL_GAP),
+            length = mean === null ? 0 : ((toNumber(mean) - min) / (max - min || 1)) * most;
+          return (
+            <g key={axis} transform={`translate(${(at * width) / axes.length} 0)`}>
+              <Bar length={length} most={most} thickness={thickness} fill={`var(--series-${at % 2})`} />
+              <Glide x={length + LABEL_GAP}>
+                <Text lines={[mean === null ? '–' : told.short(mean)]} size={32} weight={WEIGHT.bold} />
+              </Glide>
+            </g>
+          );
+        })
+      }
+    </ScaleRows>
+  );
+}

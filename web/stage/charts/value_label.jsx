@@ -1,0 +1,118 @@
+// What is written at the end of a bar: the number, notes, a tick for an adopted option and a tag for a tie.
+
+import { useEffect, useRef, useState } from 'preact/hooks';
+
+import { toNumber } from '../../shared/numbers.js';
+import { useProjector } from '../context.js';
+import { percentOf } from '../pictures/told.js';
+import { Text } from './chart.jsx';
+import { outcomeOf, tieOf, valueOf } from './options.js';
+import { WEIGHT } from './text_layout.js';
+
+/** @typedef {import('../pictures/told.js').Told} Told */
+/** @typedef {{kind: 'figure' | 'note' | 'before' | 'tag' | 'tick', text: string, value?: number}} Part a whole `value` counts up */
+
+const NOTE_SIZE_MIN = 27;
+const COUNT_STEPS = 10;
+const COUNT_STEP_MS = 55;
+
+/** The number and, where it is a share, its percentage. @param {Told} told @param {string} id @returns {Part[]} */
+export function scoreParts(told, id) {
+  if (told.counted === 0) return [];
+  const value = valueOf(told, id),
+    share = told.item.form?.shares && percentOf(told.i18n, told.result.scores[id] ?? 0, told.result.base.value);
+  return [{ kind: 'figure', text: told.short(value), value: toNumber(value) }, ...noteParts(share ? [share] : [])];
+}
+
+/** @param {string[]} notes @returns {Part[]} */
+export const noteParts = (notes) => (notes.length > 0 ? [{ kind: 'note', text: notes.join(' · ') }] : []);
+
+/** The outcome, for those who cannot tell the colours apart. @param {Told} told @param {string} id @returns {Part[]} */
+export function outcomeParts(told, id) {
+  const tie = tieOf(told, id),
+    parts = /** @type {Part[]} */ (outcomeOf(told, id) === 'adopted' ? [{ kind: 'tick', text: '' }] : []);
+  return tie ? [...parts, { kind: 'tag', text: told.i18n.t(tie) }] : parts;
+}
+
+/** @param {Part[]} parts @param {number} size of the figure @param {import('./text_layout.js').Measure} measure */
+export function layoutParts(parts, size, measure) {
+  const small = Math.max(NOTE_SIZE_MIN, Math.round(size * 0.56)),
+    gap = small * 0.5;
+  let end = 0;
+  const placed = parts.map((part) => {
+    const own = part.kind === 'figure' ? size : small,
+      weight = part.kind === 'figure' || part.kind === 'tag' ? WEIGHT.bold : WEIGHT.regular,
+      width = measure(part.text, own, weight) + (part.kind === 'tag' ? own : part.kind === 'tick' ? own * 1.3 : 0);
+    end += width + gap;
+    return { ...part, size: own, weight, width, x: end - width - gap };
+  });
+  return { placed, width: Math.max(0, end - gap) };
+}
+
+/**
+ * The number to show on the way to `value`. While values change in quick succession it follows them directly.
+ * @param {number} value @param {number} delay_ms before the first count
+ */
+function useCountUp(value, delay_ms) {
+  const { still } = useProjector();
+  const [shown, setShown] = useState(still ? null : /** @type {number | null} */ (0));
+  const last = useRef({ value: 0, at: -Infinity, delay_ms });
+  useEffect(() => {
+    const { value: from, at, delay_ms: delay } = last.current,
+      is_busy = performance.now() - at < COUNT_STEPS * COUNT_STEP_MS;
+    last.current = { value, at: performance.now(), delay_ms: 0 };
+    if (still || is_busy || !Number.isInteger(value) || Math.abs(value - from) < 2) return setShown(null);
+    let step = 0,
+      timer = 0;
+    const count = () => {
+      step += 1;
+      setShown(step < COUNT_STEPS ? Math.round(value - (value - from) * (1 - step / COUNT_STEPS) ** 2) : null);
+      if (step < COUNT_STEPS) timer = setTimeout(count, COUNT_STEP_MS);
+    };
+    timer = setTimeout(count, delay);
+    return () => clearTimeout(timer);
+  }, [value, still]);
+  return shown;
+}
+
+/** @param {{part: ReturnType<typeof layoutParts>['placed'][0], delay_ms: number}} props */
+function Figure({ part: { text, value, x, size, weight }, delay_ms }) {
+  const { i18n } = useProjector();
+  const counting = useCountUp(value ?? NaN, delay_ms),
+    shown = counting === null || !Number.isInteger(value) ? text : i18n.number(counting);
+  return <Text class="figure" lines={[shown]} x={x} size={size} weight={weight} />;
+}
+
+/** @param {{x: number, size: number}} props */
+function Tick({ x, size }) {
+  const { i18n } = useProjector();
+  const scale = size / 24;
+  return (
+    <g class="tick" transform={`matrix(${i18n.dir === 'rtl' ? -scale : scale} 0 0 ${scale} ${x + size / 2} 0)`}>
+      <circle r="12" />
+      <path d="M-5.5 0.5l3.8 3.8 7.2-8" />
+    </g>
+  );
+}
+
+/** @param {{parts: Part[], size: number, x?: number, y?: number, centred?: boolean, delay_ms?: number}} props */
+export function ValueLabel({ parts, size, x = 0, y = 0, centred = false, delay_ms = 0 }) {
+  const { measure } = useProjector();
+  const { placed, width } = layoutParts(parts, size, measure);
+  return (
+    <g class="value-label" transform={`translate(${(centred ? x - width / 2 : x).toFixed(1)} ${y})`}>
+      {placed.map((part) => {
+        const { kind, text, size: own, weight } = part;
+        if (kind === 'figure') return <Figure key={kind} part={part} delay_ms={delay_ms} />;
+        if (kind === 'tick') return <Tick key={kind} x={part.x} size={part.width} />;
+        if (kind !== 'tag') return <Text key={kind} class={`${kind} soft`} lines={[text]} x={part.x} size={own} />;
+        return (
+          <g key={kind} class="tie-tag">
+            <rect x={part.x} y={-own * 0.72} width={part.width} height={own * 1.44} rx={own * 0.72} />
+            <Text lines={[text]} x={part.x + own / 2} size={own} weight={weight} />
+          </g>
+        );
+      })}
+    </g>
+  );
+}

@@ -1,0 +1,115 @@
+// A word cloud. Its foot says how many words had no room; the table has them.
+
+import { useEffect, useRef, useState } from 'preact/hooks';
+
+import { stacksIn } from '../../shared/stacks.js';
+import { useProjector } from '../context.js';
+import { SERIES_COUNT } from '../palette.js';
+import { Chart, Glide, Invitation, Text } from './chart.jsx';
+import { CloudPlacer, sizeWords, wordsOf } from './cloud_layout.js';
+import { WEIGHT } from './text_layout.js';
+
+/** @typedef {import('./cloud_layout.js').SizedWord} SizedWord */
+/** @typedef {import('./chart.jsx').Box} Box */
+
+const FOOT = 36;
+const TASK_MS = 12;
+const ANIMATED_MAX = 80; // more words than these jump to their places
+
+/** A word keeps its colour whatever its rank. @param {string} term */
+const seriesOf = (term) =>
+  [...term].reduce((hash, letter) => (hash * 31 + letter.charCodeAt(0)) % 9973, 7) % SERIES_COUNT;
+
+/**
+ * Places the words in short tasks. A layout that has begun is finished before the newest words are taken up.
+ * @param {SizedWord[]} words @param {Box} box
+ */
+function usePlaces(words, box) {
+  const [shown, setShown] = useState({
+    words: /** @type {SizedWord[]} */ ([]),
+    places: /** @type {import('./cloud_layout.js').Places} */ (new Map()),
+  });
+  const job = useRef({ placer: /** @type {CloudPlacer | null} */ (null), words, box, done: '', timer: 0 }).current;
+  Object.assign(job, { words, box });
+  useEffect(() => {
+    function start() {
+      const taken = job.words,
+        key = JSON.stringify([taken, job.box]);
+      if (job.timer !== 0 || key === job.done) return;
+      const steps = (job.placer ??= new CloudPlacer()).place(taken, job.box);
+      const work = () => {
+        const until = performance.now() + TASK_MS;
+        let step = steps.next();
+        while (!step.done && performance.now() < until) step = steps.next();
+        job.timer = step.done ? 0 : setTimeout(work);
+        if (!step.done) return;
+        job.done = key;
+        setShown({ words: taken, places: step.value });
+      };
+      job.timer = setTimeout(work);
+    }
+    start();
+  });
+  useEffect(() => () => clearTimeout(job.timer), [job]);
+  return shown;
+}
+
+/** @param {import('./chart.jsx').ChartProps} props */
+export function WordCloud({ told, box }) {
+  const { i18n, measure } = useProjector();
+  const all = wordsOf(stacksIn(told.item, told)),
+    area = { width: box.width, height: box.height - FOOT },
+    sized = sizeWords(all, area, measure),
+    { words, places } = usePlaces(sized, area);
+  // What was hidden meanwhile goes at once, without waiting for the next layout.
+  const current = new Set(sized.map(({ term }) => term)),
+    missing = all.length - sized.length + (told.result.untold ?? 0) + words.length - places.size;
+  return (
+    <Chart kind="cloud" box={box}>
+      <Invitation told={told} box={area} />
+      <g
+        class="cloud"
+        data-crowded={words.length > ANIMATED_MAX ? '' : undefined}
+        transform={`translate(${area.width / 2} ${area.height / 2})`}
+      >
+        {words
+          .filter(({ term }) => current.has(term))
+          .sort((a, b) => (a.term < b.term ? -1 : 1))
+          .map(({ term, text, count }) => {
+            const place = places.get(term);
+            return (
+              place && (
+                <Glide key={term} x={place.x} y={place.y}>
+                  <g
+                    class="cloud-word appear"
+                    style={{ fill: `var(--series-${seriesOf(term)})` }}
+                    data-option={term}
+                    data-count={count}
+                  >
+                    <Text
+                      words={{ text, lang: '', dir: 'auto' }}
+                      lines={[text]}
+                      y={-0.06 * place.size}
+                      size={place.size}
+                      weight={WEIGHT.bold}
+                      align="middle"
+                    />
+                  </g>
+                </Glide>
+              )
+            );
+          })}
+      </g>
+      {missing > 0 && (
+        <Text
+          class="cloud-more soft"
+          lines={[i18n.t('cloud_more', { n: missing })]}
+          x={box.width}
+          y={box.height - FOOT / 2}
+          size={28}
+          align="end"
+        />
+      )}
+    </Chart>
+  );
+}
