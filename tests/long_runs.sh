@@ -81,6 +81,18 @@ unpack_peers() {
     unpack build/peers "${peer_packages[@]}"
 }
 
+# The program, Chromium and its driver.
+build_for_chromium() {
+    install_missing "${build_packages[@]}" chromium chromium-headless-shell fonts-noto-core
+    npm_packages all
+    SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
+}
+
+gallery() {
+    build_for_chromium
+    exec node tests/gallery/run.mjs "$@"
+}
+
 bench() {
     if [ "${1:-}" = growth ]; then
         SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt generate_workshops

@@ -1,0 +1,73 @@
+// A sample workshop on its own server, with a facilitator and participants who speak the protocol.
+
+import { Facilitator, Line, newId } from '../browser/room/clients.mjs';
+import { Server } from '../browser/room/server.mjs';
+import { upload } from '../images/client.mjs';
+import { GROUPS, titleOf } from './texts.mjs';
+
+const SHORT_ADDRESS = '192.168.1.20:8080';
+const LONG_ADDRESS = 'vote.shoe-and-leather-cluster.example.org:8080';
+const WIFI = ['--wifi-name', 'Chamber of Commerce Hall 2', '--wifi-password', 'sample-password-2030'];
+
+export class Workshop {
+  /** @type {Line[]} */
+  #people = [];
+
+  /** @param {{long?: boolean, logos?: import('./logos.mjs').Logo[]}} look `long` also adds Wi-Fi, an accent colour and the logos */
+  static async start({ long = false, logos = [] }) {
+    const workshop = new Workshop();
+    const agenda = {
+      ...{ sawt: 1, title: titleOf('workshop', long), languages: ['ar', 'en'], sample: true, groups: GROUPS },
+      ...(long && { branding: { accent: '#7a1f3d', logos: logos.map(({ image }) => image) } }),
+      items: [{ id: 'welcome', kind: 'slide', title: titleOf('slide', false) }],
+    };
+    /** Only shown: nothing connects to it. */
+    workshop.address = long ? LONG_ADDRESS : SHORT_ADDRESS;
+    const args = ['--log', 'memory', '--threads', '1', '--messages-per-10s', '5000', ...(long ? WIFI : [])];
+    workshop.server = await Server.start(agenda, [...args, '--public-url', `http://${workshop.address}`]);
+    const { port, code, keys } = workshop.server;
+    if (long) await upload({ listen: `127.0.0.1:${port}`, code, keys }, ...logos.map(({ file }) => file));
+    workshop.desk = await Facilitator.open(workshop.server);
+    return workshop;
+  }
+
+  /** @param {number} voter */
+  groupOf = (voter) => GROUPS[voter % GROUPS.length].id;
+
+  /** @param {number} count of participants */
+  async admit(count) {
+    const { port, code } = this.server;
+    const join = async (_, at) => {
+      const line = await Line.open(port, code, { role: 'voter', lang: 'en', group: this.groupOf(at) });
+      await line.hear('the voter is welcome', ({ type }) => type === 'welcome');
+      return line;
+    };
+    this.#people = await Promise.all(Array.from({ length: count }, join));
+  }
+
+  /** @param {string} command @param {object} [fields] */
+  act = (command, fields) => this.desk.act(command, fields);
+
+  /** @param {number} voter @param {object} message @returns {Promise<object>} the receipt */
+  async send(voter, message) {
+    const id = newId(),
+      line = this.#people[voter];
+    line.send({ ...message, id });
+    const answer = await line.hear(`an answer to ${message.type}`, (heard) => heard.id === id);
+    if (answer.type !== 'receipt') throw new Error(`${message.type} was refused: ${JSON.stringify(answer)}`);
+    return answer;
+  }
+
+  /** @param {object} item a vote @param {object[]} ballots one for each voter @param {string} [status] in which to leave it */
+  async hold(item, ballots, status) {
+    await this.act('add', { what: item });
+    await this.act('open', { item: item.id });
+    await Promise.all(ballots.map((ballot, at) => this.send(at, { type: 'cast', item: item.id, round: 1, ballot })));
+    if (status === 'closed') await this.act('close', { item: item.id });
+  }
+
+  async stop() {
+    for (const line of [...this.#people, this.desk]) line.close();
+    await this.server.stop();
+  }
+}
