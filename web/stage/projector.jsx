@@ -4,16 +4,35 @@ import { isCards } from '../shared/stacks.js';
 import { addressWidth } from './address_width.js';
 import { Overlays } from './components/overlays.jsx';
 import { ProjectorContext, useProjector } from './context.js';
+import { BallotView, EnvelopesView } from './views/ballot_view.jsx';
+import { SwotView } from './views/board.jsx';
 import { GroupsView } from './views/groups_view.jsx';
+import { JoinView } from './views/join_view.jsx';
+import { PlanView } from './views/plan_view.jsx';
+import { PosterView } from './views/poster_view.jsx';
+import { QuestionView, QuestionsView } from './views/questions_view.jsx';
 import { ResultsView } from './views/results_view.jsx';
+import { DeckView, SlideView } from './views/slide_view.jsx';
+import { TablesView } from './views/tables_view.jsx';
 
 /** @typedef {import('./context.js').ViewProps} ViewProps */
 /** @typedef {import('./scene.js').Scene} Scene */
 
 /** @type {Record<string, import('preact').FunctionComponent<ViewProps>>} */
 const VIEWS = {
+  join: JoinView,
+  slide: SlideView,
+  deck: DeckView,
+  swot: SwotView,
+  questions: QuestionsView,
+  question: QuestionView,
+  hidden: BallotView,
+  envelopes: EnvelopesView,
   results: ResultsView,
   groups: GroupsView,
+  tables: TablesView,
+  poster: PosterView,
+  plan: PlanView,
 };
 
 /** Live and final results are one view, so that bars slide into rank at the close. @param {Scene} scene */

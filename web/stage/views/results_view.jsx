@@ -1,5 +1,6 @@
 // A vote's result: its chart, or else its table, breakdown or explanation.
 
+import { categoriesOf } from '../../shared/categories.js';
 import { isWithheld, pendingText } from '../../shared/result_status.js';
 import { isCards } from '../../shared/stacks.js';
 import { ResultChart } from '../charts/result_chart.jsx';
@@ -10,6 +11,7 @@ import { faceOf, isSorted } from '../faces.js';
 import { baseText } from '../facts.js';
 import { tell } from '../pictures/told.js';
 import { Explanation } from './explanation.jsx';
+import { Ideas } from './ideas.jsx';
 import { HiddenTables, ShownTables } from './result_tables.jsx';
 
 const EXPLAINED = /** @type {const} */ (['how', 'decided', 'tie', 'margin', 'robust', 'equal']);
@@ -29,10 +31,12 @@ export function ResultsView({ scene, state, since }) {
     </Heading>
   );
   const base = item.form?.shares && told.counted > 0 && <p class="base">{baseText(i18n, item, tally.result)}</p>;
-  const Tables = face === 'table' ? ShownTables : HiddenTables;
+  const has_cards = isCards(item) || categoriesOf(item).length > 0,
+    Tables = face === 'table' ? ShownTables : HiddenTables;
   return (
     <Screen class="results" scene={scene} state={state} since={since} face={face} heading={heading} status={base}>
-      {!isCards(item) && (face === 'picture' || face === 'working') && (
+      {has_cards && face === 'picture' && <Ideas item={item} result={tally.result} round={tally.round} />}
+      {!has_cards && (face === 'picture' || face === 'working') && (
         <ResultChart told={told} before={before} breakdown={face === 'working'} numbered={!!tally.channels?.hands} />
       )}
       {face === 'explained' && <Explanation explained={tally.explained} parts={EXPLAINED} />}

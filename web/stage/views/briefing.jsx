@@ -1,0 +1,32 @@
+import { categoriesOf } from '../../shared/categories.js';
+import { Heading } from '../components/heading.jsx';
+import { UserText } from '../components/user_text.jsx';
+import { useProjector } from '../context.js';
+
+/**
+ * The heading while people answer: the question, its note and its categories.
+ * @param {Parameters<typeof Heading>[0]} props
+ */
+export function Briefing(props) {
+  const { i18n } = useProjector();
+  const { item } = props.scene,
+    categories = categoriesOf(item);
+  return (
+    <Heading {...props}>
+      {item?.note && (
+        <p class="note">
+          <UserText words={i18n.pick(item.note)} />
+        </p>
+      )}
+      {categories.length > 0 && (
+        <ul class="category-names">
+          {categories.map(({ id, name }) => (
+            <li key={id} class="tag">
+              <UserText words={i18n.pick(name)} />
+            </li>
+          ))}
+        </ul>
+      )}
+    </Heading>
+  );
+}

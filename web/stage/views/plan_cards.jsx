@@ -1,0 +1,149 @@
+// The items of the plan's lists: selected projects, deadlines and priorities.
+
+import { costText, dateText } from '../../shared/answers.js';
+import { isOverdue, latestNews } from '../../shared/project_progress.js';
+import { UserText } from '../components/user_text.jsx';
+import { useProjector } from '../context.js';
+import { percentOf } from '../pictures/told.js';
+import { Answers } from './answers.jsx';
+import { translated } from './plan_summary.js';
+
+/** @typedef {import('../../shared/wire.js').PlanProject} PlanProject */
+/** @typedef {{plan: import('../../shared/wire.js').Plan, paging: string}} Listed */
+/** @typedef {typeof import('./plan_summary.js')} Summary */
+
+/** @param {{project: PlanProject}} props */
+function Name({ project }) {
+  const { i18n } = useProjector();
+  return <bdi>{translated(project, i18n.lang).what ?? i18n.t('table_n', { n: project.table })}</bdi>;
+}
+
+/** @param {{project: PlanProject}} props */
+function Progress({ project }) {
+  const { i18n, now } = useProjector();
+  const status = project.status ?? 'not-started',
+    news = latestNews(project, i18n.lang);
+  return (
+    <p class="project-progress">
+      <b class="tag" data-progress={status}>
+        {i18n.t(`progress_${status.replace('-', '_')}`)}
+      </b>
+      {isOverdue(project, now()) && (
+        <b class="tag" data-progress="overdue">
+          {i18n.t('progress_overdue')}
+        </b>
+      )}
+      {news && (
+        <span class="project-news clamped">
+          {dateText(i18n, news.date)} · <bdi>{news.text}</bdi>
+        </span>
+      )}
+    </p>
+  );
+}
+
+/** @param {Listed & {chosen: ReturnType<Summary['chosenOf']>[number]}} props */
+export function ChosenCard({ chosen: { project, priority }, plan, paging }) {
+  const { i18n } = useProjector();
+  const { lead, by, cost } = translated(project, i18n.lang);
+  /** @type {[string, string | undefined][]} */
+  const answers = [
+    ['lead', lead],
+    ['by', by && dateText(i18n, by)],
+  ];
+  if (plan.cost || plan.uncosted) answers.push(['cost', cost && costText(i18n, cost, plan.money)]);
+  return (
+    <li class={`chosen-card panel ${paging}`} data-project={project.id}>
+      <p class="chosen-head clamped">
+        <UserText words={i18n.pick(priority)} />
+      </p>
+      <h2>
+        <Name project={project} />
+      </h2>
+      <Answers answers={answers} />
+      {plan.tracked && <Progress project={project} />}
+    </li>
+  );
+}
+
+/** @param {Listed & {entry: ReturnType<Summary['timelineOf']>[number]}} props */
+export function Deadline({ entry: { project, by, at }, plan, paging }) {
+  const { i18n, now } = useProjector();
+  const status = isOverdue(project, now()) ? 'overdue' : project.status;
+  return (
+    <li class={`deadline ${paging}`} data-deadline={by} style={{ '--at': at }}>
+      <p class="deadline-name">
+        <Name project={project} />
+      </p>
+      <p class="deadline-track">
+        <time class="tag" dateTime={by} data-state={plan.tracked ? status : undefined}>
+          {dateText(i18n, by)}
+          {plan.tracked && status && ` · ${i18n.t(`progress_${status.replace('-', '_')}`)}`}
+        </time>
+      </p>
+    </li>
+  );
+}
+
+/** @param {{project: PlanProject, shows_progress: boolean}} props */
+function Project({ project, shows_progress }) {
+  const { i18n } = useProjector();
+  const { lead, step, by, helpers, chosen } = translated(project, i18n.lang),
+    answers = Object.entries({ lead, step, by: by && dateText(i18n, by) }).filter(([, text]) => text);
+  return (
+    <li class="project panel" data-chosen={chosen ? '' : undefined}>
+      <p class="project-what">
+        <Name project={project} />
+        {chosen && <b class="tag chosen-mark">{i18n.t('plan_selected')}</b>}
+        {!!helpers && <span class="tag">{i18n.t('plan_helpers', { n: helpers })}</span>}
+      </p>
+      {answers.length > 0 && <Answers answers={answers} />}
+      {shows_progress && <Progress project={project} />}
+    </li>
+  );
+}
+
+/** @param {Listed & {row: ReturnType<Summary['priorityRows']>[number]}} props */
+export function Priority({ row: { objective, projects, number }, plan, paging }) {
+  const { i18n } = useProjector();
+  const { option, text, share, people, tied_with, void: annulled } = objective;
+  const support = [
+    share && percentOf(i18n, share, 1),
+    people && i18n.t('plan_people', { n: people }),
+    tied_with && i18n.t('plan_by_tie_break'),
+    number === null && i18n.t('plan_not_adopted'),
+  ];
+  const remark =
+    annulled === undefined
+      ? projects.length === 0 && i18n.t('plan_no_project')
+      : i18n.t('plan_annulled', { why: `\u2068${i18n.pick(annulled).text}\u2069` });
+  return (
+    <li
+      class={`objective ${paging}`}
+      data-option={option}
+      data-tie-break={tied_with ? '' : undefined}
+      data-not-adopted={number === null ? '' : undefined}
+      data-void={annulled === undefined ? undefined : ''}
+    >
+      <h2>
+        <b class="badge num">{number === null ? '–' : i18n.number(number)}</b>
+        <span>
+          <UserText words={i18n.pick(text)} />{' '}
+          <span class="objective-share num">{support.filter(Boolean).join(' · ')}</span>{' '}
+          {remark && <span class="objective-none">{remark}</span>}
+        </span>
+      </h2>
+      {projects.length > 0 && (
+        <ul class="projects">
+          {projects.map((project) => (
+            <Project
+              key={`${project.item}/${project.id}`}
+              project={project}
+              shows_progress={!!plan.tracked && (number !== null || !!project.status)}
+            />
+          ))}
+        </ul>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,88 @@
+// What the plan's pages show: the selected projects, their total and deadlines, the priorities and what is still open. Pure.
+
+import { translated as translatedAnswers } from '../../shared/projects.js';
+import { costText } from '../../shared/answers.js';
+import { pagesOf } from '../scale.js';
+
+/** @typedef {import('../../shared/wire.js').Plan} Plan */
+/** @typedef {import('../../shared/wire.js').PlanProject} PlanProject */
+
+const LOOSE_ENDS_MAX = 6; // the public page and the documents have all
+
+/** The project with its answers in a language, as far as they are translated. @param {PlanProject} project @param {string} lang @returns {PlanProject} */
+export const translated = (project, lang) => translatedAnswers(project, project.translations, lang);
+
+/** The plan as it was adopted: no page shows a status or news of a plan that is not tracked. @param {Plan} plan @returns {Plan} */
+export const asAdopted = (plan) => ({ ...plan, tracked: false });
+
+/** The projects of the adopted priorities. @param {Plan} plan */
+function projectsIn({ objectives }) {
+  const all = objectives
+    .flatMap(({ text, projects, void: annulled }) =>
+      annulled ? [] : projects.map((project) => ({ project, priority: text })),
+    )
+    .filter(({ project }) => !project.void)
+    .map((each) => ({ ...each, key: `${each.project.item}/${each.project.id}` }));
+  return all.filter(({ key }, at) => all.findIndex((other) => other.key === key) === at);
+}
+
+/** Each selected project once, the most votes first. @param {Plan} plan */
+export const chosenOf = (plan) =>
+  projectsIn(plan)
+    .filter(({ project }) => project.chosen)
+    .sort((a, b) => (b.project.votes ?? 0) - (a.project.votes ?? 0));
+
+/** The total with what it covers, and what it leaves out. @param {import('../../shared/i18n.js').I18n} i18n @param {Plan} plan */
+export const totalOf = (i18n, { cost, money, covers, uncosted }) => ({
+  sum: cost
+    ? i18n.t(covers === 'chosen' ? 'plan_total_chosen' : 'plan_total_all', { cost: costText(i18n, cost, money) })
+    : '',
+  gap: uncosted ? i18n.t(cost ? 'plan_total_without' : 'plan_total_none', { n: uncosted }) : '',
+});
+
+/** The selected projects that have a deadline, the earliest first; all projects if none is selected. `at` runs from 0 to 1. @param {Plan} plan */
+export function timelineOf(plan) {
+  const chosen = chosenOf(plan),
+    dated = (chosen.length > 0 ? chosen : projectsIn(plan)).flatMap(({ key, project }) =>
+      project.by ? [{ key, project, by: project.by, ms: deadlineMs(project.by) }] : [],
+    );
+  dated.sort((a, b) => a.ms - b.ms);
+  const span = dated.length > 0 ? dated[dated.length - 1].ms - dated[0].ms : 0;
+  return dated.map(({ ms, ...entry }) => ({ ...entry, at: span > 0 ? (ms - dated[0].ms) / span : 0.5 }));
+}
+
+/** A month is due on its last day. @param {string} by "2027-01" or "2027-01-15" */
+function deadlineMs(by) {
+  const [year, month, day] = by.split('-').map(Number);
+  return day ? Date.UTC(year, month - 1, day) : Date.UTC(year, month, 0);
+}
+
+/**
+ * Each priority with a row of its projects. One with more projects is repeated, so that a page can break between its rows.
+ * @param {Plan} plan @param {number} per_row
+ */
+export function priorityRows({ objectives, not_adopted = [] }, per_row) {
+  return [...objectives, ...not_adopted].flatMap((objective, at) =>
+    pagesOf(
+      objective.projects.filter((project) => !project.void),
+      per_row,
+    ).map((projects, row) => ({
+      key: `${objective.option}/${row}`,
+      objective,
+      projects,
+      number: at < objectives.length ? at + 1 : null,
+    })),
+  );
+}
+
+/** What is still open, apart from what is shown under its priority. @param {import('../../shared/i18n.js').I18n} i18n @param {Plan} plan */
+export function looseEndsOf(i18n, { objectives, not_adopted = [], open }) {
+  const projects = [...objectives, ...not_adopted].flatMap((objective) => objective.projects),
+    all = open.filter(({ is }) => is !== 'no-project' && is !== 'no-objective'),
+    named = all.length > LOOSE_ENDS_MAX + 1 ? all.slice(0, LOOSE_ENDS_MAX) : all;
+  const lines = named.map(({ is, text }) => {
+    const name = projects.find(({ what }) => what === text)?.translations?.what?.[i18n.lang] || text;
+    return i18n.t(`plan_open_${is.replace(/-/gu, '_')}`, { a: `\u2068${i18n.pick(name).text}\u2069` });
+  });
+  return named.length < all.length ? [...lines, i18n.t('loose_more', { n: all.length - named.length })] : lines;
+}

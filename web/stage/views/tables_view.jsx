@@ -1,0 +1,74 @@
+// Working groups: a tile for each, with its number, its theme, its current project and a mark for each answered question.
+
+import { useRef } from 'preact/hooks';
+
+import { inDigits } from '../../shared/numbers.js';
+import { FitList } from '../components/fit_list.jsx';
+import { Screen } from '../components/screen.jsx';
+import { UserText } from '../components/user_text.jsx';
+import { usePage, useProjector } from '../context.js';
+import { useFit } from '../use_fit.js';
+import { Briefing } from './briefing.jsx';
+import { columnsOf, tilesOf } from './tiles.js';
+
+/** The project gives up lines first, then the type shrinks, and last the themes are shortened. */
+const LAYOUTS = [
+  ...[5.6, 5, 4.5, 4].map((size) => [size, 3, 4]),
+  ...[4, 3.6, 3.3].map((size) => [size, 2, 4]),
+  ...[3.3, 3, 2.8].map((size) => [size, 1, 4]),
+  [2.6, 1, 2],
+].map(([size, project, theme]) => ({ size, 'project-lines': project, 'theme-lines': theme }));
+
+/** @param {{tile: ReturnType<typeof tilesOf>[number], paging: string, has_begun: boolean}} props */
+function Tile({ tile: { id, theme, what, project, answers }, paging, has_begun }) {
+  const { i18n } = useProjector();
+  const answered = answers.filter(({ is }) => is).length;
+  return (
+    <li class={`tile panel ${paging}`} data-table={id} data-answers={answered}>
+      <p class="tile-head">
+        <b class="badge num">{inDigits(id, i18n.digits)}</b>
+        <span class="clamped">
+          <UserText class="tile-theme" words={i18n.pick(theme)} />
+        </span>
+      </p>
+      {has_begun && (
+        <>
+          <p class="tile-what clamped" dir="auto">
+            {what}
+          </p>
+          <p class="tile-foot">
+            <span class="tile-dots" role="img" aria-label={i18n.t('answers', { n: answered })}>
+              {answers.map(({ name, is }) => (
+                <i key={name} data-is={is ? '' : undefined} />
+              ))}
+            </span>
+            {project > 1 && <span class="tile-project">{i18n.t('project_n', { n: project })}</span>}
+          </p>
+        </>
+      )}
+    </li>
+  );
+}
+
+/** @param {import('../context.js').ViewProps} props */
+export function TablesView(props) {
+  const { i18n } = useProjector();
+  const { scene, state } = props,
+    { item, tally, status } = scene;
+  // Between the close and the reveal the server sends no result, and what the room has read stays.
+  const result = useRef(tally?.result);
+  result.current = tally?.result ?? result.current;
+  const tiles = item ? tilesOf(item, result.current, i18n.lang) : [],
+    has_begun = status !== 'waiting',
+    layouts = LAYOUTS.map((layout) => ({ ...layout, columns: columnsOf(tiles.length) })),
+    fit = useFit([item?.options, has_begun], layouts, true),
+    page = usePage(fit.pages);
+  const heading = status === 'closed' ? undefined : <Briefing scene={scene} state={state} />;
+  return (
+    <Screen class="vote-tables" {...props} heading={heading}>
+      <FitList class="tables" fit={fit} page={page} items={tiles}>
+        {(tile, paging) => <Tile key={tile.id} tile={tile} paging={paging} has_begun={has_begun} />}
+      </FitList>
+    </Screen>
+  );
+}

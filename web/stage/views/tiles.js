@@ -1,0 +1,30 @@
+// The tiles of working groups. Pure.
+
+import { projectsOf, questionsOf } from '../../shared/projects.js';
+
+const COLUMNS_MAX = 5;
+
+/**
+ * What each group is writing now: its last project, and which of the questions have an answer.
+ * @param {import('../../shared/wire.js').Item} item
+ * @param {import('../../shared/wire.js').Result | undefined} result
+ * @param {import('../../shared/wire.js').Lang} [lang]
+ */
+export function tilesOf(item, result, lang) {
+  const all = projectsOf(item, result, lang),
+    questions = questionsOf(item);
+  return (item.options ?? []).map(({ id, text }) => {
+    const now = all.filter(({ table }) => table === id).pop();
+    return {
+      id,
+      theme: text,
+      project: now?.number ?? 0,
+      what: now?.sheet.what ?? '',
+      answers: questions.map((name) => ({ name, is: now?.sheet[name] !== undefined })),
+    };
+  });
+}
+
+/** The columns of a grid that is a little wider than high. @param {number} count of tiles */
+export const columnsOf = (count) =>
+  count === 0 ? 1 : Math.min(COLUMNS_MAX, Math.ceil(count / Math.floor(Math.sqrt(count))));
