@@ -99,7 +99,7 @@ inEachEngine(
       const { byWire, stage, running } = await written(t, place);
       await stage.sees('30 envelopes', () => document.querySelectorAll('.envelope').length === 30);
       await stage.sees('when the last one came', () =>
-        /\u0642\u0628\u0644|\u0627\u0644\u0622\u0646/.test(document.querySelector('.standing').textContent),
+        /\u0642\u0628\u0644|\u0627\u0644\u0622\u0646/.test(document.querySelector('.standing')?.textContent),
       );
       await isClean(stage);
 

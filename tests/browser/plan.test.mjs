@@ -76,7 +76,14 @@ inEachEngine(
       assert.ok(said.includes('تدريب الشباب'));
       await looks(stage.page, 'whole');
       await day.desk.act('show', { page: 2 });
-      await stage.sees('the priorities follow', () => !document.querySelector('.chosen-card:not(.visually-hidden)'));
+      await stage.sees('the timeline follows', () => !!document.querySelector('.deadline:not(.visually-hidden)'));
+      assert.deepEqual(
+        await stage.page.eval(() => [...document.querySelectorAll('.deadline')].map(({ dataset }) => dataset.deadline)),
+        ['2027-01-15', '2027-02'],
+      );
+      await looks(stage.page, 'timeline');
+      await day.desk.act('show', { page: 3 });
+      await stage.sees('the priorities follow', () => !!document.querySelector('.objective:not(.visually-hidden)'));
       await looks(stage.page, 'priorities');
 
       const phone = await (await place.context(t, { touch: true })).page();
@@ -143,7 +150,7 @@ inEachEngine(
       assert.ok(address.endsWith(`/plan/${day.running.code}`), address);
 
       await day.desk.act('void', { item: 'priorities', round: 1, option: 'school', text: 'Déjà financée' });
-      await day.desk.act('show', { page: 3 });
+      await day.desk.act('show', { page: 4 });
       await stage.sees('the annulled priority and why', () =>
         document.querySelector('.objective[data-void]:not(.visually-hidden)')?.textContent.includes('Déjà financée'),
       );
@@ -223,7 +230,7 @@ inEachEngine(
         await settle(stage.page);
         await stage.page.screenshot(join(folder, `plan-ten-${page}.png`));
         const whole = await stage.page.eval(() => {
-          const { bottom } = document.querySelector('.chosen-place').getBoundingClientRect();
+          const { bottom } = document.querySelector('.plan-pages').getBoundingClientRect();
           return [...document.querySelectorAll('.chosen-card:not(.visually-hidden) dl')].map(
             (node) => node.getBoundingClientRect().bottom <= bottom,
           );

@@ -6,9 +6,9 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 import { useProjector } from './context.js';
-import { bestLayout, pageStarts } from './fitting.js';
+import { bestLayout, isLegible, pageStarts, unit } from './fit.js';
 
-/** @typedef {import('./fitting.js').Layout} Layout */
+/** @typedef {import('./fit.js').Layout} Layout */
 /** @typedef {ReturnType<typeof useFit>} Fit */
 
 /** The classes of what is on another page. Screen readers still have it. */
@@ -22,7 +22,9 @@ export const pageClass = (starts, page, index) =>
 function paginate(box) {
   const content = /** @type {HTMLElement} */ (box.firstElementChild),
     excess = content.offsetHeight - box.clientHeight - 1, // a pixel for rounding
-    is_wide = content.scrollWidth > box.clientWidth + 1;
+    is_wide =
+      content.scrollWidth > box.clientWidth + 1 ||
+      [...box.querySelectorAll('.panel, .clamped')].some((node) => node.scrollWidth > node.clientWidth + 1);
   const items = /** @type {HTMLElement[]} */ ([...box.querySelectorAll('.fit-items > *')]);
   if (excess <= 0 || items.length === 0) return { starts: [0], is_cut: is_wide || excess > 0 };
   const extents = items.map(({ offsetTop, offsetHeight }) => ({ top: offsetTop, bottom: offsetTop + offsetHeight })),
@@ -44,6 +46,9 @@ function fit(root, layouts, is_whole) {
   const pagesWith = (/** @type {Layout} */ layout) =>
     apply(layout).reduce((pages, { starts, is_cut }) => (is_cut ? Infinity : pages + starts.length - 1), 1);
   for (const node of hidden) node.classList.remove('visually-hidden');
+  // A word is broken only if it is too long even in the smallest legible type.
+  root.toggleAttribute('data-whole-words', true);
+  root.toggleAttribute('data-whole-words', pagesWith(layouts.filter(isLegible).reverse()[0]) < Infinity);
   const starts = apply(bestLayout(layouts, pagesWith, is_whole)).map((box) => box.starts);
   for (const node of hidden) node.classList.add('visually-hidden');
   return starts;
@@ -69,8 +74,7 @@ export function useFit(content, layouts, is_whole = false) {
       const now = [root.clientWidth, root.clientHeight, innerWidth, innerHeight].join();
       if (now === size) return;
       size = now;
-      const unit = Math.min(innerHeight, innerWidth * 0.75) / 100;
-      setFitted({ key, starts: fit(root, choices, whole), width: root.clientWidth / unit });
+      setFitted({ key, starts: fit(root, choices, whole), width: root.clientWidth / unit() });
     };
     run();
     const observer = new ResizeObserver(run);

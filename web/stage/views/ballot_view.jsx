@@ -10,7 +10,7 @@ import { Screen } from '../components/screen.jsx';
 import { Turnout } from '../components/turnout.jsx';
 import { UserText } from '../components/user_text.jsx';
 import { usePage, useProjector } from '../context.js';
-import { sizesFrom } from '../fitting.js';
+import { sizesFrom } from '../fit.js';
 import { turnoutOf } from '../scene.js';
 import { useFit } from '../use_fit.js';
 import { Briefing } from './briefing.jsx';
@@ -63,7 +63,7 @@ function Options({ options }) {
   const has_pictures = options.some(({ image }) => image),
     longest = Math.max(...options.map(({ text }) => i18n.pick(text).text.length)),
     columns = columnsFor(options.length, longest, has_pictures),
-    layouts = sizesFrom(has_pictures ? 4 : 5.6).map(({ size }) => ({ size, columns }));
+    layouts = sizesFrom(has_pictures ? 3.3 : 5.6).map(({ size }) => ({ size, columns }));
   const fit = useFit(options, layouts, options.length <= OPTIONS_SEEN_WHOLE),
     page = usePage(fit.pages);
   return (

@@ -6,7 +6,7 @@ import { FitList } from '../components/fit_list.jsx';
 import { Screen } from '../components/screen.jsx';
 import { UserText } from '../components/user_text.jsx';
 import { usePage, useProjector } from '../context.js';
-import { sizesFrom } from '../fitting.js';
+import { sizesFrom } from '../fit.js';
 import { useFit } from '../use_fit.js';
 
 /** @typedef {keyof typeof QUARTERS} Quarter */

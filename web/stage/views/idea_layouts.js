@@ -1,6 +1,6 @@
 // The arithmetic of envelopes and idea cards. Pure.
 
-import { sizesFrom } from '../fitting.js';
+import { sizesFrom } from '../fit.js';
 
 /** Beyond this, nobody sees one more; the counter tells the number. */
 export const ENVELOPES_MAX = 600;

@@ -5,7 +5,7 @@ import { Logos } from '../components/logos.jsx';
 import { QrCode } from '../components/qr_code.jsx';
 import { UserText } from '../components/user_text.jsx';
 import { useProjector } from '../context.js';
-import { sizesFrom } from '../fitting.js';
+import { sizesFrom } from '../fit.js';
 import { secondOf } from '../texts.js';
 import { useFit } from '../use_fit.js';
 

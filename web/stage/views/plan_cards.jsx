@@ -69,11 +69,17 @@ export function ChosenCard({ chosen: { project, priority }, plan, paging }) {
 /** @param {Listed & {entry: ReturnType<Summary['timelineOf']>[number]}} props */
 export function Deadline({ entry: { project, by, at }, plan, paging }) {
   const { i18n, now } = useProjector();
-  const status = isOverdue(project, now()) ? 'overdue' : project.status;
+  const status = isOverdue(project, now()) ? 'overdue' : project.status,
+    { lead } = translated(project, i18n.lang);
   return (
     <li class={`deadline ${paging}`} data-deadline={by} style={{ '--at': at }}>
       <p class="deadline-name">
         <Name project={project} />
+        {lead && (
+          <span class="deadline-lead">
+            <bdi>{lead}</bdi>
+          </span>
+        )}
       </p>
       <p class="deadline-track">
         <time class="tag" dateTime={by} data-state={plan.tracked ? status : undefined}>

@@ -7,7 +7,7 @@ import { Heading } from '../components/heading.jsx';
 import { QrCode } from '../components/qr_code.jsx';
 import { Screen } from '../components/screen.jsx';
 import { usePage, useProjector } from '../context.js';
-import { sizesFrom } from '../fitting.js';
+import { sizesFrom } from '../fit.js';
 import { useFit } from '../use_fit.js';
 import { ChosenCard, Deadline, Priority } from './plan_cards.jsx';
 import { asAdopted, chosenOf, looseEndsOf, priorityRows, timelineOf, totalOf } from './plan_summary.js';
@@ -16,6 +16,7 @@ import { asAdopted, chosenOf, looseEndsOf, priorityRows, timelineOf, totalOf } f
 
 const TURNING = { ms: 20_000 }; // long enough to read a page of projects aloud
 const CARD_LAYOUTS = sizesFrom(6.2);
+const TIMELINE_LAYOUTS = sizesFrom(5);
 const LIST_LAYOUTS = sizesFrom(4.5);
 const WIDE = 140; // in units of --u: room for three projects in a row
 
@@ -28,9 +29,9 @@ function PlanLink({ state: { join, workshop } }) {
       <div class="corner-words">
         <p class="corner-invite">{i18n.t('plan_scan')}</p>
         {canBeTyped(join) && (
-          <p class="plan-address corner-host code">
-            <span>{join.host}</span>
-            <span>/plan/{workshop?.code}</span>
+          <p class="plan-address corner-host">
+            <bdi dir="ltr">{join.host}</bdi>
+            <bdi dir="ltr">/plan/{workshop?.code}</bdi>
           </p>
         )}
       </div>
@@ -64,7 +65,7 @@ function Pages({ plan }) {
     deadlines = timelineOf(plan),
     loose_ends = looseEndsOf(i18n, plan);
   const cards = useFit(content, CARD_LAYOUTS),
-    timeline = useFit(content, LIST_LAYOUTS),
+    timeline = useFit(content, TIMELINE_LAYOUTS),
     per_row = cards.width < WIDE ? 2 : 3,
     list = useFit([content, per_row], LIST_LAYOUTS),
     rows = [...priorityRows(plan, per_row), ...(loose_ends.length > 0 ? [null] : [])];

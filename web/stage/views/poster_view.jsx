@@ -6,7 +6,7 @@ import { costOf, projectsOf, questionsOf } from '../../shared/projects.js';
 import { Screen } from '../components/screen.jsx';
 import { UserText } from '../components/user_text.jsx';
 import { useProjector } from '../context.js';
-import { sizesFrom } from '../fitting.js';
+import { sizesFrom } from '../fit.js';
 import { useFit } from '../use_fit.js';
 import { Answers } from './answers.jsx';
 

@@ -3,7 +3,7 @@
 import { FitList } from '../components/fit_list.jsx';
 import { Screen } from '../components/screen.jsx';
 import { useProjector } from '../context.js';
-import { sizesFrom } from '../fitting.js';
+import { sizesFrom } from '../fit.js';
 import { useFit } from '../use_fit.js';
 import { Briefing } from './briefing.jsx';
 

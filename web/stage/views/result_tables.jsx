@@ -4,8 +4,9 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { adoptedBy, tablesOf } from '../../shared/sheet.js';
 import { WEIGHT } from '../charts/text_layout.js';
+import { UserText } from '../components/user_text.jsx';
 import { usePage, useProjector } from '../context.js';
-import { sizesFrom } from '../fitting.js';
+import { sizesFrom } from '../fit.js';
 import { OFF_PAGE, pageClass, useFit } from '../use_fit.js';
 import { columnGroups } from './table_columns.js';
 
@@ -51,8 +52,9 @@ function Table({ i18n, table: { name, caption, head, lines, remarks }, columns, 
             data-lead={lead ? '' : undefined}
             data-struck={words.struck ? '' : undefined}
           >
-            <th scope="row" aria-label={lead ? `${cells[0]} (${i18n.t('is_adopted')})` : undefined}>
-              {lead ? `${cells[0]} ★` : cells[0]}
+            <th scope="row" aria-label={lead ? `${words.text} (${i18n.t('is_adopted')})` : undefined}>
+              <UserText words={words} />
+              {lead && ' ★'}
             </th>
             {shown.map((column) => (
               <td key={column} class={cells[column]?.length >= WRAPS_FROM ? undefined : 'num'}>

@@ -10,7 +10,7 @@ import { useProjector } from '../context.js';
 import { faceOf, isSorted } from '../faces.js';
 import { baseText } from '../facts.js';
 import { tell } from '../pictures/told.js';
-import { Explanation } from './explanation.jsx';
+import { PagedExplanation } from './explanation.jsx';
 import { Ideas } from './ideas.jsx';
 import { HiddenTables, ShownTables } from './result_tables.jsx';
 
@@ -39,7 +39,7 @@ export function ResultsView({ scene, state, since }) {
       {!has_cards && (face === 'picture' || face === 'working') && (
         <ResultChart told={told} before={before} breakdown={face === 'working'} numbered={!!tally.channels?.hands} />
       )}
-      {face === 'explained' && <Explanation explained={tally.explained} parts={EXPLAINED} />}
+      {face === 'explained' && <PagedExplanation explained={tally.explained} parts={EXPLAINED} />}
       {!isCards(item) && <Tables item={item} tally={tally} is_final={status === 'closed'} />}
     </Screen>
   );

@@ -5,7 +5,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Screen } from '../components/screen.jsx';
 import { UserText } from '../components/user_text.jsx';
 import { useProjector } from '../context.js';
-import { sizesFrom } from '../fitting.js';
+import { sizesFrom } from '../fit.js';
 import { secondOf } from '../texts.js';
 import { useFit } from '../use_fit.js';
 

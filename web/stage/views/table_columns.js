@@ -1,11 +1,12 @@
 // Splits a result's table that is wider than the screen. Pure.
 
-import { LEGIBLE } from '../fitting.js';
+import { LEGIBLE } from '../fit.js';
 
 /** @typedef {import('../../shared/sheet.js').Table} Table */
 
 const PADDING = 1; // of a cell, in ems
-const NAME_SHARE = 0.4; // of the width, beyond which names wrap
+const HEAD_LINES = 3;
+const NAME_SHARE = 1 / 3; // of the width, as in result_tables.css
 
 /**
  * @param {Table} table
@@ -15,11 +16,15 @@ const NAME_SHARE = 0.4; // of the width, beyond which names wrap
  */
 export function columnGroups({ head, lines }, width, widthOf) {
   const ems = width / LEGIBLE,
-    [names, ...widths] = head.map(
+    [, ...widths] = head.map(
       (title, column) =>
-        PADDING + Math.max(...[...title.split(' '), ...lines.map(({ cells }) => cells[column] ?? '')].map(widthOf)),
+        PADDING +
+        Math.max(
+          widthOf(title) / HEAD_LINES,
+          ...[...title.split(' '), ...lines.map(({ cells }) => cells[column] ?? '')].map(widthOf),
+        ),
     );
-  const room = ems - Math.min(names, ems * NAME_SHARE),
+  const room = ems * (1 - NAME_SHARE),
     groups = [/** @type {number[]} */ ([])];
   let used = 0;
   widths.forEach((own, at) => {

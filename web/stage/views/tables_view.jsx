@@ -60,7 +60,11 @@ export function TablesView(props) {
   result.current = tally?.result ?? result.current;
   const tiles = item ? tilesOf(item, result.current, i18n.lang) : [],
     has_begun = status !== 'waiting',
-    layouts = LAYOUTS.map((layout) => ({ ...layout, columns: columnsOf(tiles.length) })),
+    layouts = LAYOUTS.map((layout) => ({
+      ...layout,
+      columns: columnsOf(tiles.length),
+      'narrow-columns': columnsOf(tiles.length, true),
+    })),
     fit = useFit([item?.options, has_begun], layouts, true),
     page = usePage(fit.pages);
   const heading = status === 'closed' ? undefined : <Briefing scene={scene} state={state} />;

@@ -25,6 +25,8 @@ export function tilesOf(item, result, lang) {
   });
 }
 
-/** The columns of a grid that is a little wider than high. @param {number} count of tiles */
-export const columnsOf = (count) =>
-  count === 0 ? 1 : Math.min(COLUMNS_MAX, Math.ceil(count / Math.floor(Math.sqrt(count))));
+/** The columns of a grid that is a little wider than high. @param {number} count of tiles @param {boolean} [is_narrow] the screen is 4:3 */
+export function columnsOf(count, is_narrow = false) {
+  const columns = count === 0 ? 1 : Math.ceil(count / Math.floor(Math.sqrt(count)));
+  return Math.min(columns, is_narrow ? Math.max(3, Math.ceil(count / 4)) : COLUMNS_MAX, COLUMNS_MAX);
+}

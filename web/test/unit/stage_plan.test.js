@@ -1,6 +1,6 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { chosenOf, totalOf, translated } from '../../stage/plan/summary.js';
+import { chosenOf, priorityRows, timelineOf, totalOf, translated } from '../../stage/views/plan_summary.js';
 
 test('each selected project has one card, the most votes first, and none if it or its priority was annulled', () => {
   const project = (/** @type {string} */ id, /** @type {object} */ more) => ({
@@ -43,4 +43,37 @@ test('the total says what it covers and how many projects it leaves out', () => 
   ]);
   assert.deepEqual(total({ cost, covers: 'all' }), ['plan_total_all cost_upto 500', '']);
   assert.deepEqual(total({ covers: 'chosen', uncosted: 2 }), ['', 'plan_total_none 2']);
+});
+
+test('the timeline has the selected projects by deadline, or all projects before any is selected', () => {
+  const projects = [
+    { id: 'month', by: '2027-01' },
+    { id: 'undated' },
+    { id: 'early', by: '2027-01-11' },
+    { id: 'middle', by: '2027-01-16' },
+  ];
+  const timeline = (/** @type {object[]} */ all) =>
+    timelineOf(/** @type {any} */ ({ objectives: [{ projects: all }] })).map(({ project, at }) => [project.id, at]);
+  assert.deepEqual(timeline(projects), [
+    ['early', 0],
+    ['middle', 0.25],
+    ['month', 1],
+  ]);
+  assert.deepEqual(timeline([...projects, { id: 'selected', by: '2028-01', chosen: true }]), [['selected', 0.5]]);
+});
+
+test('a priority with many projects has several rows, and one without any still has a row', () => {
+  const projects = ['a', 'b', 'c', 'd', 'e'].map((id) => ({ id, void: id === 'c' })),
+    plan = /** @type {any} */ ({
+      objectives: [{ option: 'x', projects }],
+      not_adopted: [{ option: 'y', projects: [] }],
+    });
+  assert.deepEqual(
+    priorityRows(plan, 3).map((row) => [row.number, row.projects.map(({ id }) => id).join('')]),
+    [
+      [1, 'ab'],
+      [1, 'de'],
+      [null, ''],
+    ],
+  );
 });

@@ -8,7 +8,7 @@ import { empty } from '../../shared/store.js';
 import { clockOf } from '../../stage/clock.js';
 import { postersOf, sceneOf } from '../../stage/scene.js';
 import { Pager } from '../../stage/pager.js';
-import { columnsOf, tilesOf } from '../../stage/tables_view.js';
+import { columnsOf, tilesOf } from '../../stage/views/tiles.js';
 import { turnOf } from '../../stage/turns.js';
 
 const item = /** @type {any} */ ({
@@ -52,7 +52,11 @@ test('a tile tells the last project of its table, and which questions it has ans
     ['step', 'cost'],
   );
   assert.equal(questionsOf({ ...item, params: {} }).includes('cost'), false, 'nobody is asked for a cost');
-  assert.equal(columnsOf(6)[0], 3);
+  assert.deepEqual(
+    [1, 4, 6, 7, 30].map((count) => columnsOf(count)),
+    [1, 2, 3, 4, 5],
+  );
+  assert.equal(columnsOf(7, true), 3);
 });
 
 test('tables are seen while they write, and one project is seen alone', () => {

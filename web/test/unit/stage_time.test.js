@@ -4,7 +4,6 @@ import { clockOf, nearEnd } from '../../stage/clock.js';
 import { Announcer } from '../../stage/announcer.js';
 import { Pager } from '../../stage/pager.js';
 import { paced } from '../../stage/pace.js';
-import { firstThatFits } from '../../stage/fit.js';
 
 test('the countdown says zero only when the time is over', () => {
   assert.deepEqual(clockOf(61_000, 0, 120), { left: 61, parts: [1, 1], phase: 'calm' });
@@ -93,33 +92,6 @@ test('a weak laptop takes new numbers more seldom, but an act as soon as any oth
   assert.deepEqual(drawings(15), [0, 240, 480, 720]);
   assert.deepEqual(drawings(80), [0, 400, 800, 1200]);
   assert.deepEqual(drawings(80, 150), [0, 200, 300, 400]);
-});
-
-test('the first candidate that fits is taken, and a block that cannot fit costs one try', () => {
-  const blocks = [
-    [{ size: 9 }, { size: 8 }, { size: 7, compact: true }],
-    [{ size: 6 }, { size: 5 }, { size: 4, compact: true }],
-  ];
-  /** @type {number[]} */
-  const tried = [];
-  let size = 0;
-  const found = firstThatFits(
-    blocks,
-    (candidate) => {
-      size = candidate.size;
-      tried.push(size);
-    },
-    () => size <= 5,
-  );
-  assert.deepEqual([found.candidate.size, found.fits, tried], [5, true, [7, 4, 6, 5]]);
-  const none = firstThatFits(
-    blocks,
-    (candidate) => {
-      size = candidate.size;
-    },
-    () => false,
-  );
-  assert.deepEqual([none.candidate.size, none.fits, size], [4, false, 4]);
 });
 
 test('a story is told once and stays at its end; keys do not go round it', () => {
