@@ -79,7 +79,7 @@ export function readPage({ address, is_fixed, changing }) {
     if (text === '' || !element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) continue;
     if (PLACEHOLDER.test(text)) placeholders.push(`${nameOf(element)} says "${text}"`);
     const frame = frameOf(element),
-      size = parseFloat(getComputedStyle(element).fontSize);
+      size = parseFloat(getComputedStyle(element).fontSize) * Math.abs(element.getScreenCTM?.().d ?? 1);
     if (frame.is_hidden || element.closest('.visually-hidden, select, textarea')) continue;
     const boxes = boxesOf(node, node.data.indexOf(text), node.data.indexOf(text) + text.length, size);
     if (boxes.length === 0) continue;
