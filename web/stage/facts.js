@@ -35,7 +35,7 @@ export function factsOf(i18n, { view, item, tally }) {
 /** Whether somebody who joined now could take part in what is on screen, or follow it. @param {Scene} scene @param {import('../shared/store.js').State} state */
 export function showsJoinDetails({ view, status, qr }, { join, stage, room }) {
   if (join === null || stage.corner === false || room.locked || qr) return false;
-  return status !== 'closed' && !['join', 'deck', 'poster', 'plan'].includes(view);
+  return status !== 'closed' && !['join', 'deck', 'poster', 'plan', 'groups'].includes(view);
 }
 
 /** Names what the percentages are percentages of, or what was counted. @param {import('../shared/i18n.js').I18n} i18n @param {Item} item @param {Result} result */

@@ -5,6 +5,7 @@ import {
   filterDeficiencyDeuter,
   filterDeficiencyProt,
   filterDeficiencyTrit,
+  formatHex,
   modeOklab,
   modeRgb,
   useMode as registerMode,
@@ -48,12 +49,19 @@ export function distance(one, other) {
 }
 
 /** A candidate that is this far from all earlier colours is taken in its turn, which keeps the familiar order. */
-const FAR_ENOUGH = 0.1;
+const FAR_ENOUGH = 0.08;
+
+/** On a dark background the accent is made lighter without losing its colour. @param {string} accent @param {Theme} theme */
+function accentFor(accent, theme) {
+  if (theme === 'light') return accentPalette(accent, theme)['--bar'];
+  const colour = /** @type {import('culori').Oklab} */ (toOklab(accent));
+  return formatHex(toRgb({ ...colour, l: Math.max(colour.l, theme === 'dark' ? 0.72 : 0.8) }));
+}
 
 /** @param {Theme} theme @param {string} [accent] #rrggbb @returns {string[]} */
 export function seriesOf(theme, accent) {
   const candidates = CANDIDATES[theme],
-    series = [accent ? accentPalette(accent, theme)['--bar'] : candidates[0]];
+    series = [accent ? accentFor(accent, theme) : candidates[0]];
   while (series.length < SERIES_COUNT) {
     const gaps = candidates.map((colour) => Math.min(FAR_ENOUGH, ...series.map((taken) => distance(colour, taken))));
     series.push(candidates[gaps.indexOf(Math.max(...gaps))]);

@@ -1,6 +1,7 @@
 // Horizontal bars on a common axis, each with its value at its end.
 
 import { toNumber } from '../../shared/numbers.js';
+import { saidText } from '../../shared/sheet.js';
 import { useProjector } from '../context.js';
 import { percentOf } from '../pictures/told.js';
 import { Chart, Glide, Grow, Invitation, Text } from './chart.jsx';
@@ -61,20 +62,29 @@ export function Threshold({ x, track, name }) {
 export const clearOf = (end, width, threshold) =>
   (threshold !== null && end < threshold && end + width + 2 * LABEL_GAP > threshold ? threshold : end) + LABEL_GAP;
 
+/** That an option is not selected goes without saying. @param {Told} told @param {string} id */
+function notesOf(told, id) {
+  const notes = told.counted > 0 ? told.notes(id).filter(({ say }) => !say.includes('not_')) : [];
+  return noteParts(notes.map((said) => saidText(told.i18n, told.item, said)));
+}
+
 /** @param {Told} told @param {string} id */
-const scoreAndNotes = (told, id) => [...scoreParts(told, id), ...noteParts(told.counted > 0 ? told.noted(id) : [])];
+const scoreAndNotes = (told, id) => [...scoreParts(told, id), ...notesOf(told, id)];
+
+/** A very long ballot has no head-to-head counts, so the options ranked lower are counted instead. @param {Told} told @param {string} id */
+const winsOf = (told, id) =>
+  toNumber(
+    told.notes(id).find(({ say }) => say === 'beats')?.n ??
+      told.options.length - (rankOf(told, id) ?? told.options.length),
+  );
 
 /** What the bars mean, by the layout of the result. @type {Record<string, Values>} */
 const VALUES = {
   sums: { length: lengthOf, parts: scoreParts },
   rounds: { length: lengthOf, parts: scoreAndNotes },
   budget: { length: lengthOf, parts: scoreAndNotes, unit: 'votes' },
-  committee: { length: lengthOf, parts: scoreAndNotes },
-  duels: {
-    length: (told, id) => toNumber(told.notes(id).find((said) => said.of !== undefined)?.n ?? 0),
-    parts: (told, id) => noteParts(told.counted > 0 ? told.noted(id) : []),
-    unit: 'won',
-  },
+  committee: { length: lengthOf, parts: (told, id) => (lengthOf(told, id) === 0 ? notesOf : scoreAndNotes)(told, id) },
+  duels: { length: winsOf, parts: notesOf, unit: 'won' },
 };
 
 /** @param {Told} before @param {string} id @returns {Part} */

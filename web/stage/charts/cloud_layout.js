@@ -12,11 +12,11 @@ import { WEIGHT, wrap } from './text_layout.js';
 
 const SIZE_RATIO_MAX = 3.6;
 const SIZE_STEPS = 7; // so that counts that look equal are equal
-const BASE_SIZES = [150, 128, 108, 92, 78, 66, 56, 48, 41, 35, 30, 26]; // of the rarest words
-const SIZE_MAX = 200;
+const BASE_SIZES = [170, 140, 116, 98, 84, 73, 64, 56, 49, 43, 38, 33, 29, 26]; // of the rarest words
+const SIZE_MAX = 240;
 const HEIGHT = 1.25; // of a word, in ems
 const MARGIN = 0.4; // between two words in a line
-const FILL = { wanted: 0.42, most: 0.62 }; // of the box
+const FILL = { wanted: 0.5, most: 0.62 }; // of the box
 const CELL = 5; // words are placed on a coarse grid, which is much quicker
 
 /**

@@ -14,10 +14,11 @@ const INVERSE_FROM = 0.72; // of the colour's strength
 
 /**
  * @param {object} props
- * @param {import('../../shared/wire.js').Item} props.item with its options in the order shown
- * @param {string[]} props.order @param {NamedColumn[]} props.columns everyone first @param {Set<string>} props.adopted
+ * @param {import('../../shared/wire.js').Item} props.item
+ * @param {string[]} props.order of the options' ids
+ * @param {NamedColumn[]} props.columns everyone first @param {Set<string>} props.adopted
  * @param {import('./chart.jsx').Box} props.box @param {string} props.label for screen readers
- * @param {import('./chart.jsx').Children} [props.appendix] a further page
+ * @param {import('./chart.jsx').Children} [props.appendix] a further page; a heat map of one page stays until somebody turns to it
  */
 export function HeatMap({ item, order, columns, adopted, box, label, appendix }) {
   const { i18n, measure } = useProjector();
@@ -40,7 +41,7 @@ export function HeatMap({ item, order, columns, adopted, box, label, appendix })
         ) * 20,
     }));
   const pages = useLayout([labels, heads, box], () => layoutHeatMap(labels, heads, box, measure)),
-    page = pages[usePage(pages.length + (appendix ? 1 : 0))];
+    page = pages[usePage(pages.length + (appendix ? 1 : 0), pages.length === 1 ? { ms: Infinity } : {})];
   if (!page) return <>{appendix}</>;
 
   const { fit, head_size, head_height } = page,

@@ -71,13 +71,15 @@ function pagesFor(labels, heads, shown, head_size, box, measure) {
  * @param {string[]} labels @param {Head[]} heads @param {import('./chart.jsx').Box} box @param {Measure} measure @returns {Page[]}
  */
 export function layoutHeatMap(labels, heads, box, measure) {
-  const groups = heads.map((_, at) => at).slice(1);
-  for (let across = Math.max(1, groups.length); ; across--) {
-    const layouts = HEAD_SIZES.map((size) =>
-      pagesOf(groups, across).map((some) => pagesFor(labels, heads, [0, ...some], size, box, measure)),
+  const groups = heads.map((_, at) => at).slice(1),
+    columns_per_page = new Set([1, 2, 3, 4, 6, Infinity].map((parts) => Math.max(1, Math.ceil(groups.length / parts))));
+  return [...columns_per_page]
+    .flatMap((across) =>
+      HEAD_SIZES.map((size) =>
+        pagesOf(groups, across).map((some) => pagesFor(labels, heads, [0, ...some], size, box, measure)),
+      ),
     )
-      .filter((parts) => !parts.includes(null))
-      .map((parts) => /** @type {Page[][]} */ (parts).flat());
-    if (layouts.length > 0) return layouts.reduce((best, layout) => (layout.length < best.length ? layout : best));
-  }
+    .filter((parts) => !parts.includes(null))
+    .map((parts) => /** @type {Page[][]} */ (parts).flat())
+    .reduce((best, layout) => (layout.length < best.length ? layout : best));
 }

@@ -12,7 +12,8 @@ import { ValueLabel, layoutParts, outcomeParts } from './value_label.jsx';
 /** @typedef {import('./chart.jsx').Box} Box */
 /** @typedef {import('../pictures/told.js').Told} Told */
 
-const PLANE_SHARE = 0.54; // of the width
+const PLANE_SHARE = { least: 0.5, most: 0.68 }; // of the width; the list takes what its labels need
+const LIST_MARGIN = 270; // for a number and a tie's tag
 const GAP = 50;
 const SIZE = 27;
 const AXIS = 46; // for the name of an axis
@@ -106,7 +107,9 @@ function Plane({ told, box }) {
 /** @param {import('./chart.jsx').ChartProps} props */
 export function MatrixChart({ told, box }) {
   const { i18n, measure, code } = useProjector();
-  const plane = { width: box.width * PLANE_SHARE, height: box.height };
+  const widest = Math.max(...told.options.map(({ id }) => measure(told.label(id).text, 36, WEIGHT.bold))),
+    share = Math.min(PLANE_SHARE.most, Math.max(PLANE_SHARE.least, 1 - (widest + LIST_MARGIN) / box.width)),
+    plane = { width: box.width * share, height: box.height };
   const rows = rowsOf(told, false, code).map((row) => ({
     ...row,
     badge: { text: i18n.number(told.number(row.id)), colour: colourOf(told, row.id) },

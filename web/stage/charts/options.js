@@ -46,8 +46,12 @@ export function rankOf({ result, line, counted }, id) {
 }
 
 /** A few options have a colour each; more share the accent. @param {Told} told @param {string} id @returns {string} a CSS colour */
-export const ownColour = ({ options, number }, id) =>
-  `var(--series-${options.length <= SERIES_COUNT ? number(id) - 1 : 0})`;
+export function ownColour({ item, options, number, result }, id) {
+  // A budget or a committee is not decided by the longest bars, so its colour shows the present selection.
+  if (['budget', 'committee'].includes(item.form?.result ?? ''))
+    return result.winners.includes(id) ? 'var(--series-0)' : 'var(--bar-muted)';
+  return `var(--series-${options.length <= SERIES_COUNT ? number(id) - 1 : 0})`;
+}
 
 const OUTCOME_FILLS = { adopted: 'var(--series-0)', tied: 'url(#tied)', other: 'var(--bar-muted)' };
 

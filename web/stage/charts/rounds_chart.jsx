@@ -94,13 +94,13 @@ function Steps({ told, box, steps }) {
     area = { width: box.width, height: box.height - y };
   const longest_first = [
     ...told.options.map(({ id }) => extraRow(told, id, told.label(id).text)),
-    extraRow(told, 'exhausted', i18n.t('exhausted')),
+    ...(compare(steps[steps.length - 1].exhausted, 0) > 0 ? [extraRow(told, 'exhausted', i18n.t('exhausted'))] : []),
   ].sort((a, b) => measure(b.label.text, 1) - measure(a.label.text, 1));
   const widthOf = (/** @type {Parameters<typeof partsOf>[1]} */ row, /** @type {number} */ size) =>
     layoutParts(partsOf(told, row), size, measure).width;
-  const reserve = (/** @type {number} */ size) =>
-    Math.max(...steps.flatMap(({ rows }) => rows.map((row) => widthOf(row, size))));
-  const fit = useRowFit(longest_first, area, { reserve }),
+  const leading_rows = steps.flatMap((each) => rowsIn(told, each, 12));
+  const reserve = (/** @type {number} */ size) => Math.max(...leading_rows.map((row) => widthOf(row, size)));
+  const fit = useRowFit(longest_first, area, { reserve, full_pages: true }),
     rows = rowsIn(told, step, Math.max(2, fit.per_page)),
     threshold = thresholdOf(told, step),
     values = reserve(fit.size) + LABEL_GAP;

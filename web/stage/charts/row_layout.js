@@ -28,9 +28,10 @@ const sum = (/** @type {number[]} */ values) => values.reduce((total, value) => 
  * @param {number} space.height
  * @param {(size: number) => number[]} space.widths that the label column may take, the preferred one first
  * @param {number} [space.size_max]
+ * @param {boolean} [space.full_pages] any `per_page` consecutive rows must fit, instead of pages of equal length
  * @param {Measure} measure @returns {RowFit}
  */
-export function fitRows(labels, { height, widths, size_max = Infinity }, measure) {
+export function fitRows(labels, { height, widths, size_max = Infinity, full_pages = false }, measure) {
   const candidates = SIZES.filter((size) => size <= size_max).flatMap((size) => {
     const widest = Math.max(0, ...labels.map((text) => measure(text, size, WEIGHT.bold))),
       lines_max = Math.max(1, Math.floor((height / size - PADDING) / LINE_HEIGHT));
@@ -42,11 +43,15 @@ export function fitRows(labels, { height, widths, size_max = Infinity }, measure
   });
   const preferred = [
     ...candidates.filter(({ fit, rank, lines }) => lines === 1 && rank === 0 && fit.size >= ONE_LINE_SIZE_MIN),
-    ...candidates.filter(({ fit, lines }) => lines <= 2 || fit.size === LABEL_SIZE_MIN),
+    ...candidates.filter(({ rank, lines }) => lines <= 2 && rank === 0),
+    ...candidates.filter(({ fit, lines }) => lines <= 2 && fit.size <= ONE_LINE_SIZE_MIN),
+    ...candidates.filter(({ fit }) => fit.size === LABEL_SIZE_MIN),
   ];
   const most = Math.max(1, Math.floor(height / heightOf(1, LABEL_SIZE_MIN)));
   for (let per_page = Math.min(labels.length, most); per_page > 1; per_page--) {
-    const found = preferred.find(({ heights }) => pagesOf(heights, per_page).every((page) => sum(page) <= height));
+    const pagesIn = (/** @type {number[]} */ heights) =>
+      full_pages ? heights.map((_, at) => heights.slice(at, at + per_page)) : pagesOf(heights, per_page);
+    const found = preferred.find(({ heights }) => pagesIn(heights).every((page) => sum(page) <= height));
     if (found) return { ...found.fit, per_page };
   }
   return {

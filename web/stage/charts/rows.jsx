@@ -29,7 +29,7 @@ const AXIS_GAP = 0.6; // in ems
 const MARK_WIDTH = 1.6;
 const PICTURE_WIDTH = 2;
 const LABEL_SHARES = [0.4, 0.56]; // of the width
-const TRACK_SHARE_MIN = 0.16;
+const TRACK_SHARE_MIN = 0.22;
 
 /** @param {Row[]} rows @returns {number} the width before the labels, in ems */
 const indentOf = (rows) =>
@@ -54,9 +54,9 @@ export function rowsOf(told, numbered, code) {
 
 /**
  * @param {Row[]} rows @param {Box} box
- * @param {{reserve?: (size: number) => number, is_list?: boolean}} needs `reserve`: the width of the values; `is_list`: no bars
+ * @param {{reserve?: (size: number) => number, is_list?: boolean, full_pages?: boolean}} needs `reserve`: the width of the values; `is_list`: no bars
  */
-export function useRowFit(rows, box, { reserve = () => 0, is_list = false }) {
+export function useRowFit(rows, box, { reserve = () => 0, is_list = false, full_pages }) {
   const { measure } = useProjector();
   const indent = indentOf(rows),
     labels = rows.map(({ label }) => label.text),
@@ -69,7 +69,12 @@ export function useRowFit(rows, box, { reserve = () => 0, is_list = false }) {
       ? [free]
       : LABEL_SHARES.map((share) => Math.min(share * box.width, free - TRACK_SHARE_MIN * box.width));
   };
-  const space = { height: box.height - dividers * DIVIDER_HEIGHT, widths, size_max: is_list ? 44 : undefined };
+  const space = {
+    height: box.height - dividers * DIVIDER_HEIGHT,
+    widths,
+    size_max: is_list ? 44 : undefined,
+    full_pages,
+  };
   const fit = useLayout([labels, box, indent, dividers, is_list, reserved(32), reserved(44)], () =>
     fitRows(labels, space, measure),
   );
@@ -133,7 +138,7 @@ export function Rows({ rows, box, final, fit, behind, children }) {
     changes = rows.map(({ outcome }, at) => at > 0 && outcome !== rows[at - 1].outcome),
     is_grouped = changes.filter(Boolean).length < new Set(rows.map(({ outcome }) => outcome)).size,
     lines = rows.map(({ label }) => linesOf(label.text, fit, measure)),
-    shapes = lines.map(({ length }, at) => ({ lines: length, divided: is_grouped && changes[at] })),
+    shapes = lines.map(({ length }, at) => ({ lines: length, divided: final && is_grouped && changes[at] })),
     places = placeRows(shapes, size, box.height);
   const x = (fit.indent + AXIS_GAP) * size + fit.label_width,
     top = places[0].y - places[0].height / 2,

@@ -48,7 +48,11 @@ function ScaleRows({ told, before, box, numbered, kind, legend: entries, column,
     /** @type {Part[]} */
     const figures = column ? [{ kind: 'figure', text: figureOf(told, id) }] : [];
     if (column && before) figures.push({ kind: 'before', text: `(${figureOf(before, id)})` });
-    return [...figures, ...noteParts(before ? [] : (notes?.(id) ?? [])), ...outcomeParts(told, id)];
+    return [
+      ...figures,
+      ...noteParts(told.final && told.counted > 1 && !before ? (notes?.(id) ?? []) : []),
+      ...outcomeParts(told, id),
+    ];
   };
   const parts = new Map(told.order.map((id) => [id, partsFor(id)]));
   /** In steps, so that the scales keep their length while votes arrive. @param {number} size */
@@ -153,6 +157,7 @@ export function DistributionChart(props) {
                 )}
               </g>
             ))}
+            {words && <path class="median-mark" d={`M${width / 2} ${y - 3}v9M${width / 2} ${y + height + 3}v-9`} />}
             {before &&
               partsIn(before, id).map(({ from, to, at }) => (
                 <Span

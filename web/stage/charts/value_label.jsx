@@ -20,7 +20,10 @@ const COUNT_STEP_MS = 55;
 export function scoreParts(told, id) {
   if (told.counted === 0) return [];
   const value = valueOf(told, id),
-    share = told.item.form?.shares && percentOf(told.i18n, told.result.scores[id] ?? 0, told.result.base.value);
+    share =
+      told.item.form?.shares &&
+      toNumber(value) !== 0 &&
+      percentOf(told.i18n, told.result.scores[id] ?? 0, told.result.base.value);
   return [{ kind: 'figure', text: told.short(value), value: toNumber(value) }, ...noteParts(share ? [share] : [])];
 }
 

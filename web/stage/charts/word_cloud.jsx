@@ -62,7 +62,7 @@ export function WordCloud({ told, box }) {
     sized = sizeWords(all, area, measure),
     { words, places } = usePlaces(sized, area);
   // What was hidden meanwhile goes at once, without waiting for the next layout.
-  const current = new Set(sized.map(({ term }) => term)),
+  const current = new Map(sized.map(({ term, count }) => [term, count])),
     missing = all.length - sized.length + (told.result.untold ?? 0) + words.length - places.size;
   return (
     <Chart kind="cloud" box={box}>
@@ -75,7 +75,7 @@ export function WordCloud({ told, box }) {
         {words
           .filter(({ term }) => current.has(term))
           .sort((a, b) => (a.term < b.term ? -1 : 1))
-          .map(({ term, text, count }) => {
+          .map(({ term, text }) => {
             const place = places.get(term);
             return (
               place && (
@@ -84,7 +84,7 @@ export function WordCloud({ told, box }) {
                     class="cloud-word appear"
                     style={{ fill: `var(--series-${seriesOf(term)})` }}
                     data-option={term}
-                    data-count={count}
+                    data-count={current.get(term)}
                   >
                     <Text
                       words={{ text, lang: '', dir: 'auto' }}

@@ -44,19 +44,19 @@ export function StatusLine({ scene, state, since, children }) {
     { item, check, ends } = scene;
   return (
     <footer class="status-line">
-      <div class="status-facts">
-        {item?.kind === 'vote' && <VoteStatus scene={scene} state={state} since={since} />}
-        {children}
-        {room.locked && <p data-locked="">{i18n.t('door_closed')}</p>}
-        {workshop?.sample && <p class="tag-sample">{i18n.t(workshop.rehearsal ? 'rehearsal' : 'sample')}</p>}
+      {item?.kind === 'vote' && <VoteStatus scene={scene} state={state} since={since} />}
+      {children}
+      {room.locked && <p data-locked="">{i18n.t('door_closed')}</p>}
+      {workshop?.sample && <p class="tag-sample">{i18n.t(workshop.rehearsal ? 'rehearsal' : 'sample')}</p>}
+      <div class="status-end">
+        {check !== null && (
+          <p class="status-check" data-fact="check">
+            {i18n.t('check')} <bdi class="code">{check}</bdi>
+          </p>
+        )}
+        {ends !== null && <Countdown ends={ends} seconds={state.items[item?.id ?? '']?.seconds} />}
+        <Logos branding={workshop?.branding} size="small" />
       </div>
-      {check !== null && (
-        <p class="status-check" data-fact="check">
-          {i18n.t('check')} <bdi class="code">{check}</bdi>
-        </p>
-      )}
-      {ends !== null && <Countdown ends={ends} seconds={state.items[item?.id ?? '']?.seconds} />}
-      <Logos branding={workshop?.branding} size="small" />
     </footer>
   );
 }

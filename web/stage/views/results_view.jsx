@@ -1,6 +1,7 @@
 // A vote's result: its chart, or else its table, breakdown or explanation.
 
 import { categoriesOf } from '../../shared/categories.js';
+import { compare } from '../../shared/numbers.js';
 import { isWithheld, pendingText } from '../../shared/result_status.js';
 import { isCards } from '../../shared/stacks.js';
 import { ResultChart } from '../charts/result_chart.jsx';
@@ -30,7 +31,9 @@ export function ResultsView({ scene, state, since }) {
       {pending && <p class="pending">{pending}</p>}
     </Heading>
   );
-  const base = item.form?.shares && told.counted > 0 && <p class="base">{baseText(i18n, item, tally.result)}</p>;
+  // Where the percentages are of the votes, the turnout has said so already.
+  const has_base = item.form?.shares && told.counted > 0 && compare(tally.result.base.value, tally.ballots) !== 0,
+    base = has_base && <p class="base">{baseText(i18n, item, tally.result)}</p>;
   const has_cards = isCards(item) || categoriesOf(item).length > 0,
     Tables = face === 'table' ? ShownTables : HiddenTables;
   return (
