@@ -14,10 +14,11 @@ const PICTURES = [
   ['delphi'],
   ['concordance'],
   ['pb_greedy'],
+  ['priority_matrix'],
   ['priority_matrix', 'working'],
   ['irv', 'working'],
 ];
-const LAYOUTS = 10; // the tally, the room's counter, rows that are measured to slide, the unseen tables; a fitting takes dozens
+const LAYOUTS = 10; // the tally, the room's counter, the unseen tables
 const STEPS = 20;
 
 /** In the page: takes all that moves through so many frames, as a fast machine would, and to its end. @returns how many things moved */
@@ -55,8 +56,6 @@ inEachEngine(
       const stage = await Stage.open(await place.context(t, { still: false }), running);
       const meter = await meterOf(stage.page);
       const tables = () => stage.page.eval(() => document.querySelector('.twin').textContent);
-      const typeSize = () =>
-        stage.page.eval(() => Number(document.querySelector('.picture-rows > *')?.style.getPropertyValue('--type')));
       await stage.shows({ view: 'join' });
       await stage.page.eval(() => Promise.allSettled([...document.fonts].map((font) => font.load())).then(() => {}));
       await stage.page.protocol.send('Animation.setPlaybackRate', { playbackRate: 0 });
@@ -69,15 +68,13 @@ inEachEngine(
           await crowd.votes(item, 0, 1);
           await seesVoted(stage, item, 1);
           await stage.sees(face, (wanted) => document.querySelector('.results').dataset.face === wanted, face);
-          const [before, size_before] = [await tables(), await typeSize()];
+          const before = await tables();
           const { LayoutCount } = await meter(async () => {
             await crowd.votes(item, 1, 2);
             await seesVoted(stage, item, 2);
             assert.ok((await stage.page.eval(glide, STEPS)) > 1, 'more moves than the meter of the turnout');
           });
-          // The budget's second ballot adds a note about a tie, for which the rows must shrink.
-          if (method === 'pb_greedy') assert.ok((await typeSize()) < size_before, 'the rows make room');
-          else assert.ok(LayoutCount <= LAYOUTS, `${LayoutCount} layouts`);
+          assert.ok(LayoutCount <= LAYOUTS, `${LayoutCount} layouts`);
           assert.deepEqual(await stage.page.eval(movedTwice), []);
           if (method === 'dots')
             await stage.sees('newer tables', (old) => document.querySelector('.twin').textContent !== old, before);

@@ -6,7 +6,10 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { top } from './engines/index.mjs';
+import { until } from './engines/until.mjs';
+import { settle } from './room/axe.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
+import { chartRows, outside } from './room/pictures.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const sample = () => JSON.parse(readFileSync(join(top, 'server/agendas/hebron-sample.json'), 'utf8'));
@@ -52,10 +55,9 @@ inEachEngine(
       await stage.sees('the empty bars show', () => document.querySelectorAll('.row[data-count="0"]').length === 4);
       await stage.page.eval(() => document.fonts.ready.then(() => true));
       voter.cast('weakness', { choice: agenda.items.find(({ id }) => id === 'weakness').options[0].id });
-      await stage.sees('the line shows and all rows fit', () => {
-        const frame = document.querySelector('.picture-rows');
-        return !!frame.querySelector('.need:not([hidden])') && frame.firstChild.offsetHeight <= frame.clientHeight + 1;
-      });
+      await stage.sees('the line shows', () => !!document.querySelector('.need-name'));
+      await settle(stage.page);
+      assert.deepEqual([(await chartRows(stage)).length, await outside(stage)], [4, []]);
     });
 
     test('ten options have long bars on the projector and need no scrolling in the console', async (t) => {
@@ -82,11 +84,14 @@ inEachEngine(
         await desk.setsLanguage(lang);
         await desk.picks('[data-act="wall-language"]', lang);
         await stage.seesLanguage(lang);
-        await stage.sees('the longest bar takes 45 % of the width, and labels are a thirtieth of the height', () => {
-          const widths = [...document.querySelectorAll('.row .fill')].map((bar) => bar.getBoundingClientRect().width);
-          const type = parseFloat(getComputedStyle(document.querySelector('.row-label')).fontSize);
-          return widths.length === 10 && Math.max(...widths) >= 0.45 * innerWidth && type >= innerHeight / 30;
-        });
+        await until(
+          'the longest bar takes 45 % of the width, and labels are a thirtieth of the height',
+          async () => {
+            const rows = await chartRows(stage);
+            return rows.length === 10 && rows.some(({ length }) => length >= 0.45 * 1280) && rows[0].size >= 720 / 30;
+          },
+          { tell: () => chartRows(stage) },
+        );
         await desk.page.viewport(1280, 720 - 44); // less the bar of a rehearsal
         await desk.sees(
           'nothing scrolls',

@@ -12,7 +12,7 @@ import { groups } from './room/agenda.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { kinds, kindsAgenda, optionIds } from './room/kinds.mjs';
 import { Stage } from './room/people.mjs';
-import { face, outside, press } from './room/pictures.mjs';
+import { chartRows, face, outside, press } from './room/pictures.mjs';
 import { few, isFull, rotated } from './room/sampling.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
@@ -50,9 +50,8 @@ async function looksAt(stage, method, lang, round, ids) {
   await stage.showsCounts(counts);
   await settle(stage.page);
   assert.deepEqual(await outside(stage), [], `${method} ${lang}: all is on the wall`);
-  // A number or a Latin word in an Arabic name once counted as more lines, and brought the smallest type.
-  const type = await stage.page.eval(() => document.querySelector('.rows')?.style.getPropertyValue('--type'));
-  if (ids) assert.ok(Number(type) >= 3, `${method} ${lang}: four options have type of ${type}`);
+  if (ids)
+    for (const { size } of await chartRows(stage)) assert.ok(size >= 36, `${method} ${lang}: labels of ${size} px`);
   const rows = await stage.page.eval(() =>
     [...document.querySelectorAll('.twin-table tbody tr')].map((row) =>
       [...row.children].every((cell) => cell.textContent !== 'undefined' && !cell.textContent.includes('NaN')),
@@ -146,7 +145,7 @@ inEachEngine(
             await settle(stage.page);
             assert.deepEqual(await outside(stage), [], `${shape} ${lang}: all is on the wall`);
             assert.ok(
-              await stage.page.eval(() => document.querySelector('.results .page').hidden),
+              await stage.page.eval(() => document.querySelector('#scene .page') === null),
               `${shape} ${lang}: ten options are on one page`,
             );
           }
@@ -171,9 +170,9 @@ inEachEngine(
         const cells = await stage.sees(
           `${method} by group`,
           (ids) => {
-            const rows = [...document.querySelectorAll('.matrix tbody tr')];
+            const rows = [...document.querySelectorAll('[data-chart="heat-map"] [data-option]')];
             const told = rows.map((row) =>
-              [...row.querySelectorAll('td')].map((cell) => [
+              [...row.querySelectorAll('[role="cell"]')].map((cell) => [
                 cell.dataset.group,
                 cell.querySelector('.cell-share').textContent,
               ]),
@@ -190,14 +189,7 @@ inEachEngine(
           cells.flat().every(([, text]) => !/NaN|undefined/u.test(text)),
           `${method}: every cell says something`,
         );
-        assert.ok(
-          await stage.page.eval(() => {
-            const table = document.querySelector('.matrix'),
-              frame = table.parentElement;
-            return table.offsetHeight <= frame.clientHeight + 2 && table.scrollWidth <= frame.clientWidth + 2;
-          }),
-          `${method}: the table is on the wall`,
-        );
+        assert.deepEqual(await outside(stage), [], `${method}: the table is on the wall`);
       }
     });
   },
@@ -228,8 +220,7 @@ inEachEngine(
           (votes) =>
             Object.entries(votes).every(
               ([id, count]) =>
-                document.querySelector(`#scene .picture-place:not([hidden]) [data-option="${id}"]`)?.dataset.count ===
-                String(count),
+                document.querySelector(`#scene .chart [data-option="${id}"]`)?.dataset.count === String(count),
             ),
           round.votes,
         );
@@ -237,10 +228,7 @@ inEachEngine(
       await press(stage, 'PageDown');
       await stage.sees(
         'the last step is the result, and stays',
-        (winner) =>
-          document
-            .querySelector(`#scene .picture-place:not([hidden]) [data-option="${winner}"]`)
-            ?.hasAttribute('data-lead'),
+        (winner) => document.querySelector(`#scene .chart [data-option="${winner}"]`)?.hasAttribute('data-lead'),
         results.get('irv').result.winners[0],
       );
       await press(stage, 'PageUp');
@@ -249,8 +237,7 @@ inEachEngine(
         (votes) =>
           Object.entries(votes).every(
             ([id, count]) =>
-              document.querySelector(`#scene .picture-place:not([hidden]) [data-option="${id}"]`)?.dataset.count ===
-              String(count),
+              document.querySelector(`#scene .chart [data-option="${id}"]`)?.dataset.count === String(count),
           ),
         rounds.at(-2).votes,
       );
@@ -262,7 +249,7 @@ inEachEngine(
 inEachEngine(
   'the moment of decision',
   (place) => {
-    test('the wall says whether people can still vote, and then what was decided; gold is for what is adopted', async (t) => {
+    test('the wall says whether people can still vote, and then what was decided; only what is adopted is marked', async (t) => {
       const agenda = kindsAgenda();
       const [plurality] = agenda.items;
       agenda.items = [{ ...plurality, params: { majority: '1/2' }, results: 'live' }];
@@ -274,11 +261,12 @@ inEachEngine(
       const says = () =>
         stage.page.eval(() => ({
           status: document.querySelector('.tag-status').textContent,
-          verdict: document.querySelector('.verdict').textContent.replace(/[\u2066-\u2069]/g, ''),
+          verdict: document.querySelector('.verdict')?.textContent.replace(/[\u2066-\u2069]/g, '') ?? '',
           marked: document.querySelectorAll('.row[data-lead]').length,
           line: document.querySelector('.need-name')?.textContent ?? '',
         }));
-      const decides = () => stage.sees('the last count has come', () => document.querySelector('.verdict').textContent);
+      const decides = () =>
+        stage.sees('the last count has come', () => document.querySelector('.verdict')?.textContent);
       const vote = async (choices, round) => {
         choices.forEach((choice, i) => people[i].cast('plurality', { choice }, { round }));
         await Promise.all(people.map((voter) => voter.settled()));
@@ -312,9 +300,11 @@ inEachEngine(
       });
       assert.deepEqual(
         await stage.page.eval(() =>
-          [...document.querySelectorAll('.row-before:not([hidden])')].map((cell) => cell.textContent),
+          ['lab', 'design', 'training', 'export'].map(
+            (id) => document.querySelector(`[data-option="${id}"] .before`).textContent,
+          ),
         ),
-        ['Round 1', '40%', '20%', '20%', '20%'],
+        ['(40%)', '(20%)', '(20%)', '(20%)'],
         'the round before stands beside it',
       );
       // A round in which nobody votes changes nothing, and the wall says so.
@@ -358,26 +348,10 @@ inEachEngine(
         await byWire.act('reveal', { item: item.id });
         await stage.shows({ item: item.id, view: 'results' });
         await byWire.act('close', { item: item.id });
-        await stage.sees('the verdict', () => document.querySelector('.verdict')?.textContent !== '');
-        await stage.sees('the facts', () => document.querySelector('.fact[data-fact="check"]') !== null);
+        await stage.sees('the verdict', () => document.querySelector('.verdict')?.textContent);
+        await stage.sees('the facts', () => document.querySelector('[data-fact="check"]') !== null);
         await settle(stage.page);
-        const cut = await stage.page.eval(() => {
-          const hidden = (inner, outer) => {
-            const a = inner.getBoundingClientRect(),
-              b = outer.getBoundingClientRect();
-            return a.bottom > b.bottom + 1 || a.right > b.right + 1 || a.left < b.left - 1;
-          };
-          const rail = document.querySelector('#rail');
-          return {
-            rows: [...document.querySelectorAll('.rows .row')].filter((row) =>
-              hidden(row, row.closest('.picture-place')),
-            ).length,
-            check: hidden(document.querySelector('.fact[data-fact="check"]'), document.querySelector('.facts')),
-            first: hidden(document.querySelector('.fact'), document.querySelector('.facts')),
-            rail: rail.offsetHeight > innerHeight / 5,
-          };
-        });
-        assert.deepEqual(cut, { rows: 0, check: false, first: false, rail: false }, item.id);
+        assert.deepEqual(await outside(stage), [], item.id);
       }
     });
   },

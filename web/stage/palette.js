@@ -6,6 +6,7 @@ import {
   filterDeficiencyProt,
   filterDeficiencyTrit,
   formatHex,
+  modeLrgb,
   modeOklab,
   modeRgb,
   useMode as registerMode,
@@ -36,16 +37,23 @@ const CANDIDATES = {
 };
 
 const toRgb = registerMode(modeRgb),
+  toLinear = registerMode(modeLrgb),
   toOklab = registerMode(modeOklab);
 const VISIONS = [filterDeficiencyProt(0), filterDeficiencyProt(1), filterDeficiencyDeuter(1), filterDeficiencyTrit(1)];
 
+/** @param {string} colour @returns {import('culori').Oklab[]} as each kind of vision sees it */
+function appearances(colour) {
+  // The simulation is defined on linear light, while the filters pass on whatever channels they are given.
+  const linear = /** @type {import('culori').Lrgb} */ (toLinear(colour));
+  return VISIONS.map((see) => toOklab({ ...see({ ...linear, mode: 'rgb' }), mode: 'lrgb' }));
+}
+
 /** The smallest distance in Oklab at which anybody sees two colours. @param {string} one #rrggbb @param {string} other */
 export function distance(one, other) {
-  const distances = VISIONS.map((see) => {
-    const [a, b] = [one, other].map((colour) => toOklab(see(/** @type {import('culori').Rgb} */ (toRgb(colour)))));
-    return Math.hypot(a.l - b.l, a.a - b.a, a.b - b.b);
-  });
-  return Math.min(...distances);
+  const others = appearances(other);
+  return Math.min(
+    ...appearances(one).map(({ l, a, b }, at) => Math.hypot(l - others[at].l, a - others[at].a, b - others[at].b)),
+  );
 }
 
 /** A candidate that is this far from all earlier colours is taken in its turn, which keeps the familiar order. */

@@ -1,5 +1,7 @@
 // How the tests of the wall's pictures turn them, wait for them, and see whether they fit.
 
+import { readPage, whenDrawn } from '../whole_workshop/page_probes.mjs';
+
 /** A key as the board sends it, whatever its layout makes of it. */
 export const press = (stage, key, code = key) =>
   stage.page.eval(
@@ -15,27 +17,28 @@ export const face = (stage, wanted) =>
     wanted,
   );
 
-/** Names of what stands outside the wall's safe part, or is cut off by it. */
-export const outside = (stage) =>
-  stage.page.eval(() => {
-    const places = [...document.querySelectorAll('.picture-rows, .twin:not(.visually-hidden), .explained')].filter(
-      (place) => place.clientHeight > 0,
-    );
-    const cut = places.filter((place) =>
-      [...place.children].some(
-        (child) => child.offsetHeight > place.clientHeight + 2 || child.offsetWidth > place.clientWidth + 2,
-      ),
-    );
-    const scene = document.getElementById('scene').getBoundingClientRect();
-    const out = [
-      ...document.querySelectorAll(
-        '#scene .row, #scene .plane, #scene td, #scene .cloud-word, #scene .fund, #scene .faces',
-      ),
-    ]
-      .filter((each) => !each.closest('.visually-hidden, [hidden]'))
-      .filter((each) => {
-        const { left, right, bottom, width } = each.getBoundingClientRect();
-        return width > 0 && (left < scene.left - 2 || right > scene.right + 2 || bottom > scene.bottom + 2);
-      });
-    return [...cut, ...out].map(({ className }) => className);
-  });
+/** The texts that are clipped or covered, once the page is drawn. */
+export async function outside(stage) {
+  await stage.page.eval(whenDrawn);
+  return (await stage.page.eval(readPage, { address: 'no address', is_fixed: true, changing: 'time' })).faults;
+}
+
+/** The chart's rows from first to last. `length` is the visible part of a bar and `size` that of the label, in pixels. */
+export const chartRows = (stage) =>
+  stage.page.eval(() =>
+    [...document.querySelectorAll('.chart [data-option]')]
+      .sort((a, b) => a.dataset.position - b.dataset.position)
+      .map((row) => {
+        const label = row.querySelector('.row-label'),
+          bar = row.querySelector('.fill'),
+          scale = Math.abs(label.getScreenCTM().d);
+        return {
+          id: row.dataset.option,
+          outcome: row.dataset.outcome,
+          rank: row.querySelector('.rank')?.textContent,
+          values: [...row.querySelectorAll('.value-label text')].map(({ textContent }) => textContent),
+          size: parseFloat(getComputedStyle(label).fontSize) * scale,
+          length: bar && new DOMMatrix(getComputedStyle(bar.parentNode).transform).e * scale,
+        };
+      }),
+  );

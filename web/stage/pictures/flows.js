@@ -97,26 +97,3 @@ function sourceOf(before, rows) {
   const [{ id }] = losers;
   return { id, kind: listed(before.eliminated).includes(id) ? 'out' : 'surplus' };
 }
-
-/**
- * Bands from the source's bar to the end of each bar that grew: all in votes, so that a band is as wide as what moved.
- * @param {Step} step @returns {{to: string|null, from: [number, number], at: [number, number]}[]} `to` null: exhausted
- */
-export function bandsOf({ rows, source, exhausted, lapsed }) {
-  const giver = rows.find(({ id }) => id === source?.id);
-  if (!source || !giver) return [];
-  let begin = toNumber(giver.votes);
-  const bands = rows
-    .filter(({ gain }) => compare(gain, 0) > 0)
-    .map(({ id, was, gain }) => ({ to: /** @type {string|null} */ (id), start: toNumber(was), width: toNumber(gain) }));
-  if (compare(lapsed, 0) > 0)
-    bands.push({ to: null, start: toNumber(minus(exhausted, lapsed)), width: toNumber(lapsed) });
-  // In the order of the bars' ends, so that bands seldom cross.
-  return bands
-    .sort((a, b) => a.start - b.start)
-    .map(({ to, start, width }) => {
-      const from = /** @type {[number, number]} */ ([begin, begin + width]);
-      begin += width;
-      return { to, from, at: [start, start + width] };
-    });
-}

@@ -33,8 +33,8 @@ export function tell({ item, tally, final }, i18n, sorted = true) {
   const places = new Map(options.map(({ id }, index) => [id, index]));
   const lines = new Map((sheet.lines ?? []).map((line) => [line.id, line]));
   const label = (/** @type {string} */ id) => i18n.pick(options[places.get(id) ?? -1]?.text ?? id);
-  const notes = (/** @type {string} */ id, /** @type {boolean} */ of_ties) =>
-    (lines.get(id)?.notes ?? []).filter(({ say }) => say.startsWith('tied_') === of_ties);
+  const notes = (/** @type {string} */ id) =>
+    (lines.get(id)?.notes ?? []).filter(({ say }) => !say.startsWith('tied_'));
   const best = lines.size >= options.length ? [...lines.keys()] : result.ranking.flat();
   const paper = options.map(({ id }) => id);
   return {
@@ -59,14 +59,9 @@ export function tell({ item, tally, final }, i18n, sorted = true) {
     /** @param {string} id @returns {SheetLine|undefined} */
     line: (id) => lines.get(id),
     /** What belongs beside an option, without its ties. @param {string} id */
-    notes: (id) => notes(id, false),
+    notes,
     /** @param {string} id */
-    noted: (id) => notes(id, false).map((said) => saidText(i18n, item, said)),
-    /** Who it lost to without fewer votes, and by which rule. @param {string} id */
-    tie: (id) =>
-      notes(id, true)
-        .map((said) => saidText(i18n, item, said))
-        .join(i18n.t('and')),
+    noted: (id) => notes(id).map((said) => saidText(i18n, item, said)),
     /** @param {string[]} ids */
     names: (ids) => ids.map((id) => `\u2068${label(id).text}\u2069`).join(i18n.t('and')),
     /** With one decimal, or none where it is whole. @param {Wire} value */

@@ -4,11 +4,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { createI18n } from '../../shared/i18n.js';
-import { baseText } from '../../stage/facts.js';
-import { cellOf } from '../../stage/groups_view.js';
-import { standingOf, statusOf, verdictOf } from '../../stage/heading.js';
-import { majorityOf } from '../../stage/pictures/bars.js';
-import { classNames } from '../../stage/pictures/stacks.js';
+import { chartTypeOf } from '../../stage/charts/chart_type.js';
+import { classNames } from '../../stage/charts/figures.js';
+import { cellOf } from '../../stage/charts/group_cells.js';
+import { fillOf, majorityOf, outcomeOf, rankOf, revealDelay, tieOf } from '../../stage/charts/options.js';
+import { baseText, factsOf, showsJoinDetails } from '../../stage/facts.js';
+import { shortVerdictOf, standingOf, statusOf, verdictOf } from '../../stage/heading.js';
 import { percentOf, tell } from '../../stage/pictures/told.js';
 import { sentenceOf } from '../../stage/speech.js';
 
@@ -110,7 +111,7 @@ test('percentages are whole in every state of a round, and honest at their ends'
   assert.deepEqual(percents([0, 81], [1, 383], [382, 383], [383, 383], [0, 0]), ['0%', '<1%', '>99%', '100%', '0%']);
 });
 
-test('who lost to an equal by the rule hears to whom, and by which', () => {
+test('who lost to an equal by the rule is marked with that rule', () => {
   const lines = [
     { id: 'L', place: 1, value: 2, notes: [{ say: 'elected_in', n: 2 }] },
     {
@@ -125,11 +126,15 @@ test('who lost to an equal by the rule hears to whom, and by which', () => {
     { id: 'M', place: 3, value: 0, notes: [{ say: 'out_in', n: 1 }] },
   ];
   const told = tell(
-    { item: item(), tally: tally({ is: 'adopted', options: ['L'] }, {}, { lines }), final: true },
+    {
+      item: item(),
+      tally: tally({ is: 'adopted', options: ['L'], ties: [{ option: 'S', with: ['L'], by: 'order' }] }, {}, { lines }),
+      final: true,
+    },
     i18n,
   );
-  assert.equal(bare(told.tie('S')), 'tied with Lab; decided by option order');
-  assert.deepEqual([told.tie('L'), told.noted('S').map(bare)], ['', ['eliminated in round 1']]);
+  assert.equal(tieOf(told, 'S'), 'tie_by_order');
+  assert.deepEqual([tieOf(told, 'L'), told.noted('S').map(bare)], [undefined, ['eliminated in round 1']]);
 });
 
 test('the order is that of the result, or of the ballot paper', () => {
@@ -158,12 +163,12 @@ test('the ends of a scale say what they mean', () => {
   assert.deepEqual(names({ grades: ['Bad', 'Good'] }), ['Bad', 'Good']);
 });
 
-test('in a table by group each count stands with its percentage, and nothing is a dash', () => {
+test('in a table by group a count is a percentage, and nothing is a dash', () => {
   const column = (/** @type {any} */ scores) =>
     /** @type {any} */ ({ id: 'g', result: { ...tally().result, scores, base: { value: 8 } }, figures: [] });
   const cell = (/** @type {any} */ scores) => cellOf(i18n, item(), column(scores), 0);
-  assert.deepEqual(cell({ L: 1 }), { text: '13%', count: '(1)', fill: 1 / 8, top: true });
-  assert.deepEqual(cell({ L: 0 }), { text: '–', count: '', fill: 0, top: false });
+  assert.deepEqual(cell({ L: 1 }), { text: '13%', fill: 1 / 8, top: true });
+  assert.deepEqual(cell({ L: 0 }), { text: '–', fill: 0, top: false });
   const ranked = item({ form: { result: 'duels', shares: false } });
   assert.equal(cellOf(i18n, ranked, { ...column({}), figures: [[2, 667]] }, 0).text, '2');
   assert.equal(cellOf(i18n, ranked, { ...column({}), figures: [[null, 0]] }, 0).text, '–');
@@ -176,4 +181,87 @@ test('the base of the percentages is named for what it is', () => {
   assert.equal(base({ shares: true, unit: 'points' }, 405), 'Percentage of 405 points');
   assert.equal(base({ shares: true, unit: 'votes' }, '27/2'), 'of a total weight of 13.5');
   assert.equal(base({ shares: false, unit: 'places' }, 81), 'Based on 81 votes');
+});
+
+const tied = tally(
+  { is: 'tied', options: ['L'], open: ['S', 'M'], places: 1 },
+  { scores: { L: 35, S: 23, M: 23 }, ranking: ['L', ['S', 'M']] },
+  {
+    says: [
+      { say: 'adopted', options: { options: ['L'] } },
+      { say: 'tied', options: { options: ['S', 'M'] }, n: 1 },
+    ],
+  },
+);
+
+test('the verdict names a single winner, and counts the options where there are several', () => {
+  const text = (shown) => bare(shortVerdictOf(i18n, scene({ tally: shown })).text);
+  assert.equal(text(tied), '1 option adopted. 2 options are tied for one place');
+  const says = [{ say: 'adopted', options: { options: ['L'] } }];
+  assert.equal(text(tally({ is: 'adopted', options: ['L'] }, {}, { says })), 'Adopted: Lab');
+  assert.match(bare(sentenceOf(scene({ tally: tied }), {}, i18n)), /School, Mill/, 'a screen reader gets the names');
+});
+
+test('colour means the option while voting is open, and the outcome after the close', () => {
+  const each = (final, read) => ['L', 'S', 'M'].map((id) => read(tell({ item: item(), tally: tied, final }, i18n), id));
+  assert.deepEqual(each(false, fillOf), ['var(--series-0)', 'var(--series-1)', 'var(--series-2)']);
+  assert.deepEqual(each(false, tieOf), [undefined, undefined, undefined]);
+  assert.deepEqual(each(true, outcomeOf), ['adopted', 'tied', 'tied']);
+  assert.deepEqual(each(true, tieOf), [undefined, 'tie', 'tie']);
+  assert.deepEqual(each(true, rankOf), [1, 2, 2]);
+});
+
+test('a final result builds from last to first, and a live one appears at once', () => {
+  const delays = (final) => [0, 1, 2].map((at) => revealDelay(final, at, 3));
+  assert.deepEqual(
+    [delays(true), delays(false)],
+    [
+      [700, 350, 0],
+      [0, 0, 0],
+    ],
+  );
+  assert.ok(revealDelay(true, 0, 14) < 1500);
+});
+
+test('a few short options get columns, and a chart that cannot show the result gives way to bars', () => {
+  const measure = (text, size) => text.length * size * 0.5;
+  const typeOf = (fields, more = {}) => {
+    const told = tell({ item: item(fields), tally: tally(), final: false }, i18n);
+    return chartTypeOf({ told, before: null, numbered: false, box: { width: 1728, height: 700 }, ...more }, measure)
+      .type;
+  };
+  const options = (count, text) => Array.from({ length: count }, (_, at) => ({ id: `o${at}`, text }));
+  assert.deepEqual(
+    [typeOf({}), typeOf({ options: options(6, 'Lab') }), typeOf({ options: options(5, 'word '.repeat(14)) })],
+    ['columns', 'bars', 'bars'],
+  );
+  assert.deepEqual(
+    ['bars', 'columns', 'donut'].map((chart) => typeOf({ chart, options: options(6, 'Lab') })),
+    ['bars', 'columns', 'donut'],
+  );
+  assert.deepEqual(
+    ['columns', 'donut'].map((chart) => typeOf({ chart, options: options(40, 'Lab') })),
+    ['bars', 'bars'],
+  );
+  assert.equal(typeOf({ chart: 'donut', form: { ballot: 'approval', result: 'sums', shares: true } }), 'bars');
+  assert.equal(typeOf({}, { numbered: true }), 'bars');
+});
+
+test('the status line mentions a quorum, abstentions and invalid votes only where there are some', () => {
+  const keys = (params, turnout) =>
+    factsOf(
+      i18n,
+      scene({ item: item({ params }), tally: tally({}, { turnout: { quorum_met: true, ...turnout } }) }),
+    ).map(({ key }) => key);
+  assert.deepEqual(keys({}, { empty: 0, invalid: 0 }), []);
+  assert.deepEqual(keys({ quorum: '1/2' }, { empty: 2, invalid: 1 }), ['quorum', 'abstained', 'invalid']);
+});
+
+test('joining details are shown until the vote closes, unless joining is locked', () => {
+  const shown = (status, room = {}) =>
+    showsJoinDetails(scene({ view: 'results', status }), { join: {}, stage: {}, room });
+  assert.deepEqual(
+    [shown('waiting'), shown('open'), shown('closed'), shown('open', { locked: true })],
+    [true, true, false, false],
+  );
 });

@@ -4,17 +4,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { toNumber } from '../../shared/numbers.js';
-import { piecesOf } from '../../stage/pictures/budget.js';
-import { bandsOf, minus, orderOfRounds, stepsOf } from '../../stage/pictures/flows.js';
-import { concordOf } from '../../stage/pictures/marks.js';
-import { cutOf, pointsOf } from '../../stage/pictures/matrix.js';
-import { boxOf } from '../../stage/pictures/ranges.js';
-import { folded } from '../../stage/pictures/rounds.js';
 import { apart } from '../../shared/scatter.js';
-import { classesOf, partsOf } from '../../stage/pictures/spread.js';
 import { stacksOf } from '../../shared/stacks.js';
-import { wordsOf } from '../../stage/pictures/word_cloud.js';
-import { reach } from '../../stage/scale.js';
+import { wordsOf } from '../../stage/charts/cloud_layout.js';
+import { boxOf, concordOf, cutOf, folded, piecesOf, pointsOf } from '../../stage/charts/figures.js';
+import { minus, orderOfRounds, stepsOf } from '../../stage/pictures/flows.js';
+import { classesOf, partsOf } from '../../stage/pictures/spread.js';
 
 const options = ['A', 'B', 'C', 'D'].map((id) => ({ id, text: id }));
 
@@ -126,15 +121,7 @@ test('rounds become steps: rows keep one order, and each step knows who gave and
   assert.deepEqual([third.lapsed, third.standing, third.last], ['2', '98', true]);
 });
 
-test('bands carry exactly the votes that moved, those that lapse among them', () => {
-  const [, , third] = stepsOf(tennessee, ['C', 'K', 'M', 'N']);
-  assert.deepEqual(bandsOf(third), [
-    { to: null, from: [0, 2], at: [0, 2] },
-    { to: 'K', from: [2, 26], at: [32, 56] },
-  ]);
-});
-
-test('a surplus leaves the end of a bar that keeps the quota; several givers have no bands', () => {
+test('a surplus comes from an option that keeps the quota; where several give, none is the source', () => {
   const rounds = [
     { votes: { A: 9, B: 4, C: 3 }, exhausted: 0, elected: ['A'], transferred: 'A' },
     { votes: { A: 6, B: '11/2', C: '9/2' }, exhausted: 0, eliminated: 'C' },
@@ -142,10 +129,10 @@ test('a surplus leaves the end of a bar that keeps the quota; several givers hav
   const [, second] = stepsOf(rounds, ['A', 'B', 'C'], 6);
   assert.deepEqual(second.source, { id: 'A', kind: 'surplus' });
   assert.equal(second.rows[0].state, 'elected');
-  assert.deepEqual(bandsOf(second), [
-    { to: 'C', from: [6, 7.5], at: [3, 4.5] },
-    { to: 'B', from: [7.5, 9], at: [4, 5.5] },
-  ]);
+  assert.deepEqual(
+    second.rows.map(({ gain }) => toNumber(gain)),
+    [-3, 1.5, 1.5],
+  );
   const meek = stepsOf(
     [
       { votes: { A: 9, B: 8, C: 3 }, exhausted: 0 },
@@ -153,7 +140,7 @@ test('a surplus leaves the end of a bar that keeps the quota; several givers hav
     ],
     ['A', 'B', 'C'],
   );
-  assert.deepEqual([meek[1].source, bandsOf(meek[1])], [null, []]);
+  assert.equal(meek[1].source, null);
 });
 
 test('what an approached count leaves behind has not moved', () => {
@@ -231,10 +218,4 @@ test('a box of a Delphi round lies on its scale; without ratings there is none',
 
 test("Kendall's W is told in words", () => {
   assert.deepEqual(['9/10', 0.5, '3/10', 0].map(concordOf), ['strong', 'moderate', 'weak', 'none']);
-});
-
-test('bars below zero: zero is always on the scale, and the scale never shrinks', () => {
-  const first = reach([4, -3, '1/2'], { low: 0, high: 0 });
-  assert.deepEqual(first, { low: -3, high: 4 });
-  assert.deepEqual(reach([1, -1], first), first);
 });

@@ -1,7 +1,7 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
 import { orderOf } from '../../shared/result.js';
-import { pagesOf, scaleEnd } from '../../stage/scale.js';
+import { pagesOf } from '../../stage/scale.js';
 import { heldTogether, secondOf, nextLang } from '../../stage/texts.js';
 
 const item = (more = {}) => ({
@@ -23,19 +23,6 @@ const result = (scores, more = {}) => ({
   tie: null,
   turnout: { ballots: 10, empty: 0, invalid: 0, counted: 10, weight: 10 },
   ...more,
-});
-
-test('the longest bar always fills most of its track, also after a first vote of 100 %', () => {
-  let end = 0;
-  for (const longest of [1, 0.5, 0.34, 0.2, 0.21, 0.3, 0.12]) {
-    end = scaleEnd([0.01, longest], end);
-    assert.ok(longest / end >= 0.85 && longest <= end && end <= 1, `${longest} of ${end}`);
-  }
-  assert.equal(scaleEnd([]), 1);
-});
-
-test('the scale stays while the longest bar changes a little', () => {
-  for (const longest of [0.43, 0.5]) assert.equal(scaleEnd([longest], 0.5), 0.5);
 });
 
 test('the order is that of the ballot paper unless sorted on purpose, and equal scores keep it', () => {

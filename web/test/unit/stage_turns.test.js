@@ -29,7 +29,8 @@ test('a key names what it wants, and the same key again takes it back', () => {
   assert.deepEqual(turnOf('close', wall({ face: 'table' })), { face: 'picture' });
   assert.equal(turnOf('close', wall()), null);
   assert.deepEqual(turnOf('theme', wall()), { theme: 'dark' });
-  assert.deepEqual(turnOf('theme', wall({ theme: 'dark' })), { theme: 'light' });
+  assert.deepEqual(turnOf('theme', wall({ theme: 'dark' })), { theme: 'contrast' });
+  assert.deepEqual(turnOf('theme', wall({ theme: 'contrast' })), { theme: 'light' });
   assert.deepEqual(turnOf('corner', wall()), { corner: false });
   assert.deepEqual(turnOf('corner', wall({ corner: false })), { corner: true });
   assert.deepEqual(turnOf('sort', wall()), { order: 'paper' });

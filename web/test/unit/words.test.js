@@ -117,12 +117,14 @@ for (const section of Object.keys(/** @type {any} */ (books.get('ar'))))
 
 for (const [section, places] of Object.entries(SAID))
   test(`each text of ${section} is said somewhere`, () => {
-    const code = places.split(' ').map(codeOf).join('\n');
+    const code = places.split(' ').map(codeOf).join('\n'),
+      texts = JSON.stringify(/** @type {any} */ (books.get('ar'))[section]);
     // Said as it stands, or put together: `take_${unit}` says take_point.
     const starts = [...code.matchAll(/`(\w+_)\$\{/g)].map(([, start]) => start);
     for (const key of Object.keys(/** @type {any} */ (books.get('ar'))[section]))
       assert.ok(
         code.includes(`'${key.replace(/_\d$/, '')}'`) ||
+          texts.includes(`:${key}}`) ||
           new RegExp(`\\b${key}:`).test(code) ||
           starts.some((start) => key.startsWith(start)),
         `${key} is never said`,
