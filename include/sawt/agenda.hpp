@@ -18,13 +18,15 @@ struct option_source {
     std::vector<std::string> options;
 };
 
-// A JPEG picture in two sizes. The files are stored beside the log, which names them by their SHA-256 in hexadecimal.
+// A JPEG or PNG image in two sizes. The files are stored beside the log, which names them by their SHA-256 in hex.
 struct picture_ref {
     std::string full;
     std::string small;
     std::uint32_t width = 0;  // of `full`, in pixels
     std::uint32_t height = 0;
     local_text alt{};  // may be empty
+    // Of a transparent logo: the background that it needs, "light", "dark" or "any". Empty for an opaque image.
+    std::string backdrop{};
 };
 
 struct option {
@@ -89,6 +91,7 @@ struct item {
     std::optional<picture_ref> image{};  // of a slide
     std::string deck{};                  // of a slide: the imported file that it is a page of; "" for none
     std::uint32_t questions = 0;         // of a slide: how many audience questions the clicker steps through
+    std::string chart{};                 // of a vote: "columns", "bars" or "donut"; "" for automatic
 };
 
 struct stakeholder_group {

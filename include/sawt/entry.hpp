@@ -105,7 +105,8 @@ enum class deed : std::uint8_t {
     cards,
     reissue,
     revoke,
-    tiebreak
+    tiebreak,
+    chart
 };
 
 std::string_view to_text(deed what);
@@ -133,7 +134,7 @@ struct stage_look {
     std::optional<std::string> face;    // of a result: picture, table, working, explained
     std::optional<std::string> order;   // of a result: ranked, paper
     std::optional<std::string> lang;    // one of the workshop's
-    std::optional<std::string> theme;   // light, dark
+    std::optional<std::string> theme;   // light, dark, contrast
     std::optional<bool> corner;         // the way in, beside every view
 };
 
@@ -175,6 +176,7 @@ struct act {
     bool on = false;                       // upvote: given, or taken back
     std::string group;                     // cards
     std::optional<std::uint32_t> card;     // reissue, revoke
+    std::optional<std::string> chart;      // chart: absent for automatic
 
     // A participant's question or upvote, as opposed to a command that steers the workshop.
     bool is_from_voter() const { return what == deed::ask || what == deed::upvote; }

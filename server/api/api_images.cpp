@@ -2,7 +2,8 @@
 #include "server/api/api.hpp"
 
 #include "server/api/api_requests.hpp"
-#include "server/api/jpeg_header.hpp"
+#include "server/api/image_header.hpp"
+#include "server/export/image_type.hpp"
 #include "server/log/advice.hpp"
 #include "server/log/stored_images.hpp"
 
@@ -29,7 +30,7 @@ std::optional<std::string> uploaded_bytes(const std::string& body) {
 net::response store_image(image_store& into, const std::string& code, const net::request& asked) {
     const auto bytes = uploaded_bytes(asked.body);
     if (!bytes) return error(400, "bad-message", asked, "data must be base64 with padding");
-    const auto size = read_jpeg_size(*bytes);
+    const auto size = bytes->starts_with(exporting::png_signature) ? read_png_size(*bytes) : read_jpeg_size(*bytes);
     if (!size) return error(400, "not-a-jpeg", asked);
     if (bytes->size() > image_bytes_max || size->width > image_side_max || size->height > image_side_max)
         return error(413, "image-too-big", asked);
@@ -57,11 +58,11 @@ void api::image(const net::request& asked, room_host* host, const answer& done) 
     rooms_.images().get(host->code(), name, [asked, done](const boost::system::result<image_store::image>& found) {
         if (!found) return done(error(500, "server-error", asked));
         if (*found == nullptr) return done(error(404, "unknown-image", asked));
-        net::response jpeg = text_response("", 200, "image/jpeg");
-        jpeg.headers.emplace_back("Cache-Control", "private, max-age=31536000, immutable");
-        jpeg.fixed = **found;
-        jpeg.owner = *found;
-        done(std::move(jpeg));
+        net::response file = text_response("", 200, exporting::image_media_type(**found));
+        file.headers.emplace_back("Cache-Control", "private, max-age=31536000, immutable");
+        file.fixed = **found;
+        file.owner = *found;
+        done(std::move(file));
     });
 }
 

@@ -4,6 +4,7 @@
 #include "server/cli/kept_log.hpp"
 
 #include "server/hall/workshop_index.hpp"
+#include "server/export/image_type.hpp"
 #include "server/log/advice.hpp"
 #include "server/log/deleted_codes.hpp"
 #include "server/log/stored_images.hpp"
@@ -47,9 +48,11 @@ boost::system::error_code write_images(const log::event_log& from, const std::st
         // As stored, without checking the hash: a damaged image must not keep a workshop from being removed.
         const auto stored = from.get_blob(code, log::image_blob_name(one.name));
         if (!stored) return stored.error();
-        auto file = platform::file::open(folder / (one.name + ".jpg"), platform::file::mode::create_new);
+        const std::string bytes = stored->bytes.value_or("");
+        auto file = platform::file::open(
+            folder / (one.name + exporting::image_extension(bytes)), platform::file::mode::create_new);
         if (!file) return file.error();
-        file->write(stored->bytes.value_or(""));
+        file->write(bytes);
         if (const auto unsaved = file->sync()) return unsaved;
     }
     if (const auto unsaved = platform::sync_folder(folder)) return unsaved;

@@ -196,6 +196,7 @@ act_request read_act(const json& from) {
     if (names("question")) a.question = whole_of(from, "question");
     if (names("group")) a.group = id_of(from, "group");
     if (names("card")) a.card = whole_of(from, "card");
+    if (names("chart")) a.chart = text_of(from, "chart");
     if (a.word) check_idea_length(*a.word, "word");
     for (const std::string& idea : a.texts) check_idea_length(idea, "each text in options");
     return {std::move(a)};

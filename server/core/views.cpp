@@ -57,6 +57,7 @@ json options_view(const visible_item& vote) {
 
 void add_vote_settings(const disclosure::vote_settings& vote, json& view) {
     if (vote.as_cards) view["as"] = "cards";
+    if (!vote.chart.empty()) view["chart"] = vote.chart;
     if (!vote.carries.empty()) view["carries"] = vote.carries;
     if (vote.covered != nullptr)
         for (const auto& [word, why] : *vote.covered)

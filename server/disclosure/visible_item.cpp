@@ -65,7 +65,7 @@ vote_settings visible_item::settings() const {
     const item& plan = item_->plan;
     vote_settings vote{plan.method, plan.params, plan.ballots, plan.as_cards, decides(plan), item_->settled,
         plan.shuffle, plan.live_results, plan.batch, plan.seconds, item_->ends,
-        item_->ends ? item_->close_at_zero : plan.close_at_zero};
+        item_->ends ? item_->close_at_zero : plan.close_at_zero, plan.chart};
     if (is_staff(who_)) {
         vote.carries = plan.carries;
         vote.covered = &plan.covered;

@@ -29,7 +29,8 @@ struct vote_settings {
     std::optional<std::uint32_t> batch;
     std::optional<std::uint32_t> seconds;
     std::optional<utc_seconds> ends;
-    bool close_at_zero = false;                                               // of the countdown, if one is running
+    bool close_at_zero = false;  // of the countdown, if one is running
+    std::string_view chart{};
     std::string_view carries{};                                               // staff only
     const std::map<std::string, local_text, std::less<>>* covered = nullptr;  // staff only
 };

@@ -1,5 +1,6 @@
 #include "server/downloads/image_export.hpp"
 
+#include "server/export/image_type.hpp"
 #include "server/log/stored_images.hpp"
 
 namespace sawt::hall {
@@ -70,7 +71,7 @@ boost::system::error_code add_images(const log::blob_store& from, const std::str
     for (const std::string& hash : hashes) {
         const auto bytes = usable_image(from, code, hash);
         if (!bytes) return bytes.error();
-        if (!bytes->empty()) to.add(folder + hash + ".jpg", *bytes);
+        if (!bytes->empty()) to.add(folder + hash + exporting::image_extension(*bytes), *bytes);
     }
     return {};
 }

@@ -16,7 +16,7 @@ boost::system::result<exporting::image_files> read_embedded_images(
 boost::system::result<std::vector<std::string>> images_in_log(
     const log::blob_store& from, const exporting::chronicle& folded);
 
-// Adds each as `folder` + HASH.jpg.
+// Adds each as `folder` + HASH.jpg or HASH.png.
 boost::system::error_code add_images(const log::blob_store& from, const std::string& code,
     const std::vector<std::string>& hashes, const std::string& folder, zip_archive& to);
 

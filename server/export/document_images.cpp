@@ -5,7 +5,8 @@ namespace sawt::exporting {
 document_image document_image_of(const voice& in, const picture_ref& image, const image_files& files) {
     auto file = files.find(image.full);
     if (file == files.end()) file = files.find(image.small);
-    return {image.small, in.text(image.alt), image.width, image.height, file == files.end() ? "" : file->second};
+    return {image.small, in.text(image.alt), image.width, image.height, file == files.end() ? "" : file->second,
+        image.backdrop == "dark"};
 }
 
 std::vector<document_image> logos_of(const voice& in, const branding& look, const image_files& files) {

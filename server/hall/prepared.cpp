@@ -16,7 +16,7 @@ using nlohmann::json;
 
 bool prepares(deed what) {
     return what == deed::add || what == deed::replace || what == deed::amend || what == deed::remove ||
-        what == deed::agenda || what == deed::move || what == deed::archive;
+        what == deed::agenda || what == deed::move || what == deed::archive || what == deed::chart;
 }
 
 const json* item_of(const json& items, const json& id) {

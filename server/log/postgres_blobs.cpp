@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::uint64_t format_with_blobs = 2;
 
-// JPEG files and ciphertext do not compress.
+// Images and ciphertext do not compress.
 constexpr const char* add_blob_table = R"(
     create table blob (workshop text collate "C", name text collate "C", bytes bytea not null, primary key (workshop, name));
     alter table blob alter bytes set storage external)";

@@ -153,7 +153,8 @@ inEachEngine(
       const points = [0.1, 0.5].map((x) => [x, 0.5]);
       const vector = await pixelsOf(desk.page, imagePath(running, saved.branding.logos[2].full), points);
       assert.deepEqual([vector.width, vector.height], [800, 400]);
-      assert.ok(vector.colours[0][0] < 60 && vector.colours[1][0] > 245, 'a white logo is on a dark backdrop');
+      assert.ok(vector.colours[0][0] === 0 && vector.colours[1][0] > 245, 'the logo is white on transparent');
+      assert.equal(saved.branding.logos[2].backdrop, 'dark');
     });
 
     test('moderates questions while another item runs, and rows stay in place under the pointer', async (t) => {

@@ -53,6 +53,7 @@ async function live(t) {
   await byWire.act('close', { item });
   await byWire.act('stands', { item, round: 1 });
   await byWire.act('amend', { item, text: { en: 'What comes first of all?' } });
+  await byWire.act('chart', { item, chart: 'bars' });
   await byWire.act('void', { item, round: 1, text: { en: 'Guests voted' } });
   await byWire.act('restore', { item, round: 1 });
   const joined = recount(await running.log('jsonl')).entries.filter(({ type }) => type === 'join');

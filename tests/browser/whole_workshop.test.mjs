@@ -41,7 +41,7 @@ test('every field of an agenda is used by some seed', async () => {
   const image = { full: '', small: '', w: 1, h: 1, alt: '' };
   const agendas = await Promise.all(range(0, CYCLE).map((at) => agendaOf(scenarioOf(at), randomOf(at), () => image)));
   const used = JSON.stringify(agendas);
-  const parts = ['group', 'settings', 'letterhead', 'branding', 'image', 'slide', 'swot', 'vote', 'option'];
+  const parts = ['group', 'settings', 'letterhead', 'branding', 'image', 'logo', 'slide', 'swot', 'vote', 'option'];
   const fields = [schema, ...parts.map((part) => schema.definitions[part])].flatMap((part) =>
     Object.keys(part.properties),
   );

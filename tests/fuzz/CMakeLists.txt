@@ -30,7 +30,7 @@ target_link_libraries(${target} PRIVATE sawt::sawt)
 sawt_fuzz_target(formats formats formats_fuzz.cpp)
 target_link_libraries(${target} PRIVATE sawt_formats)
 
-sawt_fuzz_target(jpeg jpeg jpeg_fuzz.cpp ${PROJECT_SOURCE_DIR}/server/api/jpeg_header.cpp)
+sawt_fuzz_target(jpeg jpeg jpeg_fuzz.cpp ${PROJECT_SOURCE_DIR}/server/api/image_header.cpp)
 target_include_directories(${target} PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(${target} PRIVATE sawt_options)
 

@@ -1,5 +1,6 @@
-// The JPEG header reader. It stays within any input, and what it accepts has the size that a frame header states.
-#include "server/api/jpeg_header.hpp"
+// The JPEG and PNG header readers. They stay within any input, and what they accept has the size that a header states.
+#include "server/api/image_header.hpp"
+#include "server/export/image_type.hpp"
 
 #include <cstdint>
 #include <cstdlib>
@@ -9,11 +10,23 @@ namespace {
 
 std::string big_endian(unsigned value) { return {static_cast<char>(value >> 8U), static_cast<char>(value & 0xFFU)}; }
 
+void check_png(std::string_view file) {
+    using sawt::hall::read_png_size;
+    const auto found = read_png_size(file);
+    if (!found) return;
+    const auto four_bytes = [](unsigned value) { return big_endian(value >> 16U) + big_endian(value & 0xFFFFU); };
+    if (found->width == 0 || found->height == 0) std::abort();
+    if (file.substr(12, 12) != "IHDR" + four_bytes(found->width) + four_bytes(found->height)) std::abort();
+    if (read_png_size(file.substr(0, file.find("IEND") + 7))) std::abort();
+}
+
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using sawt::hall::read_jpeg_size;
     const std::string_view file(reinterpret_cast<const char*>(data), size);
+    check_png(file);
+    check_png(std::string(sawt::exporting::png_signature).append(file));
     const auto found = read_jpeg_size(file);
     if (!found) return 0;
     if (found->width == 0 || found->height == 0 || found->width > 0xFFFF || found->height > 0xFFFF) std::abort();

@@ -45,6 +45,7 @@ const workshop = {
       options: [{ id: 'a', text: text('A'), detail: text('Detail'), image, answers: ['w'] }, ...line('b')],
       params: { eligible: 'cards', quorum: '1/2' },
       ...{ secrecy: 'named', results: 'live', batch: 2, decides: true, shuffle: true, seconds: 30, then: 'close' },
+      chart: 'bars',
       carries: 'ideas',
     }),
   ],

@@ -16,7 +16,7 @@ import { isOpening, prepareOpening, votersOf } from './sealed.js';
 const HANDS_MAX = 100_000;
 /** They change what is shown, or which texts lie together; no ballot and no round. */
 const NOT_COUNTED =
-  'show freeze thaw reveal hide countdown cover uncover merge part categorise questions moderate'.split(' ');
+  'show freeze thaw reveal hide countdown cover uncover merge part categorise questions moderate chart'.split(' ');
 
 /**
  * @param {Recount} book

@@ -41,5 +41,6 @@ export function setImage(node, code, image, size, alt) {
   setAttr(node, 'width', image.w);
   setAttr(node, 'height', image.h);
   setAttr(node, 'alt', alt);
+  setAttr(node, 'data-backdrop', image.backdrop ?? null);
   setAttr(node, 'src', imageUrl(code, image[size]));
 }

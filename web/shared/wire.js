@@ -36,7 +36,15 @@ export const BYE = 'bye';
 /** @typedef {string|{[lang: Lang]: any, plain?:string, struck?:boolean}} T a text in one or more languages; the last two are the pages' own: see annulled.js */
 /** @typedef {number|string} Wire a whole number, or "p/q" */
 /** @typedef {{item:string, round:number, options:string[]}} Source texts that people wrote, or ids of options, in a round that is closed */
-/** @typedef {{full:string, small:string, w:number, h:number, alt?:T}} Image SHA-256 hashes of two JPEGs, and the size of `full` */
+/**
+ * @typedef {object} Image
+ * @property {string} full the SHA-256 of a JPEG or PNG file
+ * @property {string} small that of a smaller copy
+ * @property {number} w of `full`
+ * @property {number} h
+ * @property {T} [alt]
+ * @property {'light'|'dark'|'any'} [backdrop] the background that a transparent logo needs. Absent if it is opaque: show it on a white tile
+ */
 /** @typedef {{accent?:string, logos?:Image[]}} Branding */
 /** @typedef {{id:string, name:T}} Category of an ideas vote */
 /** @typedef {'pending'|'approved'|'answered'|'hidden'} QuestionState */
@@ -110,6 +118,7 @@ export const BYE = 'bye';
  * @property {number} [stands] the round whose result is that of the item
  * @property {{word:string, text:T}[]} [covered] words that were taken down, for those who may show them again
  * @property {boolean} [shuffle]
+ * @property {'columns'|'bars'|'donut'} [chart] automatic if absent, or if it does not suit the method
  * @property {'live'|'hidden'} [results] what a round begins with
  * @property {number} [batch] votes that are added to a live result together; the workshop's `group_limit` if absent
  * @property {Secrecy} [secrecy] of a vote; pseudonymous if absent
@@ -136,7 +145,7 @@ export const BYE = 'bye';
  * @property {'picture'|'table'|'working'|'explained'} [face] of a result; for that of the plan, see showsAsAdopted
  * @property {'ranked'|'paper'} [order] of a result
  * @property {Lang} [lang] the first of the workshop unless said
- * @property {'light'|'dark'} [theme]
+ * @property {'light'|'dark'|'contrast'} [theme]
  * @property {'moderated'|'open'|'closed'} [questions] absent until audience questions are enabled; phones are told
  * @property {number} [question] the audience question on the projector; phones are told
  * @property {number} [questions_taken] questions shown since this item came on

@@ -2,6 +2,7 @@
 
 #include "server/export/docx/document_runs.hpp"
 #include "server/export/html.hpp"
+#include "server/export/image_type.hpp"
 
 #include <algorithm>
 #include <array>
@@ -145,8 +146,9 @@ std::string picture_run(const document_image& logo, std::size_t number, std::uin
         std::to_string(number) +
         "\"/><a:stretch><a:fillRect/></a:stretch></pic:blipFill>"
         "<pic:spPr><a:xfrm><a:off x=\"0\" y=\"0\"/><a:ext" +
-        size +
-        "</a:xfrm><a:prstGeom prst=\"rect\"><a:avLst/></a:prstGeom></pic:spPr></pic:pic></a:graphicData></a:graphic>"
+        size + "</a:xfrm><a:prstGeom prst=\"rect\"><a:avLst/></a:prstGeom>" +
+        (logo.needs_dark_plate ? R"(<a:solidFill><a:srgbClr val="1F2933"/></a:solidFill>)" : "") +
+        "</pic:spPr></pic:pic></a:graphicData></a:graphic>"
         "</wp:inline></w:drawing></w:r><w:r><w:t xml:space=\"preserve\">  </w:t></w:r>";
 }
 
@@ -156,7 +158,7 @@ std::string logo_runs(const host_logo& logo, const std::vector<document_image>& 
     std::size_t number = 0;
     std::string runs = logo.empty() ? "" : picture_run({"", "", logo.width, logo.height, ""}, ++number, 70);
     for (const document_image& one : logos) {
-        if (!one.jpeg.empty())
+        if (!one.file.empty())
             runs += picture_run(one, ++number, 42);  // so that all five fit on one line
         else if (!one.alt.empty())
             runs += text_runs(isolated(one.alt) + " · ", right_to_left, "");
@@ -186,7 +188,7 @@ std::vector<std::pair<std::string, std::string>> framed_document(const document_
     };
     add_logo("media/logo.png", of.logo_png);
     for (std::size_t i = 0; i < of.logos.size(); ++i)
-        add_logo("media/logo" + std::to_string(i + 1) + ".jpg", of.logos[i].jpeg);
+        add_logo("media/logo" + std::to_string(i + 1) + image_extension(of.logos[i].file), of.logos[i].file);
     if (!to_logos.empty()) parts.emplace_back("word/_rels/header1.xml.rels", relations(to_logos));
     return parts;
 }

@@ -13,7 +13,8 @@ namespace {
 
 // Where the stage stood is no part of a decision; all of it is in the log.
 bool is_told(deed what) {
-    return what != deed::show && what != deed::freeze && what != deed::thaw && what != deed::moderate;
+    return what != deed::show && what != deed::freeze && what != deed::thaw && what != deed::moderate &&
+        what != deed::chart;
 }
 
 std::string heads(const voice& in, std::initializer_list<word> names) {

@@ -2,6 +2,7 @@
 #include "server/export/accent.hpp"
 #include "server/export/html.hpp"
 #include "server/export/html/report_parts.hpp"
+#include "server/export/image_type.hpp"
 
 #include <algorithm>
 
@@ -9,8 +10,9 @@ namespace sawt::exporting {
 
 namespace {
 
-std::string jpeg_data_url(const std::string& jpeg) {
-    return "data:image/jpeg;base64," + to_base64(std::vector<std::uint8_t>(jpeg.begin(), jpeg.end()));
+std::string image_data_url(const std::string& file) {
+    return std::string("data:") + image_media_type(file) + ";base64," +
+        to_base64(std::vector<std::uint8_t>(file.begin(), file.end()));
 }
 
 // The attributes give the size in a word processor, which ignores the style sheet.
@@ -27,9 +29,9 @@ std::string image_element(const document_image& image, const std::string& url, s
 std::string logos_html(const std::vector<document_image>& logos, std::string_view url) {
     std::string html;
     for (const document_image& logo : logos) {
-        if (!url.empty() || !logo.jpeg.empty())
-            html += image_element(
-                logo, url.empty() ? jpeg_data_url(logo.jpeg) : std::string(url) + logo.hash, "logo", 160, 60);
+        if (!url.empty() || !logo.file.empty())
+            html += image_element(logo, url.empty() ? image_data_url(logo.file) : std::string(url) + logo.hash,
+                logo.needs_dark_plate ? "logo on-dark" : "logo", 160, 60);
         else if (!logo.alt.empty())
             html += "<small>" + bdi(logo.alt) + "</small> ";
     }
@@ -43,11 +45,11 @@ std::string option_gallery(const voice& in, const minutes& told, const decision&
         ++number;
         if (!one.image) continue;
         document_image image = document_image_of(in, *one.image, told.images);
-        if (image.jpeg.empty() && image.alt.empty()) continue;
-        const std::string stand_in = image.jpeg.empty() ? "<small>" + bdi(image.alt) + "</small>" : "";
+        if (image.file.empty() && image.alt.empty()) continue;
+        const std::string stand_in = image.file.empty() ? "<small>" + bdi(image.alt) + "</small>" : "";
         if (image.alt.empty()) image.alt = in.text(one.text);
         html += "<figure data-picture=\"" + escaped(one.id) + "\">";
-        if (!image.jpeg.empty()) html += image_element(image, jpeg_data_url(image.jpeg), "option", 150, 112);
+        if (!image.file.empty()) html += image_element(image, image_data_url(image.file), "option", 150, 112);
         html += "<figcaption><span class=\"n\">" + in.number(number) + "</span> ";
         html += struck_if(of.is_void(one.id), bdi(in.text(one.text))) + stand_in + "</figcaption></figure>";
     }

@@ -23,6 +23,7 @@ s{text-decoration-thickness:2px}
 .host img{max-width:50%;object-fit:contain}
 .host{flex-wrap:wrap}
 .host .logo{max-width:21%}
+.host .on-dark{padding:4px;border-radius:4px;background:#1f2933;-webkit-print-color-adjust:exact;print-color-adjust:exact}
 .gallery{margin-block-start:8px}
 .gallery figure{display:inline-block;vertical-align:top;width:150px;margin:0;margin-block-end:8px;margin-inline-end:12px;font-size:12px;overflow-wrap:anywhere;break-inside:avoid}
 .gallery img{display:block;width:150px;height:112px;object-fit:contain;border:1px solid var(--line);margin-block-end:3px}

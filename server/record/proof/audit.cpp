@@ -52,7 +52,7 @@ bool bears_on_a_vote(const applied& did) {
         return !did.items.empty();  // the open votes, whose quorum changes
     constexpr std::array passing = {deed::reveal, deed::hide, deed::show, deed::freeze, deed::thaw, deed::countdown,
         deed::refused, deed::move, deed::lock, deed::unlock, deed::archive, deed::unarchive, deed::project,
-        deed::questions, deed::moderate};
+        deed::questions, deed::moderate, deed::chart};
     return std::find(passing.begin(), passing.end(), *did.done) == passing.end();
 }
 

@@ -3,6 +3,7 @@
 #include "agenda_file.hpp"
 #include "server/record/counting/exact_json.hpp"
 #include "server/record/counting/params.hpp"
+#include "server/record/state/chart_types.hpp"
 #include "server/record/state/default_eligible.hpp"
 #include "server/record/state/survey.hpp"
 
@@ -216,7 +217,7 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
     const std::string kind = from.at("kind").one_of({"slide", "swot", "vote"});
     if (kind == "vote") {
         from.is_object_of({"id", "kind", "title", "note", "options", "method", "params", "secrecy", "results",
-            "decides", "shuffle", "seconds", "then", "as", "carries", "batch", "speaker_note"});
+            "decides", "shuffle", "seconds", "then", "as", "carries", "batch", "speaker_note", "chart"});
         it.kind = item_kind::vote;
     } else if (kind == "swot") {
         from.is_object_of({"id", "kind", "title", "note", "lines", "speaker_note"});
@@ -246,6 +247,7 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
         it.batch = static_cast<std::uint32_t>(batch->whole(1, 1000));
     }
     if (const auto decides = from.maybe("decides")) it.decides = decides->yes_or_no();
+    if (const auto chart = from.maybe("chart")) it.chart = chart->one_of({chart_types.begin(), chart_types.end()});
     if (const auto shuffle = from.maybe("shuffle")) it.shuffle = shuffle->yes_or_no();
     if (const auto seconds = from.maybe("seconds")) it.seconds = static_cast<std::uint32_t>(seconds->whole(1, 86400));
     if (const auto then = from.maybe("then")) it.close_at_zero = then->one_of({"close", "warn"}) == "close";

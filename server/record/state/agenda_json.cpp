@@ -102,6 +102,7 @@ json item_json(const workshop& of, const item& one, agenda_copy as) {
     if (one.as_cards) file["as"] = "cards";
     if (one.batch) file["batch"] = *one.batch;
     if (one.decides) file["decides"] = *one.decides;
+    if (!one.chart.empty()) file["chart"] = one.chart;
     if (one.shuffle) file["shuffle"] = true;
     if (one.seconds) file["seconds"] = *one.seconds;
     if (one.close_at_zero) file["then"] = "close";

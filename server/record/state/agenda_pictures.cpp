@@ -18,13 +18,24 @@ std::string image_hash(const node& from) {
     return from.value.get<std::string>();
 }
 
+picture_ref picture_fields(const node& from) {
+    return {image_hash(from.at("full")), image_hash(from.at("small")),
+        static_cast<std::uint32_t>(from.at("w").whole(1, picture_pixels_max)),
+        static_cast<std::uint32_t>(from.at("h").whole(1, picture_pixels_max)), text_or_empty(from.maybe("alt"))};
+}
+
+picture_ref read_branding_logo(const node& from) {
+    from.is_object_of({"full", "small", "w", "h", "alt", "backdrop"});
+    picture_ref logo = picture_fields(from);
+    if (const auto backdrop = from.maybe("backdrop")) logo.backdrop = backdrop->one_of({"light", "dark", "any"});
+    return logo;
+}
+
 }  // namespace
 
 picture_ref read_picture(const node& from) {
     from.is_object_of({"full", "small", "w", "h", "alt"});
-    return {image_hash(from.at("full")), image_hash(from.at("small")),
-        static_cast<std::uint32_t>(from.at("w").whole(1, picture_pixels_max)),
-        static_cast<std::uint32_t>(from.at("h").whole(1, picture_pixels_max)), text_or_empty(from.maybe("alt"))};
+    return picture_fields(from);
 }
 
 branding read_branding(const node& from) {
@@ -39,7 +50,7 @@ branding read_branding(const node& from) {
     }
     if (const auto logos = from.maybe("logos"))
         for (std::size_t i = 0; i < logos->is_list(logos_max).value.size(); ++i)
-            look.logos.push_back(read_picture(logos->element(i)));
+            look.logos.push_back(read_branding_logo(logos->element(i)));
     return look;
 }
 
@@ -48,6 +59,7 @@ branding read_branding(const node& from) {
 nlohmann::json to_json(const picture_ref& picture) {
     nlohmann::json file{{"full", picture.full}, {"small", picture.small}, {"w", picture.width}, {"h", picture.height}};
     if (!picture.alt.empty()) file["alt"] = to_json(picture.alt);
+    if (!picture.backdrop.empty()) file["backdrop"] = picture.backdrop;
     return file;
 }
 

@@ -12,7 +12,7 @@ struct deed_facts {
     std::string_view name;
     std::string_view members;  // each between blanks
 };
-constexpr std::array<deed_facts, 40> deeds = {{
+constexpr std::array<deed_facts, 41> deeds = {{
     {"open", " item round "},
     {"close", " item round "},
     {"reveal", " item "},
@@ -53,6 +53,7 @@ constexpr std::array<deed_facts, 40> deeds = {{
     {"reissue", " card "},
     {"revoke", " card "},
     {"tiebreak", " item round options "},
+    {"chart", " item chart "},
 }};
 
 }  // namespace

@@ -155,6 +155,7 @@ act read_act(const json& from, deed what) {
     a.round = if_there<round_number>(from, "round", [&] { return whole_of(from, "round", number_max); });
     a.qr = if_there<bool>(from, "qr", [&] { return flag_of(from, "qr"); });
     if (what == deed::show) a.look = read_look(from);
+    if (what == deed::chart && from.contains("chart")) a.chart = text_of(from, "chart");
     a.seconds = if_there<std::uint32_t>(from, "seconds", [&] { return whole_of(from, "seconds", number_max); });
     a.then = if_there<std::string>(from, "then", [&] { return text_of(from, "then"); });
     a.ends = if_there<utc_seconds>(from, "ends", [&] { return time_of(from, "ends"); });

@@ -96,6 +96,7 @@ json act_json(const act& a) {
     if (a.what == deed::upvote) line["on"] = a.on;
     if (!a.group.empty()) line["group"] = a.group;
     if (a.card) line["card"] = *a.card;
+    if (a.chart) line["chart"] = *a.chart;
     return line;
 }
 

@@ -41,14 +41,28 @@ bool needs_version_4(const nlohmann::json& item) {
 }
 
 std::uint32_t format_for_item(const nlohmann::json& item) {
+    if (item.contains("chart")) return 5;
     if (needs_version_4(item)) return 4;
     if (names_long_idea(item, false)) return 3;
     return item.contains("batch") ? 2 : 1;
 }
 
+bool has_logo_with_backdrop(const nlohmann::json& file) {
+    const auto look = file.find("branding");
+    if (look == file.end()) return false;
+    const auto logos = look->find("logos");
+    return logos != look->end() &&
+        std::any_of(logos->begin(), logos->end(), [](const nlohmann::json& one) { return one.contains("backdrop"); });
+}
+
+bool agenda_item_needs_version_5(const nlohmann::json& item) {
+    return item.contains("chart") || has_quorum_without_eligible(item);
+}
+
 std::uint32_t format_for_agenda(const nlohmann::json& file) {
+    if (has_logo_with_backdrop(file)) return 5;
     if (const auto items = file.find("items"); items != file.end())
-        if (std::any_of(items->begin(), items->end(), has_quorum_without_eligible)) return 5;
+        if (std::any_of(items->begin(), items->end(), agenda_item_needs_version_5)) return 5;
     if (file.contains("branding")) return 4;
     if (const auto rules = file.find("settings"); rules != file.end())
         if (rules->contains("admission") || rules->contains("self_paced")) return 4;
@@ -78,8 +92,11 @@ std::uint32_t log_format_for(const event& what) {
         case deed::cards:
         case deed::reissue:
         case deed::revoke: return 4;
-        case deed::tiebreak: return 5;
-        case deed::show: return command->look.face == "adopted" ? 5 : command->view == "questions" ? 4 : 1;
+        case deed::tiebreak:
+        case deed::chart: return 5;
+        case deed::show:
+            if (command->look.face == "adopted" || command->look.theme == "contrast") return 5;
+            return command->view == "questions" ? 4 : 1;
         case deed::project: return sets_progress(parse_agenda_part(command->set)) ? 4 : 3;
         case deed::cover:
         case deed::uncover: return is_long_idea(command->word.value_or("")) ? 3 : 1;

@@ -32,7 +32,7 @@ std::string problem_of(const stage_look& wanted, const std::vector<std::string>&
     if (!is_one_of(wanted.face, {"picture", "table", "working", "explained", "adopted"}))
         return "face must be picture, table, working, explained or adopted";
     if (!is_one_of(wanted.order, {"ranked", "paper"})) return "order must be ranked or paper";
-    if (!is_one_of(wanted.theme, {"light", "dark"})) return "theme must be light or dark";
+    if (!is_one_of(wanted.theme, {"light", "dark", "contrast"})) return "theme must be light, dark or contrast";
     if (!has_language(languages, wanted.lang)) return "lang must be one of the workshop's languages";
     return "";
 }

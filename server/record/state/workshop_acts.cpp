@@ -358,6 +358,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
             for (const auto& [reason, many] : done.turned_away) it->rounds[*done.round - 1].turned_away[reason] += many;
             break;
         case deed::tiebreak: it->rounds[done.round.value_or(it->now().number) - 1].tie_break = done.texts; break;
+        case deed::chart: it->plan.chart = done.chart.value_or(""); break;
         case deed::stands: it->named = done.round.value_or(it->now().number); break;
         case deed::remove:
             if (stage_.item == done.item) {

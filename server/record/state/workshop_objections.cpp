@@ -1,5 +1,6 @@
 // What each of the facilitator's steps may not do in which state.
 #include "server/record/state/act_reading.hpp"
+#include "server/record/state/chart_types.hpp"
 #include "server/record/state/project_editing.hpp"
 #include "server/record/state/project_progress.hpp"
 #include "server/record/state/stage_look.hpp"
@@ -258,7 +259,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         done.what == deed::annul || done.what == deed::restore || done.what == deed::stands ||
         done.what == deed::refused || done.what == deed::exclude || done.what == deed::cover ||
         done.what == deed::uncover || done.what == deed::merge || done.what == deed::part || done.what == deed::hands ||
-        done.what == deed::categorise || done.what == deed::tiebreak;
+        done.what == deed::categorise || done.what == deed::tiebreak || done.what == deed::chart;
     if (of_votes && it->rounds.empty()) return refusal{reason::not_a_vote, "", {}};
     // Open and close mean the round they were pressed for: a countdown that ends must not close the round after it.
     if ((done.what == deed::open || done.what == deed::close) && done.round && *done.round != it->now().number)
@@ -360,6 +361,10 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
             return !done.round || it->round(*done.round) == nullptr ? std::optional(no("the item has no such round"))
                                                                     : std::nullopt;
         case deed::tiebreak: return check_tie_break(done, *it, *this);
+        case deed::chart:
+            if (done.chart && std::find(chart_types.begin(), chart_types.end(), *done.chart) == chart_types.end())
+                return no("chart must be columns, bars or donut");
+            return std::nullopt;
         case deed::stands: return objection_to_standing(*it, done.round ? it->round(*done.round) : &it->now());
         case deed::annul:
         case deed::restore: return objection_to_annulment(done, *it, done.round ? it->round(*done.round) : &it->now());

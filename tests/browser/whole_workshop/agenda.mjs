@@ -64,6 +64,11 @@ export async function agendaOf(scenario, random, draw) {
   if (survey) agenda.items = agenda.items.filter(({ carries }) => !carries);
   const votes = agenda.items.filter(({ kind }) => kind === 'vote');
   for (const vote of votes) applyToVote(vote, scenario);
+  for (const vote of votes.filter(({ method }) => ['plurality', 'dots'].includes(method))) {
+    const charts = ['', 'columns', 'bars', ...(vote.method === 'plurality' ? ['donut'] : [])];
+    const chart = random.pick(`chart of ${vote.id}`, charts);
+    if (chart) vote.chart = chart;
+  }
   for (const item of agenda.items) item.speaker_note = 'ملاحظة للميسّر وحده';
 
   if (scenario.questions !== 'off' && !survey && !agenda.items.some(({ questions }) => questions))
@@ -81,6 +86,7 @@ export async function agendaOf(scenario, random, draw) {
   if (scenario.logos) {
     const logos = [];
     for (const label of 'ABCD') logos.push(await draw(label, 600, 200));
+    logos[0].backdrop = 'light';
     agenda.branding = { accent: '#7a1f3d', logos };
     agenda.letterhead = {
       host: 'غرفة التجارة والصناعة (عيّنة)',

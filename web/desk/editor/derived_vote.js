@@ -2,6 +2,7 @@
 // that are listed here. Pure.
 
 import { COMMON_PARAMS, kindOf } from './catalogue.js';
+import { chartsFor } from './chart_types.js';
 import { definitionOf } from './item_definition.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
@@ -65,6 +66,7 @@ export function derivedVote(source, own, { groups = [], defaults = {} } = {}) {
     ...own,
     params: { ...unset, ...Object.fromEntries(rules), ...own.params },
   };
+  if (differs.method && !chartsFor(to.method).includes(vote.chart)) delete vote.chart;
   // Written responses appear one by one, so that is how the source showed its results.
   if (differs.writing && isWritten(from) && vote.results === 'live') vote.batch ??= 1;
   // The groups may have been given weights since the source was held, and a secret vote cannot use them.

@@ -2,6 +2,7 @@
 // file has it, with everything that is still wrong. Pure.
 
 import { ELECTORATE, METHODS, hasCosts, hasOptions, kindOf } from './catalogue.js';
+import { chartsFor } from './chart_types.js';
 import { imageOf } from '../images/image_draft.js';
 import { trimmed } from '../paste/cells.js';
 import { wireCost, withCost } from '../paste/costs.js';
@@ -36,6 +37,7 @@ import { secrecyOf } from '../../shared/secrecy.js';
  * @property {boolean} live the room sees results while it votes
  * @property {number | null} batch votes that are shown together; null leaves it to the workshop, 0 is a mistyped size
  * @property {boolean} shuffle
+ * @property {string} chart '' for automatic
  * @property {number} seconds of the countdown that begins when it opens; 0 for none
  * @property {boolean} closes at zero
  * @property {import('../../shared/wire.js').Secrecy} secrecy
@@ -72,6 +74,7 @@ export function blank() {
     live: true,
     batch: 1,
     shuffle: false,
+    chart: '',
     seconds: 0,
     closes: false,
     secrecy: 'pseudonymous',
@@ -109,6 +112,7 @@ export function draftOf(item, pick) {
     live: item.results === 'live',
     batch: item.batch ?? null,
     shuffle: item.shuffle === true,
+    chart: item.chart ?? '',
     seconds: item.seconds ?? 0,
     closes: item.then === 'close',
     secrecy: secrecyOf(item),
@@ -215,6 +219,7 @@ export function voteOf(draft, id, item, pick, suffix = suffixFor(item)) {
       ...(batch === null ? {} : { batch }),
       secrecy: draft.secrecy,
       ...(hasOptions(kind) ? { shuffle: draft.shuffle } : as ? { as } : {}),
+      ...(chartsFor(method).includes(draft.chart) ? { chart: draft.chart } : {}),
       ...(waits ? { carries: draft.carries } : {}),
       ...(draft.decides === null ? {} : { decides: draft.decides }),
     },

@@ -18,6 +18,7 @@ const LABELS = {
   secrecy: 'secrecy',
   results: 'display_title',
   batch: 'display_title',
+  chart: 'chart_type',
   seconds: 'act_countdown',
   then: 'act_countdown',
   groups: 'groups_field',

@@ -7,7 +7,7 @@ import { kindOf } from './catalogue.js';
 /** The fields of an agenda item. The server refuses any other, such as `status`. */
 const MEMBERS = new Set([
   ...['id', 'kind', 'title', 'note', 'lines', 'options', 'method', 'params', 'secrecy', 'results', 'batch', 'decides'],
-  ...['shuffle', 'seconds', 'then', 'as', 'carries', 'image', 'deck', 'speaker_note', 'questions'],
+  ...['shuffle', 'seconds', 'then', 'as', 'carries', 'image', 'deck', 'speaker_note', 'questions', 'chart'],
 ]);
 
 /** @param {Item} item @param {Partial<Item>} [changes] an undefined value removes the member @returns {Record<string, any>} */

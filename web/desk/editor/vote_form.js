@@ -8,6 +8,7 @@ import { itemsInOrder } from '../../shared/store.js';
 import { createAboutFields } from './about_fields.js';
 import { createBegun } from './begun.js';
 import { hasCosts, hasOptions, kindOf } from './catalogue.js';
+import { createChartField } from './chart_field.js';
 import { createOptionImages, followRetyping } from '../images/option_images.js';
 import { linesIn } from '../paste/cells.js';
 import { PRESETS } from '../widgets/countdown.js';
@@ -126,6 +127,7 @@ export function openVoteForm(desk, old, after) {
   const secrecy = createSecrecyFields(i18n, draft, { locked: isSecrecyLocked(item), weighted }, update);
   const display = createDisplayFields(i18n, draft, { limit: desk.state.workshop?.group_limit ?? 1, weighted }, update);
   const kinds = createKindFields(i18n, draft, pick, update, in_survey ? ['sheets'] : []);
+  const chart = createChartField(i18n, draft, update);
   const about = createAboutFields(i18n, draft, itemsInOrder(desk.state), update);
   const images = createOptionImages(desk, draft, () => {
     update();
@@ -198,7 +200,7 @@ export function openVoteForm(desk, old, after) {
           thread.as,
           decides,
           secrecy.root,
-          el('div', { class: 'field-switches' }, shuffle, !in_survey && countdown, !in_survey && closes),
+          el('div', { class: 'field-switches' }, shuffle, chart.root, !in_survey && countdown, !in_survey && closes),
           about.root,
         ),
         sketch.root,
@@ -303,6 +305,7 @@ export function openVoteForm(desk, old, after) {
     revisions.update(item ? notices : []);
     kinds.update(tried ? mistakes : []);
     thread.update();
+    chart.update();
     secrecy.update();
     display.update();
     sketch.update(draft, kind, draft.question.trim(), pasted.lines, what.params);

@@ -1,13 +1,15 @@
-// Re-encodes images as the two JPEGs that the server stores. Drawing on a canvas applies the EXIF orientation and drops all metadata.
+// Re-encodes images as the two files that the server stores: PNG for a transparent logo, and otherwise JPEG.
+// Drawing on a canvas applies the EXIF orientation and drops all metadata.
 
 import { el } from '../../shared/dom.js';
-import { WHITE, backdropFor } from './backdrop.js';
+import { backdropFor } from './backdrop.js';
 
 /** @typedef {{px: number, bytes: number, quality: number}} Limit `px` is the longer side */
-/** @typedef {{full: string, small: string, w: number, h: number}} Encoded both JPEGs in base64, and the size of `full` */
+/** @typedef {{full: string, small: string, w: number, h: number}} Files both in base64, and the size of `full` */
+/** @typedef {Files & Pick<import('../../shared/wire.js').Image, 'backdrop'>} Encoded */
 /** @typedef {keyof typeof LIMITS} Use */
 
-/** The server's limit for one JPEG. */
+/** The server's limit for one file. */
 const BYTES_MAX = 700 * 1024;
 const THUMBNAIL = { px: 320, bytes: 20_000, quality: 0.8 };
 const LIMITS = {
@@ -15,6 +17,10 @@ const LIMITS = {
   option: { full: { px: 1280, bytes: BYTES_MAX, quality: 0.85 }, small: THUMBNAIL },
   logo: { full: { px: 800, bytes: 100_000, quality: 0.92 }, small: { ...THUMBNAIL, quality: 0.92 } },
 };
+/** PNG has no quality to lower, so it gets more room before it is made smaller. */
+const PNG_BYTES_FACTOR = 1.5;
+const WHITE = '#fff';
+const DARK = '#1f2933';
 /** Below this quality, making the image smaller looks better than compressing it further. */
 const QUALITY_MIN = 0.5;
 /** The longer side at which an image is examined for its backdrop. */
@@ -24,7 +30,7 @@ export const SLIDE_PX = LIMITS.slide.full.px;
 export const FILE_MB_MAX = 25;
 
 /** @param {HTMLImageElement | HTMLCanvasElement} source @param {number} scale @param {string} [backdrop] */
-function draw(source, scale, backdrop = WHITE) {
+function draw(source, scale, backdrop = 'transparent') {
   const [width, height] = [source.width, source.height].map((side) => Math.max(1, Math.round(side * scale)));
   const canvas = el('canvas', { width, height });
   const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
@@ -47,7 +53,7 @@ function shrink(source, px, backdrop) {
 
 /** @param {HTMLImageElement} image */
 function backdropOf(image) {
-  const sample = draw(image, Math.min(1, SAMPLE_PX / Math.max(image.width, image.height)), 'transparent');
+  const sample = draw(image, Math.min(1, SAMPLE_PX / Math.max(image.width, image.height)));
   const context = /** @type {CanvasRenderingContext2D} */ (sample.getContext('2d'));
   return backdropFor(context.getImageData(0, 0, sample.width, sample.height));
 }
@@ -61,6 +67,13 @@ function compress(canvas, limit) {
   return compress(draw(canvas, 0.8), limit);
 }
 
+/** @param {HTMLCanvasElement} canvas @param {Limit} limit @returns {{data: string, w: number, h: number}} */
+function compressAsPng(canvas, limit) {
+  const [, data] = canvas.toDataURL('image/png').split(',');
+  if (data.length * 0.75 <= limit.bytes * PNG_BYTES_FACTOR) return { data, w: canvas.width, h: canvas.height };
+  return compressAsPng(draw(canvas, 0.8), limit);
+}
+
 /**
  * @param {HTMLImageElement | HTMLCanvasElement} source
  * @param {Use} use
@@ -68,7 +81,13 @@ function compress(canvas, limit) {
  */
 export function encodeImage(source, use) {
   const { full, small } = LIMITS[use];
-  const canvas = shrink(source, full.px, source instanceof HTMLImageElement ? backdropOf(source) : WHITE);
+  const backdrop = source instanceof HTMLImageElement ? backdropOf(source) : undefined;
+  if (use === 'logo' && backdrop) {
+    const clear = shrink(source, full.px);
+    const { data, w, h } = compressAsPng(clear, full);
+    return { full: data, small: compressAsPng(shrink(clear, small.px), small).data, w, h, backdrop };
+  }
+  const canvas = shrink(source, full.px, backdrop === 'dark' ? DARK : WHITE);
   const { data, w, h } = compress(canvas, full);
   return { full: data, small: compress(shrink(canvas, small.px), small).data, w, h };
 }

@@ -32,7 +32,7 @@ export function createImageStore(i18n, { code, key }, onChange = () => {}) {
   const missing = new Map();
   let checks = Promise.resolve();
 
-  /** Rejects with an ApiError. @param {string} data a JPEG in base64 @returns {Promise<string>} its hash */
+  /** Rejects with an ApiError. @param {string} data an image in base64 @returns {Promise<string>} its hash */
   async function put(data) {
     const timeout = new AbortController();
     const timer = setTimeout(() => timeout.abort(), UPLOAD_WITHIN_MS);
@@ -61,7 +61,7 @@ export function createImageStore(i18n, { code, key }, onChange = () => {}) {
   return {
     code,
     /** @param {import('./encode.js').Encoded} encoded @returns {Promise<Image>} */
-    upload: async ({ full, small, w, h }) => ({ full: await put(full), small: await put(small), w, h }),
+    upload: async ({ full, small, ...rest }) => ({ full: await put(full), small: await put(small), ...rest }),
     /**
      * The first call for an image queues a check, and answers false.
      * @param {Illustrated} item

@@ -1,6 +1,7 @@
 // What can be turned on the wall: which view, how a result is told, the page, and the switches. Each names what it wants, so a second
 // desk or a repeated message does no harm.
 
+import { chartsFor } from '../editor/chart_types.js';
 import { secrecyOf } from '../../shared/secrecy.js';
 import { isByTables } from '../../shared/projects.js';
 import { isCards } from '../../shared/stacks.js';
@@ -80,8 +81,17 @@ export function lookButtons(desk) {
   ];
   const there = known.filter(([, , has]) => results && has),
     face = there.find(([name]) => name === stage.face)?.[0] ?? 'picture';
+  const item = state.items[stage.item ?? ''],
+    charts = chartsFor(item?.method ?? '');
   /** @type {Button[]} */
   const switches = [
+    {
+      act: 'wall-chart',
+      label: i18n.t('wall_chart', { chart: i18n.t(`chart_${item?.chart ?? 'automatic'}`) }),
+      icon: 'vote',
+      off: !results || charts.length === 0,
+      run: () => desk.perform({ do: 'chart', item: item.id, chart: charts[charts.indexOf(item.chart ?? '') + 1] }),
+    },
     {
       act: 'wall-sorted',
       label: i18n.t('sorted'),
@@ -104,7 +114,7 @@ export function lookButtons(desk) {
       icon: 'freeze',
       cap: 'Z',
       on: stage.frozen,
-      off: state.items[stage.item ?? '']?.kind !== 'vote',
+      off: item?.kind !== 'vote',
       run: () => commands.run('freeze'),
     },
     {
@@ -120,6 +130,13 @@ export function lookButtons(desk) {
       icon: 'moon',
       on: stage.theme === 'dark',
       run: () => desk.perform({ do: 'show', theme: stage.theme === 'dark' ? 'light' : 'dark' }),
+    },
+    {
+      act: 'wall-contrast',
+      label: i18n.t('wall_contrast'),
+      icon: 'sun',
+      on: stage.theme === 'contrast',
+      run: () => desk.perform({ do: 'show', theme: stage.theme === 'contrast' ? 'light' : 'contrast' }),
     },
   ];
   return {

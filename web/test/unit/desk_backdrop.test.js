@@ -1,9 +1,9 @@
-// The colour behind an image with transparent areas.
+// The background that an image with transparent areas needs.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { DARK, WHITE, backdropFor } from '../../desk/images/backdrop.js';
+import { backdropFor } from '../../desk/images/backdrop.js';
 
 const COLOURS = { ' ': [0, 0, 0, 0], w: [255, 255, 255, 255], k: [0, 0, 0, 255], r: [220, 40, 40, 255] };
 const backdrop = (...rows) =>
@@ -14,13 +14,13 @@ const backdrop = (...rows) =>
   });
 
 test('white lettering gets a dark backdrop, also beside a coloured emblem', () => {
-  assert.equal(backdrop('     ', ' w w ', '     '), DARK);
-  assert.equal(backdrop('        ', ' rr w w ', '        '), DARK);
+  assert.equal(backdrop('     ', ' w w ', '     '), 'dark');
+  assert.equal(backdrop('        ', ' rr w w ', '        '), 'dark');
 });
 
-test('everything that is visible on white stays on white', () => {
-  assert.equal(backdrop('     ', ' k r ', '     '), WHITE);
-  assert.equal(backdrop('       ', '  rrr  ', '  rwr  ', '  rrr  ', '       '), WHITE, 'white inside a shape');
-  assert.equal(backdrop(' www ', 'wwkww', ' www '), WHITE, 'a white plate with round corners');
-  assert.equal(backdrop('www', 'wkw', 'www'), WHITE, 'no transparency');
+test('only a dark outline needs a light backdrop', () => {
+  assert.equal(backdrop('     ', ' k r ', '     '), 'light');
+  assert.equal(backdrop('       ', '  rrr  ', '  rwr  ', '  rrr  ', '       '), 'any', 'white inside a shape');
+  assert.equal(backdrop(' www ', 'wwkww', ' www '), 'any', 'a white plate with round corners');
+  assert.equal(backdrop('www', 'wkw', 'www'), undefined, 'no transparency');
 });

@@ -9,7 +9,12 @@ const { definitions } = JSON.parse(readFileSync(new URL('../../../docs/agenda.sc
 const fields = Object.keys(definitions.vote.properties),
   parameters = Object.keys(definitions.vote.properties.params.properties);
 const marked = (names) => Object.fromEntries(names.map((name) => [name, `declared ${name}`]));
-const source = { ...marked(fields), method: 'dots', params: { ...marked(parameters), tie_break: 'order' } };
+const source = {
+  ...marked(fields),
+  method: 'dots',
+  chart: 'bars',
+  params: { ...marked(parameters), tie_break: 'order' },
+};
 
 test('every field of the agenda format is part of a definition', () => {
   for (const kind of ['slide', 'swot', 'vote']) {
