@@ -3,9 +3,9 @@
 import { hashOf } from '../images/jpeg.mjs';
 
 const LOGOS = [
-  { text: 'Sample Chamber', colour: '#14284b', w: 720, h: 200 },
-  { text: '', colour: '#d9731a', w: 300, h: 300 },
-  { text: 'Sample Fund', colour: '#555555', w: 620, h: 200 },
+  { text: 'Sample Chamber', colour: '#14284b', w: 720, h: 200, backdrop: 'light' },
+  { text: '', colour: '#d9731a', w: 300, h: 300, backdrop: 'any' },
+  { text: 'Sample Fund', colour: '#ffffff', w: 620, h: 200, backdrop: 'dark' },
   { text: 'عيّنة', colour: '#0b6e4f', w: 400, h: 200 },
 ];
 
