@@ -147,7 +147,7 @@ TEST_CASE("Phragmén's method is explained by its order and the heaviest load") 
     CHECK(in(why.decided, "fr") ==
         "Options retenues, dans cet ordre~: «~Laboratoire~», «~Marque~». La charge maximale d’un votant est de 0,4 place~; répartie également entre tous, elle serait de 0,29.");
     CHECK(in(why.decided, "ar") ==
-        "المختار بالترتيب: «المختبر»، «العلامة». أثقل حمل على مصوّت 0.4 مقعد؛ ولو وُزّع بالتساوي على الجميع لكان 0.29.");
+        "المختار بالترتيب: «المختبر»، «العلامة». أثقل حمل على مصوّت 0.4 مكان؛ ولو وُزّع بالتساوي على الجميع لكان 0.29.");
     const auto filled =
         hall(R"({"method":"seq_phragmen","params":{"seats":2}})").cast(R"({"approve":["brand"]})").explained();
     CHECK(in(filled.decided, "en") ==

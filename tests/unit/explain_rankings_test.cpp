@@ -281,7 +281,7 @@ TEST_CASE("who has a place without the quota is named") {
     CHECK(in(why.decided, "en") ==
         "Elected, in order: “Laboratory” (round 1), “Brand” (round 4). Elected without reaching the quota, as no more options than places remained: “Brand”.");
     CHECK(in(why.decided, "ar")
-              .ends_with("دون بلوغ الحصة الانتخابية، لأن ما بقي من الخيارات لا يزيد على المقاعد: «العلامة»."));
+              .ends_with("دون بلوغ الحصة الانتخابية، لأن ما بقي من الخيارات لا يزيد على الأماكن: «العلامة»."));
     CHECK(in(why.margin, "en") ==
         "Closest elimination: in round 3, “Design centre” is eliminated 1 vote behind “Brand”.");
 }

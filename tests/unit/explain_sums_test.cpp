@@ -117,7 +117,7 @@ TEST_CASE("words are explained, in the spelling that most wrote") {
             .starts_with(
                 "Each person may submit up to 3 words or phrases; each counts once per person. Spellings that differ only in"));
     CHECK(in(why.how, "ar")
-              .starts_with("لكل مصوّت أن يكتب 3 كلمات أو نصوص قصيرة على الأكثر؛ وتُحتسب كل كلمة مرة واحدة لكل مصوّت."));
+              .starts_with("لكل مشارك أن يكتب 3 إجابات قصيرة على الأكثر؛ وتُحتسب كل إجابة مرة واحدة لكل مشارك."));
     CHECK(in(why.decided, "en") ==
         "“Quality” comes first: mentioned on 4 of 4 ballots (100%). Of 5 ballots cast, 1 is blank and counts as an abstention.");
     CHECK(in(why.decided, "fr") ==

@@ -38,7 +38,7 @@ TEST_CASE("plurality: how, what decided, no tie, and by how much") {
     CHECK(in(why.decided, "ar") == "في المرتبة الأولى «المختبر»: 5 من أصل 10 أصوات (50%).");
     CHECK(in(why.tie, "en") == "There is no tie for any place.");
     CHECK(in(why.tie, "fr") == "Il n’y a pas d’égalité à départager.");
-    CHECK(in(why.tie, "ar") == "لا تعادل على أي مقعد.");
+    CHECK(in(why.tie, "ar") == "لا تعادل على أي مكان.");
     CHECK(in(why.margin, "en") == "“Laboratory” is 2 votes ahead of “Brand”.");
     CHECK(in(why.margin, "fr") == "«~Laboratoire~» devance «~Marque~» de 2 voix.");
     CHECK(in(why.margin, "ar") == "الفارق بين «المختبر» والخيار التالي «العلامة»: صوتان.");
@@ -189,7 +189,7 @@ TEST_CASE("a tie that the ballot paper settles says for whom") {
     CHECK(in(why.tie, "en") ==
         "“Design centre” and “Brand” tie for the last place. Each has 4 votes. The tie is broken by option order: “Design centre”.");
     CHECK(in(why.tie, "ar") ==
-        "هناك تعادل على آخر مقعد بين «التصميم» و«العلامة». لكل منها 4 أصوات. فُكّ التعادل حسب ترتيب الخيارات: «التصميم».");
+        "هناك تعادل على آخر مكان بين «التصميم» و«العلامة». لكل منها 4 أصوات. فُكّ التعادل حسب ترتيب الخيارات: «التصميم».");
     CHECK(in(why.tie, "fr") ==
         "«~Centre de design~» et «~Marque~» sont à égalité pour la dernière place. Chacune a 4 voix. Départage selon l’ordre des options~: «~Centre de design~».");
     CHECK(why.margin.empty());
@@ -198,7 +198,7 @@ TEST_CASE("a tie that the ballot paper settles says for whom") {
 TEST_CASE("with several places the boundary of the places is the margin") {
     const auto why = ten_votes(R"({"method":"plurality","params":{"seats":2}})").explained();
     CHECK(in(why.decided, "en") == "The 2 places go to “Laboratory” (5 votes) and “Brand” (3 votes).");
-    CHECK(in(why.decided, "ar") == "المقاعد (2) من نصيب «المختبر» (5 أصوات) و«العلامة» (3 أصوات).");
+    CHECK(in(why.decided, "ar") == "الأماكن (2) من نصيب «المختبر» (5 أصوات) و«العلامة» (3 أصوات).");
     CHECK(in(why.decided, "fr") == "Les 2 places reviennent à «~Laboratoire~» (5 voix) et «~Marque~» (3 voix).");
     CHECK(in(why.margin, "en") == "Places 2 and 3 differ by 1 vote: “Brand” is selected, “Design centre” is not.");
     CHECK(in(why.margin, "ar") == "الفارق بين المرتبتين 2 و3: صوت واحد؛ «العلامة» ضمن المختار و«التصميم» خارجه.");
