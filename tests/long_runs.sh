@@ -81,15 +81,14 @@ unpack_peers() {
     unpack build/peers "${peer_packages[@]}"
 }
 
-# The program, Chromium and its driver.
-build_for_chromium() {
+install_chromium() {
     install_missing "${build_packages[@]}" chromium chromium-headless-shell fonts-noto-core
     npm_packages all
-    SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
 }
 
 gallery() {
-    build_for_chromium
+    install_chromium
+    SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
     exec node tests/gallery/run.mjs "$@"
 }
 
@@ -102,7 +101,7 @@ bench() {
         SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
         exec node tests/bench/audience.mjs "${@:2}"
     fi
-    install_missing "${build_packages[@]}"
+    install_chromium
     unpack_peers
     npm_packages build tests/load/compare
     SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt sawt-load raw-server beast-server # the check page takes no part

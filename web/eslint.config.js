@@ -64,7 +64,7 @@ export default [
   },
   {
     // Functions here are also sent to run inside a page.
-    files: ['tests/{browser,gallery}/**/*.mjs', 'tests/bench/projector*.mjs'],
+    files: ['tests/{browser,gallery}/**/*.mjs', 'tests/load/compare/projector_drawing.mjs'],
     languageOptions: { globals: { ...globals.node, ...globals.browser } },
   },
 ];

@@ -2,6 +2,7 @@
 // ever compares neighbours in time, and is judged by the median of all rounds.
 
 import { cell, fanOut } from './cells.mjs';
+import { liveChart, liveCloud } from './projector_drawing.mjs';
 import { projectorLatency } from './projector_latency.mjs';
 import { descriptors } from './servers.mjs';
 
@@ -213,4 +214,19 @@ export const goals = [
   },
   toProjector(60, { p50: 10, p99: 150 }),
   toProjector(1000, { p50: 50, p99: 150 }),
+  {
+    row: 14,
+    what: 'projector page slowed four times, 1,000 phones',
+    cells: [{ id: 'projector chart', measure: (share) => liveChart(Math.ceil(1000 * share)) }],
+    measures: [
+      { name: 'vote to screen, p95', unit: 'ms', of: ([chart]) => chart.p95, most: 100 },
+      { name: 'frames on time', unit: '%', of: ([chart]) => chart.on_time, least: 95 },
+    ],
+  },
+  {
+    row: 14,
+    what: 'projector page slowed four times, a cloud of 200 words',
+    cells: [{ id: 'projector cloud', measure: (share) => liveCloud(Math.ceil(1000 * share)) }],
+    measures: [{ name: 'longest task', unit: 'ms', of: ([cloud]) => cloud.longest_task, most: 100 }],
+  },
 ];

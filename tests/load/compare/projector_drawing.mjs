@@ -1,0 +1,107 @@
+// Measures the projector page in Chromium, slowed four times and without a graphics card, while every phone votes once.
+
+import { setTimeout as sleep } from 'node:timers/promises';
+
+import { connectMany, paced } from '../../bench/phones.mjs';
+import { launch } from '../../browser/engines/chromium.mjs';
+import { Facilitator } from '../../browser/room/clients.mjs';
+import { Stage } from '../../browser/room/people.mjs';
+import { meterOf, seesVoted } from '../../browser/room/rush.mjs';
+import { Server } from '../../browser/room/server.mjs';
+import { labelsOf, titleOf, wordsOf } from '../../gallery/texts.mjs';
+import { fraction } from '../ballots.mjs';
+
+const SECONDS = 10;
+const SLOWER = 4;
+const FRAME_MS = 1000 / 60;
+const CLOUD_WORDS = 200;
+/** Chromium reports no task that is shorter. */
+const LONG_TASK_MS = 50;
+
+/** In the page. Records when each frame was drawn, the votes that it showed, and the length of each long task. */
+function startRecording() {
+  const record = { frames: [], tasks: [] };
+  globalThis.record = record;
+  new PerformanceObserver((list) => record.tasks.push(...list.getEntries().map(({ duration }) => duration))).observe({
+    type: 'longtask',
+  });
+  const painted = new MessageChannel();
+  painted.port1.onmessage = ({ data: votes }) => record.frames.push({ at: Date.now(), votes });
+  // A new observation is delivered after the frame's scripts and layout, and a message that it posts after the painting.
+  const observer = new ResizeObserver(() => {
+    const rows = [...document.querySelectorAll('#wall [data-option][data-count]')];
+    const counts = new Map(rows.map(({ dataset }) => [dataset.option, Number(dataset.count)]));
+    painted.port2.postMessage([...counts.values()].reduce((sum, count) => sum + count, 0));
+  });
+  (function eachFrame() {
+    observer.disconnect();
+    observer.observe(document.documentElement);
+    requestAnimationFrame(eachFrame);
+  })();
+}
+
+/**
+ * @param {object} fields of the vote @param {object[]} ballots one for each phone
+ * @returns {Promise<{sent: number[], frames: {at: number, votes: number}[], tasks: number[]}>} times by the machine's clock
+ */
+async function recordVote(fields, ballots) {
+  const item = { id: 'vote', kind: 'vote', results: 'live', batch: 1, ...fields };
+  const server = await Server.start({ sawt: 1, sample: true, title: 'Sample', languages: ['ar'], items: [item] });
+  const browser = await launch();
+  try {
+    const desk = await Facilitator.open(server),
+      stage = await Stage.open(await browser.context(), server);
+    await stage.page.viewport(1920, 1080);
+    const phones = await connectMany(
+      `ws://127.0.0.1:${server.port}/ws/${server.code}`,
+      ballots.map(() => ({})),
+    );
+    await desk.act('open', { item: item.id });
+    await stage.shows({ item: item.id, status: 'open' });
+    await sleep(1500); // fonts load, and the view's own entrance ends
+    const sent = [],
+      slowed = await meterOf(stage.page, SLOWER);
+    await slowed(async () => {
+      await stage.page.eval(startRecording);
+      await paced(ballots.length / SECONDS, SECONDS, (at) => {
+        if (at >= ballots.length) return null;
+        sent.push(Date.now());
+        return phones[at].request({ type: 'cast', item: item.id, round: 1, ballot: ballots[at] });
+      });
+      await seesVoted(stage, item, ballots.length);
+      await sleep(1000); // the last update is drawn
+    });
+    if (stage.page.errors.length > 0) throw new Error(`the projector failed: ${stage.page.errors[0]}`);
+    return { sent, ...(await stage.page.eval(() => globalThis.record)) };
+  } finally {
+    await browser.close();
+    await server.stop();
+  }
+}
+
+/** @param {number} phones @returns {Promise<{p95: number, on_time: number}>} in milliseconds, and in percent */
+export async function liveChart(phones) {
+  const options = labelsOf(8, false).map((text, at) => ({ id: `o${at}`, text }));
+  const ballots = Array.from({ length: phones }, (_, at) => ({
+    choice: `o${Math.floor(options.length * fraction('choice', at) ** 2)}`,
+  }));
+  const { sent, frames } = await recordVote({ title: titleOf('choose', false), method: 'plurality', options }, ballots);
+  if (frames.at(-1).votes !== phones) throw new Error(`the chart shows ${frames.at(-1).votes} of ${phones} votes`);
+  const delays = sent.map((at, before) => frames.find(({ votes }) => votes > before).at - at).sort((a, b) => a - b);
+  const drawn = frames.filter(({ at }) => at >= sent[0] && at <= sent.at(-1)).length;
+  return {
+    p95: delays[Math.ceil(0.95 * delays.length) - 1],
+    on_time: Math.min(100, (100 * drawn * FRAME_MS) / (sent.at(-1) - sent[0])),
+  };
+}
+
+/** The first phones each bring a new word, and the others repeat the popular ones. @param {number} phones */
+export async function liveCloud(phones) {
+  const texts = [...new Set([...wordsOf(40, false), ...labelsOf(40, false)].flatMap(({ ar, en }) => [ar, en]))];
+  const word = (at) => texts[at] ?? `${texts[at - texts.length]} 2030`;
+  const ballots = Array.from({ length: phones }, (_, at) => ({
+    words: [word(at < CLOUD_WORDS ? at : Math.floor(CLOUD_WORDS * fraction('word', at) ** 3))],
+  }));
+  const { tasks } = await recordVote({ title: titleOf('word', false), method: 'words' }, ballots);
+  return { longest_task: Math.max(LONG_TASK_MS, ...tasks) };
+}
