@@ -19,7 +19,7 @@ const RESULT_VIEWS = ['results', 'closed', 'groups'];
 const NO_VOTE = { status: undefined };
 
 /** @param {Picture} picture */
-const optionsOf = ({ count, long }) => labelsOf(count, long).map((text, at) => ({ id: `o${at + 1}`, text }));
+const optionsOf = ({ count, long }) => labelsOf(count, long).map((text, at) => ({ id: String(at + 1), text }));
 /** @param {Picture} picture */
 const seatsOf = ({ count }) => Math.min(5, Math.ceil(count / 3));
 
@@ -36,7 +36,14 @@ function vote(title, fieldsOf, { show, ballot, ...more } = {}) {
     async prepare(workshop, picture) {
       const fields = fieldsOf(picture);
       const item = {
-        ...{ id: picture.name, kind: 'vote', title: titleOf(title, picture.long), results: 'live', params: {} },
+        ...{
+          id: picture.name,
+          kind: 'vote',
+          title: titleOf(title, picture.long),
+          results: 'live',
+          batch: 1,
+          params: {},
+        },
         ...(fields.method !== 'words' && { options: optionsOf(picture) }),
         ...fields,
       };
@@ -79,7 +86,7 @@ async function holdWorkingGroups(workshop, { name, voters, lang, long }, options
   await workshop.hold(item, ballots, status);
 }
 
-/** Every priority that gets a vote is adopted, and has a project. @type {Layout['prepare']} */
+/** Every priority that gets a vote is adopted, and has a project. A full room also selects some projects. @type {Layout['prepare']} */
 async function preparePlan(workshop, picture) {
   const options = optionsOf(picture),
     title = titleOf('choose', picture.long);
@@ -94,6 +101,21 @@ async function preparePlan(workshop, picture) {
   );
   const groups = options.map((one) => ({ ...one, from: [{ item: 'priorities', options: [one.id] }] }));
   if (picture.voters > 0) await holdWorkingGroups(workshop, picture, groups, 'closed');
+  if (picture.voters > 1) {
+    const projects = options.map(({ id, text }) => ({
+      id,
+      text,
+      from: [{ item: picture.name, options: [`${id}-1`] }],
+    }));
+    const choice = {
+      id: 'projects',
+      kind: 'vote',
+      title: titleOf('fund', picture.long),
+      method: 'approval',
+      results: 'live',
+    };
+    await workshop.hold({ ...choice, params: { seats: seatsOf(picture) }, options: projects }, ballots, 'closed');
+  }
   return { view: 'plan' };
 }
 
@@ -182,10 +204,18 @@ export const LAYOUTS = {
     voters: [1, 60, 60],
     async prepare(workshop, picture) {
       await holdWorkingGroups(workshop, picture, optionsOf(picture), 'closed');
-      return { item: picture.name, view: 'item', option: 'o1-1' };
+      return { item: picture.name, view: 'item', option: '1-1' };
     },
   },
   plan: { views: ['plan'], fixed: NO_VOTE, alone: true, voters: [0, 1, 60], prepare: preparePlan },
+  'plan-page-2': {
+    views: ['plan'],
+    fixed: NO_VOTE,
+    alone: true,
+    counts: [5, 12],
+    voters: [60, 60],
+    prepare: async (workshop, picture) => ({ ...(await preparePlan(workshop, picture)), page: 2 }),
+  },
   questions: {
     views: ['questions'],
     fixed: NO_VOTE,
