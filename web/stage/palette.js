@@ -20,7 +20,7 @@ export const SERIES_COUNT = 6;
 
 /** The first of each is the default accent. All have a contrast of 3:1 on their theme's background, or 7:1 for high contrast. */
 const CANDIDATES = {
-  light: ['#0b6e75', '#cf7a14', '#5a5fd0', '#c23d7a', '#2b3a67', '#3d97cf', '#7a3410', '#4a9a5c', '#9b72cf', '#6b1f5c'],
+  light: ['#0b6e75', '#cf7a14', '#7b5ce0', '#a3195b', '#2b3a67', '#3d97cf', '#7a3410', '#4a9a5c', '#9b72cf', '#6b1f5c'],
   dark: ['#62c6c4', '#f2a93b', '#8c8cf5', '#e8618c', '#f5ecc8', '#3d8fc4', '#d9622b', '#7fd68f', '#d9c2ff', '#a86a9e'],
   contrast: [
     '#ffe600',

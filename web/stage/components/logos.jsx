@@ -17,6 +17,7 @@ function Logo({ logo, size }) {
       height={logo.h}
       alt={i18n.pick(logo.alt).text}
       draggable={false}
+      data-backdrop={logo.backdrop ?? 'opaque'}
       data-missing={is_missing ? '' : undefined}
       onError={() => setMissing(true)}
     />
