@@ -104,7 +104,12 @@ inEachEngine(
       assert.deepEqual(await violations(stage.page), []);
       await phone.votes({ choice: 'design' });
       await clicksTo({ view: 'closed' });
-      assert.equal((await seesImages(stage, '.row-picture'))[0], options[1].image.small, 'the winner comes first');
+      await stage.sees(
+        'the winner has its picture in the chart',
+        (hashes) =>
+          hashes.includes(document.querySelector('[data-option="design"] .row-picture')?.href.baseVal.slice(-64)),
+        [options[1].image.small, options[1].image.full],
+      );
       assert.deepEqual(await outside(stage), []);
       await clicksTo({ view: 'deck', item: 'p13' });
       await stage.sees('page 13 was painted', () => window.shown.at(-1) === 'Image 13');
@@ -163,9 +168,11 @@ inEachEngine(
       await stage.shows({ item: 'one', status: 'open' });
       for (const width of [1366, 1024]) {
         await stage.page.viewport(width, 768);
-        await stage.sees(`the workshop's name is readable at ${width} px`, () => {
-          const name = document.querySelector('.heading .place');
-          return name.offsetWidth >= 10 * parseFloat(getComputedStyle(name).fontSize) - 1;
+        await stage.sees(`the logos are in the status line at ${width} px`, () => {
+          const shown = [...document.querySelectorAll('.status-line .logo')].map((logo) =>
+            logo.getBoundingClientRect(),
+          );
+          return shown.length === 4 && shown.every((box) => box.width > 40 && box.left >= 0 && box.right <= innerWidth);
         });
         assert.deepEqual(await outside(stage), []);
       }

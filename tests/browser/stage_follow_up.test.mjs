@@ -8,6 +8,7 @@ import { agenda } from './room/agenda.mjs';
 import { isShown, seesElement } from './room/audience.mjs';
 import { settle, violationsWherePossible } from './room/axe.mjs';
 import { Stage } from './room/people.mjs';
+import { outside } from './room/pictures.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 /** Two groups that put the first option first and rank the others the other way round. */
@@ -31,12 +32,6 @@ async function opposedGroups(t, place, texts) {
   await desk.act('close', { item: 'one' });
   return { stage, desk };
 }
-
-const fitsItsPlace = (stage, selector) =>
-  stage.page.eval(
-    (where) => document.querySelector(where).offsetHeight <= document.querySelector('.matrix-place').clientHeight + 1,
-    selector,
-  );
 
 inEachEngine('the projector', (place) => {
   test('shows status, overdue and the latest news only once the plan is tracked', async (t) => {
@@ -68,11 +63,10 @@ inEachEngine('the projector', (place) => {
     assert.deepEqual(await violationsWherePossible(stage.page), []);
   });
 
-  test('says under the table what the groups share and what divides them', async (t) => {
+  test('says above the heat map what the groups share and what divides them', async (t) => {
     const { stage } = await opposedGroups(t, place, ['Lab', 'Design', 'Training', 'Export']);
-    assert.match(await seesElement(stage, '.groups-foot [data-part="common"] dd'), /Lab/);
-    assert.match(await seesElement(stage, '.groups-foot [data-part="divides"] dd'), /Design/);
-    assert.ok(await fitsItsPlace(stage, '.matrix'));
+    assert.match(await seesElement(stage, '.common-ground'), /Lab.*Design/);
+    assert.deepEqual(await outside(stage), []);
     assert.deepEqual(await violationsWherePossible(stage.page), []);
   });
 
@@ -80,10 +74,10 @@ inEachEngine('the projector', (place) => {
     const texts = Array.from({ length: 9 }, (_, at) => `A shared programme for the leather sector, number ${at}`);
     const { stage, desk } = await opposedGroups(t, place, texts);
     await desk.act('show', { page: 20 });
-    assert.match(await seesElement(stage, '.common-ground-page [data-part="divides"]'), /number 8/);
-    assert.ok(await fitsItsPlace(stage, '.common-ground-page'));
+    assert.match(await seesElement(stage, '.explained [data-part="divides"]'), /number 8/);
+    assert.deepEqual(await outside(stage), []);
     await desk.act('show', { page: 1 });
-    await seesElement(stage, '.matrix');
-    assert.equal(await isShown(stage, '.common-ground'), false);
+    await seesElement(stage, '.chart [data-option]');
+    assert.equal(await isShown(stage, '.common-ground, .explained'), false);
   });
 });

@@ -1,7 +1,8 @@
 // Fits HTML text to the screen by measuring it, because only the browser knows where a line breaks.
 //
 // The element with the hook's `ref` gets the layout's CSS variables. It is, or contains, boxes of class "fit" whose size does not depend
-// on their content. Each box has one child. The children of a "fit-items" element inside it may be spread over pages.
+// on their content. Each box has one child. The children of a "fit-items" element inside it may be spread over pages. Text of
+// class "fit-exempt" clips itself and is not measured.
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
@@ -14,6 +15,8 @@ import { bestLayout, isLegible, pageStarts, unit } from './fit.js';
 /** The classes of what is on another page. Screen readers still have it. */
 export const OFF_PAGE = 'off-page visually-hidden';
 
+const TEXT_BLOCKS = ':is(li, p, h1, h2, dt, dd, .clamped):not(.fit-exempt)';
+
 /** The classes of a list's item. @param {number[]} starts @param {number} page @param {number} index of the item */
 export const pageClass = (starts, page, index) =>
   index >= starts[page] && index < (starts[page + 1] ?? Infinity) ? '' : OFF_PAGE;
@@ -24,7 +27,7 @@ function paginate(box) {
     excess = content.offsetHeight - box.clientHeight - 1, // a pixel for rounding
     is_wide =
       content.scrollWidth > box.clientWidth + 1 ||
-      [...box.querySelectorAll('.panel, .clamped')].some((node) => node.scrollWidth > node.clientWidth + 1);
+      [...box.querySelectorAll(TEXT_BLOCKS)].some((node) => node.scrollWidth > node.clientWidth + 1);
   const items = /** @type {HTMLElement[]} */ ([...box.querySelectorAll('.fit-items > *')]);
   if (excess <= 0 || items.length === 0) return { starts: [0], is_cut: is_wide || excess > 0 };
   const extents = items.map(({ offsetTop, offsetHeight }) => ({ top: offsetTop, bottom: offsetTop + offsetHeight })),

@@ -28,7 +28,7 @@ function Card({ stack, paging, brief = false }) {
         )}
       </p>
       {!brief && ideas.length > 1 && (
-        <p class="card-rest" dir="auto">
+        <p class="card-rest fit-exempt" dir="auto">
           {othersIn(stack).join(' · ')}
         </p>
       )}

@@ -33,10 +33,10 @@ function Tile({ tile: { id, theme, what, project, answers }, paging, has_begun }
       </p>
       {has_begun && (
         <>
-          <p class="tile-what clamped" dir="auto">
+          <p class="tile-what clamped fit-exempt" dir="auto">
             {what}
           </p>
-          <p class="tile-foot">
+          <p class="tile-foot fit-exempt">
             <span class="tile-dots" role="img" aria-label={i18n.t('answers', { n: answered })}>
               {answers.map(({ name, is }) => (
                 <i key={name} data-is={is ? '' : undefined} />
