@@ -122,7 +122,7 @@ inEachEngine(
         await desk.act('show', { view: 'groups', lang, theme, page: 1 });
         await stage.sees(
           'a cell for everyone and each group',
-          () => document.querySelectorAll('[role="cell"]').length === 12 * 8,
+          () => document.querySelectorAll('[role="cell"][data-group]').length === 12 * 8,
         );
         await stage.seesLanguage(lang);
         await fits(`groups in ${lang}`);

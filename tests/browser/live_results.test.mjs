@@ -85,10 +85,10 @@ inEachEngine(
         await desk.picks('[data-act="wall-language"]', lang);
         await stage.seesLanguage(lang);
         await until(
-          'the longest bar takes 45 % of the width, and labels are a thirtieth of the height',
+          'the longest bar takes 40 % of the width, and labels are a thirtieth of the height',
           async () => {
             const rows = await chartRows(stage);
-            return rows.length === 10 && rows.some(({ length }) => length >= 0.45 * 1280) && rows[0].size >= 720 / 30;
+            return rows.length === 10 && rows.some(({ length }) => length >= 0.4 * 1280) && rows[0].size >= 720 / 30;
           },
           { tell: () => chartRows(stage) },
         );

@@ -172,7 +172,7 @@ inEachEngine(
           (ids) => {
             const rows = [...document.querySelectorAll('[data-chart="heat-map"] [data-option]')];
             const told = rows.map((row) =>
-              [...row.querySelectorAll('[role="cell"]')].map((cell) => [
+              [...row.querySelectorAll('[data-group]')].map((cell) => [
                 cell.dataset.group,
                 cell.querySelector('.cell-share').textContent,
               ]),

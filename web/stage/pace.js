@@ -1,9 +1,9 @@
-// Draws at most ten times a second, the newest state each time: the first change at once, what follows in step. New numbers need a
-// layout, and bars that glide need none: so a weak laptop takes new numbers more seldom, and keeps its time for the gliding.
+// Draws at most twenty times a second, the newest state each time: the first change at once, what follows in step. A slow computer
+// draws less often, so that it stays responsive.
 
-const STEP_MS = 100;
+const STEP_MS = 50;
 const LONGEST_MS = 400; // within `--calm` and `--reveal` of tokens.css, so that no bar comes to rest between two drawings
-const REST = 16; // a step is so many times as long as a drawing took: four frames of sixty go to drawing
+const REST = 3; // a step is so many times as long as a drawing took
 const HURRY_MS = 500; // the tally that belongs to an act comes a moment after it
 
 /** @param {{now: () => number, setTimeout: (run: () => void, ms: number) => unknown, frame: (run: () => void) => unknown}} env */
@@ -32,5 +32,25 @@ export function paced(env) {
     hurry() {
       hurried = env.now();
     },
+  };
+}
+
+const BUSY_VOTES = 5;
+const BUSY_WITHIN_MS = 200;
+
+/**
+ * Whether votes arrive so fast that each drawing is itself a small step. Transitions would then only cost time.
+ * @returns {(votes: number, now: number) => boolean} to be called with each drawing
+ */
+export function createBusyMeter() {
+  /** @type {{votes: number, at: number}[]} */
+  let recent = [];
+  return (votes, now) => {
+    recent = [
+      ...recent.filter(({ at }, index) => now - at <= BUSY_WITHIN_MS || index === recent.length - 1),
+      { votes, at: now },
+    ];
+    const [first] = recent;
+    return (votes - first.votes) / Math.max(BUSY_WITHIN_MS, now - first.at) >= BUSY_VOTES / BUSY_WITHIN_MS;
   };
 }

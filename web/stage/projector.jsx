@@ -52,12 +52,13 @@ function PageNumber() {
  * @param {Omit<ViewProps, 'scene'> & {
  *   projector: import('./context.js').Projector,
  *   scene: Scene | null,
+ *   is_busy: boolean,
  *   link: import('../shared/socket.js').State,
  *   hint: string,
  *   children?: import('preact').ComponentChildren,
  * }} props `scene` is null until the server has answered; `children` lie over the view
  */
-export function Projector({ projector, scene, link, hint, children, ...rest }) {
+export function Projector({ projector, scene, is_busy, link, hint, children, ...rest }) {
   const View = scene && VIEWS[viewOf(scene)];
   return (
     <ProjectorContext.Provider value={projector}>
@@ -72,6 +73,7 @@ export function Projector({ projector, scene, link, hint, children, ...rest }) {
         data-frozen={scene?.frozen ? '' : undefined}
         data-black={scene?.view === 'black' ? '' : undefined}
         data-link={link.phase}
+        data-busy={is_busy ? '' : undefined}
         data-still={projector.still ? '' : undefined}
       >
         <div id="scene" class="scene">

@@ -44,7 +44,7 @@ import { Help, Tools } from './components/controls.jsx';
 import { hasBreakdown, isSorted } from './faces.js';
 import { createLanguageChoice } from './language.js';
 import { hold } from './latch.js';
-import { paced } from './pace.js';
+import { createBusyMeter, paced } from './pace.js';
 import { Pager } from './pager.js';
 import { openPrefs } from './prefs.js';
 import { keepAwake, toggleFull, watchKeys, watchPointer, watchSize } from './presence.js';
@@ -82,6 +82,7 @@ let since = 0,
 
 const pager = new Pager(),
   announcer = new Announcer(),
+  isBusy = createBusyMeter(),
   reduced_motion = matchMedia('(prefers-reduced-motion: reduce)');
 /** @type {import('./latch.js').Held} */
 let held = { held: null, since: 0 };
@@ -122,6 +123,17 @@ const store = createStore(show, pace.soon);
 
 const pagesNow = () => `${pager.page}/${pager.pages}/${pager.story}`;
 
+let context = { ...projector },
+  context_key = '';
+
+/** Another context renders every component again, so it changes only when all of them may look different. */
+function contextNow() {
+  const key = `${i18n.lang}/${i18n.digits}/${projector.still}`;
+  if (key !== context_key || context.measure !== projector.measure) context = { ...projector };
+  context_key = key;
+  return context;
+}
+
 /** @returns {boolean} whether the time has come for another page */
 const followPages = () =>
   pager.follow({ page: store.state.stage.page, since, still: store.state.stage.frozen }, projector.now());
@@ -161,7 +173,16 @@ function show() {
   render(
     h(
       Projector,
-      { projector: { ...projector }, scene, state, since: held.since, plan, link, hint },
+      {
+        projector: contextNow(),
+        is_busy: isBusy(scene?.tally?.ballots ?? 0, performance.now()),
+        scene,
+        state,
+        since: held.since,
+        plan,
+        link,
+        hint,
+      },
       !is_picture && h(Tools, { seen, face: stage.face, act }),
       shows_help && h(Help, { prefs, act, onClose: () => showHelp(false) }),
     ),

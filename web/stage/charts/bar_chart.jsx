@@ -3,6 +3,7 @@
 import { toNumber } from '../../shared/numbers.js';
 import { saidText } from '../../shared/sheet.js';
 import { useProjector } from '../context.js';
+import { memo } from '../memo.js';
 import { percentOf } from '../pictures/told.js';
 import { Chart, Glide, Grow, Invitation, Text } from './chart.jsx';
 import { Legend, layoutLegend } from './legend.jsx';
@@ -20,22 +21,24 @@ export const LABEL_GAP = 18;
 export const THRESHOLD_HEIGHT = 42;
 const STUB = 5; // what is left of a bar of zero
 
-/**
- * The bar is as long as the whole track and slides out from behind the axis, so that growing needs no layout.
- * @param {{length: number, most: number, thickness: number, fill: string, y?: number, class?: string}} props `length` may be negative
- */
-export function Bar({ length, most, thickness, fill, y = 0, class: name = 'fill' }) {
-  const radius = Math.min(9, thickness / 4);
-  return (
-    <g transform={length < 0 ? 'scale(-1 1)' : undefined}>
-      <svg y={y - thickness / 2} width={most + STUB} height={thickness}>
-        <Grow x={Math.max(STUB, Math.abs(length))}>
-          <rect class={name} x={-most - 20} width={most + 20} height={thickness} rx={radius} style={{ fill }} />
-        </Grow>
-      </svg>
-    </g>
-  );
-}
+export const Bar = memo(
+  /**
+   * The bar is as long as the whole track and slides out from behind the axis, so that growing needs no layout.
+   * @param {{length: number, most: number, thickness: number, fill: string, y?: number, class?: string}} props `length` may be negative
+   */
+  function Bar({ length, most, thickness, fill, y = 0, class: name = 'fill' }) {
+    const radius = Math.min(9, thickness / 4);
+    return (
+      <g transform={length < 0 ? 'scale(-1 1)' : undefined}>
+        <svg y={y - thickness / 2} width={most + STUB} height={thickness}>
+          <Grow x={Math.max(STUB, Math.abs(length))}>
+            <rect class={name} x={-most - 20} width={most + 20} height={thickness} rx={radius} style={{ fill }} />
+          </Grow>
+        </svg>
+      </g>
+    );
+  },
+);
 
 /** A line across the rows, such as the required majority. @param {{x: number, track: import('./rows.jsx').Track, name: string}} props */
 export function Threshold({ x, track, name }) {

@@ -108,9 +108,11 @@ export function Glide({ x = 0, y = 0, children }) {
 
 /** A group that also travels there from the origin when the chart appears. @param {{x?: number, y?: number, children: Children}} props */
 export function Grow({ x = 0, y = 0, children }) {
+  // Every descendant inherits this property and would be restyled if it changed.
+  const [from] = useState(`translate(${(-x).toFixed(0)}px, ${(-y).toFixed(0)}px)`);
   // Chromium leaves an element to the main thread if it has both an animation and a transition of one property.
   return (
-    <g class="grow" style={{ '--from': `translate(${(-x).toFixed(0)}px, ${(-y).toFixed(0)}px)` }}>
+    <g class="grow" style={{ '--from': from }}>
       <Glide x={x} y={y}>
         {children}
       </Glide>

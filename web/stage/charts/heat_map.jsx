@@ -57,7 +57,7 @@ export function HeatMap({ item, order, columns, adopted, box, label, appendix })
   return (
     <Chart kind="heat-map" box={box} tableLabel={label}>
       <g role="row">
-        <g role="columnheader" aria-label={i18n.t('option')} />
+        <g role="cell" aria-label={i18n.t('option')} />
         {page.columns.map(({ at, x, width, lines: name }) => (
           <g key={columns[at].id} role="columnheader" data-group={columns[at].id}>
             <Text

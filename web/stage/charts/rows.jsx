@@ -3,6 +3,7 @@
 
 import { imageUrl } from '../../shared/images.js';
 import { usePage, useProjector } from '../context.js';
+import { memo } from '../memo.js';
 import { pagesOf } from '../scale.js';
 import { Glide, Text, useLayout } from './chart.jsx';
 import { outcomeOf, rankOf, revealDelay, valueOf } from './options.js';
@@ -81,29 +82,31 @@ export function useRowFit(rows, box, { reserve = () => 0, is_list = false, full_
   return { ...fit, indent };
 }
 
-/** @param {{row: Row, lines: string[], fit: ReturnType<typeof useRowFit>, height: number}} props */
-function RowLabel({ row: { label, outcome, rank, badge, picture }, lines, fit: { size, indent }, height }) {
-  const { i18n } = useProjector();
-  const side = Math.min(height - 6, (PICTURE_WIDTH - 0.35) * size),
-    weight = outcome === 'adopted' ? WEIGHT.bold : outcome === 'undecided' ? WEIGHT.medium : WEIGHT.regular,
-    mark = { x: size * 0.6, size: Math.max(27, size * 0.72), align: /** @type {const} */ ('middle') };
-  return (
-    <>
-      {badge ? (
-        <g class="badge" style={{ '--colour': badge.colour }}>
-          <circle cx={mark.x} r={badge.text ? Math.max(22, size * 0.6) : size * 0.4} />
-          <Text lines={[badge.text]} weight={WEIGHT.bold} {...mark} />
-        </g>
-      ) : (
-        rank !== undefined && <Text class="rank soft" lines={[i18n.number(rank)]} {...mark} />
-      )}
-      {picture && (
-        <Picture url={picture} x={(indent - PICTURE_WIDTH) * size + side / 2} y={0} width={side} height={side} />
-      )}
-      <Text class="row-label" words={label} lines={lines} x={indent * size} size={size} weight={weight} />
-    </>
-  );
-}
+const RowLabel = memo(
+  /** @param {{row: Row, lines: string[], fit: ReturnType<typeof useRowFit>, height: number}} props */
+  function RowLabel({ row: { label, outcome, rank, badge, picture }, lines, fit: { size, indent }, height }) {
+    const { i18n } = useProjector();
+    const side = Math.min(height - 6, (PICTURE_WIDTH - 0.35) * size),
+      weight = outcome === 'adopted' ? WEIGHT.bold : outcome === 'undecided' ? WEIGHT.medium : WEIGHT.regular,
+      mark = { x: size * 0.6, size: Math.max(27, size * 0.72), align: /** @type {const} */ ('middle') };
+    return (
+      <>
+        {badge ? (
+          <g class="badge" style={{ '--colour': badge.colour }}>
+            <circle cx={mark.x} r={badge.text ? Math.max(22, size * 0.6) : size * 0.4} />
+            <Text lines={[badge.text]} weight={WEIGHT.bold} {...mark} />
+          </g>
+        ) : (
+          rank !== undefined && <Text class="rank soft" lines={[i18n.number(rank)]} {...mark} />
+        )}
+        {picture && (
+          <Picture url={picture} x={(indent - PICTURE_WIDTH) * size + side / 2} y={0} width={side} height={side} />
+        )}
+        <Text class="row-label" words={label} lines={lines} x={indent * size} size={size} weight={weight} />
+      </>
+    );
+  },
+);
 
 /** An option's image around a point. @param {{url: string, x: number, y: number, width: number, height: number}} props */
 export function Picture({ url, x, y, width, height }) {
@@ -172,7 +175,7 @@ export function Rows({ rows, box, final, fit, behind, children }) {
             data-outcome={row.outcome}
             data-lead={row.outcome === 'adopted' ? '' : undefined}
           >
-            <RowLabel row={row} lines={lines[at]} fit={fit} height={places[at].height} />
+            <RowLabel row={{ ...row, count: undefined }} lines={lines[at]} fit={fit} height={places[at].height} />
             <g transform={`translate(${x} 0)`}>{children(track, slots[at])}</g>
           </g>
         </Glide>

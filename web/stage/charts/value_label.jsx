@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { toNumber } from '../../shared/numbers.js';
 import { useProjector } from '../context.js';
+import { memo } from '../memo.js';
 import { percentOf } from '../pictures/told.js';
 import { Text } from './chart.jsx';
 import { outcomeOf, tieOf, valueOf } from './options.js';
@@ -98,24 +99,26 @@ function Tick({ x, size }) {
   );
 }
 
-/** @param {{parts: Part[], size: number, x?: number, y?: number, centred?: boolean, delay_ms?: number}} props */
-export function ValueLabel({ parts, size, x = 0, y = 0, centred = false, delay_ms = 0 }) {
-  const { measure } = useProjector();
-  const { placed, width } = layoutParts(parts, size, measure);
-  return (
-    <g class="value-label" transform={`translate(${(centred ? x - width / 2 : x).toFixed(1)} ${y})`}>
-      {placed.map((part) => {
-        const { kind, text, size: own, weight } = part;
-        if (kind === 'figure') return <Figure key={kind} part={part} delay_ms={delay_ms} />;
-        if (kind === 'tick') return <Tick key={kind} x={part.x} size={part.width} />;
-        if (kind !== 'tag') return <Text key={kind} class={`${kind} soft`} lines={[text]} x={part.x} size={own} />;
-        return (
-          <g key={kind} class="tie-tag">
-            <rect x={part.x} y={-own * 0.72} width={part.width} height={own * 1.44} rx={own * 0.72} />
-            <Text lines={[text]} x={part.x + own / 2} size={own} weight={weight} />
-          </g>
-        );
-      })}
-    </g>
-  );
-}
+export const ValueLabel = memo(
+  /** @param {{parts: Part[], size: number, x?: number, y?: number, centred?: boolean, delay_ms?: number}} props */
+  function ValueLabel({ parts, size, x = 0, y = 0, centred = false, delay_ms = 0 }) {
+    const { measure } = useProjector();
+    const { placed, width } = layoutParts(parts, size, measure);
+    return (
+      <g class="value-label" transform={`translate(${(centred ? x - width / 2 : x).toFixed(1)} ${y})`}>
+        {placed.map((part) => {
+          const { kind, text, size: own, weight } = part;
+          if (kind === 'figure') return <Figure key={kind} part={part} delay_ms={delay_ms} />;
+          if (kind === 'tick') return <Tick key={kind} x={part.x} size={part.width} />;
+          if (kind !== 'tag') return <Text key={kind} class={`${kind} soft`} lines={[text]} x={part.x} size={own} />;
+          return (
+            <g key={kind} class="tie-tag">
+              <rect x={part.x} y={-own * 0.72} width={part.width} height={own * 1.44} rx={own * 0.72} />
+              <Text lines={[text]} x={part.x + own / 2} size={own} weight={weight} />
+            </g>
+          );
+        })}
+      </g>
+    );
+  },
+);

@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { stacksIn } from '../../shared/stacks.js';
 import { useProjector } from '../context.js';
+import { memo } from '../memo.js';
 import { SERIES_COUNT } from '../palette.js';
 import { Chart, Glide, Invitation, Text } from './chart.jsx';
 import { CloudPlacer, sizeWords, wordsOf } from './cloud_layout.js';
@@ -34,7 +35,7 @@ function usePlaces(words, box) {
   useEffect(() => {
     function start() {
       const taken = job.words,
-        key = JSON.stringify([taken, job.box]);
+        key = JSON.stringify([taken.map(({ term, size, width }) => [term, size, width]).sort(), job.box]);
       if (job.timer !== 0 || key === job.done) return;
       const steps = (job.placer ??= new CloudPlacer()).place(taken, job.box);
       const work = () => {
@@ -53,6 +54,29 @@ function usePlaces(words, box) {
   useEffect(() => () => clearTimeout(job.timer), [job]);
   return shown;
 }
+
+const Word = memo(
+  /** @param {{term: string, text: string, count?: number, x: number, y: number, size: number}} props */
+  ({ term, text, count, x, y, size }) => (
+    <Glide x={x} y={y}>
+      <g
+        class="cloud-word appear"
+        style={{ fill: `var(--series-${seriesOf(term)})` }}
+        data-option={term}
+        data-count={count}
+      >
+        <Text
+          words={{ text, lang: '', dir: 'auto' }}
+          lines={[text]}
+          y={-0.06 * size}
+          size={size}
+          weight={WEIGHT.bold}
+          align="middle"
+        />
+      </g>
+    </Glide>
+  ),
+);
 
 /** @param {import('./chart.jsx').ChartProps} props */
 export function WordCloud({ told, box }) {
@@ -77,27 +101,7 @@ export function WordCloud({ told, box }) {
           .sort((a, b) => (a.term < b.term ? -1 : 1))
           .map(({ term, text }) => {
             const place = places.get(term);
-            return (
-              place && (
-                <Glide key={term} x={place.x} y={place.y}>
-                  <g
-                    class="cloud-word appear"
-                    style={{ fill: `var(--series-${seriesOf(term)})` }}
-                    data-option={term}
-                    data-count={current.get(term)}
-                  >
-                    <Text
-                      words={{ text, lang: '', dir: 'auto' }}
-                      lines={[text]}
-                      y={-0.06 * place.size}
-                      size={place.size}
-                      weight={WEIGHT.bold}
-                      align="middle"
-                    />
-                  </g>
-                </Glide>
-              )
-            );
+            return place && <Word key={term} term={term} text={text} count={current.get(term)} {...place} />;
           })}
       </g>
       {missing > 0 && (

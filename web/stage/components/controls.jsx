@@ -3,6 +3,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
 import { useProjector } from '../context.js';
+import { memo } from '../memo.js';
 
 /** @typedef {import('../keys.js').Action} Action */
 
@@ -22,36 +23,38 @@ const SHORTCUTS = [
   ['Esc', 'close', 'key_close'],
 ];
 
-/**
- * Shown while the pointer moves, and always reachable with Tab.
- * @param {{seen: import('../../shared/seen.js').Seen, face?: string, act: (action: Action) => void}} props
- */
-export function Tools({ seen: { results, pages, story, cards, working, explained }, face, act }) {
-  const { i18n } = useProjector();
-  /** @param {Action} action @param {string} key @param {string} label @param {string} [own_face] */
-  const tool = (action, key, label, own_face) => (
-    <button
-      type="button"
-      class="tool button"
-      data-action={action}
-      aria-pressed={own_face ? face === own_face : undefined}
-      onClick={() => act(action)}
-    >
-      <kbd aria-hidden="true">{key}</kbd>
-      {i18n.t(label)}
-    </button>
-  );
-  return (
-    <div class="tools" role="group" aria-label={i18n.t('tools')}>
-      {results && pages > 1 && tool('back', '↑', story ? 'tool_back' : 'tool_page_back')}
-      {results && pages > 1 && tool('next', '↓', story ? 'tool_next' : 'tool_page_next')}
-      {results && !cards && tool('table', 'D', 'tool_table', 'table')}
-      {results && working && tool('working', 'W', 'tool_working', 'working')}
-      {results && explained && !cards && tool('explain', 'E', 'why_how', 'explained')}
-      {tool('keys', '?', 'keys_title')}
-    </div>
-  );
-}
+export const Tools = memo(
+  /**
+   * Shown while the pointer moves, and always reachable with Tab.
+   * @param {{seen: import('../../shared/seen.js').Seen, face?: string, act: (action: Action) => void}} props
+   */
+  function Tools({ seen: { results, pages, story, cards, working, explained }, face, act }) {
+    const { i18n } = useProjector();
+    /** @param {Action} action @param {string} key @param {string} label @param {string} [own_face] */
+    const tool = (action, key, label, own_face) => (
+      <button
+        type="button"
+        class="tool button"
+        data-action={action}
+        aria-pressed={own_face ? face === own_face : undefined}
+        onClick={() => act(action)}
+      >
+        <kbd aria-hidden="true">{key}</kbd>
+        {i18n.t(label)}
+      </button>
+    );
+    return (
+      <div class="tools" role="group" aria-label={i18n.t('tools')}>
+        {results && pages > 1 && tool('back', '↑', story ? 'tool_back' : 'tool_page_back')}
+        {results && pages > 1 && tool('next', '↓', story ? 'tool_next' : 'tool_page_next')}
+        {results && !cards && tool('table', 'D', 'tool_table', 'table')}
+        {results && working && tool('working', 'W', 'tool_working', 'working')}
+        {results && explained && !cards && tool('explain', 'E', 'why_how', 'explained')}
+        {tool('keys', '?', 'keys_title')}
+      </div>
+    );
+  },
+);
 
 /**
  * Letter keys can be switched off, because a word spoken to a dictation program would press them all.

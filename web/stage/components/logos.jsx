@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 
 import { imageUrl } from '../../shared/images.js';
 import { useProjector } from '../context.js';
+import { memo } from '../memo.js';
 
 /** @typedef {'full' | 'small'} Size */
 
@@ -24,14 +25,16 @@ function Logo({ logo, size }) {
   );
 }
 
-/** The logos of the hosts and funders. @param {{branding?: import('../../shared/wire.js').Branding, size: Size}} props */
-export function Logos({ branding, size }) {
-  if (!branding?.logos?.length) return null;
-  return (
-    <span class="logos">
-      {branding.logos.map((logo, at) => (
-        <Logo key={`${at}/${logo.full}`} logo={logo} size={size} />
-      ))}
-    </span>
-  );
-}
+export const Logos = memo(
+  /** The logos of the hosts and funders. @param {{branding?: import('../../shared/wire.js').Branding, size: Size}} props */
+  function Logos({ branding, size }) {
+    if (!branding?.logos?.length) return null;
+    return (
+      <span class="logos">
+        {branding.logos.map((logo, at) => (
+          <Logo key={`${at}/${logo.full}`} logo={logo} size={size} />
+        ))}
+      </span>
+    );
+  },
+);

@@ -14,6 +14,7 @@ import { columnGroups } from './table_columns.js';
 /** @typedef {{item: import('../../shared/wire.js').Item, tally: import('../../shared/wire.js').Tally, is_final: boolean}} Props */
 
 const UNSEEN_MS = 2000; // about as long as one row takes to be read out
+const LIVE_ROWS_MAX = 40; // until the close; the visible table has all
 const LAYOUTS = sizesFrom(4.5);
 const ROWS_SEEN_WHOLE = 12;
 const WRAPS_FROM = 24; // characters; shorter cells are numbers or ranges
@@ -79,7 +80,11 @@ function Table({ i18n, table: { name, caption, head, lines, remarks }, columns, 
 const AllTables = ({ i18n, ...props }) => (
   <div class="twin visually-hidden">
     {tablesFor(i18n, props).map((table, at) => (
-      <Table key={at} i18n={i18n} table={table} />
+      <Table
+        key={at}
+        i18n={i18n}
+        table={props.is_final ? table : { ...table, lines: table.lines.slice(0, LIVE_ROWS_MAX) }}
+      />
     ))}
   </div>
 );

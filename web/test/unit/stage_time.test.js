@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { clockOf, nearEnd } from '../../stage/clock.js';
 import { Announcer } from '../../stage/announcer.js';
 import { Pager } from '../../stage/pager.js';
-import { paced } from '../../stage/pace.js';
+import { createBusyMeter, paced } from '../../stage/pace.js';
 
 test('the countdown says zero only when the time is over', () => {
   assert.deepEqual(clockOf(61_000, 0, 120), { left: 61, parts: [1, 1], phase: 'calm' });
@@ -84,14 +84,30 @@ function drawings(cost_ms, act_ms) {
   return drawn;
 }
 
-test('the wall is drawn at most ten times a second, the first change at once', () => {
-  assert.deepEqual(drawings(2), [0, 100, 200, 300]);
+test('the wall is drawn at most twenty times a second, the first change at once', () => {
+  assert.deepEqual(drawings(2), [0, 50, 100, 150]);
 });
 
 test('a weak laptop takes new numbers more seldom, but an act as soon as any other', () => {
-  assert.deepEqual(drawings(15), [0, 240, 480, 720]);
-  assert.deepEqual(drawings(80), [0, 400, 800, 1200]);
-  assert.deepEqual(drawings(80, 150), [0, 200, 300, 400]);
+  assert.deepEqual(drawings(30), [0, 90, 180, 270]);
+  assert.deepEqual(drawings(150), [0, 150, 550, 950]);
+  assert.deepEqual(drawings(40, 60), [0, 90, 140, 190]);
+});
+
+test('bars stop gliding only while 25 or more votes arrive in a second', () => {
+  const isBusy = createBusyMeter(),
+    steps = [
+      [40, 0],
+      [42, 100],
+      [46, 150],
+      [60, 500],
+      [61, 1500],
+      [0, 1550],
+    ];
+  assert.deepEqual(
+    steps.map(([votes, now]) => isBusy(votes, now)),
+    [false, false, true, true, false, false],
+  );
 });
 
 test('a story is told once and stays at its end; keys do not go round it', () => {
