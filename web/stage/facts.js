@@ -17,17 +17,19 @@ export function quorumOf(item, { turnout, decision }) {
 }
 
 /**
- * The facts of a final result that are worth a mention.
- * @param {import('../shared/i18n.js').I18n} i18n @param {Scene} scene @returns {{key: string, text: string, alarm?: boolean}[]}
+ * The facts of a final result. Those not worth a mention are `hidden`.
+ * @param {import('../shared/i18n.js').I18n} i18n @param {Scene} scene @returns {{key: string, text: string, alarm?: boolean, hidden?: boolean}[]}
  */
 export function factsOf(i18n, { view, item, tally }) {
   if (view !== 'closed' || !tally?.result) return [];
-  const { empty, invalid } = tally.result.turnout,
+  const { turnout, decision } = tally.result,
+    { empty, invalid } = turnout,
     quorum = quorumOf(item, tally.result),
     facts = [];
   if (quorum !== undefined)
     facts.push({ key: 'quorum', text: i18n.t(quorum ? 'quorum_met' : 'quorum_missed'), alarm: !quorum });
-  if (empty > 0 && !isCards(item)) facts.push({ key: 'abstained', text: i18n.t('abstained', { n: empty }) });
+  if (decision?.is !== 'withheld')
+    facts.push({ key: 'abstained', text: i18n.t('abstained', { n: empty }), hidden: empty === 0 || isCards(item) });
   if (invalid > 0) facts.push({ key: 'invalid', text: i18n.t('invalid', { n: invalid }) });
   return facts;
 }

@@ -7,6 +7,7 @@
 //   #wall[data-status]      waiting | open | closed, of the round on the wall; [data-round], [data-item], [data-frozen]
 //   [data-option="ID"]      a row: on hidden the option as on the paper, on results and closed with data-count (as on the wire) and
 //                           data-lead; on groups a table row whose cells have data-group and data-count
+//   .chart[data-chart]      the kind of chart. Its rows stay in one order in the document; data-position is their place on screen
 //   .envelope, .card[data-pile]   ideas: one for each ballot until they are opened, then one for each stack; a pile has several texts
 //   [data-category="ID"]    the cards of one category; [data-question="ID"] an audience question; img.deck-page a page of a deck
 //   .tile[data-table][data-answers]   a table that writes; [data-answer] a question on its poster; .objective[data-option] on the plan,

@@ -5,7 +5,7 @@ import { percentOf } from '../pictures/told.js';
 import { Chart, Glide, Text } from './chart.jsx';
 import { lengthOf, ownColour } from './options.js';
 import { PagedRows, rowsOf } from './rows.jsx';
-import { WEIGHT } from './text_layout.js';
+import { WEIGHT, wrap } from './text_layout.js';
 import { ValueLabel, layoutParts, outcomeParts, scoreParts } from './value_label.jsx';
 
 const GAP = 80;
@@ -27,6 +27,9 @@ export function DonutChart({ told, box }) {
     end += share;
     return { id, share, start: end - share, angle: 2 * Math.PI * (end - share / 2) };
   });
+  const centre_size = outer * 0.13,
+    says = told.counted === 0 && !told.final ? i18n.t('join_title') : i18n.t('ballots', { n: told.counted }),
+    centre = wrap(says, 1.6 * (outer - thickness), (text) => measure(text, centre_size, WEIGHT.medium));
   const partsOf = (/** @type {string} */ id) => [...scoreParts(told, id), ...outcomeParts(told, id)];
   const rows = rowsOf(told, false, code).map((row) => ({
     ...row,
@@ -63,13 +66,7 @@ export function DonutChart({ told, box }) {
               />
             </Glide>
           ))}
-        <Text
-          class="soft"
-          lines={[i18n.t('ballots', { n: told.counted })]}
-          size={outer * 0.13}
-          weight={WEIGHT.medium}
-          align="middle"
-        />
+        <Text class="soft" lines={centre} size={centre_size} weight={WEIGHT.medium} align="middle" />
       </g>
       <g transform={`translate(${2 * outer + GAP} 0)`}>
         <PagedRows

@@ -5,7 +5,7 @@ import { secondOf } from '../texts.js';
 import { UserText } from './user_text.jsx';
 
 /** A title of more characters than these is set one step smaller. */
-const LENGTHS = [40, 70, 150];
+const LENGTHS = [40, 64, 150];
 
 /**
  * The item's title. Under it is the verdict, or else the title in a second language.

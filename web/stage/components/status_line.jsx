@@ -28,8 +28,8 @@ function VoteStatus({ scene, state, since }) {
       {status !== 'waiting' && ['results', 'closed', 'groups'].includes(view) && (
         <Turnout scene={scene} state={state} since={since} size="line" />
       )}
-      {factsOf(i18n, scene).map(({ key, text: fact, alarm }) => (
-        <p key={key} data-fact={key} data-alarm={alarm ? '' : undefined}>
+      {factsOf(i18n, scene).map(({ key, text: fact, alarm, hidden }) => (
+        <p key={key} hidden={hidden} data-fact={key} data-alarm={alarm ? '' : undefined}>
           {fact}
         </p>
       ))}

@@ -252,7 +252,7 @@ test('the status line mentions a quorum, abstentions and invalid votes only wher
     factsOf(
       i18n,
       scene({ item: item({ params }), tally: tally({}, { turnout: { quorum_met: true, ...turnout } }) }),
-    ).map(({ key }) => key);
+    ).flatMap(({ key, hidden }) => (hidden ? [] : key));
   assert.deepEqual(keys({}, { empty: 0, invalid: 0 }), []);
   assert.deepEqual(keys({ quorum: '1/2' }, { empty: 2, invalid: 1 }), ['quorum', 'abstained', 'invalid']);
 });
