@@ -18,7 +18,7 @@ import { whenDrawn } from './whole_workshop/page_probes.mjs';
 const FILE = 'docs/images/vote.webp';
 const BYTES_MAX = 1_500_000;
 /** The best that fits is used. */
-const QUALITIES = [90, 80, 70, 55];
+const QUALITIES = [90, 80, 65, 50, 35];
 const FRAME_MS = 40;
 const PARTICIPANTS = 42;
 /** They have voted when the animation starts, so that its first frame shows a chart. */
@@ -91,6 +91,7 @@ async function recordVote(browser, server, voters, folder) {
     await camera.record(FRAMES_PER_BALLOT);
   }
   await camera.record(25);
+  witness.line.heard.length = 0;
   await desk.act('close', { item: id });
   const { result } = await whenSent((tally) => tally.result?.decision);
   if (result.decision.is !== 'adopted') throw new Error(`the sample vote ended as "${result.decision.is}"`);
@@ -110,7 +111,7 @@ function encode(frames) {
   throw new Error(`${FILE} is larger than ${BYTES_MAX} bytes at every quality`);
 }
 
-execFileSync('img2webp', ['-version']); // fails before the recording if it is not installed
+execFileSync('img2webp', ['-version'], { stdio: 'ignore' }); // fails before the recording if it is not installed
 const folder = mkdtempSync(join(tmpdir(), 'sawt-animation-'));
 const agenda = { sawt: 1, sample: true, title: sample.title, languages: ['en', 'ar'], items: [item] };
 // A fixed public URL keeps this machine's address and port out of the frames.

@@ -157,6 +157,38 @@ inEachEngine(
       assert.equal(saved.branding.logos[2].backdrop, 'dark');
     });
 
+    test('sets the chart in the form, and changes it and the theme during the vote', async (t) => {
+      const options = ['a', 'b'].map((id) => ({ id, text: id }));
+      const poll = {
+        id: 'poll',
+        kind: 'vote',
+        title: 'Which?',
+        method: 'plurality',
+        results: 'live',
+        batch: 1,
+        options,
+      };
+      const { running, desk } = await openConsole(t, place, emptyAgenda([poll]));
+      const chart = async () => (await savedAgenda(running)).items[0].chart;
+      await desk.selects('poll');
+      await desk.presses('edit');
+      await desk.page.eval(() => {
+        const select = document.querySelector('[data-field="chart"]');
+        select.value = 'donut';
+        select.dispatchEvent(new Event('change', { bubbles: true }));
+      });
+      await savesDialog(desk);
+      assert.equal(await chart(), 'donut');
+
+      const colleague = await facilitator(t, running);
+      await colleague.act('open', { item: 'poll' });
+      await desk.sees('the chart can be changed', () => !!document.querySelector('[data-act="wall-chart"]'));
+      await desk.presses('wall-chart');
+      await until('the chart is automatic', async () => (await chart()) === undefined);
+      await desk.presses('wall-contrast');
+      await colleague.line.hear('the theme has changed', ({ stage }) => stage?.theme === 'contrast');
+    });
+
     test('moderates questions while another item runs, and rows stay in place under the pointer', async (t) => {
       const { running, desk } = await openConsole(
         t,
