@@ -2,6 +2,7 @@
 
 #include "server/log/advice.hpp"
 #include "server/platform/file.hpp"
+#include "server/platform/rename.hpp"
 
 #include <cerrno>
 #include <fstream>
@@ -53,10 +54,7 @@ std::optional<std::string> write_for_owner(const fs::path& file, const std::func
     const bool written = to && write(to);
     to.close();
     int error = written && to ? made->sync().value() : errno != 0 ? errno : EIO;
-    if (error == 0) {
-        fs::rename(fresh, real, failed);
-        error = failed.value();
-    }
+    if (error == 0) error = platform::rename(fresh, real).value();
     if (error == 0) return std::nullopt;
     fs::remove(fresh, failed);
     return not_written(file, error);

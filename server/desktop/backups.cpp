@@ -4,6 +4,7 @@
 #include "server/downloads/zip_reader.hpp"
 #include "server/log/advice.hpp"
 #include "server/log/data_folder.hpp"
+#include "server/platform/rename.hpp"
 
 #include <algorithm>
 #include <fstream>
@@ -33,9 +34,8 @@ void discard(const fs::path& work) {
 }
 
 std::optional<problem> move_folder(const fs::path& from, const fs::path& to) {
-    std::error_code failed;
-    fs::rename(from, to, failed);
-    if (failed) return problem{"cannot move " + from.string() + " to " + to.string() + ": " + failed.message()};
+    if (const auto failed = platform::rename(from, to))
+        return problem{"cannot move " + from.string() + " to " + to.string() + ": " + failed.message()};
     return log::sync_names(to.parent_path());
 }
 

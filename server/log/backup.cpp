@@ -7,6 +7,7 @@
 #include "server/platform/process.hpp"
 #ifdef SAWT_POSTGRES
 #include "server/log/postgres_tables.hpp"
+#include "server/platform/rename.hpp"
 #endif
 
 #include <algorithm>
@@ -198,8 +199,8 @@ std::variant<backup_content, open_problem> make_backup(const fs::path& folder, c
     fs::remove_all(unfinished, failed);  // of one that was killed, whose number this process has now
     auto made = fill_backup(folder, unfinished, copy);
     if (std::holds_alternative<backup_content>(made)) {
-        fs::rename(unfinished, name, failed);
-        if (failed) made = cannot("cannot rename the backup to " + name.string(), failed.value());
+        if (const auto refused = platform::rename(unfinished, name))
+            made = cannot("cannot rename the backup to " + name.string(), refused.value());
     }
     if (std::holds_alternative<open_problem>(made)) {
         fs::remove_all(unfinished, failed);

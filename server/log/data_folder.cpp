@@ -2,6 +2,7 @@
 
 #include "server/log/advice.hpp"
 #include "server/platform/process.hpp"
+#include "server/platform/rename.hpp"
 
 #include <array>
 #include <string>
@@ -91,9 +92,7 @@ std::optional<open_problem> write_private_file(const fs::path& file, std::string
     } else {
         return problem(what, made.error());
     }
-    std::error_code failed;
-    fs::rename(fresh, file, failed);
-    if (failed) return problem(what, as_boost(failed));
+    if (const auto failed = platform::rename(fresh, file)) return problem(what, failed);
     return sync_names(file.parent_path());
 }
 

@@ -25,15 +25,28 @@ listener::listener(std::shared_ptr<core> home)
 error_code listener::listen(const tcp::endpoint& at, bool shared_port) {
     error_code ec;
     const auto ok = [&] { return !ec; };
-    acceptor_.open(at.protocol(), ec);
-    if (ok()) allow_rebinding(static_cast<int>(acceptor_.native_handle()));
-    if (ok() && at.address().is_v6()) acceptor_.set_option(asio::ip::v6_only(false), ec);
-    if (ok() && shared_port) share_port(static_cast<int>(acceptor_.native_handle()));
+    bool is_exclusive = false;
+    const auto bind = [&](bool exclusively) {
+        acceptor_.open(at.protocol(), ec);
+        const auto descriptor = static_cast<int>(acceptor_.native_handle());
+        if (ok()) allow_rebinding(descriptor);
+        if (ok() && exclusively) is_exclusive = claim_port_exclusively(descriptor);
+        if (ok() && at.address().is_v6()) acceptor_.set_option(asio::ip::v6_only(false), ec);
+        if (ok() && shared_port) share_port(descriptor);
+        if (ok()) acceptor_.bind(at, ec);
+    };
+    bind(true);
+    // Windows refuses an exclusive bind while connections of the previous run linger, and a restart must not wait for
+    // phones that have gone. A port on which another server listens fails this second bind too.
+    if (!ok() && is_exclusive) {
+        acceptor_.close(ec);
+        bind(false);
+        if (ec == asio::error::access_denied) ec = asio::error::address_in_use;
+    }
     if (ok()) acceptor_.non_blocking(true, ec);
     // Else Asio passes over a connection that was given up, and blocks until the next one comes.
     if (ok()) acceptor_.set_option(asio::socket_base::enable_connection_aborted(true), ec);
     if (ok()) acceptor_.set_option(tcp::no_delay(true), ec);  // which its connections inherit
-    if (ok()) acceptor_.bind(at, ec);
     if (ok()) acceptor_.listen(backlog, ec);
     if (!ok()) {
         error_code ignored;

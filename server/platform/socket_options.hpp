@@ -11,6 +11,10 @@ namespace sawt::net {
 // Lets a server that restarts bind its port while the old connections wind down. Call it before binding.
 void allow_rebinding(int descriptor);
 
+// Keeps other programs from binding a more specific address on the same port, which would take those connections. Call
+// it before binding. Returns false where the system needs no option for that, as only Windows does.
+bool claim_port_exclusively(int descriptor);
+
 // Whether several sockets can listen on one port, and the kernel spreads the connections over them.
 bool can_share_ports();
 

@@ -7,9 +7,10 @@ file(CREATE_LINK ${CATCH2_FOLDER}/catch2 ${CMAKE_CURRENT_BINARY_DIR}/catch2 SYMB
 set(net ${PROJECT_SOURCE_DIR}/tests/net)
 file(GLOB net_cases CONFIGURE_DEPENDS ${net}/*_test.cpp)
 list(REMOVE_ITEM net_cases ${net}/conformance_test.cpp)  # runs on Linux, against sawt-echo.exe
-add_executable(windows_tests ../catch_main.cpp platform_test.cpp
+set(platform_cases platform_test.cpp exclusive_use_test.cpp sleep_inhibitor_test.cpp)
+add_executable(windows_tests ../catch_main.cpp ${platform_cases}
   ${net_cases} ${net}/fake_pages.cpp ${net}/raw_client.cpp ${net}/running_server.cpp ${net}/tls_client.cpp)
-set_source_files_properties(../catch_main.cpp platform_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(../catch_main.cpp ${platform_cases} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_include_directories(windows_tests SYSTEM PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
 target_link_libraries(windows_tests PRIVATE sawt_net)
 

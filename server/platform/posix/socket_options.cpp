@@ -32,4 +32,6 @@ std::ptrdiff_t send_now(int descriptor, std::string_view bytes) {
     return errno == EAGAIN || errno == EINTR ? 0 : -1;
 }
 
+bool claim_port_exclusively(int /*descriptor*/) { return false; }
+
 }  // namespace sawt::net

@@ -1,6 +1,7 @@
 // Files are opened with CreateFileW, for its access control, and are held as C descriptors, as on POSIX.
 #include "server/platform/file.hpp"
 
+#include "server/platform/rename.hpp"
 #include "server/platform/windows/security.hpp"
 
 #include <bcrypt.h>
@@ -83,7 +84,7 @@ boost::system::result<file> file::scratch() {
 // An open file keeps a name, so it is moved out of its folder, which can then be removed.
 boost::system::result<file> file::adopt(const std::string& path) {
     const fs::path moved = scratch_name();
-    if (!::MoveFileExW(to_wide(path).c_str(), moved.c_str(), MOVEFILE_COPY_ALLOWED)) return last_error();
+    if (const auto failed = platform::rename(to_wide(path), moved)) return failed;
     const auto descriptor = open_descriptor(moved, OPEN_EXISTING, temporary);
     if (!descriptor) {
         ::DeleteFileW(moved.c_str());

@@ -8,9 +8,14 @@
 
 namespace sawt::net {
 
-// Windows allows it by default. SO_REUSEADDR would let a second server take the port, and SO_EXCLUSIVEADDRUSE would
-// make a restart wait for the old connections.
+// Windows allows it by default. SO_REUSEADDR would let a second server take the port.
 void allow_rebinding(int /*descriptor*/) {}
+
+bool claim_port_exclusively(int descriptor) {
+    const BOOL on = TRUE;
+    return ::setsockopt(descriptor, SOL_SOCKET, SO_EXCLUSIVEADDRUSE, reinterpret_cast<const char*>(&on), sizeof on) ==
+        0;
+}
 
 bool can_share_ports() { return false; }
 
