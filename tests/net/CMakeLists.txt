@@ -5,6 +5,7 @@ add_executable(net_tests
   fan_out_test.cpp
   head_test.cpp
   http_test.cpp
+  inline_executor_test.cpp
   limits_test.cpp
   network_test.cpp
   own_host_test.cpp
