@@ -29,7 +29,7 @@ const { gzipAsync } = createRequire(import.meta.url)('@gfx/zopfli');
 
 const web = dirname(fileURLToPath(import.meta.url));
 const pageNames = ['phone', 'stage', 'desk', 'records', 'check'];
-const lentCode = ['@noble/hashes', '@noble/curves']; // packages with a part in what a browser gets
+const lentCode = ['@noble/hashes', '@noble/curves', '@noble/ciphers']; // packages with a part in what a browser gets
 const markLength = 10; // of a hash in a name: enough to tell versions apart
 
 /** @param {string} name @param {Buffer} plain @returns {Promise<Buffer>} */

@@ -284,6 +284,12 @@ void api::checkpoint(const net::request&, room_host* host, const answer& done) {
 
 void api::prove(const net::request& asked, room_host* host, const answer& done) {
     host->query([asked, done](room_queries& room) {
+        if (const auto box = net::query_value(asked.query, "encrypted")) {
+            auto proof = room.prove_opened_privately(round_in(asked.query), *box);
+            if (const auto* why = std::get_if<refusal>(&proof))
+                return done(error(400, "bad-message", asked, why->problem));
+            return done(if_found(std::get<0>(std::move(proof)), asked));
+        }
         if (const auto code = net::query_value(asked.query, "code"))
             return done(if_found(room.prove_opened(round_in(asked.query), *code), asked));
         done(if_found(room.prove(number_in(asked.query, "entry").value_or(0)), asked));

@@ -135,9 +135,8 @@ std::string you_view(const visible_voter& of, const guest& who) {
 
 }  // namespace
 
-std::string newest_ballot(
-    const visible_voter& of, const std::string& item, const std::string& voter, const ballot_cast* sealed) {
-    const auto own = of.ballot(item, voter, sealed);
+std::string newest_ballot(const visible_voter& of, const std::string& item, const std::string& voter) {
+    const auto own = of.ballot(item, voter);
     if (!own) return {};
     std::string one = "{";
     add_number(one, "round", std::uint64_t{own->round});
@@ -194,6 +193,7 @@ std::string welcome_frame(
         add_json(text, "mine", mine_view(own, who));
         if (!who.also.empty()) add_json(text, "also", "[" + who.also + "]");
         if (!who.tag.empty()) add_id(text, "tag", who.tag);
+        if (!who.ballot_keys.empty()) add_json(text, "ballot_keys", who.ballot_keys);
     }
     if (!who.questions.empty()) text.append(1, ',').append(who.questions);
     add_json(text, "room", room_frame(of, here));
@@ -202,8 +202,8 @@ std::string welcome_frame(
     return text.append(1, ',').append(common.substr(1));  // its members and the end
 }
 
-std::string change_frame(
-    const visible_workshop& of, const applied& did, std::int64_t now_ms, std::int64_t shown_ms, bool is_compact) {
+std::string change_frame(const visible_workshop& of, const applied& did, std::int64_t now_ms, std::int64_t shown_ms,
+    bool is_compact, std::string_view ballot_keys) {
     json items = json::array();
     for (const std::string& id : did.items)
         if (const auto it = of.find(id)) items.push_back(item_view(*it));
@@ -217,7 +217,7 @@ std::string change_frame(
     if (of.reader() == disclosure::audience::projector) change["shown"] = shown_ms;
     const bool is_archiving = did.done == deed::archive || did.done == deed::unarchive;
     if (did.done == deed::agenda || is_archiving) change["workshop"] = head_view(of);
-    return change.dump();
+    return with_members(change, {{"ballot_keys", ballot_keys}});
 }
 
 std::string plan_frame(const visible_workshop& of) {

@@ -34,12 +34,12 @@ struct guest {
     std::string_view pages;
     std::optional<reason> card_problem{};  // why the card in the hello was not accepted
     std::string questions{};               // the members for audience questions, as JSON text without braces; or ""
+    std::string ballot_keys{};             // of the open secret rounds, as JSON text; or ""
 };
 
 // The ballot of a voter in the current round of an item, as a welcome tells it; "" where there is none. What a sealed
-// one says only its phone knows, and whoever has it at hand.
-std::string newest_ballot(
-    const visible_voter& of, const std::string& item, const std::string& voter, const ballot_cast* sealed = nullptr);
+// one says only its phone knows.
+std::string newest_ballot(const visible_voter& of, const std::string& item, const std::string& voter);
 
 enum class welcome_scope : std::uint8_t {
     current,          // voters get the items that are open or on the projector; other roles get all that they may see
@@ -54,7 +54,7 @@ std::string common_welcome(const visible_workshop& of, const result_finder& resu
 std::string welcome_frame(
     const visible_workshop& of, const guest& who, const presence& here, std::int64_t now_ms, std::string_view common);
 std::string change_frame(const visible_workshop& of, const applied& did, std::int64_t now_ms, std::int64_t shown_ms = 0,
-    bool is_compact = true);
+    bool is_compact = true, std::string_view ballot_keys = {});
 std::string plan_frame(const visible_workshop& of);
 std::string room_frame(const visible_workshop& of, const presence& here);
 

@@ -143,7 +143,11 @@ cast read_cast(const json& from) {
     c.id = request_id_of(from);
     c.item = id_of(from, "item");
     c.round = whole_of(from, "round");
-    c.ballot = canonical_of(from, "ballot");
+    // Beside a ballot the member is ignored, as any unknown one was in earlier versions.
+    if (!from.contains("ballot")) c.encrypted = maybe_text(from, "encrypted");
+    if (c.encrypted && c.encrypted->size() > encrypted_ballot_bytes_max)
+        throw wrong{"encrypted must have at most " + std::to_string(encrypted_ballot_bytes_max) + " bytes"};
+    c.ballot = c.encrypted ? "{}" : canonical_of(from, "ballot");
     return c;
 }
 

@@ -56,7 +56,8 @@ struct cast {
     std::string id;
     std::string item;
     round_number round = 1;
-    std::string ballot;  // canonical JSON
+    std::string ballot;                      // canonical JSON; "{}" until an encrypted one has been decrypted
+    std::optional<std::string> encrypted{};  // a sealed box in base64; "" from a client that lacks the round's key
 };
 
 // A voter's `ask` or `upvote`. The room fills in the voter's pseudonym.

@@ -81,9 +81,4 @@ std::vector<ballot_opened> unseal(const item_state& of, const vote_round& round,
     return opened;
 }
 
-ballot_cast unseal(const ballot_sealed& one, const sealing_key& key) {
-    said read = read_sealed(bound_to(one.item, one.round, one.voter), {0, "", one.sealed, ""}, key);
-    return {std::move(read.id), one.item, one.round, one.voter, "", one.channel, std::move(read.ballot)};
-}
-
 }  // namespace sawt::core

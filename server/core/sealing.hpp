@@ -25,7 +25,4 @@ ballot_sealed seal(
 // one.
 std::vector<ballot_opened> unseal(const item_state& of, const vote_round& round, const sealing_key& key);
 
-// One ballot as it was cast, for the other phones of its own voter.
-ballot_cast unseal(const ballot_sealed& one, const sealing_key& key);
-
 }  // namespace sawt::core

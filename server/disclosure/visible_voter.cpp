@@ -30,8 +30,7 @@ const item_state* visible_voter::own_vote(std::string_view item) const {
     return it == nullptr || it->rounds.empty() ? nullptr : it;
 }
 
-std::optional<own_ballot> visible_voter::ballot(
-    std::string_view item, const std::string& voter, const ballot_cast* just_cast) const {
+std::optional<own_ballot> visible_voter::ballot(std::string_view item, const std::string& voter) const {
     const item_state* it = own_vote(item);
     if (it == nullptr) return std::nullopt;
     const vote_round& round = it->now();
@@ -44,10 +43,6 @@ std::optional<own_ballot> visible_voter::ballot(
     if (!round.is_sealed) {
         own.id = kept->id;
         own.ballot = kept->ballot;
-    } else if (just_cast != nullptr) {
-        // This and decrypted_ballot are the only places where a secret choice goes back to a client in clear.
-        own.id = just_cast->id;
-        own.ballot = just_cast->ballot;
     }
     return own;
 }

@@ -51,10 +51,8 @@ public:
     // client must not be given the voter's token.
     bool sees_history() const { return sees_history_; }
 
-    // The ballot in the item's current round. A secret choice is not in the state, so it is withheld unless the caller
-    // passes the ballot that was `just_cast` on another connection.
-    std::optional<own_ballot> ballot(
-        std::string_view item, const std::string& voter, const ballot_cast* just_cast = nullptr) const;
+    // The ballot in the item's current round. A secret choice is withheld.
+    std::optional<own_ballot> ballot(std::string_view item, const std::string& voter) const;
     std::vector<own_entry> entries(std::string_view item, const std::string& voter) const;
     bool has_voted_since(std::string_view item, const std::string& voter, entry_number entry) const;
 
@@ -64,7 +62,8 @@ public:
     bool uses_cards() const { return state_->has_cards(); }
     std::optional<own_card> card(const std::string& participant) const;
 
-    // The log entry of a decrypted secret ballot, for whoever has its code. It has the choice in clear.
+    // The log entry of a decrypted secret ballot, for whoever has its code. This is the only way in which a secret
+    // choice returns to a client, and it is encrypted if the request was.
     std::optional<entry> decrypted_ballot(const std::string& item, round_number round, const std::string& code) const;
 
 private:

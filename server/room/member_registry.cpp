@@ -338,20 +338,18 @@ event member_registry::with_heads(event decided) {
 }
 
 // A ballot that came by another node may be of somebody who is connected here, and who has voted then.
-bool member_registry::find_caster(flight& of_another) {
+void member_registry::find_caster(flight& of_another) {
     const auto* cast = std::get_if<ballot_cast>(&of_another.what->what());
     const auto* sealed = std::get_if<ballot_sealed>(&of_another.what->what());
-    if (cast == nullptr && sealed == nullptr) return false;
+    if (cast == nullptr && sealed == nullptr) return;
     const item_state* it = state_.find(cast != nullptr ? cast->item : sealed->item);
-    if (it == nullptr || it->rounds.empty() || is_by_tables(it->plan)) return false;
+    if (it == nullptr || it->rounds.empty() || is_by_tables(it->plan)) return;
     const auto [here, is_first] = casters_.try_emplace(it->plan.id);
     if (is_first)
         for (const auto& [participant, one] : connected_)
             here->second.emplace(voter_in(members_.at(one.sockets.front()), it->plan), participant);
     const auto found = here->second.find(cast != nullptr ? cast->voter : sealed->voter);
-    if (found == here->second.end()) return false;
-    of_another.caster = found->second;
-    return true;
+    if (found != here->second.end()) of_another.caster = found->second;
 }
 
 void member_registry::note_caster(member& who, bool is_here) {
@@ -385,12 +383,10 @@ entry_number member_registry::note_ballot(const flight& cast, const applied& did
 void member_registry::tell_other_phones(const present& here, const flight& cast, const applied& did, const hash& leaf) {
     const item_state* it = state_.find(did.counted_item);
     if (it == nullptr || is_by_tables(it->plan)) return;
-    const auto* said = std::get_if<ballot_cast>(&cast.question());
     for (const member_id id : here.sockets) {
         if (id == cast.by || members_.at(id).polls) continue;  // whose next welcome says it
         const core::visible_voter own({state_, members_.at(id).audience()});
-        const std::string newest =
-            core::newest_ballot(own, did.counted_item, voter_in(members_.at(id), it->plan), said);
+        const std::string newest = core::newest_ballot(own, did.counted_item, voter_in(members_.at(id), it->plan));
         if (!newest.empty()) out_.reply(id, core::changed_ballot_frame(did.counted_item, leaf, newest));
     }
 }

@@ -56,7 +56,7 @@ public:
     event with_heads(event decided);
 
     // These keep the counts in step with the log.
-    bool find_caster(flight& of_another);
+    void find_caster(flight& of_another);
     entry_number note_ballot(const flight& cast, const applied& did, const log::place& at);
     void regroup(const std::vector<std::string>& before);
     void forget_casters() { casters_.clear(); }

@@ -94,6 +94,11 @@ public:
     const std::map<core::round_id, core::sealing_key>& round_keys() const { return secrets_.keys(); }
     void take_round_keys(std::map<core::round_id, core::sealing_key> stored) { secrets_.take_keys(std::move(stored)); }
 
+    // The same keys before those entries, so that phones get a round's public key together with its opening.
+    void expect_round_keys(const std::map<core::round_id, core::sealing_key>& stored) {
+        for (const auto& [round, key] : stored) ballot_keys_.add(round, key);
+    }
+
     // Whether the key that keep_key was asked for is on the disk, or gone from it.
     void key_kept(const core::round_id& of, bool done, std::int64_t now_ms);
 
@@ -175,8 +180,9 @@ private:
     admission admission_{state_, who_is_who_, log_, pending_, members_};
     card_claims claims_{state_, who_is_who_, log_, pending_, members_};
     question_feed questions_{state_, who_is_who_, members_, out_};
-    secret_rounds secrets_{state_, who_is_who_, pending_, members_, out_};
-    broadcaster broadcaster_{state_, counts_, find_results_, members_, admission_.arrived(), out_};
+    ballot_keys ballot_keys_{state_};
+    secret_rounds secrets_{state_, who_is_who_, pending_, members_, ballot_keys_, out_};
+    broadcaster broadcaster_{state_, counts_, find_results_, members_, admission_.arrived(), ballot_keys_, out_};
 
     // At the entry of a ballot that counts no more: the entry in its place, and its minute since 1970. Else zeros.
     std::deque<std::pair<std::uint32_t, std::uint32_t>> replaced_;

@@ -32,7 +32,7 @@ void room::follow(std::span<const log::placed> entries, std::int64_t now_ms) {
         flight landed = pending_.land(next.what);
         secrets_.note_landed(landed);
         if (next.at.number > state_.last()) {
-            if (!landed.is_own && members_.find_caster(landed)) secrets_.unseal(landed);
+            if (!landed.is_own) members_.find_caster(landed);
             apply(landed, next, now_ms);
         } else {
             const auto known = state_.answered(next.what->once());

@@ -2,6 +2,7 @@
 // the close, also where a crash came between.
 #pragma once
 
+#include "server/room/ballot_keys.hpp"
 #include "server/room/member_registry.hpp"
 
 #include <set>
@@ -11,24 +12,28 @@ namespace sawt::room {
 class secret_rounds {
 public:
     secret_rounds(const workshop& state, core::identity& who_is_who, pending_writes& pending, member_registry& members,
-        room_port& out)
+        ballot_keys& for_phones, room_port& out)
         : state_(state),
           who_is_who_(who_is_who),
           pending_(pending),
           members_(members),
-          out_(out),
-          keys_(who_is_who.take_rounds()) {}
+          for_phones_(for_phones),
+          out_(out) {
+        take_keys(who_is_who.take_rounds());
+    }
 
     const std::map<core::round_id, core::sealing_key>& keys() const { return keys_; }
-    void take_keys(std::map<core::round_id, core::sealing_key> stored) { keys_ = std::move(stored); }
+    void take_keys(std::map<core::round_id, core::sealing_key> stored);
     bool awaits_key(const event& decided, member_id who, const core::act_request& asked);
     bool is_saving_key() const { return new_key_.has_value(); }
     bool key_kept(const core::round_id& of, bool done, std::int64_t now_ms);  // true for a new key
     void drop_keys(std::int64_t now_ms);
 
     std::shared_ptr<const keyed_event> asked_as(event ballot, bool is_sealed) const;
-    void propose_sealed(member_id who, const core::pseudonym& caster, const std::shared_ptr<const keyed_event>& ballot);
-    void unseal(flight& of_another) const;
+
+    // The ballot's code is made from `secret`, or from its id if that is "".
+    void propose_sealed(member_id who, const core::pseudonym& caster, const std::shared_ptr<const keyed_event>& ballot,
+        const std::string& secret);
 
     void note_landed(const flight& landed);
     void note_opening(const applied& did);
@@ -53,6 +58,7 @@ private:
     const core::identity& who_is_who_;
     pending_writes& pending_;
     member_registry& members_;
+    ballot_keys& for_phones_;
     room_port& out_;
     std::map<core::round_id, core::sealing_key> keys_;                     // that are on the disk
     std::optional<std::pair<core::round_id, core::sealing_key>> new_key_;  // on its way there; an `open` waits for it

@@ -14,6 +14,7 @@ import { agendaOf, create, request } from '../lifecycle/api.mjs';
 import { Visitor } from '../plain/visitor.mjs';
 
 const MESSAGE = 64_000;
+const ENCRYPTED_BALLOT = 64_064;
 const BODY = 1_000_000;
 /** Linear work reads a text a few times. Quadratic work on the texts below takes hundreds of steps for each byte. */
 const STEPS_PER_BYTE = 16;
@@ -32,6 +33,7 @@ const ballots = [
   { item: 'many', round: 1, ballot: { words: Array(130).fill(marks(480)) } },
   { item: 'many', round: 1, ballot: { words: [marks(MESSAGE)] } },
   { item: 'few', round: 1, ballot: { words: Array(8).fill(marks(1000)) } },
+  { item: 'secret', round: 1, encrypted: filler(ENCRYPTED_BALLOT) },
 ];
 const questions = [MESSAGE, 4000, 550].map((bytes) => ({ text: marks(bytes) }));
 const hellos = eachAlone(['token', 'key', 'proof', 'sealed', 'group', 'card', 'name', 'lang'], marks(MESSAGE));
@@ -124,18 +126,20 @@ async function countingServer(t) {
   return { app, measure };
 }
 
-/** Two open word clouds and open questions. Only the holder of the one voting card may take part. */
+/** Three open word clouds, one of them secret, and open questions. Only the holder of the one voting card may take part. */
 async function openWorkshop(t, app) {
   const words = (id, max_words) => ({ id, kind: 'vote', title: id, method: 'words', params: { max_words } });
   const workshop = await create(
     app,
-    agendaOf([words('few', 3), words('many', 500)], { settings: { admission: 'cards' } }),
+    agendaOf([words('few', 3), words('many', 500), { ...words('secret', 500), secrecy: 'secret' }], {
+      settings: { admission: 'cards' },
+    }),
   );
   const desk = await Facilitator.open(workshop);
   t.after(desk.close);
   await desk.act('cards', { count: 1 });
   await desk.act('questions', { mode: 'open' });
-  for (const item of ['few', 'many']) await desk.act('open', { item });
+  for (const item of ['secret', 'few', 'many']) await desk.act('open', { item });
   const { cards } = (await request(workshop, `/${workshop.code}/cards`, workshop.keys.facilitator)).body;
   return { ...workshop, desk, card: cards[0].code };
 }
@@ -189,6 +193,7 @@ test('a text beyond its limit is refused with the cause, before it is normalised
   for (const [hello, input, cause] of [
     [holder, { type: 'ask', text: marks(4005) }, /long-question/],
     [holder, { type: 'cast', item: 'few', round: 1, ballot: { words: Array(130).fill(marks(480)) } }, /too-long/],
+    [holder, { type: 'cast', item: 'secret', round: 1, encrypted: filler(ENCRYPTED_BALLOT + 1) }, /64064 bytes/],
     [facilitator, { type: 'act', do: 'cover', item: 'few', word: marks(11_005), text: 'Reason' }, /11000 bytes/],
     [facilitator, { type: 'act', do: 'merge', item: 'few', options: ['a', marks(11_005)] }, /11000 bytes/],
   ])
@@ -219,7 +224,9 @@ test('a command costs linear work', async (t) => {
 
 test('a request costs linear work, and none without a key or a card', async (t) => {
   const { app, measure } = await countingServer(t);
-  const query = ['item', 'code', 'token', 'long', 'url', 'lang'].map((name) => `${name}=${filler(1000)}`).join('&');
+  const query = ['item', 'code', 'encrypted', 'token', 'long', 'url', 'lang']
+    .map((name) => `${name}=${filler(1000)}`)
+    .join('&');
 
   async function visit(path, bodies, credentials) {
     for (const body of [undefined, ...bodies])

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { promisify } from 'node:util';
 
+import { encryptBallot } from '../../web/phone/encryption/messages.js';
 import { until } from '../browser/engines/until.mjs';
 import { raceForKeys } from '../cli/key_race.mjs';
 import { Caller } from '../faults/caller.mjs';
@@ -164,13 +165,19 @@ describe('three nodes', () => {
   test('add up who is here, and a countdown closes a secret vote once, whose ballots are opened once', async (t) => {
     await workshop({ secrecy: 'secret' });
     const desk = await deskAt(t, nodes[0]);
-    await desk.act('open', 'one');
     const phones = await Promise.all([...nodes, ...nodes].map((node) => voterAt(t, node)));
-    for (const phone of phones.slice(0, 4)) await phone.cast('one', { choice: 'b' });
+    await desk.act('open', 'one');
+    const opened = await Promise.all(phones.map((phone) => phone.hears('change', (change) => change.do === 'open')));
+    for (const [at, phone] of phones.slice(0, 4).entries()) {
+      const { ballot_keys } = opened[at + 1], // which another node has sent
+        content = { ballot: { choice: 'b' }, secret: `sample-secret-no-${at}` },
+        encrypted = encryptBallot(content, phone.welcome.you.voter, ballot_keys['one/1']);
+      await phone.ask({ type: 'cast', id: `encrypted-${at}`, item: 'one', round: 1, encrypted });
+    }
     await desk.hears('room', ({ connected, voted, here }) => connected === 6 && voted === 4 && here === 6);
     const elsewhere = await voterAt(t, nodes[1], phones[0].welcome.you.token);
-    await elsewhere.cast('one', { choice: 'c' });
-    await phones[0].hears('receipt', ({ ballot }) => ballot?.choice === 'c');
+    const replacement = await elsewhere.cast('one', { choice: 'c' });
+    assert.equal((await phones[0].hears('receipt', ({ entry }) => entry === replacement.entry)).ballot, undefined);
     await desk.act('countdown', 'one', { seconds: 1, then: 'close' });
     for (const node of nodes) {
       const { result, voters } = await until('there is a result', () => round(node));

@@ -15,9 +15,10 @@ import { bundle, hashOf, inside, markupOf, withHashedNames } from './page.mjs';
 import { pageWords, textsOf } from './words.mjs';
 
 const page = 'phone';
-// Of numbers.js the page uses a little and the results all, so lending would make every page heavier: they bring a copy.
+// Of these shared files the page uses a little and late parts the rest, so lending would make every page heavier: they bring a copy.
 // So do those that use a package, whose files take more than names from each other.
-const isCopied = (file) => file.endsWith(join('shared', 'numbers.js')) || file.includes('node_modules');
+const copied = ['bytes.js', 'numbers.js', 'result.js'];
+const isCopied = (file) => copied.some((name) => file.endsWith(join('shared', name))) || file.includes('node_modules');
 
 /** By the form of a ballot, or the secrecy of a vote: the file, its style sheet, and its own words. What tables write waits for the page. */
 const papers = {
@@ -46,6 +47,7 @@ function entriesOf(web) {
     'branding',
     'card',
     'code',
+    'encryption',
     'pictures',
     'questions',
     'receipts',

@@ -12,6 +12,7 @@ const ADDRESSES = {
   budget: '/m/budget.js',
   card: '/m/card.js',
   code: '/m/code.js',
+  encryption: '/m/encryption.js',
   matrix: '/m/matrix.js',
   pairs: '/m/pairs.js',
   pictures: '/m/pictures.js',

@@ -13,6 +13,7 @@ export function wantedParts({ workshop, items, order, stage }, shown, extras = [
   const parts = known.flatMap((item) => [
     isPlain(item) ? '' : 'secrecy',
     item?.kind === 'swot' ? 'swot' : partOf(item?.form?.ballot),
+    item?.secrecy === 'secret' ? 'encryption' : '',
   ]);
   return [...new Set([...parts, ...extras, ...(workshop?.ballots ?? []).map(partOf), 'results'])].filter(Boolean);
 }

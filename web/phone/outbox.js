@@ -12,13 +12,14 @@ const POST_MS = 1500; // unanswered so long: by the other way too
 
 /** @typedef {import('../shared/wire.js').Ballot} Ballot */
 /** @typedef {import('../shared/wire.js').Message} Message */
-/** @typedef {{id:string, item:string, round:number, ballot:Ballot, at:number, waits?:string, after?:Pending}} Pending `waits`: the server's reason to ask for patience; `after`: what goes first */
+/** @typedef {{id:string, item:string, round:number, ballot:Ballot, at:number, secret?:string, waits?:string, after?:Pending}} Pending `secret`: of a secret ballot, which is encrypted with it; `waits`: the server's reason to ask for patience; `after`: what goes first */
 /**
  * @typedef {object} Ways
  * @property {import('../shared/storage.js').Storage} storage
  * @property {(message: Message) => boolean} send false if there is no socket
  * @property {(message: Message) => Promise<Message|null>} post null if that did not work either
  * @property {(pending: Pending, answer: Message) => void} onAnswer a receipt or a final refusal
+ * @property {(pending: Pending) => Message|null|undefined} [encrypt] the cast of a secret ballot; nothing until it can be made
  * @property {() => number} [now]
  * @property {(bytes: Uint8Array<ArrayBuffer>) => Uint8Array} [fill] random bytes
  */
@@ -29,6 +30,7 @@ export function createOutbox({
   send,
   post,
   onAnswer,
+  encrypt,
   now = () => Date.now(),
   fill = (bytes) => crypto.getRandomValues(bytes),
 }) {
@@ -39,6 +41,7 @@ export function createOutbox({
   const all = () => storage.get(KEY) ?? {};
   /** @param {Record<string, Pending>} pending */
   const save = (pending) => (Object.keys(pending).length ? storage.set(KEY, pending) : storage.remove(KEY));
+  const newId = () => hexOf(fill(new Uint8Array(16)));
   const due = () => Object.values(all()).map((pending) => pending.after ?? pending);
 
   /** @param {string} item @param {number} round @returns {Pending|null} */
@@ -62,10 +65,11 @@ export function createOutbox({
   /** Sends what is due. Called often; does nothing most of the time. */
   function flush() {
     for (const pending of due()) {
-      const { id, item, round, ballot } = pending,
-        { at = 0, wait = 0, tries = 0 } = sent.get(id) ?? {},
-        message = { type: CAST, id, item, round, ballot };
+      const { id, item, round, ballot, secret } = pending,
+        { at = 0, wait = 0, tries = 0 } = sent.get(id) ?? {};
       if (Math.abs(now() - at) < wait) continue;
+      const message = secret ? encrypt?.(pending) : { type: CAST, id, item, round, ballot };
+      if (!message) continue;
       sent.set(id, { at: now(), wait: Math.max(POST_MS, pauseAfter(tries + 2)), tries: tries + 1, pending });
       // A socket on which the server asks for patience is sound.
       if (!send(message) || (tries > 0 && !waiting(item, round)?.waits)) void post(message).then(settle);
@@ -79,12 +83,15 @@ export function createOutbox({
 
   return {
     waiting,
-    /** Keeps a ballot and sends it. The same ballot again, e.g. by a second tap, stays the same one. @param {string} item @param {number} round @param {Ballot} ballot */
-    cast(item, round, ballot) {
+    /** Keeps a ballot and sends it. The same ballot again, e.g. by a second tap, stays the same one. @param {string} item @param {number} round @param {Ballot} ballot @param {boolean} [is_secret] */
+    cast(item, round, ballot, is_secret) {
       const before = waiting(item, round) ?? undefined;
       if (JSON.stringify(before?.ballot) === JSON.stringify(ballot)) return;
-      const id = hexOf(fill(new Uint8Array(16)));
-      save({ ...all(), [`${item}/${round}`]: { id, item, round, ballot, at: now(), after: before?.after ?? before } });
+      const secret = is_secret ? newId() : undefined;
+      save({
+        ...all(),
+        [`${item}/${round}`]: { id: newId(), item, round, ballot, secret, at: now(), after: before?.after ?? before },
+      });
       flush();
     },
     /** A fresh connection: what the server already has is settled, all the rest goes out again. @param {Record<string, import('../shared/wire.js').Mine>} mine */

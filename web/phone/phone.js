@@ -137,7 +137,7 @@ async function enter(code, step = 'push') {
     const storage = await voterStorage(code);
     if (entering !== code) return;
     entering = null;
-    session = openSession(code, storage, { show, lang: () => i18n.lang, answered, kindOf, ...with_page });
+    session = openSession(code, storage, { show, lang: () => i18n.lang, answered, kindOf, late, ...with_page });
     mounted_key = '';
   }
   show();

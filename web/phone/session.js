@@ -22,6 +22,7 @@ import { createVoting } from './voting.js';
  * @property {() => string} lang
  * @property {(pending: import('./outbox.js').Pending, answer: Message) => void} answered
  * @property {(item: import('../shared/wire.js').Item) => import('./kinds.js').Kind|null} kindOf
+ * @property {Pick<import('./late.js').Late, 'get'|'want'>} late
  * @property {any} [workshop] as it came with the page, and
  * @property {any} [begun] the socket that its head opened
  */
@@ -56,6 +57,7 @@ export function openSession(code, storage, page) {
     asked = /** @type {string[]} */ ([]),
     asks = false;
   const fresh = /** @type {Set<Message>} */ (new Set()); // receipts
+  const ballot_keys = /** @type {Record<string, import('../shared/wire.js').BallotKey|null>} */ ({}); // by item and round
 
   const post = createRequests(code, credentials, page.lang);
   const outbox = createOutbox({
@@ -63,6 +65,7 @@ export function openSession(code, storage, page) {
     send: (message) => link.send(message),
     post: postAsVoter,
     onAnswer: settled,
+    encrypt,
   });
   const voting = createVoting(storage, outbox, page.kindOf);
   const link = openLink(
@@ -86,6 +89,12 @@ export function openSession(code, storage, page) {
   function postAsVoter(message) {
     link.ask();
     return post({ ...message, ...person() });
+  }
+
+  /** @param {import('./outbox.js').Pending} pending @returns {Message|null|undefined} */
+  function encrypt(pending) {
+    page.late.want(['encryption']); // also if the vote has been removed meanwhile
+    return page.late.get('encryption')?.castOf(pending, session);
   }
 
   /** They go each time: the same again changes nothing. */
@@ -124,7 +133,10 @@ export function openSession(code, storage, page) {
   /** @param {Message} message */
   function receive(message) {
     listener?.(message);
+    Object.assign(ballot_keys, message.ballot_keys);
     if (message.type === REFUSED || message.type === RECEIPT) outbox.answer(message);
+    // A secret ballot came another way, and its receipt has neither id nor choice. A welcome matches it with this phone's own.
+    if (message.type === RECEIPT && !message.id) link.hello();
     // A receipt with a ballot is of one that came another way, or from another phone of the same voter.
     if (message.type !== WELCOME) return void ((message.type !== RECEIPT || message.ballot) && store.dispatch(message));
     const { workshop, you, also = [], mine = {} } = message,
@@ -160,8 +172,9 @@ export function openSession(code, storage, page) {
   }, 250);
   addEventListener('pointerdown', link.ask); // who sees another question on the wall touches the phone
 
-  return {
+  const session = {
     code,
+    ballot_keys,
     long_code,
     voting,
     outbox,
@@ -221,4 +234,5 @@ export function openSession(code, storage, page) {
       link.close();
     },
   };
+  return session;
 }

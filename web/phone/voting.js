@@ -11,7 +11,7 @@ const SENT = 'sent'; // ballots that were counted, by item and round: a later ro
 /** @typedef {import('../shared/wire.js').Message} Message */
 /** @typedef {import('../shared/wire.js').Mine} Mine */
 /** @typedef {import('./outbox.js').Pending} Pending */
-/** @typedef {{id?: string, entry: number, code: string, leaf?: string}} Receipt  the leaf's hash in base 64, unless the receipt came as part of a welcome */
+/** @typedef {{id?: string, secret?: string, entry: number, code: string, leaf?: string}} Receipt  the leaf's hash in base 64, unless the receipt came as part of a welcome */
 /**
  * @typedef {object} Standing
  * @property {'draft'|'kept'|'counted'|'refused'} name
@@ -96,7 +96,7 @@ export function createVoting(storage, outbox, kindOf) {
         all[item] = {
           ...one,
           id: one.id ?? '',
-          ballot: one.ballot ?? ((receipts[key]?.entry === one.entry && sent[key]) || {}),
+          ballot: one.ballot ?? ((receipts[key]?.entry === one.entry && sent[key]) || { withheld: true }),
         };
       }
       return all;
@@ -129,7 +129,7 @@ export function createVoting(storage, outbox, kindOf) {
       refusals.delete(keyOf(item, item.round));
       if (grows) reopened.set(keyOf(item, item.round), true);
       else reopened.delete(keyOf(item, item.round));
-      outbox.cast(item.id, item.round, ballot);
+      outbox.cast(item.id, item.round, ballot, item.secrecy === 'secret');
     },
     /** Takes up again what was sent. @param {Item} item @param {Ballot|undefined} ballot */
     change(item, ballot) {
@@ -143,11 +143,11 @@ export function createVoting(storage, outbox, kindOf) {
       keep(DRAFTS, keyOf(item, item.round), null);
     },
     /** @param {Pending} pending @param {Message} answer */
-    answered({ item, round, ballot }, answer) {
+    answered({ item, round, ballot, secret }, answer) {
       const key = keyOf({ id: item }, round);
       if (answer.type === 'receipt') {
         keep(SENT, key, ballot);
-        keep(RECEIPTS, key, { id: answer.id, entry: answer.entry, code: answer.code, leaf: answer.leaf });
+        keep(RECEIPTS, key, { id: answer.id, secret, entry: answer.entry, code: answer.code, leaf: answer.leaf });
         if (!reopened.has(key)) keep(DRAFTS, key, null);
         refusals.delete(key);
       } else {

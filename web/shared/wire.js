@@ -237,7 +237,8 @@ export const BYE = 'bye';
 /** @typedef {{type?:'room', connected:number, voters:number, voted:number, here?:number, item?:string, saving:boolean, behind?:number, locked?:true, rush?:{voters:number, seconds:number, since:number}, full?:{connected:number, largest:number, from:string}, groups?:RoomGroup[], cards?:CardTotals, walls?:[number, number][], shown?:number, last?:number}} Room `walls`: how large each open one is; `shown`: for them, since when their picture is there; `last`: when the newest ballot came */
 /** @typedef {{winner:string, loser:string}|{tie:string[]}|{skip:string[]}} Pair */
 /** @typedef {{what?:string, lead?:string, with?:string, step?:string, by?:string, cost?:string, sign?:string}} Project what a table wrote down of one */
-/** @typedef {{choice?:string, approve?:string[], points?:Record<string, number>, scores?:Record<string, any>, ranking?:(string|string[])[], pairs?:Pair[], words?:string[], categories?:string[], table?:string, after?:number, seen?:number, sheets?:Project[]}} Ballot `{}` abstains */
+/** @typedef {{choice?:string, approve?:string[], points?:Record<string, number>, scores?:Record<string, any>, ranking?:(string|string[])[], pairs?:Pair[], words?:string[], categories?:string[], table?:string, after?:number, seen?:number, sheets?:Project[], withheld?:true}} Ballot `{}` abstains; `withheld`: a secret one that this phone did not cast */
+/** @typedef {{key:string, bytes:number}} BallotKey the public key of an open secret round, and the length to which its ballots are padded */
 /** @typedef {{round:number, id:string, ballot:Ballot, entry?:number, code?:string, edits?:{seen:number, projects:(ProjectEdit|null)[]}}} Mine `edits`: the facilitator's, to a table's sheet */
 /** @typedef {Partial<Record<keyof Project, Record<string, string>>>} Translations by question, then by language */
 /** @typedef {{corrected?:Project, hidden?:true|(keyof Project)[]}} ProjectEdit */

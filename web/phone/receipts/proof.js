@@ -29,6 +29,7 @@ import { same } from '../voting.js';
  * @typedef {object} Ways
  * @property {string} origin of the log, which its key is named after
  * @property {(what: string) => Promise<any>} ask for a proof: the JSON that came, null where the log has no such entry; throws where no proof came
+ * @property {(ballot: {item: string, round: number, code: string, entry: number}) => Promise<any>} askSecret the same for a secret ballot, encrypted
  * @property {() => Known|null} known
  * @property {(known: Known) => void} learn
  */
@@ -74,7 +75,7 @@ function isOf({ leaf: kept, code }, leaf) {
   return shortCode(leaf) === code && (bytes === null || sameBytes(bytes, leaf));
 }
 
-/** The code that stands over a secret ballot once it is opened: only who made the message's id can make it. @param {string} id */
+/** The code that stands over a secret ballot once it is opened: only who made its secret, or the id of one sent in clear, can make it. @param {string} id */
 export const codeOf = (id) => shortCode(sha256(new TextEncoder().encode(id)));
 
 /** Whether an entry is the ballot that was sent. @param {string} line the entry @param {Uint8Array} leaf @param {Secret} secret @param {string} code */
@@ -94,7 +95,7 @@ function isOpened(line, leaf, secret, code) {
  * @param {Receipt} receipt @param {Ways} ways @param {Secret|null} [secret] @returns {Promise<Outcome>}
  */
 export async function checkReceipt(receipt, ways, secret) {
-  const code = secret ? codeOf(receipt.id ?? '') : undefined;
+  const code = secret ? codeOf(receipt.secret ?? receipt.id ?? '') : undefined;
   /** @type {Outcome} */
   const outcome = { verdict: 'unasked', steps: {}, ...(code && { code }) };
   /** @param {Why|null} why @returns {Outcome} */
@@ -102,9 +103,9 @@ export async function checkReceipt(receipt, ways, secret) {
   try {
     // What was known before the question; by the time of the answer another look, or another tab, may have learnt of a longer log.
     const known = ways.known(),
-      proof = await ways.ask(
-        secret ? `proof?item=${secret.item}&round=${secret.round}&code=${code}` : `proof?entry=${receipt.entry}`,
-      );
+      proof = await (secret && code
+        ? ways.askSecret({ item: secret.item, round: secret.round, code, entry: receipt.entry })
+        : ways.ask(`proof?entry=${receipt.entry}`));
     Object.assign(outcome, { proof, known });
     if (!proof) return ended(secret ? 'unopened' : 'gone');
     if (known && proof.key !== known.key) return ended('key');

@@ -30,9 +30,12 @@ const STAMPS = /** @type {const} */ ({
   checking: 'kept',
 });
 
-/** @param {Session} session @returns {import('./proof.js').Ways} */
-function waysOf({ code, long_code, storage }) {
+/** @param {Session} session @param {import('../late.js').Late} [late] needed for secret ballots @returns {import('./proof.js').Ways} */
+function waysOf({ code, long_code, storage }, late) {
   return {
+    askSecret(ballot) {
+      return late?.get('encryption').fetchProof(this.ask, ballot);
+    },
     origin: `sawt/${code}`,
     async ask(what) {
       const stop = new AbortController(),
@@ -192,7 +195,7 @@ function createCard(i18n) {
 }
 
 /** @param {import('../phone.js').Context} context @param {Session} session */
-export function createReceipts({ i18n, say, refresh }, session) {
+export function createReceipts({ i18n, late, say, refresh }, session) {
   const title = el('h1', { tabindex: -1 }),
     text = el('p', { class: 'soft' }),
     wall = el('p', { class: 'soft' }),
@@ -224,7 +227,7 @@ export function createReceipts({ i18n, say, refresh }, session) {
     again,
     back,
   );
-  const ways = waysOf(session),
+  const ways = waysOf(session, late),
     cards = /** @type {WeakMap<Element, ReturnType<typeof createCard>>} */ (new WeakMap());
   const outcomes = /** @type {Map<string, Outcome>} */ (new Map());
   let working = false,
@@ -248,12 +251,15 @@ export function createReceipts({ i18n, say, refresh }, session) {
       })
       .sort((a, b) => b.receipt.entry - a.receipt.entry);
 
+  /** A secret ballot waits for the module that encrypts the request. */
+  const unchecked = () => all().find(({ id, secret }) => !outcomes.has(id) && (!secret || late.get('encryption')));
+
   /** One after the other: what one look learns, the next compares with. */
   async function check() {
     if (working || session.asks) return;
     working = true;
     refresh();
-    for (let next; (next = all().find(({ id }) => !outcomes.has(id)));) {
+    for (let next; (next = unchecked());) {
       outcomes.set(next.id, await checkReceipt(next.receipt, ways, next.secret));
       refresh();
     }
@@ -262,7 +268,8 @@ export function createReceipts({ i18n, say, refresh }, session) {
     const wrong =
       [...outcomes.values()].some(({ verdict }) => verdict !== 'found') ||
       all().some(({ item, round, receipt }) => fateOf(known, item, round, receipt.entry).is !== 'counts');
-    if (root.isConnected && outcomes.size) say(i18n.t(wrong ? 'proof_said_wrong' : 'proof_said_right'));
+    if (root.isConnected && outcomes.size && all().every(({ id }) => outcomes.has(id)))
+      say(i18n.t(wrong ? 'proof_said_wrong' : 'proof_said_right'));
   }
 
   queueMicrotask(check);
@@ -301,7 +308,7 @@ export function createReceipts({ i18n, say, refresh }, session) {
       setText(again, i18n.t('proof_again'));
       setAttr(again, 'disabled', working || session.asks);
       setText(back, i18n.t('proof_back'));
-      if (!working && receipts.some(({ id }) => !outcomes.has(id))) queueMicrotask(check);
+      if (!working && unchecked()) queueMicrotask(check);
     },
   };
 }

@@ -229,7 +229,7 @@ test('a secret ballot is found by the code that only its phone can make, and mus
   const log = logOf(7, { last: line }),
     receipt = { id, ...log.receipt(4) },
     secret = { item: 's', round: 2, ballot: { points: { b: 2, a: 1 } } };
-  /** @type {string[]} */
+  /** @type {object[]} */
   const asked = [];
   /** @param {import('../../phone/receipts/proof.js').Secret} sent @param {object|null} [change] */
   const check = (sent, change = {}) =>
@@ -237,7 +237,8 @@ test('a secret ballot is found by the code that only its phone can make, and mus
       receipt,
       {
         origin: 'sawt/482913',
-        async ask(what) {
+        ask: log.ask,
+        async askSecret(what) {
           asked.push(what);
           return change && { ...(await log.ask('proof?entry=7')), line, ...change };
         },
@@ -248,7 +249,7 @@ test('a secret ballot is found by the code that only its phone can make, and mus
     );
   const found = await check(secret);
   assert.deepEqual([found.verdict, found.code], ['found', code]);
-  assert.deepEqual(asked, [`proof?item=s&round=2&code=${code}`]);
+  assert.deepEqual(asked, [{ item: 's', round: 2, code, entry: 4 }]);
   assert.equal((await check({ ...secret, ballot: { points: { a: 1 } } })).why, 'unlike');
   assert.equal((await check({ ...secret, round: 1 })).why, 'unlike');
   assert.equal((await check(secret, { line: line.replace('"n":3', '"n":4') })).why, 'unlike');

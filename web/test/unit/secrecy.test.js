@@ -181,7 +181,7 @@ test('phone: what is said of a secret or named vote is fetched before its paper,
   assert.deepEqual(wantedParts(state(vote(), ranked), ranked), ['secrecy', 'ranking', 'results']);
   assert.deepEqual(
     wantedParts(state(vote({ form: forms.score }), { ...ranked, status: 'waiting', secrecy: 'secret' }), null),
-    ['scores', 'secrecy', 'ranking', 'results'],
+    ['scores', 'secrecy', 'ranking', 'encryption', 'results'],
   );
   assert.deepEqual(wantedParts(state(vote(), vote({ id: 'w', secrecy: 'pseudonymous' })), null), ['results']);
 });
