@@ -151,6 +151,7 @@ private:
         must(who != people_.end(), "an answer to somebody who has left");
         if (text.find("\"ballot\":") != std::string::npos) return;  // of what came by this voter's earlier connection
         const std::string id = value_in(text, "id");
+        if (id.empty() && value_in(text, "type") == "receipt") return;  // the same in a secret vote
         must(who->owed.contains(id), "an answer that nobody asked for");
         who->owed.erase(who->owed.find(id));
         if (value_in(text, "retry") == "true") return;
