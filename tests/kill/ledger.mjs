@@ -36,7 +36,7 @@ export class Ledger {
 
   /** The same id gets the same answer, however often and after any restart. */
   receipt({ id, entry, leaf, code }) {
-    if (this.deaf) return;
+    if (this.deaf || id === undefined) return; // a secret ballot from the voter's other connection has no id
     const asked = this.asked.get(id);
     if (!asked) return this.complaints.push(`a receipt for ${id}, which nobody sent`);
     asked.answers += 1;

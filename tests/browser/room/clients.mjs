@@ -109,7 +109,7 @@ export class Voter {
     if (message.type === 'welcome') {
       this.token = message.you.token;
       for (const cast of this.#pending.values()) this.line.send(cast);
-    } else if (message.type === 'receipt') {
+    } else if (message.type === 'receipt' && message.id) {
       const first = this.receipts.get(message.id);
       if (!first) this.receipts.set(message.id, message);
       else if (first.entry !== message.entry || first.leaf !== message.leaf) this.different.push(message);
