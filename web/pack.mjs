@@ -29,7 +29,7 @@ const { gzipAsync } = createRequire(import.meta.url)('@gfx/zopfli');
 
 const web = dirname(fileURLToPath(import.meta.url));
 const pageNames = ['phone', 'stage', 'desk', 'records', 'check'];
-const lentCode = ['@noble/hashes', '@noble/curves', 'preact', 'd3-cloud', 'culori']; // packages that the pages contain
+const lentCode = ['@noble/hashes', '@noble/curves', '@noble/ciphers', 'preact', 'd3-cloud', 'culori']; // packed into the pages
 const markLength = 10; // of a hash in a name: enough to tell versions apart
 
 /** @param {string} name @param {Buffer} plain @returns {Promise<Buffer>} */
