@@ -182,8 +182,8 @@ export const LAYOUTS = {
   committee: vote('fund', (picture) => ({ method: 'seq_pav', params: { seats: seatsOf(picture) } })),
   concordance: vote('rank', () => ({ method: 'concordance' })),
   groups: vote('fund', dots, { show: { view: 'groups' } }),
-  twin: vote('fund', dots, { show: { face: 'table' }, voters: [60] }),
-  explained: vote('rank', runoff, { ...CLOSED, show: { face: 'explained' }, voters: [60] }),
+  twin: vote('fund', dots, { show: { face: 'table' }, voters: [60, 60] }),
+  explained: vote('rank', runoff, { ...CLOSED, show: { face: 'explained' }, voters: [60, 60] }),
   cloud: vote('word', () => ({ method: 'words' }), { ballot: written(wordsOf) }),
   cards: vote('ideas', () => ({ method: 'words', as: 'cards' }), { ballot: written(labelsOf) }),
   categories: vote('ideas', () => ({ method: 'words', as: 'cards', params: { categories: SWOT } }), {
