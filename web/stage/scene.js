@@ -122,7 +122,8 @@ export const postersOf = ({ item, status, tally }) =>
   item && isByTables(item) && status === 'closed' ? projectsOf(item, tally?.result).map(({ id }) => id) : [];
 
 /** What people have done who are in the first of those numbers: a key of words. @param {Scene} scene */
-export const turnoutKey = ({ item, status }) => (isCards(item) ? 'answered' : status === 'open' ? 'of_here' : 'voted');
+export const turnoutKey = ({ item, status }) =>
+  isCards(item) || item?.form?.result === 'words' ? 'answered' : status === 'open' ? 'of_here' : 'voted';
 
 /**
  * The two numbers of "87 of 142 have voted". While a vote is open they are of those who are here now, so that nobody who went home
