@@ -149,7 +149,7 @@ inEachEngine(
     test('that was replaced on another device is not shown as an abstention', async (t) => {
       const running = await server(t, agenda([vote('chair')]));
       await (await facilitator(t, running)).act('open', { item: 'chair' });
-      const phone = await Phone.open(await place.context(t), running);
+      const phone = await Phone.open(await place.context(t), running, { lang: 'en' });
       await phone.seesPaper();
       await phone.votes({ choice: 'lab' });
       const token = await phone.page.eval(() =>
@@ -158,7 +158,9 @@ inEachEngine(
         line = await Line.open(running.port, running.code, { role: 'voter', token });
       atEnd(t, line.close);
       line.send({ type: 'cast', id: newId(), item: 'chair', round: 1, ballot: { choice: options[1].id } });
-      await phone.sees('the notice', () => !!document.querySelector('[data-changed]'));
+      await phone.sees('the notice', () =>
+        document.querySelector('[data-changed]')?.textContent.includes('the choice is not shown'),
+      );
       await phone.seesState('counted');
       assert.equal(
         await phone.page.eval(() => !!document.querySelector('[data-chosen], .slip-abstained:not([hidden])')),

@@ -74,7 +74,10 @@ export function createChanged(ask) {
     setWords(title, i18n.pick(state.items[item].title));
     setShown(title, item !== shown);
     setText(what, i18n.t(time ? 'changed_at' : own ? 'changed' : 'changed_first', { time }));
-    setText(more, i18n.t(state.items[item].status === 'open' ? 'changed_open' : 'changed_closed'));
+    const [open, closed] = now.ballot.withheld
+      ? ['changed_open_secret', 'changed_closed_secret']
+      : ['changed_open', 'changed_closed'];
+    setText(more, i18n.t(state.items[item].status === 'open' ? open : closed));
     setText(me, i18n.t('changed_me'));
     setAttr(notice, 'data-entry', now.entry);
     if (view.firstChild !== notice) view.prepend(notice);
