@@ -5,9 +5,9 @@
 #include "server/log/sqlite_file.hpp"
 #include "server/log/stored_images.hpp"
 #include "server/platform/process.hpp"
+#include "server/platform/rename.hpp"
 #ifdef SAWT_POSTGRES
 #include "server/log/postgres_tables.hpp"
-#include "server/platform/rename.hpp"
 #endif
 
 #include <algorithm>
