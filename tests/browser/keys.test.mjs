@@ -94,7 +94,10 @@ inEachEngine('keys', (place) => {
     atEnd(t, () => witness.close());
     const wall = await Stage.open(await place.context(t), running);
     await wall.shows({ view: 'join' });
-    await wall.sees('the wall asks nobody to type', () => document.querySelector('.join-code')?.offsetParent === null);
+    await wall.sees(
+      'the wall asks nobody to type',
+      () => !!document.querySelector('.join-scan .qr') && !document.querySelector('.join-code'),
+    );
     await desk.act('open', { item: 'one' });
     const phone = await Phone.open(await place.context(t, { touch: true }), running, { lang: 'en' });
     await phone.sees('the phone says what to do', () =>

@@ -136,10 +136,11 @@ inEachEngine(
       await watchBlankFrames(stage);
       await goesTo({ item: logos.id });
       await goesTo({ status: 'open' });
-      await stage.sees(
-        'both images',
-        () => [...document.querySelectorAll('#scene img')].filter((img) => img.naturalWidth > 0).length === 2,
-      );
+      await stage.sees('both images', async () => {
+        const images = [...document.querySelectorAll('#scene .row-picture')];
+        await Promise.all(images.map(({ href }) => Object.assign(new Image(), { src: href.baseVal }).decode()));
+        return images.length === 2;
+      });
       await phone.sees('both images, with their descriptions', () => {
         const images = [...document.querySelectorAll('[data-option] img')].filter((img) => img.naturalWidth > 0);
         return images.map(({ alt }) => alt).join() === 'دائرة 1,دائرة 2';

@@ -63,9 +63,9 @@ inEachEngine('the projector', (place) => {
     assert.deepEqual(await violationsWherePossible(stage.page), []);
   });
 
-  test('says above the heat map what the groups share and what divides them', async (t) => {
-    const { stage } = await opposedGroups(t, place, ['Lab', 'Design', 'Training', 'Export']);
-    assert.match(await seesElement(stage, '.common-ground'), /Lab.*Design/);
+  test('says above the heat map what the groups share, if that is short', async (t) => {
+    const { stage } = await opposedGroups(t, place, ['Lab', 'Design']);
+    assert.match(await seesElement(stage, '.common-ground'), /Lab/);
     assert.deepEqual(await outside(stage), []);
     assert.deepEqual(await violationsWherePossible(stage.page), []);
   });
@@ -74,6 +74,7 @@ inEachEngine('the projector', (place) => {
     const texts = Array.from({ length: 9 }, (_, at) => `A shared programme for the leather sector, number ${at}`);
     const { stage, desk } = await opposedGroups(t, place, texts);
     await desk.act('show', { page: 20 });
+    assert.match(await seesElement(stage, '.explained [data-part="common"]'), /number 0/);
     assert.match(await seesElement(stage, '.explained [data-part="divides"]'), /number 8/);
     assert.deepEqual(await outside(stage), []);
     await desk.act('show', { page: 1 });
