@@ -11,8 +11,8 @@ import { Stage } from './room/people.mjs';
 import { outside } from './room/pictures.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
-/** Two groups that put the first option first and rank the others the other way round. */
-async function opposedGroups(t, place, texts) {
+/** Two groups that put the first option first and, if they are opposed, rank the others the other way round. */
+async function twoGroups(t, place, texts, { opposed }) {
   const options = texts.map((text, at) => ({ id: `o${at}`, text })),
     [first, ...rest] = options.map(({ id }) => id);
   const plan = agenda(),
@@ -21,7 +21,7 @@ async function opposedGroups(t, place, texts) {
     crowd = await voters(t, running, ['tanneries', 'designers']);
   await desk.act('open', { item: 'one' });
   crowd[0].cast('one', { ranking: [first, ...rest] });
-  crowd[1].cast('one', { ranking: [first, ...rest.reverse()] });
+  crowd[1].cast('one', { ranking: [first, ...(opposed ? rest.reverse() : rest)] });
   await Promise.all(crowd.map((voter) => voter.settled()));
   await desk.act('reveal', { item: 'one' });
   await desk.act('show', { view: 'groups', page: 1 });
@@ -64,7 +64,7 @@ inEachEngine('the projector', (place) => {
   });
 
   test('says above the heat map what the groups share, if that is short', async (t) => {
-    const { stage } = await opposedGroups(t, place, ['Lab', 'Design']);
+    const { stage } = await twoGroups(t, place, ['Lab', 'Design', 'Training', 'Export'], { opposed: false });
     assert.match(await seesElement(stage, '.common-ground'), /Lab/);
     assert.deepEqual(await outside(stage), []);
     assert.deepEqual(await violationsWherePossible(stage.page), []);
@@ -72,7 +72,7 @@ inEachEngine('the projector', (place) => {
 
   test('gives long sentences about common ground the last page', async (t) => {
     const texts = Array.from({ length: 9 }, (_, at) => `A shared programme for the leather sector, number ${at}`);
-    const { stage, desk } = await opposedGroups(t, place, texts);
+    const { stage, desk } = await twoGroups(t, place, texts, { opposed: true });
     await desk.act('show', { page: 20 });
     assert.match(await seesElement(stage, '.explained [data-part="common"]'), /number 0/);
     assert.match(await seesElement(stage, '.explained [data-part="divides"]'), /number 8/);

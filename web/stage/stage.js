@@ -11,7 +11,7 @@
 //   .envelope, .card[data-pile]   ideas: one for each ballot until they are opened, then one for each stack; a pile has several texts
 //   [data-category="ID"]    the cards of one category; [data-question="ID"] an audience question; img.deck-page a page of a deck
 //   .tile[data-table][data-answers]   a table that writes; [data-answer] a question on its poster; .objective[data-option] on the plan,
-//                           after a .chosen-card[data-project] for each selected project
+//                           after a .chosen-card[data-project] for each selected project and a .deadline[data-deadline] for each date
 //   .turnout[data-voted][data-voters], [data-since]   the counter, and what came since a freeze
 //   .tag-secrecy[data-secrecy]   the badge of a secret or a named vote
 //   .results[data-face]     picture | table | working | explained; the table twin's rows have data-row

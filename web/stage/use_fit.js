@@ -2,7 +2,7 @@
 //
 // The element with the hook's `ref` gets the layout's CSS variables. It is, or contains, boxes of class "fit" whose size does not depend
 // on their content. Each box has one child. The children of a "fit-items" element inside it may be spread over pages. Text of
-// class "fit-exempt" clips itself and is not measured.
+// class "fit-exempt" clips itself and is not measured. Clamped text of class "fit-lines" is shortened only in the smallest type.
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
@@ -21,20 +21,27 @@ const TEXT_BLOCKS = ':is(li, p, h1, h2, dt, dd, .clamped):not(.fit-exempt)';
 export const pageClass = (starts, page, index) =>
   index >= starts[page] && index < (starts[page + 1] ?? Infinity) ? '' : OFF_PAGE;
 
+/** Whether a word is wider than its line, or a text has more lines than it may. @param {Element} box */
+const losesText = (box) =>
+  [...box.querySelectorAll(TEXT_BLOCKS)].some(
+    (node) =>
+      node.scrollWidth > node.clientWidth + 1 ||
+      (node.matches('.fit-lines') &&
+        node.scrollHeight > node.clientHeight + parseFloat(getComputedStyle(node).fontSize)),
+  );
+
 /** Compares boxes, because Cairo's glyphs reach far out of their lines and count as overflow. @param {Element} box */
 function paginate(box) {
   const content = /** @type {HTMLElement} */ (box.firstElementChild),
     excess = content.offsetHeight - box.clientHeight - 1, // a pixel for rounding
-    is_wide =
-      content.scrollWidth > box.clientWidth + 1 ||
-      [...box.querySelectorAll(TEXT_BLOCKS)].some((node) => node.scrollWidth > node.clientWidth + 1);
+    loses_text = content.scrollWidth > box.clientWidth + 1 || losesText(box);
   const items = /** @type {HTMLElement[]} */ ([...box.querySelectorAll('.fit-items > *')]);
-  if (excess <= 0 || items.length === 0) return { starts: [0], is_cut: is_wide || excess > 0 };
+  if (excess <= 0 || items.length === 0) return { starts: [0], is_cut: loses_text || excess > 0 };
   const extents = items.map(({ offsetTop, offsetHeight }) => ({ top: offsetTop, bottom: offsetTop + offsetHeight })),
     height = Math.max(...extents.map(({ bottom }) => bottom)) - extents[0].top - excess - 1;
   return {
     starts: pageStarts(extents, height),
-    is_cut: is_wide || extents.some(({ top, bottom }) => bottom - top > height),
+    is_cut: loses_text || extents.some(({ top, bottom }) => bottom - top > height),
   };
 }
 

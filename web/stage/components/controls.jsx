@@ -11,7 +11,7 @@ import { memo } from '../memo.js';
 const SHORTCUTS = [
   ['Q', 'corner', 'key_corner'],
   ['L', 'language', 'key_language'],
-  ['T', 'theme', 'key_theme'],
+  ['T', 'theme', 'key_next_theme'],
   ['S', 'sort', 'key_sort'],
   ['D', 'table', 'key_table'],
   ['W', 'working', 'key_working'],

@@ -7,17 +7,17 @@ import { FitList } from '../components/fit_list.jsx';
 import { Screen } from '../components/screen.jsx';
 import { UserText } from '../components/user_text.jsx';
 import { usePage, useProjector } from '../context.js';
+import { sizesFrom } from '../fit.js';
 import { useFit } from '../use_fit.js';
 import { Briefing } from './briefing.jsx';
 import { columnsOf, tilesOf } from './tiles.js';
 
-/** The project gives up lines first, then the type shrinks, and last the themes are shortened. */
+/** The project gives up lines as the type shrinks. */
 const LAYOUTS = [
-  ...[5.6, 5, 4.5, 4].map((size) => [size, 3, 4]),
-  ...[4, 3.6, 3.3].map((size) => [size, 2, 4]),
-  ...[3.3, 3, 2.8].map((size) => [size, 1, 4]),
-  [2.6, 1, 2],
-].map(([size, project, theme]) => ({ size, 'project-lines': project, 'theme-lines': theme }));
+  ...sizesFrom(5.6, 4).map(({ size }) => ({ size, 'project-lines': 3 })),
+  ...sizesFrom(4, 3.3).map(({ size }) => ({ size, 'project-lines': 2 })),
+  ...sizesFrom(3.3).map(({ size }) => ({ size, 'project-lines': 1 })),
+];
 
 /** @param {{tile: ReturnType<typeof tilesOf>[number], paging: string, has_begun: boolean}} props */
 function Tile({ tile: { id, theme, what, project, answers }, paging, has_begun }) {
@@ -27,7 +27,7 @@ function Tile({ tile: { id, theme, what, project, answers }, paging, has_begun }
     <li class={`tile panel ${paging}`} data-table={id} data-answers={answered}>
       <p class="tile-head">
         <b class="badge num">{inDigits(id, i18n.digits)}</b>
-        <span class="clamped">
+        <span class="clamped fit-lines">
           <UserText class="tile-theme" words={i18n.pick(theme)} />
         </span>
       </p>
