@@ -1,6 +1,6 @@
 // Sizes the words of a cloud and places them with d3-cloud. A word keeps its place for as long as it can.
 
-import CloudLayout from 'd3-cloud';
+import CloudLayout, { archimedeanStrategy } from 'd3-cloud';
 
 import { WEIGHT, wrap } from './text_layout.js';
 
@@ -17,6 +17,7 @@ const SIZE_MAX = 240;
 const HEIGHT = 1.25; // of a word, in ems
 const MARGIN = 0.4; // between two words in a line
 const FILL = { wanted: 0.5, most: 0.62 }; // of the box
+const SPIRAL_STEPS_PER_CELL = 10; // of its radius
 const CELL = 5; // words are placed on a coarse grid, which is much quicker
 
 /**
@@ -68,8 +69,18 @@ export function sizeWords(words, box, measure) {
   return sized(base).filter((word) => (filled += shareOf(word)) <= FILL.most);
 }
 
+/** Gives up once the spiral has covered the box from any start. @type {import('d3-cloud').StrategyFactory} */
+function boundedSpiral(start, context) {
+  const next = archimedeanStrategy(start, context);
+  let steps = SPIRAL_STEPS_PER_CELL * context.size[1] * Math.SQRT2;
+  return () => (steps-- > 0 ? next() : null);
+}
+
 export class CloudPlacer {
-  #layout = new CloudLayout().overflow(false).random(() => 0.5);
+  #layout = new CloudLayout()
+    .overflow(false)
+    .random(() => 0.5)
+    .strategy(boundedSpiral);
   #block = document.createElement('canvas');
   /** @type {Map<string, import('d3-cloud').CloudSprite>} */
   #sprites = new Map();
@@ -82,6 +93,8 @@ export class CloudPlacer {
   constructor() {
     this.#block.width = this.#block.height = 1;
     this.#block.getContext('2d')?.fillRect(0, 0, 1, 1);
+    // The first sprite allocates a large canvas, which is better done before votes arrive.
+    this.#layout.getSprite(this.#block);
   }
 
   /** A word takes its whole rectangle, so that no small word hides between the letters of a large one. @param {SizedWord} word */

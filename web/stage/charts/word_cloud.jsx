@@ -4,7 +4,6 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { stacksIn } from '../../shared/stacks.js';
 import { useProjector } from '../context.js';
-import { memo } from '../memo.js';
 import { SERIES_COUNT } from '../palette.js';
 import { Chart, Glide, Invitation, Text } from './chart.jsx';
 import { CloudPlacer, sizeWords, wordsOf } from './cloud_layout.js';
@@ -15,6 +14,7 @@ import { WEIGHT } from './text_layout.js';
 
 const FOOT = 36;
 const TASK_MS = 12;
+const CHANGES_PER_FRAME = 24;
 const ANIMATED_MAX = 80; // more words than these jump to their places
 
 /** A word keeps its colour whatever its rank. @param {string} term */
@@ -34,9 +34,10 @@ function usePlaces(words, box) {
   Object.assign(job, { words, box });
   useEffect(() => {
     function start() {
+      if (job.timer !== 0) return;
       const taken = job.words,
-        key = JSON.stringify([taken.map(({ term, size, width }) => [term, size, width]).sort(), job.box]);
-      if (job.timer !== 0 || key === job.done) return;
+        key = `${taken.map(({ term, size, width }) => `${term} ${size} ${Math.round(width)}`).sort()} ${job.box.width} ${job.box.height}`;
+      if (key === job.done) return;
       const steps = (job.placer ??= new CloudPlacer()).place(taken, job.box);
       const work = () => {
         const until = performance.now() + TASK_MS;
@@ -55,28 +56,48 @@ function usePlaces(words, box) {
   return shown;
 }
 
-const Word = memo(
-  /** @param {{term: string, text: string, count?: number, x: number, y: number, size: number}} props */
-  ({ term, text, count, x, y, size }) => (
-    <Glide x={x} y={y}>
-      <g
-        class="cloud-word appear"
-        style={{ fill: `var(--series-${seriesOf(term)})` }}
-        data-option={term}
-        data-count={count}
-      >
-        <Text
-          words={{ text, lang: '', dir: 'auto' }}
-          lines={[text]}
-          y={-0.06 * size}
-          size={size}
-          weight={WEIGHT.bold}
-          align="middle"
-        />
-      </g>
-    </Glide>
-  ),
+/** @typedef {{term: string, text: string, count?: number, x: number, y: number, size: number}} WordProps */
+
+/** @param {WordProps} props */
+const Word = ({ term, text, count, x, y, size }) => (
+  <Glide x={x} y={y}>
+    <g
+      class="cloud-word appear"
+      style={{ fill: `var(--series-${seriesOf(term)})` }}
+      data-option={term}
+      data-count={count}
+    >
+      <Text
+        words={{ text, lang: '', dir: 'auto' }}
+        lines={[text]}
+        y={-0.06 * size}
+        size={size}
+        weight={WEIGHT.bold}
+        align="middle"
+      />
+    </g>
+  </Glide>
 );
+
+/** Shaping text is slow, so a new layout of many words is spread over several frames. @param {{words: WordProps[]}} props */
+function Words({ words }) {
+  const drawn = useRef(/** @type {Map<string, {key: string, node: import('preact').VNode}>} */ (new Map())),
+    [, redraw] = useState(0);
+  const before = drawn.current;
+  let changes = 0;
+  drawn.current = new Map();
+  for (const word of words) {
+    const key = `${word.x} ${word.y} ${word.size} ${word.count} ${word.text}`;
+    let own = before.get(word.term);
+    if (own?.key !== key && ++changes <= CHANGES_PER_FRAME) own = { key, node: <Word key={word.term} {...word} /> };
+    if (own) drawn.current.set(word.term, own);
+  }
+  useEffect(() => {
+    const frame = changes > CHANGES_PER_FRAME ? requestAnimationFrame(redraw) : 0;
+    return () => cancelAnimationFrame(frame);
+  });
+  return <>{[...drawn.current.values()].map(({ node }) => node)}</>;
+}
 
 /** @param {import('./chart.jsx').ChartProps} props */
 export function WordCloud({ told, box }) {
@@ -88,6 +109,11 @@ export function WordCloud({ told, box }) {
   // What was hidden meanwhile goes at once, without waiting for the next layout.
   const current = new Map(sized.map(({ term, count }) => [term, count])),
     missing = all.length - sized.length + (told.result.untold ?? 0) + words.length - places.size;
+  const placed = words.flatMap(({ term, text }) => {
+    const place = current.has(term) && places.get(term);
+    return place ? { term, text, count: current.get(term), ...place } : [];
+  });
+  placed.sort((a, b) => (a.term < b.term ? -1 : 1));
   return (
     <Chart kind="cloud" box={box}>
       <Invitation told={told} box={area} />
@@ -96,13 +122,7 @@ export function WordCloud({ told, box }) {
         data-crowded={words.length > ANIMATED_MAX ? '' : undefined}
         transform={`translate(${area.width / 2} ${area.height / 2})`}
       >
-        {words
-          .filter(({ term }) => current.has(term))
-          .sort((a, b) => (a.term < b.term ? -1 : 1))
-          .map(({ term, text }) => {
-            const place = places.get(term);
-            return place && <Word key={term} term={term} text={text} count={current.get(term)} {...place} />;
-          })}
+        <Words words={placed} />
       </g>
       {missing > 0 && (
         <Text
