@@ -19,7 +19,7 @@ export function Countdown({ ends, seconds }) {
   const digits = parts.map((part, at) => String(part).padStart(at === 0 ? 1 : 2, '0')).join(':');
   return (
     <div class="clock" role="timer" data-phase={phase}>
-      <span class="clock-label">{i18n.t(LABELS[phase])}</span>
+      <span class={phase === 'calm' ? 'visually-hidden' : 'clock-label'}>{i18n.t(LABELS[phase])}</span>
       <b class="clock-digits code" aria-hidden="true">
         {inDigits(digits, i18n.digits)}
       </b>

@@ -32,7 +32,8 @@ export function ResultsView({ scene, state, since }) {
     </Heading>
   );
   // Where the percentages are of the votes, the turnout has said so already.
-  const has_base = item.form?.shares && told.counted > 0 && compare(tally.result.base.value, tally.ballots) !== 0,
+  const has_base =
+      told.final && item.form?.shares && told.counted > 0 && compare(tally.result.base.value, tally.ballots) !== 0,
     base = has_base && <p class="base">{baseText(i18n, item, tally.result)}</p>;
   const has_cards = isCards(item) || categoriesOf(item).length > 0,
     Tables = face === 'table' ? ShownTables : HiddenTables;
