@@ -11,5 +11,8 @@ export function applyTheme(root, theme, accent) {
   applied = `${theme}/${accent}`;
   root.dataset.theme = theme;
   applyAccent(root, accent, theme);
-  seriesOf(theme, accent).forEach((colour, at) => root.style.setProperty(`--series-${at}`, colour));
+  const series = seriesOf(theme, accent);
+  series.forEach((colour, at) => root.style.setProperty(`--series-${at}`, colour));
+  // On a dark background the charts' accent is bright enough for text, and more vivid than the pages' usual one.
+  if (accent && theme !== 'light') root.style.setProperty('--act', series[0]);
 }

@@ -15,7 +15,7 @@ import { ValueLabel, layoutParts, noteParts, outcomeParts, scoreParts } from './
 /** @typedef {import('./chart.jsx').ChartProps} ChartProps */
 /** @typedef {import('../pictures/told.js').Told} Told */
 /** @typedef {import('./value_label.jsx').Part} Part */
-/** @typedef {{length: (told: Told, id: string) => number, parts: (told: Told, id: string) => Part[], unit?: string}} Values */
+/** @typedef {{length: (told: Told, id: string) => number, parts: (told: Told, id: string) => Part[], unit?: string | null}} Values `unit`: of the legend; null for none */
 
 export const LABEL_GAP = 18;
 export const THRESHOLD_HEIGHT = 42;
@@ -81,13 +81,20 @@ const winsOf = (told, id) =>
       told.options.length - (rankOf(told, id) ?? told.options.length),
   );
 
+/** @param {Told} told @param {string} id */
+function winsOrRank(told, id) {
+  const wins = notesOf(told, id),
+    rank = rankOf(told, id);
+  return wins.length > 0 || rank === undefined ? wins : noteParts([told.i18n.t('place_n', { n: rank })]);
+}
+
 /** What the bars mean, by the layout of the result. @type {Record<string, Values>} */
 const VALUES = {
   sums: { length: lengthOf, parts: scoreParts },
   rounds: { length: lengthOf, parts: scoreAndNotes },
   budget: { length: lengthOf, parts: scoreAndNotes, unit: 'votes' },
   committee: { length: lengthOf, parts: (told, id) => (lengthOf(told, id) === 0 ? notesOf : scoreAndNotes)(told, id) },
-  duels: { length: winsOf, parts: notesOf, unit: 'won' },
+  duels: { length: winsOf, parts: winsOrRank, unit: null },
 };
 
 /** @param {Told} before @param {string} id @returns {Part} */
@@ -109,7 +116,7 @@ export function BarChart({ told, before, box, numbered, remarks = [], top }) {
   const { i18n, measure, code } = useProjector();
   const { form } = told.item,
     values = VALUES[form?.result ?? 'sums'] ?? VALUES.sums,
-    unit = values.unit ?? (form?.shares ? undefined : form?.unit),
+    { unit = form?.shares ? null : form?.unit } = values,
     majority = majorityOf(told);
   const bars = new Map(
     told.order.map((id) => [

@@ -1,7 +1,7 @@
 // Fits the groups' heat map on as few pages as possible. Each column is as wide as its group's name needs. Pure.
 
 import { pagesOf } from '../scale.js';
-import { fitRows } from './row_layout.js';
+import { LABEL_SIZE_MIN, fitRows } from './row_layout.js';
 import { LINE_HEIGHT, WEIGHT, longestWord, wrap } from './text_layout.js';
 
 /** @typedef {import('./text_layout.js').Measure} Measure */
@@ -22,6 +22,7 @@ const WORD_WIDTH_MAX = 260;
 const COLUMN_WIDTH_MAX = 300;
 const LABEL_GAP = 16;
 const LABEL_SHARE_MIN = 0.2;
+const ROOMY_ROWS_MAX = 10; // more rows get the smallest labels anyway
 
 /**
  * @param {string[]} labels @param {Head[]} heads @param {number[]} shown indexes into `heads` @param {number} head_size
@@ -39,16 +40,21 @@ function pagesFor(labels, heads, shown, head_size, box, measure) {
     shown.map((at, index) => wrap(heads[at].name, widths[index] - PADDING, widthOf(at), HEAD_LINES_MAX));
   const heightOf = (/** @type {number[]} */ widths) =>
     Math.max(...linesIn(widths).map(({ length }) => length)) * head_size * LINE_HEIGHT + TURNOUT_HEIGHT;
-  const fit = fitRows(labels, { height: box.height - heightOf(least), widths: () => [free], size_max: 40 }, measure);
+  const fitUnder = (/** @type {number} */ head_height, /** @type {number} */ width) =>
+    fitRows(labels, { height: box.height - head_height, widths: () => [width], size_max: 40 }, measure);
 
-  // What the labels leave goes to the narrowest columns first, so that they become equal.
-  const room = box.width - LABEL_GAP - fit.label_width,
+  // What the labels leave goes to the narrowest columns first, so that they become equal and their names take fewer lines.
+  const { label_width } = fitUnder(heightOf(least), free),
+    widest = Math.max(0, ...labels.map((text) => measure(text, LABEL_SIZE_MIN, WEIGHT.bold))),
+    is_crowded = labels.length > ROOMY_ROWS_MAX,
+    taken = is_crowded ? Math.min(label_width, widest) : label_width,
     evened = (/** @type {number} */ width) => least.map((own) => Math.max(own, width));
   let even = COLUMN_WIDTH_MAX;
-  while (even > 0 && evened(even).reduce((sum, width) => sum + width, 0) > room) even -= 2;
+  while (even > 0 && evened(even).reduce((sum, width) => sum + width, 0) > box.width - LABEL_GAP - taken) even -= 2;
   const widths = evened(even),
-    lines = linesIn(widths);
-  let x = fit.label_width + LABEL_GAP;
+    lines = linesIn(widths),
+    fit = fitUnder(heightOf(widths), taken);
+  let x = Math.max(taken, fit.label_width) + LABEL_GAP;
   const columns = shown.map((at, index) => ({
     at,
     x: (x += widths[index]) - widths[index],

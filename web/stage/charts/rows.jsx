@@ -161,7 +161,7 @@ export function Rows({ rows, box, final, fit, behind, children }) {
       <g>
         {places.map(({ y, height }, at) => {
           const line = y - (height + DIVIDER_HEIGHT) / 2;
-          return shapes[at].divided && <line key={at} class="divider" x2={box.width} y1={line} y2={line} />;
+          return shapes[at].divided && <line key={at} class="divider appear" x2={box.width} y1={line} y2={line} />;
         })}
       </g>
       {stable.map(({ row, at }) => (

@@ -144,17 +144,19 @@ export function DistributionChart(props) {
             {partsIn(told, id).map(({ from, to, at }) => (
               <g key={at}>
                 <Span from={from * width} to={to * width - 2} y={y} height={height} fill={tint(at)} />
-                {(to - from) * width > 3 * SMALL && height > SMALL + 4 && (
-                  <Text
-                    class={Math.abs(at - 0.5) > 0.35 ? 'inverse' : undefined}
-                    lines={[i18n.percent(String(Math.round((to - from) * 100)))]}
-                    x={((from + to) / 2) * width}
-                    y={y + height / 2}
-                    size={SMALL}
-                    weight={WEIGHT.medium}
-                    align="middle"
-                  />
-                )}
+                {(to - from) * width > 3 * SMALL &&
+                  height > SMALL + 4 &&
+                  !(words && Math.abs(from + to - 1) * width < 3 * SMALL) && (
+                    <Text
+                      class={Math.abs(at - 0.5) > 0.35 ? 'inverse' : undefined}
+                      lines={[i18n.percent(String(Math.round((to - from) * 100)))]}
+                      x={((from + to) / 2) * width}
+                      y={y + height / 2}
+                      size={SMALL}
+                      weight={WEIGHT.medium}
+                      align="middle"
+                    />
+                  )}
               </g>
             ))}
             {words && <path class="median-mark" d={`M${width / 2} ${y - 3}v9M${width / 2} ${y + height + 3}v-9`} />}

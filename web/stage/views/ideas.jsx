@@ -47,8 +47,8 @@ function Cards({ stacks }) {
   );
 }
 
-/** @param {{item: import('../../shared/wire.js').Item, result: import('../../shared/wire.js').Result, round: number}} props */
-export function Ideas({ item, result, round }) {
+/** @param {{item: import('../../shared/wire.js').Item, result: import('../../shared/wire.js').Result, round: number, is_open: boolean}} props */
+export function Ideas({ item, result, round, is_open }) {
   const { i18n } = useProjector();
   const stacks = stacksIn(item, { result, round }),
     categories = byCategory(categoriesOf(item), stacks, result.categories);
@@ -59,5 +59,7 @@ export function Ideas({ item, result, round }) {
       </Board>
     );
   if (stacks.length > 0) return <Cards stacks={stacks} />;
-  return result.decision?.is === 'withheld' ? null : <p class="empty-note">{i18n.t('no_ideas')}</p>;
+  return result.decision?.is === 'withheld' ? null : (
+    <p class="empty-note">{i18n.t(is_open ? 'invite_ideas' : 'no_ideas')}</p>
+  );
 }

@@ -39,7 +39,9 @@ export function ResultsView({ scene, state, since }) {
     Tables = face === 'table' ? ShownTables : HiddenTables;
   return (
     <Screen class="results" scene={scene} state={state} since={since} face={face} heading={heading} status={base}>
-      {has_cards && face === 'picture' && <Ideas item={item} result={tally.result} round={tally.round} />}
+      {has_cards && face === 'picture' && (
+        <Ideas item={item} result={tally.result} round={tally.round} is_open={!told.final} />
+      )}
       {!has_cards && (face === 'picture' || face === 'working') && (
         <ResultChart told={told} before={before} breakdown={face === 'working'} numbered={!!tally.channels?.hands} />
       )}

@@ -28,5 +28,5 @@ export function tilesOf(item, result, lang) {
 /** The columns of a grid that is a little wider than high. @param {number} count of tiles @param {boolean} [is_narrow] the screen is 4:3 */
 export function columnsOf(count, is_narrow = false) {
   const columns = count === 0 ? 1 : Math.ceil(count / Math.floor(Math.sqrt(count)));
-  return Math.min(columns, is_narrow ? Math.max(3, Math.ceil(count / 4)) : COLUMNS_MAX, COLUMNS_MAX);
+  return Math.min(columns, is_narrow ? (count <= 12 ? 3 : 4) : COLUMNS_MAX);
 }
