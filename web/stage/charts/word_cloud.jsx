@@ -82,7 +82,7 @@ const Word = ({ term, text, count, x, y, size }) => (
 /** Shaping text is slow, so a new layout of many words is spread over several frames. @param {{words: WordProps[]}} props */
 function Words({ words }) {
   const drawn = useRef(/** @type {Map<string, {key: string, node: import('preact').VNode}>} */ (new Map())),
-    [, redraw] = useState(0);
+    [pass, redraw] = useState(0);
   const before = drawn.current;
   let changes = 0;
   drawn.current = new Map();
@@ -95,7 +95,7 @@ function Words({ words }) {
   useEffect(() => {
     const frame = changes > CHANGES_PER_FRAME ? requestAnimationFrame(redraw) : 0;
     return () => cancelAnimationFrame(frame);
-  });
+  }, [changes, pass]);
   return <>{[...drawn.current.values()].map(({ node }) => node)}</>;
 }
 
