@@ -14,8 +14,8 @@ import { pageWords } from './words.mjs';
 const ENTRIES = {
   'pdf-worker': 'deck/pdf_worker.js',
   pdf: 'deck/pdf.js',
-  roster: 'roster/roster.js',
-  cards: 'cards/cards.js',
+  roster: 'roster/roster.jsx',
+  cards: 'cards/cards.jsx',
 };
 
 /**
@@ -50,7 +50,7 @@ const shortHash = (contents) => createHash('sha256').update(Buffer.concat(conten
 const onDemand = (urls) => ({
   name: 'on-demand',
   setup(build) {
-    build.onResolve({ filter: /^\..*\.js$/ }, ({ path, resolveDir, kind }) => {
+    build.onResolve({ filter: /^\..*\.jsx?$/ }, ({ path, resolveDir, kind }) => {
       const url = kind === 'dynamic-import' ? urls.get(resolve(resolveDir, path)) : undefined;
       return url ? { path: url, external: true } : null;
     });

@@ -12,7 +12,7 @@ import { primary } from './live/actions.js';
 import { createActs } from './state/acts.js';
 import { createAgenda } from './live/agenda.js';
 import { createCommands } from './commands.js';
-import { watchFileDrops } from './deck/deck_dialogs.js';
+import { watchFileDrops } from './deck/deck_dialogs.jsx';
 import { createDialogs } from './dialogs.js';
 import { createHeader } from './header.js';
 import { createImageStore } from './images/image_store.js';
@@ -21,13 +21,14 @@ import { commandOf, steady } from './state/keys.js';
 import { createOlderTallies } from './state/older_tallies.js';
 import { createNotices } from './widgets/notices.js';
 import { createNow } from './live/now.js';
+import { createEditor } from './prepare/editor.js';
 import { createPanes } from './panes.js';
 import { whenNothingIsPressed } from './widgets/pressed.js';
 import { createRehearsalBar } from './rehearsal/bar.js';
 import { createSimulation } from './rehearsal/simulation.js';
 import { createRoom } from './live/room.js';
 import { createStillOpen } from './live/still_open.js';
-import { createSorting } from './ideas/sort.js';
+import { createSorting } from './ideas/sort.jsx';
 import { createArchivedBar } from './start/archived_bar.js';
 import { drawEnded } from './ended.js';
 import { currentItem, firstUi, isArmed } from './state/ui.js';
@@ -60,6 +61,8 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
     language = '',
     stage_item = /** @type {string | null} */ (null);
 
+  /** @type {Set<() => void>} */
+  const listeners = new Set();
   let arrived = /** @type {(moments: import('./access/latecomers_form.js').Moment[]) => void} */ (() => {});
 
   const older_tallies = createOlderTallies(
@@ -94,6 +97,13 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
 
   /** @type {Desk} */
   const desk = {
+    code,
+    key,
+    subscribe(listener) {
+      listeners.add(listener);
+      return () => void listeners.delete(listener);
+    },
+    editor: /** @type {any} */ (null),
     i18n,
     theme,
     notices,
@@ -133,6 +143,7 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
   desk.dialogs = createDialogs(desk, key, (on) => desk.change({ singles: on }));
   desk.commands = createCommands(desk, desk.dialogs);
   desk.sorting = createSorting(desk);
+  desk.editor = createEditor(desk);
 
   function welcome() {
     acts.resend();
@@ -182,6 +193,7 @@ export function openCockpit({ root, code, key, i18n, storage, theme }) {
     setAttr(document.body, 'data-entry', store.state.entry);
     for (const part of parts) part.update();
     notices.update();
+    for (const listener of listeners) listener();
   }
 
   /** When the stage moves (this desk, another one, a clicker), the middle goes along. */

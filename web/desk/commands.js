@@ -25,9 +25,7 @@ import {
   viewedRound,
 } from './state/ui.js';
 import { isSurvey } from './survey/survey.js';
-import { openEndDialog, openStartDialog } from './survey/survey_dialogs.js';
-import { surveyStep } from './survey/survey_panel.js';
-import { openUseDialog } from './survey/use_dialog.js';
+import { surveyStep } from './survey/survey_step.js';
 import { verbOf } from './state/verbs.js';
 import { hasTooFewToClose } from './state/warnings.js';
 
@@ -38,7 +36,7 @@ import { hasTooFewToClose } from './state/warnings.js';
 /** How long "open again" is offered after a close. */
 export const UNDO_MS = 10000;
 
-/** @param {Desk} desk @param {Pick<import('./state/context.js').Dialogs, 'keys' | 'costs'>} dialogs */
+/** @param {Desk} desk @param {import('./state/context.js').Dialogs} dialogs */
 export function createCommands(desk, dialogs) {
   const blackout = createBlackout();
 
@@ -60,7 +58,7 @@ export function createCommands(desk, dialogs) {
 
   /** A countdown that the agenda planned starts with the first opening. @param {Item} item */
   async function open(item) {
-    if (isSurvey(desk.state)) return void openStartDialog(desk);
+    if (isSurvey(desk.state)) return void dialogs.startSurvey();
     if (isWaitingForOptions(item)) {
       const source = desk.state.items[item.carries ?? ''];
       const title = desk.i18n.pick(source?.title).text;
@@ -80,7 +78,7 @@ export function createCommands(desk, dialogs) {
   /** The first press asks, the second one closes. @param {Item} item */
   async function close(item) {
     if (item.status !== 'open' || desk.pending('close', item.id)) return;
-    if (isSurvey(desk.state)) return openEndDialog(desk);
+    if (isSurvey(desk.state)) return dialogs.endSurvey();
     const armed_ms = hasTooFewToClose(desk.state, item) ? ARMED_WARNING_MS : ARMED_MS;
     if (!isArmed(desk.ui, item, desk.clock()))
       return desk.change({ armed: { item: item.id, until: desk.clock() + armed_ms } });
@@ -130,7 +128,7 @@ export function createCommands(desk, dialogs) {
 
   /** Asks what of an outcome goes on the next ballot. @param {Item} item @param {boolean} [meant] */
   function carry(item, meant = true) {
-    if (isSurvey(desk.state)) return void openUseDialog(desk);
+    if (isSurvey(desk.state)) return dialogs.useSurvey();
     const { draft } = begunCarry(item);
     desk.change({
       selected: item.id,

@@ -40,7 +40,7 @@ import { keyOfPage } from '../shared/page_keys.js';
 import { openStorage } from '../shared/storage.js';
 import { createTheme } from '../shared/theme.js';
 import { openCockpit } from './cockpit.js';
-import { openLobby } from './lobby.js';
+import { openLobby } from './lobby.jsx';
 
 const code = /^\/desk\/(\d{6})\/?$/.exec(location.pathname)?.[1];
 const key = keyOfPage();

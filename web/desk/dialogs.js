@@ -7,9 +7,9 @@ import { nearby } from '../shared/page_keys.js';
 import { qrElement } from '../shared/qr.js';
 import { reopen } from './live/actions.js';
 import { openAnnulForm } from './live/annul_form.js';
-import { openImportDialog } from './deck/deck_dialogs.js';
+import { openImportDialog } from './deck/deck_dialogs.jsx';
 import { wouldOrphan } from './projects/progress.js';
-import { openRepeatDialog } from './projects/repeat_dialog.js';
+import { openRepeatDialog } from './projects/repeat_dialog.jsx';
 import { copyButton } from './widgets/copy.js';
 import { openDialog } from './widgets/dialog.js';
 import { createHostChoice } from './access/host_choice.js';
@@ -17,12 +17,13 @@ import { openLatecomersForm } from './access/latecomers_form.js';
 import { createMenu } from './widgets/menu.js';
 import { openNewKeys } from './access/new_keys.js';
 import { openTabletDialog } from './access/tablet_dialog.js';
-import { openAmendForm } from './editor/amend_form.js';
-import { openSlideForm } from './editor/slide_form.js';
+import { openAmendForm } from './editor/amend_form.jsx';
+import { addSlide, addVote, editCosts, editItem } from './prepare/commands.js';
 import { canReopen, isWritten } from './state/ui.js';
 import { verbOf } from './state/verbs.js';
-import { openVoteForm } from './editor/vote_form.js';
-import { openWorkshopForm } from './editor/workshop_form.js';
+import { openEndDialog, openStartDialog } from './survey/survey_dialogs.js';
+import { openUseDialog } from './survey/use_dialog.js';
+import { openWorkshopForm } from './editor/workshop_form.jsx';
 
 /** @typedef {import('./state/context.js').Desk} Desk */
 /** @typedef {import('../shared/wire.js').Item} Item */
@@ -132,19 +133,21 @@ export function createDialogs(desk, key, setSingles) {
         ],
       });
     },
+    startSurvey: () => openStartDialog(desk),
+    endSurvey: () => openEndDialog(desk),
+    useSurvey: () => void openUseDialog(desk),
     tablet: () => openTabletDialog(desk),
     cards: () =>
-      void import('./cards/cards.js').then(
+      void import('./cards/cards.jsx').then(
         ({ openCards }) => openCards(desk, key),
         () => desk.notices.refuse(i18n.t('no_answer')),
       ),
-    newVote: () => openVoteForm(desk),
-    newSlide: () => openSlideForm(desk),
+    newVote: () => addVote(desk),
+    newSlide: () => addSlide(desk),
     importDeck: () => openImportDialog(desk),
     workshop: () => openWorkshopForm(desk),
-    edit: (item) => (item.kind === 'vote' ? openVoteForm(desk, item) : openSlideForm(desk, item)),
-    costs: (what, after) =>
-      openVoteForm(desk, /** @type {Item} */ ({ status: 'waiting', round: 1, ...what }), after ?? undefined),
+    edit: (item) => editItem(desk, item),
+    costs: (what, after) => editCosts(desk, what, after),
     amend: (item) => openAmendForm(desk, item),
     annul: (item) => openAnnulForm(desk, item),
     latecomers: (item) => void openLatecomersForm(desk, item),

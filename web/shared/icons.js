@@ -3,7 +3,7 @@
 
 import { svg } from './dom.js';
 
-const PATHS = {
+export const PATHS = {
   play: 'M8 5.5v13l10.5-6.5z',
   stop: 'M7 7h10v10H7z',
   check: 'M5 12.5l4.5 4.5L19 7.5',
@@ -49,7 +49,7 @@ const PATHS = {
 /** @typedef {keyof typeof PATHS} Icon */
 
 /** @type {ReadonlySet<string>} */
-const WAYS = new Set(['next', 'back', 'out', 'play', 'list']);
+export const WAYS = new Set(['next', 'back', 'out', 'play', 'list']);
 
 /** @param {Icon} name */
 export function icon(name) {

@@ -5,7 +5,7 @@ import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { randomId } from '../../shared/random_id.js';
 import { isWeighted } from '../../shared/result_status.js';
 import { itemsInOrder } from '../../shared/store.js';
-import { createAboutFields } from './about_fields.js';
+import { createAboutFields } from './about_fields.jsx';
 import { createBegun } from './begun.js';
 import { hasCosts, hasOptions, kindOf } from './catalogue.js';
 import { createChartField } from './chart_field.js';

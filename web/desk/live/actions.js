@@ -12,7 +12,7 @@ import { takesHands } from './hands.js';
 import { mergesNext } from '../ideas/merge_step.js';
 import { hasProgress } from '../projects/progress.js';
 import { isSurvey } from '../survey/survey.js';
-import { surveyStep } from '../survey/survey_panel.js';
+import { surveyStep } from '../survey/survey_step.js';
 import { missingWords, turnoutOf } from '../state/turnout.js';
 import { nextStep } from '../state/steps.js';
 import { canReopen, canSort, hasBallots, isArmed, isCarrying, isWritten, roundOf } from '../state/ui.js';

@@ -9,7 +9,7 @@ import { ruleParts } from '../../shared/rules.js';
 import { badgeText } from '../../shared/secrecy.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { agendaRows, deckName, moveRowActs, pageNumber, pagesOf } from '../deck/decks.js';
-import { trackButtons } from '../projects/progress_view.js';
+import { trackButtons } from '../projects/progress_view.jsx';
 import { createQuestionsPane, labelWithPending } from '../questions/questions_pane.js';
 import { setButtons } from '../widgets/button.js';
 import { isShown, isWaitingForOptions } from '../state/steps.js';

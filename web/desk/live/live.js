@@ -18,11 +18,11 @@ import { isSealed } from '../../shared/secrecy.js';
 import { tallyOf } from '../../shared/store.js';
 import { roundActs } from './actions.js';
 import { setButtons } from '../widgets/button.js';
-import { createCategoryBoard } from '../ideas/category_board.js';
-import { createCovers } from '../ideas/covers.js';
-import { createIdeas } from '../ideas/ideas.js';
+import { createCategoryBoard } from '../ideas/category_board.jsx';
+import { createCovers } from '../ideas/covers.jsx';
+import { createIdeas } from '../ideas/ideas.jsx';
 import { createMenu } from '../widgets/menu.js';
-import { createProjectGrid } from '../projects/grid.js';
+import { createProjectGrid } from '../projects/grid.jsx';
 import { currentItem, roundOf, viewedRound } from '../state/ui.js';
 
 /** @typedef {import('../widgets/button.js').Button} Button */

@@ -4,7 +4,7 @@ import { el, setShown, setText } from '../../shared/dom.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { savedAdminKey } from '../../shared/page_keys.js';
 import { createAdminApi } from '../start/admin_api.js';
-import { openDiscardDialog, openKeepEditsDialog } from './dialogs.js';
+import { openDiscardDialog, openKeepEditsDialog } from './dialogs.jsx';
 import { SIMULATED_MAX } from './simulation.js';
 
 /**

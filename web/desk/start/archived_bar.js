@@ -1,7 +1,7 @@
 // The bar under the console's header in an archived workshop, which refuses every other command.
 
 import { el, setShown } from '../../shared/dom.js';
-import { trackButtons } from '../projects/progress_view.js';
+import { trackButtons } from '../projects/progress_view.jsx';
 import { setButtons } from '../widgets/button.js';
 
 /** @param {import('../state/context.js').Desk} desk @returns {import('../state/context.js').Part} */

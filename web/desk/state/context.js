@@ -26,13 +26,20 @@
  * @property {import('../images/image_store.js').ImageStore} images
  * @property {ReturnType<typeof import('../questions/question_list.js').createQuestionList>} questions
  * @property {Dialogs} dialogs
- * @property {ReturnType<typeof import('../ideas/sort.js').createSorting>} sorting
+ * @property {string} code the workshop's six digits
+ * @property {string} key the facilitator's
+ * @property {(listener: () => void) => () => void} subscribe calls the listener after each render
+ * @property {ReturnType<typeof import('../prepare/editor.js').createEditor>} editor
+ * @property {ReturnType<typeof import('../ideas/sort.jsx').createSorting>} sorting
  */
 /**
  * @typedef {object} Dialogs
  * @property {() => void} keys
  * @property {() => void} addresses
  * @property {() => void} tablet
+ * @property {() => void} startSurvey
+ * @property {() => void} endSurvey
+ * @property {() => void} useSurvey
  * @property {() => void} cards
  * @property {() => void} newVote
  * @property {() => void} newSlide

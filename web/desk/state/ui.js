@@ -12,6 +12,7 @@ import { itemsInOrder, tallyOf } from '../../shared/store.js';
 /** @typedef {import('../../shared/wire.js').Round} Round */
 /**
  * @typedef {object} Ui
+ * @property {'prepare'|'present'|'results'} mode
  * @property {string | null} selected an item one looks ahead or back to; null follows the stage
  * @property {string | null} sent an item that is on its way to the stage: the middle is there before the room
  * @property {number | null} round that is looked at; null: the one that stands, or the current one while it goes on
@@ -39,6 +40,7 @@ export const ARMED_WARNING_MS = 30000;
 /** @param {{get: (key: string) => any}} storage @returns {Ui} */
 export function firstUi(storage) {
   return {
+    mode: 'present',
     selected: null,
     sent: null,
     round: null,

@@ -1,7 +1,7 @@
 // The dialogs that start a survey or change its deadline, and that end it.
 
 import { el } from '../../shared/dom.js';
-import { openActionDialog } from '../start/action_dialog.js';
+import { openActionDialog } from '../start/action_dialog.jsx';
 import { canReopen } from '../state/ui.js';
 import { hasTooFewToClose } from '../state/warnings.js';
 import { DAYS_MAX, deadlineOf, startSteps, surveyPhase, surveyQuestions } from './survey.js';

@@ -13,23 +13,6 @@ import { openUseDialog } from './use_dialog.js';
 
 const COLUMNS = /** @type {const} */ (['answered', 'skipped', 'not_reached']);
 
-/** Start or End, which replace the steps of single votes. @param {Desk} desk @returns {Button | null} null in a workshop and after the end */
-export function surveyStep(desk) {
-  const phase = surveyPhase(desk.state);
-  if (phase === null || phase === 'ended') return null;
-  const common = /** @type {const} */ ({ id: 'primary', cap: 'Space', tone: 'act' });
-  if (phase === 'running' || phase === 'ending')
-    return {
-      ...common,
-      act: 'survey-end',
-      icon: 'stop',
-      label: desk.i18n.t('survey_end'),
-      run: () => openEndDialog(desk),
-    };
-  const label = desk.i18n.t(phase === 'draft' ? 'survey_start' : 'survey_open_rest');
-  return { ...common, act: 'survey-start', icon: 'play', label, run: () => openStartDialog(desk) };
-}
-
 /** @param {Desk} desk @returns {Button[]} */
 function otherButtons(desk) {
   const phase = surveyPhase(desk.state);

@@ -7,7 +7,7 @@ import { saveFile } from '../../shared/save_file.js';
 import { OPTIONS_MAX } from '../editor/draft.js';
 import { isCut } from '../ideas/carry.js';
 import { createImageStore } from '../images/image_store.js';
-import { openActionDialog } from '../start/action_dialog.js';
+import { openActionDialog } from '../start/action_dialog.jsx';
 import { createAdminApi, openWorkshop } from '../start/admin_api.js';
 import { surveyQuestions } from './survey.js';
 import { surveySources, workshopAgenda } from './workshop_agenda.js';
@@ -75,7 +75,7 @@ export function openUseDialog(desk) {
     openWorkshop(created);
   }
 
-  /** @type {import('../start/action_dialog.js').Action[]} */
+  /** @type {import('../start/action_dialog.jsx').Action[]} */
   const actions = [{ act: 'survey-download', label: i18n.t('agenda_download'), run: download }];
   if (savedAdminKey())
     actions.push({ act: 'survey-create', label: i18n.t('new_workshop_make'), tone: 'act', run: create });

@@ -1,0 +1,79 @@
+// Labelled form fields. `name` becomes `data-field`, and other attributes go to the input.
+
+import { useMemo } from 'preact/hooks';
+import { randomId } from '../../shared/random_id.js';
+import { Icon } from './button.jsx';
+import { ErrorText } from './text.jsx';
+
+/** @typedef {import('preact').ComponentChildren} Children */
+/** @typedef {{label: Children, name?: string, hint?: Children, error?: string | false | null}} FieldProps */
+
+/** @param {FieldProps & {children: (attributes: Record<string, unknown>) => Children}} props `children` renders the input */
+export function Field({ label, name, hint, error, children }) {
+  // useId is unique within one root only, and dialogs are roots of their own.
+  const id = useMemo(() => `field-${randomId().slice(0, 8)}`, []);
+  return (
+    <div class="field">
+      <label for={id}>{label}</label>
+      {children({
+        id,
+        class: 'input',
+        'data-field': name,
+        'aria-invalid': error ? 'true' : undefined,
+        'aria-describedby': hint ? `${id}-hint` : undefined,
+      })}
+      {hint && (
+        <p id={`${id}-hint`} class="soft small">
+          {hint}
+        </p>
+      )}
+      {error && <ErrorText>{error}</ErrorText>}
+    </div>
+  );
+}
+
+/** With `rows`, a text area. @param {FieldProps & {value: string, onChange: (value: string) => unknown, rows?: number} & Record<string, any>} props */
+export function TextField({ label, name, hint, error, onChange, ...rest }) {
+  const Input = rest.rows ? 'textarea' : 'input';
+  const onInput = (/** @type {Event} */ { target }) => onChange(/** @type {HTMLInputElement} */ (target).value);
+  return (
+    <Field {...{ label, name, hint, error }}>
+      {(own) => <Input dir="auto" autocomplete="off" {...own} {...rest} onInput={onInput} />}
+    </Field>
+  );
+}
+
+/** @param {FieldProps & {value: string, onChange: (value: string) => unknown, options: [value: string, label: string][]} & Record<string, any>} props */
+export const SelectField = ({ label, name, hint, error, onChange, options, ...rest }) => (
+  <Field {...{ label, name, hint, error }}>
+    {(own) => (
+      <select {...own} {...rest} onChange={({ currentTarget }) => onChange(currentTarget.value)}>
+        {options.map(([value, text]) => (
+          <option key={value} value={value}>
+            {text}
+          </option>
+        ))}
+      </select>
+    )}
+  </Field>
+);
+
+/** With `type="radio"` and a `name`, a radio button. @param {{label: Children, act?: string, checked: boolean, onChange: (checked: boolean) => unknown} & Record<string, any>} props */
+export const Checkbox = ({ label, act, onChange, ...rest }) => (
+  <label class="check">
+    <input type="checkbox" data-act={act} {...rest} onChange={({ currentTarget }) => onChange(currentTarget.checked)} />
+    <span>{label}</span>
+  </label>
+);
+
+/** A folded setting with its value showing. @param {{label: string, value?: Children, act?: string, open?: boolean, children: Children}} props */
+export const Disclosure = ({ label, value, act, open, children }) => (
+  <details class="disclosure" open={open}>
+    <summary data-act={act}>
+      <b>{label}</b>
+      <span class="soft">{value}</span>
+      <Icon name="down" />
+    </summary>
+    <div class="disclosure-body">{children}</div>
+  </details>
+);

@@ -1,0 +1,3 @@
+export const Prepare = () => <main class="prepare" />;
+export const SaveStatus = () => null;
+export const UndoButtons = () => null;

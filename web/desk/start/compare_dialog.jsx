@@ -1,0 +1,88 @@
+// Chooses workshops on the start page, and hands their logs to the comparison on the check page.
+
+import { el } from '../../shared/dom.js';
+import { inDigits } from '../../shared/numbers.js';
+import { openActionDialog } from './action_dialog.jsx';
+
+/** @typedef {import('./admin_api.js').Listed} Listed */
+
+export const COMPARED = { least: 2, most: 10 };
+const READY_WITHIN_MS = 60_000;
+
+/** @param {Window} page @returns {Promise<{has_library: boolean} | null>} null unless it asks for the logs in time */
+function whenReady(page) {
+  return new Promise((resolve) => {
+    const timer = setTimeout(settle, READY_WITHIN_MS, null);
+    /** @param {MessageEvent} event */
+    function hear({ source, origin, data }) {
+      if (source === page && origin === location.origin && data?.type === 'sawt-compare-ready')
+        settle({ has_library: data.has_library !== false });
+    }
+    /** @param {{has_library: boolean} | null} ready */
+    function settle(ready) {
+      clearTimeout(timer);
+      removeEventListener('message', hear);
+      resolve(ready);
+    }
+    addEventListener('message', hear);
+  });
+}
+
+/** The log key as this server states it, in the checkpoint that ends the log. @param {string} log */
+const logKeyIn = (log) => JSON.parse(log.slice(log.trimEnd().lastIndexOf('\n') + 1)).key;
+
+/** @param {import('../../shared/i18n.js').I18n} i18n @param {import('./admin_api.js').AdminApi} api @param {Listed[]} workshops newest first */
+export function openCompareDialog(i18n, api, workshops) {
+  const rows = workshops.map((workshop) => ({
+    workshop,
+    box: el('input', { type: 'checkbox', 'data-compare': workshop.code }),
+  }));
+
+  /** The results come before the log, which then has all the entries that they count. @param {Listed} workshop @param {boolean} has_library */
+  async function load(workshop, has_library) {
+    const served = has_library ? undefined : await api.comparison(workshop),
+      text = await api.log(workshop);
+    return { name: i18n.pick(workshop.title).text, text, key: logKeyIn(text), served };
+  }
+
+  async function run() {
+    const chosen = rows.filter(({ box }) => box.checked).reverse();
+    if (chosen.length < COMPARED.least || chosen.length > COMPARED.most)
+      throw new Error(i18n.t('compare_choose', COMPARED));
+    // Opened before any request, while the browser still counts it as the user's click.
+    const page = window.open('/check#compare');
+    if (!page) throw new Error(i18n.t('compare_blocked'));
+    try {
+      const ready = await whenReady(page);
+      if (!ready) throw new Error(i18n.t('compare_blocked'));
+      const logs = await Promise.all(chosen.map(({ workshop }) => load(workshop, ready.has_library)));
+      page.postMessage({ type: 'sawt-compare', logs }, location.origin);
+    } catch (error) {
+      page.close();
+      throw error;
+    }
+  }
+
+  openActionDialog(i18n, {
+    name: 'compare',
+    title: i18n.t('compare_workshops'),
+    body: [
+      el('p', null, i18n.t('compare_about', COMPARED)),
+      el(
+        'div',
+        { class: 'field' },
+        ...rows.map(({ workshop: { title, code, created }, box }) => {
+          const facts = inDigits(`${new Date(created).getFullYear()} · ${code}`, i18n.digits);
+          return el(
+            'label',
+            { class: 'check' },
+            box,
+            el('bdi', null, i18n.pick(title).text),
+            el('span', { class: 'small soft' }, facts),
+          );
+        }),
+      ),
+    ],
+    actions: [{ act: 'compare-sure', label: i18n.t('compare_open'), tone: 'act', run }],
+  });
+}

@@ -1,0 +1,2 @@
+/** @param {import('../state/context.js').Desk} desk */
+export const openTranslations = (desk) => void desk;
