@@ -16,6 +16,7 @@ const ENTRIES = {
   pdf: 'deck/pdf.js',
   roster: 'roster/roster.jsx',
   cards: 'cards/cards.jsx',
+  phone: '../phone/preview.js',
 };
 
 /**
@@ -85,14 +86,18 @@ export async function deskBundles(web) {
   for (const [name, entry] of Object.entries(ENTRIES)) {
     const path = join(web, 'desk', entry);
     if (!existsSync(path)) continue;
-    const built = await bundle(web, `export * from './desk/${entry}';`, 'js', `desk/${entry}`, [plugin, pageWords()]);
+    // The phone's preview brings its style sheet as text, for a frame of its own.
+    const sheet = entry.replace(/\.jsx?$/, '.css');
+    const style = name === 'phone' ? await bundle(web, `@import './desk/${sheet}';`, 'css', sheet) : undefined;
+    const code = `export * from './desk/${entry}';${style ? `export const css = ${JSON.stringify(style.text)};` : ''}`;
+    const built = await bundle(web, code, 'js', `desk/${entry}`, [plugin, pageWords()]);
     const plain = Buffer.from(withHashedNames(built.text, hashedNames));
     const hashed = `m/desk-${name}-${shortHash([plain])}.js`;
     const scriptHash = name.endsWith('-worker') ? WORKER_SCRIPTS : '';
     files.push({ name: hashed, type: 'text/javascript; charset=utf-8', plain, scriptHash });
     hashedNames.set(`/m/desk-${name}.js`, `/${hashed}`);
     urls.set(path, `/${hashed}`);
-    sources.push(...built.sources);
+    sources.push(...built.sources, ...(style?.sources ?? []));
   }
   const licences = PDF_DATA_LICENCES.map((path) => `pdfjs-dist/${path}`);
   return { files, plugin, sources, packages: packagesOf(sources), licences };

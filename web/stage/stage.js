@@ -271,7 +271,19 @@ function ask(wanted) {
   socket?.send({ type: ACT, id: randomId(), do: 'show', ...wanted });
 }
 
+/** The console's preview has no connection: the page around it sends what to show. */
+function followConsole() {
+  link = { phase: 'open', lost_ms: 0 };
+  addEventListener('message', ({ source, origin, data }) => {
+    if (source !== window.parent || origin !== location.origin) return;
+    since = Date.now();
+    pace.hurry();
+    store.dispatch(data);
+  });
+}
+
 function start() {
+  if (is_picture && new URLSearchParams(location.search).has('preview')) return followConsole();
   const key = keyOfPage();
   if (!code || !key) {
     link = { phase: 'ended', lost_ms: 0, reason: code ? 'no-key' : 'no-code' };

@@ -1,158 +1,147 @@
-// The form that corrects and translates a vote's question and options, in every language of the workshop.
+// The form that corrects a vote's question and options, in every language of the workshop, also once it has ballots.
 
-import { el, setShown, setText } from '../../shared/dom.js';
-import { LANGS, LANGUAGES, direction } from '../../shared/i18n.js';
+import { useState } from 'preact/hooks';
+import { LANGUAGES, direction } from '../../shared/i18n.js';
+import { useDesk } from '../components/context.js';
+import { Dialog, showDialog, useClose } from '../components/dialog.jsx';
+import { ErrorText } from '../components/text.jsx';
+import { withNewIds } from '../prepare/item_draft.js';
+import { tidy } from '../prepare/texts.js';
+import { isLocked, savedDefinition } from '../prepare/undo.js';
 import { hasBallots } from '../state/ui.js';
-import { openDialog } from '../widgets/dialog.js';
-import { createEditSession } from './edit_session.js';
-import { changesMeaning, withSafeIds } from './ids.js';
+import { markOutdated } from '../translations/outdated.js';
+import { Conflicts } from './conflicts.jsx';
+import { changesMeaning } from './ids.js';
 import { definitionOf } from './item_definition.js';
-import { isEqual } from './merge_edit.js';
+import { isEqual, mergeEdit } from './merge_edit.js';
 
-/** @typedef {import('../state/context.js').Desk} Desk */
 /** @typedef {import('../../shared/wire.js').Item} Item */
-/** @typedef {import('../../shared/wire.js').Lang} Lang */
-/** @typedef {import('../../shared/wire.js').Option} Option */
 /** @typedef {import('../../shared/wire.js').T} T */
+/** @typedef {Record<string, any>} Definition */
 
-/** Spelling and languages of title and options; each changed text is an act of its own, and is logged. @param {Desk} desk @param {Item} item */
-export function openAmendForm(desk, item) {
-  const { i18n } = desk;
-  const langs = languagesOf(desk, item);
-  const wrong = el('p', { class: 'wrong', role: 'alert' });
-  const rows = [
-    { option: /** @type {string | undefined} */ (undefined), name: i18n.t('question'), text: item.title },
-    ...(item.options ?? []).map((option, index) => ({
-      option: /** @type {string | undefined} */ (option.id),
-      name: i18n.number(index + 1),
-      text: option.text,
-    })),
-  ].map((row) => ({
-    ...row,
-    inputs: langs.map((lang) => ({ lang, input: field(row.text, lang, row.name, row.option) })),
-  }));
-  const untouched = typed();
-  const session = createEditSession(desk, {
-    saved: () => desk.state.items[item.id] && definitionOf(desk.state.items[item.id]),
-    untouched,
-    commands,
-    problem: wrong,
-    retry: submit,
-  });
-  const caution = el('p', { class: 'warning', role: 'status', hidden: true }, i18n.t('amend_meaning'));
-  const { dialog, close } = openDialog(i18n, {
-    name: 'amend',
-    wide: true,
-    title: i18n.t('amend_title'),
-    foot: wrong,
-    body: [
-      session.root,
-      el('p', { class: 'soft' }, i18n.t(hasBallots(desk.state, item) ? 'amend_locked' : 'amend_free')),
-      el(
-        'table',
-        { class: 'amend', 'data-languages': langs.length },
-        el(
-          'thead',
-          null,
-          el(
-            'tr',
-            null,
-            el('td'),
-            ...langs.map((lang) =>
-              el('th', { scope: 'col', lang: lang || null }, lang ? LANGUAGES[lang].name : i18n.t('any_language')),
-            ),
-          ),
-        ),
-        el(
-          'tbody',
-          null,
-          ...rows.map((row) =>
-            el(
-              'tr',
-              null,
-              el('th', { scope: 'row', class: 'num' }, row.name),
-              ...row.inputs.map(({ input }) => el('td', null, input)),
-            ),
-          ),
-        ),
+/** @param {import('../state/context.js').Desk} desk @param {Item} item */
+export const openAmendForm = (desk, item) => void showDialog(desk, () => <AmendForm item={item} />);
+
+/** The title, then each option's text. @param {Definition} vote @returns {T[]} */
+const textsIn = ({ title, options = [] }) => [title, ...options.map((/** @type {Definition} */ { text }) => text)];
+
+/** @param {Definition} vote @param {T[]} texts @returns {Definition} */
+const withTexts = (vote, [title, ...texts]) => ({
+  ...vote,
+  title,
+  options: vote.options?.map((/** @type {Definition} */ option, /** @type {number} */ at) => ({
+    ...option,
+    text: texts[at],
+  })),
+});
+
+/** One command for each changed text. @param {import('../../shared/store.js').State} state @param {Definition} wanted @param {Definition} current */
+function commandsFor(state, wanted, current) {
+  const { id: item, outdated = {} } = wanted,
+    { what, renamed } = withNewIds(wanted, state.items[item]);
+  if (renamed.size > 0 && !isLocked(state, state.items[item])) return [{ do: 'replace', item, what }];
+  const before = textsIn(current),
+    marks = !isEqual(outdated, current.outdated ?? {}) && { what: { outdated } };
+  return textsIn(wanted).flatMap((text, at) =>
+    isEqual(text, before[at]) ? [] : [{ do: 'amend', item, option: wanted.options?.[at - 1]?.id, text, ...marks }],
+  );
+}
+
+/** @param {{item: Item}} props as it was when the form opened */
+function AmendForm({ item }) {
+  const desk = useDesk(),
+    close = useClose(),
+    { i18n } = desk,
+    opened = definitionOf(item),
+    before = textsIn(opened);
+  const [texts, setTexts] = useState(before),
+    [error, setError] = useState(''),
+    [asked, setAsked] = useState(/** @type {import('./merge_edit.js').Conflict[]} */ ([]));
+  // One nameless language where nothing has been translated yet.
+  const langs = before.every((text) => typeof text === 'string') ? [''] : (desk.state.workshop?.languages ?? []);
+  const nameOf = (/** @type {string} */ lang) => (lang ? LANGUAGES[lang].name : i18n.t('any_language')),
+    byLanguage = (/** @type {T} */ text) => (typeof text === 'string' ? { [langs[0]]: text } : text);
+  const tidied = texts.map((text, at) => (text === before[at] ? text : (tidy(text) ?? '')));
+
+  /** @param {import('./merge_edit.js').Side} [winner] @returns {Promise<boolean>} whether it is saved */
+  async function save(winner) {
+    const current = savedDefinition(desk.state, item.id);
+    if (tidied.includes('')) return (setError(i18n.t('wrong_title')), false);
+    // Without a connection, the console does not know what the others have changed.
+    if (!current || desk.ui.link.phase !== 'open')
+      return (setError(i18n.t(current ? 'no_answer' : 'conflict_removed')), false);
+    // A corrected spelling leaves the translations as they are.
+    const reworded = withTexts(
+        opened,
+        before.map((text, at) => (changesMeaning(text, tidied[at]) ? text : tidied[at])),
       ),
-      caution,
-    ],
-    answers: [{ act: 'save', label: i18n.t('save'), tone: 'act', run: submit }],
-  });
-
-  dialog.addEventListener('input', () => {
-    const is_changed = typed().options.some(({ text }, at) => changesMeaning(untouched.options[at].text, text));
-    setShown(caution, is_changed && isLocked());
-  });
-
-  function typed() {
-    const [question, ...options] = rows;
-    return {
-      title: textFrom(question.inputs),
-      options: options.map(({ option, inputs }) => ({ id: option, text: textFrom(inputs) })),
-    };
+      edited = markOutdated(reworded, withTexts(opened, tidied));
+    const { value, conflicts } = mergeEdit({ opened, untouched: opened, edited, current }, winner);
+    // An answer holds only for the conflicts that were shown.
+    if (conflicts.length > 0 && !(winner && isEqual(conflicts, asked))) return (setAsked(conflicts), false);
+    const answer = await desk.editor.apply(commandsFor(desk.state, value, current));
+    if (!answer.done) setError(answer.text ?? i18n.t('no_answer'));
+    return answer.done;
   }
 
-  /** Whether the vote can only be amended, and not replaced. */
-  function isLocked() {
-    const now = desk.state.items[item.id] ?? item;
-    return now.status === 'open' || hasBallots(desk.state, now);
+  /** @param {T} text @param {number} at @param {string} lang */
+  function cell(text, at, lang) {
+    const change = (/** @type {string} */ typed) => (lang ? { ...byLanguage(text), [lang]: typed } : typed);
+    return (
+      <td key={lang}>
+        <input
+          class="input"
+          dir={direction(lang)}
+          lang={lang || undefined}
+          autocomplete="off"
+          aria-label={`${at ? i18n.number(at) : i18n.t('question')} · ${nameOf(lang)}`}
+          data-option={item.options?.[at - 1]?.id}
+          data-lang={lang || undefined}
+          value={byLanguage(text)[lang] ?? ''}
+          onInput={({ currentTarget: { value } }) =>
+            setTexts((all) => all.map((old, row) => (row === at ? change(value) : old)))
+          }
+        />
+      </td>
+    );
   }
 
-  /** @param {Record<string, any>} merged @param {Record<string, any>} [current] @returns {import('../state/acts.js').Act[]} */
-  function commands(merged, current = untouched) {
-    const now = desk.state.items[item.id];
-    if (now && !isLocked()) {
-      const what = withSafeIds(merged, now);
-      if (!isEqual(what, merged)) return [{ do: 'replace', item: item.id, what }];
-    }
-    /** @param {Option} option */
-    const isChanged = ({ id, text }) =>
-      !isEqual(text, current.options.find((/** @type {Option} */ old) => old.id === id)?.text);
-    return [
-      ...(isEqual(merged.title, current.title) ? [] : [{ text: merged.title }]),
-      ...merged.options.filter(isChanged).map((/** @type {Option} */ { id, text }) => ({ option: id, text })),
-    ].map((change) => ({ do: 'amend', item: item.id, ...change }));
-  }
-
-  function submit() {
-    const changed = rows.filter((row) => row.inputs.some(({ input }) => input.value !== input.defaultValue));
-    const bare = changed.find((row) => row.inputs.every(({ input }) => input.value.trim() === ''));
-    if (bare) {
-      setText(wrong, i18n.t('wrong_title'));
-      bare.inputs[0].input.focus();
-    } else session.save(typed()).then((is_saved) => is_saved && close());
-    return false;
-  }
-
-  /** @param {T} text @param {Lang | ''} lang @param {string} name @param {string | undefined} option */
-  function field(text, lang, name, option) {
-    const value =
-      typeof text === 'string' ? (lang === '' || lang === langs[0] ? text : '') : lang === '' ? '' : (text[lang] ?? '');
-    return el('input', {
-      class: 'input',
-      value,
-      dir: lang ? direction(lang) : 'auto',
-      lang: lang || null,
-      autocomplete: 'off',
-      'aria-label': `${name} · ${lang ? LANGUAGES[lang].name : i18n.t('any_language')}`,
-      'data-option': option ?? null,
-      'data-lang': lang || null,
-    });
-  }
-}
-
-/** One nameless language where nothing has been translated yet, else those of the workshop. @param {Desk} desk @param {Item} item @returns {readonly (Lang | '')[]} */
-function languagesOf(desk, item) {
-  const texts = [item.title, ...(item.options ?? []).map((option) => option.text)];
-  return texts.every((text) => typeof text === 'string') ? [''] : (desk.state.workshop?.languages ?? LANGS);
-}
-
-/** @param {{lang: Lang | '', input: HTMLInputElement}[]} inputs @returns {T} */
-function textFrom(inputs) {
-  if (inputs.length === 1 && inputs[0].lang === '') return inputs[0].input.value.trim();
-  return Object.fromEntries(
-    inputs.filter(({ input }) => input.value.trim() !== '').map(({ lang, input }) => [lang, input.value.trim()]),
+  const is_reworded = tidied.some((text, at) => at > 0 && changesMeaning(before[at], text));
+  return (
+    <Dialog
+      name="amend"
+      wide
+      title={i18n.t('amend_title')}
+      footer={<ErrorText>{error}</ErrorText>}
+      actions={[{ act: 'save', label: i18n.t('save'), tone: 'act', run: save }]}
+    >
+      <p class="soft">{i18n.t(hasBallots(desk.state, item) ? 'amend_locked' : 'amend_free')}</p>
+      <table class="amend-table">
+        <thead>
+          <tr>
+            <td />
+            {langs.map((lang) => (
+              <th key={lang} scope="col" lang={lang || undefined}>
+                {nameOf(lang)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {texts.map((text, at) => (
+            <tr key={at}>
+              <th scope="row">{at ? i18n.number(at) : i18n.t('question')}</th>
+              {langs.map((lang) => cell(text, at, lang))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <div role="status">
+        {is_reworded && isLocked(desk.state, desk.state.items[item.id]) && (
+          <p class="draft-notice">{i18n.t('amend_meaning')}</p>
+        )}
+      </div>
+      {asked.length > 0 && <Conflicts conflicts={asked} onAnswer={async (winner) => (await save(winner)) && close()} />}
+    </Dialog>
   );
 }

@@ -21,6 +21,7 @@ import { createReviser } from './revision.js';
 /** @typedef {import('./draft.js').Wrong} Wrong */
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../../shared/wire.js').T} T */
+/** @typedef {{id: string, name: string}} CategoryRow `id` is empty for a new one */
 /** @typedef {{name: string, low: string, high: string}} AxisWords */
 /** @typedef {{item: Item | null, pick: Pick, point: import('../paste/costs.js').Point, reviser?: Reviser, cards?: boolean}} Around `point`: the sign before a fraction in the costs */
 /** @typedef {import('./revision.js').Reviser} Reviser */
@@ -60,7 +61,7 @@ const categoryRows = (categories, pick) => categories.map(({ id, name }) => ({ i
 
 /**
  * Rows without a name are left out. A preset's translations are kept only for a name that was not changed.
- * @param {import('./category_fields.js').CategoryRow[]} rows @param {Item | null} item @param {Pick} pick @param {Reviser} reviser
+ * @param {CategoryRow[]} rows @param {Item | null} item @param {Pick} pick @param {Reviser} reviser
  */
 function categoriesFrom(rows, item, pick, reviser) {
   const saved = item?.params?.categories ?? [];

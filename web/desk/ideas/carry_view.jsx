@@ -9,7 +9,7 @@ import { ruleParts } from '../../shared/rules.js';
 import { secrecyOf } from '../../shared/secrecy.js';
 import { FAMILIES, hasOptions, kindOf } from '../editor/catalogue.js';
 import { ballotOf, ballotsFor, reworded, rowsOf, runOff, seatsFor, tieBreakOf } from './carry.js';
-import { wrongWords } from '../editor/kind_fields.js';
+import { wrongWords } from '../editor/mistakes.js';
 import { isCarrying } from '../state/ui.js';
 
 /** @typedef {import('./carry.js').Carry} Carry */

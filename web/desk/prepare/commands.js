@@ -1,15 +1,147 @@
-import { openSlideForm } from '../editor/slide_form.js';
-import { openVoteForm } from '../editor/vote_form.js';
+// What can be done to the agenda in Prepare.
+
+import { randomId } from '../../shared/random_id.js';
+import { itemsInOrder } from '../../shared/store.js';
+import { ITEMS_MAX } from '../deck/decks.js';
+import { definitionOf } from '../editor/item_definition.js';
+import { QUESTIONS_MAX, isSurvey, surveyQuestions } from '../survey/survey.js';
+import { QUARTERS } from '../../shared/quarters.js';
+import { QUESTIONS, build } from './item_draft.js';
+import { isLocked } from './undo.js';
 
 /** @typedef {import('../state/context.js').Desk} Desk */
 /** @typedef {import('../../shared/wire.js').Item} Item */
+/** @typedef {import('./item_draft.js').Definition} Definition */
 
-/** @param {Desk} desk */
-export const addVote = (desk) => openVoteForm(desk);
-/** @param {Desk} desk */
-export const addSlide = (desk) => openSlideForm(desk);
+/** @param {string} kind */
+const newId = (kind) => `${kind === 'vote' ? 'vote' : 'slide'}-${randomId().slice(0, 8)}`;
+
+/** @param {Desk} desk @param {Parameters<Desk['editor']['apply']>[0]} commands */
+export async function perform(desk, commands) {
+  const answer = await desk.editor.apply(commands);
+  if (!answer.done) desk.notices.refuse(answer.text ?? desk.i18n.t('no_answer'));
+  return answer.done;
+}
+
+/** The agenda's ids in rows: adjacent pages of a deck share one. @param {Desk} desk */
+export function rowsOf({ state: { items }, editor }) {
+  /** @type {string[][]} */
+  const rows = [];
+  let deck;
+  for (const id of editor.order()) {
+    if (deck && items[id]?.deck === deck) rows[rows.length - 1].push(id);
+    else rows.push([id]);
+    deck = items[id]?.deck;
+  }
+  return rows;
+}
+
+/** Says so if the agenda is full. @param {Desk} desk @param {string} kind */
+function hasRoom({ state, i18n, notices }, kind) {
+  if (state.order.length >= ITEMS_MAX) notices.refuse(i18n.t('agenda_full', { most: ITEMS_MAX }));
+  else if (kind === 'vote' && isSurvey(state) && surveyQuestions(state).length >= QUESTIONS_MAX)
+    notices.refuse(i18n.t('survey_full', { most: QUESTIONS_MAX }));
+  else return true;
+  return false;
+}
+
+/** Starts a new item after the selected one. @param {Desk} desk @param {Definition} value */
+function add(desk, value) {
+  if (!hasRoom(desk, value.kind)) return;
+  desk.change({ mode: 'prepare' });
+  desk.editor.begin({ ...value, id: newId(value.kind) }, desk.editor.selected());
+}
+
+/** @param {Desk} desk @param {string} [method] */
+export function addVote(desk, method = 'plurality') {
+  const results = isSurvey(desk.state) ? { results: 'hidden', decides: false } : { results: 'live', batch: 1 };
+  const options = ['o1', 'o2'].map((id) => ({ id, text: '' }));
+  add(desk, { kind: 'vote', title: '', method, options, secrecy: 'pseudonymous', ...results });
+}
+
+/** @param {Desk} desk @param {'slide' | 'swot' | 'questions'} [type] */
+export function addSlide(desk, type = 'slide') {
+  const lines = Object.fromEntries(Object.keys(QUARTERS).map((quarter) => [quarter, []]));
+  const own = { slide: {}, swot: { kind: 'swot', lines }, questions: { questions: QUESTIONS.first } }[type];
+  add(desk, { kind: 'slide', title: '', ...own });
+}
+
 /** @param {Desk} desk @param {Item} item */
-export const editItem = (desk, item) => (item.kind === 'vote' ? openVoteForm(desk, item) : openSlideForm(desk, item));
-/** @param {Desk} desk @param {Record<string, any>} what @param {string | null} after */
-export const editCosts = (desk, what, after) =>
-  openVoteForm(desk, /** @type {Item} */ ({ status: 'waiting', round: 1, ...what }), after ?? undefined);
+export function editItem(desk, item) {
+  desk.change({ mode: 'prepare' });
+  desk.editor.select(item.id);
+}
+
+/** Starts a budget vote whose options were carried over and need costs. @param {Desk} desk @param {Definition} what @param {string | null} after null if it is on the agenda */
+export function editCosts(desk, what, after) {
+  desk.change({ mode: 'prepare', carry: null });
+  desk.editor.begin(what, after ?? undefined);
+}
+
+/** The copy has no ballots, and its options keep their provenance links. @param {Desk} desk @param {string} id */
+export function duplicateItem(desk, id) {
+  const { editor, state } = desk,
+    draft = editor.draftOf(id);
+  if (!draft) return;
+  const what = state.items[id] && editor.status === 'saved' ? definitionOf(state.items[id]) : build(draft).what;
+  // A copy of a deck's page is an ordinary slide, because pages are known by their ids.
+  const copy = { ...what, deck: undefined };
+  if (!hasRoom(desk, copy.kind)) return;
+  const new_id = newId(copy.kind);
+  if (build(draft).wrong.length > 0) editor.begin({ ...copy, id: new_id }, id);
+  else
+    void perform(desk, () => [
+      { do: 'add', what: { ...copy, id: new_id }, follows: editor.order().slice(0, editor.order().indexOf(id) + 1) },
+    ]).then((done) => done && editor.select(new_id));
+}
+
+/** Moves the row that holds an item. @param {Desk} desk @param {string} id @param {(from: number) => number} target its new position */
+export function moveRow(desk, id, target) {
+  function plan() {
+    const rows = rowsOf(desk),
+      from = rows.findIndex((row) => row.includes(id)),
+      to = target(from);
+    if (from < 0 || to === from || !rows[to]) return undefined;
+    const [row] = rows.splice(from, 1);
+    return { row, before: rows.slice(0, to).flat() };
+  }
+  if (!desk.state.items[id]) {
+    const before = plan()?.before;
+    if (before) desk.editor.edit(id, (draft) => ({ ...draft, after: before.pop() ?? null }));
+    return;
+  }
+  void perform(desk, () => {
+    const { row = [], before = [] } = plan() ?? {};
+    return row.map((item, at) => ({ do: 'move', item, follows: [...before, ...row.slice(0, at)] }));
+  });
+}
+
+/** The items that take their options from this one, came from it, or answer its SWOT lines. @param {import('../../shared/store.js').State} state @param {Item} item */
+export function dependentsOf(state, item) {
+  const lines = Object.values(item.lines ?? {}).flatMap((quarter) => quarter.map(({ id }) => id));
+  return itemsInOrder(state).filter(
+    ({ carries, options = [] }) =>
+      carries === item.id ||
+      options.some(
+        ({ from = [], answers = [] }) =>
+          from.some((source) => source.item === item.id) || answers.some((line) => lines.includes(line)),
+      ),
+  );
+}
+
+/** Deletes an item, and selects its neighbour. @param {Desk} desk @param {string} id */
+export async function removeItem(desk, id) {
+  const { editor } = desk,
+    ids = editor.order(),
+    neighbour = ids[ids.indexOf(id) + 1] ?? ids[ids.indexOf(id) - 1];
+  await editor.flush();
+  if (editor.stuck(id) || !desk.state.items[id]) editor.discard(id);
+  const { state } = desk;
+  // Votes that already have options stop waiting for it. The server would refuse their next edit otherwise.
+  const unlinked = itemsInOrder(state)
+    .filter((item) => item.carries === id && item.options?.length && !isLocked(state, item))
+    .map((item) => ({ do: 'replace', item: item.id, what: definitionOf(item, { carries: undefined }) }));
+  if (state.items[id] && !(await perform(desk, [{ do: 'remove', item: id }, ...unlinked].reverse()))) return;
+  if (neighbour) editor.select(neighbour);
+  desk.notices.offer('item_deleted', {}, { act: 'undo-delete', label: 'edit_undo', run: editor.undo }, 6000);
+}

@@ -1,12 +1,355 @@
-/** @param {import('../state/context.js').Desk} desk */
-export function createEditor(desk) {
+// `desk.editor`: the drafts of items, their saving, and one history for undo and redo.
+//
+// Each keystroke goes into a draft, which is kept in the browser until the server has it. Saves and other commands wait in one queue,
+// so each sees the result of the one before.
+
+import { openStorage } from '../../shared/storage.js';
+import { suffixFor } from '../editor/ids.js';
+import { definitionOf } from '../editor/item_definition.js';
+import { isEqual, mergeEdit } from '../editor/merge_edit.js';
+import { currentItem } from '../state/ui.js';
+import { build, createDraft, inLanguage, isDirty, withNewIds, withOptionIds } from './item_draft.js';
+import { commandsOf, isLocked, obstacleTo, savedDefinition, send } from './undo.js';
+
+/** @typedef {import('./item_draft.js').Draft} Draft */
+/** @typedef {import('./item_draft.js').Definition} Definition */
+/** @typedef {import('./undo.js').Command} Command */
+/** @typedef {import('../state/acts.js').Answer} Answer */
+/** @typedef {{id: string, draft: Draft | undefined, burst?: string}} DraftStep reverses an edit that was never saved */
+/** @typedef {import('./undo.js').Step | DraftStep} Step */
+/** @typedef {ReturnType<typeof createEditor>} Editor */
+
+/** Typing is saved after a pause of this length. */
+export const PAUSE_MS = 1200;
+const STEPS_MAX = 200;
+
+/** @param {import('../state/context.js').Desk} desk @param {import('../../shared/storage.js').Storage} [storage] */
+export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
+  /** @type {Map<string, Draft>} */
+  const drafts = new Map();
+  /** Drafts of items that nobody has typed in. @type {WeakMap<object, Draft>} */
+  const fresh = new WeakMap();
+  /** @type {Set<() => void>} */
+  const listeners = new Set();
+  /** @type {Record<'undo' | 'redo', Step[]>} */
+  const history = { undo: [], redo: [] };
+  let queue = /** @type {Promise<unknown>} */ (Promise.resolve());
+  let timer = /** @type {ReturnType<typeof setTimeout> | undefined} */ (undefined);
+  let code = '',
+    chosen_lang = '',
+    selected_draft = '',
+    waiting = 0,
+    bursts = 0,
+    was_online = false;
+
+  const isOnline = () => desk.ui.link.phase === 'open';
+  const notify = () => listeners.forEach((listener) => listener());
+  const canSave = (/** @type {Draft} */ draft) => build(draft).wrong.length === 0 && !draft.refusal && !draft.conflicts;
+
+  /** @template Result @param {() => Promise<Result>} task @returns {Promise<Result>} */
+  function enqueue(task) {
+    waiting += 1;
+    const result = queue.then(task).finally(() => {
+      waiting -= 1;
+      dropOutdatedDrafts();
+      notify();
+    });
+    queue = result.catch(() => {});
+    notify();
+    return result;
+  }
+
+  function languages() {
+    const all = desk.state.workshop?.languages ?? [],
+      usual = all.includes(desk.i18n.lang) ? desk.i18n.lang : all[0];
+    return { lang: all.includes(chosen_lang) ? chosen_lang : usual, usual, all };
+  }
+
+  /** Other tabs keep their drafts under the same key, so only this one's entry is written. @param {string} id @param {Draft | undefined} draft */
+  function put(id, draft) {
+    if (draft) drafts.set(id, draft);
+    else drafts.delete(id);
+    const kept = { ...storage.get(code), [id]: draft && isDirty(draft) ? draft : undefined };
+    if (Object.values(kept).some(Boolean)) storage.set(code, kept);
+    else storage.remove(code);
+  }
+
+  /** @param {Definition} value @param {Partial<Draft>} more */
+  function newDraft(value, more) {
+    const cards = desk.state.workshop?.admission === 'cards' || value.params?.eligible === 'cards';
+    return createDraft(withoutLostSource(value), { languages: languages(), suffix: '', cards, ...more });
+  }
+
+  /** The server refuses a vote that takes its options from a deleted one. @param {Definition} what */
+  function withoutLostSource({ carries, ...what }) {
+    return desk.state.items[carries] ? { ...what, carries } : what;
+  }
+
+  /** @param {string} id @returns {Draft | undefined} */
+  function draftOf(id) {
+    const item = desk.state.items[id],
+      own = drafts.get(id);
+    if (own) return /** @type {Draft} */ (drafts.set(id, inLanguage(own, languages())).get(id));
+    if (!item) return undefined;
+    if (!isEqual(fresh.get(item)?.languages, languages())) {
+      const opened = definitionOf(item),
+        suffix = suffixFor(item.lines ? { ...item, settled: true } : item),
+        draft = newDraft(opened, { opened, suffix });
+      fresh.set(item, { ...draft, untouched: build(draft).what });
+    }
+    return fresh.get(item);
+  }
+
+  /** A draft without unsaved changes gives way to the saved item once that differs. */
+  function dropOutdatedDrafts() {
+    for (const [id, draft] of drafts) {
+      const is_current = !draft.is_behind && isEqual(draft.opened, savedDefinition(desk.state, id));
+      if (isDirty(draft) || (is_current && id === selected())) continue;
+      drafts.delete(id);
+      forgetDraftSteps(id);
+    }
+  }
+
+  /** @param {string} id */
+  function forgetDraftSteps(id) {
+    for (const name of /** @type {const} */ (['undo', 'redo']))
+      history[name] = history[name].filter((step) => !('id' in step) || step.id !== id || !step.draft?.opened);
+  }
+
+  /** The ids of the agenda, with unsaved items in their places. */
+  function order() {
+    const ids = [...desk.state.order];
+    /** @param {Draft} draft @param {string[]} path */
+    function place({ id, after }, path) {
+      if (ids.includes(id)) return;
+      const previous = after && !path.includes(after) && drafts.get(after);
+      if (previous) place(previous, [...path, id]);
+      if (!ids.includes(id)) ids.splice(after === null ? 0 : ids.indexOf(after ?? '') + 1 || ids.length, 0, id);
+    }
+    for (const draft of drafts.values()) place(draft, []);
+    return ids;
+  }
+
+  function selected() {
+    if (desk.ui.selected === null && drafts.has(selected_draft)) return selected_draft;
+    return currentItem(desk.state, desk.ui)?.id ?? [...drafts.keys()][0] ?? null;
+  }
+
+  /** @param {string} id */
+  function select(id) {
+    selected_draft = desk.state.items[id] ? '' : id;
+    desk.change({ selected: selected_draft ? null : id, round: null, armed: null });
+    notify();
+  }
+
+  /** @param {Step} step */
+  function record(step) {
+    history.undo = [...history.undo.slice(1 - STEPS_MAX), step];
+    history.redo = [];
+  }
+
+  /** Replaces a draft as an edit that can be undone. @param {string} id @param {Draft | undefined} draft @param {string} [field] that is being typed in */
+  function setDraft(id, draft, field) {
+    const burst = field && `${bursts}/${id}/${field}`,
+      last = history.undo[history.undo.length - 1];
+    if (!(burst && last && 'id' in last && last.burst === burst)) record({ id, draft: draftOf(id), burst });
+    put(id, draft && { ...draft, burst });
+    clearTimeout(timer);
+    if (field) timer = setTimeout(saveAll, PAUSE_MS);
+    else void saveAll();
+    notify();
+  }
+
+  function saveAll() {
+    clearTimeout(timer);
+    return enqueue(async () => {
+      for (const id of [...drafts.keys()]) await save(id);
+    });
+  }
+
+  /** Builds on a save whose answer was lost, if the server did make it. @param {Draft} draft @param {Definition | undefined} current @returns {Draft} */
+  function afterLostAnswer({ sent, ...draft }, current) {
+    if (!sent || !current) return draft;
+    const { opened, untouched } = draft;
+    const is_saved = !opened || isEqual(mergeEdit({ opened, untouched, edited: sent, current }).value, current);
+    return is_saved ? { ...draft, opened: current, untouched: sent, is_behind: true } : draft;
+  }
+
+  /** @param {string} id @param {import('../editor/merge_edit.js').Side} [winner] of the conflicts that were shown */
+  async function save(id, winner) {
+    const typed = drafts.get(id),
+      item = desk.state.items[id],
+      current = savedDefinition(desk.state, id);
+    // Without a connection, the console does not know what the others have changed.
+    if (!typed || !isOnline() || !isDirty(typed) || !(winner || canSave(typed))) return;
+    const draft = afterLostAnswer(typed, current),
+      { opened, untouched } = draft,
+      edited = build(draft).what;
+    const { value, conflicts } =
+      opened && current
+        ? mergeEdit({ opened, untouched, edited, current }, winner)
+        : { value: edited, conflicts: opened ? [{ path: ['title'], theirs: undefined }] : [] };
+    if (conflicts.length > 0 && !(winner && isEqual(conflicts, draft.conflicts)))
+      return put(id, { ...draft, conflicts });
+    if (isEqual(value, current) || (!current && winner === 'theirs')) return put(id, undefined);
+    if (isLocked(desk.state, item)) return put(id, { ...draft, refusal: desk.i18n.t('draft_locked') });
+
+    // One console may have made the vote secret while the other chose live results.
+    const merged = withoutLostSource(
+        value.secrecy === 'secret' ? { ...value, results: 'hidden', batch: undefined } : value,
+      ),
+      { what, renamed } = withNewIds(merged, item),
+      steps = history.undo.filter((step) => 'id' in step && step.id === id),
+      ids = order();
+    put(id, { ...draft, sent: edited, conflicts: undefined });
+    const { answer, step } = await send(desk, [
+      item ? { do: 'replace', item: id, what } : { do: 'add', what, follows: ids.slice(0, ids.indexOf(id)) },
+    ]);
+    const latest = drafts.get(id);
+    if (!answer.done) {
+      if (answer.text === undefined) timer = setTimeout(saveAll, PAUSE_MS);
+      else if (latest) put(id, { ...latest, sent: undefined, refusal: answer.text });
+      return;
+    }
+    const is_behind = draft.is_behind || (!!opened && !isEqual(opened, current));
+    recordSave({ ...step, burst: draft.burst }, steps, !isEqual(opened, current));
+    const saved = { opened: savedDefinition(desk.state, id), untouched: build(withOptionIds(draft, renamed)).what };
+    /** @param {Draft} old @returns {Draft} */
+    const rebase = (old) => ({ ...withOptionIds(old, renamed), ...saved, is_behind, sent: undefined });
+    if (latest) put(id, rebase(latest));
+    for (const later of history.undo)
+      if ('id' in later && later.id === id && later.draft) later.draft = rebase(later.draft);
+    if (selected() === id && !item) select(id);
+  }
+
+  /** A save takes the place of its draft's steps. @param {import('./undo.js').Step} step @param {Step[]} steps @param {boolean} is_apart */
+  function recordSave(step, steps, is_apart) {
+    const { burst } = step,
+      at = steps.length > 0 ? history.undo.indexOf(steps[steps.length - 1]) : history.undo.length,
+      earlier = history.undo.slice(0, Math.max(0, at)).filter((each) => !steps.includes(each)),
+      last = earlier[earlier.length - 1];
+    if (burst && !is_apart && last && 'commands' in last && last.burst === burst) last.items = step.items;
+    else earlier.push(step);
+    history.undo = [...earlier, ...history.undo.slice(at + 1)];
+  }
+
+  /** Saves what is being typed, and ends its undo step. */
+  async function flush() {
+    bursts += 1;
+    if (waiting > 0 || [...drafts.values()].some(isDirty)) await saveAll();
+  }
+
+  /** @param {'undo' | 'redo'} from @param {'undo' | 'redo'} to */
+  async function travel(from, to) {
+    const step = history[from].pop();
+    if (!step) return;
+    if ('id' in step) {
+      history[to].push({ id: step.id, draft: draftOf(step.id) });
+      put(step.id, step.draft);
+      if (step.draft) select(step.id);
+      await save(step.id);
+      return;
+    }
+    const { i18n, notices, state } = desk,
+      obstacle = isOnline() ? obstacleTo(state, step) : { key: 'undo_offline' };
+    if (!isOnline()) history[from].push(step);
+    if (obstacle)
+      return notices.refuse(i18n.t(obstacle.key, { title: i18n.pick(state.items[obstacle.item ?? '']?.title).text }));
+    const { answer, step: back, rest } = await send(desk, commandsOf(state, step));
+    if (back.commands.length > 0) history[to].push(back);
+    // A deleted item that the server will not take back returns as a draft.
+    for (const { what, follows } of rest)
+      if (follows && what) put(what.id, newDraft(what, { after: follows[follows.length - 1] ?? null }));
+    if (!answer.done) notices.refuse(answer.text ?? i18n.t('no_answer'));
+    const shown = step.commands.map(({ item, what }) => item ?? what?.id).find((id) => desk.state.items[id]);
+    if (shown) select(shown);
+  }
+
+  desk.subscribe(() => {
+    const { workshop } = desk.state;
+    if (!workshop) return;
+    if (code === '') {
+      code = workshop.code;
+      for (const [id, draft] of Object.entries(storage.get(code) ?? {})) drafts.set(id, draft);
+      if (drafts.size > 0 && desk.ui.mode === 'prepare') select([...drafts.keys()].pop() ?? '');
+    }
+    const count = drafts.size;
+    if (waiting === 0) dropOutdatedDrafts();
+    if (drafts.size !== count) notify();
+    if (isOnline() && !was_online) void flush();
+    was_online = isOnline();
+  });
+
   return {
-    /** @param {import('../state/acts.js').Act[]} commands @returns {Promise<import('../state/acts.js').Answer>} */
-    async apply(commands) {
-      let answer = /** @type {import('../state/acts.js').Answer} */ ({ done: true });
-      for (const command of commands) if (answer.done) answer = await desk.ask(command);
-      return answer;
+    languages,
+    order,
+    selected,
+    select,
+    draftOf,
+    flush,
+    /** The draft of an item with changes that cannot be saved as they are. @param {string} id */
+    stuck(id) {
+      const draft = drafts.get(id);
+      return draft && isDirty(draft) && !canSave(draft) ? draft : undefined;
     },
-    async flush() {},
+    /** The item as it is being edited, or else as it is saved. @param {string} id @returns {Definition} */
+    shown(id) {
+      const draft = drafts.get(id);
+      return draft ? build(draft).what : desk.state.items[id];
+    },
+    /** @returns {'saved' | 'saving' | 'offline' | 'draft'} */
+    get status() {
+      const dirty = [...drafts.values()].filter(isDirty);
+      if (waiting > 0 || dirty.some(canSave)) return isOnline() ? 'saving' : 'offline';
+      return dirty.length > 0 ? 'draft' : 'saved';
+    },
+    /** @param {'undo' | 'redo'} name */
+    can: (name) => history[name].length > 0,
+    undo: () => flush().then(() => enqueue(() => travel('undo', 'redo'))),
+    redo: () => flush().then(() => enqueue(() => travel('redo', 'undo'))),
+    /** @param {import('../../shared/wire.js').Lang} lang of the preview and the fields */
+    setLanguage(lang) {
+      chosen_lang = lang;
+      void flush();
+      notify();
+    },
+    /** @param {string} id @param {(draft: Draft) => Draft} change @param {string} [field] names what is typed in; without it, saves at once */
+    edit(id, change, field) {
+      const draft = draftOf(id);
+      if (!draft) return;
+      if (selected() === id && desk.ui.selected === null && desk.state.items[id]) select(id); // stops following the projector
+      setDraft(id, change({ ...draft, paste: undefined, refusal: undefined, conflicts: undefined }), field);
+    },
+    /** Starts a draft from a definition: a new item, or new content for a saved one. @param {Definition} value @param {string | null} [after] */
+    begin(value, after) {
+      const { opened, untouched } = draftOf(value.id) ?? {};
+      setDraft(
+        value.id,
+        newDraft(value, { after, opened, untouched, suffix: opened ? suffixFor(desk.state.items[value.id]) : '' }),
+      );
+      select(value.id);
+    },
+    /** Drops an item's unsaved changes. @param {string} id */
+    discard: (id) => setDraft(id, undefined),
+    /** @param {string} id @param {import('../editor/merge_edit.js').Side} winner */
+    resolve: (id, winner) => enqueue(() => save(id, winner)),
+    /**
+     * Sends agenda or settings commands as one undo step, and stops at the first refusal, which the caller shows.
+     * @param {Command[] | (() => Command[])} commands a function is called once earlier commands are done
+     * @returns {Promise<Answer>}
+     */
+    apply(commands) {
+      void flush();
+      return enqueue(async () => {
+        const { answer, step } = await send(desk, typeof commands === 'function' ? commands() : commands);
+        if (step.commands.length > 0) record(step);
+        return answer;
+      });
+    },
+    /** @param {() => void} listener @returns {() => void} */
+    subscribe(listener) {
+      listeners.add(listener);
+      return () => void listeners.delete(listener);
+    },
   };
 }

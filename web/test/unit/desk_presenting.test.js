@@ -9,7 +9,6 @@ import { withSafeIds } from '../../desk/editor/ids.js';
 import { definitionOf } from '../../desk/editor/item_definition.js';
 import { mergeEdit } from '../../desk/editor/merge_edit.js';
 import { ballotOf, beginCarry } from '../../desk/ideas/carry.js';
-import { followRetyping } from '../../desk/images/option_images.js';
 import { askAgainActs } from '../../desk/live/ask_again.js';
 import { nextStep } from '../../desk/state/steps.js';
 import { empty } from '../../shared/store.js';
@@ -78,12 +77,6 @@ test('categories need two different names, and make the ideas cards', () => {
     { id: 'c2', name: 'Stop' },
   ]);
   assert.equal(withNames().what.params.categories, undefined);
-});
-
-test('an image follows its option while the text is retyped, but not to a neighbour', () => {
-  const images = [{ text: 'Roun', image: image('a'), alt: '' }];
-  assert.equal(followRetyping(images, ['Roun', 'Square'], ['Round', 'Square'])[0].text, 'Round');
-  assert.deepEqual(followRetyping(images, ['Roun', 'Square'], ['Square']), images);
 });
 
 test('an option with another image gets a new id once the vote has been open', () => {

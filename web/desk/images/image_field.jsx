@@ -1,0 +1,102 @@
+// Form controls for images: a button that uploads a file, and a field with the image, its alternative text and a remove button.
+
+import { useRef, useState } from 'preact/hooks';
+import { imageUrl } from '../../shared/images.js';
+import { Button } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { TextField } from '../components/fields.jsx';
+import { ErrorText } from '../components/text.jsx';
+import { FILE_MB_MAX, decodeFile, encodeImage } from './encode.js';
+
+/** @typedef {import('../../shared/wire.js').Image} Image */
+/** @typedef {import('./image_draft.js').ImageDraft} ImageDraft */
+/** @typedef {{use: import('./encode.js').Use, name: string}} Place `name` is for `data-field` and `data-act` */
+
+/** Rejects with a translated message. @param {import('../state/context.js').Desk} desk @param {File} file @param {Place['use']} use */
+async function uploadFile({ i18n, images }, file, use) {
+  if (file.size > FILE_MB_MAX * 2 ** 20) throw new Error(i18n.t('image_file_too_big', { most: FILE_MB_MAX }));
+  const encoded = await decodeFile(file)
+    .then((image) => encodeImage(image, use))
+    .catch(() => {
+      throw new Error(i18n.t('wrong_logo'));
+    });
+  return images.upload(encoded);
+}
+
+/** The file is uploaded at once, so that a draft only has to keep its hashes. @param {Place & {label: string, onImage: (image: Image) => void}} props */
+export function ImagePicker({ use, name, label, onImage }) {
+  const desk = useDesk(),
+    input = useRef(/** @type {HTMLInputElement | null} */ (null)),
+    latest = useRef(onImage);
+  const [{ busy, error }, setStatus] = useState({ busy: false, error: '' });
+  latest.current = onImage; // the form may change during the upload
+  /** @param {HTMLInputElement} field */
+  async function take(field) {
+    const [file] = field.files ?? [];
+    if (!file) return;
+    setStatus({ busy: true, error: '' });
+    const problem = await uploadFile(desk, file, use).then(
+      (image) => void latest.current(image),
+      ({ message }) => message,
+    );
+    field.value = ''; // so that the same file can be chosen again
+    setStatus({ busy: false, error: problem ?? '' });
+  }
+  return (
+    <>
+      <input
+        ref={input}
+        type="file"
+        accept="image/*"
+        hidden
+        data-field={name}
+        onChange={({ currentTarget }) => take(currentTarget)}
+      />
+      <Button act={`${name}-choose`} label={label} busy={busy} run={() => busy || input.current?.click()} />
+      <ErrorText>{error}</ErrorText>
+    </>
+  );
+}
+
+/** @param {Place & {value: ImageDraft, required?: boolean, onChange: (draft: ImageDraft) => void}} props `required`: it can be replaced but not removed */
+export function ImageField({ use, name, value, required, onChange }) {
+  const { i18n, images } = useDesk(),
+    { image, alt } = value,
+    is_missing = !!image && images.isMissing({ image });
+  return (
+    <div class="image-field">
+      {image && !is_missing && (
+        <img class="image-thumbnail" alt="" src={imageUrl(images.code, image.small)} data-backdrop={image.backdrop} />
+      )}
+      <div class="image-controls">
+        {is_missing && <p class="wrong image-missing">{i18n.t('image_missing')}</p>}
+        {image && (
+          <TextField
+            label={i18n.t(use === 'logo' ? 'logo_alt' : 'image_alt')}
+            name={`${name}-alt`}
+            maxLength={500}
+            placeholder=" "
+            value={alt}
+            onChange={(typed) => onChange({ image, alt: typed })}
+          />
+        )}
+        <div class="row">
+          <ImagePicker
+            use={use}
+            name={name}
+            label={i18n.t(image ? 'image_replace' : 'image_choose')}
+            onImage={(chosen) => onChange({ alt, image: chosen })}
+          />
+          {image && !required && (
+            <Button
+              act={`${name}-remove`}
+              label={i18n.t('image_remove')}
+              tone="quiet"
+              run={() => onChange({ image: null, alt: '' })}
+            />
+          )}
+        </div>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,252 @@
+// An item while it is being edited, and the definition that it would be saved as. Drafts are immutable JSON. Pure.
+
+import { LANGS } from '../../shared/i18n.js';
+import { isWeighted } from '../../shared/result_status.js';
+import { ELECTORATE, hasCosts, hasOptions, kindOf } from '../editor/catalogue.js';
+import { chartsFor } from '../editor/chart_types.js';
+import { BATCH_SIZES, OPTIONS_MAX } from '../editor/draft.js';
+import { firstValues, paramsOf, valuesOf } from '../editor/draft_rule.js';
+import { withSafeIds } from '../editor/ids.js';
+import { isEqual } from '../editor/merge_edit.js';
+import { createReviser } from '../editor/revision.js';
+import { isOpen, readAmount, wireCost } from '../paste/costs.js';
+import { markOutdated } from '../translations/outdated.js';
+import { tidy, withText } from './texts.js';
+
+/** @typedef {Record<string, any>} Definition an item as an agenda file has it */
+/** @typedef {import('../editor/draft.js').Wrong} Wrong */
+/** @typedef {import('../editor/draft.js').Values} Values */
+/** @typedef {import('../../shared/wire.js').T} T */
+/** @typedef {import('./texts.js').Languages} Languages */
+/**
+ * @typedef {object} Draft
+ * @property {string} id
+ * @property {Definition} value as typed, with empty rows and stray spaces. Its method and parameters are those of `origin`
+ * @property {Definition} origin the value before this language was edited, which decides what is outdated
+ * @property {Languages} languages
+ * @property {string} method empty for a slide
+ * @property {Record<string, Values>} rules by method, so that trying another one loses nothing
+ * @property {Values} electorate
+ * @property {Record<string, string>} costs as typed, by option
+ * @property {string} suffix of new ids
+ * @property {boolean} cards whether a quorum counts voting cards
+ * @property {string | null} [after] the item that a new one follows; null at the start
+ * @property {Definition} [opened] the saved definition that the draft builds on; absent for a new item
+ * @property {Definition} [untouched] what the draft gave at that moment
+ * @property {Definition} [sent] what it gave for a save that was never answered
+ * @property {boolean} [is_behind] the saved item has changes from elsewhere that the draft lacks
+ * @property {Record<string, string>} [keys] the first id of each option that was given a new one, to keep its row
+ * @property {string} [burst] the run of typing that changed it last
+ * @property {string} [refusal] why the server did not save it
+ * @property {import('../editor/merge_edit.js').Conflict[]} [conflicts]
+ * @property {import('./paste_options.js').Paste} [paste] the last edit, if that was a paste
+ */
+
+/** How many questions a Q&A slide can step through. */
+export const QUESTIONS = { least: 1, most: 20, first: 5 };
+
+/** @param {Languages} languages @returns {import('../editor/draft.js').Pick} */
+export const pickIn =
+  ({ lang }) =>
+  (text = '') =>
+    typeof text === 'string' ? text : ([lang, ...LANGS].map((each) => text[each]).find(Boolean) ?? '');
+
+/** @param {Pick<Draft, 'method' | 'value'> & Partial<Draft>} draft */
+export const kindOfDraft = ({ method, value }) => kindOf(method, /** @type {any} */ (value));
+
+/** @param {Definition} value @param {Pick<Draft, 'languages' | 'suffix' | 'cards'> & Partial<Draft>} more @returns {Draft} */
+export function createDraft(value, more) {
+  const { id, method = '', params } = value,
+    pick = pickIn(more.languages);
+  const costs = Array.isArray(params?.costs) ? {} : (params?.costs ?? {});
+  return {
+    id,
+    value,
+    origin: value,
+    method,
+    rules: params ? { [method]: valuesOf(kindOfDraft({ method, value }), params, pick) } : {},
+    electorate: valuesOf({ fields: ELECTORATE }, params ?? {}, pick),
+    costs: Object.fromEntries(Object.entries(costs).map(([option, cost]) => [option, String(cost)])),
+    ...more,
+  };
+}
+
+/** @param {Draft} draft @returns {Values} of the chosen method's fields */
+export const rulesOf = (draft) => draft.rules[draft.method] ?? firstValues(kindOfDraft(draft), pickIn(draft.languages));
+
+/** @param {Draft} draft @param {Definition} changes @returns {Draft} */
+export const withValue = (draft, changes) => ({ ...draft, value: { ...draft.value, ...changes } });
+
+/** The draft for editing another language. What was typed so far becomes its origin. @param {Draft} draft @param {Languages} languages @returns {Draft} */
+export function inLanguage(draft, languages) {
+  if (isEqual(draft.languages, languages)) return draft;
+  const { method } = draft,
+    { params } = build(draft).what,
+    value = markOutdated(draft.origin, { ...draft.value, ...(params && { method, params }) });
+  const worded = kindOfDraft(draft).fields.filter(({ type }) => ['lines', 'axes', 'categories'].includes(type));
+  const rules = { [method]: { ...rulesOf(draft), ...valuesOf({ fields: worded }, params, pickIn(languages)) } };
+  return { ...draft, languages, value, origin: value, rules };
+}
+
+/**
+ * Gives options new ids where phones may hold a ballot with their old meaning.
+ * @param {Definition} what @param {import('../../shared/wire.js').Item | undefined} saved
+ */
+export function withNewIds(what, saved) {
+  const safe = saved ? withSafeIds(what, saved) : what;
+  /** @type {Map<string, string>} */
+  const renamed = new Map();
+  for (const [at, { id }] of (what.options ?? []).entries())
+    if (id !== safe.options[at].id) renamed.set(id, safe.options[at].id);
+  return { what: { ...safe, ...outdatedWith(safe, renamed) }, renamed };
+}
+
+/** @param {Definition} what @param {Map<string, string>} renamed */
+function outdatedWith({ outdated }, renamed) {
+  const pathOf = (/** @type {string} */ path) =>
+    path.replace(/^options\/([^/]+)/, (_, id) => `options/${renamed.get(id) ?? id}`);
+  return (
+    outdated && { outdated: Object.fromEntries(Object.entries(outdated).map(([path, old]) => [pathOf(path), old])) }
+  );
+}
+
+/** Follows a save that gave some options new ids. @param {Draft} draft @param {Map<string, string>} renamed @returns {Draft} */
+export function withOptionIds(draft, renamed) {
+  if (renamed.size === 0) return draft;
+  const idOf = (/** @type {string} */ id) => renamed.get(id) ?? id;
+  /** @param {Definition} value */
+  const rename = (value) => ({
+    ...value,
+    ...outdatedWith(value, renamed),
+    options: value.options?.map((/** @type {Definition} */ option) => ({ ...option, id: idOf(option.id) })),
+  });
+  return {
+    ...draft,
+    value: rename(draft.value),
+    origin: rename(draft.origin),
+    costs: Object.fromEntries(Object.entries(draft.costs).map(([id, cost]) => [idOf(id), cost])),
+    keys: { ...draft.keys, ...Object.fromEntries([...renamed].map(([old, id]) => [id, draft.keys?.[old] ?? old])) },
+  };
+}
+
+/** @param {Definition} object */
+const compact = (object) => Object.fromEntries(Object.entries(object).filter(([, value]) => value !== undefined));
+
+/** @param {import('../../shared/wire.js').Image | undefined} image */
+const tidyImage = (image) => image && compact({ ...image, alt: tidy(image.alt) });
+
+/** Rows without a text are left out. @param {Definition[]} [rows] */
+const tidyRows = (rows = []) =>
+  rows
+    .map((row) =>
+      compact({
+        ...row,
+        text: tidy(row.text),
+        detail: tidy(row.detail),
+        image: tidyImage(row.image),
+        answers: row.answers?.length ? row.answers : undefined,
+      }),
+    )
+    .filter(({ text }) => text);
+
+/** @type {WeakMap<Draft, {what: Definition, wrong: Wrong[]}>} */
+const built = new WeakMap();
+
+/** @param {Draft} draft @returns {{what: Definition, wrong: Wrong[]}} `wrong`: why it cannot be saved */
+export function build(draft) {
+  const known = built.get(draft);
+  if (known) return known;
+  const { value } = draft,
+    is_vote = value.kind === 'vote',
+    title = tidy(value.title);
+  /** @type {Wrong[]} */
+  const wrong = title ? [] : [is_vote ? { at: 'question' } : { at: 'title', key: 'wrong_slide_title' }];
+  const what = compact({
+    ...value,
+    title,
+    note: tidy(value.note),
+    speaker_note: tidy(value.speaker_note),
+    image: tidyImage(value.image),
+    ...(is_vote ? voteFields(draft, wrong) : slideFields(value, wrong)),
+  });
+  const result = { what: markOutdated(draft.origin, what), wrong };
+  built.set(draft, result);
+  return result;
+}
+
+/** Whether it has changes that are not saved. @param {Draft} draft */
+export const isDirty = (draft) => !draft.opened || !!draft.sent || !isEqual(build(draft).what, draft.untouched);
+
+/** @param {string} at @param {number | undefined} number @param {{least: number, most: number}} range @returns {Wrong[]} */
+const checkRange = (at, number, { least, most }) =>
+  number === undefined || (number >= least && number <= most)
+    ? []
+    : [{ at, key: 'wrong_number', args: { least, most } }];
+
+/** @param {Definition} value @param {Wrong[]} wrong */
+function slideFields({ lines, questions }, wrong) {
+  wrong.push(...checkRange('questions', questions, QUESTIONS));
+  return { lines: lines && Object.fromEntries(Object.entries(lines).map(([name, rows]) => [name, tidyRows(rows)])) };
+}
+
+/** Grades, axes and categories change in the edited language only. @param {Languages} languages @returns {import('../editor/revision.js').Reviser} */
+function reviserIn(languages) {
+  const pick = pickIn(languages),
+    reviser = createReviser(pick);
+  /** @param {T | undefined} old @param {string} typed */
+  const text = (old, typed) =>
+    typed.trim() === pick(old) ? (old ?? '') : typed.trim() && withText(old, typed.trim(), languages);
+  return { ...reviser, text };
+}
+
+/** @param {Draft} draft @param {Wrong[]} wrong */
+function voteFields(draft, wrong) {
+  const { value, method, languages, cards } = draft,
+    kind = kindOfDraft(draft),
+    pick = pickIn(languages);
+  const options = hasOptions(kind) ? tidyRows(value.options) : undefined,
+    carries = (options && value.carries) || undefined;
+  // An agenda file may have a vote with one option.
+  const least = draft.opened?.options?.length === 1 ? 1 : 2;
+  if (options && options.length < least && !carries) wrong.push({ at: 'options', key: 'wrong_two_options' });
+  if (options && options.length > OPTIONS_MAX) wrong.push({ at: 'options', key: 'wrong_too_many_options' });
+  const costs = hasCosts(kind) ? options?.map((option) => [option.id, costOf(draft, option, wrong)]) : undefined;
+  const item = /** @type {any} */ (value),
+    many = carries ? Infinity : (options?.length ?? 0),
+    values = { ...rulesOf(draft), ...draft.electorate };
+  const rule = paramsOf(kind, values, { item, many, pick, point: '', reviser: reviserIn(languages), cards });
+  // The server accepts more than the fields do, and a value from an agenda file must not block other edits.
+  const saved = draft.opened?.method === method ? draft.opened.params : {};
+  wrong.push(
+    ...rule.wrong.filter(({ at, key }) => key !== 'wrong_number' || !(at in saved) || saved[at] !== values[at]),
+  );
+  const params = { ...rule.params, ...(costs && { costs: Object.fromEntries(costs) }) },
+    is_secret = value.secrecy === 'secret',
+    batch = is_secret ? undefined : value.batch;
+  if (is_secret && isWeighted({ params }, [])) wrong.push({ at: 'secrecy', key: 'secret_no_weights' });
+  if (batch !== 1) wrong.push(...checkRange('batch', batch, BATCH_SIZES));
+  return {
+    method,
+    params,
+    options,
+    carries,
+    batch,
+    results: is_secret ? 'hidden' : value.results,
+    shuffle: options && value.shuffle,
+    // Categories need cards. A saved vote that has categories without them stays as it is.
+    as: options ? undefined : rule.params.categories && !value.params?.categories ? 'cards' : value.as,
+    chart: chartsFor(method).includes(value.chart) ? value.chart : undefined,
+    then: value.seconds && (value.then ?? 'warn'),
+  };
+}
+
+/** @param {Draft} draft @param {Definition} option @param {Wrong[]} wrong */
+function costOf({ costs, origin, languages }, { id, text }, wrong) {
+  const amount = (costs[id] ?? '').trim(),
+    saved = origin.params?.costs?.[id];
+  if (saved !== undefined && String(saved) === amount) return saved;
+  const cost = readAmount(amount),
+    key = amount === '' ? 'wrong_cost' : isOpen(amount) ? 'wrong_open_amount' : 'wrong_amount';
+  if (cost === null) wrong.push({ at: `cost-${id}`, key, args: { option: pickIn(languages)(text), amount } });
+  return wireCost(cost ?? '0');
+}

@@ -1,0 +1,216 @@
+// The selected item's fields, what keeps it from being saved, and its actions.
+
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { QUARTERS } from '../../shared/quarters.js';
+import { Button, Buttons, IconButton } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { Dialog, showDialog } from '../components/dialog.jsx';
+import { Checkbox } from '../components/fields.jsx';
+import { UserText } from '../components/text.jsx';
+import { openAmendForm } from '../editor/amend_form.jsx';
+import { Conflicts } from '../editor/conflicts.jsx';
+import { wrongWords } from '../editor/mistakes.js';
+import { hasBallots } from '../state/ui.js';
+import { isSurvey } from '../survey/survey.js';
+import { dependentsOf, duplicateItem, moveRow, perform, removeItem, rowsOf } from './commands.js';
+import { QUESTIONS, build } from './item_draft.js';
+import { KindIcon, kindName, typeOf } from './kinds.jsx';
+import { DraftImage, Rows } from './rows.jsx';
+import { ItemText, NumberField, useDraft } from './text_field.jsx';
+import { isLocked } from './undo.js';
+import { ChartField, VoteFields } from './vote_fields.jsx';
+
+/** @typedef {{draft: import('./item_draft.js').Draft}} Props */
+
+/** Deletes at once, because it can be undone, unless other items depend on this one. @param {import('../state/context.js').Desk} desk @param {string} id */
+export function deleteItem(desk, id) {
+  const { i18n, state } = desk,
+    item = state.items[id],
+    dependents = item ? dependentsOf(state, item) : [];
+  if (dependents.length === 0) return void removeItem(desk, id);
+  const actions = [
+    { act: 'cancel', label: i18n.t('cancel') },
+    {
+      act: 'remove-sure',
+      label: i18n.t('remove_sure'),
+      tone: /** @type {const} */ ('danger'),
+      run: () => void removeItem(desk, id),
+    },
+  ];
+  return void showDialog(desk, () => (
+    <Dialog name="remove" title={i18n.t('remove_title')} actions={actions}>
+      <p>{i18n.t('remove_dependents', { title: i18n.pick(item.title).text })}</p>
+      <ul class="edit-list">
+        {dependents.map((each) => (
+          <UserText key={each.id} as="li" text={each.title} />
+        ))}
+      </ul>
+    </Dialog>
+  ));
+}
+
+/** @param {Props} props */
+function SlideFields({ draft }) {
+  const { i18n, set, invalid } = useDraft(draft),
+    { state } = useDesk(),
+    { kind, deck, questions, image } = draft.value,
+    has_questions = questions !== undefined;
+  return (
+    <>
+      <ItemText draft={draft} member="title" name="title" label={i18n.t('slide_title')} />
+      {!deck && <ItemText draft={draft} member="note" name="note" label={i18n.t('slide_note')} rows={4} />}
+      {kind === 'swot' &&
+        Object.keys(QUARTERS).map((list) => <Rows key={list} draft={draft} list={list} label={i18n.t(list)} />)}
+      {kind === 'slide' && (image || !has_questions) && (
+        <fieldset class="field plain">
+          <legend>{i18n.t('image')}</legend>
+          <DraftImage
+            draft={draft}
+            use="slide"
+            image={image}
+            required={!!deck}
+            onChange={(next, field) => set({ image: next }, field)}
+          />
+        </fieldset>
+      )}
+      {kind === 'slide' && !deck && (has_questions || !isSurvey(state)) && (
+        <Checkbox
+          label={i18n.t('qa_slide')}
+          act="toggle-questions"
+          checked={has_questions}
+          onChange={(on) => set({ questions: on ? QUESTIONS.first : undefined })}
+        />
+      )}
+      {has_questions && (
+        <>
+          <NumberField
+            label={i18n.t('qa_slide_count')}
+            name="questions"
+            aria-invalid={invalid('questions')}
+            value={questions}
+            onChange={(count) => set({ questions: count || 0 }, 'questions')}
+          />
+          <p class="small soft">{i18n.t('qa_slide_about')}</p>
+        </>
+      )}
+    </>
+  );
+}
+
+/** A vote that is open or has ballots. @param {{item: import('../../shared/wire.js').Item}} props */
+function LockedFields({ item }) {
+  const desk = useDesk(),
+    { i18n } = desk;
+  return (
+    <>
+      <UserText as="h3" text={item.title} />
+      <ul class="edit-list">
+        {item.options?.map(({ id, text }) => (
+          <UserText key={id} as="li" text={text} />
+        ))}
+      </ul>
+      <p class="soft small">{i18n.t(hasBallots(desk.state, item) ? 'amend_locked' : 'amend_open')}</p>
+      <Button act="amend" label={i18n.t('amend_title')} icon="pencil" run={() => openAmendForm(desk, item)} />
+      <ChartField
+        method={item.method ?? ''}
+        chart={item.chart}
+        onChange={(chart) => perform(desk, [{ do: 'chart', item: item.id, chart }])}
+      />
+    </>
+  );
+}
+
+/** Why the draft is not saved. @param {Props} props */
+function DraftNotice({ draft }) {
+  const { i18n, editor } = useDesk(),
+    { id, conflicts, refusal, opened } = draft,
+    [mistake] = build(draft).wrong;
+  if (conflicts) return <Conflicts conflicts={conflicts} onAnswer={(winner) => editor.resolve(id, winner)} />;
+  return (
+    <div class="draft-notice" data-part="draft">
+      <p dir="auto">
+        <b>{i18n.t('badge_draft')}</b> · {mistake ? wrongWords(i18n, draft.method, mistake) : refusal}
+      </p>
+      <Buttons
+        list={[
+          !mistake && {
+            act: 'retry',
+            label: i18n.t('draft_retry'),
+            tone: 'quiet',
+            run: () => editor.edit(id, (now) => now),
+          },
+          opened && { act: 'discard', label: i18n.t('discard'), tone: 'quiet', run: () => editor.discard(id) },
+        ]}
+      />
+    </div>
+  );
+}
+
+/** Mount it with the item's id as its key. @param {Props} props */
+export function ItemPanel({ draft }) {
+  const desk = useDesk(),
+    { i18n, editor, state } = desk,
+    { id } = draft,
+    item = state.items[id],
+    is_locked = isLocked(state, item),
+    shown = editor.shown(id),
+    stuck = editor.stuck(id),
+    rows = rowsOf(desk);
+  const fields = useRef(/** @type {HTMLDivElement | null} */ (null)),
+    is_new = useRef(!item);
+  useLayoutEffect(() => {
+    if (is_new.current) fields.current?.querySelector('textarea')?.focus();
+  }, []);
+  /** Enter in the title goes on to the first option, or the next text. @param {KeyboardEvent} event */
+  function onKeyDown(event) {
+    const [title, next] = fields.current?.querySelectorAll('textarea') ?? [];
+    if (event.target !== title || event.key !== 'Enter' || event.shiftKey || event.isComposing) return;
+    event.preventDefault();
+    if (next?.offsetParent) next.focus();
+  }
+  return (
+    <section class="item-panel" aria-labelledby="item-kind" data-editing={id}>
+      <div class="item-head">
+        <KindIcon type={typeOf(shown)} />
+        <h2 id="item-kind">{kindName(i18n, shown)}</h2>
+        <IconButton
+          act="move-up"
+          label={i18n.t('move_up')}
+          icon="up"
+          off={rows[0].includes(id)}
+          run={() => moveRow(desk, id, (at) => at - 1)}
+        />
+        <IconButton
+          act="move-down"
+          label={i18n.t('move_down')}
+          icon="down"
+          off={rows[rows.length - 1].includes(id)}
+          run={() => moveRow(desk, id, (at) => at + 1)}
+        />
+        <IconButton
+          act="duplicate-item"
+          label={i18n.t('duplicate_item')}
+          icon="copy"
+          run={() => duplicateItem(desk, id)}
+        />
+        <IconButton
+          act="remove"
+          label={i18n.t('remove_sure')}
+          icon="trash"
+          off={is_locked}
+          run={() => deleteItem(desk, id)}
+        />
+      </div>
+      <div class="item-fields scroller" ref={fields} onKeyDown={onKeyDown}>
+        {is_locked ? (
+          <LockedFields item={item} />
+        ) : draft.value.kind === 'vote' ? (
+          <VoteFields draft={draft} />
+        ) : (
+          <SlideFields draft={draft} />
+        )}
+      </div>
+      <div role="status">{stuck && <DraftNotice draft={stuck} />}</div>
+    </section>
+  );
+}

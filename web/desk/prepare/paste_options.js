@@ -1,0 +1,77 @@
+// Turns a list that was pasted into an option's row, or into the question, into rows. Pure.
+
+import { hasCosts } from '../editor/catalogue.js';
+import { withIds } from '../editor/ids.js';
+import { splitCosts } from '../paste/costs.js';
+import { isChanged, readList } from '../paste/paste.js';
+import { kindOfDraft, withValue } from './item_draft.js';
+import { ownText, tidy, withText } from './texts.js';
+
+/** @typedef {import('./item_draft.js').Draft} Draft */
+/** @typedef {import('./item_draft.js').Definition} Definition */
+/**
+ * @typedef {object} Paste kept, so that the list can be read in another way
+ * @property {string} text
+ * @property {number} at the position of its first row
+ * @property {Definition} before the draft's value
+ * @property {boolean} [plain] lines are taken as they are
+ * @property {import('../paste/costs.js').Point} [point] the decimal separator, if the facilitator was asked
+ * @property {boolean} [is_changed] reading it plainly would give other rows
+ * @property {{text: string, left: string, sameAs: number | null}[]} [skipped]
+ * @property {string} [ambiguous] an amount that can be read in two ways
+ */
+
+/**
+ * Rows with new ids.
+ * @param {Draft} draft @param {Definition[]} rows the list that they will join @param {string} prefix @param {string[]} texts
+ */
+export function newRows({ opened, languages, suffix }, rows, prefix, texts) {
+  const old = [...rows, ...(opened?.options ?? []), ...Object.values(opened?.lines ?? {}).flat()];
+  const fresh = texts.map((text) => ({ id: '', text: text && withText('', text, languages) }));
+  return withIds(fresh, old, prefix, suffix);
+}
+
+/** Replaces the empty rows. A heading becomes the question if there is none. @param {Draft} draft @param {Paste} paste @returns {Draft} */
+export function pasteOptions(draft, paste) {
+  const { text, at, before, plain, point } = paste;
+  const reading = { costs: hasCosts(kindOfDraft(draft)), titled: tidy(before.title) !== undefined, point },
+    as_typed = readList(text, { ...reading, plain: true }),
+    cleaned = readList(text, reading),
+    { lines, question } = plain ? as_typed : cleaned;
+  const [head, tail] = [before.options.slice(0, at), before.options.slice(at)].map((rows) =>
+    rows.filter((/** @type {Definition} */ row) => tidy(row.text) || row.image),
+  );
+  const kept = lines.filter(({ left }) => left === '');
+  const rows = newRows(
+    draft,
+    [...head, ...tail],
+    'o',
+    kept.map((line) => line.text),
+  );
+  const costs = Object.fromEntries(rows.map(({ id }, row) => [id, kept[row].cost ?? kept[row].amount ?? '']));
+  const title = question ? withText('', question, draft.languages) : before.title;
+  return {
+    ...withValue(draft, { title, options: [...head, ...rows, ...tail] }),
+    costs: { ...draft.costs, ...costs },
+    paste: {
+      ...paste,
+      is_changed: isChanged(cleaned, as_typed),
+      skipped: lines.filter(({ left }) => left !== '' && !(left === 'heading' && question)),
+      ambiguous: paste.ambiguous ?? lines.find(({ open }) => open)?.amount,
+    },
+  };
+}
+
+/** When a vote becomes a budget, options such as "Laboratory; 120000" give up their costs. @param {Draft} draft @param {string} method @returns {Draft} */
+export function withMethod(draft, method) {
+  const next = { ...draft, method },
+    { languages } = draft;
+  /** @type {Definition[]} */
+  const options = draft.value.options ?? [];
+  if (!hasCosts(kindOfDraft(next)) || options.some(({ id }) => draft.costs[id])) return next;
+  const { priced } = splitCosts(options.map(({ text }) => ownText(text, languages)));
+  if (!priced.every(({ cost }) => cost)) return next;
+  const named = options.map((option, at) => ({ ...option, text: withText(option.text, priced[at].name, languages) }));
+  const costs = Object.fromEntries(options.map(({ id }, at) => [id, priced[at].cost ?? '']));
+  return { ...withValue(next, { options: named }), costs };
+}

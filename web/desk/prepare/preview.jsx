@@ -1,0 +1,127 @@
+// An item as the projector or a phone shows it. Both run their real code in a frame, which keeps their style sheets apart.
+
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { LANGUAGES } from '../../shared/i18n.js';
+import { tallyOf } from '../../shared/store.js';
+import { Segmented } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { ErrorText } from '../components/text.jsx';
+import { previewItem, sampleWelcome } from './sample.js';
+
+/** @typedef {import('../../shared/wire.js').Item} Item */
+/** @typedef {typeof import('../../phone/preview.js') & import('../../phone/preview.js').Styled} PhoneModule */
+
+const PROJECTOR_PX = 1280;
+
+/** The projector's page, scaled to its place. @param {{welcome: object}} props the message that says what to show */
+function ProjectorFrame({ welcome }) {
+  const { i18n, code } = useDesk(),
+    frame = useRef(/** @type {HTMLIFrameElement | null} */ (null));
+  const [loads, setLoads] = useState(0),
+    [width, setWidth] = useState(0);
+  useEffect(() => {
+    const observer = new ResizeObserver(([{ contentRect }]) => setWidth(contentRect.width));
+    if (frame.current?.parentElement) observer.observe(frame.current.parentElement);
+    // The console comes first: the frame loads after it has been drawn.
+    frame.current?.setAttribute('src', `/stage/${code}?preview`);
+    return () => observer.disconnect();
+  }, [code]);
+  useLayoutEffect(() => frame.current?.contentWindow?.postMessage(welcome, location.origin), [welcome, loads]);
+  return (
+    <div class="projector-frame" style={{ '--scale': width / PROJECTOR_PX }}>
+      <iframe ref={frame} title={i18n.t('preview')} tabIndex={-1} inert onLoad={() => setLoads((count) => count + 1)} />
+    </div>
+  );
+}
+
+/** A vote's real result, whether or not the room has seen it. @param {{item: Item, round: number}} props */
+export function ProjectorPreview({ item, round }) {
+  const { state, i18n } = useDesk(),
+    { workshop } = state,
+    tally = tallyOf(state, item.id, round),
+    { lang } = i18n;
+  const welcome = useMemo(() => {
+    const stage = { view: 'item', item: item.id, round, lang, corner: false },
+      items = [{ ...item, revealed: true }];
+    return {
+      type: 'welcome',
+      entry: 0,
+      workshop: { ...workshop, self_paced: false, items, stage },
+      tallies: tally ? [tally] : [],
+    };
+  }, [workshop, item, round, tally, lang]);
+  return <ProjectorFrame welcome={welcome} />;
+}
+
+/** @param {{item: Item, lang: string}} props */
+function SampleFrame({ item, lang }) {
+  const { workshop, stage, join } = useDesk().state;
+  const welcome = useMemo(
+    () => sampleWelcome({ workshop, stage, join }, item, lang),
+    [workshop, stage, join, item, lang],
+  );
+  return <ProjectorFrame welcome={welcome} />;
+}
+
+/** The page's policy allows no <style> in the frame. @param {Document} page @param {string} css */
+function addStyles(page, css) {
+  const fonts = [...document.styleSheets[0].cssRules].filter((rule) => rule instanceof CSSFontFaceRule),
+    sheet = new /** @type {any} */ (page.defaultView).CSSStyleSheet();
+  sheet.replaceSync(fonts.map(({ cssText }) => cssText).join('') + css);
+  page.adoptedStyleSheets = [sheet];
+}
+
+/** @param {{item: Item, lang: string}} props */
+function PhoneFrame({ item, lang }) {
+  const { i18n, state } = useDesk(),
+    { workshop } = state,
+    frame = useRef(/** @type {HTMLIFrameElement | null} */ (null));
+  const [phone, setPhone] = useState(/** @type {PhoneModule | 'failed' | null} */ (null));
+  useEffect(() => {
+    import('../../phone/preview.js').then(
+      (module) => setPhone(/** @type {PhoneModule} */ (module)),
+      () => setPhone('failed'),
+    );
+  }, []);
+  useLayoutEffect(() => {
+    const page = frame.current?.contentDocument;
+    if (!page || !phone || phone === 'failed') return;
+    if (page.adoptedStyleSheets.length === 0) addStyles(page, phone.css);
+    phone.showPhone(page, { item, workshop, lang });
+  }, [phone, item, workshop, lang]);
+  if (phone === 'failed') return <ErrorText>{i18n.t('no_answer')}</ErrorText>;
+  return <iframe ref={frame} class="phone-frame" title={i18n.t('preview')} />;
+}
+
+/** @param {{draft: import('./item_draft.js').Draft}} props */
+export function Preview({ draft }) {
+  const { i18n, editor } = useDesk(),
+    { lang, all } = draft.languages;
+  const [device, setDevice] = useState('projector');
+  const item = useMemo(() => previewItem(draft), [draft]),
+    Frame = device === 'phone' ? PhoneFrame : SampleFrame;
+  const devices = ['projector', 'phone'].map((name) => ({
+    act: `preview-${name}`,
+    label: i18n.t(`preview_${name}`),
+    on: name === device,
+    run: () => setDevice(name),
+  }));
+  const languages = all.map((each) => ({
+    act: `edit-in-${each}`,
+    label: LANGUAGES[each].name,
+    on: each === lang,
+    run: () => editor.setLanguage(each),
+  }));
+  return (
+    <>
+      <div class="preview-bar">
+        <Segmented label={i18n.t('preview')} list={devices} />
+        <span class="soft small">
+          {device === 'projector' && (item.kind === 'vote' || item.questions) && i18n.t('preview_sample')}
+        </span>
+        {all.length > 1 && <Segmented label={i18n.t('edit_language')} list={languages} />}
+      </div>
+      <Frame item={item} lang={lang} />
+    </>
+  );
+}

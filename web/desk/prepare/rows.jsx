@@ -1,0 +1,283 @@
+// A list of options or SWOT lines: one row each, typed, pasted and reordered in place.
+
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { QUARTERS } from '../../shared/quarters.js';
+import { itemsInOrder } from '../../shared/store.js';
+import { SERIES_COUNT, seriesOf } from '../../stage/palette.js';
+import { Button, IconButton, Segmented } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { Checkbox, TextField } from '../components/fields.jsx';
+import { UserText } from '../components/text.jsx';
+import { hasCosts } from '../editor/catalogue.js';
+import { chartsFor } from '../editor/chart_types.js';
+import { ImageField } from '../images/image_field.jsx';
+import { linesIn } from '../paste/cells.js';
+import { kindOfDraft, withValue } from './item_draft.js';
+import { newRows, pasteOptions } from './paste_options.js';
+import { textAttributes, useDraft } from './text_field.jsx';
+import { ownText, tidy, withText } from './texts.js';
+import { useReorder } from './use_reorder.js';
+
+/** @typedef {import('./item_draft.js').Draft} Draft */
+/** @typedef {import('./item_draft.js').Definition} Definition */
+
+/** @param {ClipboardEvent} event @returns {string} the pasted text, if it has several lines or cells; the event is then taken */
+export function pastedList(event) {
+  const text = event.clipboardData?.getData('text') ?? '';
+  if (linesIn(text).length < 2 && !text.trim().includes('\t')) return '';
+  event.preventDefault();
+  return text;
+}
+
+/** The image of a slide or an option. @param {{draft: Draft, use: 'slide' | 'option', image: any, required?: boolean, onChange: (image: any, field?: string) => void}} props */
+export function DraftImage({ draft: { languages }, image, onChange, ...rest }) {
+  /** @param {import('../images/image_draft.js').ImageDraft} next */
+  const change = ({ image: chosen, alt }) =>
+    chosen === image
+      ? onChange({ ...image, alt: withText(image.alt, alt, languages) }, 'alt')
+      : onChange(chosen ? { ...chosen, alt: image?.alt } : undefined);
+  return (
+    <ImageField
+      name="image"
+      {...rest}
+      value={{ image: image ?? null, alt: ownText(image?.alt, languages) }}
+      onChange={change}
+    />
+  );
+}
+
+/** @param {{draft: Draft, row: Definition, change: (changes: Definition, field?: string) => void}} props */
+function OptionDetails({ draft, row, change }) {
+  const { i18n, state } = useDesk(),
+    answers = /** @type {string[]} */ (row.answers ?? []);
+  const lines = itemsInOrder(state).flatMap((item) =>
+    Object.entries(item.lines ?? {}).flatMap(([quarter, all]) => all.map((line) => ({ ...line, quarter }))),
+  );
+  return (
+    <div class="row-details">
+      <TextField
+        label={i18n.t('about_detail')}
+        name="detail"
+        {...textAttributes(draft, row.detail)}
+        onChange={(typed) => change({ detail: withText(row.detail, typed, draft.languages) }, 'detail')}
+      />
+      <DraftImage draft={draft} use="option" image={row.image} onChange={(image, field) => change({ image }, field)} />
+      {lines.length > 0 && (
+        <fieldset class="field plain">
+          <legend>{i18n.t('about_answers')}</legend>
+          {lines.map(({ id, text, quarter }, at) => (
+            <Checkbox
+              key={at}
+              label={
+                <>
+                  {i18n.t(quarter)} · <UserText text={text} />
+                </>
+              }
+              data-answers={id}
+              checked={answers.includes(id)}
+              onChange={(on) => change({ answers: on ? [...answers, id] : answers.filter((other) => other !== id) })}
+            />
+          ))}
+        </fieldset>
+      )}
+    </div>
+  );
+}
+
+/** What was done to a pasted list, and the other ways to read it. @param {{draft: Draft, paste: import('./paste_options.js').Paste}} props */
+function PasteNotes({ draft, paste }) {
+  const { i18n, edit } = useDraft(draft),
+    { ambiguous = '', skipped = [] } = paste,
+    sign = ambiguous.includes(',') ? ',' : '.';
+  const read = (/** @type {Partial<typeof paste>} */ how) => edit((now) => pasteOptions(now, { ...paste, ...how }));
+  const points = /** @type {const} */ ([
+    ['thousands', sign === ',' ? '.' : ','],
+    ['fraction', sign],
+  ]).map(([act, point]) => ({
+    act,
+    label: i18n.t(`point_${act}`),
+    on: paste.point === point,
+    run: () => read({ point }),
+  }));
+  const question = i18n.t('which_point', { amount: ambiguous });
+  return (
+    <div class="small" data-part="paste-notes">
+      {skipped.map(({ text, left, sameAs }, at) => (
+        <p key={at} class="soft">
+          <bdi>{text}</bdi>: {i18n.t(`left_${left}`, { n: (sameAs ?? 0) + 1 })}
+        </p>
+      ))}
+      {paste.is_changed && (
+        <Checkbox
+          label={i18n.t('list_plain')}
+          act="toggle-plain"
+          checked={!!paste.plain}
+          onChange={(plain) => read({ plain })}
+        />
+      )}
+      {ambiguous && <p>{question}</p>}
+      {ambiguous && <Segmented label={question} list={points} />}
+    </div>
+  );
+}
+
+/** @param {{draft: Draft, list: string, label: string}} props `list` is "options" or a quarter of a SWOT board */
+export function Rows({ draft, list, label }) {
+  const { i18n, edit, invalid } = useDraft(draft),
+    is_options = !(list in QUARTERS),
+    has_costs = is_options && hasCosts(kindOfDraft(draft));
+  const [expanded, setExpanded] = useState('');
+  const focus = useRef('');
+  /** @param {Draft} from @returns {Definition[]} */
+  const rowsIn = ({ value }) => (is_options ? value.options : value.lines[list]) ?? [];
+  const rows = rowsIn(draft),
+    accent = useDesk().state.workshop?.branding?.accent,
+    is_coloured = is_options && rows.length <= SERIES_COUNT && chartsFor(draft.method).length > 0;
+  const colours = useMemo(() => (is_coloured ? seriesOf('light', accent) : []), [is_coloured, accent]);
+
+  /** @param {(rows: Definition[], draft: Draft) => void} change edits a copy @param {string} [field] */
+  const editRows = (change, field) =>
+    edit((now) => {
+      const copy = [...rowsIn(now)];
+      change(copy, now);
+      return withValue(now, is_options ? { options: copy } : { lines: { ...now.value.lines, [list]: copy } });
+    }, field);
+  const focusOn = (/** @type {number} */ at, part = 'textarea') => (focus.current = `li:nth-child(${at + 1}) ${part}`);
+  /** @param {number} at @param {string[]} [texts] */
+  function insert(at, texts = ['']) {
+    focusOn(at + texts.length - 1);
+    editRows((all, now) => all.splice(at, 0, ...newRows(now, all, is_options ? 'o' : list[0], texts)));
+  }
+  /** @param {number} at */
+  function remove(at) {
+    focusOn(Math.max(0, at - 1));
+    editRows((all) => all.splice(at, 1));
+  }
+  const reorder = useReorder((from, to) => {
+    if (reorder.ref.current?.contains(document.activeElement))
+      focusOn(to, document.activeElement?.matches('.grip') ? '.grip' : 'textarea');
+    editRows((all) => all.splice(to, 0, ...all.splice(from, 1)));
+  });
+  useLayoutEffect(() => {
+    if (focus.current)
+      /** @type {HTMLElement | null | undefined} */ (reorder.ref.current?.querySelector(focus.current))?.focus();
+    focus.current = '';
+  });
+
+  /** @param {Definition} row @param {number} at */
+  function renderRow(row, at) {
+    const name = i18n.t(is_options ? 'option_number' : 'line_number', { number: at + 1 });
+    /** @param {Definition} changes @param {string} [field] */
+    const change = (changes, field) =>
+      editRows(
+        (all) => {
+          // An upload may end after the rows have moved.
+          const now = all.findIndex(({ id }) => id === row.id);
+          if (now >= 0) all[now] = { ...all[now], ...changes };
+        },
+        field && `${list}/${at}/${field}`,
+      );
+    /** @param {KeyboardEvent} event */
+    function onKeyDown(event) {
+      const field = /** @type {HTMLTextAreaElement} */ (event.currentTarget),
+        next = field.closest('li')?.nextElementSibling?.querySelector('textarea');
+      if (event.isComposing) return;
+      if (event.key === 'Enter' && next?.value === '') next.focus();
+      else if (event.key === 'Enter' && tidy(row.text)) insert(at + 1);
+      else if (event.key === 'Backspace' && at > 0 && !tidy(row.text) && !event.repeat) remove(at);
+      else if (event.key !== 'Enter') return;
+      event.preventDefault();
+    }
+    /** @param {ClipboardEvent} event */
+    function onPaste(event) {
+      const text = pastedList(event);
+      if (text && is_options) edit((now) => pasteOptions(now, { text, at: at + 1, before: now.value }));
+      else if (text) insert(tidy(row.text) ? at + 1 : at, linesIn(text));
+    }
+    return (
+      <li
+        key={draft.keys?.[row.id] ?? row.id}
+        data-option-row={row.id}
+        style={colours[at] && { '--dot': "''", '--colour': colours[at] }}
+      >
+        <div class="row-line">
+          <button
+            type="button"
+            class="grip"
+            data-handle=""
+            aria-label={i18n.t('row_move', { name })}
+            title={i18n.t('row_move', { name })}
+          />
+          <textarea
+            dir="auto"
+            aria-label={is_options ? name : `${label}: ${name}`}
+            data-field={list}
+            {...textAttributes(draft, row.text, name)}
+            {...{ onKeyDown, onPaste }}
+            onInput={({ currentTarget }) =>
+              change({ text: withText(row.text, currentTarget.value, draft.languages) }, 'text')
+            }
+          />
+          {is_options && (
+            <button
+              type="button"
+              class="icon-button row-more"
+              data-act="option-details"
+              data-filled={tidy(row.detail) || row.image || row.answers?.length ? '' : undefined}
+              aria-label={i18n.t('row_details', { name })}
+              title={i18n.t('row_details', { name })}
+              aria-expanded={expanded === row.id}
+              onClick={() => setExpanded((open) => (open === row.id ? '' : row.id))}
+            />
+          )}
+          <IconButton act="remove-row" label={i18n.t('row_remove', { name })} icon="cross" run={() => remove(at)} />
+        </div>
+        {has_costs && (
+          <div class="inline-field">
+            <TextField
+              label={i18n.t('option_cost')}
+              name="cost"
+              inputmode="decimal"
+              dir="ltr"
+              aria-invalid={invalid(`cost-${row.id}`)}
+              value={draft.costs[row.id] ?? ''}
+              onChange={(cost) => edit((now) => ({ ...now, costs: { ...now.costs, [row.id]: cost } }), `cost/${at}`)}
+            />
+          </div>
+        )}
+        {expanded === row.id && <OptionDetails draft={draft} row={row} change={change} />}
+      </li>
+    );
+  }
+  /** A row renders again only when it has changed, so that long lists stay quick. @type {WeakMap<Definition, {key: string, node: import('preact').VNode}>} */
+  const drawn = useMemo(() => new WeakMap(), []);
+  const nodes = rows.map((row, at) => {
+    const key = JSON.stringify([
+      at,
+      colours[at],
+      i18n.lang,
+      draft.languages,
+      has_costs && [draft.costs[row.id], invalid(`cost-${row.id}`)],
+    ]);
+    if (expanded === row.id) drawn.delete(row);
+    else if (drawn.get(row)?.key !== key) drawn.set(row, { key, node: renderRow(row, at) });
+    return drawn.get(row)?.node ?? renderRow(row, at);
+  });
+
+  return (
+    <fieldset class="field plain">
+      <legend>{label}</legend>
+      <ol class="rows" data-list={list} {...reorder}>
+        {nodes}
+      </ol>
+      {is_options && draft.paste && <PasteNotes draft={draft} paste={draft.paste} />}
+      <Button
+        act={`add-row-${list}`}
+        label={i18n.t(is_options ? 'option_add' : 'line_add')}
+        icon="plus"
+        tone="quiet"
+        run={() => insert(rows.length)}
+      />
+    </fieldset>
+  );
+}

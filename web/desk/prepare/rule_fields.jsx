@@ -1,0 +1,165 @@
+// The fields of a voting method's parameters.
+
+import { useRef } from 'preact/hooks';
+import { isSwot } from '../../shared/categories.js';
+import { Button, IconButton, Segmented } from '../components/button.jsx';
+import { Checkbox, SelectField, TextField } from '../components/fields.jsx';
+import { CATEGORIES, ELECTORATE, SWOT_CATEGORIES } from '../editor/catalogue.js';
+import { fieldKey } from '../editor/mistakes.js';
+import { kindOfDraft, pickIn, rulesOf } from './item_draft.js';
+import { NumberField, useDraft } from './text_field.jsx';
+
+/** @typedef {import('./item_draft.js').Draft} Draft */
+/** @typedef {import('../editor/catalogue.js').Field} Field */
+/** @typedef {{draft: Draft, value: any, set: (value: any, field?: string) => void}} Props */
+
+/** @param {Draft} draft @param {Field} field */
+const valueOf = (draft, field) => (ELECTORATE.includes(field) ? draft.electorate : rulesOf(draft))[field.name];
+
+/** @param {import('../../shared/i18n.js').I18n} i18n @param {Field} field @param {string} value */
+const choiceName = (i18n, { name, values = [] }, value) =>
+  values.includes(value) ? i18n.t(`choice_${name}_${value.replace('/', '_') || 'none'}`) : value;
+
+/** The fields that differ from a new vote's, in a few words. @param {import('../../shared/i18n.js').I18n} i18n @param {Draft} draft @param {Field[]} fields */
+export function summaryOf(i18n, draft, fields) {
+  const parts = fields.flatMap((field) => {
+    const value = valueOf(draft, field),
+      label = i18n.t(fieldKey(kindOfDraft(draft).ballot, field.name));
+    if (value === field.first) return [];
+    if (field.type === 'check') return [value ? label : `${label}: ${i18n.t('setting_off')}`];
+    return [`${label}: ${field.type === 'choice' ? choiceName(i18n, field, value) : value || '–'}`];
+  });
+  return parts.join(' · ');
+}
+
+/** None, the SWOT preset, or two to six with names of one's own. @param {Props} props */
+function Categories({ draft, value, set }) {
+  const { i18n } = useDraft(draft),
+    rows = /** @type {import('../editor/draft_rule.js').CategoryRow[]} */ (value),
+    blank = { id: '', name: '' },
+    preset = rows.length === 0 ? 'none' : isSwot(rows) ? 'swot' : 'custom';
+  // What was typed under each preset, so that trying another one loses nothing.
+  const { current: typed } = useRef({
+    none: rows,
+    swot: SWOT_CATEGORIES.map(({ id, name }) => ({ id, name: pickIn(draft.languages)(name) })),
+    custom: [blank, blank],
+  });
+  Object.assign(typed, { none: [], [preset]: rows });
+  const presets = Object.entries(typed).map(([name, own]) => ({
+    act: `categories-${name}`,
+    label: i18n.t(`categories_${name}`),
+    on: name === preset,
+    run: () => set(own),
+  }));
+  return (
+    <fieldset class="field plain category-fields">
+      <legend>{i18n.t('field_categories')}</legend>
+      <Segmented label={i18n.t('field_categories')} list={presets} />
+      {rows.map((row, at) => (
+        <div key={at} class="row-line">
+          <input
+            dir="auto"
+            maxLength={60}
+            data-field="categories"
+            aria-label={i18n.t('category_number', { number: at + 1 })}
+            placeholder={i18n.t('category_number', { number: at + 1 })}
+            value={row.name}
+            onInput={({ currentTarget }) =>
+              set(
+                rows.map((old, index) => (index === at ? { ...old, name: currentTarget.value } : old)),
+                `category/${at}`,
+              )
+            }
+          />
+          <IconButton
+            act="category-remove"
+            label={i18n.t('category_remove', { number: at + 1 })}
+            icon="cross"
+            off={rows.length <= CATEGORIES.least}
+            run={() => set(rows.filter((_, index) => index !== at))}
+          />
+        </div>
+      ))}
+      {rows.length > 0 && (
+        <Button
+          act="category-add"
+          label={i18n.t('category_add')}
+          icon="plus"
+          tone="quiet"
+          off={rows.length >= CATEGORIES.most}
+          run={() => set([...rows, blank])}
+        />
+      )}
+    </fieldset>
+  );
+}
+
+/** @param {Props} props */
+function Axes({ draft, value, set }) {
+  const { i18n, invalid } = useDraft(draft),
+    words = /** @type {import('../editor/draft_rule.js').AxisWords[]} */ (value.words);
+  return (
+    <>
+      {words.map((axis, at) => (
+        <div key={at} class="axis-fields">
+          {
+            /** @type {const} */ (['name', 'low', 'high']).map((part) => (
+              <TextField
+                key={part}
+                label={i18n.t(`axis_field_${part}`)}
+                name={part === 'name' ? 'axes' : `axis-${part}`}
+                value={axis[part]}
+                onChange={(typed) =>
+                  set(
+                    { ...value, words: words.map((old) => (old === axis ? { ...old, [part]: typed } : old)) },
+                    `axis/${at}/${part}`,
+                  )
+                }
+              />
+            ))
+          }
+        </div>
+      ))}
+      <NumberField
+        label={i18n.t('axis_steps')}
+        name="steps"
+        aria-invalid={invalid('steps')}
+        value={value.steps}
+        onChange={(steps) => set({ ...value, steps: steps || 0 }, 'steps')}
+      />
+    </>
+  );
+}
+
+/** @param {{draft: Draft, field: Field}} props */
+export function RuleField({ draft, field }) {
+  const { i18n, edit, invalid } = useDraft(draft),
+    { name, type, values = [] } = field,
+    value = valueOf(draft, field);
+  /** @param {unknown} next @param {string} [typing] */
+  const set = (next, typing) =>
+    edit(
+      (now) =>
+        ELECTORATE.includes(field)
+          ? { ...now, electorate: { ...now.electorate, [name]: next } }
+          : { ...now, rules: { ...now.rules, [now.method]: { ...rulesOf(now), [name]: next } } },
+      typing,
+    );
+  if (type === 'categories') return <Categories {...{ draft, value, set }} />;
+  if (type === 'axes') return <Axes {...{ draft, value, set }} />;
+  const label = i18n.t(fieldKey(kindOfDraft(draft).ballot, name)),
+    own = { label, name, 'aria-invalid': invalid(name), onChange: (/** @type {unknown} */ next) => set(next, name) };
+  if (type === 'number') return <NumberField {...own} value={value} />;
+  if (type === 'check') return <Checkbox label={label} data-field={name} checked={value} onChange={set} />;
+  if (type === 'lines' || type === 'bands') return <TextField {...own} rows={4} value={value} />;
+  if (type === 'choice') {
+    /** @type {[string, string][]} */
+    const options = [...new Set([...values, value])].map((each) => [each, choiceName(i18n, field, each)]);
+    return <SelectField {...own} value={value} options={options} onChange={set} />;
+  }
+  return (
+    <div class="inline-field">
+      <TextField {...own} inputmode={type === 'money' ? 'decimal' : undefined} dir="ltr" value={value ?? ''} />
+    </div>
+  );
+}

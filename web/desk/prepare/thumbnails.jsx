@@ -1,0 +1,208 @@
+// The agenda as thumbnails, and the menu that adds to it.
+
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { LANGUAGES } from '../../shared/i18n.js';
+import { imageUrl } from '../../shared/images.js';
+import { useDesk } from '../components/context.js';
+import { Menu } from '../components/menu.jsx';
+import { deckName } from '../deck/decks.js';
+import { openPasteAgenda } from '../paste/agenda_dialog.jsx';
+import { isSurvey } from '../survey/survey.js';
+import { outdatedLanguages } from '../translations/outdated.js';
+import { addSlide, addVote, moveRow, rowsOf } from './commands.js';
+import { COMMON_METHODS, KindIcon, kindName, typeOf } from './kinds.jsx';
+import { useReorder } from './use_reorder.js';
+
+/** @typedef {import('../state/context.js').Desk} Desk */
+
+/** Rows are drawn in blocks of this many, once a block is near the screen. */
+const BLOCK = 8;
+
+/** The buttons that add something. @param {{prefix?: string}} props `prefix` goes before each `data-act` */
+export function AddButtons({ prefix = '' }) {
+  const desk = useDesk(),
+    { i18n, editor, state } = desk,
+    is_live = !isSurvey(state);
+  /** @param {string} act @param {string} type @param {string} label @param {() => void} run */
+  const button = (act, type, label, run) => (
+    <button key={act} type="button" class="add-kind" data-act={prefix + act} onClick={run}>
+      <KindIcon type={type} />
+      {label}
+    </button>
+  );
+  const vote = (/** @type {string} */ method) => {
+    const item = { kind: 'vote', method };
+    return button(`add-${method}`, typeOf(item), kindName(i18n, item), () => addVote(desk, method));
+  };
+  const follows = () => editor.order().slice(0, editor.order().indexOf(editor.selected() ?? '') + 1);
+  return (
+    <div class="add-kinds">
+      {[...COMMON_METHODS, 'priority_matrix', 'pb_mes', ...(is_live ? ['sheets'] : [])].map(vote)}
+      {button('add-slide', 'slide', i18n.t('kind_slide'), () => addSlide(desk))}
+      {button('add-swot', 'swot', i18n.t('kind_swot'), () => addSlide(desk, 'swot'))}
+      {is_live && button('add-questions', 'questions', i18n.t('qa_slide'), () => addSlide(desk, 'questions'))}
+      <hr />
+      {button('paste-agenda', 'paste', i18n.t('add_pasted'), () =>
+        openPasteAgenda(
+          desk,
+          follows()
+            .filter((id) => state.items[id])
+            .pop() ?? null,
+        ),
+      )}
+      {button('import-deck', 'deck', i18n.t('deck_import'), desk.dialogs.importDeck)}
+    </div>
+  );
+}
+
+/** @param {Desk} desk @param {string[]} row @param {string[][]} rows @returns {[name: string, text: string][]} */
+function badgesOf({ i18n, editor, state, images }, row, rows) {
+  const item = editor.shown(row[0]),
+    source = rows.findIndex(([id]) => id === item.carries) + 1,
+    outdated = [...new Set(row.flatMap((id) => outdatedLanguages(editor.shown(id))))];
+  /** @type {[string, string | false][]} */
+  const badges = [
+    ['draft', row.some(editor.stuck) && i18n.t('badge_draft')],
+    ['missing', row.some((id) => images.isMissing(editor.shown(id))) && i18n.t('image_missing')],
+    [
+      'outdated',
+      outdated.length > 0 &&
+        i18n.t('badge_outdated', { language: outdated.map((lang) => LANGUAGES[lang]?.name).join(', ') }),
+    ],
+    ['source', source > 0 && i18n.t('badge_source', { number: source })],
+    [
+      'status',
+      ['open', 'closed'].includes(state.items[row[0]]?.status) && i18n.t(`status_${state.items[row[0]].status}`),
+    ],
+  ];
+  return badges.flatMap(([name, text]) => (text ? [[name, text]] : []));
+}
+
+/** @param {{id: string, number: string, title: string, type?: string, name?: string, image?: string, bars?: number, badges?: string[][], current: boolean}} props */
+const Thumbnail = ({ id, number, title, type, name, image, bars = 0, badges = [], current }) => (
+  <li data-row={id}>
+    <span class="thumb-number num" data-handle="" aria-hidden="true">
+      {number}
+    </span>
+    <button
+      type="button"
+      class="thumb"
+      data-act="select"
+      data-item={id}
+      data-handle=""
+      aria-current={current || undefined}
+      aria-keyshortcuts="Alt+ArrowUp Alt+ArrowDown"
+      tabIndex={current ? 0 : -1}
+    >
+      <bdi class="thumb-title">{title}</bdi>
+      {type && (
+        <>
+          {image ? (
+            <img src={image} alt="" draggable={false} />
+          ) : (
+            <span class="thumb-bars" data-type={type}>
+              {Array.from({ length: bars }, (_, at) => (
+                <i key={at} />
+              ))}
+            </span>
+          )}
+          <span class="thumb-kind">
+            <KindIcon type={type} />
+            <span>{name}</span>
+          </span>
+          <span class="thumb-badges">
+            {badges.map(([badge, text]) => (
+              <span key={badge} data-badge={badge}>
+                {text}
+              </span>
+            ))}
+          </span>
+        </>
+      )}
+    </button>
+  </li>
+);
+
+export function Thumbnails() {
+  const desk = useDesk(),
+    { i18n, editor, state } = desk,
+    rows = rowsOf(desk),
+    selected = editor.selected() ?? '',
+    { lang } = editor.languages();
+  const reorder = useReorder((from, to) => moveRow(desk, rows[from][0], (now) => now + to - from));
+  const [block, setBlock] = useState(0),
+    follows_keys = useRef(false);
+  const current = rows.findIndex((row) => row.includes(selected));
+  useLayoutEffect(() => {
+    const list = reorder.ref.current,
+      row = list?.children[current];
+    if (!list || !(row instanceof HTMLElement)) return;
+    if (list.scrollHeight > list.clientHeight || list.scrollWidth > list.clientWidth)
+      row.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    if (follows_keys.current) row.querySelector('button')?.focus();
+    follows_keys.current = false;
+  }, [current, reorder.ref]);
+
+  /** Unchanged rows keep their element, so that typing renders one thumbnail. @type {Map<string, {key: string, node: import('preact').VNode}>} */
+  const drawn = useMemo(() => new Map(), []);
+  const pick = (/** @type {import('../../shared/wire.js').T | undefined} */ text) => i18n.pick(text, lang).text;
+  /** @param {string[]} row @param {number} at */
+  function thumbnail(row, at) {
+    const [id] = row,
+      item = editor.shown(id),
+      is_near = at === current || (at >= (block - 1) * BLOCK && at < (block + 3) * BLOCK);
+    const title = item.deck
+      ? deckName(
+          row.map((page) => state.items[page]),
+          pick,
+        )
+      : pick(item.title);
+    const props = {
+      id,
+      number: is_near ? i18n.number(at + 1) : '',
+      title: title || i18n.t('untitled'),
+      current: at === current,
+      ...(is_near && {
+        type: typeOf(item),
+        name: item.deck ? i18n.t('deck_length', { pages: row.length }) : kindName(i18n, item),
+        image: item.image && imageUrl(desk.code, item.image.small),
+        bars: item.kind === 'slide' ? 0 : item.options ? Math.min(3, item.options.length) : 4,
+        badges: badgesOf(desk, row, rows),
+      }),
+    };
+    const key = JSON.stringify(props);
+    if (drawn.get(id)?.key !== key) drawn.set(id, { key, node: <Thumbnail key={id} {...props} /> });
+    return drawn.get(id)?.node;
+  }
+
+  /** @param {Event} event */
+  function onScroll({ currentTarget }) {
+    const { scrollTop, scrollHeight, scrollLeft, scrollWidth } = /** @type {Element} */ (currentTarget);
+    setBlock(Math.floor(((scrollTop / scrollHeight + Math.abs(scrollLeft) / scrollWidth) * rows.length) / BLOCK));
+  }
+  /** @param {KeyboardEvent} event */
+  function onKeyDown(event) {
+    const at = { ArrowUp: current - 1, ArrowDown: current + 1, Home: 0, End: rows.length - 1 }[event.key];
+    if (at === undefined) return;
+    follows_keys.current = at !== current && at in rows;
+    if (event.altKey) return reorder.onKeyDown(event);
+    event.preventDefault();
+    if (rows[at]) editor.select(rows[at][0]);
+  }
+  /** @param {Event} event */
+  function onClick({ target }) {
+    const id = /** @type {Element} */ (target).closest('li')?.dataset.row;
+    if (id && !rows[current]?.includes(id)) editor.select(id);
+  }
+
+  return (
+    <nav class="thumbs" aria-label={i18n.t('agenda_title')}>
+      <Menu label={i18n.t('add_item')} act="add" tone="act" list={[]}>
+        <AddButtons />
+      </Menu>
+      <ol class="thumb-list scroller" {...reorder} {...{ onScroll, onKeyDown, onClick }}>
+        {rows.map(thumbnail)}
+      </ol>
+    </nav>
+  );
+}

@@ -1,0 +1,323 @@
+// A vote's fields: its question and options first, and the other settings folded.
+
+import { useMemo } from 'preact/hooks';
+import { isWeighted } from '../../shared/result_status.js';
+import { SECRECIES } from '../../shared/secrecy.js';
+import { Segmented } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { Checkbox, Disclosure, Field, SelectField } from '../components/fields.jsx';
+import { ELECTORATE, FAMILIES, METHODS, hasOptions } from '../editor/catalogue.js';
+import { chartsFor } from '../editor/chart_types.js';
+import { BATCH_SIZES, isSecrecyLocked } from '../editor/draft.js';
+import { isSurvey } from '../survey/survey.js';
+import { kindOfDraft, pickIn, rulesOf, withValue } from './item_draft.js';
+import { COMMON_METHODS, kindName } from './kinds.jsx';
+import { pasteOptions, withMethod } from './paste_options.js';
+import { Rows, pastedList } from './rows.jsx';
+import { RuleField, summaryOf } from './rule_fields.jsx';
+import { ItemText, NumberField, useDraft } from './text_field.jsx';
+
+/** @typedef {{draft: import('./item_draft.js').Draft}} Props */
+
+const TIMER_SECONDS = [0, 30, 60, 120, 180, 300];
+/** Offered where the workshop's `group_limit` is too small to be a batch. */
+const FALLBACK_BATCH = 5;
+
+/** Parameters about the outcome are folded, unless the method exists to fill several seats. @param {import('../editor/catalogue.js').Field} field */
+const isFolded = ({ name, more, first }) => more || name === 'majority' || (name === 'seats' && first === 1);
+
+/** @param {Props} props */
+function MethodField({ draft }) {
+  const { i18n, edit } = useDraft(draft),
+    { state } = useDesk();
+  const option = (/** @type {string} */ method) => (
+    <option key={method} value={method}>
+      {kindName(i18n, { kind: 'vote', method })}
+    </option>
+  );
+  const is_listed = (/** @type {string} */ method) =>
+    !COMMON_METHODS.includes(method) && !(method === 'sheets' && isSurvey(state));
+  return (
+    <Field
+      label={i18n.t('families')}
+      name="method"
+      hint={!COMMON_METHODS.includes(draft.method) && i18n.t(`when_${draft.method}`, {}, '')}
+    >
+      {(own) => (
+        <select
+          {...own}
+          value={draft.method}
+          onChange={({ currentTarget }) => edit((now) => withMethod(now, currentTarget.value), 'method')}
+        >
+          {[...COMMON_METHODS, ...(METHODS.includes(draft.method) ? [] : [draft.method])].map(option)}
+          {FAMILIES.map(({ family, kinds }) => (
+            <optgroup key={family} label={i18n.t(`family_${family}`)}>
+              {kinds
+                .map(({ method }) => method)
+                .filter(is_listed)
+                .map(option)}
+            </optgroup>
+          ))}
+        </select>
+      )}
+    </Field>
+  );
+}
+
+/** @param {{method: string, chart?: string, onChange: (chart: string | undefined) => void}} props */
+export function ChartField({ method, chart, onChange }) {
+  const { i18n } = useDesk(),
+    charts = chartsFor(method);
+  const list = [undefined, ...charts].map((each) => ({
+    act: `set-chart-${each ?? 'automatic'}`,
+    label: i18n.t(`chart_${each ?? 'automatic'}`),
+    on: each === charts.find((known) => known === chart),
+    run: () => onChange(each),
+  }));
+  return (
+    charts.length > 0 && (
+      <div class="field">
+        <b>{i18n.t('chart_type')}</b>
+        <Segmented label={i18n.t('chart_type')} list={list} />
+      </div>
+    )
+  );
+}
+
+/** @param {Props & {is_weighted: boolean}} props */
+function ResultsSetting({ draft, is_weighted }) {
+  const { i18n, set, invalid } = useDraft(draft),
+    limit = useDesk().state.workshop?.group_limit ?? 1,
+    { results, batch, secrecy } = draft.value,
+    is_secret = secrecy === 'secret';
+  const chosen = results !== 'live' || is_secret ? 'hidden' : (batch ?? limit) === 1 ? 'every' : 'batches';
+  const choices = {
+    every: { results: 'live', batch: 1 },
+    batches: { results: 'live', batch: limit >= BATCH_SIZES.least ? limit : FALLBACK_BATCH },
+    hidden: { results: 'hidden', batch: undefined },
+  };
+  const waits = is_weighted && chosen !== 'hidden' && batch === undefined;
+  return (
+    <Disclosure label={i18n.t('setting_results')} value={i18n.t(`display_${chosen}`)} act="setting-results">
+      <div class="choices" role="radiogroup" aria-label={i18n.t('display_title')}>
+        {Object.entries(choices).map(([name, changes]) => (
+          <Checkbox
+            key={name}
+            type="radio"
+            name="results"
+            act={`results-${name}`}
+            label={i18n.t(`display_${name}`)}
+            checked={name === chosen}
+            disabled={is_secret && name !== 'hidden'}
+            onChange={() => set(changes)}
+          />
+        ))}
+      </div>
+      <p class="small soft" data-part="display-hint">
+        {i18n.t(is_secret ? 'display_secret' : waits ? 'results_at_close' : `display_${chosen}_hint`)}
+      </p>
+      {chosen === 'batches' && (
+        <NumberField
+          label={i18n.t('field_batch')}
+          name="batch"
+          aria-invalid={invalid('batch')}
+          value={batch ?? limit}
+          onChange={(size) => set({ batch: size && size > 1 ? size : 0 }, 'batch')}
+        />
+      )}
+    </Disclosure>
+  );
+}
+
+/** @param {Props & {is_weighted: boolean}} props */
+function SecrecySetting({ draft, is_weighted }) {
+  const { i18n, set } = useDraft(draft),
+    is_locked = isSecrecyLocked(useDesk().state.items[draft.id] ?? null),
+    chosen = draft.value.secrecy ?? 'pseudonymous';
+  /** @param {string} secrecy */
+  function choice(secrecy) {
+    const is_barred = secrecy === 'secret' && is_weighted;
+    const label = (
+      <>
+        {i18n.t(`secrecy_${secrecy}`)}
+        <span class="small soft">{i18n.t(is_barred ? 'secret_no_weights' : `secrecy_${secrecy}_is`)}</span>
+      </>
+    );
+    return (
+      <Checkbox
+        key={secrecy}
+        type="radio"
+        name="secrecy"
+        act={`secrecy-${secrecy}`}
+        label={label}
+        checked={secrecy === chosen}
+        disabled={is_locked || is_barred}
+        onChange={() => set({ secrecy })}
+      />
+    );
+  }
+  return (
+    <Disclosure label={i18n.t('secrecy')} value={i18n.t(`secrecy_${chosen}`)} act="setting-secrecy">
+      <div class="choices" role="radiogroup" aria-label={i18n.t('secrecy')}>
+        {(is_locked ? [chosen] : SECRECIES).map(choice)}
+      </div>
+      <p class="small soft">{i18n.t(is_locked ? 'secrecy_locked' : 'secrecy_note')}</p>
+    </Disclosure>
+  );
+}
+
+/** @param {Props} props */
+function TimerSetting({ draft }) {
+  const { i18n, set } = useDraft(draft),
+    { seconds = 0, then } = draft.value;
+  const name = (/** @type {number} */ length) => (length ? i18n.clock(length * 1000) : i18n.t('setting_none'));
+  /** @type {[string, string][]} */
+  const options = [...new Set([...TIMER_SECONDS, seconds])].map((length) => [String(length), name(length)]);
+  return (
+    <Disclosure label={i18n.t('act_countdown')} value={name(seconds)} act="setting-timer">
+      <SelectField
+        label={i18n.t('timer_length')}
+        name="seconds"
+        value={String(seconds)}
+        options={options}
+        onChange={(length) => set({ seconds: Number(length) || undefined })}
+      />
+      {seconds > 0 && (
+        <Checkbox
+          label={`${i18n.t('at_zero')}: ${i18n.t('then_close')}`}
+          act="toggle-closes"
+          checked={then === 'close'}
+          onChange={(on) => set({ then: on ? 'close' : 'warn' })}
+        />
+      )}
+    </Disclosure>
+  );
+}
+
+/** @param {Props & {fields: import('../editor/catalogue.js').Field[]}} props */
+function DecisionSetting({ draft, fields }) {
+  const { i18n, set } = useDraft(draft),
+    usual = !kindOfDraft(draft).asks,
+    decides = draft.value.decides ?? usual;
+  const purposes = [true, false].map((each) => ({
+    act: each ? 'decides' : 'asks',
+    label: i18n.t(each ? 'decides' : 'asks'),
+    on: each === decides,
+    run: () => set({ decides: each === usual ? undefined : each }),
+  }));
+  return (
+    <Disclosure
+      label={i18n.t('setting_rules')}
+      value={summaryOf(i18n, draft, fields) || i18n.t(decides ? 'decides' : 'asks')}
+      act="setting-rules"
+    >
+      <Segmented label={i18n.t('decides_is')} list={purposes} />
+      {fields.map((field) => (
+        <RuleField key={`${draft.method}/${field.name}`} draft={draft} field={field} />
+      ))}
+      {draft.cards && <p class="small soft">{i18n.t('eligible_cards')}</p>}
+    </Disclosure>
+  );
+}
+
+/** @param {Props} props */
+function OptionsSetting({ draft }) {
+  const { i18n, set } = useDraft(draft),
+    { state, editor } = useDesk(),
+    { carries = '', shuffle = false } = draft.value,
+    titleOf = (/** @type {string} */ id) => pickIn(draft.languages)(state.items[id]?.title);
+  const sources = isSurvey(state) ? [] : state.order.filter((id) => id !== draft.id && state.items[id].kind === 'vote');
+  const source = titleOf(carries) || i18n.t('carries_none');
+  // The list is as long as the agenda, so it is not rendered again for each keystroke.
+  const key = JSON.stringify([i18n.lang, carries, sources.map((id) => [id, titleOf(id)])]);
+  const select = useMemo(() => {
+    const [, chosen, options] = JSON.parse(key),
+      onChange = (/** @type {string} */ id) => editor.edit(draft.id, (now) => withValue(now, { carries: id }));
+    return (
+      <SelectField
+        label={i18n.t('carries_is')}
+        name="carries"
+        value={chosen}
+        options={[['', i18n.t('carries_none')], ...options]}
+        onChange={onChange}
+      />
+    );
+  }, [key, editor, i18n, draft.id]);
+  return (
+    <>
+      {sources.length > 0 && (
+        <Disclosure label={i18n.t('carries_is')} value={source} act="setting-source">
+          {select}
+        </Disclosure>
+      )}
+      <Disclosure
+        label={i18n.t('setting_order')}
+        value={i18n.t(shuffle ? 'order_shuffled' : 'order_fixed')}
+        act="setting-order"
+      >
+        <Checkbox
+          label={i18n.t('field_shuffle')}
+          act="toggle-shuffle"
+          checked={shuffle}
+          onChange={(on) => set({ shuffle: on })}
+        />
+      </Disclosure>
+    </>
+  );
+}
+
+/** @param {Props} props */
+export function VoteFields({ draft }) {
+  const { i18n, edit, set } = useDraft(draft),
+    { state } = useDesk(),
+    { value, method } = draft,
+    kind = kindOfDraft(draft),
+    has_options = hasOptions(kind),
+    is_live = !isSurvey(state),
+    is_weighted = isWeighted(value, state.workshop?.groups ?? []);
+  const folded = kind.fields.filter(isFolded);
+  const looks = [undefined, 'cards'].map((as) => ({
+    act: as ? 'as-cards' : 'as-cloud',
+    label: i18n.t(as ? 'as_cards' : 'as_cloud'),
+    on: value.as === as,
+    run: () => set({ as }),
+  }));
+  /** @param {ClipboardEvent} event */
+  function onPaste(event) {
+    const text = has_options && pastedList(event);
+    if (text) edit((now) => pasteOptions(now, { text, at: Infinity, before: { options: [], ...now.value } }));
+  }
+  return (
+    <>
+      <MethodField draft={draft} />
+      <ItemText
+        draft={draft}
+        member="title"
+        name="question"
+        label={i18n.t('question')}
+        placeholder={i18n.t('question_hint')}
+        onPaste={onPaste}
+      />
+      {has_options && <Rows draft={draft} list="options" label={i18n.t('conflict_options')} />}
+      {kind.fields.map(
+        (field) => !folded.includes(field) && <RuleField key={`${method}/${field.name}`} draft={draft} field={field} />,
+      )}
+      {!has_options && !rulesOf(draft).categories?.length && <Segmented label={i18n.t('as_is')} list={looks} />}
+      <ChartField method={method} chart={value.chart} onChange={(chart) => set({ chart })} />
+      <div>
+        {is_live && <ResultsSetting draft={draft} is_weighted={is_weighted} />}
+        <SecrecySetting draft={draft} is_weighted={is_weighted} />
+        {is_live && <TimerSetting draft={draft} />}
+        <DecisionSetting draft={draft} fields={[...folded, ...ELECTORATE]} />
+        {has_options && <OptionsSetting draft={draft} />}
+        <Disclosure
+          label={i18n.t('setting_note')}
+          value={pickIn(draft.languages)(value.note) || i18n.t('setting_none')}
+          act="setting-note"
+        >
+          <ItemText draft={draft} member="note" name="note" label={i18n.t('about_note')} />
+        </Disclosure>
+      </div>
+    </>
+  );
+}

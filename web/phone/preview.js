@@ -1,0 +1,76 @@
+// The console's preview of a phone: the real views of an item, without a session. The console loads this on demand; phones never do.
+
+import { words } from '#words/core+phone';
+import { applyAccent } from '../shared/accent.js';
+import { el } from '../shared/dom.js';
+import { createI18n } from '../shared/i18n.js';
+import { openStorage } from '../shared/storage.js';
+import { createBallotView } from './ballot-view.js';
+import { choice } from './choice.js';
+import { partOf } from './kinds.js';
+import * as budget from './kinds/budget/budget.js';
+import * as matrix from './kinds/matrix/matrix.js';
+import * as pairs from './kinds/pairs/pairs.js';
+import * as points from './kinds/points/points.js';
+import * as ranking from './kinds/ranking/ranking.js';
+import * as scores from './kinds/scores/scores.js';
+import * as sheets from './kinds/sheets/sheets.js';
+import * as texts from './kinds/texts/texts.js';
+import * as pictures from './pictures/pictures.js';
+import * as secrecy from './secrecy/secrecy.js';
+import * as swot from './swot/swot.js';
+import { createSlideView, createSwotView } from './wait-view.js';
+
+/** The style sheet's text, which the build adds to this module's exports. @typedef {{css: string}} Styled */
+
+/** @type {Record<string, any>} */
+const PARTS = { budget, matrix, pairs, points, ranking, scores, sheets, texts, pictures, secrecy, swot };
+
+/** @param {import('../shared/wire.js').Lang} lang @param {import('../shared/wire.js').Digits} digits */
+function wordsIn(lang, digits) {
+  const i18n = createI18n(words, ...Object.values(PARTS).map((part) => part.words));
+  // Choosing a language marks this document, which is the console's.
+  const { lang: own, dir } = document.documentElement;
+  i18n.setLang(lang);
+  Object.assign(document.documentElement, { lang: own, dir });
+  i18n.setDigits(digits);
+  return i18n;
+}
+
+/**
+ * @param {Document} page an empty one, with the phone's style sheet
+ * @param {{item: import('../shared/wire.js').Item, workshop: import('../shared/store.js').State['workshop'], lang: string}} shown
+ */
+export function showPhone(page, { item, workshop, lang }) {
+  const i18n = wordsIn(lang, workshop?.digits ?? 'latn'),
+    kind = PARTS[partOf(item.form?.ballot)]?.kindOf(item) ?? choice,
+    main = el('main', { class: 'main', inert: true });
+  /** @type {any} */
+  const context = {
+    i18n: Object.create(i18n, {
+      t: {
+        value: (/** @type {string} */ key, /** @type {any[]} */ ...more) => i18n.t(kind.verbs?.[key] ?? key, ...more),
+      },
+    }),
+    say() {},
+    refresh() {},
+    kindOf: () => kind,
+    late: { get: (/** @type {string} */ name) => PARTS[name], want() {} },
+    session: { storage: openStorage('', null), code: workshop?.code, heard: true },
+  };
+  context.session.storage.set('seed', item.id);
+  if (item.kind === 'vote' && kind !== sheets.kindOf()) {
+    const view = createBallotView(context, item);
+    view.update(kind.fitting(item, {}), { ballot: null, tally: null }, {});
+    main.append(view.root);
+  } else {
+    const view = { vote: sheets.createTableView, swot: createSwotView, slide: createSlideView }[item.kind](context);
+    view.update(/** @type {any} */ ({}), { name: item.kind, item, round: 1 }, { now: 0, local: 0 });
+    main.append(view.root);
+  }
+  pictures.decorate(main, context, { name: item.kind, item });
+  Object.assign(page.documentElement, { lang, dir: i18n.dir });
+  page.documentElement.dataset.theme = 'light';
+  applyAccent(page.documentElement, workshop?.branding?.accent, 'light');
+  page.body.replaceChildren(main);
+}

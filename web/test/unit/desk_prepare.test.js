@@ -1,0 +1,119 @@
+import assert from 'node:assert/strict';
+import { readFileSync, readdirSync } from 'node:fs';
+import { test } from 'node:test';
+
+import { METHODS } from '../../desk/editor/catalogue.js';
+import { mergeEdit } from '../../desk/editor/merge_edit.js';
+import { dependentsOf } from '../../desk/prepare/commands.js';
+import { build, createDraft, inLanguage, withValue } from '../../desk/prepare/item_draft.js';
+import { pasteOptions, withMethod } from '../../desk/prepare/paste_options.js';
+import { formOf } from '../../desk/prepare/sample.js';
+import { ownText, withText } from '../../desk/prepare/texts.js';
+import { forms } from './forms.js';
+
+const writing = (lang, usual = 'ar') => ({ lang, usual, all: ['ar', 'en'] });
+const options = ['a', 'b'].map((id) => ({ id, text: id }));
+const vote = (more) => ({ id: 'v', kind: 'vote', title: 'Q', method: 'plurality', options, ...more });
+const draftOf = (value, more) => createDraft(value, { languages: writing('ar'), suffix: '', cards: false, ...more });
+const mistakes = (draft) => build(draft).wrong.map(({ at }) => at);
+const typed = (draft, text) => withValue(draft, { title: withText(draft.value.title, text, draft.languages) });
+
+test('typing in another language translates a plain text, and never replaces it', () => {
+  assert.equal(ownText('سؤال', writing('en')), '');
+  assert.deepEqual(withText('سؤال', 'Q', writing('en')), { ar: 'سؤال', en: 'Q' });
+  assert.equal(withText('سؤال', 'سؤالي', writing('ar', 'en')), 'سؤالي');
+  assert.equal(withText('Zoom', 'Zoom 2', writing('ar')), 'Zoom 2');
+  assert.equal(ownText(withText('Zoom', '', writing('en')), writing('en')), '');
+});
+
+test('a rewording outdates the translation, and typing the new translation does not outdate the rewording', () => {
+  const reworded = typed(draftOf(vote({ title: { ar: 'قديم', en: 'Old' } })), 'جديد ');
+  assert.deepEqual(
+    [build(reworded).what.title, build(reworded).what.outdated],
+    [{ ar: 'جديد' }, { title: { en: 'Old' } }],
+  );
+  const { what } = build(typed(typed(inLanguage(reworded, writing('en')), 'N'), 'New'));
+  assert.deepEqual([what.title, what.outdated], [{ ar: 'جديد', en: 'New' }, undefined]);
+});
+
+test('every item of the templates and the counting agendas can be edited, and keeps everything else', () => {
+  const folders = ['server/agendas', 'tests/counting/agendas'].map(
+    (path) => new URL(`../../../${path}/`, import.meta.url),
+  );
+  for (const file of folders.flatMap((folder) => readdirSync(folder).map((name) => new URL(name, folder))))
+    for (const opened of JSON.parse(readFileSync(file, 'utf8')).items) {
+      const draft = draftOf(opened, { opened }),
+        edited = build(withValue(draft, { speaker_note: 'N' }));
+      assert.deepEqual(edited.wrong, [], `${file} ${opened.id}`);
+      const { value } = mergeEdit({ opened, untouched: build(draft).what, edited: edited.what, current: opened });
+      assert.deepEqual(value, { ...opened, speaker_note: 'N' }, `${file} ${opened.id}`);
+    }
+});
+
+test('a half-written item names what is missing', () => {
+  assert.deepEqual(mistakes(draftOf(vote({ title: ' ', options: [options[0], { id: 'c', text: '' }] }))), [
+    'question',
+    'options',
+  ]);
+  assert.deepEqual(mistakes(draftOf(vote({ options: [], carries: 'other' }))), []);
+  assert.deepEqual(mistakes(draftOf(vote({ method: 'pb_mes' }))), ['cost-a', 'cost-b', 'budget']);
+  assert.deepEqual(mistakes(draftOf({ id: 's', kind: 'slide', title: 'T', questions: 21 })), ['questions']);
+  assert.deepEqual(
+    [0, 1, 2, 1000, 1001].map((batch) => mistakes(draftOf(vote({ batch }))).length),
+    [1, 0, 0, 0, 1],
+  );
+});
+
+test('a secret vote is saved without live results', () => {
+  const { what } = build(draftOf(vote({ secrecy: 'secret', results: 'live', batch: 1 })));
+  assert.deepEqual([what.results, 'batch' in what], ['hidden', false]);
+});
+
+test('a pasted list loses its numbering, heading and duplicates, unless it is taken as typed', () => {
+  const draft = draftOf(vote({ title: '', options: [{ id: 'o1', text: '' }] })),
+    pasted = pasteOptions(draft, { text: 'Which?\n1. Lab\n2. Fair\n3. Lab', at: 1, before: draft.value });
+  const texts = (of) => [build(of).what.title, ...build(of).what.options.map(({ text }) => text)];
+  assert.deepEqual(texts(pasted), ['Which?', 'Lab', 'Fair']);
+  assert.deepEqual(
+    pasted.paste.skipped.map(({ left }) => left),
+    ['twin'],
+  );
+  assert.deepEqual(texts(pasteOptions(pasted, { ...pasted.paste, plain: true })), [
+    undefined,
+    'Which?',
+    '1. Lab',
+    '2. Fair',
+    '3. Lab',
+  ]);
+});
+
+test('a pasted amount that can be read in two ways waits for an answer', () => {
+  const draft = withMethod(draftOf(vote({ options: [] })), 'pb_greedy'),
+    pasted = pasteOptions(draft, { text: 'Lab; 1.200\nFair; 3.500', at: 0, before: draft.value });
+  assert.deepEqual([pasted.paste.ambiguous, mistakes(pasted)], ['1.200', ['cost-o1', 'cost-o2', 'budget']]);
+  assert.deepEqual(build(pasteOptions(pasted, { ...pasted.paste, point: ',' })).what.params.costs, {
+    o1: 1200,
+    o2: 3500,
+  });
+});
+
+test('an item’s dependents take options from it, came from it, or answer its lines', () => {
+  const all = [
+    { id: 'swot', lines: { threats: [{ id: 't1' }] } },
+    vote({ id: 'source', options: [{ id: 'a', answers: ['t1'] }] }),
+    vote({ id: 'waits', carries: 'source' }),
+    vote({ id: 'came', options: [{ id: 'a', from: [{ item: 'source' }] }] }),
+  ];
+  const state = { order: all.map(({ id }) => id), items: Object.fromEntries(all.map((item) => [item.id, item])) };
+  assert.deepEqual(
+    all.map((item) => dependentsOf(state, item).map(({ id }) => id)),
+    [['source'], ['waits', 'came'], [], []],
+  );
+});
+
+test('the preview knows each method’s result layout as the server does', () => {
+  for (const method of METHODS) {
+    const { result, unit, shares } = forms[method];
+    assert.deepEqual(formOf(method), { result, unit, shares }, method);
+  }
+});
