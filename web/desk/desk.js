@@ -34,12 +34,12 @@
 //   [data-idea]   a text in the hand of who sorts ideas; [data-term] a row beside it, with data-is (free, held, elsewhere), data-chosen
 //   [data-option], [data-group], [data-fact] (connected, behind, saving, link, latency), [data-dialog]
 
-import { words } from '#words/costs+plan+core+result+sheet+swot+pages+wall+verbs+desk+start+samples';
+import { words } from '#words/costs+plan+core+result+sheet+swot+pages+wall+verbs+desk+start+samples+downloads';
 import { createI18n, nearestLang } from '../shared/i18n.js';
 import { keyOfPage } from '../shared/page_keys.js';
 import { openStorage } from '../shared/storage.js';
 import { createTheme } from '../shared/theme.js';
-import { openCockpit } from './cockpit.js';
+import { openConsole } from './shell/open_console.jsx';
 import { openLobby } from './lobby.jsx';
 
 const code = /^\/desk\/(\d{6})\/?$/.exec(location.pathname)?.[1];
@@ -62,5 +62,5 @@ addEventListener('click', ({ target }) => {
 });
 
 const root = /** @type {HTMLElement} */ (document.getElementById('page'));
-if (code) openCockpit({ root, code, key, i18n, storage, theme });
+if (code) openConsole({ root, code, key, i18n, storage, theme });
 else openLobby({ root, key, i18n, theme });

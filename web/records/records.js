@@ -8,7 +8,7 @@
 //   [data-item], [data-round]  on a round's card; [data-verdict] on its line: right, wrong, uncounted; [data-secrecy] on its badge
 //   [data-fact]    ballots, abstained, turnout, check; [data-option] on a row of the result
 
-import { words } from '#words/core+result+sheet+pages+costs+plan+records';
+import { words } from '#words/core+result+sheet+pages+costs+plan+downloads+records';
 import { setAttr } from '../shared/dom.js';
 import { createI18n, nearestLang } from '../shared/i18n.js';
 import { connectWith } from '../shared/key_socket.js';

@@ -4,11 +4,9 @@
 import { x25519 } from '@noble/curves/ed25519';
 
 import { fromBase64, toBase64 } from '../../shared/bytes.js';
-import { el } from '../../shared/dom.js';
 import { expectKey, takeExpectedKey } from '../../shared/page_keys.js';
 import { randomId } from '../../shared/random_id.js';
 import { fetchWith, toBase64url, veiled } from '../../shared/shown_key.js';
-import { openDialog } from '../widgets/dialog.js';
 
 const random = (/** @type {number} */ bytes) => crypto.getRandomValues(new Uint8Array(bytes)),
   newKey = () => toBase64url(random(16));
@@ -30,7 +28,7 @@ export function newKeys(server) {
 }
 
 /** @param {string} code @param {string} key of the facilitator, the old one @returns {Promise<boolean>} whether the page comes back with a new one */
-async function changeKeys(code, key) {
+export async function changeKeys(code, key) {
   const answer = await fetch('/api/number', { cache: 'no-store' }),
     server = fromBase64((await answer.json()).public);
   if (!server) return false;
@@ -39,26 +37,4 @@ async function changeKeys(code, key) {
   expectKey(fresh.key);
   const told = await fetchWith(key, `/api/workshops/${code}/keys`, { method: 'POST', body: fresh.body });
   return told.ok && takeExpectedKey();
-}
-
-/** @param {import('../state/context.js').Desk} desk @param {string} key */
-export function openNewKeys({ i18n, state, notices }, key) {
-  const code = state.workshop?.code ?? '';
-  openDialog(i18n, {
-    name: 'new-keys',
-    title: i18n.t('new_keys_title'),
-    body: [el('p', null, i18n.t('new_keys_text'))],
-    answers: [
-      { act: 'cancel', label: i18n.t('cancel') },
-      {
-        act: 'new-keys-sure',
-        label: i18n.t('new_keys_sure'),
-        tone: 'danger',
-        run: () =>
-          void changeKeys(code, key)
-            .catch(() => false)
-            .then((done) => done || notices.refuse(i18n.t('new_keys_failed'))),
-      },
-    ],
-  });
 }

@@ -3,22 +3,18 @@
 import { LANGS, LANGUAGES } from '../../shared/i18n.js';
 import { useI18n } from './context.js';
 
-/**
- * A user's text in the reader's language if it has that, with its own direction.
- * @param {{text: Parameters<import('../../shared/i18n.js').I18n['pick']>[0], as?: 'bdi'|'p'|'h1'|'h2'|'h3'|'li'|'span'} & Record<string, any>} props
- */
-export function UserText({ text, as: Tag = 'bdi', ...rest }) {
-  const picked = useI18n().pick(text);
-  return (
-    <Tag
-      lang={picked.lang || undefined}
-      dir={/** @type {'auto'} */ (picked.dir)}
-      data-struck={picked.struck ? '' : undefined}
-      {...rest}
-    >
-      {picked.text}
-    </Tag>
-  );
+/** @typedef {{as?: 'bdi'|'p'|'h1'|'h2'|'h3'|'li'|'span'} & Record<string, any>} TextProps */
+
+/** A user's text with its own language and direction. @param {{words: ReturnType<import('../../shared/i18n.js').I18n['pick']>} & TextProps} props */
+export const Words = ({ words: { text, lang, dir, struck }, as: Tag = 'bdi', ...rest }) => (
+  <Tag lang={lang || undefined} dir={/** @type {'auto'} */ (dir)} data-struck={struck ? '' : undefined} {...rest}>
+    {text}
+  </Tag>
+);
+
+/** The same, in the reader's language if the text has it. @param {{text: import('../../shared/wire.js').T | undefined} & TextProps} props */
+export function UserText({ text, ...rest }) {
+  return <Words words={useI18n().pick(text)} {...rest} />;
 }
 
 /** Takes no space while it is empty. @param {{children: import('preact').ComponentChildren}} props */

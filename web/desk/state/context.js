@@ -17,15 +17,17 @@
  * @property {(act: Act) => Promise<Answer>} ask sends an act; the caller shows a refusal
  * @property {(act: Act) => Promise<Answer>} perform sends an act; a refusal is shown by itself
  * @property {(host: string) => void} sendPhonesTo an address of the server
- * @property {(item: string, round: number) => Promise<import('../access/latecomers_form.js').Moment[]>} arrivals when the voters of a round came
+ * @property {(item: string, round: number) => Promise<import('../access/latecomers_dialog.jsx').Moment[]>} arrivals when the voters of a round came
  * @property {(does: string, item?: string) => boolean} pending
  * @property {() => number} clock the server's time
  * @property {() => number | null} latency in milliseconds, null while unknown
- * @property {ReturnType<typeof import('../widgets/notices.js').createNotices>} notices
+ * @property {ReturnType<typeof import('../shell/notices.jsx').createNotices>} notices
  * @property {ReturnType<typeof import('../commands.js').createCommands>} commands
  * @property {import('../images/image_store.js').ImageStore} images
  * @property {ReturnType<typeof import('../questions/question_list.js').createQuestionList>} questions
  * @property {Dialogs} dialogs
+ * @property {import('../rehearsal/simulation.js').Simulation} simulation
+ * @property {ReturnType<typeof import('../shell/wake_lock.js').keepAwake>} wakeLock
  * @property {string} code the workshop's six digits
  * @property {string} key the facilitator's
  * @property {(listener: () => void) => () => void} subscribe calls the listener after each render
@@ -51,7 +53,6 @@
  * @property {(item: import('../../shared/wire.js').Item) => void} amend
  * @property {(item: import('../../shared/wire.js').Item) => void} annul
  * @property {(item: import('../../shared/wire.js').Item) => void} latecomers
- * @property {(item: import('../../shared/wire.js').Item) => void} remove
  * @property {(item: import('../../shared/wire.js').Item) => void} round
  */
 

@@ -28,7 +28,7 @@ import { itemsInOrder, tallyOf } from '../../shared/store.js';
  * @property {{item: string, until: number} | null} armed a close that waits for its second press
  * @property {import('../../shared/seen.js').Seen} seen what the picture of the wall says of itself
  * @property {'now'|'agenda'|'room'} pane on a phone, where only one fits
- * @property {'agenda'|'questions'} side what the agenda's column shows
+ * @property {'turnout'|'questions'|'people'} side the tab of the side panel
  * @property {{phase: string, lost_ms: number, reason?: string, text?: string}} link
  */
 
@@ -53,7 +53,7 @@ export function firstUi(storage) {
     passed: '',
     merge_offered: [],
     pane: 'now',
-    side: 'agenda',
+    side: 'turnout',
     seen: NOTHING_SEEN,
     hidden: storage.get('hidden') === true,
     singles: storage.get('singles') !== false,
@@ -86,7 +86,7 @@ export const selecting = (state, { id }) => ({
 });
 
 /** Opens the audience questions. @type {Partial<Ui>} */
-export const QUESTIONS_PANE = { pane: 'agenda', side: 'questions' };
+export const QUESTIONS_PANE = { pane: 'room', side: 'questions' };
 
 /** The round whose result is looked at. @param {Item} item @param {Ui} ui */
 export function viewedRound(item, ui) {
@@ -134,3 +134,13 @@ export const canLock = ({ workshop, room }) => workshop?.admission !== 'cards' |
 
 /** Whether this day comes to a plan: tables write down projects in it. @param {State} state */
 export const hasPlan = (state) => state.stage.plan === true || Object.values(state.items).some(isByTables);
+
+/** Votes that are open while the projector shows something else. @param {State} state */
+export const leftOpen = (state) =>
+  state.workshop?.self_paced
+    ? []
+    : itemsInOrder(state).filter(({ id, status }) => status === 'open' && id !== state.stage.item);
+
+/** Whether raised hands can be counted for it now. @param {State} state @param {Item | null} item */
+export const takesHands = ({ workshop }, item) =>
+  item?.method === 'plurality' && item.status === 'open' && workshop?.admission !== 'cards';

@@ -9,7 +9,7 @@ import { withSafeIds } from '../../desk/editor/ids.js';
 import { definitionOf } from '../../desk/editor/item_definition.js';
 import { mergeEdit } from '../../desk/editor/merge_edit.js';
 import { ballotOf, beginCarry } from '../../desk/ideas/carry.js';
-import { askAgainActs } from '../../desk/live/ask_again.js';
+import { askAgainActs } from '../../desk/present/ask_again.js';
 import { nextStep } from '../../desk/state/steps.js';
 import { empty } from '../../shared/store.js';
 

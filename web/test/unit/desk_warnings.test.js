@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { askAgainActs } from '../../desk/live/ask_again.js';
+import { askAgainActs } from '../../desk/present/ask_again.js';
 import { warningFor } from '../../desk/state/warnings.js';
 import { withdrawnOptions } from '../../desk/state/withdrawn.js';
 

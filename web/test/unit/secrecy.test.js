@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { others } from '../../desk/live/actions.js';
+import { others } from '../../desk/present/actions.js';
 import { createCommands } from '../../desk/commands.js';
 import { blank, draftOf, isLive, isSecrecyLocked, voteOf } from '../../desk/editor/draft.js';
 import { isWeighted } from '../../shared/result_status.js';
-import { viewButtons } from '../../desk/live/wall_buttons.js';
+import { viewButtons } from '../../desk/present/projector_buttons.js';
 import { wantedParts } from '../../phone/needs.js';
 import { NAME_MAX, faceOf, nameIn } from '../../phone/secrecy/secrecy.js';
 import { badgeText, isSealed, secrecyOf } from '../../shared/secrecy.js';

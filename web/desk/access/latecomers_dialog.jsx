@@ -1,0 +1,75 @@
+// Counts a round without the participants who joined after a given time.
+
+import { useState } from 'preact/hooks';
+import { isByTables } from '../../shared/projects.js';
+import { useDesk } from '../components/context.js';
+import { Dialog, showDialog } from '../components/dialog.jsx';
+import { Checkbox, SelectField } from '../components/fields.jsx';
+import { askOrThrow } from '../state/ask.js';
+import { roundOf, viewedRound } from '../state/ui.js';
+
+/** @typedef {{since: number, at: number, rush?: true, voters: number, ballots: number}} Moment */
+/** @typedef {import('../../shared/wire.js').Item} Item */
+
+const MOMENTS_MAX = 40;
+
+/** @param {import('../state/context.js').Desk} desk @param {Item} item */
+export async function openLatecomersDialog(desk, item) {
+  const round = viewedRound(item, desk.ui),
+    moments = (await desk.arrivals(item.id, round)).filter(({ ballots }) => ballots > 0).slice(-MOMENTS_MAX);
+  showDialog(desk, () => <LatecomersDialog item={item} round={round} moments={moments} />);
+}
+
+/** @param {{item: Item, round: number, moments: Moment[]}} props */
+function LatecomersDialog({ item, round, moments }) {
+  const desk = useDesk(),
+    { i18n } = desk;
+  // A rush of new voters is most likely what is meant. Otherwise the latest time, which excludes the fewest.
+  const [since, setSince] = useState((moments.find(({ rush }) => rush) ?? moments[moments.length - 1])?.since);
+  const [locks, setLocks] = useState(true),
+    [was_refused, setRefused] = useState(false);
+  // The server refuses this, and offers no times.
+  const is_barred = desk.state.workshop?.admission === 'cards' && item.secrecy === 'pseudonymous' && !isByTables(item);
+  const time = new Intl.DateTimeFormat(`${i18n.lang}-u-nu-${i18n.digits}`, { timeStyle: 'medium' });
+  const labelOf = (/** @type {Moment} */ { at, rush, ballots }) =>
+    `${rush ? i18n.t('late_rush', { time: time.format(at) }) : time.format(at)} · ${i18n.t('late_ballots', { n: ballots })}`;
+  const command = { do: 'exclude', item: item.id, round },
+    lock = () => void desk.perform({ do: 'lock', since });
+  async function exclude() {
+    // If their votes cannot be excluded, they can still be kept out of the next round.
+    await askOrThrow(desk, { ...command, since }).finally(() => setRefused(true));
+    if (locks) lock();
+  }
+  return (
+    <Dialog
+      name="late"
+      title={i18n.t('late_title', { n: round })}
+      actions={[
+        { act: 'cancel', label: i18n.t('cancel') },
+        !!roundOf(item, round)?.excluded && {
+          act: 'late-back',
+          label: i18n.t('late_back'),
+          run: () => askOrThrow(desk, command),
+        },
+        was_refused && { act: 'late-lock', label: i18n.t('late_only_lock'), run: lock },
+        moments.length > 0 && { act: 'late-sure', label: i18n.t('late_sure'), tone: 'danger', run: exclude },
+      ]}
+    >
+      {!is_barred && <p class="soft">{i18n.t('late_text')}</p>}
+      {moments.length === 0 ? (
+        <p>{i18n.t(is_barred ? 'late_cards' : 'late_none')}</p>
+      ) : (
+        <>
+          <SelectField
+            name="since"
+            label={i18n.t('late_from')}
+            value={String(since)}
+            options={moments.map((moment) => [String(moment.since), labelOf(moment)])}
+            onChange={(value) => setSince(Number(value))}
+          />
+          <Checkbox data-field="lock" label={i18n.t('late_lock')} checked={locks} onChange={setLocks} />
+        </>
+      )}
+    </Dialog>
+  );
+}

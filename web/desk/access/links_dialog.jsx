@@ -1,0 +1,111 @@
+// The ways into a workshop: the links of its pages, and the shared tablet's QR code.
+
+import { inDigits } from '../../shared/numbers.js';
+import { nearby } from '../../shared/page_keys.js';
+import { QrCode } from '../../stage/components/qr_code.jsx';
+import { Button, CopyButton, ExternalLink } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { Dialog, confirmDialog, useClose } from '../components/dialog.jsx';
+import { SelectField } from '../components/fields.jsx';
+import { Menu } from '../components/menu.jsx';
+import { changeKeys } from './new_keys.js';
+
+/** @param {{code: string, i18n: import('../../shared/i18n.js').I18n}} workshop */
+export const joinCode = ({ code, i18n }) => inDigits(code.replace(/(\d{3})(\d{3})/, '$1\u00a0$2'), i18n.digits);
+
+export function LinksDialog() {
+  const desk = useDesk(),
+    close = useClose(),
+    { i18n } = desk,
+    { join, pages } = desk.state;
+  if (!join) return null;
+  const links = {
+    phone: pages?.phone ?? join.url,
+    ...(pages && { stage: pages.stage, records: pages.records, desk: pages.desk }),
+    check: new URL('/check', join.url).href,
+  };
+  // The server guesses which of its networks the phones are on.
+  const hosts = (pages?.hosts ?? []).filter(({ host, by }) => by !== 'nowhere' || host === join.host);
+  async function change() {
+    if (!(await changeKeys(desk.code, desk.key).catch(() => false))) desk.notices.refuse(i18n.t('new_keys_failed'));
+  }
+  function askToChange() {
+    close();
+    confirmDialog(desk, {
+      name: 'new-keys',
+      title: i18n.t('new_keys_title'),
+      text: i18n.t('new_keys_text'),
+      actions: [{ act: 'new-keys-sure', label: i18n.t('new_keys_sure'), tone: 'danger', run: change }],
+    });
+  }
+  const footer = (
+    <Menu
+      label={i18n.t('keys_menu')}
+      list={[
+        { act: 'new-keys', label: i18n.t('new_keys'), detail: i18n.t('new_keys_is'), icon: 'lock', run: askToChange },
+      ]}
+    />
+  );
+  return (
+    <Dialog name="addresses" title={i18n.t('addresses')} wide footer={footer}>
+      <div class="addresses">
+        <div class="address-qr">
+          <QrCode qr={join.qr} label={i18n.t('qr_join')} />
+          <bdi class="code">{joinCode(desk)}</bdi>
+          <bdi class="join-host" dir="ltr">
+            {join.host}
+          </bdi>
+          {hosts.length > 1 && (
+            <SelectField
+              data-act="host"
+              label={i18n.t('phones_by')}
+              value={join.host}
+              options={hosts.map(({ host, adapter, by }) => [host, `${i18n.t(`by_${by}`)} · ${adapter} · ${host}`])}
+              onChange={(host) => [desk.sendPhonesTo(host), close()]}
+            />
+          )}
+        </div>
+        <ul>
+          {Object.entries(links).map(([name, url]) => (
+            <li key={name} class="address">
+              <p>
+                <b>{i18n.t(`page_${name}`)}</b> <span class="small soft">{i18n.t(`page_${name}_is`)}</span>
+                <bdi class="address-url" dir="ltr">
+                  {url.split('#')[0]}
+                </bdi>
+              </p>
+              <CopyButton name={name} text={url} />
+              <ExternalLink act={`visit-${name}`} label={i18n.t('visit')} href={nearby(url)} />
+            </li>
+          ))}
+        </ul>
+      </div>
+      <p class="soft small">{i18n.t('keys_copied')}</p>
+    </Dialog>
+  );
+}
+
+/** The address is not written out: it holds a key, and the console may be mirrored to the projector. */
+export function TabletDialog() {
+  const { i18n, state } = useDesk(),
+    tablet = state.pages?.tablet;
+  if (!tablet) return null;
+  const { pathname, search, hash } = new URL(tablet.url);
+  return (
+    <Dialog name="tablet" title={i18n.t('tablet_title')}>
+      <p>{i18n.t('tablet_text')}</p>
+      <div class="tablet-qr">
+        <QrCode qr={tablet.qr} label={i18n.t('tablet_qr')} />
+      </div>
+      <div class="row">
+        <Button
+          act="slips"
+          label={i18n.t('tablet_here')}
+          icon="out"
+          run={() => open(pathname + search + hash, '_blank', 'noopener')}
+        />
+        <CopyButton name="tablet" text={tablet.url} />
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,113 @@
+// The agenda while presenting. A click looks at an item without moving the projector. Adjacent pages of a deck share a row.
+
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { isByTables } from '../../shared/projects.js';
+import { ruleParts } from '../../shared/rules.js';
+import { badgeText } from '../../shared/secrecy.js';
+import { itemsInOrder, tallyOf } from '../../shared/store.js';
+import { Buttons, Icon } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { showDialog } from '../components/dialog.jsx';
+import { UserText } from '../components/text.jsx';
+import { agendaRows, deckName, pageNumber, pagesOf } from '../deck/decks.js';
+import { trackButtons } from '../projects/progress_view.jsx';
+import { isShown, isWaitingForOptions } from '../state/steps.js';
+import { roundOf, selecting } from '../state/ui.js';
+import { QuickQuestion } from './quick_question.jsx';
+
+/** @typedef {import('../../shared/wire.js').Item} Item */
+
+/** @param {{current: Item | null | undefined, only?: (item: Item) => boolean}} props */
+export function AgendaList({ current, only }) {
+  const desk = useDesk(),
+    { i18n, state, ui } = desk,
+    items = itemsInOrder(state);
+  const list = useRef(/** @type {HTMLOListElement | null} */ (null));
+  // Scrolls only the list: scrollIntoView would also move the page.
+  useLayoutEffect(() => {
+    const row = list.current?.querySelector('[aria-current]')?.getBoundingClientRect();
+    if (!row || !list.current) return;
+    const { top, bottom } = list.current.getBoundingClientRect();
+    list.current.scrollTop += Math.min(row.top - top, Math.max(0, row.bottom - bottom));
+  }, [current?.id, ui.pane]);
+  const ask = () => showDialog(desk, () => <QuickQuestion />);
+  return (
+    <nav class="agenda" aria-label={i18n.t('agenda_title')} data-pane="agenda">
+      <ol class="agenda-list" ref={list}>
+        {agendaRows(items).map(
+          (row, at) =>
+            (only?.(row[0]) ?? true) && (
+              <Row key={row[0].id} row={row} number={at + 1} items={items} current={current} />
+            ),
+        )}
+      </ol>
+      <Buttons
+        list={[
+          ...trackButtons(desk),
+          !only && { act: 'quick-question', label: i18n.t('quick_question'), icon: 'plus', run: ask },
+        ]}
+      />
+    </nav>
+  );
+}
+
+/** @param {{row: Item[], number: number, items: Item[], current?: Item | null}} props */
+function Row({ row, number, items, current }) {
+  const desk = useDesk(),
+    { i18n, state } = desk,
+    [item] = row;
+  const is_missing = row.filter(desk.images.isMissing).length > 0,
+    is_current = row.some((each) => each === current),
+    pages = item.deck ? pagesOf(items, item.deck) : [],
+    title = item.deck ? deckName(pages, (text) => i18n.pick(text).text) : item.title;
+  const [first, last] = item.deck ? [item, row[row.length - 1]].map((page) => pageNumber(pages, page)) : [0, 0];
+  const facts = item.deck
+    ? [row.length === 1 ? i18n.t('deck_page', { page: first }) : i18n.t('deck_range', { first, last })]
+    : factsOf(desk, item);
+  return (
+    <li>
+      <button
+        type="button"
+        class="agenda-item"
+        data-act="select"
+        data-item={item.id}
+        data-status={item.status}
+        data-kind={item.kind}
+        data-missing={is_missing || undefined}
+        aria-current={is_current || undefined}
+        title={i18n.pick(title).text}
+        onClick={() => desk.change(selecting(state, row.find(({ id }) => id === state.stage.item) ?? item))}
+      >
+        <span class="agenda-sign num">
+          {is_missing ? <Icon name="warn" /> : item.status === 'closed' ? <Icon name="check" /> : i18n.number(number)}
+        </span>
+        <span>
+          <UserText class="agenda-title" text={title} />
+          <span class="agenda-facts">
+            {[is_missing && i18n.t('image_missing'), ...facts].filter(Boolean).join(' · ')}
+          </span>
+        </span>
+        {row.some((each) => isShown(each, state.stage)) && (
+          <span class="agenda-wall" role="img" aria-label={i18n.t('on_stage')}>
+            <Icon name="wall" />
+          </span>
+        )}
+      </button>
+    </li>
+  );
+}
+
+/** @param {import('../state/context.js').Desk} desk @param {Item} item */
+function factsOf({ i18n, state }, item) {
+  if (item.kind !== 'vote') return [i18n.t(item.questions ? 'qa_title' : `kind_${item.kind}`)];
+  if (isWaitingForOptions(item)) return [badgeText(i18n, item), i18n.t('waits_options')];
+  const n = tallyOf(state, item.id)?.ballots ?? roundOf(item, item.round)?.ballots ?? 0,
+    is_waiting = item.status === 'waiting';
+  return [
+    badgeText(i18n, item),
+    is_waiting ? ruleParts(i18n, item)[0] : i18n.t(`status_${item.status}`),
+    item.round > 1 && i18n.t('round', { n: item.round }),
+    !is_waiting &&
+      i18n.t(isByTables(item) ? 'sheets_n' : item.form?.ballot === 'texts' ? 'responses' : 'ballots', { n }),
+  ];
+}

@@ -1,0 +1,75 @@
+// Annuls a round, or one option of a closed round, with a reason that everyone will read; or restores it.
+
+import { useState } from 'preact/hooks';
+import { useDesk } from '../components/context.js';
+import { Dialog } from '../components/dialog.jsx';
+import { Checkbox, TextField } from '../components/fields.jsx';
+import { askOrThrow } from '../state/ask.js';
+import { roundOf, viewedRound } from '../state/ui.js';
+
+/** @param {{item: import('../../shared/wire.js').Item}} props */
+export function AnnulDialog({ item }) {
+  const desk = useDesk(),
+    { i18n } = desk;
+  const [round] = useState(viewedRound(item, desk.ui)),
+    record = roundOf(item, round);
+  const targets = [
+    { option: undefined, name: i18n.t('void_whole', { n: round }), reason: record?.void },
+    ...(record?.status === 'closed' ? (item.options ?? []) : []).map(({ id, text }, at) => ({
+      option: id,
+      name: `${i18n.number(at + 1)} ${i18n.pick(text).text}`,
+      reason: record?.void_options?.[id],
+    })),
+  ];
+  const [{ option, reason }, setTarget] = useState(targets[0]),
+    [text, setText] = useState(i18n.pick(reason).text);
+  const command = { item: item.id, round, option };
+  async function annul() {
+    if (text.trim() === '') throw new Error(i18n.t('void_no_reason'));
+    await askOrThrow(desk, { do: 'void', ...command, text: text.trim() });
+  }
+  return (
+    <Dialog
+      name="void"
+      title={i18n.t('void_title')}
+      actions={[
+        { act: 'cancel', label: i18n.t('void_leave') },
+        reason !== undefined && {
+          act: 'void-restore',
+          label: i18n.t('void_restore'),
+          run: () => askOrThrow(desk, { do: 'restore', ...command }),
+        },
+        { act: 'void-sure', label: i18n.t('void_sure'), tone: 'danger', run: annul },
+      ]}
+    >
+      <p class="soft">{i18n.t('void_text')}</p>
+      <fieldset class="plain field">
+        <legend>{i18n.t('void_what')}</legend>
+        {targets.map((target) => (
+          <Checkbox
+            key={target.name}
+            type="radio"
+            name="void-what"
+            data-void-what={target.option ?? 'round'}
+            checked={target.option === option}
+            onChange={() => [setTarget(target), setText(i18n.pick(target.reason).text)]}
+            label={
+              <>
+                <bdi>{target.name}</bdi> {target.reason !== undefined && <span class="chip">{i18n.t('void_is')}</span>}
+              </>
+            }
+          />
+        ))}
+      </fieldset>
+      <TextField
+        name="why"
+        label={i18n.t('void_why')}
+        hint={i18n.t(option === undefined ? 'void_round_is' : 'void_option_is')}
+        maxlength={300}
+        autofocus
+        value={text}
+        onChange={setText}
+      />
+    </Dialog>
+  );
+}

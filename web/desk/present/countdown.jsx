@@ -1,0 +1,98 @@
+// Starts, extends or stops a vote's timer.
+
+import { useState } from 'preact/hooks';
+import { westernDigits } from '../../shared/numbers.js';
+import { isByTables } from '../../shared/projects.js';
+import { Button, Buttons } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { Checkbox } from '../components/fields.jsx';
+import { ErrorText } from '../components/text.jsx';
+
+const PRESET_SECONDS = [30, 60, 120, 180, 300];
+
+/** "1.5", "1,5", "٢" and "1:30" are minutes. @param {string} typed */
+function secondsOf(typed) {
+  const text = westernDigits(typed.trim()).replace(/[,،٫]/u, '.'),
+    clock = /^(\d{1,4}):([0-5]\d)$/u.exec(text);
+  return clock ? Number(clock[1]) * 60 + Number(clock[2]) : Math.round(Number(text) * 60);
+}
+
+/** @param {{item: import('../../shared/wire.js').Item}} props */
+export function Countdown({ item }) {
+  const { i18n, clock, perform, change } = useDesk();
+  const [then, setThen] = useState(item.then ?? 'warn'),
+    [minutes, setMinutes] = useState(''),
+    [is_wrong, setWrong] = useState(false);
+  const left = item.ends === undefined ? null : Math.max(0, item.ends - clock()),
+    more = isByTables(item) ? 5 : 1;
+  /** @param {number} seconds */
+  function start(seconds) {
+    perform({ do: 'countdown', item: item.id, seconds, then });
+    change({ timing: false });
+  }
+  function startTyped() {
+    const seconds = secondsOf(minutes);
+    if (seconds >= 1 && seconds <= 86400) start(seconds);
+    else setWrong(true);
+  }
+  const labelOf = (/** @type {number} */ n) =>
+    n < 60 ? i18n.t('seconds', { n }) : n % 60 ? i18n.clock(n * 1000) : i18n.t('minutes', { n: n / 60 });
+  return (
+    <section class="panel countdown" aria-label={i18n.t('act_countdown')}>
+      {left !== null && (
+        <div class="row">
+          <b class="countdown-left num">{i18n.t('countdown_runs', { left: i18n.clock(left) })}</b>
+          <Button
+            act="countdown-more"
+            label={i18n.t('countdown_more', { n: more })}
+            icon="plus"
+            run={() => start(Math.ceil(left / 1000) + more * 60)}
+          />
+          <Button act="countdown-stop" label={i18n.t('countdown_stop')} icon="cross" run={() => start(0)} />
+        </div>
+      )}
+      <div class="row">
+        <Buttons
+          list={[...new Set([item.seconds || PRESET_SECONDS[0], ...PRESET_SECONDS])].map((seconds) => ({
+            act: `countdown-${seconds}`,
+            label: labelOf(seconds),
+            tone: seconds === item.seconds ? 'act' : 'plain',
+            run: () => start(seconds),
+          }))}
+        />
+        <label class="row small soft">
+          <input
+            id="countdown-own"
+            class="input input-short num"
+            inputmode="decimal"
+            autocomplete="off"
+            dir="ltr"
+            aria-label={i18n.t('countdown_own')}
+            value={minutes}
+            onInput={({ currentTarget }) => setMinutes(currentTarget.value)}
+            onKeyDown={({ key }) => key === 'Enter' && startTyped()}
+          />
+          {i18n.t('countdown_minutes')}
+        </label>
+        <Button act="countdown-start" label={i18n.t('countdown_start')} run={startTyped} />
+      </div>
+      <ErrorText>{is_wrong && i18n.t('countdown_wrong')}</ErrorText>
+      <div class="row" role="radiogroup" aria-label={i18n.t('at_zero')}>
+        <span class="small soft">{i18n.t('at_zero')}</span>
+        {
+          /** @type {const} */ (['warn', 'close']).map((value) => (
+            <Checkbox
+              key={value}
+              type="radio"
+              name="countdown-then"
+              act={`then-${value}`}
+              label={i18n.t(`then_${value}`)}
+              checked={then === value}
+              onChange={() => setThen(value)}
+            />
+          ))
+        }
+      </div>
+    </section>
+  );
+}

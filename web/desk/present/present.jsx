@@ -1,0 +1,197 @@
+// The Present mode: the agenda, the projector and the next step, and the room.
+
+import { imageUrl } from '../../shared/images.js';
+import { isByTables } from '../../shared/projects.js';
+import { isSealed } from '../../shared/secrecy.js';
+import { itemsInOrder, tallyOf } from '../../shared/store.js';
+import { Banner } from '../components/banner.jsx';
+import { Buttons } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { UserText } from '../components/text.jsx';
+import { DeckStrip } from '../deck/deck_strip.jsx';
+import { NextBallot } from '../ideas/carry_view.jsx';
+import { QuestionSlide } from '../questions/question_slide.jsx';
+import { labelWithPending } from '../questions/questions_panel.jsx';
+import { ItemHeading } from '../results/item_heading.jsx';
+import { VoteResult } from '../results/vote_result.jsx';
+import { QUESTIONS_PANE, currentItem, isCarrying, isWritten, takesHands, viewedRound } from '../state/ui.js';
+import { isSurvey } from '../survey/survey.js';
+import { SurveyPanel } from '../survey/survey_panel.jsx';
+import { surveyStep } from '../survey/survey_step.js';
+import { AgendaList } from './agenda_list.jsx';
+import { Controls } from './controls.jsx';
+import { Hands } from './hands.jsx';
+import { LiveProjector, ProjectorTools } from './live_projector.jsx';
+import { SidePanel } from './side_panel.jsx';
+
+/** @typedef {import('../../shared/wire.js').Item} Item */
+/** @typedef {import('../state/context.js').Desk} Desk */
+
+/** Whether the facilitator has something to read or do that the projector does not show. @param {Desk} desk @param {Item} item */
+function needsCentre({ state, ui }, item) {
+  if (isSurvey(state) || isCarrying(state, ui) || (ui.selected !== null && item.id !== state.stage.item)) return true;
+  if (item.kind !== 'vote' || item.status === 'waiting') return false;
+  if (ui.round !== null || (ui.counting && takesHands(state, item))) return true;
+  const is_hidden = !item.revealed && !isSealed(item) && (tallyOf(state, item.id)?.ballots ?? 0) > 0;
+  return !ui.hidden && (is_hidden || isWritten(item) || isByTables(item));
+}
+
+export function Present() {
+  const desk = useDesk(),
+    { i18n, state, ui } = desk,
+    item = currentItem(state, ui);
+  return (
+    <main class="present" data-centre={!item || needsCentre(desk, item) ? 'item' : 'projector'} data-side={ui.side}>
+      <AgendaList current={item} />
+      <section class="now" data-pane="now" data-item-now={item?.id} aria-label={i18n.t('pane_now')}>
+        <ProjectorTools item={item} />
+        <div class="now-main">
+          <LiveProjector />
+          {item ? <CurrentItem key={item.id} item={item} /> : <EmptyAgenda />}
+        </div>
+        {item && <Controls item={item} />}
+        {item && <Notes item={item} />}
+      </section>
+      <SidePanel item={item} />
+      <PhoneTabs />
+    </main>
+  );
+}
+
+/** @param {{item: Item}} props */
+function CurrentItem({ item }) {
+  const desk = useDesk(),
+    { i18n, state, ui } = desk,
+    projected = state.items[state.stage.item ?? ''];
+  const is_ahead =
+    projected && projected !== item && !surveyStep(desk) && ['item', 'groups', 'questions'].includes(state.stage.view);
+  const goBack = () => desk.change({ selected: null, round: null, armed: null });
+  return (
+    <div class="now-body" data-carrying={isCarrying(state, ui) || undefined}>
+      {is_ahead && (
+        <Banner
+          data-part="away"
+          text={i18n.t('looking_ahead', { title: i18n.pick(projected.title).text })}
+          list={[{ act: 'return', label: i18n.t('act_return'), tone: 'quiet', run: goBack }]}
+        />
+      )}
+      {isSurvey(state) && <SurveyPanel />}
+      <ItemHeading item={item} round={viewedRound(item, ui)} />
+      <NextBallot />
+      <DeckStrip />
+      {item.questions && <QuestionSlide item={item} />}
+      {ui.counting && takesHands(state, item) && <Hands key={item.round} item={item} />}
+      {item.status === 'waiting' && item.note && <UserText as="p" class="item-note" text={item.note} />}
+      {item.kind === 'swot' && <Board item={item} />}
+      {item.kind === 'vote' && !isCarrying(state, ui) && <VoteResult item={item} />}
+    </div>
+  );
+}
+
+/** @param {{item: Item}} props */
+function Board({ item }) {
+  const { i18n } = useDesk();
+  return (
+    <div class="board">
+      {
+        /** @type {const} */ (['strengths', 'weaknesses', 'opportunities', 'threats']).map((field) => (
+          <section key={field} class="board-field" data-field={field}>
+            <h3>{i18n.t(field)}</h3>
+            <ul>
+              {item.lines?.[field]?.map(({ id, text }) => (
+                <UserText key={id} as="li" text={text} />
+              ))}
+            </ul>
+          </section>
+        ))
+      }
+    </div>
+  );
+}
+
+function EmptyAgenda() {
+  const { i18n, change } = useDesk();
+  return (
+    <div class="blank">
+      <h2 class="question">{i18n.t('empty_title')}</h2>
+      <Buttons
+        list={[
+          {
+            act: 'to-prepare',
+            label: i18n.t('mode_prepare'),
+            icon: 'pencil',
+            tone: 'act',
+            run: () => change({ mode: 'prepare' }),
+          },
+        ]}
+      />
+    </div>
+  );
+}
+
+/** What only the presenter sees. @param {{item: Item}} props */
+function Notes({ item }) {
+  const { i18n, state } = useDesk(),
+    items = itemsInOrder(state),
+    at = items.indexOf(item) + 1,
+    next = items[at];
+  return (
+    <div class="notes">
+      <section tabindex={0} aria-label={i18n.t('speaker_note')}>
+        <h3>{i18n.t('speaker_note')}</h3>
+        {item.speaker_note && <UserText as="p" data-part="speaker-note" text={item.speaker_note} />}
+      </section>
+      <section data-part="slide-next">
+        <h3>{i18n.t('presenter_next')}</h3>
+        <p>
+          {next ? (
+            <>
+              {i18n.number(at + 1)} · <UserText text={next.title} />
+            </>
+          ) : (
+            i18n.t('agenda_done')
+          )}
+        </p>
+        {next?.image && <Thumbnail item={next} image={next.image} />}
+      </section>
+    </div>
+  );
+}
+
+/** @param {{item: Item, image: import('../../shared/wire.js').Image}} props */
+function Thumbnail({ item, image }) {
+  const { i18n, code, images } = useDesk();
+  return (
+    !images.isMissing(item) && (
+      <img src={imageUrl(code, image.small)} alt={i18n.pick(image.alt).text} data-backdrop={image.backdrop} />
+    )
+  );
+}
+
+/** On a phone, one column shows at a time. */
+function PhoneTabs() {
+  const desk = useDesk(),
+    { i18n, ui } = desk,
+    shown = ui.pane === 'room' && ui.side === 'questions' ? 'questions' : ui.pane;
+  /** @type {[string, string, import('../../shared/icons.js').Icon, Partial<Desk['ui']>][]} */
+  const tabs = [
+    ['agenda', i18n.t('agenda_title'), 'list', { pane: 'agenda' }],
+    ['now', i18n.t('pane_now'), 'vote', { pane: 'now' }],
+    ['questions', labelWithPending(desk, 'qa_short'), 'hand', QUESTIONS_PANE],
+    ['room', i18n.t('room'), 'people', { pane: 'room', side: 'turnout' }],
+  ];
+  return (
+    <nav class="panes" aria-label={i18n.t('panes')}>
+      <Buttons
+        list={tabs.map(([name, label, icon, change]) => ({
+          act: `pane-${name}`,
+          label,
+          icon,
+          tone: 'quiet',
+          on: shown === name,
+          run: () => desk.change(change),
+        }))}
+      />
+    </nav>
+  );
+}

@@ -1,0 +1,65 @@
+// Adds a question after the current item and opens it at once.
+
+import { useState } from 'preact/hooks';
+import { randomId } from '../../shared/random_id.js';
+import { Segmented } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { Dialog } from '../components/dialog.jsx';
+import { TextField } from '../components/fields.jsx';
+import { blank, voteOf } from '../editor/draft.js';
+import { currentItem } from '../state/ui.js';
+
+const METHODS = ['plurality', 'approval', 'words'];
+
+export function QuickQuestion() {
+  const desk = useDesk(),
+    { i18n } = desk;
+  const [id] = useState(`vote-${randomId().slice(0, 8)}`),
+    [method, setMethod] = useState(METHODS[0]),
+    [text, setText] = useState('');
+  const [question = '', ...options] = text.trim().split('\n');
+
+  /** @param {boolean} opens */
+  async function add(opens) {
+    // Without options, the question is one of yes or no.
+    const lines = options.some((line) => line.trim()) ? options : [i18n.t('quick_yes'), i18n.t('quick_no')];
+    const draft = { ...blank(), method, question, text: lines.join('\n') },
+      { what, wrong } = voteOf(draft, id, null, (words) => i18n.pick(words).text);
+    if (wrong.length > 0) throw new Error(i18n.t(wrong[0].key ?? `wrong_${wrong[0].at}`, wrong[0].args));
+    const after = currentItem(desk.state, desk.ui)?.id,
+      answer = await desk.editor.apply([{ do: 'add', what, after }]);
+    if (!answer.done) throw new Error(answer.text ?? i18n.t('no_answer'));
+    if (opens) void desk.commands.open(desk.state.items[id]);
+    desk.change({ pane: 'now' });
+  }
+
+  return (
+    <Dialog
+      name="quick-question"
+      title={i18n.t('quick_question')}
+      actions={[
+        { act: 'save', label: i18n.t('quick_add'), run: () => add(false) },
+        { act: 'save-open', label: i18n.t('save_open'), tone: 'act', run: () => add(true) },
+      ]}
+    >
+      <Segmented
+        label={i18n.t('quick_type')}
+        list={METHODS.map((each) => ({
+          act: `method-${each}`,
+          label: i18n.t(`kind_${each}`),
+          on: each === method,
+          run: () => setMethod(each),
+        }))}
+      />
+      <TextField
+        name="question"
+        label={i18n.t(method === 'words' ? 'question' : 'quick_text')}
+        hint={method !== 'words' && i18n.t('quick_hint')}
+        rows={6}
+        autofocus
+        value={text}
+        onChange={setText}
+      />
+    </Dialog>
+  );
+}

@@ -1,0 +1,93 @@
+// Beside the current item: turnout, audience questions and people, and whether everything is saved.
+
+import { Button, Buttons, Segmented } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { QuestionsPanel, labelWithPending } from '../questions/questions_panel.jsx';
+import { canLock } from '../state/ui.js';
+import { lockButton } from './actions.js';
+import { Turnout } from './turnout.jsx';
+
+const SLOW_MS = 800;
+
+/** @param {{item: import('../../shared/wire.js').Item | null}} props */
+export function SidePanel({ item }) {
+  const desk = useDesk(),
+    { i18n, state, ui, dialogs, wakeLock } = desk,
+    { room } = state,
+    vote = item?.kind === 'vote' ? item : null;
+  /** @param {typeof ui.side} side @param {string} act @param {string} label */
+  const tab = (side, act, label) => ({ act, label, on: ui.side === side, run: () => desk.change({ side }) });
+  return (
+    <section
+      class="room"
+      data-pane="room"
+      aria-label={i18n.t('room')}
+      data-pending={state.questions?.pending || undefined}
+    >
+      <Segmented
+        label={i18n.t('panes')}
+        list={[
+          tab('turnout', 'side-agenda', i18n.t('tab_turnout')),
+          tab('questions', 'side-questions', labelWithPending(desk, 'qa_short')),
+          tab('people', 'side-people', i18n.t('tab_people')),
+        ]}
+      />
+      <div class="room-tab" data-tab="side-agenda" hidden={ui.side !== 'turnout'} tabindex={0}>
+        <Turnout vote={vote} />
+        {state.stage.view === 'join' && wakeLock.needsHint() && (
+          <div data-part="wake-hint">
+            <p class="small soft">{i18n.t('wake_hint')}</p>
+            <Button act="dismiss-wake" label={i18n.t('wake_dismiss')} tone="quiet" run={wakeLock.dismissHint} />
+          </div>
+        )}
+      </div>
+      {ui.side === 'questions' && <QuestionsPanel />}
+      <div class="room-tab" data-tab="side-people" hidden={ui.side !== 'people'}>
+        {ui.side === 'people' && <Turnout vote={null} />}
+        <Buttons
+          list={[
+            // Otherwise a banner has this button.
+            !room.locked && !room.rush && !room.full && canLock(state) && lockButton(desk),
+            { act: 'cards', label: i18n.t('voting_cards'), icon: 'qr', run: dialogs.cards },
+            state.pages?.tablet && {
+              act: 'tablet',
+              label: i18n.t('tablet_title'),
+              icon: 'tablet',
+              run: dialogs.tablet,
+            },
+          ]}
+        />
+      </div>
+      {state.join?.alone && (
+        <p class="small late" role="alert" data-part="alone">
+          {i18n.t('alone')}
+        </p>
+      )}
+      <Health />
+    </section>
+  );
+}
+
+/** The connection is mentioned only when it is in trouble. */
+function Health() {
+  const { i18n, state, ui, latency } = useDesk(),
+    { connected, behind = 0, saving } = state.room,
+    delay = latency() ?? 0;
+  const facts = [
+    ['connected', 'connected', i18n.number(connected)],
+    behind * 20 > connected && ['behind', 'behind', i18n.number(behind), 'wait'],
+    ['saving', 'log', i18n.t(saving ? 'saved' : 'unsaved'), saving ? 'good' : 'bad'],
+    ui.link.phase !== 'open' && ['link', 'link', i18n.t('unlinked'), 'wait'],
+    delay > SLOW_MS && ['latency', 'latency', i18n.t('ms', { n: delay }), 'wait'],
+  ].filter((fact) => fact !== false);
+  return (
+    <dl class="facts">
+      {facts.map(([id, term, value, tone]) => (
+        <div key={id} data-fact={id} data-tone={tone}>
+          <dt>{i18n.t(term)}</dt>
+          <dd class="num">{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

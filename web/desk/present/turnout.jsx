@@ -1,0 +1,113 @@
+// How many have voted, in all and by group. Without a vote, how many are connected.
+
+import { channelWords } from '../../shared/channels.js';
+import { groupName } from '../../shared/group_table.js';
+import { isByTables } from '../../shared/projects.js';
+import { secrecyOf } from '../../shared/secrecy.js';
+import { tallyOf } from '../../shared/store.js';
+import { useDesk } from '../components/context.js';
+import { Meter, UserText } from '../components/text.jsx';
+import { missingWords, turnoutOf } from '../state/turnout.js';
+import { viewedRound } from '../state/ui.js';
+import { verbOf } from '../state/verbs.js';
+
+/** @typedef {{vote: import('../../shared/wire.js').Item | null}} Props */
+
+/** @param {Props} props */
+export function Turnout({ vote }) {
+  const { i18n, state, ui } = useDesk(),
+    { room, stage } = state;
+  const turnout = vote && turnoutOf(state, vote, viewedRound(vote, ui)),
+    is_secret = secrecyOf(vote) === 'secret',
+    is_frozen = vote && stage.frozen && stage.item === vote.id && stage.round === vote.round,
+    since = (vote && tallyOf(state, vote.id)?.since) ?? 0;
+  return (
+    <>
+      <div class="room-part" data-part="turnout">
+        <h2 class="side-title">{i18n.t(vote ? verbOf(vote, 'have_voted') : 'connected')}</h2>
+        <p class="big">
+          <b class="big-number num">{i18n.number(turnout?.voted ?? room.connected)}</b>{' '}
+          {turnout && i18n.t(turnout.here ? 'of_here' : 'of_voters', { n: turnout.of })}
+        </p>
+        {turnout && <Meter value={turnout.voted} max={turnout.of} />}
+        {turnout?.channels && (
+          <p class="small" data-part="channels">
+            {channelWords(i18n, turnout.channels)}
+          </p>
+        )}
+        {turnout && vote.status === 'open' && <p class="soft small">{missingWords(i18n, vote, turnout)}</p>}
+        {is_frozen && (
+          <p class="small late" data-since={since}>
+            {i18n.t('frozen_now')} · {since > 0 ? i18n.t('since', { n: since }) : i18n.t('since_none')}
+          </p>
+        )}
+        {room.cards && (
+          <p class="small" data-part="cards">
+            {i18n.t('cards_in_use', room.cards)}
+          </p>
+        )}
+      </div>
+      {is_secret && (
+        <p class="soft small" data-part="unrecorded">
+          {i18n.t('secret_groups')}
+        </p>
+      )}
+      <Groups vote={is_secret || isByTables(vote) || vote?.status === 'waiting' ? null : vote} />
+    </>
+  );
+}
+
+/** @param {Props} props */
+function Groups({ vote }) {
+  const desk = useDesk(),
+    { i18n } = desk;
+  return (
+    <ul class="group-list">
+      {groupsOf(desk, vote).map(({ id, name, voted, of }) => (
+        <li
+          key={id}
+          class="group"
+          data-group={id}
+          data-all={(vote?.status === 'open' && of > 0 && voted >= of) || undefined}
+        >
+          <UserText class="group-name" text={name} />
+          <span class="group-count num">{vote ? i18n.t('n_of_m', { a: voted, b: of }) : i18n.number(of)}</span>
+          {vote && <Meter value={voted} max={of} />}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/**
+ * While voting is open, `of` counts those who are here, and afterwards those who could vote. Merged small groups are one row.
+ * @param {import('../state/context.js').Desk} desk @param {Props['vote']} vote
+ */
+function groupsOf({ i18n, state, ui }, vote) {
+  const { room, workshop } = state,
+    known = workshop?.groups ?? [],
+    present = room.groups ?? [];
+  const nameOf = (/** @type {string} */ id) => known.find((group) => group.id === id)?.name ?? id;
+  if (!vote) return present.map(({ id, connected }) => ({ id, name: nameOf(id), voted: 0, of: connected }));
+  if (vote.status === 'open' && room.item === vote.id)
+    return present.map(({ id, voters, voted = 0, here = voters }) => ({
+      id,
+      name: nameOf(id),
+      voted,
+      of: Math.max(voted, workshop?.self_paced ? voters : here),
+    }));
+  const parts = tallyOf(state, vote.id, viewedRound(vote, ui))?.groups ?? [],
+    counted = new Set(parts.flatMap(({ id, merged = [] }) => [id, ...merged]));
+  if (parts.length === 0) return [];
+  return [
+    ...parts.map((part) => ({
+      id: part.id,
+      name: groupName(i18n, part, known).name,
+      voted: part.ballots,
+      of: part.voters,
+    })),
+    ...known
+      .filter(({ id }) => !counted.has(id))
+      .map(({ id, name }) => ({ id, name, voted: 0, of: present.find((group) => group.id === id)?.voters ?? 0 })),
+  ];
+}

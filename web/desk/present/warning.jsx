@@ -1,0 +1,118 @@
+// Warns of what the next step would do, and offers the alternatives, one click each.
+
+import { useState } from 'preact/hooks';
+import { tallyOf } from '../../shared/store.js';
+import { Banner } from '../components/banner.jsx';
+import { useDesk } from '../components/context.js';
+import { isSecrecyLocked } from '../editor/draft.js';
+import { withSafeIds } from '../editor/ids.js';
+import { definitionOf } from '../editor/item_definition.js';
+import { fittedParams } from '../ideas/carry.js';
+import { rareWeights } from '../state/rare_weights.js';
+import { currentItem, hasBallots, isArmed, leftOpen } from '../state/ui.js';
+import { warningFor } from '../state/warnings.js';
+import { withdrawnOptions } from '../state/withdrawn.js';
+import { askAgain } from './ask_again.js';
+
+/** @typedef {import('../state/warnings.js').Warning} Found */
+/** @typedef {[act: string, label: string, run: () => unknown]} Alternative */
+
+/** @param {Found} warning */
+const keyOf = ({ kind, item }) => `${kind}/${item.id}/${item.round}`;
+
+export function Warning() {
+  const desk = useDesk(),
+    { i18n, state, ui } = desk,
+    current = currentItem(state, ui);
+  const [dismissed, setDismissed] = useState(/** @type {string[]} */ ([])),
+    [busy, setBusy] = useState(false);
+  // A secret vote that was left open can lose its responses too, so it comes first.
+  const warning = [...leftOpen(state).filter(({ secrecy }) => secrecy === 'secret'), ...(current ? [current] : [])]
+    .map((item) => warningFor(state, item, isArmed(ui, item, desk.clock())))
+    .find((each) => each && !dismissed.includes(keyOf(each)));
+  const missing = current && desk.images.isMissing(current) && (
+    <Banner
+      data-part="image-missing"
+      text={i18n.t(current.deck ? 'image_missing_deck' : 'image_missing_item')}
+      list={[]}
+    />
+  );
+  if (!warning) return missing;
+  const { kind, item } = warning;
+  const text = i18n.t(`warning_${kind}`, {
+    needed: state.workshop?.group_limit ?? 1,
+    joined: state.room.voters,
+    received: tallyOf(state, item.id)?.ballots ?? 0,
+    options: withdrawnOptions(state, item)
+      .map((option) => i18n.number((item.options ?? []).indexOf(option) + 1))
+      .join(' · '),
+    groups: rareWeights(state, item)
+      .map(({ name }) => i18n.pick(name).text)
+      .join(' · '),
+  });
+  const list = alternatives(desk, warning, () => setDismissed([...dismissed, keyOf(warning)])).map(
+    ([act, label, action]) => ({
+      act,
+      label: i18n.t(label),
+      off: busy,
+      async run() {
+        setBusy(true);
+        await Promise.resolve(action()).finally(() => setBusy(false));
+      },
+    }),
+  );
+  return (
+    <>
+      {missing}
+      <Banner
+        data-warning={kind}
+        text={item === current ? text : `${i18n.pick(item.title).text} — ${text}`}
+        list={list}
+      />
+    </>
+  );
+}
+
+/** @param {import('../state/context.js').Desk} desk @param {Found} warning @param {() => void} dismiss @returns {Alternative[]} */
+function alternatives(desk, { kind, item }, dismiss) {
+  const replace = (/** @type {Partial<Found['item']>} */ changes) => () =>
+    desk.perform({ do: 'replace', item: item.id, what: withSafeIds(definitionOf(item, changes), item) });
+  /** @param {string} label @returns {Alternative} */
+  const again = (label) => ['ask-again', label, () => askAgain(desk, item)];
+  if (kind === 'withdrawn') {
+    const gone = withdrawnOptions(desk.state, item),
+      options = (item.options ?? []).filter((option) => !gone.includes(option)),
+      carries = item.carries ?? (options.length === 0 ? gone[0].from?.[0].item : undefined);
+    return [
+      [
+        'remove-withdrawn',
+        'remove_withdrawn',
+        replace({ options, carries, params: fittedParams(item, options.length) }),
+      ],
+    ];
+  }
+  if (kind === 'withheld' || (kind === 'secret_open' && isSecrecyLocked(item))) return [again('ask_again')];
+  if (kind === 'secret_open') return [['make-anonymous', 'make_anonymous', replace({ secrecy: 'pseudonymous' })]];
+  // "Keep it open" and "Close anyway" are among the usual controls.
+  if (kind === 'secret_close') return [again('close_ask_again')];
+  if (kind === 'secret_timer')
+    return [
+      ['keep-open', 'keep_open_no_timer', () => desk.perform({ do: 'countdown', item: item.id, seconds: 0 })],
+      again('close_ask_again'),
+    ];
+  const is_editable = item.status === 'waiting' && !hasBallots(desk.state, item),
+    hide = is_editable
+      ? replace({ results: 'hidden', batch: undefined })
+      : () => desk.perform({ do: 'hide', item: item.id });
+  /** @type {Alternative} */
+  const equal = [
+    'equal-weights',
+    'equal_weights',
+    replace({ params: { ...item.params, group_weights: {}, group_mode: undefined } }),
+  ];
+  return [
+    ['hide-live', 'display_hidden', hide],
+    ...(kind === 'live_weight' && is_editable ? [equal] : []),
+    ['keep-live', 'keep_live', dismiss],
+  ];
+}

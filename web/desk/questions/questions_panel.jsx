@@ -1,0 +1,183 @@
+// Moderates audience questions, beside the current item, so that the clicker keeps working.
+
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { Buttons, Segmented } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { ErrorText } from '../components/text.jsx';
+import { heldOrder, rankedIds } from './question_list.js';
+
+/** @typedef {import('../../shared/wire.js').QuestionState} QuestionState */
+
+/** @type {QuestionState[]} */
+const STATES = ['pending', 'approved', 'answered', 'hidden'];
+const MODES = ['moderated', 'open', 'closed'];
+
+/** The label of a button that opens the panel, with the number of waiting questions. @param {import('../state/context.js').Desk} desk @param {string} key */
+export function labelWithPending({ i18n, state }, key) {
+  const pending = state.questions?.pending ?? 0;
+  return pending > 0 ? `${i18n.t(key)} (${i18n.number(pending)})` : i18n.t(key);
+}
+
+export function QuestionsPanel() {
+  const { i18n, state, perform } = useDesk();
+  const enable = (/** @type {string} */ mode) => () => perform({ do: 'questions', mode });
+  return (
+    <section class="qa" aria-label={i18n.t('qa_title')}>
+      {state.stage.questions ? (
+        <Moderation />
+      ) : (
+        <div class="qa-intro">
+          <p>{i18n.t('qa_intro')}</p>
+          <Buttons
+            list={[
+              { act: 'qa-enable', label: i18n.t('qa_enable'), tone: 'act', run: enable('moderated') },
+              { act: 'qa-enable-open', label: i18n.t('qa_enable_open'), run: enable('open') },
+            ]}
+          />
+        </div>
+      )}
+      <p class="soft qa-log">{i18n.t('qa_log')}</p>
+    </section>
+  );
+}
+
+function Moderation() {
+  const desk = useDesk(),
+    { i18n, state, perform } = desk,
+    { stage } = state,
+    { questions } = desk.questions;
+  const [filter, setFilter] = useState(
+    /** @type {QuestionState} */ (stage.questions === 'moderated' ? 'pending' : 'approved'),
+  );
+  const list = useRef(/** @type {HTMLOListElement | null} */ (null)),
+    order = useRef(/** @type {number[]} */ ([]));
+  useEffect(() => void desk.questions.refresh(state.questions));
+  // Rows must not move under a pointer. A finger gives no warning before it lands, so on a touch screen they move only on request.
+  const is_held =
+      matchMedia('(pointer: coarse)').matches ||
+      list.current?.matches(':hover') ||
+      list.current?.querySelector(':focus-visible'),
+    ranked = rankedIds(questions, filter),
+    by_id = new Map(questions.map((one) => [one.question, one]));
+  order.current = is_held ? heldOrder(order.current, ranked) : ranked;
+  const rows = order.current.flatMap((id) => by_id.get(id) ?? []),
+    is_projected = stage.view === 'questions';
+  /** @param {QuestionState} to */
+  function reorder(to) {
+    order.current = [];
+    setFilter(to);
+    desk.change({});
+  }
+  /** @param {string} mode */
+  async function setMode(mode) {
+    if (mode !== stage.questions && (await perform({ do: 'questions', mode })).done && mode !== 'closed')
+      reorder(mode === 'open' ? 'approved' : 'pending');
+  }
+  return (
+    <>
+      <Segmented
+        label={i18n.t('qa_mode')}
+        list={MODES.map((mode) => ({
+          act: `qa-mode-${mode}`,
+          label: i18n.t(`qa_mode_${mode}`),
+          on: stage.questions === mode,
+          run: () => setMode(mode),
+        }))}
+      />
+      <Segmented
+        label={i18n.t('qa_filter')}
+        list={STATES.map((each) => ({
+          act: `qa-filter-${each}`,
+          label: i18n.t(`qa_state_${each}`),
+          detail: i18n.number(questions.filter((question) => question.state === each).length),
+          on: filter === each,
+          run: () => reorder(each),
+        }))}
+      />
+      <div class="qa-tools">
+        <Buttons
+          list={[
+            {
+              id: 'project',
+              act: is_projected ? 'qa-leave' : 'qa-project',
+              label: i18n.t(is_projected ? 'qa_leave' : 'qa_project'),
+              icon: 'wall',
+              tone: 'quiet',
+              run: () => perform({ do: 'show', view: !is_projected ? 'questions' : stage.item ? 'item' : 'join' }),
+            },
+            {
+              act: 'qa-reorder',
+              label: i18n.t('qa_reorder'),
+              icon: 'round',
+              tone: 'quiet',
+              off: order.current.join() === ranked.join(),
+              run: () => reorder(filter),
+            },
+          ]}
+        />
+      </div>
+      {rows.length === 0 && <p class="soft small qa-empty">{i18n.t('qa_none')}</p>}
+      <ol
+        ref={list}
+        class="qa-list"
+        tabindex={0}
+        aria-label={i18n.t('qa_title')}
+        onPointerLeave={() => desk.change({})}
+      >
+        {rows.map((row) => (
+          <Question key={row.question} {...row} has_left={row.state !== filter} />
+        ))}
+      </ol>
+      <ErrorText>{desk.questions.problem}</ErrorText>
+    </>
+  );
+}
+
+/** A row has the same four buttons in every state, so that its height never changes. @param {import('../../shared/wire.js').Question & {has_left: boolean}} props */
+function Question({ question, text, votes, state, has_left }) {
+  const desk = useDesk(),
+    { i18n, perform } = desk,
+    { stage } = desk.state;
+  const is_projected = stage.view === 'questions' && stage.question === question;
+  const moderate = (/** @type {QuestionState} */ to) => perform({ do: 'moderate', question, state: to });
+  async function show() {
+    if (state !== 'pending' || (await moderate('approved')).done)
+      await perform({ do: 'show', view: 'questions', ...(!is_projected && { question }) });
+  }
+  return (
+    <li
+      class="qa-row"
+      data-question={question}
+      data-state={state}
+      data-left={has_left || undefined}
+      data-projected={is_projected || undefined}
+    >
+      <p class="qa-text" dir="auto" id={`question-${question}`}>
+        {text}
+      </p>
+      <p class="qa-facts small soft">
+        {i18n.t(is_projected ? 'on_stage' : `qa_state_${state}`)} · {i18n.t('qa_votes', { votes })}
+      </p>
+      <div class="qa-actions" role="group" aria-labelledby={`question-${question}`}>
+        <Buttons
+          list={[
+            {
+              act: 'qa-approve',
+              label: i18n.t('qa_approve'),
+              off: state === 'approved',
+              run: () => moderate('approved'),
+            },
+            { act: 'qa-show', label: i18n.t('qa_show'), on: is_projected, off: state === 'hidden', run: show },
+            {
+              act: 'qa-answered',
+              label: i18n.t('qa_answered'),
+              off: state !== 'approved',
+              run: () => moderate('answered'),
+            },
+            { act: 'qa-hide', label: i18n.t('qa_hide'), off: state === 'hidden', run: () => moderate('hidden') },
+          ]}
+        />
+      </div>
+    </li>
+  );
+}

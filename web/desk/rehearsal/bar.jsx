@@ -1,0 +1,57 @@
+// A rehearsal's banner: simulated participants, and the two ways to end it.
+
+import { useState } from 'preact/hooks';
+import { westernDigits } from '../../shared/numbers.js';
+import { savedAdminKey } from '../../shared/page_keys.js';
+import { Banner } from '../components/banner.jsx';
+import { useDesk } from '../components/context.js';
+import { createAdminApi } from '../start/admin_api.js';
+import { openDiscardDialog, openKeepEditsDialog } from './dialogs.jsx';
+import { SIMULATED_MAX } from './simulation.js';
+
+export function RehearsalBar() {
+  const { i18n, code, simulation, notices, change } = useDesk(),
+    { count } = simulation;
+  const [amount, setAmount] = useState('40');
+  const api = savedAdminKey() !== '' && createAdminApi(i18n, savedAdminKey());
+  const setCount = (/** @type {number} */ to) => [simulation.setCount(to), change({})];
+  function add() {
+    const more = Number(westernDigits(amount.trim()));
+    if (Number.isInteger(more) && more >= 1 && count + more <= SIMULATED_MAX) setCount(count + more);
+    else notices.refuse(i18n.t('simulated_wrong', { most: SIMULATED_MAX }));
+  }
+  return (
+    <Banner
+      data-fact="simulated"
+      text={count > 0 ? i18n.t('simulated_count', { count }) : i18n.t('rehearsal_about')}
+      list={[
+        { act: 'add-simulated', label: i18n.t('simulated_add'), run: add },
+        count > 0 && { act: 'stop-simulated', label: i18n.t('simulated_stop'), run: () => setCount(0) },
+        api && {
+          act: 'keep-edits',
+          label: i18n.t('keep_edits'),
+          tone: 'quiet',
+          run: () => openKeepEditsDialog(i18n, api, code),
+        },
+        api && {
+          act: 'discard-rehearsal',
+          label: i18n.t('rehearsal_discard'),
+          tone: 'quiet',
+          run: () => openDiscardDialog(i18n, api, code, () => location.assign('/desk')),
+        },
+      ]}
+    >
+      <input
+        class="input input-short num"
+        inputmode="numeric"
+        autocomplete="off"
+        aria-label={i18n.t('simulated_amount')}
+        data-field="simulated"
+        value={amount}
+        onInput={({ currentTarget }) => setAmount(currentTarget.value)}
+        // Without the focus, the next Space is a step and is not typed.
+        onKeyDown={({ key, currentTarget }) => key === 'Enter' && [add(), currentTarget.blur()]}
+      />
+    </Banner>
+  );
+}

@@ -1,0 +1,81 @@
+// The Results mode: the files to take away, and each vote's result.
+
+import { useState } from 'preact/hooks';
+import { createDownloads } from '../../records/downloads.js';
+import { nearby } from '../../shared/page_keys.js';
+import { itemsInOrder } from '../../shared/store.js';
+import { Buttons, ExternalLink } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { AgendaList } from '../present/agenda_list.jsx';
+import { currentItem, hasPlan, viewedRound } from '../state/ui.js';
+import { ItemHeading } from './item_heading.jsx';
+import { VoteResult } from './vote_result.jsx';
+
+/** @param {import('../../shared/wire.js').Item} item */
+const hasResult = ({ kind, status, round }) => kind === 'vote' && (status !== 'waiting' || round > 1);
+
+export function Results() {
+  const { i18n, state, ui } = useDesk(),
+    current = currentItem(state, ui),
+    item = current && hasResult(current) ? current : itemsInOrder(state).find(hasResult);
+  return (
+    <main class="results">
+      <AgendaList only={hasResult} current={item} />
+      <section class="results-main now-body" aria-label={i18n.t('mode_results')} data-item-now={item?.id} tabindex={0}>
+        {item ? (
+          <>
+            <ItemHeading item={item} round={viewedRound(item, ui)} />
+            <VoteResult key={item.id} item={item} />
+          </>
+        ) : (
+          <p class="blank soft">{i18n.t('results_none')}</p>
+        )}
+      </section>
+      <Downloads />
+    </main>
+  );
+}
+
+function Downloads() {
+  const desk = useDesk(),
+    { i18n, state } = desk;
+  const [busy, setBusy] = useState('');
+  /** @param {import('../../records/downloads.js').Format} format */
+  async function save(format) {
+    setBusy(format);
+    const problem = await createDownloads(desk).save(
+      format,
+      itemsInOrder(state).some(({ status }) => status === 'open'),
+    );
+    setBusy('');
+    if (problem) desk.notices.refuse(problem);
+  }
+  return (
+    <section class="downloads" aria-labelledby="downloads">
+      <h2 id="downloads" class="side-title">
+        {i18n.t('take_home')}
+      </h2>
+      <Buttons
+        list={
+          /** @type {const} */ (['plan', 'report', 'xlsx']).map(
+            (format) =>
+              (format !== 'plan' || hasPlan(state)) && {
+                act: `download-${format}`,
+                label: i18n.t(`file_${format}`),
+                detail: i18n.t(busy === format ? 'download_preparing' : `file_${format}_is`),
+                icon: 'save',
+                off: busy !== '',
+                run: () => save(format),
+              },
+          )
+        }
+      />
+      <ExternalLink
+        act="all-results"
+        class="head-link"
+        label={i18n.t('page_records')}
+        href={nearby(state.pages?.records)}
+      />
+    </section>
+  );
+}

@@ -1,0 +1,201 @@
+// A vote's result for the facilitator, also while the room cannot see it. A switch hides it, because a laptop is often mirrored
+// to the projector by mistake.
+
+import { asItStands } from '../../shared/annulled.js';
+import { annulmentsOf } from '../../shared/annulments.js';
+import { categoriesOf } from '../../shared/categories.js';
+import { hasVerdict } from '../../shared/decision.js';
+import { barsOf } from '../../shared/in_words.js';
+import { isBars } from '../../shared/outcome.js';
+import { isByTables } from '../../shared/projects.js';
+import { remarksOf } from '../../shared/remarks.js';
+import { isWithheld } from '../../shared/result_status.js';
+import { isSealed } from '../../shared/secrecy.js';
+import { toneOf, verdictText } from '../../shared/sheet.js';
+import { tallyOf } from '../../shared/store.js';
+import { Buttons, Segmented } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { UserText } from '../components/text.jsx';
+import { CategoryBoard } from '../ideas/category_board.jsx';
+import { HiddenTexts } from '../ideas/covers.jsx';
+import { Ideas } from '../ideas/ideas.jsx';
+import { ProjectGrid } from '../projects/grid.jsx';
+import { roundOf, viewedRound } from '../state/ui.js';
+import { Bars, GroupTable, ResultTables } from './tables.jsx';
+
+/** @typedef {import('../../shared/wire.js').Item} Item */
+
+const EXPLAINED = /** @type {const} */ (['decided', 'margin', 'tie', 'robust', 'equal', 'how']);
+
+/** @param {{item: Item}} props */
+export function VoteResult({ item: planned }) {
+  const { i18n, state, ui, change } = useDesk();
+  const round = viewedRound(planned, ui),
+    item = asItStands(planned, round),
+    tally = tallyOf(state, item.id, round),
+    result = tally?.result,
+    record = roundOf(item, round);
+  const status = record?.status ?? (round === item.round ? item.status : 'closed'),
+    final = status === 'closed',
+    check = record?.check ?? (round === item.round ? item.check : undefined);
+  const is_counted = (result?.turnout.ballots ?? 0) > 0 && !isWithheld(tally),
+    by_tables = isByTables(item),
+    has_grid = by_tables && status !== 'waiting',
+    has_options = (item.options ?? []).length > 0,
+    has_groups = !by_tables && has_options && (tally?.groups?.length ?? 0) > 0,
+    has_categories = categoriesOf(item).length > 0;
+  const shown = is_counted && !ui.hidden && !by_tables,
+    by_group = has_groups && ui.cut === 'groups',
+    as_tables = shown && !by_group && !has_categories && !isBars(item) && !(tally?.short && !tally.sheet?.tables);
+  const verdict =
+      result?.decision && !ui.hidden && !by_tables && hasVerdict(item, tally) && verdictText(i18n, item, tally?.sheet),
+    findings = shown ? [tally?.explained?.common, tally?.explained?.divides].filter(Boolean) : [],
+    rounds = item.rounds ?? [];
+  const heading = by_tables
+    ? 'working_groups'
+    : final
+      ? 'result'
+      : status === 'open' && !isSealed(item)
+        ? 'so_far'
+        : 'the_options';
+  return (
+    <section class="live" aria-label={i18n.t('result')} data-waiting={status === 'waiting' || undefined}>
+      <header class="live-head">
+        {(has_options || is_counted) && <h3 class="side-title">{i18n.t(heading)}</h3>}
+        <Segmented
+          label={i18n.t('rounds')}
+          list={rounds.map(
+            ({ round: n }) =>
+              rounds.length > 1 && {
+                act: `round-${n}`,
+                label: i18n.t(n === item.stands ? 'round_stands' : 'round', { n }),
+                on: n === round,
+                run: () => change({ round: n }),
+              },
+          )}
+        />
+        <Segmented
+          label={i18n.t('cut')}
+          list={[
+            has_groups && {
+              act: 'cut-all',
+              label: i18n.t('cut_all'),
+              on: !by_group,
+              run: () => change({ cut: 'all' }),
+            },
+            has_groups && {
+              act: 'cut-groups',
+              label: i18n.t('by_group'),
+              on: by_group,
+              run: () => change({ cut: 'groups' }),
+            },
+          ]}
+        />
+        <div class="row">
+          <Buttons
+            list={[
+              shown &&
+                !by_group &&
+                isBars(item) && {
+                  act: 'sort',
+                  label: i18n.t('sorted'),
+                  icon: 'list',
+                  tone: 'quiet',
+                  on: ui.sorted,
+                  run: () => change({ sorted: !ui.sorted }),
+                },
+              item.status !== 'waiting' && {
+                act: 'privacy',
+                label: i18n.t('privacy'),
+                icon: ui.hidden ? 'hidden' : 'eye',
+                tone: 'quiet',
+                on: ui.hidden,
+                run: () => change({ hidden: !ui.hidden }),
+              },
+            ]}
+          />
+        </div>
+      </header>
+      <ul class="annulled">
+        {annulmentsOf(i18n, item, round).map(({ id, text }) => (
+          <li key={id} data-void={id || 'round'}>
+            {text}
+          </li>
+        ))}
+      </ul>
+      {isSealed(item) && round === item.round && (
+        <p class="sealed" data-part="sealed">
+          {i18n.t('secret_waits')}
+        </p>
+      )}
+      {ui.hidden && (is_counted || has_grid) && (
+        <p class="soft small">{i18n.t(by_tables ? 'hidden_here_tables' : 'hidden_here')}</p>
+      )}
+      {verdict && (
+        <p class="decision" data-decision={result.decision?.is} data-tone={toneOf(result.decision)}>
+          {verdict}
+        </p>
+      )}
+      {findings.length > 0 && (
+        <div class="sealed common-ground" data-part="common-ground">
+          {findings.map((text, at) => (
+            <UserText key={at} as="p" text={text} />
+          ))}
+        </div>
+      )}
+      {((shown && !!result?.untold) || (status !== 'waiting' && !by_tables && tally?.short)) && (
+        <p class="sealed" data-part="untold">
+          {final && tally?.short
+            ? i18n.t('whole_coming')
+            : result?.untold
+              ? i18n.t('untold', { more: result.untold })
+              : i18n.t('short_tally')}
+        </p>
+      )}
+      {has_options && !has_grid && !by_group && !as_tables && (
+        <Bars {...barsOf(i18n, item, tally, { final, sorted: ui.sorted && shown, shown: shown && isBars(item) })} />
+      )}
+      {has_grid && !ui.hidden && <ProjectGrid item={item} round={round} />}
+      <Ideas item={item} tally={tally} visible={!ui.hidden && !has_categories} />
+      <CategoryBoard item={item} tally={tally} visible={!ui.hidden} />
+      <HiddenTexts item={item} tally={tally} visible={!ui.hidden} />
+      {as_tables && tally && <ResultTables item={item} tally={tally} final={final} />}
+      {by_group && <GroupTable item={item} groups={tally?.groups ?? []} shown={shown} />}
+      <footer class="live-foot">
+        {shown &&
+          result &&
+          remarksOf(i18n, item, result).map(({ key, tone, text }) => (
+            <p key={key} class="remark" data-tone={tone}>
+              {text}
+            </p>
+          ))}
+        {check !== undefined && (
+          <p class="check-code">
+            {i18n.t('check')} <bdi class="code">{check}</bdi>
+          </p>
+        )}
+        {shown && !by_group && tally?.explained && <Explanation explained={tally.explained} />}
+      </footer>
+    </section>
+  );
+}
+
+/** @param {{explained: import('../../shared/wire.js').Explained}} props */
+function Explanation({ explained }) {
+  const { i18n } = useDesk();
+  return (
+    <details class="rule-more">
+      <summary>{i18n.t('how_counted')}</summary>
+      <dl class="why">
+        {EXPLAINED.filter((part) => explained[part] !== undefined).map((part) => (
+          <div key={part} class="why-part" data-part={part}>
+            <dt>{i18n.t(`why_${part}`)}</dt>
+            <dd>
+              <UserText text={explained[part]} />
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </details>
+  );
+}

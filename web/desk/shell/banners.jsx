@@ -1,0 +1,73 @@
+// The bar under the header: warnings, and states that change how the whole workshop behaves.
+
+import { Banner } from '../components/banner.jsx';
+import { useDesk } from '../components/context.js';
+import { lockButton } from '../present/actions.js';
+import { Warning } from '../present/warning.jsx';
+import { trackButtons } from '../projects/progress_view.jsx';
+import { RehearsalBar } from '../rehearsal/bar.jsx';
+import { missingWords, turnoutOf } from '../state/turnout.js';
+import { canLock, isArmed, leftOpen } from '../state/ui.js';
+
+export function Banners() {
+  const desk = useDesk(),
+    { i18n, state } = desk;
+  const unarchive = { act: 'unarchive', label: i18n.t('unarchive'), run: () => desk.perform({ do: 'unarchive' }) };
+  return (
+    <section class="banners" aria-label={i18n.t('warnings')}>
+      {state.workshop?.rehearsal && <RehearsalBar />}
+      <div role="status">
+        {state.workshop?.archived && (
+          <Banner data-part="archived" text={i18n.t('archived_about')} list={[...trackButtons(desk), unarchive]} />
+        )}
+        <Joining />
+        {leftOpen(state).map((item) => (
+          <StillOpen key={item.id} item={item} />
+        ))}
+        {desk.ui.mode === 'present' && <Warning />}
+      </div>
+    </section>
+  );
+}
+
+/** Joining is locked, suspiciously fast, or impossible because the server is full. */
+function Joining() {
+  const desk = useDesk(),
+    { i18n, state } = desk,
+    { locked, rush, full } = state.room;
+  const list = [canLock(state) && lockButton(desk)];
+  if (full)
+    return (
+      <Banner
+        data-door="full"
+        list={list}
+        text={i18n.t('door_full', { all: full.connected, most: full.largest, from: full.from })}
+      />
+    );
+  if (locked) return <Banner data-door="locked" list={list} text={i18n.t('door_locked')} />;
+  if (!rush || !canLock(state)) return null;
+  return <Banner data-door="rush" list={list} text={i18n.t('door_rush', { n: rush.voters, seconds: rush.seconds })} />;
+}
+
+/** A vote that is open while the projector shows something else. @param {{item: import('../../shared/wire.js').Item}} props */
+function StillOpen({ item }) {
+  const { i18n, state, ui, commands, clock, pending } = useDesk(),
+    sure = isArmed(ui, item, clock());
+  return (
+    <Banner
+      data-still-open={item.id}
+      text={i18n.t('still_open', { title: i18n.pick(item.title).text })}
+      list={[
+        {
+          act: 'close-left',
+          label: i18n.t(sure ? 'act_close_sure' : 'close_it'),
+          detail: sure ? missingWords(i18n, item, turnoutOf(state, item)) : undefined,
+          tone: sure ? 'warn' : 'act',
+          busy: pending('close', item.id),
+          run: () => commands.close(item),
+        },
+        { act: 'show-left', label: i18n.t('act_return'), run: () => commands.show(item) },
+      ]}
+    />
+  );
+}

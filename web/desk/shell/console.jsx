@@ -1,0 +1,60 @@
+// The console's root component.
+
+import { savedAdminKey } from '../../shared/page_keys.js';
+import { Button } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { LanguageSelect } from '../components/text.jsx';
+import { Prepare } from '../prepare/prepare.jsx';
+import { Present } from '../present/present.jsx';
+import { Results } from '../results/results.jsx';
+import { Banners } from './banners.jsx';
+import { Header } from './header.jsx';
+import { Notices } from './notices.jsx';
+
+const VIEWS = { prepare: Prepare, present: Present, results: Results };
+
+/** @param {{view: 'connecting' | 'cockpit' | 'ended'}} props */
+export function Console({ view }) {
+  const { i18n, ui } = useDesk(),
+    { lost_ms } = ui.link,
+    Mode = VIEWS[ui.mode];
+  if (view === 'ended') return <Disconnected />;
+  if (view === 'connecting')
+    return (
+      <p class="waiting" role="status">
+        {lost_ms > 400 && i18n.t(lost_ms > 3000 ? 'reconnecting' : 'connecting')}
+      </p>
+    );
+  return (
+    <div class="desk">
+      <Header />
+      <Banners />
+      <Mode key={i18n.lang + i18n.digits} />
+      <Notices />
+    </div>
+  );
+}
+
+/** The server has ended the connection for good. */
+function Disconnected() {
+  const { i18n, ui } = useDesk(),
+    { reason = '', text } = ui.link;
+  const known = ['wrong-key', 'unknown-workshop'].includes(reason) && reason.replace('-', '_');
+  return (
+    <main class="ended" data-reason={reason}>
+      <h1>{i18n.t(known ? `ended_${known}` : 'ended')}</h1>
+      <p class="soft" dir="auto">
+        {known ? i18n.t(`ended_${known}_text`) : text}
+      </p>
+      <div class="row">
+        <Button act="again" label={i18n.t('try_again')} tone="act" run={() => location.reload()} />
+        {savedAdminKey() !== '' && (
+          <a class="button" href="/desk" data-act="all-workshops">
+            {i18n.t('all_workshops')}
+          </a>
+        )}
+        <LanguageSelect />
+      </div>
+    </main>
+  );
+}

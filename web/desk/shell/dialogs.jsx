@@ -1,0 +1,95 @@
+// The dialogs that commands and buttons open. Commands reach them through `desk.dialogs`, and so stay free of views.
+
+import { openLatecomersDialog } from '../access/latecomers_dialog.jsx';
+import { LinksDialog, TabletDialog } from '../access/links_dialog.jsx';
+import { confirmDialog, showDialog } from '../components/dialog.jsx';
+import { openImportDialog } from '../deck/deck_dialogs.jsx';
+import { openAmendForm } from '../editor/amend_form.jsx';
+import { openWorkshopForm } from '../editor/workshop_form.jsx';
+import { addSlide, addVote, editCosts, editItem } from '../prepare/commands.js';
+import { reopen } from '../present/actions.js';
+import { AnnulDialog } from '../present/annul_dialog.jsx';
+import { wouldOrphan } from '../projects/progress.js';
+import { openRepeatDialog } from '../projects/repeat_dialog.jsx';
+import { canReopen, isWritten } from '../state/ui.js';
+import { verbOf } from '../state/verbs.js';
+import { EndDialog, StartDialog } from '../survey/survey_dialogs.jsx';
+import { openUseDialog } from '../survey/use_dialog.jsx';
+import { ShortcutsDialog } from './shortcuts_dialog.jsx';
+
+/** @typedef {import('../../shared/wire.js').Item} Item */
+
+/** @param {import('../state/context.js').Desk} desk @returns {import('../state/context.js').Dialogs} */
+export function createDialogs(desk) {
+  const { i18n } = desk;
+  const opening = (/** @type {import('preact').FunctionComponent} */ Content) => () =>
+    void showDialog(desk, () => <Content />);
+  /** Warns first if another result would separate tracked projects from the plan. @param {(item: Item) => unknown} repeat */
+  const keepingPlan = (repeat) => (/** @type {Item} */ item) =>
+    wouldOrphan(desk.state, item) ? openRepeatDialog(desk, desk.key, () => repeat(item)) : repeat(item);
+  /** @param {Item} item */
+  function newRound(item) {
+    desk.perform({ do: 'round', item: item.id });
+    desk.change({ round: null });
+  }
+  return {
+    keys: opening(ShortcutsDialog),
+    addresses: opening(LinksDialog),
+    tablet: opening(TabletDialog),
+    startSurvey: opening(StartDialog),
+    endSurvey: opening(EndDialog),
+    useSurvey: () => openUseDialog(desk),
+    cards: () =>
+      void import('../cards/cards.jsx').then(
+        ({ openCards }) => openCards(desk, desk.key),
+        () => desk.notices.refuse(i18n.t('no_answer')),
+      ),
+    newVote: () => addVote(desk),
+    newSlide: () => addSlide(desk),
+    importDeck: () => openImportDialog(desk),
+    workshop: () => openWorkshopForm(desk),
+    edit: (item) => editItem(desk, item),
+    costs: (what, after) => editCosts(desk, what, after),
+    amend: (item) => openAmendForm(desk, item),
+    annul: (item) => showDialog(desk, () => <AnnulDialog item={item} />),
+    latecomers: (item) => void openLatecomersDialog(desk, item),
+    reopen: keepingPlan((item) =>
+      confirmDialog(desk, {
+        name: 'reopen',
+        title: i18n.t('reopen_title'),
+        text: i18n.t('reopen_text'),
+        actions: [
+          {
+            act: 'reopen-sure',
+            label: i18n.t('reopen_sure'),
+            tone: 'danger',
+            run: () => void desk.commands.reopen(item),
+          },
+          { act: 'round-sure', label: i18n.t('act_round'), tone: 'act', run: () => newRound(item) },
+        ],
+      }),
+    ),
+    round: keepingPlan((item) =>
+      confirmDialog(desk, {
+        name: 'round',
+        title: i18n.t('round_title', { n: item.round + 1 }),
+        text: i18n.t(isWritten(item) ? 'round_text_written' : 'round_text', { n: item.round }),
+        actions: [
+          {
+            act: 'round-sure',
+            label: i18n.t('round_sure'),
+            tone: isWritten(item) ? 'plain' : 'act',
+            run: () => newRound(item),
+          },
+          isWritten(item) &&
+            canReopen(item) && {
+              act: 'reopen-sure',
+              label: i18n.t(verbOf(item, 'open_again')),
+              tone: 'act',
+              run: () => void reopen(desk, item),
+            },
+        ],
+      }),
+    ),
+  };
+}

@@ -1,0 +1,127 @@
+// The workshop's title, the three modes, and the tools of the current one.
+
+import { useMemo } from 'preact/hooks';
+import { nearby, savedAdminKey } from '../../shared/page_keys.js';
+import { randomId } from '../../shared/random_id.js';
+import { joinCode } from '../access/links_dialog.jsx';
+import { ChecklistButton } from '../checklist/checklist.jsx';
+import { Button, ExternalLink, Icon, Segmented } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { Menu } from '../components/menu.jsx';
+import { LanguageSelect, UserText } from '../components/text.jsx';
+import { SaveStatus, UndoButtons } from '../prepare/prepare.jsx';
+import { createAdminApi, openWorkshop } from '../start/admin_api.js';
+import { openTranslations } from '../translations/table.jsx';
+import { MODES, switchMode } from './mode.js';
+
+/** A shorter loss of the connection is not worth a message. */
+const LOST_MS = 3000;
+
+export function Header() {
+  const desk = useDesk(),
+    { i18n, ui, theme, dialogs } = desk,
+    { workshop, pages } = desk.state;
+  const is_preparing = ui.mode === 'prepare',
+    is_dark = theme.current === 'dark',
+    has_admin_key = savedAdminKey() !== '';
+  const rehearsal_id = useMemo(randomId, []); // a double click creates one rehearsal
+  async function rehearse() {
+    await desk.editor.flush();
+    await createAdminApi(i18n, savedAdminKey())
+      .copy({ copy: desk.code, id: rehearsal_id, rehearsal: true })
+      .then(openWorkshop, ({ message }) => desk.notices.refuse(message));
+  }
+  return (
+    <header class="head">
+      <div class="head-start">
+        {has_admin_key && (
+          <a
+            class="icon-button"
+            href="/desk"
+            data-act="all-workshops"
+            aria-label={i18n.t('all_workshops')}
+            title={i18n.t('all_workshops')}
+          >
+            <Icon name="back" />
+          </a>
+        )}
+        <h1 class="head-title">
+          <UserText text={workshop?.title} />
+        </h1>
+        {workshop?.sample && (
+          <span class="chip chip-sample">{i18n.t(workshop.rehearsal ? 'rehearsal' : 'sample')}</span>
+        )}
+        <span class="chip chip-kept" role="status">
+          {ui.link.phase !== 'open' && ui.link.lost_ms >= LOST_MS ? i18n.t('reconnecting') : null}
+        </span>
+        {is_preparing && <SaveStatus />}
+      </div>
+      <Segmented
+        label={i18n.t('modes')}
+        list={MODES.map((mode) => ({
+          act: `mode-${mode}`,
+          label: i18n.t(`mode_${mode}`),
+          on: ui.mode === mode,
+          run: () => switchMode(desk, mode),
+        }))}
+      />
+      <div class="head-end">
+        {is_preparing ? (
+          <>
+            <UndoButtons />
+            <ChecklistButton />
+            <Button act="workshop" label={i18n.t('settings')} run={dialogs.workshop} />
+          </>
+        ) : (
+          <>
+            <button
+              type="button"
+              class="button"
+              data-act="addresses"
+              title={i18n.t('addresses')}
+              aria-haspopup="dialog"
+              onClick={dialogs.addresses}
+            >
+              <span class="join-label soft">{i18n.t('join_code')}</span>
+              <bdi class="code join-code">{joinCode(desk)}</bdi>
+            </button>
+            <ExternalLink act="open-stage" label={i18n.t('page_stage')} href={nearby(pages?.stage)} />
+          </>
+        )}
+        <Menu
+          act="console-menu"
+          label={i18n.t('console_menu')}
+          list={[
+            !is_preparing && { act: 'workshop', label: i18n.t('workshop_form'), icon: 'pencil', run: dialogs.workshop },
+            (workshop?.languages.length ?? 0) > 1 && {
+              act: 'translations',
+              label: i18n.t('translations'),
+              icon: 'list',
+              run: () => openTranslations(desk),
+            },
+            is_preparing && { act: 'cards', label: i18n.t('voting_cards'), icon: 'qr', run: dialogs.cards },
+            has_admin_key &&
+              !workshop?.rehearsal && { act: 'rehearse', label: i18n.t('rehearse'), icon: 'play', run: rehearse },
+            { act: 'links', label: i18n.t('addresses'), icon: 'link', run: dialogs.addresses },
+            {
+              act: 'theme',
+              label: i18n.t(is_dark ? 'theme_light' : 'theme_dark'),
+              icon: is_dark ? 'sun' : 'moon',
+              run: () => [theme.toggle(), desk.change({})],
+            },
+            { act: 'full', label: i18n.t('key_full'), icon: 'full', run: () => desk.commands.run('full') },
+            { act: 'keys', label: i18n.t('keys_title'), icon: 'keys', run: dialogs.keys },
+          ]}
+        >
+          <ExternalLink
+            act="open-records"
+            class="button button-quiet"
+            label={i18n.t('page_records')}
+            href={nearby(pages?.records)}
+          />
+          <LanguageSelect />
+        </Menu>
+      </div>
+    </header>
+  );
+}

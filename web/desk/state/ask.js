@@ -1,0 +1,10 @@
+/**
+ * Sends a command from a dialog, which shows the error.
+ * @param {import('./context.js').Desk} desk @param {import('./acts.js').Act} command
+ * @param {string} [unanswered] the message's key if the server does not answer
+ * @throws {Error} with a translated message
+ */
+export async function askOrThrow(desk, command, unanswered = 'no_answer') {
+  const { done, text } = await desk.ask(command);
+  if (!done) throw new Error(text ?? desk.i18n.t(unanswered));
+}

@@ -1,0 +1,119 @@
+// "Use in a workshop": chooses options and ideas from a survey's results, and downloads or creates the workshop's agenda.
+
+import { useRef, useState } from 'preact/hooks';
+import { savedAdminKey } from '../../shared/page_keys.js';
+import { standingRound } from '../../shared/result.js';
+import { saveFile } from '../../shared/save_file.js';
+import { useDesk } from '../components/context.js';
+import { Dialog, showDialog } from '../components/dialog.jsx';
+import { Checkbox, TextField } from '../components/fields.jsx';
+import { UserText } from '../components/text.jsx';
+import { OPTIONS_MAX } from '../editor/draft.js';
+import { isCut } from '../ideas/carry.js';
+import { createImageStore } from '../images/image_store.js';
+import { createAdminApi, openWorkshop } from '../start/admin_api.js';
+import { surveyQuestions } from './survey.js';
+import { surveySources, workshopAgenda } from './workshop_agenda.js';
+
+/** @typedef {import('./workshop_agenda.js').Source} Source */
+
+/** @param {import('../state/context.js').Desk} desk */
+export function openUseDialog(desk) {
+  const { state } = desk,
+    sources = surveySources(state);
+  if (surveyQuestions(state).some((item) => isCut(state, { item: item.id, round: standingRound(item) })))
+    desk.notices.refuse(desk.i18n.t('whole_coming'));
+  else showDialog(desk, () => <UseDialog sources={sources} />);
+}
+
+/** @param {{sources: Source[]}} props */
+function UseDialog({ sources }) {
+  const { i18n, state, code } = useDesk();
+  const [title, setTitle] = useState(i18n.pick(state.workshop?.title).text);
+  // All of a question's options are proposed, and the most frequent ideas.
+  const [ticked, setTicked] = useState(
+    () =>
+      new Set(
+        /** @type {object[]} */ (
+          sources.flatMap(({ outcomes }) => outcomes.filter(({ count, is }) => count === undefined || is !== 'out'))
+        ),
+      ),
+  );
+  /** @param {object} entry a question or one of its outcomes */
+  const tick = (entry) => ({
+    checked: ticked.has(entry),
+    onChange: (/** @type {boolean} */ on) =>
+      setTicked((old) => new Set(on ? [...old, entry] : [...old].filter((other) => other !== entry))),
+  });
+  // A retry after a failed copy of the images must not create another workshop.
+  const created = useRef(/** @type {import('../start/admin_api.js').Access | null} */ (null));
+
+  function agenda() {
+    const chosen = sources
+      .filter(({ item }) => ticked.has(item))
+      .map(({ item, outcomes }) => ({ item, outcomes: outcomes.filter((outcome) => ticked.has(outcome)) }));
+    if (title.trim() === '') throw new Error(i18n.t('wrong_title'));
+    if (chosen.length === 0 || chosen.some(({ outcomes }) => outcomes.length < 2))
+      throw new Error(i18n.t('survey_use_too_few'));
+    if (chosen.some(({ outcomes }) => outcomes.length > OPTIONS_MAX)) throw new Error(i18n.t('wrong_too_many_options'));
+    return workshopAgenda(state.workshop, title.trim(), chosen);
+  }
+  const download = async () =>
+    saveFile(new Blob([JSON.stringify(agenda(), null, 2)], { type: 'application/json' }), `sawt-${code}-workshop.json`);
+  async function create() {
+    const wanted = agenda(),
+      made = (created.current ??= await createAdminApi(i18n, savedAdminKey()).create(JSON.stringify(wanted)));
+    await createImageStore(i18n, { code: made.code, key: made.keys.facilitator }).copyFrom(code, wanted);
+    openWorkshop(made);
+  }
+
+  return (
+    <Dialog
+      name="survey-use"
+      title={i18n.t('survey_use')}
+      actions={[
+        { act: 'cancel', label: i18n.t('cancel') },
+        { act: 'survey-download', label: i18n.t('agenda_download'), run: download },
+        savedAdminKey() !== '' && {
+          act: 'survey-create',
+          label: i18n.t('new_workshop_make'),
+          tone: 'act',
+          run: create,
+        },
+      ]}
+    >
+      <TextField name="title" label={i18n.t('workshop_title')} autofocus value={title} onChange={setTitle} />
+      <p class="soft">{i18n.t(sources.length > 0 ? 'survey_use_about' : 'survey_use_nothing')}</p>
+      {sources.map(({ item, outcomes }) => (
+        <div key={item.id}>
+          <Checkbox
+            data-use={item.id}
+            label={
+              <b>
+                <UserText text={item.title} />
+              </b>
+            }
+            {...tick(item)}
+          />
+          <div class="survey-options" hidden={!ticked.has(item)}>
+            {outcomes.map((outcome) => (
+              <Checkbox
+                key={outcome.id}
+                data-option={outcome.id}
+                {...tick(outcome)}
+                label={
+                  <>
+                    <UserText text={outcome.option.text} />{' '}
+                    <span class="small soft">
+                      {outcome.count !== undefined && i18n.t('responses', { n: outcome.count })}
+                    </span>
+                  </>
+                }
+              />
+            ))}
+          </div>
+        </div>
+      ))}
+    </Dialog>
+  );
+}
