@@ -117,14 +117,34 @@ export class Desk extends Person {
     );
   }
 
-  /** Presses a button in the middle of the desk, and before it the menu that it is in. */
-  presses = async (act) => {
-    const button = `[data-pane="now"] [data-act="${act}"]:not([disabled], [aria-disabled="true"])`;
-    await this.sees(`the desk can ${act}`, (where) => document.querySelector(where) !== null, button);
-    if (await this.page.eval((where) => document.querySelector(where).closest('details')?.open === false, button))
-      await this.click(`[data-pane="now"] .menu:has([data-act="${act}"]) summary`);
-    await this.click(button);
+  /** Clicks, and first opens the menu or the tab that hides the element. */
+  click = async (selector) => {
+    const opener = await this.sees(
+      `the desk has ${selector}`,
+      (where) => {
+        const all = [...document.querySelectorAll(where)];
+        if (all.length === 0 || all.some((node) => node.checkVisibility())) return all.length > 0 && {};
+        const tab = all[0].closest('[data-tab][hidden]');
+        if (tab) return { selector: `[data-act="${tab.dataset.tab}"]` };
+        const menu = all[0].closest('.menu:not([open])');
+        for (const old of document.querySelectorAll('[data-opener]')) old.removeAttribute('data-opener');
+        menu?.querySelector('summary').setAttribute('data-opener', '');
+        return menu ? { selector: '[data-opener]' } : {};
+      },
+      selector,
+    );
+    if (opener.selector) await this.page.click(opener.selector);
+    await this.page.click(selector);
   };
+
+  /** Presses a button of the current item, or of a warning about it. */
+  presses = (act) =>
+    this.click(`:is([data-pane="now"], [data-warning]) [data-act="${act}"]:not([disabled], [aria-disabled="true"])`);
+
+  async switchesTo(mode) {
+    await this.click(`[data-act="mode-${mode}"]`);
+    await this.sees(`the desk is in ${mode}`, (wanted) => document.body.dataset.mode === wanted, mode);
+  }
 
   seesStatus = (status) =>
     this.sees(
