@@ -75,15 +75,16 @@ inEachEngine(
         await stage.seesLanguage(lang);
         await desk.presses('open');
         await stage.showsCounts({ ideas: 0, decisions: 0, contacts: 0 });
-        const barWidth = () =>
-          stage.page.eval(
-            () => document.querySelector('#scene [data-option="decisions"] .fill').getBoundingClientRect().width,
-          );
-        assert.ok((await barWidth()) < 10);
+        const barLength = () =>
+          stage.page.eval(() => {
+            const bar = document.querySelector('#scene [data-option="decisions"] .fill').parentElement;
+            return new DOMMatrix(getComputedStyle(bar).transform).e;
+          });
+        assert.ok((await barLength()) < 10);
         await phone.seesPaper();
         await phone.votes({ choice: 'decisions' });
         await stage.showsCounts({ ideas: 0, decisions: 1, contacts: 0 });
-        await until('the bar has grown', async () => (await barWidth()) > 400);
+        await until('the bar has grown', async () => (await barLength()) > 300);
         assert.deepEqual(
           [desk, stage, phone].flatMap(({ page }) => page.errors),
           [],

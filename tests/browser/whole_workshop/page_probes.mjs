@@ -7,6 +7,7 @@
  * @returns {{texts: string[], faults: string[], placeholders: string[]}}
  */
 export function readPage({ address, is_fixed, changing }) {
+  const KEY = /[A-Za-z\d+/]{44,}/g;
   const NUMBER = /[\d٠-٩]+(?:[.,:٫٬\u00a0\u202f][\d٠-٩]+)*|\b[\dA-Z]{4}-[\dA-Z]{4}\b/g;
   const PLACEHOLDER = /\{\w+\}|[«“][\s\u2066-\u2069]*[»”]|\u2068\u2069|\b(undefined|null|NaN)\b|\[object /;
   const texts = [],
@@ -93,7 +94,9 @@ export function readPage({ address, is_fixed, changing }) {
     if (is_clipped && !frame.is_shortened) report('is clipped');
     else if (!element.closest(changing)) texts.push(text);
 
-    const tokens = [...node.data.matchAll(NUMBER)].map((found) => [found.index, found[0].length]);
+    // A signing key is wider than a phone, and its digits are not numbers.
+    const numbers = node.data.replace(KEY, (key) => 'k'.repeat(key.length)).matchAll(NUMBER),
+      tokens = [...numbers].map((found) => [found.index, found[0].length]);
     if (node.data.includes(address)) tokens.push([node.data.indexOf(address), address.length]);
     if (lineCount(boxes) > 1 && tokens.some(([at, length]) => lineCount(boxesOf(node, at, at + length, size)) > 1))
       report('breaks a number or an address');
