@@ -83,7 +83,7 @@ export default [
   },
   {
     // Functions here are also sent to run inside a page.
-    files: ['tests/{browser,gallery}/**/*.mjs', 'tests/load/compare/projector_drawing.mjs'],
+    files: ['tests/{browser,gallery}/**/*.mjs', 'tests/load/compare/{projector_drawing,console_editing}.mjs'],
     languageOptions: { globals: { ...globals.node, ...globals.browser } },
   },
 ];

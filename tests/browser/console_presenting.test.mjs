@@ -7,6 +7,7 @@ import { test } from 'node:test';
 import { until } from './engines/index.mjs';
 import { ideasVote, questionsOf, submits } from './room/audience.mjs';
 import { settle, violations } from './room/axe.mjs';
+import { editsItem, entersMode, saves } from './room/editor.mjs';
 import { Desk } from './room/people.mjs';
 import {
   choosesImage,
@@ -71,30 +72,29 @@ inEachEngine(
         await drawnImage(desk.page, disc),
         Buffer.from(await desk.page.eval(noisePng, 1280), 'base64'),
       ];
-      await desk.presses('edit');
-      await desk.click('[data-act="option-images"]');
-      await desk.sees('the options are listed', () => !!document.querySelector('.option-images li'));
+      await editsItem(desk, 'q');
+      await desk.click('[data-option-row="o0"] [data-act="option-details"]');
+      await desk.sees('its details are shown', () => !!document.querySelector('.row-details'));
       const huge = fileFor(running, 'huge.jpg', files[0]);
       truncateSync(huge, 25 * 2 ** 20 + 1);
       for (const [path, words] of [
         [huge, 'larger than 25 MB'],
         [fileFor(running, 'text.png', 'text'), 'cannot be read'],
       ]) {
-        await desk.page.upload('.option-images [data-field="image"]', [path]);
+        await desk.page.upload('.row-details [data-field="image"]', [path]);
         await desk.sees(
           words,
-          (wanted) => document.querySelector('.option-images [role="alert"]').textContent.includes(wanted),
+          (wanted) => document.querySelector('.row-details [role="alert"]').textContent.includes(wanted),
           words,
         );
       }
-      for (const [at, bytes] of files.entries())
-        await choosesImage(
-          desk,
-          `.option-images li:nth-child(${at + 1})`,
-          fileFor(running, `${at}.${at ? 'png' : 'jpg'}`, bytes),
-        );
+      for (const [at, bytes] of files.entries()) {
+        const row = `[data-option-row="o${at}"]`;
+        if (at > 0) await desk.click(`${row} [data-act="option-details"]`);
+        await choosesImage(desk, row, fileFor(running, `${at}.${at ? 'png' : 'jpg'}`, bytes));
+      }
       await isAccessible(desk);
-      await savesDialog(desk);
+      await saves(desk);
 
       const [photo, cutout, noise] = (await savedAgenda(running)).items[0].options.map(({ image }) => image);
       const upright = await pixelsOf(desk.page, imagePath(running, photo.full), [[0.5, 0.25]]);
@@ -170,14 +170,10 @@ inEachEngine(
       };
       const { running, desk } = await openConsole(t, place, emptyAgenda([poll]));
       const chart = async () => (await savedAgenda(running)).items[0].chart;
-      await desk.selects('poll');
-      await desk.presses('edit');
-      await desk.page.eval(() => {
-        const select = document.querySelector('[data-field="chart"]');
-        select.value = 'donut';
-        select.dispatchEvent(new Event('change', { bubbles: true }));
-      });
-      await savesDialog(desk);
+      await editsItem(desk, 'poll');
+      await desk.click('[data-act="set-chart-donut"]');
+      await saves(desk);
+      await entersMode(desk, 'present');
       assert.equal(await chart(), 'donut');
 
       const colleague = await facilitator(t, running);

@@ -6,6 +6,7 @@ import { test } from 'node:test';
 
 import { until } from './engines/index.mjs';
 import { settle, violations } from './room/axe.mjs';
+import { addsVote, editsItem, entersMode, saves, unfolds } from './room/editor.mjs';
 import { savedAgenda, savesDialog } from './room/presenting.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
@@ -48,21 +49,11 @@ inEachEngine(
       const questions = async () =>
         (await facilitator(t, running)).welcome.workshop.items.filter(({ kind }) => kind === 'vote');
 
-      await desk.selects('ideas');
-      await desk.click('.agenda [data-act="new-vote"]');
-      await desk.click('[data-act="more-methods"]');
-      const refused =
-        '[data-act^="results-"], [data-act="save-open"], [data-act="family-write"], [data-field="seconds"], [data-field="carries"]';
-      assert.equal(
-        await desk.page.eval(
-          (all) => [...document.querySelectorAll(all)].some((node) => node.checkVisibility()),
-          refused,
-        ),
-        false,
-      );
-      await desk.page.type('[data-field="question"]', 'Will you attend?');
-      await desk.page.type('[data-field="options"]', 'Yes\nNo');
-      await savesDialog(desk);
+      await editsItem(desk, 'ideas');
+      await addsVote(desk, { question: 'Will you attend?', list: 'Yes\nNo' });
+      const refused = '[data-act^="results-"], option[value="sheets"], [data-field="seconds"], [data-field="carries"]';
+      assert.equal(await desk.page.eval((all) => document.querySelectorAll(all).length, refused), 0);
+      await entersMode(desk, 'present');
 
       const deadline = Date.now() + 14 * DAY_MS;
       await desk.presses('survey-start');
@@ -140,11 +131,13 @@ inEachEngine(
         document.querySelector('.dialog-foot .wrong').textContent.includes('What do you want'),
       );
       await desk.page.press('Escape');
-      await desk.presses('edit');
+      await entersMode(desk, 'prepare');
+      await unfolds(desk, 'results');
       await desk.click('[data-act="results-hidden"]');
-      await savesDialog(desk);
+      await saves(desk);
       await desk.click('[data-act="workshop"]');
       await savesDialog(desk); // the form has kept the tick
+      await entersMode(desk, 'present');
       await desk.sees('it is a survey', () => !!document.querySelector('[data-act="survey-start"]'));
 
       const { code } = running;

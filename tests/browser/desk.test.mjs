@@ -6,6 +6,7 @@ import { test } from 'node:test';
 
 import { until } from './engines/index.mjs';
 import { agenda } from './room/agenda.mjs';
+import { addsItem, editsItem, entersMode, pastes, saves, unfolds } from './room/editor.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
@@ -69,13 +70,16 @@ inEachEngine('the desk', (place) => {
     const desk = await Desk.open(await place.context(t), running);
     const stage = await Stage.open(await place.context(t), running);
     const phone = await Phone.open(await place.context(t), running, { group: 'designers' });
-    await desk.click('[data-act="new-vote"]');
-    await desk.page.type('[data-field="options"]', '1. brick b\n2. cork c.\n3. قماش');
+    const id = await addsItem(desk);
     await desk.page.type('[data-field="question"]', 'What is r?');
+    await pastes(desk, '[data-field="options"]', '1. brick b\n2. cork c.\n3. قماش');
+    await unfolds(desk, 'rules');
     await desk.page.type('[data-field="seats"]', '2');
-    const adopted = await desk.page.eval(() => document.querySelector('[data-adopted]').textContent);
-    assert.match(adopted, /^\D*2\D+3\D*$/, 'a number that is typed takes the place of the old one');
-    await desk.click('[data-dialog="vote"] [data-act="save-open"]');
+    const seats = await desk.page.eval(() => document.querySelector('[data-field="seats"]').value);
+    assert.equal(seats, '2', 'a number that is typed takes the place of the old one');
+    await saves(desk);
+    await entersMode(desk, 'present');
+    await desk.opens(id);
     await stage.shows({ view: 'results', status: 'open' });
     await phone.seesVote('What is r?');
     assert.deepEqual(
@@ -86,52 +90,23 @@ inEachEngine('the desk', (place) => {
       await phone.page.eval(() => [...document.querySelectorAll('.option .badge')].map((badge) => badge.textContent)),
       ['1', '2', '3'],
     );
-    // The next Space is for the large button, whether a hand or a keyboard opened the form and left it.
     await desk.strikes('Space');
     await desk.sees('Space asks to close the vote', () => !!document.querySelector('[data-act="cancel-close"]'));
-    if (place.engine !== 'chromium') return; // the other drivers give keys to a window that is not in front
-    await desk.tabTo('[data-act="new-vote"]');
-    await desk.strikes('Enter');
-    await desk.page.type('[data-field="question"]', 'Another?');
-    await desk.strikes('Escape');
-    await desk.sees('the button has the focus again', () => document.activeElement?.dataset.act === 'new-vote');
-    await desk.strikes('Enter');
-    await desk.page.type('[data-field="options"]', 'yes\nno');
-    await desk.page.eval(() => document.querySelector('[data-dialog="vote"] [data-act="save-open"]').focus());
-    await desk.strikes('Enter');
-    await phone.seesVote('Another?');
-    await desk.sees('the desk has it in the middle, and is open', () => {
-      const now = document.querySelector('[data-pane="now"]');
-      return now.textContent.includes('Another?') && !!now.querySelector('[data-status="open"]');
-    });
-    await desk.strikes('Space');
-    await desk.sees(
-      'Space asks to close this one too',
-      () => !document.querySelector('dialog') && !!document.querySelector('[data-act="cancel-close"]'),
-    );
   });
 
   test('makes a budget of a pasted list of projects and costs', async (t) => {
     const running = await server(t, agenda());
     const desk = await Desk.open(await place.context(t), running);
-    const stage = await Stage.open(await place.context(t), running);
-    await desk.click('[data-act="new-vote"]');
-    await desk.click('[data-act="more-methods"]');
-    await desk.click('[data-act="family-spend"]');
-    await desk.page.type(
-      '[data-field="options"]',
-      'Which projects?\n1. Lab; 120 000\n2. ورشة؛ ٤٥٠٠٠\n3. Brand - 30000',
-    );
-    await desk.click('[data-dialog="vote"] [data-act="save-open"]');
-    await desk.sees('the desk asks for the budget', () => document.activeElement?.dataset.field === 'budget');
+    await addsItem(desk, 'pb_mes');
+    await pastes(desk, '[data-field="options"]', 'Which projects?\n1. Lab; 120 000\n2. ورشة؛ ٤٥٠٠٠\n3. Brand - 30000');
+    await desk.sees('it asks for the budget', () => !!document.querySelector('[data-field="budget"][aria-invalid]'));
     await desk.page.type('[data-field="budget"]', '150,000');
-    await desk.click('[data-dialog="vote"] [data-act="save-open"]');
-    await stage.shows({ view: 'results', status: 'open' });
+    await saves(desk);
     const { what } = (await running.log('jsonl'))
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line))
-      .find(({ type }) => type === 'add');
+      .findLast(({ type }) => type === 'add' || type === 'replace');
     assert.equal(what.title, 'Which projects?');
     assert.deepEqual(
       what.options.map(({ text }) => text),
@@ -142,30 +117,6 @@ inEachEngine('the desk', (place) => {
     assert.deepEqual(what.params.costs, { o1: 120000, o2: 45000, o3: 30000 });
   });
 
-  test('keeps a half-written vote over a reload, until it is made or thrown away', async (t) => {
-    const running = await server(t, agenda());
-    const desk = await Desk.open(await place.context(t), running);
-    const list = () => desk.page.eval(() => document.querySelector('[data-field="options"]').value);
-    const comesBack = async () => {
-      await desk.page.reload();
-      await desk.click('[data-act="new-vote"]');
-      return list();
-    };
-    await desk.click('[data-act="new-vote"]');
-    await desk.page.type('[data-field="question"]', 'Which first?');
-    await desk.page.type('[data-field="options"]', 'Lab\nFair');
-    assert.equal(await comesBack(), 'Lab\nFair');
-    await desk.click('[data-dialog="vote"] [data-act="discard"]');
-    assert.equal(await list(), 'Lab\nFair', 'one press throws nothing away');
-    await desk.click('[data-dialog="vote"] [data-act="discard"]');
-    assert.equal(await comesBack(), '');
-    await desk.page.type('[data-field="question"]', 'Which first?');
-    await desk.page.type('[data-field="options"]', 'Lab\nFair');
-    await desk.click('[data-dialog="vote"] [data-act="save"]');
-    await desk.sees('the form is shut', () => !document.querySelector('[data-dialog="vote"]'));
-    assert.equal(await comesBack(), '');
-  });
-
   test('keeps a half-written slide and half-changed groups over a reload', async (t) => {
     const running = await server(t, agenda());
     const desk = await Desk.open(await place.context(t), running);
@@ -173,11 +124,13 @@ inEachEngine('the desk', (place) => {
       await desk.click(`[data-act="${form}"]`);
       return desk.page.eval((where) => document.querySelector(where).value, `dialog [data-field="${field}"]`);
     };
-    await written('new-slide', 'title');
+    await addsItem(desk, 'slide');
     await desk.page.type('[data-field="note"]', 'Coffee at ten');
     await desk.page.reload();
-    assert.equal(await written('new-slide', 'note'), 'Coffee at ten');
-    await desk.click('[data-act="close-dialog"]');
+    await desk.sees(
+      'the slide is back',
+      () => document.querySelector('[data-field="note"]')?.value === 'Coffee at ten',
+    );
     await written('workshop', 'title');
     await desk.page.type('[data-dialog="workshop"] [data-field="title"]', '!');
     await desk.page.reload();
@@ -284,27 +237,25 @@ inEachEngine(
       const running = await server(t, agenda());
       const desk = await Desk.open(await place.context(t), running),
         other = await facilitator(t, running);
-      await desk.selects('one');
-      await desk.click('[data-act="edit"]');
+      await editsItem(desk, 'one');
+      // With one option the vote cannot be saved, so the other console is first.
+      for (const id of ['design', 'training', 'export']) {
+        await desk.click(`[data-option-row="${id}"] [data-act="remove-row"]`);
+        if (id !== 'export') await saves(desk);
+      }
       await desk.page.type('[data-field="question"]', '!');
-      await desk.page.eval(() => {
-        const list = document.querySelector('[data-field="options"]');
-        list.value += '\nFair';
-        list.dispatchEvent(new Event('input'));
-      });
       await other.act('amend', { item: 'one', option: 'lab', text: 'Their lab' });
-      await other.act('amend', { item: 'one', text: 'Their question' });
-      await desk.sees('the changes have arrived', () =>
-        document.querySelector('.now').textContent.includes('Their question'),
-      );
-      await desk.click('[data-dialog="vote"] [data-act="save"]');
+      const { entry } = await other.act('amend', { item: 'one', text: 'Their question' });
+      await desk.sees('the changes have arrived', (last) => Number(document.body.dataset.entry) >= last, entry);
+      await desk.click('[data-act="add-row-options"]');
+      await desk.page.type('[data-list="options"] li:nth-child(2) textarea', 'Fair');
       await desk.click('[data-act="conflict-theirs"]');
-      await desk.sees('the form is closed', () => !document.querySelector('dialog[open]'));
+      await saves(desk);
       const entries = (await running.log('jsonl'))
         .trim()
         .split('\n')
         .map((line) => JSON.parse(line));
-      const { what } = entries.find(({ type }) => type === 'replace');
+      const { what } = entries.findLast(({ type }) => type === 'replace');
       assert.deepEqual(
         [
           what.title,

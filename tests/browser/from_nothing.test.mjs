@@ -7,6 +7,7 @@ import { test } from 'node:test';
 
 import { until } from './engines/index.mjs';
 import { violations } from './room/axe.mjs';
+import { addsItem, addsVote, entersMode, opensNewVote, saves, unfolds } from './room/editor.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
 import { few, sampled } from './room/sampling.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
@@ -43,20 +44,7 @@ async function makeWorkshop(desk, running, { title, groups }) {
 }
 
 /** A vote of a pasted list, open at once; the id that it got. */
-async function opensList(desk, list, question) {
-  await desk.click('[data-act="new-vote"]');
-  await desk.page.type('[data-field="options"]', list);
-  await desk.click('[data-act="results-hidden"]');
-  await desk.click('[data-dialog="vote"] [data-act="save-open"]');
-  await desk.seesStatus('open');
-  return desk.sees(
-    `the desk has ${question} in the middle`,
-    (wanted) =>
-      document.querySelector('.now .question').textContent === wanted &&
-      document.querySelector('[data-item-now]').dataset.itemNow,
-    question,
-  );
-}
+const opensList = (desk, list) => opensNewVote(desk, { list, results: 'hidden' });
 
 inEachEngine('from an empty page', (place) => {
   for (const [lang, hall] of sampled(Object.entries(halls), [['ar', halls.ar]]))
@@ -70,7 +58,7 @@ inEachEngine('from an empty page', (place) => {
       const stage = await Stage.open(await place.context(t), running);
       await stage.seesLanguage(lang);
 
-      const first = await opensList(desk, hall.first, hall.questions[0]);
+      const first = await opensList(desk, hall.first);
       const phone = await Phone.open(await place.context(t), running, { group: 'g1' });
       const others = await voters(
         t,
@@ -85,7 +73,7 @@ inEachEngine('from an empty page', (place) => {
       await desk.reveals();
       await stage.showsCounts({ o1: 7, o2: 13, o3: 0 });
 
-      const second = await opensList(desk, hall.second, hall.questions[1]);
+      const second = await opensList(desk, hall.second);
       await phone.seesVote(hall.questions[1]);
       await phone.votes({ choice: 'o1' });
       // The room goes back to the first result, and forgets the vote that goes on.
@@ -118,7 +106,7 @@ inEachEngine('from an empty page', (place) => {
       assert.equal(items[second].rounds[0].status, 'open');
 
       const projects = Array.from({ length: 26 }, (_, i) => `${i + 1}. ${hall.project} ${String.fromCharCode(65 + i)}`);
-      const third = await opensList(desk, [hall.questions[2], ...projects].join('\n'), hall.questions[2]);
+      const third = await opensList(desk, [hall.questions[2], ...projects].join('\n'));
       others.forEach((voter, i) => voter.cast(third, { choice: `o${i + 1}` }));
       await Promise.all(others.map((voter) => voter.settled()));
       await desk.closes();
@@ -127,20 +115,8 @@ inEachEngine('from an empty page', (place) => {
       await desk.presses('page-next');
       await stage.seesPage(2);
 
-      await desk.click('[data-act="new-vote"]');
-      await desk.click('[data-act="method-words"]');
-      await desk.click('[data-act="results-hidden"]');
-      await desk.page.type('[data-field="question"]', hall.questions[3]);
-      await desk.click('[data-dialog="vote"] [data-act="save-open"]');
+      const fourth = await opensNewVote(desk, { question: hall.questions[3], method: 'words', results: 'hidden' });
       await stage.shows({ status: 'open', view: 'hidden' });
-      const fourth = await desk.sees(
-        'the desk has the new vote in the middle',
-        (old) => {
-          const { itemNow } = document.querySelector('[data-item-now]').dataset;
-          return itemNow !== old && itemNow;
-        },
-        third,
-      );
       others.forEach((voter, i) => voter.cast(fourth, { words: [i === 0 ? 'kaputt' : 'strong'] }));
       await Promise.all(others.map((voter) => voter.settled()));
       await desk.closes();
@@ -178,25 +154,22 @@ inEachEngine(
       await stage.sees('the wall went along', () => document.title.includes('Today'));
       await voters(t, running, [null]);
 
-      await desk.click('.agenda [data-act="new-slide"]');
+      await addsItem(desk, 'swot');
       await desk.page.type('[data-field="title"]', 'Where we stand');
-      await desk.click('[data-act="toggle-swot"]');
+      await desk.click('[data-act="add-row-weaknesses"]');
       await desk.page.type('[data-field="weaknesses"]', 'No tests');
-      await desk.click('[data-act="save"]');
-      await desk.sees(
-        'it is on the agenda',
-        () => !document.querySelector('dialog[open]') && !!document.querySelector('.agenda-item'),
-      );
-      await desk.click('.agenda [data-act="new-vote"]');
-      await desk.page.type('[data-field="options"]', 'Which?\nFair\nLab');
-      await desk.click('[data-act="about"]');
+      await saves(desk);
+      const id = await addsVote(desk, { list: 'Which?\nFair\nLab' });
+      await unfolds(desk, 'note');
       await desk.page.type('[data-field="note"]', 'This year');
-      await desk.picks('[data-field="about"]', 'o2');
+      await desk.click('[data-option-row="o2"] [data-act="option-details"]');
       await desk.page.type('[data-field="detail"]', 'For all');
       await desk.click('[data-answers="w1"]');
       await desk.picks('[data-field="tie_break"]', 'order');
+      await saves(desk);
       if (place.engine === 'chromium') assert.deepEqual(await violations(desk.page), []);
-      await desk.click('[data-act="save-open"]');
+      await entersMode(desk, 'present');
+      await desk.opens(id);
       await stage.showsTurnout(0, 1);
       const [swot, vote] = (await facilitator(t, running)).welcome.workshop.items;
       assert.deepEqual(swot.lines.weaknesses, [{ id: 'w1', text: 'No tests' }]);

@@ -8,6 +8,7 @@ import { test } from 'node:test';
 import { top } from './engines/index.mjs';
 import { until } from './engines/until.mjs';
 import { settle } from './room/axe.mjs';
+import { addsVote, entersMode, saves } from './room/editor.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
 import { chartRows, outside } from './room/pictures.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
@@ -108,14 +109,13 @@ inEachEngine(
       const { running, desk, stage } = await openPages(t, workshop(ideas));
       const phone = await openPhone(t, running),
         others = await voters(t, running, [null, null, null]);
-      await desk.click('[data-act="new-vote"]');
-      await desk.page.type('[data-field="options"]', 'Which one?\nLab\nFair');
-      await desk.click('[data-act="results-batches"]');
+      const item = await addsVote(desk, { list: 'Which one?\nLab\nFair', results: 'batches' });
       await desk.page.raw.fill('[data-field="batch"]', '2');
-      await desk.click('[data-act="save-open"]');
+      await saves(desk);
+      await entersMode(desk, 'present');
+      await desk.opens(item);
       await phone.votes({ choice: 'o1' });
       for (const person of [stage, phone]) await reads(person, 'Results appear after 3 more votes');
-      const item = await desk.page.eval(() => document.querySelector('[data-item-now]').dataset.itemNow);
       for (const [at, voter] of others.entries()) {
         voter.cast(item, { choice: 'o1' });
         await stage.showsTurnout(at + 2, 4);

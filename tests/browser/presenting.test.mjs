@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { until } from './engines/index.mjs';
 import { questionsOf, submits } from './room/audience.mjs';
 import { Facilitator } from './room/clients.mjs';
+import { addsItem, addsVote, editsItem, entersMode, pastes, saves } from './room/editor.mjs';
 import { arabicPdf } from './room/pdf_files.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
 import {
@@ -15,7 +16,6 @@ import {
   fileFor,
   importsPdf,
   savedAgenda,
-  savesDialog,
   selectsPage,
   writesInCategory,
 } from './room/presenting.mjs';
@@ -28,48 +28,39 @@ const QUESTION = 'من سيموّل المختبر؟';
 
 async function writesNote(desk) {
   await desk.page.type('[data-field="speaker-note"]', NOTE);
-  await savesDialog(desk);
+  await saves(desk);
 }
 
 /** A vote on two images after page 12; a Q&A slide, a SWOT and a vote on its ideas after page 20. */
 async function prepare(desk, running) {
   await importsPdf(desk, fileFor(running, 'تحليل القطاع.pdf', await arabicPdf(20)));
   const pages = (await savedAgenda(running)).items;
+  await editsItem(desk, pages[0].id);
   await selectsPage(desk, pages[11].id);
-  await desk.presses('edit');
   await writesNote(desk);
 
-  await desk.presses('vote-after');
+  await desk.click('[data-act="vote-after"]');
   await desk.page.type('[data-field="question"]', 'أي شعار تختار؟');
-  await desk.page.type('[data-field="options"]', 'الأحمر\nالأزرق');
-  await desk.click('[data-act="option-images"]');
+  await pastes(desk, '[data-field="options"]', 'الأحمر\nالأزرق');
   for (const [at, colour] of ['red', 'blue'].entries()) {
-    const row = `.option-images li:nth-child(${at + 1})`;
+    const row = `[data-option-row="o${at + 1}"]`;
     const image = await drawnImage(desk.page, { width: 800, height: 400, colour });
+    await desk.click(`${row} [data-act="option-details"]`);
     await choosesImage(desk, row, fileFor(running, `${colour}.png`, image));
     await desk.page.type(`${row} [data-field="image-alt"]`, `دائرة ${at + 1}`);
   }
-  await desk.click('[data-act="about"]');
   await writesNote(desk);
 
-  await desk.selects(pages[12].id);
+  await editsItem(desk, pages[12].id);
   await selectsPage(desk, pages[19].id);
-  await desk.click('.agenda [data-act="new-slide"]');
+  await addsItem(desk, 'questions');
   await desk.page.type('[data-field="title"]', 'أسئلتكم');
-  await desk.click('[data-act="toggle-questions"]');
-  await savesDialog(desk);
+  await saves(desk);
 
-  await desk.click('.agenda [data-act="new-vote"]');
-  await desk.page.type('[data-field="question"]', 'أين نقف؟');
-  await desk.click('[data-act="method-words"]');
+  const swot = await addsVote(desk, { question: 'أين نقف؟', method: 'words' });
   await desk.click('[data-act="categories-swot"]');
-  await savesDialog(desk);
-
-  const swot = (await savedAgenda(running)).items.pop().id;
-  await desk.click('.agenda [data-act="new-vote"]');
-  await desk.page.type('[data-field="question"]', 'بماذا نبدأ؟');
-  await desk.picks('[data-field="carries"]', swot);
-  await savesDialog(desk);
+  await addsVote(desk, { question: 'بماذا نبدأ؟', source: swot });
+  await entersMode(desk, 'present');
   await desk.selects(pages[0].id);
   const [logos, qa, , next] = (await savedAgenda(running)).items.filter(({ deck }) => !deck);
   return { pages, logos, qa, swot, next: next.id };

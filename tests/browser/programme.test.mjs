@@ -10,6 +10,7 @@ import { scratchFolder } from '../kill/program.mjs';
 import { until } from './engines/index.mjs';
 import { seesElement } from './room/audience.mjs';
 import { optionsOn } from './room/day.mjs';
+import { addsVote, entersMode } from './room/editor.mjs';
 import { Desk, Phone } from './room/people.mjs';
 import { savesDialog } from './room/presenting.mjs';
 import { commandOutput } from './room/program.mjs';
@@ -74,11 +75,8 @@ async function runSurvey(t, place, desk, running) {
 
 /** @returns {Promise<{projects: string[], check: string}>} the projects' ids, and the day's last check code */
 async function runWorkshop(t, desk, running) {
-  await desk.click('.agenda [data-act="new-vote"]');
-  await desk.page.type('[data-field="question"]', 'ماذا ستفعل كل مجموعة؟');
-  for (const act of ['more-methods', 'family-write']) await desk.click(`[data-act="${act}"]`);
-  await desk.picks('[data-field="carries"]', 'ideas');
-  await savesDialog(desk);
+  await addsVote(desk, { question: 'ماذا ستفعل كل مجموعة؟', method: 'sheets', source: 'ideas' });
+  await entersMode(desk, 'present');
   await prioritise(t, desk, running, IDEAS.slice(0, 3));
   await desk.presses('carry');
   await desk.presses('carry-take');

@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 import { lanName, launch, top } from './engines/index.mjs';
 import { Voter } from './room/clients.mjs';
+import { editsItem, seesInPreview } from './room/editor.mjs';
 import { Desk, Stage } from './room/people.mjs';
 import { Server } from './room/server.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
@@ -39,12 +40,8 @@ async function startPage(context, server, lang) {
 async function voteForm(context, server, lang) {
   const desk = await Desk.open(context, server);
   await desk.setsLanguage(lang);
-  await desk.selects('weakness');
-  await desk.presses('edit');
-  // The dialog covers the console's sample label, so the unsaved question carries one.
-  await desk.sees('the question has the focus', () => document.activeElement.matches('dialog[open] .input'));
-  await desk.page.press('End');
-  await desk.page.raw.keyboard.insertText(` (${readJson(`web/words/${lang}.json`).core.sample})`);
+  await editsItem(desk, 'weakness');
+  await seesInPreview(desk, await desk.page.raw.inputValue('[data-field="question"]'));
   await save(desk, 'vote-form', lang);
   await desk.page.close();
 }

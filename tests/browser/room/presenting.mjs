@@ -59,7 +59,7 @@ export async function selectsPage(desk, id) {
 /** Uploads a file in an image field, and waits until the field shows it. @param {string} scope contains the field */
 export async function choosesImage(desk, scope, path) {
   await desk.page.upload(`${scope} [data-field="image"]`, [path]);
-  await desk.sees('the image is shown', (where) => document.querySelector(`${where} img`).naturalWidth > 0, scope);
+  await desk.sees('the image is shown', (where) => document.querySelector(`${where} img`)?.naturalWidth > 0, scope);
 }
 
 /**

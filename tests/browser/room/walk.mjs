@@ -1,6 +1,7 @@
 // Every page in every state that a room sees, one after the other, for what is to be looked at in each: axe and pictures.
 
 import { agenda } from './agenda.mjs';
+import { addsVote, entersMode, removesItem } from './editor.mjs';
 import { Desk, Phone, Records, Stage } from './people.mjs';
 
 const sizes = { phone: [360, 740], stage: [1920, 1080], desk: [1280, 800], records: [1280, 800] };
@@ -73,13 +74,13 @@ export async function walk({ running, byWire, crowd, context }, look) {
   await stage.shows({ view: 'groups' });
   await look('stage', 'groups', stage);
   await look('desk', 'closed', desk);
-  await desk.click('[data-act="new-vote"]');
-  await desk.page.type('[data-field="options"]', '1. خشب\n2. cork');
-  await look('desk', 'new-vote', desk);
-  await desk.click('[data-act="close-dialog"]');
+  const added = await addsVote(desk, { question: 'أي مادة؟', list: '1. خشب\n2. cork' });
+  await look('desk', 'prepare', desk);
+  await removesItem(desk, added);
   await desk.click('[data-act="workshop"]');
   await look('desk', 'workshop', desk);
   await desk.click('[data-act="close-dialog"]');
+  await entersMode(desk, 'present');
   await byWire.act('open', { item: 'one' });
   await byWire.act('show', { item: 'welcome' });
   await desk.sees('the desk names the vote that was left open', () => !!document.querySelector('[data-still-open]'));

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 
 import { BOUNCE_MS } from '../../../web/desk/state/keys.js';
 import { until } from '../engines/until.mjs';
+import { entersMode, removesItem } from '../room/editor.mjs';
 import { savesDialog } from '../room/presenting.mjs';
 import { yesOrNo } from './agenda.mjs';
 import { readConsole } from './page_probes.mjs';
@@ -69,10 +70,8 @@ class NextKey {
 /** Deletes a vote, looks at the one that depended on it, and deletes that too. @param {Workshop} workshop */
 async function deleteItems({ desk, screens, scenario }) {
   async function remove(item) {
-    await desk.selects(item);
-    await desk.presses('remove');
-    await savesDialog(desk, 'remove-sure');
-    await desk.sees(`${item} is gone`, (id) => !document.querySelector(`[data-item="${id}"]`), item);
+    await removesItem(desk, item, { has_dependents: item === 'unwanted' && !scenario.survey });
+    await entersMode(desk, 'present');
   }
   await remove('unwanted');
   if (scenario.survey) return;

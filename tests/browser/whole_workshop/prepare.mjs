@@ -1,6 +1,7 @@
-// The days before: the workshop is created, duplicated and rehearsed, and the rehearsal's edits are kept.
+// The days before: the workshop is created, edited, duplicated and rehearsed, and the rehearsal's edits are kept.
 
 import { call, create } from '../../images/client.mjs';
+import { addsVote, editsItem, removesItem, saves, thumbnailIds } from '../room/editor.mjs';
 import { Images } from '../room/images.mjs';
 import { Desk } from '../room/people.mjs';
 import { arrivesInConsole, backToStart, pressesOnRow } from '../room/start_page.mjs';
@@ -15,6 +16,7 @@ const NOT_IN_A_REHEARSAL = [
   ...['sample', 'rehearsal_of', 'settings.admission'].map((path) => `agenda.${path}`),
   ...['sample', 'rehearsal_of', 'rehearsal', 'admission'].map((path) => `state.${path}`),
 ];
+const EDITED_NOTE = 'ملاحظة للميسّر وحده، بعد تعديلها';
 const EDITED_TITLE = 'عنوان صُحح في البروفة';
 
 async function createWorkshop(workshop, page) {
@@ -30,6 +32,29 @@ async function createWorkshop(workshop, page) {
   await workshop.remote.act('cards', { count });
   const rows = Array.from({ length: count }, (_, at) => ({ card: at + 1, name: nameOf(at), org: 'ورشة أحذية' }));
   await call(created, 'roster', { edition: 0, rows });
+}
+
+/** Rewrites each item's speaker note in Prepare. Then adds, moves and deletes items, and undoes that. */
+async function editAgenda(workshop, desk) {
+  await desk.page.open(workshop.running.address('desk').replace('#', '?mode=prepare#'));
+  await desk.sees('the agenda is shown', () => !!document.querySelector('.thumb'));
+  const expected = await settingsOf(workshop),
+    ids = await thumbnailIds(desk),
+    last = ids.at(-1);
+  for (const id of ids) {
+    await editsItem(desk, id);
+    await desk.page.raw.fill('[data-field="speaker-note"]', EDITED_NOTE);
+    await saves(desk);
+    for (const { items } of [expected.agenda, expected.state])
+      items.find((item) => item.id === id).speaker_note = EDITED_NOTE;
+  }
+  await workshop.screens.lookAt('console', desk.page, 'prepare');
+  await addsVote(desk, { list: 'هل نمدد الجلسة؟\n- نعم\n- لا' });
+  await desk.click('[data-act="move-up"]');
+  await removesItem(desk, last);
+  for (let step = 0; step < 3; step++) await desk.click('[data-act="undo"]');
+  await saves(desk);
+  workshop.faults.compare('settings', 'after editing and undoing, ', await settingsOf(workshop), expected);
 }
 
 /** Opens the first vote for simulated participants, and corrects the last item's title. */
@@ -51,6 +76,7 @@ export async function prepare(workshop, context) {
   const { running, screens, faults, random, scenario } = workshop;
   const desk = new Desk(await screens.newPage(context, 'start page'));
   await createWorkshop(workshop, desk.page);
+  await editAgenda(workshop, desk);
   const original = { code: running.code, keys: running.keys };
 
   await backToStart(desk, running);

@@ -2,9 +2,13 @@
 // ever compares neighbours in time, and is judged by the median of all rounds.
 
 import { cell, fanOut } from './cells.mjs';
+import { consoleOpening, consoleTyping } from './console_editing.mjs';
 import { liveChart, liveCloud } from './projector_drawing.mjs';
 import { projectorLatency } from './projector_latency.mjs';
 import { descriptors } from './servers.mjs';
+
+/** The program of release 0.3.0, for the goal that compares with it. */
+const baseline = process.env.SAWT_BASELINE;
 
 const ratio =
   (pick) =>
@@ -228,5 +232,22 @@ export const goals = [
     what: 'projector page slowed four times, a cloud of 200 words',
     cells: [{ id: 'projector cloud', measure: (share) => liveCloud(Math.ceil(1000 * share)) }],
     measures: [{ name: 'longest task', unit: 'ms', of: ([cloud]) => cloud.longest_task, most: 100 }],
+  },
+  {
+    row: 15,
+    what: 'console slowed four times, 200 items',
+    cells: [
+      { id: 'console typing', measure: consoleTyping },
+      ...(baseline ? [{ id: 'console opening', measure: () => consoleOpening(baseline) }] : []),
+    ],
+    measures: [
+      { name: 'keystroke to preview, p95', unit: 'ms', of: ([typing]) => typing.p95, most: 50 },
+      ...(baseline ? ['prepare', 'present'] : []).map((mode) => ({
+        name: `opening in ${mode}, against 0.3.0`,
+        unit: 'x',
+        of: ([, opening]) => opening[mode] / opening.baseline,
+        most: 1,
+      })),
+    ],
   },
 ];

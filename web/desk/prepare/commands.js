@@ -85,6 +85,7 @@ export function duplicateItem(desk, id) {
   if (!draft) return;
   const what = state.items[id] && editor.status === 'saved' ? definitionOf(state.items[id]) : build(draft).what;
   // A copy of a deck's page is an ordinary slide, because pages are known by their ids.
+  /** @type {Definition} */
   const copy = { ...what, deck: undefined };
   if (!hasRoom(desk, copy.kind)) return;
   const new_id = newId(copy.kind);
