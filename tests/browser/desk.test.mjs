@@ -148,8 +148,8 @@ inEachEngine('the desk', (place) => {
     const stage = await Stage.open(await place.context(t), running);
     const [first, second] = await voters(t, running, ['tanneries', 'designers']);
     await desk.opens('one');
-    await desk.sees('the desk knows of the wall', () => !!document.querySelector('.wall-none[hidden]'));
-    const acts = ['close', 'countdown', 'show-black', 'wall-language', 'forward', 'privacy'];
+    await desk.sees('the desk knows of the wall', () => !document.querySelector('.wall-none'));
+    const acts = ['close', 'countdown', 'show-black', 'more-steps', 'forward'];
     const places = () =>
       desk.page.eval(
         (all) =>

@@ -46,7 +46,7 @@ inEachEngine(
       await desk.setsLanguage('en');
       await invent(running, 45, 'one', { choice: 'design' });
 
-      await desk.sees('the desk warns', () => !!document.querySelector('.door-strip[data-door="rush"]'));
+      await desk.sees('the desk warns', () => !!document.querySelector('[data-door="rush"]'));
       await desk.strikes('l');
       await desk.sees('the desk says that it is locked', () => !!document.querySelector('[data-door="locked"]'));
       const late = await Phone.open(await place.context(t), running);

@@ -82,8 +82,7 @@ inEachEngine('from an empty page', (place) => {
       await stage.shows({ item: first });
       await desk.sees(
         'the desk names at its top the vote that is still open',
-        (id, question) =>
-          document.querySelector(`.desk-bars [data-still-open="${id}"]`)?.textContent.includes(question),
+        (id, question) => document.querySelector(`[data-still-open="${id}"]`)?.textContent.includes(question),
         second,
         hall.questions[1],
       );

@@ -98,7 +98,7 @@ inEachEngine(
           'nothing scrolls',
           () =>
             !!document.querySelector('[data-act="face-table"]') &&
-            [...document.querySelectorAll('html, .now-main, .agenda-list, .room')].every(
+            [...document.querySelectorAll('html, .now, .agenda-list, .room-tab')].every(
               (part) => part.scrollHeight <= part.clientHeight && part.scrollWidth <= part.clientWidth,
             ),
         );

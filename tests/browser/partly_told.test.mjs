@@ -56,7 +56,7 @@ inEachEngine(
       await byWire.act('close', { item: 'ideas' });
       await reads(desk, said.pages.whole_coming);
       await desk.page.raw.unroute('**/round?*');
-      await desk.sees('nothing is left out', () => document.querySelector('[data-part="untold"]').hidden);
+      await desk.sees('nothing is left out', () => !document.querySelector('[data-part="untold"]'));
 
       for (const key of [undefined, running.keys.stage]) await assert.rejects(round('', key), / 401 /);
       assert.equal((await round('role=stage', running.keys.facilitator)).result, undefined);

@@ -129,7 +129,7 @@ inEachEngine(
       await settle(desk.page);
       assert.deepEqual(await violationsWherePossible(desk.page), []);
 
-      await reads('.acts [data-act="open-again"]', 'Continue editing');
+      await reads('.controls [data-act="open-again"]', 'Continue editing');
       await desk.presses('open-again');
       await desk.seesStatus('open');
       await has('1-1', 'what', 'Buy a tester');

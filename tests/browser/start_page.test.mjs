@@ -111,7 +111,7 @@ inEachEngine(
 
       await backToStart(desk, running);
       await pressesOnRow(desk, rehearsal.code, 'enter');
-      await desk.click('.rehearsal-bar [data-act="discard-rehearsal"]');
+      await desk.click('.banner [data-act="discard-rehearsal"]');
       await desk.click('[data-act="discard-rehearsal-sure"]');
       await until('the start page is back', () =>
         desk.page.eval(() => document.body.dataset.view === 'lobby').catch(() => false),

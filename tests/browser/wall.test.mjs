@@ -24,9 +24,9 @@ inEachEngine(
       const running = await server(t, long());
       const context = await place.context(t);
       const desk = await Desk.open(context, running);
-      await desk.sees('the desk says that no wall is open', () => !!document.querySelector('.wall-none:not([hidden])'));
+      await desk.sees('the desk says that no wall is open', () => !!document.querySelector('.wall-none'));
       const stage = await Stage.open(context, running);
-      await desk.sees('the desk knows of the wall', () => !!document.querySelector('.wall-none[hidden]'));
+      await desk.sees('the desk knows of the wall', () => !document.querySelector('.wall-none'));
       const byWire = await facilitator(t, running);
       await byWire.act('open', { item: 'one' });
       await byWire.act('reveal', { item: 'one' });
@@ -89,9 +89,9 @@ inEachEngine(
       await stage.sees('it waits', () =>
         /Results appear after 3 more votes/.test(document.querySelector('.standing')?.textContent),
       );
-      await desk.sees('it is short', () => !!document.querySelector('[data-part=untold]:not([hidden])'));
+      await desk.sees('it is short', () => !!document.querySelector('[data-part=untold]'));
       await byWire.act('close', { item: 'one' });
-      await desk.sees('it is whole', () => !!document.querySelector('[data-part=untold][hidden]'));
+      await desk.sees('it is whole', () => !document.querySelector('[data-part=untold]'));
     });
 
     test('has the same next step at its own window as the desk has', async (t) => {
@@ -135,12 +135,14 @@ inEachEngine(
       await desk.page.viewport(1366, 768);
       const byWire = await facilitator(t, running);
       await byWire.act('open', { item: 'one' });
+      (await voters(t, running, ['tanneries']))[0].cast('one', { choice: 'o1' });
+      await desk.sees('ten hidden results are in sight', () => {
+        const rows = [...document.querySelectorAll('.live .bar[data-count]')],
+          { bottom } = document.querySelector('.now-main').getBoundingClientRect();
+        return rows.length === 10 && rows.every((row) => row.getBoundingClientRect().bottom <= bottom);
+      });
       await byWire.act('reveal', { item: 'one' });
       await byWire.act('close', { item: 'one' });
-      await desk.sees('ten results are in sight', () => {
-        const rows = [...document.querySelectorAll('.live .bar')].filter((row) => row.getClientRects().length);
-        return rows.length === 10 && rows.every((row) => row.getBoundingClientRect().bottom <= innerHeight);
-      });
       await desk.sees('the picture is the wall itself', () => {
         const inside = document.querySelector('.wall-picture').contentDocument;
         return inside.querySelectorAll('#scene [data-option]').length >= 10;

@@ -143,7 +143,7 @@ export async function whenDrawn() {
 
 /** What the console's next key would do. */
 export function readConsole() {
-  const main = document.querySelector('.acts-main button');
+  const main = document.querySelector('.acts-main > .button');
   const isShown = (selector) => document.querySelector(selector)?.checkVisibility() === true;
   return {
     entry: Number(document.body.dataset.entry),

@@ -21,10 +21,10 @@ const SCREENS = {
     Person: Desk,
     sizes: ['1366x768', '1024x768', '390x844'],
     ready: '[data-view="cockpit"]',
-    unsaved: 'dialog[open], [data-carrying], .away:not([hidden])',
+    unsaved: 'dialog[open], [data-carrying], [data-part="away"]',
     // A console remembers which offers it has declined, and that changes its buttons once a vote has closed.
     changing: `.notices, .chip-time, [data-act="countdown"], [data-fact="latency"], [data-fact="behind"],
-      .now-body:has([data-status="closed"]) .acts`,
+      .now:has([data-status="closed"]) .controls`,
   },
   phone: {
     route: 'phone',

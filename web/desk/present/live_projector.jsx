@@ -33,7 +33,7 @@ export function LiveProjector() {
   }, [change]);
   return (
     <div class="live-projector">
-      <div class="projector-frame" style={{ '--shape': width / height, '--scale': shown_width / width }}>
+      <div class="live-frame" style={{ '--shape': width / height, '--scale': shown_width / width }}>
         <iframe
           ref={frame}
           class="wall-picture"

@@ -6,6 +6,7 @@ import { nearby } from '../../shared/page_keys.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { Buttons, ExternalLink } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
+import { ProjectorPreview } from '../prepare/preview.jsx';
 import { AgendaList } from '../present/agenda_list.jsx';
 import { currentItem, hasPlan, viewedRound } from '../state/ui.js';
 import { ItemHeading } from './item_heading.jsx';
@@ -25,6 +26,7 @@ export function Results() {
         {item ? (
           <>
             <ItemHeading item={item} round={viewedRound(item, ui)} />
+            {!ui.hidden && <ProjectorPreview item={item} round={viewedRound(item, ui)} />}
             <VoteResult key={item.id} item={item} />
           </>
         ) : (

@@ -1,0 +1,159 @@
+// The console's three modes: what each shows, the quick question, and use by keyboard alone.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+
+import { agenda } from './room/agenda.mjs';
+import { settle, violations } from './room/axe.mjs';
+import { Desk, Phone, Stage } from './room/people.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
+
+const SIZES = [
+  ['en', 1366, 768],
+  ['ar', 820, 1100],
+  ['ar', 390, 800],
+];
+
+const seesCentre = (desk, centre) =>
+  desk.sees(
+    `the ${centre} has the centre`,
+    (wanted) => document.querySelector('.present')?.dataset.centre === wanted,
+    centre,
+  );
+
+const optionsOn = (phone) =>
+  phone.page.eval(() => [...document.querySelectorAll('.option-name')].map((name) => name.textContent));
+
+inEachEngine(
+  'the console’s modes',
+  (place) => {
+    test('a question is added and opened in three actions, and Space then asks to close it', async (t) => {
+      const running = await server(t, agenda());
+      const desk = await Desk.open(await place.context(t), running);
+      const phone = await Phone.open(await place.context(t), running, { group: 'designers' });
+      await desk.setsLanguage('en');
+      const asks = async (text) => {
+        await desk.click('[data-act="quick-question"]');
+        await desk.sees('the field has the focus', () => document.activeElement.matches('dialog textarea'));
+        await desk.page.raw.keyboard.type(text);
+        await desk.click('dialog [data-act="save-open"]');
+      };
+      await asks('Lunch where?\n1. Here\n2. <b>Outside</b>');
+      await phone.seesVote('Lunch where?');
+      assert.deepEqual(await optionsOn(phone), ['Here', '<b>Outside</b>']);
+      await desk.seesStatus('open');
+      await desk.strikes('Space');
+      await desk.sees('Space asks to close', () => !!document.querySelector('[data-act="cancel-close"]'));
+
+      await asks('A break now?');
+      await phone.seesVote('A break now?');
+      assert.deepEqual(await optionsOn(phone), ['Yes', 'No']);
+
+      await asks('Which?\nOnly one');
+      await desk.sees('one option is too few', () =>
+        /at least two/.test(document.querySelector('dialog .wrong').textContent),
+      );
+      assert.equal(await desk.page.eval(() => document.querySelector('dialog textarea').value), 'Which?\nOnly one');
+    });
+
+    test('hidden results take the centre, and the main button and the preview’s page stay', async (t) => {
+      const running = await server(t, agenda());
+      const desk = await Desk.open(await place.context(t), running);
+      const [voter] = await voters(t, running, ['tanneries']);
+      const button = () =>
+        desk.page.eval(() => document.querySelector('.acts-main > .button').getBoundingClientRect().toJSON());
+      await desk.opens('one');
+      await seesCentre(desk, 'projector');
+      await desk.sees(
+        'the preview is loaded',
+        () => (document.querySelector('.wall-picture').contentDocument.querySelector('#scene').dataset.same = 'yes'),
+      );
+      const before = await button();
+      voter.cast('one', { choice: 'lab' });
+      await seesCentre(desk, 'item');
+      assert.deepEqual(await button(), before);
+      await desk.reveals();
+      await seesCentre(desk, 'projector');
+      assert.ok(
+        await desk.page.eval(
+          () => !!document.querySelector('.wall-picture').contentDocument.querySelector('[data-same]'),
+        ),
+      );
+    });
+
+    test('Space does nothing in Prepare, a reload keeps the mode, and the clicker returns to Present', async (t) => {
+      const running = await server(t, agenda());
+      const context = await place.context(t);
+      const desk = await Desk.open(context, running);
+      await desk.switchesTo('prepare');
+      await desk.page.reload();
+      await desk.sees('Prepare is back', () => !!document.querySelector('.prepare'));
+      for (const key of ['Space', 'PageDown']) await desk.strikes(key);
+      const stage = await Stage.open(context, running);
+      await stage.shows({ view: 'join' });
+      await stage.page.press('PageDown');
+      await stage.shows({ item: 'welcome' });
+      await desk.sees('the console presents', () => document.body.dataset.mode === 'present');
+    });
+
+    test('Results is reached by keyboard, shows a hidden result’s chart and gives the report', async (t) => {
+      const running = await server(t, agenda());
+      const desk = await Desk.open(await place.context(t), running);
+      const [voter] = await voters(t, running, ['tanneries']);
+      await desk.setsLanguage('en');
+      const presses = async (selector) => {
+        await desk.tabTo(selector);
+        await desk.strikes('Enter');
+      };
+      await presses('[data-act="select"][data-item="one"]');
+      await presses('[data-act="open"]');
+      await desk.seesStatus('open');
+      voter.cast('one', { choice: 'lab' });
+      await voter.settled();
+      await desk.closes();
+      await presses('[data-act="mode-results"]');
+      await desk.sees(
+        'the chart has the vote',
+        () =>
+          document
+            .querySelector('.results iframe')
+            ?.contentDocument.querySelector('[data-option="lab"][data-count="1"]') != null,
+      );
+      const [download] = await Promise.all([
+        desk.page.raw.waitForEvent('download'),
+        presses('[data-act="download-report"]'),
+      ]);
+      assert.match(readFileSync(await download.path(), 'utf8'), /What comes first\?/);
+      await presses('[data-act="privacy"]');
+      await desk.sees('no number is left', () => !document.querySelector('.results :is(iframe, [data-count])'));
+    });
+
+    test('Present and Results pass the accessibility checks on a laptop, a tablet and a phone', async (t) => {
+      const running = await server(t, agenda());
+      const desk = await Desk.open(await place.context(t), running),
+        remote = await facilitator(t, running);
+      const [voter] = await voters(t, running, ['tanneries']);
+      await remote.act('open', { item: 'several' });
+      await remote.act('open', { item: 'one' });
+      voter.cast('one', { choice: 'lab' });
+      await seesCentre(desk, 'item');
+      for (const [lang, width, height] of SIZES) {
+        await desk.setsLanguage(lang);
+        await desk.page.viewport(width, height);
+        for (const mode of ['results', 'present']) {
+          await desk.switchesTo(mode);
+          await settle(desk.page);
+          assert.deepEqual(await violations(desk.page), [], `${mode} at ${width}`);
+          const overflow = await desk.page.eval(() => {
+            const { scrollWidth, scrollHeight } = document.documentElement;
+            return [scrollWidth - innerWidth, scrollHeight - innerHeight];
+          });
+          assert.deepEqual(overflow, [0, 0], `${mode} at ${width}`);
+        }
+      }
+      assert.deepEqual(desk.page.errors, []);
+    });
+  },
+  ['chromium'],
+);
