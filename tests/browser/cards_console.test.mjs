@@ -89,8 +89,8 @@ inEachEngine(
       const running = await server(t, meeting({ digits: 'arab', group_limit: 2 })),
         desk = await openCards(await place.context(t), running);
       await press(desk, 'cards', 'turn-on');
-      await desk.page.type('[data-dialog="cards"] [name="count"]', '١٠');
-      await desk.picks('[data-dialog="cards"] [name="group"]', 'makers');
+      await desk.page.type('[data-dialog="cards"] [data-field="count"]', '١٠');
+      await desk.picks('[data-dialog="cards"] [data-field="group"]', 'makers');
       await press(desk, 'cards', 'make');
       await seesElement(desk, '.cards-table [data-card="10"]');
       const { settings } = JSON.parse(
@@ -195,7 +195,7 @@ inEachEngine(
     test('an unclear list gets questions; check-in, a conflict and erasure lose nothing else', async (t) => {
       const running = await server(t, meeting()),
         desk = await openCards(await place.context(t), running, 'en'),
-        question = () => seesElement(desk, '[data-dialog="roster"] .cards-foot .wrong');
+        question = () => seesElement(desk, '[data-dialog="roster"] .wrong:not(:empty)');
       await (await facilitator(t, running)).act('cards', { count: 1, group: 'makers' });
       await importFile(desk, running, 'list.csv', '<b>Sample one</b>,Makers\nSample two,Weavers\n');
       assert.match(await question(), /Which column has the names/);
@@ -211,10 +211,10 @@ inEachEngine(
       const other = await openCards(await place.context(t), running, 'en');
       await other.click('[data-card="1"] input');
       await other.click('[data-card="2"] [data-act="open-card"]');
-      await other.page.type('[data-dialog="card"] [name="org"]', 'Theirs');
+      await other.page.type('[data-dialog="card"] [data-field="org"]', 'Theirs');
       await press(other, 'card', 'save-card');
       await seesClosed(other, 'card');
-      await desk.page.type('[data-dialog="card"] [name="proxy"]', 'Sample proxy');
+      await desk.page.type('[data-dialog="card"] [data-field="proxy"]', 'Sample proxy');
       await press(desk, 'card', 'save-card');
       assert.match(await seesElement(desk, '[data-dialog="card"] .wrong:not(:empty)'), /Theirs/);
       await press(desk, 'card', 'save-card');

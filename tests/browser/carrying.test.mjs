@@ -45,7 +45,7 @@ inEachEngine(
       await reveals();
 
       await asksWhat();
-      const [first, ...rest] = await textsOf(desk.page, '.carry-words');
+      const [first, ...rest] = await textsOf(desk.page, '.next-ballot-text textarea');
       assert.deepEqual([first, rest.length], ['مختبر فحص', 6]);
       for (const lang of sampled(['en', 'fr', 'es', 'ar'], ['es', 'ar'])) {
         await desk.setsLanguage(lang);
@@ -75,7 +75,13 @@ inEachEngine(
       await closes();
       await reveals();
       await asksWhat();
-      assert.deepEqual(await textsOf(desk.page, '.carry-row[data-ticked] .bar-number'), ['1', '2', '3', '4', '5']);
+      assert.deepEqual(await textsOf(desk.page, '.next-ballot-row[data-ticked] .next-ballot-number'), [
+        '1',
+        '2',
+        '3',
+        '4',
+        '5',
+      ]);
       await desk.picks('[data-field="carry-into"]', ''); // a vote that is made on the spot, and not the one that waits
       await desk.picks('[data-field="carry-method"]', 'plurality');
       await goesOn({ status: 'waiting' });

@@ -36,9 +36,9 @@ inEachEngine(
       ];
       const marks = () =>
         first.page.eval(() =>
-          [...document.querySelectorAll('[data-project="4-1"] .project-progress .chip')]
-            .filter((chip) => !chip.hidden)
-            .map((chip) => chip.textContent),
+          [...document.querySelectorAll('[data-project="4-1"] .project-progress .chip')].map(
+            (chip) => chip.textContent,
+          ),
         );
       await first.setsLanguage('en');
       for (const desk of [first, second]) {
@@ -53,10 +53,10 @@ inEachEngine(
       await until('the late project is marked', async () => (await marks()).join() === 'Not started,Overdue');
 
       await second.sees('the other update', () =>
-        document.querySelector('.project-timeline').textContent.includes('عروض'),
+        document.querySelector('.project-timeline')?.textContent.includes('عروض'),
       );
       await second.click('[data-act="progress-save"]');
-      await second.sees('the conflict', () => document.querySelector('[data-part="conflict"]').checkVisibility());
+      await second.sees('the conflict', () => document.querySelector('[data-part="conflict"]')?.checkVisibility());
       assert.equal(await second.page.eval((where) => document.querySelector(where).value, NEWS), 'وصل الجهاز');
       assert.equal((await timelineOf(t, running)).length, 1);
       await settle(second.page);

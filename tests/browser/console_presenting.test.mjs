@@ -278,7 +278,7 @@ inEachEngine(
       );
       await desk.click('[data-dialog="sort"] [data-act="close-dialog"]');
       await desk.presses('carry');
-      await desk.click('.carry [data-category="threats"]');
+      await desk.click('.next-ballot [data-category="threats"]');
       await desk.presses('carry-take');
       await until('the vote is added', async () => (await savedAgenda(running)).items[1]);
       const { options } = (await facilitator(t, running)).welcome.workshop.items[1];

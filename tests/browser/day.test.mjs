@@ -24,7 +24,7 @@ async function joinsTwins(desk, stage) {
   await desk.keyUntil({ key: ' ', code: 'Space', stays: true }, () =>
     desk.page.eval(() => !!document.querySelector('[data-dialog="sort"]')),
   );
-  await desk.sees('the table is there', () => !!document.querySelector('[data-dialog="sort"] .sort-row'));
+  await desk.sees('the table is there', () => !!document.querySelector('[data-dialog="sort"] .merge-row'));
   for (let left = ideas.length; !twins.includes(await inHand()); left--) {
     assert.ok(left > 0, 'one of the twins comes up');
     await desk.page.press('Enter');
@@ -74,7 +74,7 @@ inEachEngine(
       await closes();
       await reveals();
       await asksWhat();
-      await desk.click('.carry-row[data-ticked] [data-act="carry-twice"]'); // the first priority has two tables
+      await desk.click('.next-ballot-row[data-ticked] [data-act="carry-twice"]'); // the first priority has two tables
       await goesOn({ item: 'tables' });
       await goesOn({ status: 'open' });
 

@@ -27,7 +27,7 @@ async function approvesOneQuestion(desk, stage) {
 /** Leads the Cluster strategy day to its plan with the Space key; `answer` is called on the Q&A slide and while each vote is open. */
 async function leadClusterDay(desk, stage, answer) {
   const { goesOn, closes, reveals, asksWhat } = byKeys(desk, stage);
-  const isAsking = () => desk.page.eval(() => !document.querySelector('.carry').hidden);
+  const isAsking = () => desk.page.eval(() => !!document.querySelector('.next-ballot'));
   for (const item of ['welcome', 'swot', 'questions']) await goesOn({ item });
   await answer('questions');
   await goesOn({ item: 'room-swot' });

@@ -51,14 +51,14 @@ async function written(t, place, texts = ideas) {
 /** The table on which ideas are joined, as a person sees it. */
 const table = (desk) =>
   desk.page.eval(() => {
-    const rows = [...document.querySelectorAll('.sort-row')];
+    const rows = [...document.querySelectorAll('.merge-row')];
     const plain = (node) => node.textContent.replace(/[\u2066-\u2069]/g, '');
     return {
       hand: [...document.querySelectorAll('[data-idea] bdi')].map(plain),
       rows: rows.map((row) => ({ text: plain(row.querySelector('bdi')), is: row.dataset.is })),
       more: rows.map((row) => plain(row.querySelector('.small')).split(' · ').slice(1)),
       chosen: rows.findIndex((row) => 'chosen' in row.dataset),
-      far: document.querySelector('.sort-far').textContent,
+      far: document.querySelector('.merge-progress').textContent,
     };
   });
 
@@ -66,7 +66,7 @@ async function sits(desk) {
   await desk.selects('ideas');
   await new Promise((done) => setTimeout(done, 350)); // an earlier J would make this one a bounce
   await desk.page.press('j');
-  await desk.sees('the table is there', () => !!document.querySelector('[data-dialog="sort"] .sort-row'));
+  await desk.sees('the table is there', () => !!document.querySelector('[data-dialog="sort"] .merge-row'));
 }
 
 /** Moves to a row with the arrow keys and joins it. */

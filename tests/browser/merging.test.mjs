@@ -46,9 +46,10 @@ inEachEngine(
       await page.screenshot(join(folder, 'merge-dialog.png'));
       assert.deepEqual(await violationsWherePossible(page), []);
       const visible = await page.eval(() => {
-        const { bottom } = document.querySelector('.sort-list').getBoundingClientRect();
-        return [...document.querySelectorAll('.sort-row')].filter((row) => row.getBoundingClientRect().bottom <= bottom)
-          .length;
+        const { bottom } = document.querySelector('.merge-list').getBoundingClientRect();
+        return [...document.querySelectorAll('.merge-row')].filter(
+          (row) => row.getBoundingClientRect().bottom <= bottom,
+        ).length;
       });
       assert.ok(visible >= 7, 'the count of clicks in the unit test relies on seven visible rows');
 
@@ -70,21 +71,21 @@ inEachEngine(
       // Letters start a search, a space is part of it, and Enter merges the match.
       const held = await page.eval(() => document.querySelector('[data-idea]').dataset.idea);
       for (const key of ['z', 'e', 'Space', 'c']) await page.press(key);
-      await desk.sees('one match', () => document.querySelectorAll('.sort-row').length === 1);
+      await desk.sees('one match', () => document.querySelectorAll('.merge-row').length === 1);
       assert.equal(await page.eval(() => document.activeElement.value), 'ze c');
       await groupsAfter(() => page.press('Enter'), together(held, 'zebra crossing'));
       await groupsAfter(undo, (groups) => groups.length === 0);
 
       // Escape ends a search and leaves the dialog open.
       for (const key of ['q', 'Escape']) await page.press(key);
-      await desk.sees('all rows', (n) => document.querySelectorAll('[open] .sort-row').length === n, ideas.length - 1);
+      await desk.sees('all rows', (n) => document.querySelectorAll('[open] .merge-row').length === n, ideas.length - 1);
 
       const [dragged, target] = await page.eval(() =>
-        [...document.querySelectorAll('.sort-row')].slice(3, 5).map(({ dataset }) => dataset.term),
+        [...document.querySelectorAll('.merge-row')].slice(3, 5).map(({ dataset }) => dataset.term),
       );
       const drags = () =>
         page.eval(() => {
-          const [from, to] = [...document.querySelectorAll('.sort-row')].slice(3, 5);
+          const [from, to] = [...document.querySelectorAll('.merge-row')].slice(3, 5);
           const fire = (node, type) => node.dispatchEvent(new DragEvent(type, { bubbles: true, cancelable: true }));
           fire(from, 'dragstart');
           if (from.draggable && !fire(to, 'dragover')) fire(to, 'drop');
@@ -94,12 +95,12 @@ inEachEngine(
       await groupsAfter(undo, (groups) => groups.length === 0);
 
       const offered = await page.eval(() =>
-        [...document.querySelectorAll('.sort-suggestions li')].map((row) =>
-          [...row.querySelectorAll('label')].map(({ dataset }) => dataset.suggested),
+        [...document.querySelectorAll('.merge-suggestions li')].map((row) =>
+          [...row.querySelectorAll('input')].map(({ dataset }) => dataset.suggested),
         ),
       );
       const unticked = offered.find(({ length }) => length > 2)[2];
-      await desk.click(`[data-suggested="${unticked}"] input`);
+      await desk.click(`[data-suggested="${unticked}"]`);
       const merged = await groupsAfter(
         () => desk.click('[data-act="sort-accept-all"]'),
         ({ length }) => length === offered.length,
@@ -114,7 +115,7 @@ inEachEngine(
 
       await desk.click('[data-act="sort-cover"]');
       await desk.sees('a notice between the ideas and the buttons', () => {
-        const [notice, body, foot] = ['.notice', '.dialog-body', '.dialog-foot'].map((name) =>
+        const [notice, body, foot] = ['.notice', '.dialog-body', '[data-act="sort-undo"]'].map((name) =>
           document.querySelector(`[data-dialog="sort"] ${name}`)?.getBoundingClientRect(),
         );
         return notice && notice.top >= body.bottom && notice.bottom <= foot.top;

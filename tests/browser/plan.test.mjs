@@ -246,7 +246,7 @@ inEachEngine(
         desk = await Desk.open(await place.context(t), day.running);
       const saves = async (change) => {
         await desk.click('[data-act="workshop"]');
-        await desk.click('.head-fields summary');
+        await desk.click('.workshop-fields summary');
         await change();
         await desk.click('[data-dialog="workshop"] [data-act="save"]');
         await desk.sees('the form is gone', () => !document.querySelector('[data-dialog="workshop"][open]'));

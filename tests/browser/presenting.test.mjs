@@ -183,7 +183,7 @@ inEachEngine(
       );
       await closes();
       await leadsTo('[data-dialog="sort"]');
-      await leadsTo('.carry');
+      await leadsTo('.next-ballot');
       await goesTo({ item: next });
       const carried = (await facilitator(t, running)).welcome.workshop.items.pop().options;
       assert.deepEqual(carried.map(({ text, detail, from }) => [text, detail.ar, from[0].item]).sort(), [

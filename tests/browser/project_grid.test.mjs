@@ -55,8 +55,7 @@ async function groupWork(t, place, ...sheets) {
     );
   const fills = async (where, text) => {
     await desk.sees(`${where} is there`, (at) => !!document.querySelector(at), where);
-    await desk.page.eval((at) => (document.querySelector(at).value = ''), where);
-    await desk.page.type(where, text);
+    await desk.page.raw.fill(where, text);
   };
   const saves = async (act = 'project-save') => {
     await desk.click(`[data-act="${act}"]`);
@@ -157,8 +156,7 @@ inEachEngine(
       await has('1-1', 'what', 'Mine');
 
       await desk.click(cell('1-1', 'lead'));
-      await desk.page.eval((at) => (document.querySelector(at).value = 'W'.repeat(240)), ANSWER);
-      await desk.page.type(ANSWER, 'W');
+      await fills(ANSWER, 'W'.repeat(241));
       await reads('dialog', '241 of 240');
       await desk.click('[data-act="project-save"]');
       await reads('dialog .wrong', 'Shorten');
@@ -188,11 +186,11 @@ inEachEngine(
       await desk.closes();
       await byWire.act('void', { item: 'tables', round: 1, option: '3', text: 'A joke' });
       await desk.sees('the group is annulled', () =>
-        document.querySelector('[data-table="3"] .chip').checkVisibility(),
+        document.querySelector('[data-table="3"] .chip')?.checkVisibility(),
       );
       await desk.presses('carry');
-      await desk.sees('the projects are listed', () => !!document.querySelector('.carry-row'));
-      assert.deepEqual(await textsOf(desk.page, '.carry-facts'), ['proposed', 'proposed']);
+      await desk.sees('the projects are listed', () => !!document.querySelector('.next-ballot-row'));
+      assert.deepEqual(await textsOf(desk.page, '.next-ballot-facts'), ['proposed', 'proposed']);
       await desk.presses('carry-take');
       await desk.sees('the ballot is next', () => !!document.querySelector('[data-item-now="first"] .bar'));
       const { line } = await facilitator(t, running),

@@ -61,7 +61,7 @@ export function byKeys(desk, stage) {
     async asksWhat() {
       const isOffered = () => desk.page.eval(() => !!document.querySelector('[data-act="merge-skip"]'));
       if (await isOffered()) await desk.presses('merge-skip');
-      await asks(() => !document.querySelector('.carry').hidden);
+      await asks(() => !!document.querySelector('.next-ballot'));
     },
   };
 }

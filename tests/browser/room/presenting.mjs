@@ -30,8 +30,7 @@ export const waitsForImport = (desk, name) =>
     `${name} has been read`,
     () =>
       desk.page.eval(
-        (wanted) =>
-          document.querySelector('[data-dialog="deck"][data-phase="idle"] .deck-file-name')?.textContent === wanted,
+        (wanted) => document.querySelector('[data-phase="idle"] .deck-file-name')?.textContent === wanted,
         name,
       ),
     { timeoutMs: 120_000 },

@@ -158,7 +158,8 @@ async function leadWithSpace(workshop, key, mistakes) {
       await lookAtResult(workshop, item, mistakes);
     else await screens.look(`${item} before ${next} ${step}`, { projector: is_voted ? 0 : mistakes.share / 4 });
 
-    if (now.asks_about_tie && next === 'carry-take') await desk.click('.carry-row[data-asked] [data-act="carry-tick"]');
+    if (now.asks_about_tie && next === 'carry-take')
+      await desk.click('.next-ballot-row[data-asked] [data-act="carry-tick"]');
     if (now.dialog === 'sort' && !scenario.extra_key) await mergeSuggestions(workshop);
     const was_in_dialog = now.dialog !== undefined;
     now = await key.press();

@@ -151,8 +151,8 @@ export function readConsole() {
     next: main?.dataset.act,
     is_busy: main?.ariaBusy === 'true',
     is_armed: isShown('[data-act="cancel-close"]'),
-    is_carrying: isShown('.carry'),
-    asks_about_tie: isShown('.carry-asks'),
+    is_carrying: isShown('.next-ballot'),
+    asks_about_tie: isShown('.next-ballot-tie'),
     dialog: document.querySelector('dialog[open]')?.dataset.dialog,
   };
 }

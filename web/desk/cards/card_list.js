@@ -19,9 +19,6 @@ import { fetchWith, unveiled, veiled } from '../../shared/shown_key.js';
 
 const SAVE_ATTEMPTS = 5;
 
-/** @param {Card} card @param {Row | undefined} row */
-export const isPresent = (card, row) => card.claimed_at !== undefined || row?.present === true;
-
 /** @param {import('../state/context.js').Desk} desk @param {string} key the facilitator's @param {() => void} onChange */
 export function createCardList(desk, key, onChange) {
   const { i18n } = desk;
@@ -70,7 +67,8 @@ export function createCardList(desk, key, onChange) {
     /** @param {import('../state/acts.js').Act} command */
     async run(command) {
       const answer = await desk.ask(command);
-      if (!answer.done) throw new Error(answer.text ?? i18n.t('cards_no_answer'));
+      if (!answer.done)
+        throw Object.assign(new Error(answer.text ?? i18n.t('cards_no_answer')), { reason: answer.reason });
       await load();
     },
 

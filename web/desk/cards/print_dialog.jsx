@@ -1,57 +1,72 @@
 // Asks which voting cards to print, and warns that their QR codes contain this computer's present address.
 
-import { el, setText } from '../../shared/dom.js';
-import { openDialog } from '../widgets/dialog.js';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useDesk } from '../components/context.js';
+import { Dialog, showDialog } from '../components/dialog.jsx';
+import { Checkbox, TextField } from '../components/fields.jsx';
+import { wholeNumber } from './attendees.js';
 import { printCards, removePrintout } from './printing.jsx';
-import { attempt, buttonOf, labelled, wholeNumber } from './widgets.jsx';
+
+/** @typedef {import('./card_list.js').CardList} CardList */
 
 const CARDS_PER_REQUEST = 100;
 
-/**
- * @param {import('../state/context.js').Desk} desk @param {import('./card_list.js').CardList} list
- * @param {number} first @param {number} last the range that is offered
- */
-export function openPrintDialog(desk, list, first, last) {
-  const { i18n } = desk,
-    { url = '', host = '', alone } = desk.state.join ?? {};
-  const [from, to] = [first, last].map((value, at) =>
-    el('input', { class: 'input', name: at === 0 ? 'first' : 'last', inputmode: 'numeric', value }),
-  );
-  const with_names = el('input', { type: 'checkbox', name: 'names', checked: true }),
-    problem = el('p', { class: 'wrong', role: 'alert' }),
-    progress = el('p', { class: 'soft', role: 'status' });
+/** @param {import('../state/context.js').Desk} desk @param {CardList} list @param {number} first @param {number} last the range that is offered */
+export const openPrintDialog = (desk, list, first, last) =>
+  showDialog(desk, () => <PrintDialog list={list} first={first} last={last} />);
 
-  async function prepare() {
-    const [start, end] = [from.value, to.value].map(wholeNumber);
+/** @param {{list: CardList, first: number, last: number}} props */
+function PrintDialog({ list, first, last }) {
+  const desk = useDesk(),
+    { t } = desk.i18n,
+    { url = '', host = '', alone } = desk.state.join ?? {};
+  const [from, setFrom] = useState(String(first));
+  const [to, setTo] = useState(String(last));
+  const [with_names, setWithNames] = useState(true);
+  const [progress, setProgress] = useState('');
+  const is_open = useRef(true);
+  useLayoutEffect(
+    () => () => {
+      is_open.current = false;
+      removePrintout();
+    },
+    [],
+  );
+
+  async function print() {
+    const [start, end] = [from, to].map(wholeNumber);
     if (!(start >= 1 && start <= end && end <= list.cards.length))
-      throw new Error(i18n.t('cards_bad_range', { most: list.cards.length }));
+      throw new Error(t('cards_bad_range', { most: list.cards.length }));
     const cards = [];
-    for (let at = start; at <= end && dialog.open; at += CARDS_PER_REQUEST) {
-      setText(progress, i18n.t('cards_preparing', { done: at - start, all: end - start + 1 }));
+    for (let at = start; at <= end && is_open.current; at += CARDS_PER_REQUEST) {
+      setProgress(t('cards_preparing', { done: at - start, all: end - start + 1 }));
       cards.push(...(await list.withQr(at, Math.min(CARDS_PER_REQUEST, end - at + 1), url)));
     }
-    setText(progress, '');
+    setProgress('');
     const unclaimed = cards.filter(({ state }) => state === 'unclaimed');
-    if (unclaimed.length === 0) throw new Error(i18n.t('cards_none_to_print'));
-    if (dialog.open) await printCards(desk, unclaimed, with_names.checked ? list.rows : [], url);
+    if (unclaimed.length === 0) throw new Error(t('cards_none_to_print'));
+    if (is_open.current) await printCards(desk, { cards: unclaimed, rows: with_names ? list.rows : [] }, url);
+    return false;
   }
 
-  const { dialog } = openDialog(i18n, {
-    name: 'print-cards',
-    title: i18n.t('cards_print'),
-    body: [
-      el('p', { class: 'cards-warning' }, i18n.t(alone ? 'cards_no_network' : 'cards_address', { host })),
-      el('div', { class: 'cards-fields' }, labelled(i18n.t('cards_from'), from), labelled(i18n.t('cards_to'), to)),
-      list.rows.length > 0 && el('label', { class: 'check' }, with_names, i18n.t('cards_print_names')),
-      el('p', { class: 'soft small' }, i18n.t('cards_print_hint')),
-      progress,
-    ],
-    foot: el(
-      'div',
-      { class: 'row cards-foot' },
-      problem,
-      buttonOf('print', i18n.t('cards_print_now'), () => attempt(problem, prepare), 'act'),
-    ),
-  });
-  dialog.addEventListener('close', removePrintout);
+  return (
+    <Dialog
+      name="print-cards"
+      title={t('cards_print')}
+      submit="print"
+      actions={[{ act: 'print', label: t('cards_print_now'), tone: 'act', run: print }]}
+    >
+      <p class="warning">{t(alone ? 'cards_no_network' : 'cards_address', { host })}</p>
+      <div class="field-grid">
+        <TextField name="first" label={t('cards_from')} inputmode="numeric" value={from} onChange={setFrom} />
+        <TextField name="last" label={t('cards_to')} inputmode="numeric" value={to} onChange={setTo} />
+      </div>
+      {list.rows.length > 0 && (
+        <Checkbox name="names" label={t('cards_print_names')} checked={with_names} onChange={setWithNames} />
+      )}
+      <p class="soft small" role="status">
+        {progress || t('cards_print_hint')}
+      </p>
+    </Dialog>
+  );
 }

@@ -95,7 +95,8 @@ export function Dialog({ name, title, wide, actions = [], submit, footer, childr
   /** @param {KeyboardEvent} event */
   function submitOnEnter(event) {
     const action = actions.find((each) => each && each.act === submit);
-    if (!action || event.key !== 'Enter' || event.isComposing || !(event.target instanceof HTMLInputElement)) return;
+    const is_one_line = /** @type {Element} */ (event.target).matches('input, [enterkeyhint="done"]');
+    if (!action || event.key !== 'Enter' || event.isComposing || !is_one_line) return;
     event.preventDefault();
     void perform(action);
   }

@@ -182,13 +182,10 @@ export class DeckImport {
     if (desk.ui.link.phase !== 'open') throw new DeckError('no_answer');
     this.selection(); // another console may have filled the agenda meanwhile
     const acts = importActs(this.items, { deck, name: this.name.trim(), count, images, after }, this.pick);
-    this.enter('adding', acts.length);
-    for (const act of acts) {
-      const answer = await desk.ask(act);
-      if (!answer.done)
-        throw new DeckError('deck_interrupted', { cause: answer.text ?? desk.i18n.t('deck_disconnected') });
-      this.advance();
-    }
+    this.enter('adding', 0);
+    const answer = await desk.editor.apply(acts);
+    if (!answer.done)
+      throw new DeckError('deck_interrupted', { cause: answer.text ?? desk.i18n.t('deck_disconnected') });
   }
 
   cancel() {

@@ -1,126 +1,101 @@
 // Under a deck's page: thumbnails of all its pages, and what can be done with the deck.
 
-import { Legacy } from '../components/legacy.jsx';
-import { el, keyed, setAttr, setShown, setText } from '../../shared/dom.js';
-import { createImage, setImage } from '../../shared/images.js';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { imageUrl } from '../../shared/images.js';
 import { itemsInOrder } from '../../shared/store.js';
+import { Button } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
 import { isShown } from '../state/steps.js';
 import { currentItem, selecting } from '../state/ui.js';
-import { setButtons } from '../widgets/button.js';
 import { openImportDialog, openRemoveDeckDialog } from './deck_dialogs.jsx';
 import { pageNumber, pagesOf } from './decks.js';
 
-/** @typedef {import('../../shared/wire.js').Item} Item */
+/** Renders nothing unless the current item is a page of a deck. */
+export function DeckStrip() {
+  const desk = useDesk(),
+    { i18n, state, images } = desk,
+    { t } = i18n;
+  const current = currentItem(state, desk.ui),
+    strip = useRef(/** @type {HTMLOListElement | null} */ (null));
+  // Scrolls only the strip; scrollIntoView would also scroll the notes out of sight.
+  useLayoutEffect(() => {
+    const [page, all] = [strip.current?.querySelector('[aria-current]'), strip.current].map((node) =>
+      node?.getBoundingClientRect(),
+    );
+    if (page && all) strip.current?.scrollBy(page.left + page.width / 2 - (all.left + all.width / 2), 0);
+  }, [current?.id]);
+  if (!current?.deck) return null;
 
-/** @param {import('../state/context.js').Desk} desk @returns {import('../state/context.js').Part} */
-export function createDeckStrip(desk) {
-  const { i18n } = desk;
-  const list = el('ol', { class: 'deck-strip' }),
-    inserts = el('div', { class: 'row' }),
-    tools = el('div', { class: 'row' });
-  const movable = el('select', {
-    class: 'language',
-    'data-field': 'move-here',
-    'aria-label': i18n.t('deck_move_here'),
-    onchange() {
-      const page = currentItem(desk.state, desk.ui);
-      if (page && movable.value) void desk.perform({ do: 'move', item: movable.value, after: page.id });
-      movable.value = '';
-      movable.blur(); // the clicker's keys would change a focused list
-    },
-  });
-  const root = el(
-    'section',
-    { class: 'deck', 'aria-label': i18n.t('deck_pages') },
-    el('div', { class: 'row' }, inserts, movable),
-    list,
-    tools,
+  const { deck } = current,
+    items = itemsInOrder(state),
+    pages = pagesOf(items, deck),
+    others = items.filter((item) => !item.deck);
+  /** @param {HTMLSelectElement} list */
+  async function moveHere(list) {
+    const moving = desk.editor.apply([{ do: 'move', item: list.value, after: current?.id }]);
+    list.value = '';
+    list.blur(); // a clicker's keys would change a focused list
+    const answer = await moving;
+    if (!answer.done) desk.notices.refuse(answer.text ?? t('no_answer'));
+  }
+  return (
+    <section class="deck field-stack" aria-label={t('deck_pages')}>
+      <ol class="deck-strip" ref={strip}>
+        {pages.map((page) => (
+          <li key={page.id}>
+            <button
+              type="button"
+              data-act="select-page"
+              data-page={page.id}
+              data-shown={isShown(page, state.stage) || undefined}
+              aria-label={t('deck_page', { page: pageNumber(pages, page) })}
+              aria-current={page === current || undefined}
+              onClick={() => desk.change(selecting(state, page))}
+            >
+              <img
+                src={page.image && !images.isMissing(page) ? imageUrl(desk.code, page.image.small) : undefined}
+                alt=""
+                loading="lazy"
+                draggable={false}
+              />
+              {i18n.number(pageNumber(pages, page))}
+            </button>
+          </li>
+        ))}
+      </ol>
+      <div class="row">
+        <Button act="vote-after" label={t('deck_vote_after')} icon="plus" tone="quiet" run={desk.dialogs.newVote} />
+        {others.length > 0 && (
+          <select
+            class="language"
+            data-field="move-here"
+            aria-label={t('deck_move_here')}
+            value=""
+            onChange={({ currentTarget }) => moveHere(currentTarget)}
+          >
+            <option value="">{t('deck_move_here')}</option>
+            {others.map(({ id, title }) => (
+              <option key={id} value={id}>
+                {i18n.pick(title).text}
+              </option>
+            ))}
+          </select>
+        )}
+        <Button
+          act="deck-replace"
+          label={t('deck_replace')}
+          icon="round"
+          tone="quiet"
+          run={() => openImportDialog(desk, deck)}
+        />
+        <Button
+          act="deck-remove"
+          label={t('deck_remove')}
+          icon="trash"
+          tone="quiet"
+          run={() => openRemoveDeckDialog(desk, deck)}
+        />
+      </div>
+    </section>
   );
-  let centred = '';
-
-  /** @param {Item} page */
-  const createThumbnail = (page) =>
-    el(
-      'li',
-      null,
-      el(
-        'button',
-        {
-          type: 'button',
-          'data-act': 'select-page',
-          'data-page': page.id,
-          onclick: () => desk.change(selecting(desk.state, page)),
-        },
-        createImage('', 'lazy'),
-        el('span', { class: 'num' }),
-      ),
-    );
-
-  function update() {
-    const { state, images } = desk;
-    const items = itemsInOrder(state),
-      current = currentItem(state, desk.ui),
-      deck = current?.deck;
-    setShown(root, deck !== undefined);
-    if (!current || !deck) return;
-    const pages = pagesOf(items, deck);
-    keyed(
-      list,
-      pages,
-      (page) => `${page.id} ${images.isMissing(page)}`,
-      createThumbnail,
-      (node, page) => {
-        const [button] = node.children,
-          [image, label] = button.children,
-          number = pageNumber(pages, page);
-        if (page.image) setImage(image, images.code, page.image, 'small', '');
-        setText(label, i18n.number(number));
-        setAttr(button, 'aria-label', i18n.t('deck_page', { page: number }));
-        setAttr(button, 'aria-current', page === current ? 'true' : null);
-        setAttr(button, 'data-shown', isShown(page, state.stage));
-      },
-    );
-    centre(current.id);
-    const others = items.filter((item) => !item.deck).map(({ id, title }) => ({ id, label: i18n.pick(title).text }));
-    keyed(
-      movable,
-      [{ id: '', label: i18n.t('deck_move_here') }, ...others],
-      ({ id }) => id,
-      ({ id }) => el('option', { value: id }),
-      (node, { label }) => setText(node, label),
-    );
-    setShown(movable, others.length > 0);
-    setButtons(inserts, [
-      { act: 'vote-after', label: i18n.t('deck_vote_after'), icon: 'plus', run: desk.dialogs.newVote },
-    ]);
-    setButtons(tools, [
-      {
-        act: 'deck-replace',
-        label: i18n.t('deck_replace'),
-        icon: 'round',
-        tone: 'quiet',
-        run: () => openImportDialog(desk, deck),
-      },
-      {
-        act: 'deck-remove',
-        label: i18n.t('deck_remove'),
-        icon: 'trash',
-        tone: 'quiet',
-        run: () => openRemoveDeckDialog(desk, deck),
-      },
-    ]);
-  }
-
-  /** Scrolls only the strip; scrollIntoView would also scroll the notes out of sight. @param {string} id */
-  function centre(id) {
-    const page = id === centred ? null : list.querySelector('[aria-current]')?.getBoundingClientRect();
-    if (!page) return;
-    const strip = list.getBoundingClientRect();
-    list.scrollLeft += page.left + page.width / 2 - (strip.left + strip.width / 2);
-    centred = id;
-  }
-
-  return { root, update };
 }
-
-export const DeckStrip = () => <Legacy create={createDeckStrip} />;

@@ -18,19 +18,24 @@ const LABELS = {
   chart: 'chart_type',
   seconds: 'act_countdown',
   then: 'act_countdown',
+  groups: 'groups_field',
+  languages: 'languages_field',
+  letterhead: 'letterhead',
+  branding: 'letterhead',
   image: 'image',
   speaker_note: 'speaker_note',
   questions: 'qa_title',
 };
 
 /** The other console's value, where it is readable. @param {import('../../shared/i18n.js').I18n} i18n @param {Conflict} conflict */
-function theirValue(i18n, { path: [field], theirs }) {
+function theirValue(i18n, { path: [field, part], theirs }) {
   if (theirs === undefined) return i18n.t('conflict_removed');
   if (typeof theirs === 'number') return i18n.number(theirs);
   if (field === 'method') return i18n.t(`kind_${theirs.method}`, {}, theirs.method);
   if (field === 'secrecy') return i18n.t(`secrecy_${theirs}`);
-  return ['title', 'note', 'speaker_note', 'options', 'lines'].includes(field)
-    ? i18n.pick(theirs.text ?? theirs).text
+  return ['title', 'note', 'speaker_note', 'options', 'lines', 'groups', 'letterhead'].includes(field) &&
+    part !== 'logo'
+    ? i18n.pick(theirs.text ?? theirs.name ?? theirs).text
     : '';
 }
 

@@ -1,59 +1,50 @@
-// Ideas as the desk reads them: the largest stacks first, each with the texts in it. Joined they are on a table of their own (sort.js).
+// The ideas of a vote, the largest topics first.
 
-import { Legacy } from '../components/legacy.jsx';
-import { el, keyed, setAttr, setShown, setText } from '../../shared/dom.js';
-import { icon } from '../../shared/icons.js';
 import { isCards, othersIn, stacksIn } from '../../shared/stacks.js';
-import { coverWord } from './covers.jsx';
+import { IconButton } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { hideText } from './hidden_texts.jsx';
 
-/** What is in a stack beside the text that names it. @param {import('../../shared/i18n.js').I18n} i18n @param {import('../../shared/stacks.js').Stack} stack @param {string} [term] */
-export const contentsOf = (i18n, stack, term = stack.term) =>
-  stack.count < 2 ? '' : [i18n.t('responses', { n: stack.count }), ...othersIn(stack, term)].join(' · ');
+/** @typedef {import('../../shared/stacks.js').Stack} Topic */
+/** @typedef {import('../../shared/wire.js').Item} Item */
+/** @typedef {{item: Item, tally: import('../../shared/wire.js').Tally | null, visible: boolean}} IdeasProps */
 
-/** @param {import('../state/context.js').Desk} desk */
-export function createIdeas(desk) {
-  const { i18n } = desk;
-  const root = el('ol', { class: 'ideas' });
-  return {
-    root,
-    /** @param {import('../../shared/wire.js').Item} item @param {import('../../shared/wire.js').Tally|null} tally @param {boolean} shown */
-    update(item, tally, shown) {
-      const result = shown && isCards(item) ? tally?.result : undefined;
-      setShown(root, result !== undefined);
-      if (!result || !tally) return;
-      keyed(
-        root,
-        stacksIn(item, { result, round: tally.round }),
-        ({ term }) => `${item.id} ${term}`,
-        ({ term }) =>
-          el(
-            'li',
-            { 'data-option': term },
-            el('bdi'),
-            el('span', { class: 'small soft' }),
-            el(
-              'button',
-              {
-                type: 'button',
-                class: 'icon-button',
-                'data-act': 'cover',
-                onclick: () => coverWord(desk, item.id, term),
-              },
-              icon('hidden'),
-            ),
-          ),
-        (node, stack) => {
-          const [text, more, cover] = node.children;
-          for (const name of ['aria-label', 'title']) setAttr(cover, name, i18n.t('sort_cover', { text: stack.text }));
-          setAttr(node, 'data-count', stack.count);
-          setText(text, stack.text);
-          setText(more, contentsOf(i18n, stack));
-          setShown(more, stack.count > 1);
-        },
-      );
-    },
-  };
+/** What a topic has besides the text that names it. @param {import('../../shared/i18n.js').I18n} i18n @param {Topic} topic @param {string} [term] */
+export const contentsOf = (i18n, topic, term = topic.term) =>
+  topic.count < 2 ? '' : [i18n.t('responses', { n: topic.count }), ...othersIn(topic, term)].join(' · ');
+
+/** @param {Item} item @param {IdeasProps['tally']} tally */
+export const topicsOf = (item, tally) =>
+  tally?.result ? stacksIn(item, { result: tally.result, round: tally.round }) : [];
+
+/** @param {{item: Item, topic: Topic, children?: import('preact').ComponentChildren}} props the others go to the list item */
+export function IdeaCard({ item, topic, children, ...rest }) {
+  const desk = useDesk(),
+    { term, text, count } = topic;
+  return (
+    <li class="idea-card" data-option={term} data-count={count} {...rest}>
+      <p>
+        <bdi>{text}</bdi>
+        <span class="small soft">{contentsOf(desk.i18n, topic)}</span>
+      </p>
+      {children}
+      <IconButton
+        act="cover"
+        icon="hidden"
+        label={desk.i18n.t('sort_cover', { text })}
+        run={() => hideText(desk, item.id, term)}
+      />
+    </li>
+  );
 }
 
-/** @param {{item: import('../../shared/wire.js').Item, tally: import('../../shared/wire.js').Tally | null, visible: boolean}} props */
-export const Ideas = ({ item, tally, visible }) => <Legacy create={createIdeas} args={[item, tally, visible]} />;
+/** @param {IdeasProps} props */
+export const Ideas = ({ item, tally, visible }) =>
+  visible &&
+  isCards(item) && (
+    <ol class="ideas">
+      {topicsOf(item, tally).map((topic) => (
+        <IdeaCard key={topic.term} item={item} topic={topic} />
+      ))}
+    </ol>
+  );

@@ -9,7 +9,7 @@ import { Buttons } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { UserText } from '../components/text.jsx';
 import { DeckStrip } from '../deck/deck_strip.jsx';
-import { NextBallot } from '../ideas/carry_view.jsx';
+import { NextBallot } from '../ideas/next_ballot.jsx';
 import { QuestionSlide } from '../questions/question_slide.jsx';
 import { labelWithPending } from '../questions/questions_panel.jsx';
 import { ItemHeading } from '../results/item_heading.jsx';

@@ -1,70 +1,56 @@
-// Progress in the project grid: a project's status and latest news, its timeline, and the button that leads there.
+// Progress in the project grid: a project's status and latest news, and the buttons that lead there.
 
-import { dateText } from '../../shared/answers.js';
-import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { localDay, showsAsAdopted } from '../../shared/project_progress.js';
+import { Button } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { showDialog } from '../components/dialog.jsx';
 import { selecting } from '../state/ui.js';
 import { isOverdue, isTracked, latestNews, statusOf, statusText, trackableItem } from './progress.js';
+import { NewsDialog, ProgressDialog, newsText } from './progress_dialogs.jsx';
 
-/** @typedef {import('../state/context.js').Desk} Desk */
-/** @typedef {import('./model.js').Project} Project */
-/** @typedef {import('./progress.js').Update} Update */
-
-/** @param {Desk['i18n']} i18n @param {Update} update */
-const newsText = (i18n, { news = '', translations = {} }) => translations[i18n.lang] ?? news;
-
-/** @param {Desk} desk @returns {import('../widgets/button.js').Button[]} none until group work has ended */
-export function trackButtons(desk) {
-  const item = trackableItem(desk.state);
+/** @param {import('../state/context.js').Desk} desk @returns {import('../components/button.jsx').ButtonProps[]} none until group work has ended */
+export function trackButtons({ i18n, state, change, perform }) {
+  const item = trackableItem(state),
+    on = showsAsAdopted(state.stage);
   if (!item) return [];
-  const run = () => desk.change({ ...selecting(desk.state, item), carry: null, hidden: false });
-  return [
-    { act: 'track-plan', label: desk.i18n.t('track_plan'), icon: 'clock', tone: 'quiet', run },
-    ...adoptedButtons(desk),
+  const track = () => change({ ...selecting(state, item), mode: 'present', carry: null, hidden: false });
+  const toggleAdopted = () => perform({ do: 'show', view: 'plan', face: on ? 'picture' : 'adopted' });
+  /** @type {import('../components/button.jsx').ButtonProps[]} */
+  const buttons = [
+    { act: 'track-plan', label: i18n.t('track_plan'), icon: 'clock', tone: 'quiet', run: track },
+    { act: 'plan-as-adopted', label: i18n.t('track_as_adopted'), tone: 'quiet', on, run: toggleAdopted },
   ];
+  return isTracked(state) && !state.workshop?.archived ? buttons : buttons.slice(0, 1);
 }
 
-/** Puts the plan on the projector without its progress, or with it again. @param {Desk} desk @returns {import('../widgets/button.js').Button[]} */
-function adoptedButtons(desk) {
-  const { stage, workshop } = desk.state,
-    on = showsAsAdopted(stage);
-  if (!isTracked(desk.state) || workshop?.archived) return [];
-  const run = () => desk.perform({ do: 'show', view: 'plan', face: on ? 'picture' : 'adopted' });
-  return [{ act: 'plan-as-adopted', label: desk.i18n.t('track_as_adopted'), tone: 'quiet', on, run }];
-}
-
-/** @param {Desk['i18n']} i18n @param {Project} project @returns {HTMLElement[]} list items, newest first */
-export const timelineRows = (i18n, { timeline }) =>
-  [...timeline]
-    .reverse()
-    .map((update) =>
-      el(
-        'li',
-        null,
-        el('p', { class: 'small soft' }, `${dateText(i18n, localDay(update.at))} · ${statusText(i18n, update.status)}`),
-        update.news !== undefined && el('p', { class: 'project-text', dir: 'auto' }, newsText(i18n, update)),
-      ),
-    );
-
-/** @param {Desk['i18n']} i18n */
-export const createProgressRow = (i18n) =>
-  el(
-    'div',
-    { class: 'project-head project-progress' },
-    el('span', { class: 'chip' }),
-    el('span', { class: 'chip chip-overdue' }, i18n.t('track_overdue')),
-    el('bdi', { class: 'small project-text project-news' }),
-    el('span', { class: 'row' }),
-  );
-
-/** @param {Element} node from `createProgressRow`; its last child takes the buttons @param {Desk} desk @param {Project} project */
-export function drawProgressRow(node, { i18n, state, clock }, project) {
-  const [status, overdue, news] = node.children,
-    is_tracked = isTracked(state),
+/** @param {{place: import('./model.js').Place, project: import('./model.js').Project}} props */
+export function ProgressRow({ place, project }) {
+  const desk = useDesk(),
+    { i18n } = desk;
+  const is_tracked = isTracked(desk.state),
     latest = latestNews(project);
-  setText(status, statusText(i18n, statusOf(project)));
-  setAttr(status, 'data-progress', statusOf(project));
-  setShown(status, is_tracked);
-  setShown(overdue, is_tracked && isOverdue(project, localDay(clock())));
-  setText(news, latest ? newsText(i18n, latest) : '');
+  const open = (/** @type {typeof NewsDialog} */ Content) => () => showDialog(desk, () => <Content place={place} />);
+  return (
+    <div class="row project-progress">
+      {is_tracked && (
+        <span class="chip" data-progress={statusOf(project)}>
+          {statusText(i18n, statusOf(project))}
+        </span>
+      )}
+      {is_tracked && isOverdue(project, localDay(desk.clock())) && (
+        <span class="chip" data-progress="overdue">
+          {i18n.t('track_overdue')}
+        </span>
+      )}
+      <bdi class="small project-text project-news">{latest && newsText(i18n, latest)}</bdi>
+      {latest && <Button act="project-news" label={i18n.t('track_latest')} tone="quiet" run={open(NewsDialog)} />}
+      <Button
+        act="project-progress"
+        label={i18n.t('track_update')}
+        icon="pencil"
+        tone="quiet"
+        run={open(ProgressDialog)}
+      />
+    </div>
+  );
 }

@@ -1,9 +1,8 @@
 // Shown instead of repeating a vote whose winners have tracked projects. It offers to vote again in a copy of the workshop.
 
-import { el } from '../../shared/dom.js';
 import { savedAdminKey } from '../../shared/page_keys.js';
 import { randomId } from '../../shared/random_id.js';
-import { openActionDialog } from '../start/action_dialog.jsx';
+import { confirmDialog } from '../components/dialog.jsx';
 import { createAdminApi, openWorkshop } from '../start/admin_api.js';
 
 /**
@@ -12,17 +11,18 @@ import { createAdminApi, openWorkshop } from '../start/admin_api.js';
  * @param {string} key the facilitator's
  * @param {() => void} proceed repeats the vote in this workshop anyway
  */
-export function openRepeatDialog({ i18n, images: { code } }, key, proceed) {
+export function openRepeatDialog(desk, key, proceed) {
+  const { i18n, code } = desk;
   const api = createAdminApi(i18n, savedAdminKey()),
     id = randomId();
   const copy = async () => openWorkshop(await api.copy({ copy: code, id, as: 'repeat' }));
   const download = () => api.download({ code, keys: { facilitator: key } }, 'agenda.json?as=repeat', '-agenda.json');
-  openActionDialog(i18n, {
+  confirmDialog(desk, {
     name: 'repeat',
     title: i18n.t('repeat_title'),
-    body: [el('p', null, i18n.t('repeat_about'))],
+    text: i18n.t('repeat_about'),
     actions: [
-      { act: 'repeat-here', label: i18n.t('repeat_here'), tone: 'danger', run: async () => void setTimeout(proceed) },
+      { act: 'repeat-here', label: i18n.t('repeat_here'), tone: 'danger', run: () => void setTimeout(proceed) },
       savedAdminKey()
         ? { act: 'repeat-copy', label: i18n.t('repeat_copy'), tone: 'act', run: copy }
         : { act: 'repeat-download', label: i18n.t('agenda_download'), tone: 'act', run: download },

@@ -17,7 +17,7 @@ import { Buttons, Segmented } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { UserText } from '../components/text.jsx';
 import { CategoryBoard } from '../ideas/category_board.jsx';
-import { HiddenTexts } from '../ideas/covers.jsx';
+import { HiddenTexts } from '../ideas/hidden_texts.jsx';
 import { Ideas } from '../ideas/ideas.jsx';
 import { ProjectGrid } from '../projects/grid.jsx';
 import { roundOf, viewedRound } from '../state/ui.js';

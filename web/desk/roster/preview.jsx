@@ -1,223 +1,159 @@
 // The preview of an import: the choices that say how to read the table, and every row with its flags.
 
-import { el } from '../../shared/dom.js';
-import { labelled, selectOf, tableOf } from '../cards/widgets.jsx';
-import { FIELDS, FURTHER_NAMES, columnsOf, findHeader, headingForm } from './columns.js';
-import { BLOCKING, LEFT_OUT, peopleIn } from './people.js';
+import { Table, TextCells } from '../cards/table.jsx';
+import { useI18n } from '../components/context.js';
+import { Checkbox, SelectField } from '../components/fields.jsx';
+import { headingForm } from './columns.js';
+import { blockingFlag, isTicked, sheetChoices } from './import_plan.js';
 import { DELIMITERS, ENCODINGS, isFilled } from './table_file.js';
 
-/** @typedef {import('./people.js').Person} Person */
+/** @typedef {[value: string, label: string][]} Options */
+/**
+ * @typedef {import('./roster.jsx').Reading & {
+ *   plan: ReturnType<typeof import('./import_plan.js').planImport>,
+ *   onChange: (part: Partial<import('./import_plan.js').Choices>) => void,
+ *   onFormat: (format: import('./table_file.js').TextChoices) => void,
+ * }} Props
+ */
 
 const DELIMITER_NAMES = ['tab', 'semicolon', 'comma', 'bar', 'arabic_semicolon', 'arabic_comma'];
+const HEADINGS = ['roster_row', 'cards_field_name', 'cards_field_org', 'cards_field_group', 'roster_notes'];
 /** All flagged rows are listed, and this many of the others. */
 const PLAIN_ROWS_SHOWN = 50;
 
-/**
- * @param {import('../../shared/i18n.js').I18n} i18n
- * @param {import('./table_file.js').Table} table
- * @param {import('./people.js').Known} known
- * @param {{reread: (choices: import('./table_file.js').TextChoices) => void, changed: () => void}} events
- */
-export function createPreview(i18n, table, known, { reread, changed }) {
-  const root = el('div', { class: 'roster-preview' });
-  const matches = table.sheets.map(({ rows, hidden }) => (hidden ? -1 : (findHeader(rows)?.matches ?? 0)));
-  /** @type {import('./people.js').Mapping} */
-  const mapping = { header: -1, columns: {}, groups: new Map() };
-  /** @type {Map<number, boolean>} the organiser's ticks, by row */
-  const ticks = new Map();
-  /** @type {import('./columns.js').Field[]} */
-  let ambiguous = [];
-  /** @type {Person[]} */
-  let people = [];
-  let sheet = matches.indexOf(Math.max(...matches));
+/** @param {string} name @param {string} label @param {Options} options @param {string | number} value @param {(value: string) => void} onChange */
+const choice = (name, label, options, value, onChange) => (
+  <SelectField
+    key={name}
+    data-choice={name}
+    label={label}
+    options={options}
+    value={String(value)}
+    onChange={onChange}
+  />
+);
 
-  const rows = () => table.sheets[sheet].rows;
-  const isTicked = (/** @type {Person} */ { row, flags }) =>
-    ticks.get(row) ?? !flags.some((flag) => LEFT_OUT.includes(flag));
-  const hasNames = () => (mapping.columns.name ?? mapping.columns.family ?? mapping.columns.org) !== undefined;
-  const isOffered = (/** @type {import('./columns.js').Field} */ field) =>
-    field === 'group'
-      ? known.groups.length > 0
-      : !FURTHER_NAMES.includes(field) || mapping.columns.family !== undefined;
+/** @param {Props} props */
+export function ImportPreview(props) {
+  const { table, choices, known, plan, onChange } = props,
+    { t, pick, number } = useI18n(),
+    sheet = table.sheets[choices.sheet];
+  const plain = plan.people.filter(({ flags }) => flags.length === 0),
+    shown = [...plan.people.filter(({ flags }) => flags.length > 0), ...plain.slice(0, PLAIN_ROWS_SHOWN)],
+    above = sheet.rows.slice(0, Math.max(0, choices.header)).filter(isFilled).length;
+  const notes = [
+    table.sheets.length > 1 && t('roster_sheets_note', { name: sheet.name }),
+    table.encoding && t('roster_encoding_note'),
+    above > 0 && t('roster_above', { n: above }),
+    plain.length > PLAIN_ROWS_SHOWN && t('roster_more', { n: plain.length - PLAIN_ROWS_SHOWN }),
+  ];
+  return (
+    <>
+      <div class="field-grid">
+        <FormatChoices {...props} />
+        <ColumnChoices {...props} />
+        <GroupChoices {...props} />
+      </div>
+      <p class="soft small">{notes.filter(Boolean).join(' ')}</p>
+      {shown.length > 0 && (
+        <Table headings={HEADINGS}>
+          {shown.map((person) => {
+            const { row, flags } = person,
+              group = known.groups.find(({ id }) => id === person.group);
+            return (
+              <tr key={row} data-row={row} data-flags={flags.join(' ') || undefined}>
+                <td>
+                  <Checkbox
+                    label={number(row)}
+                    aria-label={t('roster_include', { row })}
+                    checked={isTicked(choices, person)}
+                    onChange={(ticked) => onChange({ ticks: new Map(choices.ticks).set(row, ticked) })}
+                  />
+                </td>
+                <TextCells texts={[person.name, person.org, group ? pick(group.name).text : person.group_text]} />
+                <td class={blockingFlag(person) ? 'roster-notes wrong' : 'roster-notes'}>
+                  {flags.map((flag) => t(`roster_flag_${flag}`)).join(' · ')}
+                </td>
+              </tr>
+            );
+          })}
+        </Table>
+      )}
+    </>
+  );
+}
 
-  /** @param {number} header */
-  function useHeader(header) {
-    const found = columnsOf(rows()[header] ?? []);
-    Object.assign(mapping, { header, columns: found.columns });
-    ambiguous = found.ambiguous;
-    ticks.clear();
-  }
+/** The sheet, encoding, delimiter and header row. @param {Props} props */
+function FormatChoices({ table, choices, onChange, onFormat }) {
+  const { t, number } = useI18n(),
+    { encoding, delimiter, sheets } = table;
+  /** @type {Record<string, Options>} */
+  const options = {
+    sheet: sheets.map(({ name, hidden }, at) => [String(at), hidden ? t('roster_hidden_sheet', { name }) : name]),
+    encoding: ENCODINGS.map((name) => [name, t(`roster_${name.replace('-', '_')}`)]),
+    delimiter: DELIMITERS.map((sign, at) => [sign, t(`roster_${DELIMITER_NAMES[at]}`)]),
+    header: [['-1', t('roster_no_header')]],
+  };
+  for (const [at, cells] of sheets[choices.sheet].rows.entries())
+    if (options.header.length <= 50 && isFilled(cells))
+      options.header.push([String(at), `${number(at + 1)}: ${cells.filter(Boolean).join(' · ').slice(0, 40)}`]);
+  /** @param {string} name @param {string | number} value @param {(value: string) => void} take */
+  const field = (name, value, take) => choice(name, t(`roster_${name}`), options[name], value, take);
+  return [
+    sheets.length > 1 && field('sheet', choices.sheet, (sheet) => onChange(sheetChoices(table, Number(sheet)))),
+    encoding && field('encoding', encoding, (value) => onFormat({ encoding: value, delimiter })),
+    delimiter && field('delimiter', delimiter, (value) => onFormat({ encoding, delimiter: value })),
+    field('header', choices.header, (header) => onChange(sheetChoices(table, choices.sheet, Number(header)))),
+  ];
+}
 
-  /** @param {string} name @param {string} label @param {[string, string][]} options @param {string} value @param {(value: string) => void} take */
-  const choice = (name, label, options, value, take) =>
-    labelled(
-      label,
-      selectOf({ 'data-choice': name }, options, value, (chosen) => {
-        take(chosen);
-        draw();
-        /** @type {HTMLElement | null} */ (root.querySelector(`[data-choice="${name}"]`))?.focus();
-      }),
+/** The column of each field. @param {Props} props */
+function ColumnChoices({ table, choices: { sheet, header, columns, ambiguous }, plan, onChange }) {
+  const { t, number } = useI18n(),
+    { rows } = table.sheets[sheet];
+  const examples = rows[header] ?? rows.find(isFilled) ?? [],
+    width = rows.reduce((most, cells) => Math.max(most, cells.length), 0);
+  /** @type {Options} */
+  const options = Array.from({ length: Math.min(width, 100) }, (_, at) => [
+    String(at),
+    `${number(at + 1)}: ${(examples[at] ?? '').slice(0, 30)}`,
+  ]);
+  options.unshift(['', t('roster_no_column')]);
+  return plan.fields.map((field) => {
+    const is_unclear = ambiguous.includes(field);
+    return choice(
+      field,
+      t(`cards_field_${field}`),
+      is_unclear ? [['?', t('roster_choose')], ...options] : options,
+      is_unclear ? '?' : (columns[field] ?? ''),
+      (value) =>
+        onChange({
+          columns: { ...columns, [field]: value === '' ? undefined : Number(value) },
+          ambiguous: ambiguous.filter((other) => other !== field),
+        }),
     );
+  });
+}
 
-  function readingChoices() {
-    const { encoding, delimiter, sheets } = table;
-    /** @type {[string, string][]} */
-    const headers = rows()
-      .map((cells, at) => /** @type {const} */ ([at, cells]))
-      .filter(([, cells]) => isFilled(cells))
-      .slice(0, 50)
-      .map(([at, cells]) => [String(at), `${i18n.number(at + 1)}: ${cells.filter(Boolean).join(' · ').slice(0, 40)}`]);
-    return [
-      sheets.length > 1 &&
-        choice(
-          'sheet',
-          i18n.t('roster_sheet'),
-          sheets.map(({ name, hidden }, at) => [String(at), hidden ? i18n.t('roster_hidden_sheet', { name }) : name]),
-          String(sheet),
-          (value) => {
-            sheet = Number(value);
-            useHeader(findHeader(rows())?.row ?? -1);
-          },
-        ),
-      encoding &&
-        choice(
-          'encoding',
-          i18n.t('roster_encoding'),
-          ENCODINGS.map((name) => [name, i18n.t(`roster_${name.replace('-', '_')}`)]),
-          encoding,
-          (value) => reread({ encoding: value, delimiter }),
-        ),
-      delimiter &&
-        choice(
-          'delimiter',
-          i18n.t('roster_delimiter'),
-          DELIMITERS.map((sign, at) => [sign, i18n.t(`roster_${DELIMITER_NAMES[at]}`)]),
-          delimiter,
-          (value) => reread({ encoding, delimiter: value }),
-        ),
+/** What each unknown group in the file stands for. @param {Props} props */
+function GroupChoices({ choices: { groups }, known, plan, onChange }) {
+  const { t, pick } = useI18n();
+  const unknown = new Map(
+    plan.people
+      .filter(({ flags, group_text }) => flags.includes('group') || groups.has(headingForm(group_text)))
+      .map(({ group_text }) => [headingForm(group_text), group_text]),
+  );
+  /** @type {Options} */
+  const options = known.groups.map(({ id, name }) => [id, pick(name).text]);
+  return [...unknown]
+    .slice(0, 40)
+    .map(([form, text], at) =>
       choice(
-        'header',
-        i18n.t('roster_header'),
-        [['-1', i18n.t('roster_no_header')], ...headers],
-        String(mapping.header),
-        (value) => useHeader(Number(value)),
-      ),
-    ];
-  }
-
-  function columnChoices() {
-    const examples = rows()[mapping.header] ?? rows().find(isFilled) ?? [],
-      width = rows().reduce((most, cells) => Math.max(most, cells.length), 0);
-    /** @type {[string, string][]} */
-    const options = Array.from({ length: Math.min(width, 100) }, (_, at) => [
-      String(at),
-      `${i18n.number(at + 1)}: ${(examples[at] ?? '').slice(0, 30)}`,
-    ]);
-    return FIELDS.filter(isOffered).map((field) =>
-      choice(
-        field,
-        i18n.t(`cards_field_${field}`),
-        [
-          ...(ambiguous.includes(field) ? [/** @type {[string, string]} */ (['?', i18n.t('roster_choose')])] : []),
-          ['', i18n.t('roster_no_column')],
-          ...options,
-        ],
-        ambiguous.includes(field) ? '?' : String(mapping.columns[field] ?? ''),
-        (value) => {
-          mapping.columns[field] = value === '' ? undefined : Number(value);
-          ambiguous = ambiguous.filter((other) => other !== field);
-        },
+        `group-${at}`,
+        t('roster_which_group', { text }),
+        [['?', t('roster_choose')], ...options, ['', t('cards_any_group')]],
+        groups.get(form) ?? '?',
+        (value) => onChange({ groups: new Map([...new Map(groups).set(form, value)].filter(([, id]) => id !== '?')) }),
       ),
     );
-  }
-
-  function groupChoices() {
-    const unknown = new Map(
-      people
-        .filter(({ flags, group_text }) => flags.includes('group') || mapping.groups.has(headingForm(group_text)))
-        .map(({ group_text }) => [headingForm(group_text), group_text]),
-    );
-    /** @type {[string, string][]} */
-    const groups = known.groups.map(({ id, name }) => [id, i18n.pick(name).text]);
-    return [...unknown]
-      .slice(0, 40)
-      .map(([form, text], at) =>
-        choice(
-          `group-${at}`,
-          i18n.t('roster_which_group', { text }),
-          [['?', i18n.t('roster_choose')], ...groups, ['', i18n.t('cards_any_group')]],
-          mapping.groups.get(form) ?? '?',
-          (value) => (value === '?' ? mapping.groups.delete(form) : mapping.groups.set(form, value)),
-        ),
-      );
-  }
-
-  /** @param {Person} person */
-  function rowOf(person) {
-    const tick = el('input', {
-      type: 'checkbox',
-      checked: isTicked(person),
-      'aria-label': i18n.t('roster_include', { row: person.row }),
-      onchange: () => {
-        ticks.set(person.row, tick.checked);
-        changed();
-      },
-    });
-    const group = known.groups.find(({ id }) => id === person.group),
-      is_blocked = person.flags.some((flag) => BLOCKING.includes(flag));
-    return el(
-      'tr',
-      { 'data-row': person.row, 'data-flags': person.flags.join(' ') || null },
-      el('td', null, el('label', { class: 'check' }, tick, i18n.number(person.row))),
-      ...[person.name, person.org, group ? i18n.pick(group.name).text : person.group_text].map((text) =>
-        el('td', null, el('bdi', null, text)),
-      ),
-      el(
-        'td',
-        { class: is_blocked ? 'wrong' : 'roster-flag' },
-        person.flags.map((flag) => i18n.t(`roster_flag_${flag}`)).join(' · '),
-      ),
-    );
-  }
-
-  function draw() {
-    people = hasNames() ? peopleIn(table.sheets[sheet], mapping, known) : [];
-    const plain = people.filter(({ flags }) => flags.length === 0),
-      above = rows().slice(0, Math.max(0, mapping.header)).filter(isFilled).length;
-    const notes = [
-      table.sheets.length > 1 && i18n.t('roster_sheets_note', { name: table.sheets[sheet].name }),
-      table.encoding && i18n.t('roster_encoding_note'),
-      above > 0 && i18n.t('roster_above', { n: above }),
-      plain.length > PLAIN_ROWS_SHOWN && i18n.t('roster_more', { n: plain.length - PLAIN_ROWS_SHOWN }),
-    ];
-    const shown = [...people.filter(({ flags }) => flags.length > 0), ...plain.slice(0, PLAIN_ROWS_SHOWN)],
-      headings = ['roster_row', 'cards_field_name', 'cards_field_org', 'cards_field_group', 'roster_notes'];
-    root.replaceChildren(
-      el('div', { class: 'cards-fields' }, ...readingChoices(), ...columnChoices()),
-      el('div', { class: 'cards-fields' }, ...groupChoices()),
-      ...notes.flatMap((note) => (note ? [el('p', { class: 'soft small' }, note)] : [])),
-      ...(shown.length > 0
-        ? [
-            tableOf(
-              headings.map((key) => i18n.t(key)),
-              el('tbody', null, ...shown.map(rowOf)),
-            ),
-          ]
-        : []),
-    );
-    changed();
-  }
-
-  /** What the organiser must answer before the import; '' if nothing. */
-  function question() {
-    const open = ambiguous.find(isOffered);
-    if (open) return i18n.t('roster_ask_column', { field: i18n.t(`cards_field_${open}`) });
-    if (!hasNames()) return i18n.t('roster_ask_names');
-    const blocked = people.filter(isTicked).find(({ flags }) => flags.some((flag) => BLOCKING.includes(flag))),
-      flag = blocked?.flags.find((one) => BLOCKING.includes(one));
-    return blocked ? i18n.t('roster_ask_row', { row: blocked.row, problem: i18n.t(`roster_flag_${flag}`) }) : '';
-  }
-
-  useHeader(findHeader(rows())?.row ?? -1);
-  return { root, draw, question, all: () => people, chosen: () => people.filter(isTicked) };
 }

@@ -1,140 +1,106 @@
 // The dialog that imports a participant list. An on-demand bundle, because of its spreadsheet libraries.
 
-import { el, setAttr, setShown, setText } from '../../shared/dom.js';
-import { labelled } from '../cards/widgets.jsx';
-import { openDialog, whileSaving } from '../widgets/dialog.js';
-import { assignCards } from './people.js';
-import { createPreview } from './preview.jsx';
+import { useMemo, useRef, useState } from 'preact/hooks';
+import { useDesk } from '../components/context.js';
+import { Dialog, showDialog } from '../components/dialog.jsx';
+import { TextField } from '../components/fields.jsx';
+import { FileButton } from '../components/file_button.jsx';
+import { ErrorText } from '../components/text.jsx';
+import { firstChoices, importPeople, planImport } from './import_plan.js';
+import { ImportPreview } from './preview.jsx';
 import { FILE_BYTES_MAX, readTableFile, readText } from './table_file.js';
 
+/** @typedef {import('../cards/card_list.js').CardList} CardList */
+/** @typedef {import('./table_file.js').Table} Table */
 /** @typedef {import('./table_file.js').TextChoices} TextChoices */
-/** @typedef {(choices: TextChoices) => Promise<import('./table_file.js').Table | import('./table_file.js').Unreadable>} Source */
+/** @typedef {{table: Table, choices: import('./import_plan.js').Choices, known: import('./people.js').Known}} Reading */
 
-const CARDS_MAX = 2000;
+/** @param {import('../state/context.js').Desk} desk @param {CardList} list */
+export const openImport = (desk, list) => showDialog(desk, () => <ImportDialog list={list} />);
 
-/**
- * Cards are made before the names are saved. If that fails in between, another attempt finds them free and uses them.
- * @param {import('../state/context.js').Desk} desk
- * @param {import('../cards/card_list.js').CardList} list
- * @param {import('./people.js').Person[]} people
- */
-async function importPeople({ i18n }, list, people) {
-  await list.load();
-  const { missing } = assignCards(people, list.cards, list.rows),
-    needed = [...missing.values()].reduce((sum, count) => sum + count, list.cards.length);
-  if (needed > CARDS_MAX) throw new Error(i18n.t('roster_too_many', { needed, most: CARDS_MAX }));
-  for (const [group, count] of missing) await list.run({ do: 'cards', count, ...(group ? { group } : {}) });
-  await list.changeRows((rows) => {
-    const assigned = assignCards(people, list.cards, rows);
-    if (assigned.missing.size > 0) throw new Error(i18n.t('cards_conflict'));
-    return [...rows, ...assigned.rows];
-  });
+/** @param {File | string} source a file or pasted text @param {TextChoices} format @returns {Promise<Table | import('./table_file.js').Unreadable>} */
+async function readSource(source, format) {
+  if (typeof source === 'string') return readText(source, format);
+  return source.size > FILE_BYTES_MAX
+    ? { problem: 'too_big' }
+    : readTableFile(new Uint8Array(await source.arrayBuffer()), format);
 }
 
-/** @param {import('../state/context.js').Desk} desk @param {import('../cards/card_list.js').CardList} list */
-export function openImport(desk, list) {
-  const { i18n } = desk;
-  /** @type {ReturnType<typeof createPreview> | null} */
-  let preview = null;
-  let readings = 0;
-  const place = el('div'),
-    problem = el('p', { class: 'wrong', role: 'alert' });
+/** @param {{list: CardList}} props */
+function ImportDialog({ list }) {
+  const { i18n, state } = useDesk(),
+    { t } = i18n;
+  const [source, setSource] = useState(/** @type {File | string} */ (''));
+  const [reading, setReading] = useState(/** @type {Reading | null} */ (null));
+  const [problem, setProblem] = useState('');
+  const readings = useRef(0);
+  const plan = useMemo(
+    () => reading && planImport(i18n, reading.table, reading.choices, reading.known),
+    [i18n, reading],
+  );
 
-  /** @param {Source} source @param {TextChoices} [choices] */
-  async function show(source, choices = {}) {
-    const mine = ++readings,
-      table = await source(choices).catch(() => /** @type {const} */ ({ problem: 'damaged', row: 0 }));
-    if (mine !== readings) return;
-    const known = { groups: desk.state.workshop?.groups ?? [], cards: list.cards, rows: list.rows };
-    preview =
-      'problem' in table
-        ? null
-        : createPreview(i18n, table, known, { reread: (next) => void show(source, next), changed });
-    place.replaceChildren(preview?.root ?? '');
-    setShown(paste_field, !preview || pasted.value !== '');
-    if (preview) preview.draw();
-    else changed();
-    if ('problem' in table) setText(problem, i18n.t(`roster_${table.problem}`, { row: table.row ?? 0 }));
+  /** @param {File | string | undefined} next @param {TextChoices} [format] */
+  async function read(next, format = {}) {
+    if (next === undefined) return;
+    setSource(next);
+    const mine = ++readings.current,
+      table = await readSource(next, format).catch(() => /** @type {const} */ ({ problem: 'damaged', row: 0 }));
+    if (mine !== readings.current) return;
+    const known = { groups: state.workshop?.groups ?? [], cards: list.cards, rows: list.rows };
+    setReading('problem' in table ? null : { table, known, choices: firstChoices(table) });
+    setProblem('problem' in table ? t(`roster_${table.problem}`, { row: table.row ?? 0 }) : '');
+  }
+  /** @param {DragEvent} event */
+  function takeDrop(event) {
+    event.preventDefault();
+    event.stopPropagation(); // the page would take the file for a slide deck
+    void read(event.dataTransfer?.files[0]);
   }
 
-  function changed() {
-    const question = preview?.question() ?? '',
-      chosen = preview?.chosen().length ?? 0;
-    setText(problem, question);
-    setText(
-      submit,
-      chosen > 0 ? i18n.t('roster_submit_some', { chosen, all: preview?.all().length ?? 0 }) : i18n.t('roster_submit'),
-    );
-    setAttr(submit, 'aria-disabled', question !== '' || chosen === 0 ? 'true' : null);
-  }
-
-  /** @param {File | undefined} file */
-  function take(file) {
-    if (!file) return;
-    pasted.value = '';
-    setText(file_name, file.name);
-    void show(async (choices) =>
-      file.size > FILE_BYTES_MAX
-        ? { problem: 'too_big' }
-        : readTableFile(new Uint8Array(await file.arrayBuffer()), choices),
-    );
-  }
-
-  async function save() {
-    if (!preview || submit.hasAttribute('aria-disabled')) return;
-    try {
-      await whileSaving(place, importPeople(desk, list, preview.chosen()));
-      close();
-    } catch (error) {
-      setText(problem, /** @type {Error} */ (error).message);
-    }
-  }
-
-  const file = el('input', {
-    type: 'file',
-    hidden: true,
-    accept: '.xlsx,.xls,.ods,.csv,.tsv,.txt',
-    onchange: () => {
-      take(file.files?.[0]);
-      file.value = '';
-    },
-  });
-  const file_name = el('bdi', { class: 'soft' });
-  const pasted = el('textarea', {
-    class: 'input',
-    name: 'pasted',
-    rows: 2,
-    dir: 'auto',
-    oninput: () => {
-      setText(file_name, '');
-      void show(async (choices) => readText(pasted.value, choices));
-    },
-  });
-  const paste_field = labelled(i18n.t('roster_paste'), pasted);
-  const submit = el('button', { type: 'button', class: 'button button-act', 'data-act': 'import-list', onclick: save });
-  const { dialog, close } = openDialog(i18n, {
-    name: 'roster',
-    title: i18n.t('cards_import'),
-    wide: true,
-    body: [
-      el('p', null, i18n.t('roster_intro')),
-      el(
-        'p',
-        { class: 'row' },
-        el('button', { type: 'button', class: 'button', onclick: () => file.click() }, i18n.t('roster_file')),
-        file_name,
-        file,
-      ),
-      paste_field,
-      place,
-    ],
-    foot: el('div', { class: 'row cards-foot' }, problem, submit),
-  });
-  for (const type of ['dragover', 'drop'])
-    dialog.addEventListener(type, (event) => {
-      event.preventDefault();
-      event.stopPropagation(); // the page would take the file for a slide deck
-      if (type === 'drop') take(/** @type {DragEvent} */ (event).dataTransfer?.files[0]);
-    });
-  changed();
+  const { people = [], chosen = [], question = '' } = plan ?? {},
+    is_file = typeof source !== 'string';
+  const label =
+    chosen.length > 0 ? t('roster_submit_some', { chosen: chosen.length, all: people.length }) : t('roster_submit');
+  return (
+    <div onDrop={takeDrop}>
+      <Dialog
+        name="roster"
+        title={t('cards_import')}
+        wide
+        footer={<ErrorText>{problem || question}</ErrorText>}
+        actions={[
+          {
+            act: 'import-list',
+            label,
+            tone: 'act',
+            off: question !== '' || chosen.length === 0,
+            run: () => importPeople(i18n, list, chosen),
+          },
+        ]}
+      >
+        <p>{t('roster_intro')}</p>
+        <p class="row">
+          <FileButton
+            act="roster-choose"
+            name="roster-file"
+            label={t('roster_file')}
+            accept=".xlsx,.xls,.ods,.csv,.tsv,.txt"
+            onFile={read}
+          />
+          <bdi class="soft">{is_file && source.name}</bdi>
+        </p>
+        {!(is_file && reading) && (
+          <TextField name="pasted" label={t('roster_paste')} rows={2} value={is_file ? '' : source} onChange={read} />
+        )}
+        {reading && plan && (
+          <ImportPreview
+            {...reading}
+            plan={plan}
+            onChange={(part) => setReading({ ...reading, choices: { ...reading.choices, ...part } })}
+            onFormat={(format) => read(source, format)}
+          />
+        )}
+      </Dialog>
+    </div>
+  );
 }

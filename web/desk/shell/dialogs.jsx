@@ -5,7 +5,7 @@ import { LinksDialog, TabletDialog } from '../access/links_dialog.jsx';
 import { confirmDialog, showDialog } from '../components/dialog.jsx';
 import { openImportDialog } from '../deck/deck_dialogs.jsx';
 import { openAmendForm } from '../editor/amend_form.jsx';
-import { openWorkshopForm } from '../editor/workshop_form.jsx';
+import { openWorkshopForm } from '../settings/settings_dialog.jsx';
 import { addSlide, addVote, editCosts, editItem } from '../prepare/commands.js';
 import { reopen } from '../present/actions.js';
 import { AnnulDialog } from '../present/annul_dialog.jsx';

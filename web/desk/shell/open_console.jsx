@@ -10,7 +10,7 @@ import { ADDRESS, ARRIVALS, PING, PONG, WELCOME } from '../../shared/wire.js';
 import { createCommands } from '../commands.js';
 import { HostContext } from '../components/context.js';
 import { watchFileDrops } from '../deck/deck_dialogs.jsx';
-import { createSorting } from '../ideas/sort.jsx';
+import { createMerging } from '../merge/merge_dialog.jsx';
 import { createImageStore } from '../images/image_store.js';
 import { createEditor } from '../prepare/editor.js';
 import { createQuestionList } from '../questions/question_list.js';
@@ -113,7 +113,7 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
   });
   desk.dialogs = createDialogs(desk);
   desk.commands = createCommands(desk, desk.dialogs);
-  desk.sorting = createSorting(desk);
+  desk.sorting = createMerging(desk);
   desk.editor = createEditor(desk);
 
   function welcome() {

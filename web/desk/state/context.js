@@ -32,7 +32,7 @@
  * @property {string} key the facilitator's
  * @property {(listener: () => void) => () => void} subscribe calls the listener after each render
  * @property {ReturnType<typeof import('../prepare/editor.js').createEditor>} editor
- * @property {ReturnType<typeof import('../ideas/sort.jsx').createSorting>} sorting
+ * @property {ReturnType<typeof import('../merge/merge_dialog.jsx').createMerging>} sorting
  */
 /**
  * @typedef {object} Dialogs

@@ -1,0 +1,94 @@
+// Hiding what a voter wrote from the projector, the phones and the report. It stays in the log with a reason, and can be shown again.
+
+import { words as messages } from '#words/covers';
+import { LANGS } from '../../shared/i18n.js';
+import { isCards } from '../../shared/stacks.js';
+import { Button } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+
+/** @typedef {import('../state/context.js').Desk} Desk */
+
+/** In every language, because the report may be read in any. The first is the default, so it says the least. */
+const REASONS = ['cover_off', 'cover_rude', 'cover_names'].map((key) =>
+  Object.fromEntries(LANGS.map((lang) => [lang, String(messages[lang][key])])),
+);
+/** The projector has room for fewer. */
+const WORDS_MAX = 60;
+const UNDO_MS = 10000;
+
+/** @param {Desk} desk @param {string} item @param {string} word */
+const showText = (desk, item, word) => desk.perform({ do: 'uncover', item, word });
+
+/** Offers to show it again. @param {Desk} desk @param {string} item @param {string} word */
+export async function hideText(desk, item, word) {
+  if (!(await desk.perform({ do: 'cover', item, word, text: REASONS[0] })).done) return;
+  desk.notices.offer(
+    'cover_done',
+    {},
+    { act: 'undo-cover', label: 'uncover', run: () => showText(desk, item, word) },
+    UNDO_MS,
+  );
+}
+
+/** A word cloud's words as buttons that hide them, and whatever is hidden. @param {import('./ideas.jsx').IdeasProps} props */
+export function HiddenTexts({ item, tally, visible }) {
+  const desk = useDesk(),
+    { t } = desk.i18n;
+  const { spellings = {}, ranking = [] } = /** @type {{spellings?: Record<string, string>, ranking?: string[][]}} */ (
+    tally?.result ?? {}
+  );
+  const words = isCards(item) ? [] : ranking.flat().slice(0, WORDS_MAX),
+    hidden = item.covered ?? [];
+  if (!visible || item.form?.ballot !== 'texts' || words.length + hidden.length === 0) return null;
+  return (
+    <section class="hidden-texts">
+      {words.length > 0 && <h3 class="side-title">{t('cover_title')}</h3>}
+      <div class="row">
+        {words.map((word) => (
+          <button
+            key={word}
+            type="button"
+            class="button"
+            data-act="cover"
+            data-word={word}
+            aria-disabled={desk.pending('cover', item.id) || undefined}
+            onClick={() => hideText(desk, item.id, word)}
+          >
+            <bdi>{spellings[word] ?? word}</bdi>
+          </button>
+        ))}
+      </div>
+      {hidden.length > 0 && <h3 class="side-title">{t('covered')}</h3>}
+      {hidden.map(({ word, text }) => (
+        <HiddenText key={word} item={item.id} word={word} reason={text} />
+      ))}
+    </section>
+  );
+}
+
+/** @param {{item: string, word: string, reason: import('../../shared/wire.js').T}} props */
+function HiddenText({ item, word, reason }) {
+  const desk = useDesk(),
+    { t, pick } = desk.i18n;
+  const reasons = new Map([reason, ...REASONS].map((each) => [pick(each).text, each]));
+  return (
+    <div class="row" data-covered={word}>
+      <bdi>{word}</bdi>
+      <select
+        class="input"
+        aria-label={t('cover_why', { word })}
+        value={pick(reason).text}
+        onChange={({ currentTarget }) =>
+          desk.perform({ do: 'cover', item, word, text: reasons.get(currentTarget.value) })
+        }
+      >
+        {[...new Set([...REASONS, reason].map((each) => pick(each).text))].map((text) => (
+          <option key={text} value={text}>
+            {text}
+          </option>
+        ))}
+      </select>
+      <Button act="uncover" label={t('uncover')} tone="quiet" run={() => showText(desk, item, word)} />
+    </div>
+  );
+}

@@ -1,0 +1,287 @@
+// "What goes on the ballot?": the outcome of a vote as options to tick and reword, and the vote that takes them.
+
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { categoriesOf } from '../../shared/categories.js';
+import { isByTables } from '../../shared/projects.js';
+import { ruleParts } from '../../shared/rules.js';
+import { secrecyOf } from '../../shared/secrecy.js';
+import { wholeNumber } from '../cards/attendees.js';
+import { Button } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { Checkbox, Disclosure, Field, SelectField, TextField } from '../components/fields.jsx';
+import { ErrorText, UserText } from '../components/text.jsx';
+import { useFocusInvalid } from '../components/use_focus_invalid.js';
+import { FAMILIES, hasOptions, kindOf } from '../editor/catalogue.js';
+import { wrongWords } from '../editor/mistakes.js';
+import { isCarrying } from '../state/ui.js';
+import { ballotOf, ballotsFor, reworded, rowsOf, runOff, seatsFor, tieBreakOf } from './carry.js';
+
+/** @typedef {import('./carry.js').Carry} Choices what the facilitator has chosen so far */
+/** @typedef {import('./carry.js').Row} Row */
+/** @typedef {import('../../shared/wire.js').Item} Item */
+
+/** Renders nothing unless this is the current step. */
+export function NextBallot() {
+  const { state, ui } = useDesk();
+  return ui.carry && isCarrying(state, ui) && <NextBallotForm key={ui.carry.item} choices={ui.carry} />;
+}
+
+/** @param {{choices: Choices}} props */
+function NextBallotForm({ choices }) {
+  const desk = useDesk(),
+    { state, i18n, commands } = desk,
+    { t } = i18n;
+  const source = state.items[choices.item],
+    target = state.items[choices.into],
+    { left_out = [] } = choices;
+  const { rows, places } = rowsOf(state, choices, i18n.pick),
+    { what, wrong } = ballotOf(state, choices, '', i18n.pick);
+  const mistake = choices.tried ? wrong[0] : undefined,
+    tied = rows.filter(({ asked }) => asked),
+    existing = (target?.options ?? []).filter(({ id }) => !rows.some(({ own }) => own.includes(id)));
+  const form = useFocusInvalid(choices.tried),
+    heading = useRef(/** @type {HTMLHeadingElement | null} */ (null));
+  useLayoutEffect(() => heading.current?.focus(), []);
+
+  // These read `desk.ui` again, because several changes can come before the next render.
+  /** @param {Row[]} marked @param {Choices['marks'][string]} change */
+  function mark(marked, change) {
+    const marks = { ...desk.ui.carry?.marks };
+    for (const { id } of marked) marks[id] = { ...marks[id], ...change };
+    commands.sayCarry({ marks });
+  }
+  /** @param {string} id @param {boolean} offered */
+  function offerCategory(id, offered) {
+    const others = (desk.ui.carry?.left_out ?? []).filter((other) => other !== id);
+    commands.sayCarry({ left_out: offered ? others : [...others, id] });
+  }
+  /** Its number on the ballot. @param {Row} row */
+  const numberOf = ({ own, options: [first] }) =>
+    1 +
+    what.options.findIndex(({ id, from = [] }) =>
+      own.length > 0 ? id === own[0] : from.some(({ item, options }) => item === source.id && options[0] === first),
+    );
+
+  return (
+    <section
+      class="next-ballot"
+      ref={form}
+      aria-labelledby="next-ballot-title"
+      onKeyDown={({ key }) => key === 'Escape' && commands.passCarry()}
+    >
+      <h3 id="next-ballot-title" tabindex={-1} ref={heading}>
+        {t(isByTables(target) ? 'carry_title_tables' : 'carry_title')}
+      </h3>
+      <SelectField
+        name="carry-into"
+        label={t('carry_into')}
+        value={choices.into}
+        onChange={(into) => commands.sayCarry({ into })}
+        options={[
+          ...ballotsFor(state, source).map(({ id, title, carries }) => {
+            const { text } = i18n.pick(title);
+            return /** @type {[string, string]} */ ([
+              id,
+              carries === source.id ? t('carry_waits', { title: text }) : text,
+            ]);
+          }),
+          ['', t('carry_fresh')],
+        ]}
+      />
+      {!target && <NewVoteFields choices={choices} vote={/** @type {any} */ (what)} invalid={mistake?.at} />}
+      {categoriesOf(source).length > 0 && (
+        <div class="row check-row" role="group" aria-label={t('field_categories')}>
+          {categoriesOf(source).map(({ id, name }) => (
+            <Checkbox
+              key={id}
+              data-category={id}
+              label={<UserText text={name} />}
+              checked={!left_out.includes(id)}
+              onChange={(offered) => offerCategory(id, offered)}
+            />
+          ))}
+        </div>
+      )}
+      <ErrorText>{mistake && wrongWords(i18n, choices.method, mistake)}</ErrorText>
+      {places > 0 && (
+        <div
+          class="warning next-ballot-tie"
+          role="group"
+          aria-label={t('tie')}
+          aria-invalid={mistake?.at === 'tied' || undefined}
+          data-field="carry-tied"
+          tabindex={-1}
+        >
+          <p>{t('carry_asks', { tied: tied.length, places })}</p>
+          <div class="row">
+            {source.form?.ballot !== 'texts' && (
+              <Button
+                act="carry-again"
+                label={t('carry_again')}
+                run={() => commands.sayCarry(runOff(state, choices, i18n.pick))}
+              />
+            )}
+            <Button act="carry-none" label={t('carry_none')} run={() => mark(tied, { ticked: false })} />
+            <Button act="carry-all" label={t('carry_all')} run={() => mark(tied, { ticked: true })} />
+          </div>
+        </div>
+      )}
+      {tieBreakOf(state, choices, i18n.pick) && (
+        <p class="small soft" role="status" data-part="carry-tie-break">
+          {t('carry_tie_break')}
+        </p>
+      )}
+      {existing.length > 0 && (
+        <Disclosure label={t('carry_there', { n: existing.length })}>
+          <ol class="next-ballot-existing">
+            {existing.map(({ id, text }) => (
+              <UserText key={id} as="li" text={text} />
+            ))}
+          </ol>
+        </Disclosure>
+      )}
+      <ol>
+        {rows.map((row) => (
+          <OptionRow
+            key={row.id}
+            row={row}
+            number={numberOf(row)}
+            invalid={mistake?.at === row.id}
+            doubles={isByTables(target)}
+            onChange={(change) => mark([row], change)}
+          />
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+/** The vote that is made on the spot. @param {{choices: Choices, vote: Item, invalid?: string}} props */
+function NewVoteFields({ choices, vote, invalid }) {
+  const { i18n, commands } = useDesk(),
+    { t } = i18n;
+  const [seats, setSeats] = useState(/** @type {string | null} */ (null)); // while they are being typed
+  const form = kindOf(choices.method);
+  const rules = [
+    t(`secrecy_${secrecyOf(vote)}`),
+    t(`display_${vote.results !== 'live' ? 'hidden' : vote.batch === 1 ? 'every' : 'batches'}`),
+    ...ruleParts(i18n, { method: vote.method, form, params: vote.params }),
+  ];
+  return (
+    <>
+      <TextField
+        name="carry-question"
+        label={t('question')}
+        aria-invalid={invalid === 'question'}
+        value={i18n.pick(choices.title).text}
+        onChange={(title) => commands.sayCarry({ title })}
+      />
+      <div class="field-grid">
+        <Field name="carry-method" label={t('carry_kind')}>
+          {(attributes) => (
+            <select
+              {...attributes}
+              value={choices.method}
+              onChange={({ currentTarget }) => commands.sayCarry({ method: currentTarget.value })}
+            >
+              {FAMILIES.filter(({ kinds }) => kinds.some(hasOptions)).map(({ family, kinds }) => (
+                <optgroup key={family} label={t(`family_${family}`)}>
+                  {kinds.filter(hasOptions).map(({ method }) => (
+                    <option key={method} value={method}>
+                      {t(`kind_${method}`)}
+                    </option>
+                  ))}
+                </optgroup>
+              ))}
+            </select>
+          )}
+        </Field>
+        {form.fields.some(({ name }) => name === 'seats') && (
+          <TextField
+            name="carry-seats"
+            label={t('field_seats')}
+            inputmode="numeric"
+            dir="ltr"
+            aria-invalid={invalid === 'seats'}
+            value={
+              seats ??
+              (Number.isNaN(choices.seats) ? '' : i18n.number(choices.seats ?? seatsFor(vote.options?.length ?? 0)))
+            }
+            onBlur={() => setSeats(null)}
+            onChange={(typed) => {
+              setSeats(typed);
+              commands.sayCarry({ seats: typed.trim() === '' ? null : wholeNumber(typed) });
+            }}
+          />
+        )}
+      </div>
+      <p class="small soft" data-part="carry-rules">
+        {t('carry_rules')} {rules.join(' · ')}
+      </p>
+    </>
+  );
+}
+
+/**
+ * @param {{row: Row, number: number, invalid: boolean, doubles: boolean, onChange: (change: Choices['marks'][string]) => void}} props
+ *   `doubles`: it can be given to two working groups
+ */
+function OptionRow({ row, number, invalid, doubles, onChange }) {
+  const { i18n, ui } = useDesk(),
+    { t } = i18n;
+  const [typed, setTyped] = useState(/** @type {string | null} */ (null)); // the row's own text is trimmed
+  const text = typed ?? i18n.pick(row.text).text;
+  const facts = [
+    row.count !== undefined && !ui.hidden && t('responses', { n: row.count }),
+    row.count === undefined && row.is === 'in' && t(row.proposed ? 'is_proposed' : 'is_adopted'),
+    row.asked && t('tie'),
+  ];
+  return (
+    <li
+      class="next-ballot-row"
+      data-option={row.id}
+      data-ticked={row.ticked || undefined}
+      data-asked={row.asked || undefined}
+    >
+      <Checkbox
+        act="carry-tick"
+        label=""
+        aria-label={text}
+        checked={row.ticked}
+        onChange={(ticked) => onChange({ ticked })}
+      />
+      <span class="next-ballot-number num" aria-hidden="true">
+        {row.ticked && i18n.number(number)}
+      </span>
+      <span class="next-ballot-text" data-text={text}>
+        <textarea
+          rows={1}
+          dir="auto"
+          aria-label={t('carry_words')}
+          aria-invalid={invalid}
+          data-field={`carry-${row.id}`}
+          value={text}
+          onKeyDown={(event) => event.key === 'Enter' && !event.isComposing && event.preventDefault()}
+          onBlur={() => setTyped(null)}
+          onInput={({ currentTarget: { value } }) => {
+            setTyped(value);
+            onChange({ text: reworded(row, value, i18n.pick), ticked: true });
+          }}
+        />
+        {(row.proposed || row.categorised) && row.option.detail && (
+          <UserText class="small soft" text={row.option.detail} />
+        )}
+      </span>
+      {doubles && row.ticked && row.own.length === 0 && (
+        <Button
+          act="carry-twice"
+          label={t('carry_twice')}
+          tone="quiet"
+          on={row.twice}
+          run={() => onChange({ twice: !row.twice })}
+        />
+      )}
+      <span class="small next-ballot-facts">{facts.filter(Boolean).join(' · ')}</span>
+    </li>
+  );
+}

@@ -1,0 +1,48 @@
+import { Button } from '../components/button.jsx';
+import { useI18n } from '../components/context.js';
+import { Checkbox } from '../components/fields.jsx';
+
+/**
+ * Groups of ideas that probably mean the same. Each idea can be unticked, and nothing is merged until the facilitator says so.
+ * @param {import('./merge_dialog.jsx').PartProps} props
+ */
+export function Suggestions({ session, now: { suggested }, perform }) {
+  const { t } = useI18n();
+  return (
+    <section class="merge-suggested">
+      <header>
+        <h3 class="side-title">{t('sort_suggested', { n: suggested.length })}</h3>
+        <Button
+          act="sort-accept-all"
+          label={t('sort_accept_all')}
+          cap="Ctrl+Enter"
+          run={() => perform(() => session.accept())}
+        />
+      </header>
+      <ul class="merge-suggestions">
+        {suggested.map(({ id, ideas }) => (
+          <li key={id}>
+            <div>
+              {ideas.map(({ term, text, ticked }) => (
+                <Checkbox
+                  key={term}
+                  data-suggested={term}
+                  label={<bdi>{text}</bdi>}
+                  checked={ticked}
+                  onChange={() => session.tick(term)}
+                />
+              ))}
+            </div>
+            <Button
+              act="sort-accept"
+              label={t('sort_join')}
+              tone="quiet"
+              off={ideas.filter(({ ticked }) => ticked).length < 2}
+              run={() => perform(() => session.accept(id))}
+            />
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

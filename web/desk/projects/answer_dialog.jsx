@@ -1,0 +1,155 @@
+// The dialog that corrects, translates or hides one answer. Its fields are filled once: later changes by others appear beside them.
+
+import { useRef, useState } from 'preact/hooks';
+import { Button } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { Dialog } from '../components/dialog.jsx';
+import { Checkbox, Disclosure, SelectField, TextField } from '../components/fields.jsx';
+import { answerChoices, answerLabel, answerText } from './answer_text.js';
+import { changesOf, commandFor, conflicts } from './changes.js';
+import {
+  LimitedText,
+  TranslationFields,
+  checkLengths,
+  isMultilingual,
+  scrollIntoView,
+  useSend,
+} from './form_parts.jsx';
+import { projectAt } from './model.js';
+
+/** @typedef {import('./model.js').Answer} Answer */
+
+/** How long a second command waits for the version that the first one made. */
+const VERSION_WAIT_MS = 5000;
+const VERSION_POLL_MS = 25;
+
+/** A deadline is a month or a day. @param {string} deadline */
+const dayIn = (deadline) => (deadline.length > 7 ? deadline : '');
+
+/** @param {{place: import('./model.js').Place, name: string, title: string}} props `name`: of the answer */
+export function AnswerDialog({ place, name, title }) {
+  const desk = useDesk(),
+    { i18n } = desk,
+    { t } = i18n,
+    send = useSend();
+  const item = desk.state.items[place.item],
+    project = () => projectAt(desk.state, place),
+    current = () => /** @type {Answer} */ (project().answers.find((answer) => answer.name === name)),
+    now = current();
+  const [draft, setDraft] = useState(now);
+  const [day, setDay] = useState(dayIn(now.text));
+  const [has_conflict, setConflict] = useState(false);
+  // `opened` tells what the facilitator changed, and `seen` whether somebody else did.
+  const known = useRef({ opened: now, seen: now }).current;
+  const changes = changesOf(known.opened, draft),
+    choices = answerChoices(item, name, desk.clock());
+  const display = (/** @type {string} */ value) => (value ? answerText(i18n, item, name, value) : t('plan_missing'));
+  /** @param {string} text */
+  function setText(text) {
+    setDraft({ ...draft, text });
+    setDay(dayIn(text));
+  }
+  /** It is empty while it is half typed. @param {string} typed */
+  const chooseDay = (typed) => (typed ? setText(typed) : setDay(''));
+
+  /** @param {import('./changes.js').Changes} wanted @returns {Promise<boolean>} whether all of it was saved */
+  async function save(wanted = changes) {
+    checkLengths(i18n, [wanted.text ?? '', ...Object.values(wanted.translations ?? {})]);
+    if (Object.keys(wanted).length === 0) return true;
+    const before = project(),
+      { members, rest } = commandFor(before, known.seen, wanted);
+    const is_saved =
+      !conflicts(known.seen, current(), wanted) &&
+      (await send({ do: 'project', item: place.item, round: place.round, option: place.project, ...members }));
+    setConflict(!is_saved);
+    if (!is_saved || !rest) return is_saved;
+    for (let waited = 0; project().base === before.base && waited < VERSION_WAIT_MS; waited += VERSION_POLL_MS)
+      await new Promise((resolve) => setTimeout(resolve, VERSION_POLL_MS));
+    const saved = { text: wanted.text ?? known.seen.text, hidden: wanted.hidden ?? known.opened.hidden };
+    Object.assign(known, { opened: { ...known.opened, ...saved }, seen: { ...known.seen, ...saved } });
+    return save(rest);
+  }
+  function keepMine() {
+    known.seen = now;
+    return save();
+  }
+  function takeTheirs() {
+    Object.assign(known, { opened: now, seen: now });
+    setDraft(now);
+    setDay(dayIn(now.text));
+    setConflict(false);
+    return false;
+  }
+
+  const field = {
+    name: 'project-answer',
+    label: answerLabel(i18n, name),
+    value: draft.text,
+    onChange: setText,
+    autofocus: true,
+  };
+  const offered = choices && [...new Set(['', ...(choices.includes(draft.text) ? [] : [draft.text]), ...choices])];
+  return (
+    <Dialog
+      name="project"
+      title={title}
+      submit="project-save"
+      actions={[
+        { act: 'cancel', label: t('cancel') },
+        has_conflict && { act: 'project-theirs', label: t('project_theirs'), run: takeTheirs },
+        has_conflict
+          ? { id: 'save', act: 'project-mine', label: t('project_mine'), run: keepMine }
+          : { id: 'save', act: 'project-save', label: t('save'), tone: 'act', run: save },
+      ]}
+    >
+      {offered ? (
+        <SelectField {...field} options={offered.map((value) => [value, display(value)])} />
+      ) : (
+        <LimitedText {...field} />
+      )}
+      {name === 'by' && (
+        <TextField type="date" max="9999-12-31" label={t('project_day')} value={day} onChange={chooseDay} />
+      )}
+      {has_conflict && (
+        <div class="warning" role="alert" data-part="conflict" ref={scrollIntoView}>
+          <p>{t('project_conflict')}</p>
+          <p class="project-text" dir="auto">
+            {[display(now.text), ...Object.keys(changes.translations ?? {}).map((lang) => now.translations[lang])]
+              .filter(Boolean)
+              .join('\n')}
+          </p>
+        </div>
+      )}
+      {!has_conflict && now.written !== '' && now.written !== draft.text && (
+        <div class="project-original">
+          <p class="small soft">{t('project_original')}</p>
+          <p class="project-text" dir="auto">
+            {display(now.written)}
+          </p>
+          <Button act="project-restore" label={t('project_restore')} run={() => setText(now.written)} />
+        </div>
+      )}
+      {!project().hidden && (
+        <Checkbox
+          act="project-hide-answer"
+          label={t('project_hide_answer')}
+          checked={draft.hidden}
+          onChange={(hidden) => setDraft({ ...draft, hidden })}
+        />
+      )}
+      {!choices && isMultilingual(desk) && (
+        <Disclosure
+          act="project-translate"
+          label={t('project_translations')}
+          open={Object.keys(known.opened.translations).length > 0}
+        >
+          <TranslationFields
+            name="project"
+            value={draft.translations}
+            onChange={(translations) => setDraft({ ...draft, translations })}
+          />
+        </Disclosure>
+      )}
+    </Dialog>
+  );
+}

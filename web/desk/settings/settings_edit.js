@@ -1,0 +1,36 @@
+// Turns an edit of the workshop's settings into a command, keeping what other consoles have changed meanwhile. Pure.
+
+import { agendaFields, changedFields, headDraft, headOf } from '../editor/head_draft.js';
+import { mergeEdit } from '../editor/merge_edit.js';
+import { markOutdated } from '../translations/outdated.js';
+
+/** @typedef {import('../editor/head_draft.js').Head} Workshop */
+
+/**
+ * @param {object} edit
+ * @param {Workshop} edit.opened the workshop as the form first showed it
+ * @param {import('../editor/head_draft.js').HeadDraft} edit.draft
+ * @param {string} edit.suffix of new groups' ids
+ * @param {import('../../shared/i18n.js').I18n['pick']} edit.pick
+ * @param {Workshop & {outdated?: object}} current
+ * @param {import('../editor/merge_edit.js').Side} [winner] of each conflict
+ */
+export function settingsEdit({ opened, draft, suffix, pick }, current, winner) {
+  const read = (/** @type {typeof draft} */ typed) => headOf(typed, opened, pick, suffix);
+  const { what: edited, wrong } = read(draft),
+    untouched = read(headDraft(opened, (text) => pick(text).text)).what,
+    [before, now] = [opened, current].map(agendaFields);
+  const { value, conflicts } = mergeEdit(
+    { opened: before, untouched: { ...before, ...untouched }, edited: { ...before, ...edited }, current: now },
+    winner,
+  );
+  const what = changedFields(value, now);
+  // Left out, the setting keeps its value. Naming it would raise the log's version for nothing.
+  if (what.settings && what.settings.self_paced === now.settings.self_paced)
+    what.settings = { ...what.settings, self_paced: undefined };
+  const commands =
+    Object.keys(what).length > 0
+      ? [{ do: 'agenda', what: markOutdated({ ...now, outdated: current.outdated }, what) }]
+      : [];
+  return { mistake: wrong[0], conflicts, commands };
+}

@@ -1,0 +1,103 @@
+// The fields of a whole workshop: groups and languages, and folded below them the branding and the rarer settings. The start page
+// shows them for a new workshop, and the console for an existing one.
+
+import { LANGS, LANGUAGES } from '../../shared/i18n.js';
+import { useI18n } from '../components/context.js';
+import { Checkbox, Disclosure, SelectField, TextField } from '../components/fields.jsx';
+import { withFirst } from '../editor/head_draft.js';
+import { BrandingFields } from './branding_fields.jsx';
+import { GroupRows } from './group_rows.jsx';
+
+/** @typedef {import('../editor/head_draft.js').HeadDraft} HeadDraft */
+/**
+ * @typedef {object} Props
+ * @property {HeadDraft} draft
+ * @property {(part: Partial<HeadDraft>) => void} onChange
+ * @property {string} [invalid] the name of the field that has a mistake
+ * @property {string} [code] absent while the workshop does not exist, so that nothing can be uploaded
+ * @property {string[]} [occupied] groups that people are in, which keep their names
+ */
+
+/** @param {Props} props */
+export function WorkshopFields(props) {
+  const { draft, onChange, invalid } = props,
+    { t } = useI18n();
+  const { languages } = draft,
+    has_groups = draft.groups.some(({ name }) => name.trim() !== '');
+  /** @param {'host' | 'place' | 'signs' | 'limit'} name */
+  const text = (name) => ({
+    name,
+    value: draft[name] ?? '',
+    'aria-invalid': invalid === name,
+    onChange: (/** @type {string} */ typed) => onChange({ [name]: typed }),
+  });
+  return (
+    <div class="workshop-fields field-stack">
+      <fieldset class="field plain">
+        <legend>{t('groups_field')}</legend>
+        <p class="small soft">{t('groups_field_is')}</p>
+        <GroupRows {...props} />
+        {has_groups && (
+          <Checkbox
+            data-field="weigh"
+            label={t('groups_weigh')}
+            checked={draft.weigh}
+            onChange={(weigh) => onChange({ weigh })}
+          />
+        )}
+      </fieldset>
+      <fieldset class="field plain">
+        <legend>{t('languages_field')}</legend>
+        <div class="row check-row">
+          {LANGS.map((lang) => (
+            <Checkbox
+              key={lang}
+              data-field={`language-${lang}`}
+              label={LANGUAGES[lang].name}
+              checked={languages.includes(lang)}
+              disabled={lang === languages[0]}
+              onChange={(on) =>
+                onChange({ languages: on ? [...languages, lang] : languages.filter((other) => other !== lang) })
+              }
+            />
+          ))}
+        </div>
+      </fieldset>
+      <SelectField
+        name="first-language"
+        label={t('language_first')}
+        value={languages[0]}
+        options={LANGS.map((lang) => [lang, LANGUAGES[lang].name])}
+        onChange={(lang) => onChange({ languages: withFirst(lang, languages), chosen: true })}
+      />
+      <div>
+        <Disclosure act="branding" label={t('letterhead')} value={<bdi>{draft.host}</bdi>}>
+          <BrandingFields {...props} />
+          <TextField {...text('host')} label={t('letterhead_host')} />
+          <TextField {...text('place')} label={t('letterhead_place')} />
+          <TextField {...text('signs')} label={t('letterhead_signs')} rows={3} />
+        </Disclosure>
+        <Disclosure act="advanced-settings" label={t('more_settings')} value={t(`digits_${draft.digits}`)}>
+          {has_groups && (
+            <>
+              <Checkbox
+                data-field="required"
+                label={t('groups_required')}
+                checked={draft.required}
+                onChange={(required) => onChange({ required })}
+              />
+              <TextField {...text('limit')} label={t('groups_limit')} inputmode="numeric" dir="ltr" />
+            </>
+          )}
+          <SelectField
+            name="digits"
+            label={t('digits_field')}
+            value={draft.digits}
+            options={['latn', 'arab'].map((digits) => [digits, t(`digits_${digits}`)])}
+            onChange={(digits) => onChange({ digits })}
+          />
+        </Disclosure>
+      </div>
+    </div>
+  );
+}
