@@ -216,7 +216,7 @@ inEachEngine(
       await desk.click('[data-act="amend"]');
       await desk.page.raw.fill(
         'dialog [data-option="lab"][data-lang="en"]',
-        'Testing laboratory (ISO 17025) for leathers',
+        'Testing Laboratory (ISO 17025) for leather',
       );
       await desk.page.raw.fill('dialog [data-option="design"][data-lang="en"]', 'Something else');
       await desk.sees('it warns', () => !!document.querySelector('dialog .draft-notice'));

@@ -13,6 +13,8 @@ import { isLocked } from './undo.js';
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('./item_draft.js').Definition} Definition */
 
+const OFFER_MS = 8000;
+
 /** @param {string} kind */
 const newId = (kind) => `${kind === 'vote' ? 'vote' : 'slide'}-${randomId().slice(0, 8)}`;
 
@@ -144,5 +146,7 @@ export async function removeItem(desk, id) {
     .map((item) => ({ do: 'replace', item: item.id, what: definitionOf(item, { carries: undefined }) }));
   if (state.items[id] && !(await perform(desk, [{ do: 'remove', item: id }, ...unlinked].reverse()))) return;
   if (neighbour) editor.select(neighbour);
-  desk.notices.offer('item_deleted', {}, { act: 'undo-delete', label: 'edit_undo', run: editor.undo }, 6000);
+  const step = editor.lastStep(),
+    holds = () => editor.lastStep() === step;
+  desk.notices.offer('item_deleted', {}, { act: 'undo-delete', label: 'edit_undo', run: editor.undo, holds }, OFFER_MS);
 }

@@ -305,6 +305,8 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
     },
     /** @param {'undo' | 'redo'} name */
     can: (name) => history[name].length > 0,
+    /** What Undo would reverse. */
+    lastStep: () => history.undo[history.undo.length - 1],
     undo: () => flush().then(() => enqueue(() => travel('undo', 'redo'))),
     redo: () => flush().then(() => enqueue(() => travel('redo', 'undo'))),
     /** @param {import('../../shared/wire.js').Lang} lang of the preview and the fields */

@@ -49,18 +49,18 @@ export function Prepare() {
           <section class="prepare-canvas" aria-label={i18n.t('preview')}>
             <Preview draft={draft} />
             {draft.value.deck && <DeckStrip />}
-            <div class="prepare-notes">
-              <ItemText
-                draft={draft}
-                member="speaker_note"
-                name="speaker-note"
-                label={i18n.t('speaker_note')}
-                hint={i18n.t('speaker_note_about')}
-                readOnly={isLocked(state, state.items[draft.id])}
-              />
-            </div>
           </section>
           <ItemPanel key={draft.id} draft={draft} />
+          <div class="prepare-notes">
+            <ItemText
+              draft={draft}
+              member="speaker_note"
+              name="speaker-note"
+              label={i18n.t('speaker_note')}
+              hint={i18n.t('speaker_note_about')}
+              readOnly={isLocked(state, state.items[draft.id])}
+            />
+          </div>
         </>
       ) : (
         <section class="prepare-empty" aria-labelledby="prepare-empty">

@@ -166,7 +166,7 @@ export function Thumbnails() {
         type: typeOf(item),
         name: item.deck ? i18n.t('deck_length', { pages: row.length }) : kindName(i18n, item),
         image: item.image && imageUrl(desk.code, item.image.small),
-        bars: item.kind === 'slide' ? 0 : item.options ? Math.min(3, item.options.length) : 4,
+        bars: ['swot', 'texts'].includes(typeOf(item)) ? 4 : Math.min(3, item.options?.length ?? 0),
         badges: badgesOf(desk, row, rows),
       }),
     };

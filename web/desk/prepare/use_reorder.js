@@ -76,7 +76,10 @@ export function useReorder(move) {
     /** @param {PointerEvent} event */
     onPointerDown(event) {
       const { rows, from, handle } = rowOf(event);
-      if (handle && ref.current && event.button === 0) drag(ref.current, rows[from], event, (to) => move(from, to));
+      // On a phone the thumbnails are side by side, and move with their buttons.
+      const is_column = rows[0]?.offsetTop !== rows[1]?.offsetTop;
+      if (handle && is_column && ref.current && event.button === 0)
+        drag(ref.current, rows[from], event, (to) => move(from, to));
     },
     /** @param {KeyboardEvent} event */
     onKeyDown(event) {
