@@ -245,6 +245,11 @@ inEachEngine(
       ]) {
         await desk.setsLanguage(lang);
         await desk.page.raw.setViewportSize({ width, height });
+        await desk.sees('the preview fills its place', () => {
+          const frame = document.querySelector('.projector-frame iframe'),
+            [inner, outer] = [frame, frame.parentElement].map((node) => node.getBoundingClientRect());
+          return Math.abs(inner.left - outer.left) < 1 && Math.abs(inner.right - outer.right) < 1;
+        });
         assert.deepEqual(await violations(desk.page), [], `${width} px`);
         assert.ok(await desk.page.eval(() => document.documentElement.scrollWidth <= innerWidth), `${width} px`);
       }

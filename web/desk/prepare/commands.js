@@ -7,6 +7,7 @@ import { definitionOf } from '../editor/item_definition.js';
 import { QUESTIONS_MAX, isSurvey, surveyQuestions } from '../survey/survey.js';
 import { QUARTERS } from '../../shared/quarters.js';
 import { QUESTIONS, build } from './item_draft.js';
+import { optionPrefix } from './paste_options.js';
 import { isLocked } from './undo.js';
 
 /** @typedef {import('../state/context.js').Desk} Desk */
@@ -57,7 +58,7 @@ function add(desk, value) {
 /** @param {Desk} desk @param {string} [method] */
 export function addVote(desk, method = 'plurality') {
   const results = isSurvey(desk.state) ? { results: 'hidden', decides: false } : { results: 'live', batch: 1 };
-  const options = ['o1', 'o2'].map((id) => ({ id, text: '' }));
+  const options = [1, 2].map((number) => ({ id: `${optionPrefix(method)}${number}`, text: '' }));
   add(desk, { kind: 'vote', title: '', method, options, secrecy: 'pseudonymous', ...results });
 }
 

@@ -21,6 +21,9 @@ import { ownText, tidy, withText } from './texts.js';
  * @property {string} [ambiguous] an amount that can be read in two ways
  */
 
+/** Working groups are shown with their ids, as table numbers. @param {string} method */
+export const optionPrefix = (method) => (method === 'sheets' ? '' : 'o');
+
 /**
  * Rows with new ids.
  * @param {Draft} draft @param {Definition[]} rows the list that they will join @param {string} prefix @param {string[]} texts
@@ -45,7 +48,7 @@ export function pasteOptions(draft, paste) {
   const rows = newRows(
     draft,
     [...head, ...tail],
-    'o',
+    optionPrefix(draft.method),
     kept.map((line) => line.text),
   );
   const costs = Object.fromEntries(rows.map(({ id }, row) => [id, kept[row].cost ?? kept[row].amount ?? '']));

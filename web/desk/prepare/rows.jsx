@@ -13,7 +13,7 @@ import { chartsFor } from '../editor/chart_types.js';
 import { ImageField } from '../images/image_field.jsx';
 import { linesIn } from '../paste/cells.js';
 import { kindOfDraft, withValue } from './item_draft.js';
-import { newRows, pasteOptions } from './paste_options.js';
+import { newRows, optionPrefix, pasteOptions } from './paste_options.js';
 import { textAttributes, useDraft } from './text_field.jsx';
 import { ownText, tidy, withText } from './texts.js';
 import { useReorder } from './use_reorder.js';
@@ -146,7 +146,9 @@ export function Rows({ draft, list, label }) {
   /** @param {number} at @param {string[]} [texts] */
   function insert(at, texts = ['']) {
     focusOn(at + texts.length - 1);
-    editRows((all, now) => all.splice(at, 0, ...newRows(now, all, is_options ? 'o' : list[0], texts)));
+    editRows((all, now) =>
+      all.splice(at, 0, ...newRows(now, all, is_options ? optionPrefix(now.method) : list[0], texts)),
+    );
   }
   /** @param {number} at */
   function remove(at) {
