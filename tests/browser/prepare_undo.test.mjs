@@ -216,3 +216,16 @@ test('a rewritten option of a vote that was open gets a new id, and keeps its ro
   while (desk.editor.can('undo')) await desk.editor.undo();
   assert.deepEqual(desk.agenda(), original);
 });
+
+test('an option that is cleared, saved and retyped does not keep its id once the vote has been open', async (t) => {
+  const { running, remote } = await linkedWorkshop(t);
+  for (const command of ['open', 'close']) await remote.act(command, { item: 'points' });
+  const desk = await openConsole(t, running);
+  desk.editor.select('points');
+  for (const text of ['', 'سوق جديد']) {
+    editsOptions(desk, 'points', ([first, ...rest]) => [{ ...first, text }, ...rest]);
+    await desk.settled();
+  }
+  const [{ id, text }] = desk.state.items.points.options;
+  assert.deepEqual([id === 'lab', text], [false, 'سوق جديد']);
+});

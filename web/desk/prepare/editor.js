@@ -4,7 +4,7 @@
 // so each sees the result of the one before.
 
 import { openStorage } from '../../shared/storage.js';
-import { suffixFor } from '../editor/ids.js';
+import { randomSuffix, suffixFor } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
 import { isEqual, mergeEdit } from '../editor/merge_edit.js';
 import { currentItem } from '../state/ui.js';
@@ -104,7 +104,9 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
   function dropOutdatedDrafts() {
     for (const [id, draft] of drafts) {
       const is_current = !draft.is_behind && isEqual(draft.opened, savedDefinition(desk.state, id));
-      if (isDirty(draft) || (is_current && id === selected())) continue;
+      // Another tab may have finished a new item that this one found in the storage.
+      const is_taken = !draft.opened && !draft.sent && id in desk.state.items;
+      if (!is_taken && (isDirty(draft) || (is_current && id === selected()))) continue;
       drafts.delete(id);
       forgetDraftSteps(id);
     }
@@ -198,7 +200,7 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
     const merged = withoutLostSource(
         value.secrecy === 'secret' ? { ...value, results: 'hidden', batch: undefined } : value,
       ),
-      { what, renamed } = withNewIds(merged, item),
+      { what, renamed } = withNewIds(merged, item, draft.origin.options),
       steps = history.undo.filter((step) => 'id' in step && step.id === id),
       ids = order();
     put(id, { ...draft, sent: edited, conflicts: undefined });
@@ -320,7 +322,8 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
       const draft = draftOf(id);
       if (!draft) return;
       if (selected() === id && desk.ui.selected === null && desk.state.items[id]) select(id); // stops following the projector
-      setDraft(id, change({ ...draft, paste: undefined, refusal: undefined, conflicts: undefined }), field);
+      const suffix = draft.suffix || desk.state.items[id]?.settled ? randomSuffix() : '';
+      setDraft(id, change({ ...draft, suffix, paste: undefined, refusal: undefined, conflicts: undefined }), field);
     },
     /** Starts a draft from a definition: a new item, or new content for a saved one. @param {Definition} value @param {string | null} [after] */
     begin(value, after) {

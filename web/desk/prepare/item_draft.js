@@ -91,9 +91,10 @@ export function inLanguage(draft, languages) {
 /**
  * Gives options new ids where phones may hold a ballot with their old meaning.
  * @param {Definition} what @param {import('../../shared/wire.js').Item | undefined} saved
+ * @param {import('../../shared/wire.js').Option[]} [earlier] options that a save has left out since, while their rows were empty
  */
-export function withNewIds(what, saved) {
-  const safe = saved ? withSafeIds(what, saved) : what;
+export function withNewIds(what, saved, earlier = []) {
+  const safe = saved?.settled ? withSafeIds(what, { ...saved, options: [...(saved.options ?? []), ...earlier] }) : what;
   /** @type {Map<string, string>} */
   const renamed = new Map();
   for (const [at, { id }] of (what.options ?? []).entries())
@@ -148,6 +149,9 @@ const tidyRows = (rows = []) =>
       }),
     )
     .filter(({ text }) => text);
+
+/** Leaving it out would lose more than an empty row. @param {Definition} row */
+const lacksText = ({ text, detail, image, from }) => !tidy(text) && !!(tidy(detail) || image || from);
 
 /** @type {WeakMap<Draft, {what: Definition, wrong: Wrong[]}>} */
 const built = new WeakMap();
@@ -210,6 +214,7 @@ function voteFields(draft, wrong) {
   const least = draft.opened?.options?.length === 1 ? 1 : 2;
   if (options && options.length < least && !carries) wrong.push({ at: 'options', key: 'wrong_two_options' });
   if (options && options.length > OPTIONS_MAX) wrong.push({ at: 'options', key: 'wrong_too_many_options' });
+  if (options && value.options?.some(lacksText)) wrong.push({ at: 'options', key: 'wrong_option_text' });
   const costs = hasCosts(kind) ? options?.map((option) => [option.id, costOf(draft, option, wrong)]) : undefined;
   const item = /** @type {any} */ (value),
     many = carries ? Infinity : (options?.length ?? 0),

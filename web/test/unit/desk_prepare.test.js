@@ -56,6 +56,7 @@ test('a half-written item names what is missing', () => {
     'options',
   ]);
   assert.deepEqual(mistakes(draftOf(vote({ options: [], carries: 'other' }))), []);
+  assert.deepEqual(mistakes(draftOf(vote({ options: [...options, { id: 'c', text: '', detail: 'D' }] }))), ['options']);
   assert.deepEqual(mistakes(draftOf(vote({ method: 'pb_mes' }))), ['cost-a', 'cost-b', 'budget']);
   assert.deepEqual(mistakes(draftOf({ id: 's', kind: 'slide', title: 'T', questions: 21 })), ['questions']);
   assert.deepEqual(
