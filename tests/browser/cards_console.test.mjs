@@ -195,7 +195,7 @@ inEachEngine(
     test('an unclear list gets questions; check-in, a conflict and erasure lose nothing else', async (t) => {
       const running = await server(t, meeting()),
         desk = await openCards(await place.context(t), running, 'en'),
-        question = () => seesElement(desk, '[data-dialog="roster"] .wrong:not(:empty)');
+        question = () => seesElement(desk, '[data-dialog="roster"] footer .wrong:not(:empty)');
       await (await facilitator(t, running)).act('cards', { count: 1, group: 'makers' });
       await importFile(desk, running, 'list.csv', '<b>Sample one</b>,Makers\nSample two,Weavers\n');
       assert.match(await question(), /Which column has the names/);

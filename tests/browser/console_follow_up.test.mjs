@@ -42,7 +42,7 @@ inEachEngine(
         );
       await first.setsLanguage('en');
       for (const desk of [first, second]) {
-        await desk.click('.desk-bars [data-act="track-plan"]');
+        await desk.click('[data-part="archived"] [data-act="track-plan"]');
         await pressesOn(desk, '1-1', 'project-progress');
       }
       assert.deepEqual(await marks(), [], 'nothing is overdue before tracking begins');
