@@ -90,8 +90,10 @@ inEachEngine(
       const item = await desk.page.eval(() => document.querySelector('[data-item-now]').dataset.itemNow);
       const [one, two] = await optionsOn(desk);
       await vote(item, () => ({ choice: one }));
-      await desk.tabTo('[data-act="hands"]');
-      await desk.page.press('Enter');
+      for (const button of ['.menu:has([data-act="hands"]) summary', '[data-act="hands"]']) {
+        await desk.tabTo(button);
+        await desk.page.press('Enter');
+      }
       const types = async (option, count) => {
         await desk.page.type(`[data-field="hands-${option}"]`, count);
         await desk.page.press('Enter');

@@ -78,20 +78,19 @@ function CardsDialog({ list }) {
       setRunning('');
     },
   });
-  const has_cards = desk.state.workshop?.admission === 'cards';
+  const has_cards = desk.state.workshop?.admission === 'cards',
+    has_any = list.cards.length > 0 || !!desk.state.room.cards?.issued;
   return (
     <Dialog name="cards" title={t('cards_title')} footer={error && <ErrorText>{error.message}</ErrorText>}>
-      {has_cards && list.cards.length > 0 ? (
-        <div class="cards-layout fills-dialog">
-          <CheckIn list={list} onError={setError} />
+      {has_cards ? (
+        <div class={has_any ? 'cards-layout fills-dialog' : undefined}>
           <div class="field-stack cards-tools card">
-            <Totals cards={list.cards} />
-            <Outputs list={list} task={task} />
+            {list.cards.length > 0 && <Totals cards={list.cards} />}
+            {list.cards.length > 0 && <Outputs list={list} task={task} />}
             <AddCards list={list} task={task} />
           </div>
+          {list.cards.length > 0 && <CheckIn list={list} onError={setError} />}
         </div>
-      ) : has_cards ? (
-        <AddCards list={list} task={task} />
       ) : (
         <>
           <p>{t('cards_intro_what')}</p>
@@ -150,7 +149,7 @@ function AddCards({ list, task }) {
   }
   return (
     <>
-      <div class="field-grid cards-add">
+      <div class="field-grid">
         <TextField name="count" label={t('cards_count')} inputmode="numeric" value={count} onChange={setCount} />
         {groups.length > 0 && (
           <SelectField
@@ -169,7 +168,7 @@ function AddCards({ list, task }) {
         list={[
           { ...task('make', make), icon: 'plus' },
           task('import', importList),
-          list.cards.length === 0 && {
+          !desk.state.room.cards?.issued && {
             ...task('turn_off', () => list.run(admissionCommand(desk, 'open'))),
             tone: 'quiet',
           },

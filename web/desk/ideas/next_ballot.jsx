@@ -64,7 +64,7 @@ function NextBallotForm({ choices }) {
 
   return (
     <section
-      class="next-ballot"
+      class="next-ballot field-stack"
       ref={form}
       aria-labelledby="next-ballot-title"
       onKeyDown={({ key }) => key === 'Escape' && commands.passCarry()}
@@ -72,23 +72,25 @@ function NextBallotForm({ choices }) {
       <h3 id="next-ballot-title" tabindex={-1} ref={heading}>
         {t(isByTables(target) ? 'carry_title_tables' : 'carry_title')}
       </h3>
-      <SelectField
-        name="carry-into"
-        label={t('carry_into')}
-        value={choices.into}
-        onChange={(into) => commands.sayCarry({ into })}
-        options={[
-          ...ballotsFor(state, source).map(({ id, title, carries }) => {
-            const { text } = i18n.pick(title);
-            return /** @type {[string, string]} */ ([
-              id,
-              carries === source.id ? t('carry_waits', { title: text }) : text,
-            ]);
-          }),
-          ['', t('carry_fresh')],
-        ]}
-      />
-      {!target && <NewVoteFields choices={choices} vote={/** @type {any} */ (what)} invalid={mistake?.at} />}
+      <div class="next-ballot-target">
+        <SelectField
+          name="carry-into"
+          label={t('carry_into')}
+          value={choices.into}
+          onChange={(into) => commands.sayCarry({ into })}
+          options={[
+            ...ballotsFor(state, source).map(({ id, title, carries }) => {
+              const { text } = i18n.pick(title);
+              return /** @type {[string, string]} */ ([
+                id,
+                carries === source.id ? t('carry_waits', { title: text }) : text,
+              ]);
+            }),
+            ['', t('carry_fresh')],
+          ]}
+        />
+        {!target && <NewVoteFields choices={choices} vote={/** @type {any} */ (what)} invalid={mistake?.at} />}
+      </div>
       {categoriesOf(source).length > 0 && (
         <div class="row check-row" role="group" aria-label={t('field_categories')}>
           {categoriesOf(source).map(({ id, name }) => (
@@ -105,7 +107,7 @@ function NextBallotForm({ choices }) {
       <ErrorText>{mistake && wrongWords(i18n, choices.method, mistake)}</ErrorText>
       {places > 0 && (
         <div
-          class="warning next-ballot-tie"
+          class="warning row next-ballot-tie"
           role="group"
           aria-label={t('tie')}
           aria-invalid={mistake?.at === 'tied' || undefined}
@@ -176,45 +178,43 @@ function NewVoteFields({ choices, vote, invalid }) {
         value={i18n.pick(choices.title).text}
         onChange={(title) => commands.sayCarry({ title })}
       />
-      <div class="field-grid">
-        <Field name="carry-method" label={t('carry_kind')}>
-          {(attributes) => (
-            <select
-              {...attributes}
-              value={choices.method}
-              onChange={({ currentTarget }) => commands.sayCarry({ method: currentTarget.value })}
-            >
-              {FAMILIES.filter(({ kinds }) => kinds.some(hasOptions)).map(({ family, kinds }) => (
-                <optgroup key={family} label={t(`family_${family}`)}>
-                  {kinds.filter(hasOptions).map(({ method }) => (
-                    <option key={method} value={method}>
-                      {t(`kind_${method}`)}
-                    </option>
-                  ))}
-                </optgroup>
-              ))}
-            </select>
-          )}
-        </Field>
-        {form.fields.some(({ name }) => name === 'seats') && (
-          <TextField
-            name="carry-seats"
-            label={t('field_seats')}
-            inputmode="numeric"
-            dir="ltr"
-            aria-invalid={invalid === 'seats'}
-            value={
-              seats ??
-              (Number.isNaN(choices.seats) ? '' : i18n.number(choices.seats ?? seatsFor(vote.options?.length ?? 0)))
-            }
-            onBlur={() => setSeats(null)}
-            onChange={(typed) => {
-              setSeats(typed);
-              commands.sayCarry({ seats: typed.trim() === '' ? null : wholeNumber(typed) });
-            }}
-          />
+      <Field name="carry-method" label={t('carry_kind')}>
+        {(attributes) => (
+          <select
+            {...attributes}
+            value={choices.method}
+            onChange={({ currentTarget }) => commands.sayCarry({ method: currentTarget.value })}
+          >
+            {FAMILIES.filter(({ kinds }) => kinds.some(hasOptions)).map(({ family, kinds }) => (
+              <optgroup key={family} label={t(`family_${family}`)}>
+                {kinds.filter(hasOptions).map(({ method }) => (
+                  <option key={method} value={method}>
+                    {t(`kind_${method}`)}
+                  </option>
+                ))}
+              </optgroup>
+            ))}
+          </select>
         )}
-      </div>
+      </Field>
+      {form.fields.some(({ name }) => name === 'seats') && (
+        <TextField
+          name="carry-seats"
+          label={t('field_seats')}
+          inputmode="numeric"
+          dir="ltr"
+          aria-invalid={invalid === 'seats'}
+          value={
+            seats ??
+            (Number.isNaN(choices.seats) ? '' : i18n.number(choices.seats ?? seatsFor(vote.options?.length ?? 0)))
+          }
+          onBlur={() => setSeats(null)}
+          onChange={(typed) => {
+            setSeats(typed);
+            commands.sayCarry({ seats: typed.trim() === '' ? null : wholeNumber(typed) });
+          }}
+        />
+      )}
       <p class="small soft" data-part="carry-rules">
         {t('carry_rules')} {rules.join(' · ')}
       </p>

@@ -56,6 +56,7 @@ function SettingsDialog({ opened, kept, suffix }) {
   }
   /** Stays synchronous unless something is sent, so that a wrong field can take the focus. @param {import('../editor/merge_edit.js').Side} [winner] */
   function save(winner) {
+    if (form.current?.querySelector('[aria-busy]')) return false; // a logo is still being uploaded
     const { mistake, conflicts, commands } = settingsEdit(
       { opened, draft, suffix, pick },
       desk.state.workshop ?? opened,

@@ -2,6 +2,7 @@ import test from 'node:test';
 import assert from 'node:assert/strict';
 import { createHand } from '../../desk/ideas/hand.js';
 import { afterAct } from '../../desk/ideas/sorting.js';
+import { mergeCommand } from '../../desk/merge/keys.js';
 import { FREELY_WORDED, LIKE_WORDED } from './sample_ideas.js';
 
 const SIXTY = [...FREELY_WORDED, ['حضانة لأطفال العاملات', 'مكان آمن للأطفال وقت الدوام', 'روضة قرب المصانع']];
@@ -166,4 +167,23 @@ test('undo takes back each step in turn, titles included, and a refused step is 
     assert.deepEqual([...server.stacks].sort(), state);
   }
   assert.equal(hand.now.undoable, false);
+});
+
+test('a key means one thing in the list and another in a search, and Enter on a button presses it', () => {
+  const list = { query: '', focus: 'list' },
+    search = { query: 'lab', focus: 'search' };
+  for (const [event, context, wanted] of [
+    [{ key: 'Enter' }, list, 'next'],
+    [{ key: 'Enter' }, search, 'join'],
+    [{ key: 'Enter' }, { query: '', focus: 'button' }, undefined],
+    [{ key: 'Backspace' }, list, 'part'],
+    [{ key: 'Backspace' }, search, undefined],
+    [{ key: 'Escape' }, list, undefined],
+    [{ key: 'Escape' }, search, 'clearSearch'],
+    [{ key: 'لا' }, list, 'search'],
+    [{ key: 'F5' }, list, undefined],
+    [{ key: 'ئ', code: 'KeyZ', ctrlKey: true }, list, 'undo'],
+    [{ key: 'z', code: 'KeyZ', ctrlKey: true }, search, undefined],
+  ])
+    assert.equal(mergeCommand(event, context), wanted, JSON.stringify([event, context]));
 });

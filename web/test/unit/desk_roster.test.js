@@ -3,6 +3,7 @@ import { test } from 'node:test';
 
 import { strToU8, zipSync } from 'fflate';
 
+import { attendeesOf, findAttendees } from '../../desk/cards/attendees.js';
 import { containsWords, nameWords } from '../../desk/cards/name_form.js';
 import { findHeader } from '../../desk/roster/columns.js';
 import { LEFT_OUT, assignCards, peopleIn } from '../../desk/roster/people.js';
@@ -294,4 +295,13 @@ test('a file that cannot be read says why', async () => {
     [strToU8('Name,Company\nA,B\n"C,D\nE,F\n'), { problem: 'quotes', row: 3 }],
   ];
   for (const [bytes, problem] of files) assert.deepEqual(await readTableFile(bytes), problem);
+});
+
+test('check-in finds a card by its number in any digits, and people by name or group', () => {
+  const attendees = attendeesOf({
+    cards: [{ card: 1 }, { card: 2, group: 'Makers' }, { card: 12 }],
+    rows: [{ card: 12, name: 'Sample 2' }],
+  });
+  const found = (query) => findAttendees(attendees, query, (id) => id ?? '').map(({ card }) => card);
+  assert.deepEqual(['', '٢', 'sample', 'makers', 'nobody'].map(found), [[1, 2, 12], [2], [12], [2], []]);
 });
