@@ -56,6 +56,10 @@ enum class secrecy : std::uint8_t { secret, pseudonymous, named };
 
 std::string_view to_text(secrecy how);
 
+// Translations that were taken out of their texts when those changed, by the text's path, such as "options/2/text".
+// Only the console reads them, to have them updated or confirmed.
+using outdated_texts = std::map<std::string, local_text>;
+
 struct item {
     std::string id;
     item_kind kind = item_kind::slide;
@@ -92,6 +96,7 @@ struct item {
     std::string deck{};                  // of a slide: the imported file that it is a page of; "" for none
     std::uint32_t questions = 0;         // of a slide: how many audience questions the clicker steps through
     std::string chart{};                 // of a vote: "columns", "bars" or "donut"; "" for automatic
+    outdated_texts outdated{};
 };
 
 struct stakeholder_group {
@@ -146,6 +151,7 @@ struct agenda {
     std::vector<item> items;
     std::string rehearsal_of;  // the code of the workshop that this one is a practice copy of; implies `sample`
     branding look{};
+    outdated_texts outdated{};  // of the title, the groups and the letterhead
 
     bool has_group(std::string_view id) const;
 };
@@ -206,6 +212,7 @@ nlohmann::json to_json(const letterhead& paper);
 nlohmann::json to_json(const stakeholder_group& group);
 nlohmann::json to_json(const picture_ref& picture);
 nlohmann::json to_json(const branding& look);
+nlohmann::json outdated_json(const outdated_texts& texts);
 
 // Reads a T; `path` is used for the problem.
 std::variant<local_text, agenda_problem> read_text(const nlohmann::json& value, const std::string& path);

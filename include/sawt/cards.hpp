@@ -62,6 +62,9 @@ public:
     std::optional<refusal> check(const participant_joined& claim) const;
     void apply(const participant_joined& claim, utc_seconds at);
 
+    // Every card is unclaimed again, and keeps its digits.
+    void release_all();
+
 private:
     std::vector<voting_card> cards_;
     std::unordered_map<std::string, std::uint32_t> holders_;

@@ -106,7 +106,8 @@ enum class deed : std::uint8_t {
     reissue,
     revoke,
     tiebreak,
-    chart
+    chart,
+    reset
 };
 
 std::string_view to_text(deed what);
@@ -154,7 +155,7 @@ struct act {
     std::optional<std::uint32_t> seconds;  // countdown
     std::optional<std::string> then;       // countdown: close, warn
     std::optional<utc_seconds> ends;       // countdown, absent when taken away
-    std::string body;                      // add, replace: the item as canonical JSON; agenda: the members that change
+    std::string body;                      // `what` as canonical JSON: of add, replace, amend, agenda and reset
     std::optional<std::string> after;      // add, move
     local_text text;                       // amend: the new words; annul: why
     refusals turned_away;                  // refused

@@ -7,8 +7,8 @@
 //   3  the entry `project`; commands that name an idea whose normalised form is longer than 1,000 bytes
 //   4  pictures, decks, speaker notes, branding, audience questions, categories of ideas, voting cards, surveys,
 //      and the progress of projects
-//   5  the entries `tiebreak` and `chart`; `show` with the face `adopted` or the theme `contrast`; a quorum without
-//      `eligible` in an agenda with cards; `chart` in votes; `backdrop` in logos
+//   5  the entries `tiebreak`, `chart` and `reset`; `show` with the face `adopted` or the theme `contrast`; a quorum
+//      without `eligible` in an agenda with cards; `chart` in votes; `backdrop` in logos; `outdated` translations
 #pragma once
 
 #include <sawt/entry.hpp>

@@ -63,6 +63,9 @@ public:
     // Starts moderated mode, unless a mode was ever chosen.
     void enable(entry_number entry);
 
+    // Removes all questions and upvotes. The mode stays.
+    void clear(entry_number entry);
+
 private:
     struct upvoter {
         std::set<entry_number> questions;

@@ -219,6 +219,15 @@ struct applied {
     std::string lost_card{};  // the participant whose card was revoked or reissued
 };
 
+// A workshop with more participants than this, or more ballots in a round, was not a test and cannot be reset.
+inline constexpr std::size_t test_participants_max = 10;
+
+// What the `reset` commands of a log have cleared.
+struct reset_record {
+    entry_number last = 0;      // the newest of them; 0 for none
+    std::uint64_t ballots = 0;  // that they took out of the results, in all
+};
+
 class workshop {
 public:
     // `leaf` is the hash of the entry's line. Entries come with numbers 1, 2, 3, …; one out of order is refused as
@@ -279,6 +288,8 @@ public:
 
     // An archived workshop refuses every event but `unarchive`.
     bool is_archived() const { return archived_; }
+
+    const reset_record& resets() const { return resets_; }
 
     // The newest log version that was declared (log_format.hpp).
     std::uint32_t log_format() const { return log_format_; }
@@ -357,8 +368,10 @@ private:
     void put_on_stage(stage_view view, item_state& it, round_number round);
     void apply_question_command(const act& command, entry_number entry, applied& into);
     void apply_card_command(const act& command, entry_number entry, applied& into);
+    void apply_reset(const act& command, entry_number entry, applied& into);
     void update_eligible(item_state& it);
 
+    std::optional<refusal> check_reset(const act& command) const;
     std::optional<refusal> check_card_command(const act& command) const;
     std::optional<refusal> check_join_with_cards(const participant_joined& came) const;
     std::optional<refusal> check_voters_against_cards(const item_state& it, const std::string& voter) const;
@@ -394,6 +407,8 @@ private:
     std::uint64_t lost_cards_ = 0;
     bool locked_ = false;
     bool archived_ = false;
+    bool has_opened_ = false;  // a vote, since the last reset
+    reset_record resets_;
     std::uint32_t log_format_ = 1;
     utc_seconds created_at_ = 0;
     std::map<std::string, secrecy, std::less<>>

@@ -188,7 +188,10 @@ void api::list_workshops(const net::request& asked, room_host*, const answer& do
         const room_host::label named = host->named();
         list.push_back({{"code", host->code()}, {"title", to_json(named.title)}, {"sample", named.sample},
             {"archived", named.archived}, {"created", named.created_at * 1000},
-            {"keys", keys_json(host->identities()->keys())}});
+            {"keys", keys_json(host->identities()->keys())},
+            {"state", state_name(named.activity, named.archived, now_ms() / 1000)},
+            {"participants", named.activity.participants}});
+        if (named.activity.held_at != 0) list.back()["held"] = named.activity.held_at * 1000;
         if (!named.rehearsal_of.empty()) list.back()["rehearsal_of"] = named.rehearsal_of;
     }
     const json listed{{"workshops", std::move(list)}, {"desktop_app", is_desktop_client(asked)},

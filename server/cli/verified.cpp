@@ -158,6 +158,9 @@ void print_recount(std::ostream& to, const audit_report& found, const workshop& 
     to << "  " << plural(found.joins, "join", "joins") << ", "
        << plural(found.acts, "facilitator action", "facilitator actions") << ", "
        << plural(found.ballots, "ballot accepted", "ballots accepted") << "\n";
+    if (const reset_record& resets = state.resets(); resets.last != 0)
+        to << "  Clean start at entry " << resets.last << ": earlier participants and "
+           << plural(resets.ballots, "ballot", "ballots") << " were cleared as a test and are in no result.\n";
     if (const card_totals& cards = state.cards().totals(); state.has_cards())
         to << "  Voting cards: " << cards.issued << " issued, " << cards.claimed << " claimed, " << cards.reissued
            << " reissued, " << cards.revoked << " revoked. No round has more voters than claimed cards.\n";
@@ -200,6 +203,8 @@ std::string verdict_json(const audit_report& found, const workshop& state) {
     if (const card_totals& cards = state.cards().totals(); state.has_cards())
         out["cards"] = {{"issued", cards.issued}, {"claimed", cards.claimed}, {"reissued", cards.reissued},
             {"revoked", cards.revoked}};
+    if (const reset_record& resets = state.resets(); resets.last != 0)
+        out["reset"] = {{"entry", resets.last}, {"ballots", resets.ballots}};
     const std::string results =
         core::results_view({state, disclosure::audience::organiser}, disclosure::counting_at_once(state));
     return core::with_members(out, {{"results", results}});

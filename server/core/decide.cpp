@@ -4,12 +4,14 @@
 #include "server/disclosure/rules.hpp"
 #include "server/record/state/default_eligible.hpp"
 
+#include <sawt/agenda_json.hpp>
 #include <sawt/ballot_limits.hpp>
 #include <sawt/canonical.hpp>
 
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 namespace sawt::core {
@@ -53,6 +55,20 @@ std::string with_ids(const workshop& state, const std::string& body, const std::
     if (auto options = what->find("options"); options != what->end() && options->is_array()) number(*options);
     if (state.has_cards()) default_eligible_to_cards(*what);
     return canonical(*what).value_or(body);
+}
+
+// The `what` of a reset: the items as a template has them, with a new id for each vote that was opened.
+std::string items_after_reset(const workshop& state, const std::array<unsigned char, 16>& random) {
+    const std::string prefix = "i-" + to_base64url({reinterpret_cast<const char*>(random.data()), 6}) + "-";
+    std::map<std::string, std::string> renamed;
+    for (const auto& it : state.items())
+        if (it->settled) renamed.emplace(it->plan.id, prefix + std::to_string(renamed.size() + 1));
+    nlohmann::json items = agenda_json(state, agenda_copy::as_template).at("items");
+    for (nlohmann::json& one : items)
+        for (const char* member : {"id", "carries"})
+            if (const auto found = renamed.find(one.value(member, "")); found != renamed.end())
+                one[member] = found->second;
+    return canonical(nlohmann::json{{"items", std::move(items)}}).value_or("{}");
 }
 
 // As whom a table's ballot is cast: the table that it names.
@@ -135,6 +151,7 @@ decision decide(const workshop& state, const actor& who, const act_request& aske
     }
     if (done.what == deed::add) done.body = with_ids(state, done.body, "", random);
     if (done.what == deed::replace) done.body = with_ids(state, done.body, done.item, random);
+    if (done.what == deed::reset) done.body = items_after_reset(state, random);
     if (auto why = disclosure::check_command(state, done)) return *std::move(why);
     return if_lawful(state, std::move(done));
 }

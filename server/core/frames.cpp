@@ -216,7 +216,7 @@ std::string change_frame(const visible_workshop& of, const applied& did, std::in
         {"stage", stage_view_of(of)}};
     if (of.reader() == disclosure::audience::projector) change["shown"] = shown_ms;
     const bool is_archiving = did.done == deed::archive || did.done == deed::unarchive;
-    if (did.done == deed::agenda || is_archiving) change["workshop"] = head_view(of);
+    if (did.done == deed::agenda || did.done == deed::reset || is_archiving) change["workshop"] = head_view(of);
     return with_members(change, {{"ballot_keys", ballot_keys}});
 }
 

@@ -166,6 +166,7 @@ json item_view(const visible_item& it) {
     if (!content.note.empty()) view["note"] = to_json(content.note);
     if (content.speaker_note != nullptr && !content.speaker_note->empty())
         view["speaker_note"] = to_json(*content.speaker_note);
+    if (content.outdated != nullptr && !content.outdated->empty()) view["outdated"] = outdated_json(*content.outdated);
     if (content.image) view["image"] = to_json(*content.image);
     if (!content.deck.empty()) view["deck"] = content.deck;
     if (content.questions != 0) view["questions"] = content.questions;
@@ -234,6 +235,7 @@ json head_view(const visible_workshop& of) {
     if (head.rules.cards) view["admission"] = "cards";
     if (head.is_archived) view["archived"] = true;
     if (head.paper != nullptr && !head.paper->empty()) view["letterhead"] = to_json(*head.paper);
+    if (head.outdated != nullptr && !head.outdated->empty()) view["outdated"] = outdated_json(*head.outdated);
     return view;
 }
 

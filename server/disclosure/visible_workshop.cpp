@@ -62,7 +62,10 @@ workshop_heading visible_workshop::heading() const {
         if (!it->rounds.empty() && std::count(heading.methods.begin(), heading.methods.end(), it->plan.method) == 0)
             heading.methods.emplace_back(it->plan.method);
     if (who_ == audience::facilitator) heading.rehearsal_of = plan.rehearsal_of;
-    if (is_staff(who_)) heading.paper = &plan.paper;
+    if (is_staff(who_)) {
+        heading.paper = &plan.paper;
+        heading.outdated = &plan.outdated;
+    }
     return heading;
 }
 

@@ -25,9 +25,10 @@ struct workshop_heading {
     bool is_rehearsal = false;
     bool is_archived = false;
     bool is_locked = false;
-    std::vector<std::string_view> methods{};  // of all votes, also unshown ones, so that phones can load their forms
-    std::string_view rehearsal_of{};          // the real workshop's join code; facilitator only
-    const letterhead* paper = nullptr;        // staff only
+    std::vector<std::string_view> methods{};   // of all votes, also unshown ones, so that phones can load their forms
+    std::string_view rehearsal_of{};           // the real workshop's join code; facilitator only
+    const letterhead* paper = nullptr;         // staff only
+    const outdated_texts* outdated = nullptr;  // staff only
 };
 
 // The members are those of stage_state.

@@ -20,6 +20,7 @@ bool chronicle::add(std::string_view line, const hash& leaf) {
     const auto* command = std::get_if<act>(&what->what);
     std::string removed_from = command != nullptr && command->what == deed::remove ? deck_of(command->item) : "";
     const applied did = state_.apply(*what, leaf);
+    if (did.done == deed::reset) refused_ballots_.clear();
     remember(*what, did);
     note_images(did);
     if (did.done == deed::remove) steps_.back().deck = std::move(removed_from);
@@ -82,9 +83,10 @@ std::string_view chronicle::holder_of(std::uint32_t card) const {
 }
 
 void chronicle::remember_act(const entry& what, const act& done, const applied& did) {
-    // A change of cards touches every open vote, but is about none.
-    const bool is_about_cards = done.what == deed::cards || done.what == deed::reissue || done.what == deed::revoke;
-    std::string item = done.item.empty() && !did.items.empty() && !is_about_cards ? did.items.front() : done.item;
+    // A change of cards touches every open vote, and a reset every item, but they are about none.
+    const bool is_general =
+        done.what == deed::reset || done.what == deed::cards || done.what == deed::reissue || done.what == deed::revoke;
+    std::string item = done.item.empty() && !did.items.empty() && !is_general ? did.items.front() : done.item;
     const item_state* it = state_.find(item);
     const round_number round = it == nullptr || it->rounds.empty() ? 0 : done.round.value_or(it->now().number);
     if (did.done)

@@ -159,6 +159,11 @@ log_row log_table::read(std::string_view line) const {
     row.reason = of_.reason_of(what->number);
     const fate fared = of_.fate_of(what->number);
     if (fared != fate::done) row.state = fared == fate::refused ? "refused" : "repeated";
+    // What participants sent before a reset is no longer in the state.
+    if (const auto* command = std::get_if<act>(&what->what); row.state.empty() && what->number > 1 &&
+        what->number < state.resets().last &&
+        (command == nullptr || command->is_from_voter() || command->what == deed::hands))
+        row.state = "cleared";
     if (const auto* cast = std::get_if<ballot_cast>(&what->what)) {
         read_ballot(*cast, row);
     } else if (const auto* secret = std::get_if<ballot_sealed>(&what->what)) {

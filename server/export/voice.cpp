@@ -155,6 +155,7 @@ std::string_view deed_name(const voice& in, deed what) {
         case deed::reissue: return in(words::did_reissue);
         case deed::revoke: return in(words::did_revoke);
         case deed::tiebreak: return in(words::did_tiebreak);
+        case deed::reset: return in(words::did_reset);
         case deed::chart:
         case deed::moderate:
         case deed::ask:

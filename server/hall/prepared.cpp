@@ -16,7 +16,8 @@ using nlohmann::json;
 
 bool prepares(deed what) {
     return what == deed::add || what == deed::replace || what == deed::amend || what == deed::remove ||
-        what == deed::agenda || what == deed::move || what == deed::archive || what == deed::chart;
+        what == deed::agenda || what == deed::move || what == deed::archive || what == deed::chart ||
+        what == deed::reset;
 }
 
 const json* item_of(const json& items, const json& id) {
@@ -58,6 +59,7 @@ json whole_agenda(json file) {
     file.emplace("letterhead", json::object());
     file.emplace("sample", false);
     if (file.value("branding", json::object()).empty()) file.erase("branding");
+    if (file.value("outdated", json::object()).empty()) file.erase("outdated");
     if (file["settings"].value("admission", "") == "open") file["settings"].erase("admission");
     if (!file["settings"].value("self_paced", false)) file["settings"].erase("self_paced");
     return file;
@@ -66,6 +68,7 @@ json whole_agenda(json file) {
 std::string agenda_replacement(json file, const agenda& current) {
     file = whole_agenda(std::move(file));
     if (!current.look.empty()) file.emplace("branding", json::object());
+    if (!current.outdated.empty()) file.emplace("outdated", json::object());
     if (current.rules.cards) file["settings"].emplace("admission", "open");
     if (current.rules.self_paced) file["settings"].emplace("self_paced", false);
     return canonical(file).value();
@@ -93,7 +96,8 @@ std::vector<std::string> prepared::differences(const json& file) const {
     std::vector<std::string> all;
     for (const char* member : {"title", "languages", "groups", "settings", "letterhead", "sample"})
         if (before[member] != now[member]) all.emplace_back(member);
-    if (before.value("branding", json()) != now.value("branding", json())) all.emplace_back("branding");
+    for (const char* member : {"branding", "outdated"})
+        if (before.value(member, json()) != now.value(member, json())) all.emplace_back(member);
     compare_items(before["items"], now["items"], all);
     if (all.empty() && before != now) all.emplace_back("order of items");
     return all;

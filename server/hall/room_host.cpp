@@ -239,7 +239,8 @@ void room_host::take_keys(const core::page_keys& fresh) {
 // Only this core writes it, so it may look without the lock.
 void room_host::note_label() {
     const workshop& state = room_.state();
-    if (label_.title == plan().title && label_.sample == plan().sample && label_.archived == state.is_archived())
+    if (label_.title == plan().title && label_.sample == plan().sample && label_.archived == state.is_archived() &&
+        label_.activity == activity_of(state))
         return;
     const std::scoped_lock lock(label_lock_);
     label_ = label_of(state);
@@ -247,7 +248,7 @@ void room_host::note_label() {
 
 room_host::label room_host::label_of(const workshop& state) {
     const agenda& plan = state.plan();
-    return {plan.title, plan.sample, state.is_archived(), plan.rehearsal_of, state.created_at()};
+    return {plan.title, plan.sample, state.is_archived(), plan.rehearsal_of, state.created_at(), activity_of(state)};
 }
 
 void room_host::welcome(room::member_id to, core::role as, std::string text) {

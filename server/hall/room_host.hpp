@@ -9,6 +9,7 @@
 #include "server/hall/audience.hpp"
 #include "server/hall/figures.hpp"
 #include "server/hall/room_queries.hpp"
+#include "server/hall/workshop_activity.hpp"
 #include "server/log/log_writer.hpp"
 #include "server/room/room.hpp"
 
@@ -64,6 +65,7 @@ public:
         bool archived = false;
         std::string rehearsal_of{};
         utc_seconds created_at = 0;
+        workshop_activity activity{};
         friend bool operator==(const label&, const label&) = default;
     };
     static label label_of(const workshop& state);

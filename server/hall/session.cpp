@@ -20,6 +20,7 @@ constexpr goodbye goodbyes[] = {
     {"unknown-workshop", 4404, false},
     {"workshop-stopped", 4500, false},
     {"archived", 4410, false},
+    {"workshop-reset", 4410, false},
     {"wrong-key", 4401, false},
     {"wrong-token", 4401, false},
     {"wrong-long-code", 4401, false},

@@ -26,7 +26,11 @@ std::variant<copy_request, agenda_problem> read_copy_request(const nlohmann::jso
 
 std::string agenda_for_copy(const workshop& source, const copy_request& wanted) {
     nlohmann::json file = agenda_json(source, wanted.as);
-    if (wanted.title) file["title"] = to_json(*wanted.title);
+    if (wanted.title) {
+        file["title"] = to_json(*wanted.title);
+        // They are translations of another title.
+        if (file.contains("outdated")) file["outdated"].erase("title");
+    }
     if (wanted.rehearsal) {
         file.update({{"sample", true}, {"rehearsal_of", source.code()}});
         if (file.contains("settings")) file["settings"].erase("admission");  // simulated participants have no cards

@@ -38,6 +38,10 @@ workshop_index read_workshop_index(const std::filesystem::path& folder) {
             row.at("archived").get_to(one.label.archived);
             row.at("rehearsal_of").get_to(one.label.rehearsal_of);
             row.at("created").get_to(one.label.created_at);
+            row.at("participants").get_to(one.label.activity.participants);
+            row.at("held").get_to(one.label.activity.held_at);
+            row.at("last_close").get_to(one.label.activity.last_close_at);
+            row.at("has_waiting_vote").get_to(one.label.activity.has_waiting_vote);
         }
     } catch (const nlohmann::json::exception&) {
         return {};
@@ -48,11 +52,13 @@ workshop_index read_workshop_index(const std::filesystem::path& folder) {
 void write_workshop_index(const std::filesystem::path& folder, const workshop_index& index) {
     std::string lines;
     for (const auto& [code, one] : index)
-        lines +=
-            nlohmann::json{{"code", code}, {"last", one.last}, {"agenda", one.agenda_digest},
-                {"title", one.label.title.by_language}, {"sample", one.label.sample}, {"archived", one.label.archived},
-                {"rehearsal_of", one.label.rehearsal_of}, {"created", one.label.created_at}}
-                .dump() +
+        lines += nlohmann::json{{"code", code}, {"last", one.last}, {"agenda", one.agenda_digest},
+                     {"title", one.label.title.by_language}, {"sample", one.label.sample},
+                     {"archived", one.label.archived}, {"rehearsal_of", one.label.rehearsal_of},
+                     {"created", one.label.created_at}, {"participants", one.label.activity.participants},
+                     {"held", one.label.activity.held_at}, {"last_close", one.label.activity.last_close_at},
+                     {"has_waiting_vote", one.label.activity.has_waiting_vote}}
+                     .dump() +
             "\n";
     (void)log::write_private_file(folder / index_file_name, lines);
 }

@@ -201,10 +201,11 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     if (did.done == deed::open || did.done == deed::close) members_.forget_casters();
     if (regroups && did.done) members_.regroup(groups);
     const bool ends_survey = did.done == deed::close && state_.plan().rules.self_paced;
-    if (ends_survey || did.done == deed::open || did.done == deed::lock || did.done == deed::agenda ||
-        did.done == deed::exclude)
+    if (did.done == deed::reset) dismiss_voters();
+    if (ends_survey || did.done == deed::reset || did.done == deed::open || did.done == deed::lock ||
+        did.done == deed::agenda || did.done == deed::exclude)
         counts_.cut_anew();
-    if (did.done == deed::add || did.done == deed::replace || did.done == deed::agenda)
+    if (did.done == deed::add || did.done == deed::replace || did.done == deed::agenda || did.done == deed::reset)
         for (const std::string& item : did.items) counts_.forget(item);
 
     if (did.done || did.opened)
@@ -218,7 +219,9 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
     // The state is told to everyone before the one who caused it gets the receipt, so a page never has the receipt of a
     // change it has not seen.
     if (did.done || did.opened) broadcaster_.tell_change(place.what->what(), did, now_ms);
-    if (did.done == deed::lock || did.done == deed::unlock || state_.has_cards() != had_cards) turn_lock(now_ms);
+    if (did.done == deed::lock || did.done == deed::unlock || did.done == deed::reset ||
+        state_.has_cards() != had_cards)
+        turn_lock(now_ms);
     if (const auto* came = std::get_if<participant_joined>(&place.what->what());
         came != nullptr && state_.has_cards() && (came->card != 0 || did.refused))
         answer_claim(

@@ -159,6 +159,7 @@ private:
     void close_ended(std::int64_t now_ms);
     void keep_newest(const core::pseudonym& participant, bool is_late);
     void turn_lock(std::int64_t now_ms);
+    void dismiss_voters();
 
     core::identity who_is_who_;
     room_port& out_;

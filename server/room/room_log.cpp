@@ -11,6 +11,7 @@ namespace sawt::room {
 applied room::replay(const entry& what, const hash& leaf) {
     const entry_number before = standing_before(what.what);
     applied did = state_.apply(what, leaf);
+    if (did.done == deed::reset) admission_.arrived() = {};
     if (did.is_new) admission_.arrived().recall(what.number, what.at * 1000);
     if (did.done || did.opened) last_act_ = what.number;
     secrets_.note_opening(did);

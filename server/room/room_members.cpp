@@ -78,6 +78,16 @@ void room::turn_lock(std::int64_t now_ms) {
     broadcaster_.tell_room(now_ms, true);
 }
 
+// After a reset. A test phone that stayed connected would join again at once.
+void room::dismiss_voters() {
+    std::vector<std::pair<member_id, core::language>> voters;
+    for (const auto& [id, who] : members_.all())
+        if (who.as == role::voter && !who.visiting) voters.emplace_back(id, who.lang);
+    for (const auto& [id, lang] : voters) send_away(id, "workshop-reset", lang);
+    members_.unjoined().clear();
+    admission_.arrived() = {};
+}
+
 way_in room::way() const {
     const auto chosen =
         std::find_if(ways_.begin(), ways_.end(), [this](const way_in& one) { return one.host == chosen_host_; });

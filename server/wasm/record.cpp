@@ -129,6 +129,8 @@ SAWT_PAGE("finish") const char* finish() {
         {"replaced", found.replaced}, {"repeated", found.repeats.many}};
     told["refused"] = refused_json(*now);
     told["unproven_updates"] = found.unproven_updates;
+    if (const reset_record& resets = state.resets(); resets.last != 0)
+        told["reset"] = {{"entry", resets.last}, {"ballots", resets.ballots}};
     told["created"] = state.created_at();
     told["voters"] = state.voters();
     told["workshop"] = core::workshop_view({state, disclosure::audience::organiser});

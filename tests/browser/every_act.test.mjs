@@ -27,8 +27,9 @@ async function live(t) {
   const plan = kindsAgenda(),
     [first, second] = plan.items,
     running = await server(t, plan);
-  const byWire = await facilitator(t, running),
-    crowd = await voters(t, running, groups);
+  const byWire = await facilitator(t, running);
+  await byWire.act('reset');
+  const crowd = await voters(t, running, groups);
   const vote = async (item) => {
     await byWire.act('open', { item: item.id });
     crowd.forEach((voter, i) => voter.cast(item.id, i === 4 ? {} : ballotOf(`voter ${i}`, groups[i], item)));

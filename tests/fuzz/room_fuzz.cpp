@@ -234,7 +234,7 @@ private:
 
     void extra_step() {
         static constexpr std::array commands{"tiebreak", "tiebreak", "categorise", "questions", "moderate", "ask",
-            "ask", "upvote", "cards", "reissue", "revoke", "refused", "show", "project", "chart"};
+            "ask", "upvote", "cards", "reissue", "revoke", "refused", "show", "project", "chart", "amend", "reset"};
         const std::string name = extras_.one_of(commands), item = extras_.one_of(std::array{"one", "two", "three"});
         const auto& questions = hall_.state().questions().all();
         const entry_number question = questions.empty() ? 1 : extras_.one_of(questions).id;
@@ -246,6 +246,10 @@ private:
         if (name == "tiebreak" || name == "categorise") asked.update({{"item", item}, {"options", some_results(item)}});
         if (name == "chart")
             asked.update({{"item", item}, {"chart", extras_.one_of(std::array{"bars", "donut", "x"})}});
+        if (name == "reset" && !extras_.one_in(3)) return;  // it renames the votes that later steps are about
+        if (name == "amend")
+            asked.update({{"item", item}, {"text", {{"ar", "س"}}},
+                {"what", {{"outdated", {{"title", extras_.one_in(4) ? json(1) : json{{"en", "Q"}}}}}}}});
         if (name == "categorise") asked["category"] = extras_.one_of(std::array{"a", "b", "x"});
         if (name == "questions") asked["mode"] = extras_.one_of(std::array{"open", "moderated", "closed", "off"});
         if (name == "moderate")

@@ -13,7 +13,8 @@ const schema = JSON.parse(readFileSync(new URL('../../docs/agenda.schema.json', 
 const text = (en) => ({ en, ar: `نموذج ${en}` });
 const image = imageOf(jpeg(1), jpeg(2), { alt: text('Image') });
 const png_head = Buffer.from('\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\0\x10\0\0\0\x10'.padEnd(100, '\0'), 'latin1');
-const texts = { title: text('Title'), note: text('Note'), speaker_note: text('Speaker') };
+const outdated = { title: { fr: 'Ancien titre' } };
+const texts = { title: text('Title'), note: text('Note'), speaker_note: text('Speaker'), outdated };
 const line = (id) => [{ id, text: text(id) }];
 const counted = { secrecy: 'named', results: 'hidden' };
 
@@ -21,6 +22,7 @@ const counted = { secrecy: 'named', results: 'hidden' };
 const workshop = {
   sawt: 1,
   title: text('Sample'),
+  outdated,
   languages: ['ar', 'en'],
   groups: [{ id: 'makers', name: text('Makers'), weight: '3/2' }],
   settings: { digits: 'arab', group_limit: 3, group_required: false, long_code: true, admission: 'cards' },

@@ -33,6 +33,7 @@ const slide = (speaker_note) => ({
   title: 'Sample',
   image: imageOf(picture),
   speaker_note,
+  outdated: { title: { fr: speaker_note } },
 });
 const from = (item, option) => [{ item, round: 1, options: [option] }];
 
@@ -377,6 +378,10 @@ export class WorkshopDay {
       do: 'replace',
       item: 'slide',
       what: slide(this.#text('speaker notes', world, 'note')),
+    }));
+    await this.#must((world) => ({
+      do: 'agenda',
+      what: { outdated: { title: { fr: this.#text('speaker notes', world, 'title') } } },
     }));
     await this.#must({ do: 'show', item: 'slide' });
     await this.twins.glance();

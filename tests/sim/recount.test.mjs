@@ -52,6 +52,8 @@ const SITUATIONS = {
   'a survey': [/"self_paced":true/, /"type":"ballot"/],
   'a secret vote': [/"type":"opened"/],
   'a question': [/"type":"ask"/],
+  'ballots before and after a reset': [/"type":"ballot"[^]*"type":"reset"[^]*"type":"ballot"/],
+  'an outdated translation': [/"outdated"/],
   'a tie-break': [/"type":"tiebreak"/],
   'a corrected project': [/"type":"project"/],
   'excluded late joiners': [/"type":"exclude"/],

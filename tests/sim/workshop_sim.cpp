@@ -44,7 +44,9 @@ public:
     }
 
     const world& play() {
-        for (const char* id : {"ideas", "priorities", "tables"}) {
+        if (one_in(4)) test_and_reset();
+        const std::string ideas = state_at(0).items().front()->plan.id;  // a reset gives it a new id
+        for (const char* id : {ideas.c_str(), "priorities", "tables"}) {
             item_ = id;
             if (item_ == "tables") add_working_groups();
             if (state_at(0).find(item_) != nullptr) hold_vote();
@@ -79,6 +81,8 @@ private:
         const bool has_groups = !one_in(4), has_weights = has_groups && one_in(3), has_cards = one_in(3);
         json file = json::parse(R"({"sawt":1,"title":"Sample","languages":["en"],
             "items":[{"id":"ideas","kind":"vote","title":"Ideas","method":"words"}]})");
+        if (one_in(4))
+            file["items"][0].update({{"title", {{"en", "Ideas"}}}, {"outdated", {{"title", {{"fr", "Avis"}}}}}});
         file["settings"] = {{"group_limit", 1 + in_.below(3)}, {"group_required", !one_in(3)},
             {"admission", has_cards ? "cards" : "open"}, {"self_paced", one_in(5)}};
         for (const char* id : group_ids)
@@ -95,6 +99,18 @@ private:
             vote["options"].push_back({{"id", id}, {"text", id},
                 {"from", json::array({{{"item", "priorities"}, {"options", json::array({id})}}})}});
         run({{"do", "add"}, {"what", vote}});
+        settle();
+    }
+
+    // Joins and ballots are still on their way when the reset is decided.
+    void test_and_reset() {
+        item_ = "ideas";
+        hold_vote();
+        cast(1);
+        connect(phones);
+        run({{"do", "reset"}});
+        settle();
+        for (std::size_t who = 1; who < phones - 1; ++who) connect(who);
         settle();
     }
 

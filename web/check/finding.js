@@ -150,6 +150,7 @@ export function createFinding(i18n) {
       ...(finding.verdict === 'sound' && finding.unproven_updates
         ? [i18n.t('unproven_updates', { n: finding.unproven_updates })]
         : []),
+      ...(finding.reset ? [i18n.t('reset_note', finding.reset)] : []),
       ...(wrong ? [i18n.t('twice_wrong')] : twice > 0 ? [i18n.t('twice_right', { n: twice })] : []),
       ...(counts
         ? [

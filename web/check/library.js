@@ -28,6 +28,7 @@ import { verifyEd25519 } from '../shared/signed_note.js';
  * @property {Record<string, Refused[]>} [refused] by item
  * @property {number} [voters]
  * @property {number} [unproven_updates] edits and progress updates of projects after the proven entries
+ * @property {{entry: number, ballots: number}} [reset] the last clean start, and the ballots that all of them cleared
  * @property {number} [created] seconds since 1970
  * @property {import('../shared/wire.js').Workshop} [workshop] of a log that was not altered
  */

@@ -52,7 +52,7 @@ const NAME_BYTES_MAX = 320;
  * @property {import('../shared/wire.js').Secrecy} secrecy
  */
 /** @typedef {{entry: number, type: string, item?: string, reason: string}} Refusal */
-/** @typedef {import('./recount_head.js').Head & {participants: Map<string, {group: string, came: number, on_tablet: boolean}>, locked: boolean, archived: boolean, named: Set<string>, ids: Set<string>, cards: import('./recount_cards.js').Cards}} Context `came`: the entry by which they joined */
+/** @typedef {import('./recount_head.js').Head & {participants: Map<string, {group: string, came: number, on_tablet: boolean}>, locked: boolean, has_opened: boolean, archived: boolean, named: Set<string>, ids: Set<string>, cards: import('./recount_cards.js').Cards}} Context `came`: the entry by which they joined */
 /** @typedef {{line: number, reason: 'not-json'|'out-of-order'|'no-workshop'|'other-leaf'|'other-root'}} Fault */
 /**
  * @typedef {object} Recount
@@ -102,6 +102,7 @@ export function createReplay(upTo = Infinity) {
     ...headOf({}),
     participants: new Map(),
     locked: false,
+    has_opened: false,
     archived: false,
     named: new Set(),
     ids: new Set(),

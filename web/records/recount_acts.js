@@ -3,7 +3,7 @@
 import { isSealed, secrecyOf } from '../shared/secrecy.js';
 import { countRound, hasWeight } from './count.js';
 import { exclude, turnLock } from './latecomers.js';
-import { changeCards, updateEligible, validCards } from './recount_cards.js';
+import { changeCards, releaseCards, updateEligible, validCards } from './recount_cards.js';
 import { headFault, headOf } from './recount_head.js';
 import { correctProject } from './recount_projects.js';
 import { isOpening, prepareOpening, votersOf } from './sealed.js';
@@ -14,6 +14,7 @@ import { isOpening, prepareOpening, votersOf } from './sealed.js';
 /** @typedef {import('./recount.js').Round} Round */
 
 const HANDS_MAX = 100_000;
+const TEST_PARTICIPANTS_MAX = 10;
 /** They change what is shown, or which texts lie together; no ballot and no round. */
 const NOT_COUNTED =
   'show freeze thaw reveal hide countdown cover uncover merge part categorise questions moderate chart'.split(' ');
@@ -31,6 +32,7 @@ export function act(book, context, entry, code) {
   if (entry.id !== undefined) context.ids.add(`act ${entry.id}`);
   if (entry.type === 'add') return add(book, context.weights, entry);
   if (entry.type === 'agenda') return change(book, context, entry.what);
+  if (entry.type === 'reset') return reset(book, context, entry.what);
   if (entry.type === 'reveal' && isOpenSecret(book.items.get(entry.item))) return 'bad-act';
   if (NOT_COUNTED.includes(entry.type)) return null;
   if (entry.type === 'lock' || entry.type === 'unlock') return turnLock(context, entry);
@@ -60,6 +62,7 @@ export function act(book, context, entry, code) {
         return 'bad-act';
       if (entry.sealed && round.status === 'waiting') round.sealed = new Set();
       round.status = 'open';
+      context.has_opened = true;
       updateEligible(context, item);
       if (!book.settled.has(item.id)) book.settled.set(item.id, item.secrecy);
       delete round.check;
@@ -271,6 +274,25 @@ function change(book, context, what) {
   book.title = what.title ?? book.title;
   if (items) book.items = new Map(items.map((/** @type {Item} */ item) => [item.id, item]));
   else for (const item of old) if (!book.settled.has(item.id)) item.params = weighed(item.own, head.weights);
+  return null;
+}
+
+/** A clean start after a test: nobody has joined, and the votes that were open have new ids. @param {Recount} book @param {Context} context @param {any} what */
+function reset(book, context, what) {
+  const rounds = [...book.items.values()].flatMap((item) => item.rounds),
+    ballots = rounds.map((round) =>
+      [...round.hands.values()].reduce((sum, hands) => sum + hands, votersOf(round).size),
+    );
+  if (Math.max(context.participants.size, ...ballots) > TEST_PARTICIPANTS_MAX) return 'bad-act';
+  if (rounds.some((round) => round.status === 'open' || isOpening(round))) return 'bad-act';
+  /** @type {Item[]} */
+  const items = what.items.map((/** @type {any} */ one) => made(one, context.weights));
+  if (items.some(({ id }) => book.settled.has(id))) return 'bad-act';
+  book.items = new Map(items.map((item) => [item.id, item]));
+  context.participants.clear();
+  context.named.clear();
+  releaseCards(context.cards);
+  context.locked = context.has_opened = false;
   return null;
 }
 

@@ -14,6 +14,13 @@ const GENERATIONS_MAX = 20;
 /** @returns {Cards} */
 export const noCards = () => ({ all: [], held: new Map(), claimed: 0 });
 
+/** Every card is unclaimed again. @param {Cards} cards */
+export function releaseCards(cards) {
+  for (const card of cards.all) Object.assign(card, { holder: '', was_claimed: false });
+  cards.held.clear();
+  cards.claimed = 0;
+}
+
 /** @param {Cards} cards */
 export const validCards = ({ all }) => all.filter((card) => !card.revoked).length;
 

@@ -35,7 +35,7 @@ export function headOf({ groups, settings }, before) {
 }
 
 /**
- * @param {Head & {participants: Map<string, {group: string}>, cards: import('./recount_cards.js').Cards}} old @param {Head} next @param {Item[]} items @param {Map<string, unknown>} settled
+ * @param {Head & {participants: Map<string, {group: string}>, has_opened: boolean, cards: import('./recount_cards.js').Cards}} old @param {Head} next @param {Item[]} items @param {Map<string, unknown>} settled
  * @param {Item[]} [fresh] all items anew
  * @returns {boolean} whether people would lose what they were promised
  */
@@ -45,7 +45,7 @@ export function headFault(old, next, items, settled, fresh) {
   if (next.limit < old.limit && voted) return true;
   if (next.has_cards !== old.has_cards && (old.participants.size + old.cards.all.length > 0 || voted)) return true;
   if (old.cards.all.some(({ group }) => group !== '' && !next.groups.has(group))) return true;
-  if (next.is_survey !== old.is_survey && old.participants.size + settled.size > 0) return true;
+  if (next.is_survey !== old.is_survey && (old.participants.size > 0 || old.has_opened)) return true;
   if (fresh) return old.participants.size > 0 || voted || rounds.some(({ status }) => status === 'open');
   // Someone who lost their card, and a ballot that is excluded, no longer count for a group.
   const members = [...old.participants].filter(([id]) => !old.has_cards || old.cards.held.has(id)),

@@ -97,6 +97,7 @@ export const BYE = 'bye';
  * @property {string} [rank_by]
  */
 /** @typedef {{id:string, min:number, max:number, threshold?:Wire, weight?:Wire, name?:T, low?:T, high?:T}} Axis of a priority matrix */
+/** @typedef {Record<string, Record<string, string>>} Outdated translations that were taken out of their texts, by path and language */
 /**
  * @typedef {object} Item one item of the agenda
  * @property {string} id
@@ -104,6 +105,7 @@ export const BYE = 'bye';
  * @property {T} title
  * @property {T} [note]
  * @property {T} [speaker_note] (facilitator, organiser)
+ * @property {Outdated} [outdated] (facilitator, organiser)
  * @property {Image} [image] of a slide
  * @property {string} [deck] the deck that a slide is a page of
  * @property {number} [questions] a Q&A slide: how many questions the clicker steps through
@@ -169,6 +171,7 @@ export const BYE = 'bye';
  * @property {Branding} [branding]
  * @property {'open'|'cards'} [admission]
  * @property {Letterhead} [letterhead] (facilitator, organiser)
+ * @property {Outdated} [outdated] (facilitator, organiser)
  * @property {BallotForm[]} [ballots] of all votes of the agenda, also of those that were not shown yet
  * @property {Digits} digits
  * @property {Item[]} items

@@ -1,6 +1,7 @@
 #include "server/record/state/act_reading.hpp"
 
 #include "server/record/counting/word_terms.hpp"
+#include "server/record/state/agenda_file.hpp"
 
 #include <sawt/canonical.hpp>
 
@@ -12,6 +13,18 @@ std::variant<item, agenda_problem> item_of(const act& done, const std::vector<st
     const auto file = parse_json(done.body, {.bytes_max = agenda_bytes_max, .depth_max = 16});
     if (!file) return agenda_problem{"what", "must be an item {…}"};
     return read_item(*file, groups);
+}
+
+std::variant<outdated_texts, agenda_problem> outdated_of(const act& amend) {
+    const nlohmann::json what =
+        parse_json(amend.body, {.bytes_max = agenda_bytes_max, .depth_max = 16}).value_or(nullptr);
+    try {
+        const agenda_file::node from{what, "what"};
+        from.is_object_of({"outdated"});
+        return agenda_file::read_outdated(from.at("outdated"));
+    } catch (agenda_problem& problem) {
+        return std::move(problem);
+    }
 }
 
 std::string term_in(const item& vote, const std::optional<std::string>& text) {

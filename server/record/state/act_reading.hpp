@@ -14,6 +14,9 @@ namespace sawt {
 // The item that an act brings.
 std::variant<item, agenda_problem> item_of(const act& done, const std::vector<stakeholder_group>& groups);
 
+// The outdated translations that an `amend` with a `what` gives its item.
+std::variant<outdated_texts, agenda_problem> outdated_of(const act& amend);
+
 // The term under which a text is counted; "" where the item takes no texts, or the text is none.
 std::string term_in(const item& vote, const std::optional<std::string>& text);
 

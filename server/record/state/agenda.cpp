@@ -217,13 +217,13 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
     const std::string kind = from.at("kind").one_of({"slide", "swot", "vote"});
     if (kind == "vote") {
         from.is_object_of({"id", "kind", "title", "note", "options", "method", "params", "secrecy", "results",
-            "decides", "shuffle", "seconds", "then", "as", "carries", "batch", "speaker_note", "chart"});
+            "decides", "shuffle", "seconds", "then", "as", "carries", "batch", "speaker_note", "chart", "outdated"});
         it.kind = item_kind::vote;
     } else if (kind == "swot") {
-        from.is_object_of({"id", "kind", "title", "note", "lines", "speaker_note"});
+        from.is_object_of({"id", "kind", "title", "note", "lines", "speaker_note", "outdated"});
         it.kind = item_kind::swot;
     } else {
-        from.is_object_of({"id", "kind", "title", "note", "speaker_note", "image", "deck", "questions"});
+        from.is_object_of({"id", "kind", "title", "note", "speaker_note", "image", "deck", "questions", "outdated"});
         if (const auto image = from.maybe("image")) it.image = read_picture(*image);
         if (const auto deck = from.maybe("deck")) it.deck = deck->id();
         if (const auto count = from.maybe("questions")) it.questions = static_cast<std::uint32_t>(count->whole(1, 20));
@@ -232,6 +232,7 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
     it.title = text(from.at("title"));
     it.note = text_or_empty(from.maybe("note"));
     it.speaker_note = text_or_empty(from.maybe("speaker_note"));
+    if (const auto texts = from.maybe("outdated")) it.outdated = read_outdated(*texts);
     if (it.kind == item_kind::swot) it.lines = swot(from.at("lines"));
     if (it.kind != item_kind::vote) return it;
     read_vote(from, all_groups, it);
@@ -289,8 +290,8 @@ std::vector<std::string> read_languages(const node& list) {
 
 enum class source : std::uint8_t { people, log };
 
-const std::initializer_list<std::string_view> agenda_members = {
-    "sawt", "title", "languages", "sample", "groups", "settings", "letterhead", "items", "rehearsal_of", "branding"};
+const std::initializer_list<std::string_view> agenda_members = {"sawt", "title", "languages", "sample", "groups",
+    "settings", "letterhead", "items", "rehearsal_of", "branding", "outdated"};
 
 std::vector<item> read_items(const node& list, const agenda& head, source of) {
     std::vector<item> all;
@@ -337,6 +338,7 @@ agenda read_whole(const node& from, source of) {
     if (const auto rules = from.maybe("settings")) all.rules = read_settings(*rules);
     if (const auto paper = from.maybe("letterhead")) all.paper = read_letterhead(*paper);
     if (const auto look = from.maybe("branding")) all.look = read_branding(*look);
+    if (const auto texts = from.maybe("outdated")) all.outdated = read_outdated(*texts);
     if (of == source::people) check_weights(all.groups);
     all.items = read_items(from.at("items"), all, of);
     if (auto problem = survey_problem(all)) throw *std::move(problem);
@@ -366,6 +368,7 @@ agenda read_changed(const node& from, agenda all) {
     }
     if (const auto paper = from.maybe("letterhead")) all.paper = read_letterhead(*paper);
     if (const auto look = from.maybe("branding")) all.look = read_branding(*look);
+    if (const auto texts = from.maybe("outdated")) all.outdated = read_outdated(*texts);
     check_weights(all.groups);
     if (const auto list = from.maybe("items")) all.items = read_items(*list, all, source::people);
     return all;

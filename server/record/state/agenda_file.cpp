@@ -71,6 +71,22 @@ local_text text(const node& from) {
 
 local_text text_or_empty(const std::optional<node>& from) { return from ? text(*from) : local_text{}; }
 
+outdated_texts read_outdated(const node& from) {
+    constexpr std::size_t texts_max = 1000;  // 200 options with three texts each, or four lists of 200 lines
+    constexpr std::size_t path_bytes_max = 200;
+    if (!from.value.is_object() || from.value.size() > texts_max)
+        refuse(from.path, "must be an object {…} with at most " + std::to_string(texts_max) + " texts");
+    outdated_texts all;
+    for (const auto& member : from.value.items()) {
+        const std::string& path = member.key();
+        if (path.empty() || path.size() > path_bytes_max)
+            refuse(from.path, R"(must name each text by a path of at most 200 bytes, such as "options/2/text")");
+        if (!member.value().is_object()) refuse(from.inside(path), R"(must be texts by language: {"en":"…"})");
+        all.emplace(path, text({member.value(), from.inside(path)}));
+    }
+    return all;
+}
+
 std::string workshop_code(const node& from) {
     const auto* code = from.value.get_ptr<const std::string*>();
     if (code == nullptr || code->size() != 6 || code->find_first_not_of("0123456789") != std::string::npos)

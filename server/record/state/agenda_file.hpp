@@ -85,6 +85,7 @@ std::string one_text(const node& from);
 
 local_text text(const node& from);
 local_text text_or_empty(const std::optional<node>& from);
+outdated_texts read_outdated(const node& from);
 
 // Six digits, as text.
 std::string workshop_code(const node& from);

@@ -90,6 +90,7 @@ json item_json(const workshop& of, const item& one, agenda_copy as) {
     json file{{"id", one.id}, {"kind", "slide"}, {"title", to_json(one.title)}};
     if (!one.note.empty()) file["note"] = to_json(one.note);
     if (!one.speaker_note.empty()) file["speaker_note"] = to_json(one.speaker_note);
+    if (!one.outdated.empty()) file["outdated"] = outdated_json(one.outdated);
     if (one.image) file["image"] = to_json(*one.image);
     if (!one.deck.empty()) file["deck"] = one.deck;
     if (one.questions != 0) file["questions"] = one.questions;
@@ -133,6 +134,12 @@ json to_json(const stakeholder_group& group) {
     return file;
 }
 
+json outdated_json(const outdated_texts& texts) {
+    json file = json::object();
+    for (const auto& [path, text] : texts) file[path] = to_json(text);
+    return file;
+}
+
 std::optional<agenda_copy> agenda_copy_named(std::string_view name) {
     if (name == "template") return agenda_copy::as_template;
     if (name == "repeat") return agenda_copy::as_repeat;
@@ -148,6 +155,7 @@ json agenda_json(const workshop& of, agenda_copy as) {
     if (plan.rules.cards) file["settings"]["admission"] = "cards";
     if (plan.rules.self_paced) file["settings"]["self_paced"] = true;
     if (!plan.look.empty()) file["branding"] = to_json(plan.look);
+    if (!plan.outdated.empty()) file["outdated"] = outdated_json(plan.outdated);
     if (plan.sample) file["sample"] = true;
     if (!plan.paper.empty()) file["letterhead"] = to_json(plan.paper);
     for (const stakeholder_group& group : plan.groups) file["groups"].push_back(to_json(group));

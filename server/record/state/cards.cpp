@@ -90,4 +90,14 @@ void card_registry::apply(const participant_joined& claim, utc_seconds at) {
     ++totals_.claimed;
 }
 
+void card_registry::release_all() {
+    for (voting_card& card : cards_) {
+        if (!std::exchange(card.holder, {}).empty()) ++unclaimed_[card.group];
+        card.claimed_at = 0;
+        card.earlier_holders.clear();
+    }
+    holders_.clear();
+    totals_.claimed = 0;
+}
+
 }  // namespace sawt

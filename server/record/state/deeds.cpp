@@ -12,7 +12,7 @@ struct deed_facts {
     std::string_view name;
     std::string_view members;  // each between blanks
 };
-constexpr std::array<deed_facts, 41> deeds = {{
+constexpr std::array<deed_facts, 42> deeds = {{
     {"open", " item round "},
     {"close", " item round "},
     {"reveal", " item "},
@@ -24,7 +24,7 @@ constexpr std::array<deed_facts, 41> deeds = {{
     {"round", " item "},
     {"add", " what after "},
     {"replace", " item what "},
-    {"amend", " item option text "},
+    {"amend", " item option text what "},
     {"remove", " item "},
     {"void", " item round option text "},
     {"restore", " item round option "},
@@ -54,6 +54,7 @@ constexpr std::array<deed_facts, 41> deeds = {{
     {"revoke", " card "},
     {"tiebreak", " item round options "},
     {"chart", " item chart "},
+    {"reset", ""},
 }};
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include <sawt/log_format.hpp>
 
+#include "server/record/state/act_reading.hpp"
 #include "server/record/state/default_eligible.hpp"
 #include "server/record/state/project_progress.hpp"
 
@@ -41,7 +42,7 @@ bool needs_version_4(const nlohmann::json& item) {
 }
 
 std::uint32_t format_for_item(const nlohmann::json& item) {
-    if (item.contains("chart")) return 5;
+    if (item.contains("chart") || item.contains("outdated")) return 5;
     if (needs_version_4(item)) return 4;
     if (names_long_idea(item, false)) return 3;
     return item.contains("batch") ? 2 : 1;
@@ -56,11 +57,11 @@ bool has_logo_with_backdrop(const nlohmann::json& file) {
 }
 
 bool agenda_item_needs_version_5(const nlohmann::json& item) {
-    return item.contains("chart") || has_quorum_without_eligible(item);
+    return item.contains("chart") || item.contains("outdated") || has_quorum_without_eligible(item);
 }
 
 std::uint32_t format_for_agenda(const nlohmann::json& file) {
-    if (has_logo_with_backdrop(file)) return 5;
+    if (has_logo_with_backdrop(file) || file.contains("outdated")) return 5;
     if (const auto items = file.find("items"); items != file.end())
         if (std::any_of(items->begin(), items->end(), agenda_item_needs_version_5)) return 5;
     if (file.contains("branding")) return 4;
@@ -93,7 +94,9 @@ std::uint32_t log_format_for(const event& what) {
         case deed::reissue:
         case deed::revoke: return 4;
         case deed::tiebreak:
+        case deed::reset:
         case deed::chart: return 5;
+        case deed::amend: return command->body.empty() ? 1 : 5;
         case deed::show:
             if (command->look.face == "adopted" || command->look.theme == "contrast") return 5;
             return command->view == "questions" ? 4 : 1;
@@ -125,8 +128,9 @@ std::string unknown_agenda_field(const event& what) {
     const auto* command = std::get_if<act>(&what);
     if (command == nullptr || command->body.empty()) return {};
     const nlohmann::json body = parse_agenda_part(command->body);
-    return command->what == deed::agenda ? unknown_path(read_changed_agenda(body, {}))
-                                         : unknown_path(read_item(body, {}));
+    if (command->what == deed::amend) return unknown_path(outdated_of(*command));
+    return command->what == deed::agenda || command->what == deed::reset ? unknown_path(read_changed_agenda(body, {}))
+                                                                         : unknown_path(read_item(body, {}));
 }
 
 }  // namespace sawt

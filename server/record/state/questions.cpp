@@ -135,4 +135,12 @@ void question_board::enable(entry_number entry) {
     last_change_ = last_public_change_ = entry;
 }
 
+void question_board::clear(entry_number entry) {
+    if (questions_.empty()) return;
+    questions_.clear();
+    authors_.clear();
+    upvoters_.clear();
+    last_change_ = last_public_change_ = entry;
+}
+
 }  // namespace sawt

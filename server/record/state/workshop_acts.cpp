@@ -75,7 +75,7 @@ void workshop::take_open(item_state& it, const act& done, const moment& at) {
         round.opened = at.number;
         round.opened_at = at.at;
     }
-    it.settled = true;
+    it.settled = has_opened_ = true;
     settled_.emplace(it.plan.id, it.plan.ballots);
     if (round.status == item_status::waiting) round.revealed = it.plan.live_results;
     round.status = item_status::open;
@@ -123,6 +123,7 @@ void workshop::take_amend(item_state& it, const act& done, const moment& at) {
             {at.number, at.at, done.option.value_or(""), *text, done.text, voted->number, voted->ballots_kept()});
     }
     *text = done.text;
+    if (!done.body.empty()) it.plan.outdated = std::get<outdated_texts>(outdated_of(done));
 }
 
 void workshop::take_show(const act& done) {
@@ -339,6 +340,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
         case deed::add:
         case deed::replace: take_item(done, at.number, into); break;
         case deed::agenda: take_agenda(done, into); break;
+        case deed::reset: apply_reset(done, at.number, into); break;
         case deed::move: take_move(done); break;
         case deed::annul:
         case deed::restore: {

@@ -54,7 +54,7 @@ std::optional<refusal> workshop::objection_to_agenda(const act& done) const {
         return objected("people have voted, so group_limit can only be increased");
     if (wanted.rules.cards != has_cards() && (!participants_.empty() || has_ballots() || !cards_.all().empty()))
         return refusal{reason::bad_act, "admission-fixed", {}};
-    const bool has_begun = !participants_.empty() || !settled_.empty();
+    const bool has_begun = !participants_.empty() || has_opened_;
     if (wanted.rules.self_paced != plan_.rules.self_paced && has_begun)
         return refusal{reason::bad_act, "survey-fixed", {}};
     std::vector<const item*> current;

@@ -248,6 +248,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         return questions_.check(done);
     if (done.what == deed::cards || done.what == deed::reissue || done.what == deed::revoke)
         return check_card_command(done);
+    if (done.what == deed::reset) return check_reset(done);
     const item_state* it = find(done.item);
     const bool names_item = done.what != deed::freeze && done.what != deed::thaw && done.what != deed::add &&
         done.what != deed::agenda && done.what != deed::lock && done.what != deed::unlock &&
@@ -349,6 +350,10 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         case deed::amend: {
             if (done.text.empty()) return no("amend needs a text");
             if (done.option && !has_option(it->plan, *done.option)) return no("the item has no such option");
+            if (done.body.empty()) return std::nullopt;
+            const auto read = outdated_of(done);
+            if (const auto* problem = std::get_if<agenda_problem>(&read))
+                return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
             return std::nullopt;
         }
         case deed::remove: return objection_to_change(*it);
@@ -374,6 +379,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         case deed::upvote:
         case deed::cards:
         case deed::reissue:
+        case deed::reset:
         case deed::revoke: break;  // checked above
     }
     return no("unknown command");

@@ -1,0 +1,29 @@
+#include "server/hall/workshop_activity.hpp"
+
+#include <algorithm>
+
+namespace sawt::hall {
+
+workshop_activity activity_of(const workshop& state) {
+    workshop_activity all;
+    all.participants = state.voters();
+    for (const auto& it : state.items())
+        for (const vote_round& round : it->rounds) {
+            all.has_open_vote = all.has_open_vote || round.status == item_status::open;
+            all.has_waiting_vote = all.has_waiting_vote || round.status == item_status::waiting;
+            if (!round.has_ballots()) continue;
+            if (all.held_at == 0 || round.opened_at < all.held_at) all.held_at = round.opened_at;
+            all.last_close_at = std::max(all.last_close_at, round.closed_at);
+        }
+    return all;
+}
+
+std::string_view state_name(const workshop_activity& activity, bool is_archived, utc_seconds now) {
+    constexpr utc_seconds break_seconds_max = utc_seconds{3} * 3600;
+    if (activity.has_open_vote) return "running";
+    if (activity.held_at == 0) return "draft";
+    const bool is_in_break = activity.has_waiting_vote && now - activity.last_close_at < break_seconds_max;
+    return is_in_break && !is_archived ? "running" : "held";
+}
+
+}  // namespace sawt::hall
