@@ -88,7 +88,7 @@ inEachEngine(
       await desk.picks('[data-act="test-address"]', addresses[1].url);
       addresses[1].reached = true;
       await seesText(desk, 'dialog [data-connection="reached"]');
-      await seesText(desk, 'dialog .start-warning:not([hidden])', 'Phones connect via');
+      await seesText(desk, 'dialog .start-warning', 'Phones connect via');
 
       app.child.kill('SIGKILL');
       await seesText(desk, '[data-part="server-gone"]', 'not responding');

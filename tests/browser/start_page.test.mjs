@@ -5,11 +5,13 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
+import { create } from '../images/client.mjs';
+import { poll } from '../lifecycle/api.mjs';
 import { until } from './engines/index.mjs';
 import { violations } from './room/axe.mjs';
 import { Phone } from './room/people.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
-import { facilitator, inEachEngine, server } from './room/suite.mjs';
+import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const agendaOf = async (running) =>
   JSON.parse(await running.get(`/api/workshops/${running.code}/agenda.json`, running.keys.facilitator));
@@ -58,6 +60,7 @@ inEachEngine(
       await desk.page.raw.keyboard.type('Next cluster');
       await desk.page.raw.dblclick('[data-act="duplicate-sure"]');
       await arrivesInConsole(desk, running, original.code);
+      assert.equal(await desk.page.eval(() => document.body.dataset.mode), 'prepare');
       assert.deepEqual(await agendaOf(running), { ...agenda, title: { ...agenda.title, en: 'Next cluster' } });
       assert.equal((await codes(running)).length, 2);
 
@@ -117,6 +120,31 @@ inEachEngine(
         desk.page.eval(() => document.body.dataset.view === 'lobby').catch(() => false),
       );
       assert.deepEqual(await codes(running), [original.code, fresh.code].sort());
+    });
+
+    test('shows the state and attendance of each workshop, and finds one by its name', async (t) => {
+      const running = await server(t, null);
+      const made = (title) => create(running.ready, { sawt: 1, title, languages: ['ar'], items: [poll('poll')] });
+      const [draft, held] = [await made('Annual meeting'), await made('ورشة أولويات الصناعة')];
+      running.knows(held);
+      const remote = await facilitator(t, running),
+        [voter] = await voters(t, running, [undefined]);
+      await remote.act('open', { item: 'poll' });
+      voter.cast('poll', { choice: 'a' });
+      await voter.settled();
+      await remote.act('close', { item: 'poll' });
+
+      const desk = await openStartPage(await place.context(t), running);
+      const rowOf = ({ code }) => desk.page.eval((where) => document.querySelector(where).innerText, `[data-code="${code}"]`);
+      assert.match(await rowOf(draft), /Draft[^]*Created/);
+      assert.match(await rowOf(held), /Held[^]*1 participant/);
+      assert.deepEqual(await violations(desk.page), []);
+      await desk.page.type('[data-field="search"]', 'الاولويات');
+      await desk.sees(
+        'only the workshop that was held is listed',
+        (code) => [...document.querySelectorAll('[data-code]')].map(({ dataset }) => dataset.code).join() === code,
+        held.code,
+      );
     });
 
     test('archives a workshop, which turns phones away, and deletes it only for the right code', async (t) => {

@@ -40,7 +40,7 @@ import { keyOfPage } from '../shared/page_keys.js';
 import { openStorage } from '../shared/storage.js';
 import { createTheme } from '../shared/theme.js';
 import { openConsole } from './shell/open_console.jsx';
-import { openLobby } from './lobby.jsx';
+import { openStartPage } from './start/start_page.jsx';
 
 const code = /^\/desk\/(\d{6})\/?$/.exec(location.pathname)?.[1];
 const key = keyOfPage();
@@ -63,4 +63,4 @@ addEventListener('click', ({ target }) => {
 
 const root = /** @type {HTMLElement} */ (document.getElementById('page'));
 if (code) openConsole({ root, code, key, i18n, storage, theme });
-else openLobby({ root, key, i18n, theme });
+else openStartPage({ root, key, i18n, theme });

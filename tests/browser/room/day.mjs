@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 
+import { entersMode } from './editor.mjs';
 import { Desk, Stage } from './people.mjs';
 import { server, voters } from './suite.mjs';
 
@@ -29,6 +30,7 @@ export async function opensDay(t, place, many) {
   await desk.tabTo('[data-act="new-workshop"]');
   await desk.page.press('Enter');
   await desk.sees('the desk is there', () => document.body.dataset.view === 'cockpit');
+  await entersMode(desk, 'present');
   const [workshop] = await running.workshops();
   running.knows(workshop);
   assert.equal(workshop.title.ar, 'يوم استراتيجية التجمع');

@@ -1,6 +1,7 @@
 // The start page, as an organiser uses it.
 
 import { until } from '../engines/until.mjs';
+import { entersMode } from './editor.mjs';
 import { Desk } from './people.mjs';
 
 export async function openStartPage(context, running, lang = 'en') {
@@ -30,12 +31,14 @@ export async function arrivesInConsole(desk, running, not = '') {
   return workshop;
 }
 
-/** @param {Record<string, string>} [fields] what is typed before Create */
+/** Ends in the mode Present. @param {Record<string, string>} [fields] what is typed before Create */
 export async function createFromTemplate(desk, running, template, fields = {}) {
   await desk.click(`[data-act="${template}"]`);
   for (const [name, text] of Object.entries(fields)) await desk.page.type(`[data-field="${name}"]`, text);
   await desk.click('[data-act="new-workshop"]');
-  return arrivesInConsole(desk, running);
+  const workshop = await arrivesInConsole(desk, running);
+  await entersMode(desk, 'present');
+  return workshop;
 }
 
 export const pressesOnRow = (desk, code, act) => desk.click(`[data-code="${code}"] [data-act="${act}"]`);

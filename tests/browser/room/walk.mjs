@@ -88,7 +88,7 @@ export async function walk({ running, byWire, crowd, context }, look) {
   await byWire.act('close', { item: 'one' });
   const lobby = new Desk(await (await context()).page());
   await lobby.page.open(running.lobby());
-  await lobby.sees('the workshops are listed', () => !!document.querySelector('.lobby-list'));
+  await lobby.sees('the workshops are listed', () => !!document.querySelector('.start-workshop'));
   await look('desk', 'lobby', lobby);
   await records.seesRounds(3);
   await look('records', 'rounds', records);

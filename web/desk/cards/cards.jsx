@@ -4,6 +4,8 @@
 import { words } from '#words/cards';
 import { useEffect, useState } from 'preact/hooks';
 import { saveFile } from '../../shared/save_file.js';
+import { openCleanStart } from '../checklist/clean_start.jsx';
+import { isTested } from '../checklist/findings.js';
 import { Button, Buttons } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog } from '../components/dialog.jsx';
@@ -96,6 +98,14 @@ function CardsDialog({ list }) {
           <p>{t('cards_intro_what')}</p>
           <p>{t('cards_intro_limits')}</p>
           <Button {...task('turn_on', () => list.run(admissionCommand(desk, 'cards')))} tone="act" />
+          {isTested(desk.state) && (
+            <Button
+              act="clean-start"
+              label={t('clean_start')}
+              detail={t('clean_start_first')}
+              run={() => openCleanStart(desk)}
+            />
+          )}
         </>
       )}
     </Dialog>

@@ -1,1 +1,85 @@
-export const ChecklistButton = () => null;
+// The check before the day: a button with the number of findings, and a dialog that leads to each.
+
+import { LANGUAGES } from '../../shared/i18n.js';
+import { Button, Icon } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { Dialog, showDialog, useClose } from '../components/dialog.jsx';
+import { UserText } from '../components/text.jsx';
+import { openTranslations } from '../translations/table.jsx';
+import { openCleanStart } from './clean_start.jsx';
+import { findingsOf } from './findings.js';
+
+/** @typedef {import('../state/context.js').Desk} Desk */
+
+/** @param {Desk} desk */
+const check = ({ state, images, editor }) =>
+  findingsOf(state, { lacksImage: images.isMissing, unsaved: editor.order().filter(editor.stuck) });
+
+export function ChecklistButton() {
+  const desk = useDesk(),
+    count = check(desk).length;
+  return (
+    <Button
+      act="checklist"
+      label={count > 0 ? desk.i18n.t('checklist_count', { count }) : desk.i18n.t('checklist')}
+      icon={count > 0 ? 'warn' : 'check'}
+      tone="quiet"
+      run={() => showDialog(desk, () => <Checklist />)}
+    />
+  );
+}
+
+/** @param {Desk} desk @param {import('./findings.js').Finding} finding @returns {[act: string, label: string, run: () => unknown] | null} */
+function remedyFor(desk, { kind, item }) {
+  const { i18n } = desk;
+  if (kind === 'tested') return ['clean-start', i18n.t('clean_start'), () => openCleanStart(desk)];
+  if (kind === 'outdated')
+    return [
+      'review-translations',
+      i18n.t('translations'),
+      () => openTranslations(desk, { only_outdated: true, item: item ?? '' }),
+    ];
+  if (kind === 'no_cards') return ['make-cards', i18n.t('voting_cards'), () => desk.dialogs.cards()];
+  if (kind === 'logo') return ['edit-logos', i18n.t('checklist_settings'), () => desk.dialogs.workshop()];
+  if (kind === 'locked') return ['allow-joining', i18n.t('checklist_unlock'), () => desk.perform({ do: 'unlock' })];
+  return item ? ['go-to-item', i18n.t('checklist_go'), () => desk.editor.select(item)] : null;
+}
+
+function Checklist() {
+  const desk = useDesk(),
+    { i18n } = desk,
+    close = useClose(),
+    findings = check(desk);
+  return (
+    <Dialog name="checklist" title={i18n.t('checklist')} actions={[{ act: 'done', label: i18n.t('shut') }]}>
+      {findings.length === 0 && (
+        <p class="row" data-finding="none">
+          <Icon name="check" />
+          {i18n.t('checklist_clear')}
+        </p>
+      )}
+      <ul class="checklist">
+        {findings.map((finding) => {
+          const { kind, item, languages = [] } = finding,
+            remedy = remedyFor(desk, finding);
+          const names = languages.map((lang) => LANGUAGES[lang].name).join(' · ');
+          return (
+            <li key={`${kind}/${item}`} data-finding={kind}>
+              <Icon name="warn" />
+              <p>
+                {item && (
+                  <b>
+                    {i18n.number(desk.editor.order().indexOf(item) + 1)}.{' '}
+                    <UserText text={desk.editor.shown(item)?.title} />
+                  </b>
+                )}
+                {i18n.t(`finding_${kind}`, { languages: names })}
+              </p>
+              {remedy && <Button act={remedy[0]} label={remedy[1]} run={() => (close(), remedy[2]())} />}
+            </li>
+          );
+        })}
+      </ul>
+    </Dialog>
+  );
+}

@@ -1,9 +1,9 @@
 // The two ways to end a rehearsal: copy its agenda to the original workshop, or discard it.
 
-import { el } from '../../shared/dom.js';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { Dialog, confirmDialog, showDialog } from '../components/dialog.jsx';
 import { isEqual } from '../editor/merge_edit.js';
 import { createImageStore } from '../images/image_store.js';
-import { openActionDialog } from '../start/action_dialog.jsx';
 import { ApiError, openWorkshop } from '../start/admin_api.js';
 import { keptAgenda, overwrittenEdits } from './kept_agenda.js';
 
@@ -46,33 +46,45 @@ async function explainRefusal(i18n, api, target, error) {
   return has_started ? new ApiError(i18n.t('keep_original_started')) : error;
 }
 
-/** @param {I18n} i18n @param {Awaited<ReturnType<typeof loadEdits>>} edits */
-function createNotes(i18n, { target, agenda, overwritten }) {
+/** @typedef {Awaited<ReturnType<typeof loadEdits>>} Edits */
+
+/** @param {{i18n: I18n, edits: Edits}} props */
+function Notes({ i18n, edits: { target, agenda, overwritten } }) {
   const has_cards = agenda.settings?.admission === 'cards';
   const lost = overwritten.items.map(({ title }) => i18n.pick(title).text);
   if (overwritten.settings) lost.push(i18n.t('keep_overwritten_settings'));
-  return [
-    target && has_cards && el('p', null, i18n.t('keep_cards')),
-    !target && !has_cards && el('p', null, i18n.t('keep_without_cards')),
-    lost.length > 0 &&
-      el(
-        'div',
-        { class: 'keep-overwritten', 'data-fact': 'overwritten' },
-        el('p', null, el('b', null, i18n.t('keep_overwritten'))),
-        el('ul', null, ...lost.map((text) => el('li', null, el('bdi', null, text)))),
-      ),
-  ].flatMap((note) => note || []);
+  return (
+    <>
+      {target && has_cards && <p>{i18n.t('keep_cards')}</p>}
+      {!target && !has_cards && <p>{i18n.t('keep_without_cards')}</p>}
+      {lost.length > 0 && (
+        <div class="start-warning" data-fact="overwritten">
+          <p>{i18n.t('keep_overwritten')}</p>
+          <ul class="edit-list">
+            {lost.map((text, at) => (
+              <li key={at}>
+                <bdi>{text}</bdi>
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+    </>
+  );
 }
 
 /** @param {I18n} i18n @param {AdminApi} api @param {string} code of the rehearsal */
-export function openKeepEditsDialog(i18n, api, code) {
-  const notes = el('div', { class: 'keep-notes', 'aria-live': 'polite' });
-  let shown = NOTHING_OVERWRITTEN;
+export const openKeepEditsDialog = (i18n, api, code) => showDialog({ i18n }, () => <KeepEditsDialog {...{ i18n, api, code }} />);
+
+/** @param {{i18n: I18n, api: AdminApi, code: string}} props */
+function KeepEditsDialog({ i18n, api, code }) {
+  const [shown, setShown] = useState(/** @type {Edits | null} */ (null));
+  // Either button loads again, and shows the error.
+  useEffect(() => void loadEdits(i18n, api, code).then(setShown, () => {}), [i18n, api, code]);
 
   async function load() {
     const edits = await loadEdits(i18n, api, code);
-    notes.replaceChildren(...createNotes(i18n, edits));
-    shown = edits.overwritten;
+    setShown(edits);
     return edits;
   }
 
@@ -80,11 +92,11 @@ export function openKeepEditsDialog(i18n, api, code) {
   const copyImages = (target, agenda) =>
     createImageStore(i18n, { code: target.code, key: target.keys.facilitator }).copyFrom(code, agenda);
 
-  /** Kept, so that a retry after a failed copy does not create another one. @type {Access | undefined} */
-  let created;
+  /** Kept, so that a retry after a failed copy does not create another one. */
+  const created = useRef(/** @type {Access | null} */ (null));
 
   async function updateOriginal() {
-    const accepted = shown;
+    const accepted = shown?.overwritten ?? NOTHING_OVERWRITTEN;
     const { target, agenda, overwritten } = await load();
     if (!target) throw new ApiError(i18n.t('keep_original_deleted'));
     if (!isEqual(overwritten, accepted)) throw new ApiError(i18n.t('keep_check_again'));
@@ -97,30 +109,40 @@ export function openKeepEditsDialog(i18n, api, code) {
 
   async function saveAsNew() {
     const { agenda } = await load();
-    created ??= await api.create(JSON.stringify(agenda));
-    await copyImages(created, agenda);
-    openWorkshop(created);
+    created.current ??= await api.create(JSON.stringify(agenda));
+    await copyImages(created.current, agenda);
+    openWorkshop(created.current);
   }
 
-  openActionDialog(i18n, {
-    name: 'keep-edits',
-    title: i18n.t('keep_edits'),
-    body: [el('p', null, i18n.t('keep_about')), notes],
-    actions: [
-      { act: 'keep-as-new', label: i18n.t('keep_as_new'), run: saveAsNew },
-      { act: 'keep-edits-sure', label: i18n.t('keep_update'), tone: 'act', run: updateOriginal },
-    ],
-  });
-  load().catch(() => {}); // either button loads again, and shows the error
+  return (
+    <Dialog
+      name="keep-edits"
+      title={i18n.t('keep_edits')}
+      actions={[
+        { act: 'cancel', label: i18n.t('cancel') },
+        { act: 'keep-as-new', label: i18n.t('keep_as_new'), run: saveAsNew },
+        { act: 'keep-edits-sure', label: i18n.t('keep_update'), tone: 'act', run: updateOriginal },
+      ]}
+    >
+      <p>{i18n.t('keep_about')}</p>
+      <div class="start-list" aria-live="polite">
+        {shown && <Notes i18n={i18n} edits={shown} />}
+      </div>
+    </Dialog>
+  );
 }
 
 /** @param {I18n} i18n @param {AdminApi} api @param {string} code of the rehearsal @param {() => void} onDeleted */
 export function openDiscardDialog(i18n, api, code, onDeleted) {
-  const run = () => api.remove(code, code).then(onDeleted);
-  openActionDialog(i18n, {
-    name: 'discard-rehearsal',
-    title: i18n.t('rehearsal_discard'),
-    body: [el('p', null, i18n.t('rehearsal_discard_about'))],
-    actions: [{ act: 'discard-rehearsal-sure', label: i18n.t('rehearsal_discard'), tone: 'danger', run }],
-  });
+  const title = i18n.t('rehearsal_discard'),
+    run = () => api.remove(code, code).then(onDeleted);
+  confirmDialog(
+    { i18n },
+    {
+      name: 'discard-rehearsal',
+      title,
+      text: i18n.t('rehearsal_discard_about'),
+      actions: [{ act: 'discard-rehearsal-sure', label: title, tone: 'danger', run }],
+    },
+  );
 }

@@ -9,7 +9,8 @@ import { fetchWith, unveiled } from '../../shared/shown_key.js';
 /** @typedef {import('../../shared/wire.js').T} T */
 /** @typedef {'template' | 'repeat'} CopyAs whether options that came from participants are removed or kept */
 /** @typedef {{code: string, keys: Record<string, string>}} Access */
-/** @typedef {Access & {title: T, sample: boolean, archived: boolean, created: number, rehearsal_of?: string}} Listed */
+/** @typedef {{state: 'draft' | 'running' | 'held', held?: number, participants: number}} Activity */
+/** @typedef {Access & Activity & {title: T, sample: boolean, archived: boolean, created: number, rehearsal_of?: string}} Listed */
 /** @typedef {string | Uint8Array<ArrayBuffer>} Body */
 /** @typedef {ReturnType<typeof createAdminApi>} AdminApi */
 /** @typedef {{workshops: Listed[], desktop_app?: boolean, connection_check?: boolean}} Overview */
@@ -133,4 +134,10 @@ export function pageAddress(page, { code, keys }) {
 export function openWorkshop(workshop) {
   callWalls(pageAddress('stage', workshop));
   location.assign(pageAddress('desk', workshop));
+}
+
+/** The same in the mode Prepare. @param {Access} workshop */
+export function prepareWorkshop(workshop) {
+  callWalls(pageAddress('stage', workshop));
+  location.assign(pageAddress('desk', workshop).replace(/#|$/, '?mode=prepare$&'));
 }

@@ -1,10 +1,13 @@
 // Chooses workshops on the start page, and hands their logs to the comparison on the check page.
 
-import { el } from '../../shared/dom.js';
+import { useState } from 'preact/hooks';
 import { inDigits } from '../../shared/numbers.js';
-import { openActionDialog } from './action_dialog.jsx';
+import { Dialog, showDialog } from '../components/dialog.jsx';
+import { Checkbox } from '../components/fields.jsx';
+import { UserText } from '../components/text.jsx';
 
 /** @typedef {import('./admin_api.js').Listed} Listed */
+/** @typedef {import('./start_state.js').StartPage} StartPage */
 
 export const COMPARED = { least: 2, most: 10 };
 const READY_WITHIN_MS = 60_000;
@@ -31,12 +34,12 @@ function whenReady(page) {
 /** The log key as this server states it, in the checkpoint that ends the log. @param {string} log */
 const logKeyIn = (log) => JSON.parse(log.slice(log.trimEnd().lastIndexOf('\n') + 1)).key;
 
-/** @param {import('../../shared/i18n.js').I18n} i18n @param {import('./admin_api.js').AdminApi} api @param {Listed[]} workshops newest first */
-export function openCompareDialog(i18n, api, workshops) {
-  const rows = workshops.map((workshop) => ({
-    workshop,
-    box: el('input', { type: 'checkbox', 'data-compare': workshop.code }),
-  }));
+/** @param {StartPage} page @param {Listed[]} workshops newest first */
+export const openCompareDialog = (page, workshops) => showDialog(page, () => <CompareDialog {...{ page, workshops }} />);
+
+/** @param {{page: StartPage, workshops: Listed[]}} props */
+function CompareDialog({ page: { i18n, api }, workshops }) {
+  const [ticked, setTicked] = useState(/** @type {Record<string, boolean>} */ ({}));
 
   /** The results come before the log, which then has all the entries that they count. @param {Listed} workshop @param {boolean} has_library */
   async function load(workshop, has_library) {
@@ -46,7 +49,7 @@ export function openCompareDialog(i18n, api, workshops) {
   }
 
   async function run() {
-    const chosen = rows.filter(({ box }) => box.checked).reverse();
+    const chosen = workshops.filter(({ code }) => ticked[code]).reverse();
     if (chosen.length < COMPARED.least || chosen.length > COMPARED.most)
       throw new Error(i18n.t('compare_choose', COMPARED));
     // Opened before any request, while the browser still counts it as the user's click.
@@ -55,7 +58,7 @@ export function openCompareDialog(i18n, api, workshops) {
     try {
       const ready = await whenReady(page);
       if (!ready) throw new Error(i18n.t('compare_blocked'));
-      const logs = await Promise.all(chosen.map(({ workshop }) => load(workshop, ready.has_library)));
+      const logs = await Promise.all(chosen.map((workshop) => load(workshop, ready.has_library)));
       page.postMessage({ type: 'sawt-compare', logs }, location.origin);
     } catch (error) {
       page.close();
@@ -63,26 +66,32 @@ export function openCompareDialog(i18n, api, workshops) {
     }
   }
 
-  openActionDialog(i18n, {
-    name: 'compare',
-    title: i18n.t('compare_workshops'),
-    body: [
-      el('p', null, i18n.t('compare_about', COMPARED)),
-      el(
-        'div',
-        { class: 'field' },
-        ...rows.map(({ workshop: { title, code, created }, box }) => {
-          const facts = inDigits(`${new Date(created).getFullYear()} · ${code}`, i18n.digits);
-          return el(
-            'label',
-            { class: 'check' },
-            box,
-            el('bdi', null, i18n.pick(title).text),
-            el('span', { class: 'small soft' }, facts),
-          );
-        }),
-      ),
-    ],
-    actions: [{ act: 'compare-sure', label: i18n.t('compare_open'), tone: 'act', run }],
-  });
+  return (
+    <Dialog
+      name="compare"
+      title={i18n.t('compare_workshops')}
+      actions={[
+        { act: 'cancel', label: i18n.t('cancel') },
+        { act: 'compare-sure', label: i18n.t('compare_open'), tone: 'act', run },
+      ]}
+    >
+      <p>{i18n.t('compare_about', COMPARED)}</p>
+      <div class="field">
+        {workshops.map(({ title, code, created, held }) => (
+          <Checkbox
+            key={code}
+            data-compare={code}
+            checked={ticked[code] ?? false}
+            onChange={(checked) => setTicked({ ...ticked, [code]: checked })}
+            label={
+              <>
+                <UserText text={title} />{' '}
+                <span class="small soft">{inDigits(`${new Date(held ?? created).getFullYear()} · ${code}`, i18n.digits)}</span>
+              </>
+            }
+          />
+        ))}
+      </div>
+    </Dialog>
+  );
 }

@@ -1,68 +1,48 @@
 // The likely reasons why a phone cannot reach this computer, one at a time, with the steps for the server's system.
 
-import { el, setShown, setText } from '../../shared/dom.js';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { Buttons } from '../components/button.jsx';
+import { useI18n } from '../components/context.js';
 
-/** @typedef {import('./admin_api.js').Connection['system']} System */
-
-/** @param {System} system @returns {string[]} the likeliest first */
-const causesOn = (system) => [
-  'wifi',
-  'firewall',
-  ...(system === 'windows' ? ['public'] : []),
-  'isolation',
-  'vpn',
-  'other',
-];
-
-/** @param {string} port */
-const firewallCommands = (port) => [`sudo ufw allow ${port}/tcp`, `sudo firewall-cmd --add-port=${port}/tcp`];
-
-/** @param {import('../../shared/i18n.js').I18n} i18n @param {System} system @param {string} port */
-export function createConnectionHelp(i18n, system, port) {
-  const causes = causesOn(system);
-  let step = 0;
-  const heading = el('h3', { tabindex: '-1' });
-  const advice = el('div', { class: 'connection-advice' });
-  const previous = stepButton('previous-cause', i18n.t('conn_previous'), -1);
-  const next = stepButton('next-cause', i18n.t('conn_next'), 1);
-  const root = el(
-    'section',
-    { class: 'connection-help' },
-    heading,
-    advice,
-    el('p', { class: 'soft' }, i18n.t('conn_retry')),
-    el('div', { class: 'row' }, next, previous),
+/** @param {{system: import('./admin_api.js').Connection['system'], url: string, takes_focus: boolean}} props */
+export function ConnectionHelp({ system, url, takes_focus }) {
+  const i18n = useI18n(),
+    heading = useRef(/** @type {HTMLHeadingElement | null} */ (null));
+  const [step, setStep] = useState(0);
+  useLayoutEffect(() => void ((takes_focus || step > 0) && heading.current?.focus()), [takes_focus, step]);
+  const causes = ['wifi', 'firewall', ...(system === 'windows' ? ['public'] : []), 'isolation', 'vpn', 'other'],
+    cause = causes[step],
+    port = new URL(url).port || (url.startsWith('https:') ? '443' : '80');
+  const advice = i18n.t(cause === 'firewall' ? `advice_firewall_${system}` : `advice_${cause}`, { port });
+  const commands = [`sudo ufw allow ${port}/tcp`, `sudo firewall-cmd --add-port=${port}/tcp`];
+  /** @param {number} by */
+  const move = (by) => () => (heading.current?.focus(), setStep(step + by));
+  return (
+    <section class="connection-help" data-cause={cause}>
+      <h3 tabIndex={-1} ref={heading}>
+        {i18n.t('conn_step', { step: step + 1, steps: causes.length, title: i18n.t(`cause_${cause}`) })}
+      </h3>
+      <ul class="edit-list">
+        {advice.split('|').map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+      {cause === 'firewall' &&
+        system === 'linux' &&
+        commands.map((command) => (
+          <code key={command} class="start-path" dir="ltr">
+            {command}
+          </code>
+        ))}
+      <p class="soft">{i18n.t('conn_retry')}</p>
+      <div class="row">
+        <Buttons
+          list={[
+            step < causes.length - 1 && { act: 'next-cause', label: i18n.t('conn_next'), run: move(1) },
+            step > 0 && { act: 'previous-cause', label: i18n.t('conn_previous'), tone: 'quiet', run: move(-1) },
+          ]}
+        />
+      </div>
+    </section>
   );
-
-  /** @param {string} act @param {string} label @param {number} by */
-  function stepButton(act, label, by) {
-    function onclick() {
-      step += by;
-      draw();
-      heading.focus();
-    }
-    return el(
-      'button',
-      { type: 'button', class: by > 0 ? 'button' : 'button button-quiet', 'data-act': act, onclick },
-      label,
-    );
-  }
-
-  function draw() {
-    const cause = causes[step];
-    const key = cause === 'firewall' ? `advice_firewall_${system}` : `advice_${cause}`;
-    const lines = i18n.t(key, { port }).split('|');
-    const commands = cause === 'firewall' && system === 'linux' ? firewallCommands(port) : [];
-    root.dataset.cause = cause;
-    setText(heading, i18n.t('conn_step', { step: step + 1, steps: causes.length, title: i18n.t(`cause_${cause}`) }));
-    advice.replaceChildren(
-      el('ul', { class: 'edit-list' }, ...lines.map((line) => el('li', null, line))),
-      ...commands.map((command) => el('code', { class: 'start-path', dir: 'ltr' }, command)),
-    );
-    setShown(previous, step > 0);
-    setShown(next, step < causes.length - 1);
-  }
-
-  draw();
-  return { root, focus: () => heading.focus() };
 }

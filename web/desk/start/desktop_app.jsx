@@ -1,82 +1,90 @@
 // The parts of the start page that only the desktop app has: Back up, Restore, Quit and the data folder.
 
-import { el } from '../../shared/dom.js';
-import { markElement } from '../../shared/mark.js';
-import { openActionDialog } from './action_dialog.jsx';
-import { createFolderPath } from './folder_path.jsx';
+import { useEffect, useRef } from 'preact/hooks';
+import { Buttons } from '../components/button.jsx';
+import { useI18n } from '../components/context.js';
+import { Dialog, showDialog } from '../components/dialog.jsx';
+import { Mark } from '../components/mark.jsx';
+import { FolderPath } from './folder_path.jsx';
 import { openRestoreDialog } from './restore_dialog.jsx';
 
-/** @typedef {import('../../shared/i18n.js').I18n} I18n */
-/** @typedef {import('./admin_api.js').AdminApi} AdminApi */
+/** @typedef {import('./start_state.js').StartPage} StartPage */
 
-/** @param {I18n} i18n @param {AdminApi} api @param {{onQuit: () => void, onRestored: () => Promise<void>}} listener */
-export function createAppButtons(i18n, api, { onQuit, onRestored }) {
-  /** @param {string} act @param {string} label @param {() => unknown} onclick */
-  const button = (act, label, onclick) =>
-    el(
-      'button',
-      { type: 'button', class: 'button button-quiet', 'data-act': act, 'aria-haspopup': 'dialog', onclick },
-      label,
-    );
-  return el(
-    'div',
-    { class: 'row start-app' },
-    button('backup', i18n.t('backup'), () => openBackupDialog(i18n, api)),
-    button('restore', i18n.t('restore'), () => openRestoreDialog(i18n, api, onRestored)),
-    button('quit', i18n.t('app_quit'), () => openQuitDialog(i18n, api, onQuit)),
-  );
+/** @param {{page: StartPage}} props */
+export const AppButtons = ({ page }) => (
+  <div class="row start-app">
+    <Buttons
+      list={[
+        { act: 'backup', label: page.i18n.t('backup'), tone: 'quiet', run: () => openBackupDialog(page) },
+        { act: 'restore', label: page.i18n.t('restore'), tone: 'quiet', run: () => openRestoreDialog(page) },
+        { act: 'quit', label: page.i18n.t('app_quit'), tone: 'quiet', run: () => openQuitDialog(page) },
+      ]}
+    />
+  </div>
+);
+
+/** @param {StartPage} page */
+function openBackupDialog(page) {
+  const { i18n, api } = page;
+  showDialog(page, () => (
+    <Dialog
+      name="backup"
+      title={i18n.t('backup')}
+      actions={[
+        { act: 'cancel', label: i18n.t('cancel') },
+        { act: 'backup-sure', label: i18n.t('backup_download'), tone: 'act', run: api.app.downloadBackup },
+      ]}
+    >
+      <p>{i18n.t('backup_about')}</p>
+      <p class="start-warning">{i18n.t('backup_private')}</p>
+    </Dialog>
+  ));
 }
 
-/** @param {I18n} i18n @param {AdminApi} api */
-function openBackupDialog(i18n, api) {
-  openActionDialog(i18n, {
-    name: 'backup',
-    title: i18n.t('backup'),
-    body: [el('p', null, i18n.t('backup_about')), el('p', { class: 'start-warning' }, i18n.t('backup_private'))],
-    actions: [{ act: 'backup-sure', label: i18n.t('backup_download'), tone: 'act', run: api.app.downloadBackup }],
-  });
-}
-
-/** @param {I18n} i18n @param {AdminApi} api @param {() => void} onQuit */
-async function openQuitDialog(i18n, api, onQuit) {
-  const count = (await api.app.status().catch(() => null))?.connected ?? 0;
+/** @param {StartPage} page */
+async function openQuitDialog(page) {
+  const { i18n, api } = page,
+    count = (await api.app.status().catch(() => null))?.connected ?? 0;
   if (document.querySelector('dialog[open]')) return; // a double click
-  openActionDialog(i18n, {
-    name: 'quit',
-    title: i18n.t('app_quit_title'),
-    body: [
-      count > 0 && el('p', { class: 'start-warning' }, i18n.t('app_connected', { count })),
-      el('p', null, i18n.t('app_quit_about')),
-    ],
-    actions: [
-      {
-        act: 'quit-sure',
-        label: i18n.t('app_quit'),
-        tone: count > 0 ? 'danger' : 'act',
-        run: () => api.app.quit().then(onQuit),
-      },
-    ],
-  });
+  showDialog(page, () => (
+    <Dialog
+      name="quit"
+      title={i18n.t('app_quit_title')}
+      actions={[
+        { act: 'cancel', label: i18n.t('cancel') },
+        { act: 'quit-sure', label: i18n.t('app_quit'), tone: count > 0 ? 'danger' : 'act', run: page.quit },
+      ]}
+    >
+      {count > 0 && <p class="start-warning">{i18n.t('app_connected', { count })}</p>}
+      <p>{i18n.t('app_quit_about')}</p>
+    </Dialog>
+  ));
 }
 
-/** @param {I18n} i18n @param {import('./admin_api.js').AppStatus} app */
-export function createAppFooter(i18n, app) {
-  return el(
-    'footer',
-    { class: 'start-footer small' },
-    el('p', null, i18n.t('app_keeps_running')),
-    el('p', null, i18n.t('app_data')),
-    createFolderPath(i18n, 'data-folder', app.data_folder),
+/** @param {{app: import('./admin_api.js').AppStatus}} props */
+export function AppFooter({ app }) {
+  const i18n = useI18n();
+  return (
+    <footer class="start-list small">
+      <p>{i18n.t('app_keeps_running')}</p>
+      <p>{i18n.t('app_data')}</p>
+      <FolderPath name="data-folder" path={app.data_folder} />
+    </footer>
   );
 }
 
-/** @param {I18n} i18n */
-export function createStoppedPage(i18n) {
-  return el(
-    'main',
-    { class: 'ended' },
-    markElement(),
-    el('h1', { tabindex: '-1' }, i18n.t('app_stopped')),
-    el('p', { class: 'soft' }, i18n.t('app_stopped_about')),
+export function StoppedPage() {
+  const i18n = useI18n(),
+    heading = useRef(/** @type {HTMLHeadingElement | null} */ (null));
+  // Once the dialog has closed, so that a screen reader announces the heading.
+  useEffect(() => heading.current?.focus(), []);
+  return (
+    <main class="ended">
+      <Mark />
+      <h1 tabIndex={-1} ref={heading}>
+        {i18n.t('app_stopped')}
+      </h1>
+      <p class="soft">{i18n.t('app_stopped_about')}</p>
+    </main>
   );
 }

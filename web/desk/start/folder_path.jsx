@@ -1,18 +1,16 @@
-// A folder's path with a Copy button.
-
-import { el } from '../../shared/dom.js';
-import { copyButton } from '../widgets/copy.js';
+import { CopyButton } from '../components/button.jsx';
 
 /**
- * Each name is isolated: otherwise two Arabic names in a row would swap places.
- * @param {import('../../shared/i18n.js').I18n} i18n @param {string} name for `data-act` @param {string} path
+ * A folder's path with a Copy button. Each name is isolated: otherwise two Arabic names in a row would swap places.
+ * @param {{name: string, path: string}} props
  */
-export function createFolderPath(i18n, name, path) {
-  const parts = path.split(/([\\/])/).map((part) => el('bdi', null, part));
-  return el(
-    'div',
-    { class: 'row' },
-    el('code', { class: 'start-path', dir: 'ltr', 'data-path': name }, ...parts),
-    copyButton(i18n, name, path),
-  );
-}
+export const FolderPath = ({ name, path }) => (
+  <div class="row">
+    <code class="start-path" dir="ltr" data-path={name}>
+      {path.split(/([\\/])/).map((part, at) => (
+        <bdi key={at}>{part}</bdi>
+      ))}
+    </code>
+    <CopyButton name={name} text={path} />
+  </div>
+);

@@ -1,103 +1,123 @@
 // The dialogs that duplicate a workshop, download its agenda and delete it.
 
-import { el } from '../../shared/dom.js';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { LANGUAGES } from '../../shared/i18n.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { randomId } from '../../shared/random_id.js';
-import { openActionDialog } from './action_dialog.jsx';
-import { openWorkshop } from './admin_api.js';
+import { useI18n } from '../components/context.js';
+import { Dialog, showDialog } from '../components/dialog.jsx';
+import { Checkbox, TextField } from '../components/fields.jsx';
+import { prepareWorkshop } from './admin_api.js';
 
-/** @typedef {import('../../shared/i18n.js').I18n} I18n */
-/** @typedef {import('./admin_api.js').AdminApi} AdminApi */
 /** @typedef {import('./admin_api.js').Listed} Listed */
+/** @typedef {import('./admin_api.js').CopyAs} CopyAs */
+/** @typedef {import('./start_state.js').StartPage} StartPage */
+/** @typedef {{page: StartPage, workshop: Listed}} Props */
 
-/** Asks whether options that came from participants are kept. @param {I18n} i18n */
-function createCopyChoice(i18n) {
-  const box = el('input', { type: 'checkbox', 'data-field': 'repeat' });
-  return {
-    root: el('label', { class: 'check' }, box, el('span', null, i18n.t('copy_repeat'))),
-    /** @returns {import('./admin_api.js').CopyAs} */
-    value: () => (box.checked ? 'repeat' : 'template'),
-  };
-}
+/** @param {import('preact').FunctionComponent<Props>} Content @returns {(page: StartPage, workshop: Listed) => void} */
+const opener = (Content) => (page, workshop) => void showDialog(page, () => <Content {...{ page, workshop }} />);
 
-/** One field for each language of a title, the reader's first. @param {I18n} i18n @param {Listed['title']} old */
-function createTitleFields(i18n, old) {
-  const own = i18n.pick(old).lang;
-  const texts = typeof old === 'string' ? { [own]: old } : /** @type {Record<string, string>} */ (old);
+export const openDuplicateDialog = opener(DuplicateDialog);
+export const openAgendaDialog = opener(AgendaDialog);
+export const openDeleteDialog = opener(DeleteDialog);
+
+/** Whether options that came from participants are kept. @param {{as: CopyAs, onChange: (as: CopyAs) => void}} props */
+const CopyChoice = ({ as, onChange }) => (
+  <Checkbox
+    label={useI18n().t('copy_repeat')}
+    data-field="repeat"
+    checked={as === 'repeat'}
+    onChange={(checked) => onChange(checked ? 'repeat' : 'template')}
+  />
+);
+
+/** @param {Props} props */
+function DuplicateDialog({ page: { i18n, api }, workshop: { code, title } }) {
+  const own = i18n.pick(title).lang;
+  const [id] = useState(randomId);
+  const [as, setAs] = useState(/** @type {CopyAs} */ ('template'));
+  const [texts, setTexts] = useState(/** @type {Record<string, string>} */ (typeof title === 'string' ? { [own]: title } : title));
   const langs = Object.keys(texts).sort((a, b) => Number(b === own) - Number(a === own));
-  const inputs = langs.map((lang, at) =>
-    el('input', { class: 'input', dir: 'auto', 'data-field': at > 0 ? `title-${lang}` : 'title', value: texts[lang] }),
+  const fields = useRef(/** @type {HTMLDivElement | null} */ (null));
+  useLayoutEffect(() => fields.current?.querySelector('input')?.select(), []);
+
+  /** An empty field removes its language. If all are empty, the title stays. */
+  function typedTitle() {
+    const typed = langs.map((lang) => [lang, texts[lang].trim()]).filter(([, text]) => text !== '');
+    if (typed.length === 0) return title;
+    return typeof title === 'string' ? typed[0][1] : Object.fromEntries(typed);
+  }
+  const run = () => api.copy({ copy: code, id, as, title: typedTitle() }).then(prepareWorkshop);
+  return (
+    <Dialog
+      name="duplicate"
+      title={i18n.t('duplicate')}
+      submit="duplicate-sure"
+      actions={[
+        { act: 'cancel', label: i18n.t('cancel') },
+        { act: 'duplicate-sure', label: i18n.t('duplicate'), tone: 'act', run },
+      ]}
+    >
+      <p>{i18n.t('duplicate_about')}</p>
+      <div class="start-list" ref={fields}>
+        {langs.map((lang, at) => (
+          <TextField
+            key={lang}
+            label={
+              langs.length > 1 && lang in LANGUAGES
+                ? i18n.t('duplicate_name_in', { language: LANGUAGES[lang].name })
+                : i18n.t('start_name')
+            }
+            name={at > 0 ? `title-${lang}` : 'title'}
+            autofocus={at === 0}
+            value={texts[lang]}
+            onChange={(text) => setTexts({ ...texts, [lang]: text })}
+          />
+        ))}
+      </div>
+      <CopyChoice as={as} onChange={setAs} />
+    </Dialog>
   );
-  /** @param {string} lang */
-  const label = (lang) =>
-    langs.length > 1 && lang in LANGUAGES
-      ? i18n.t('duplicate_name_in', { language: LANGUAGES[lang].name })
-      : i18n.t('start_name');
-  return {
-    fields: inputs.map((input, at) => el('label', { class: 'field' }, el('span', null, label(langs[at])), input)),
-    select: () => inputs[0].select(),
-    /** An empty field removes its language. If all are empty, the title stays. @returns {Listed['title']} */
-    value() {
-      const typed = langs.map((lang, at) => [lang, inputs[at].value.trim()]).filter(([, text]) => text !== '');
-      if (typed.length === 0) return old;
-      return typeof old === 'string' ? typed[0][1] : Object.fromEntries(typed);
-    },
-  };
 }
 
-/** @param {I18n} i18n @param {AdminApi} api @param {Listed} workshop */
-export function openDuplicateDialog(i18n, api, workshop) {
-  const id = randomId();
-  const choice = createCopyChoice(i18n);
-  const title = createTitleFields(i18n, workshop.title);
-  const run = () => api.copy({ copy: workshop.code, id, as: choice.value(), title: title.value() }).then(openWorkshop);
-  openActionDialog(i18n, {
-    name: 'duplicate',
-    title: i18n.t('duplicate'),
-    body: [el('p', null, i18n.t('duplicate_about')), ...title.fields, choice.root],
-    actions: [{ act: 'duplicate-sure', label: i18n.t('duplicate'), tone: 'act', run }],
-  });
-  title.select();
+/** @param {Props} props */
+function AgendaDialog({ page: { i18n, api }, workshop }) {
+  const [as, setAs] = useState(/** @type {CopyAs} */ ('template'));
+  const run = () => api.download(workshop, `agenda.json?as=${as}`, '-agenda.json');
+  return (
+    <Dialog
+      name="agenda-download"
+      title={i18n.t('agenda_download')}
+      actions={[
+        { act: 'cancel', label: i18n.t('cancel') },
+        { act: 'download-agenda-sure', label: i18n.t('agenda_download'), tone: 'act', run },
+      ]}
+    >
+      <p>{i18n.t('agenda_download_about')}</p>
+      <CopyChoice as={as} onChange={setAs} />
+    </Dialog>
+  );
 }
 
-/** @param {I18n} i18n @param {AdminApi} api @param {Listed} workshop */
-export function openAgendaDialog(i18n, api, workshop) {
-  const choice = createCopyChoice(i18n);
-  const run = () => api.download(workshop, `agenda.json?as=${choice.value()}`, '-agenda.json');
-  openActionDialog(i18n, {
-    name: 'agenda-download',
-    title: i18n.t('agenda_download'),
-    body: [el('p', null, i18n.t('agenda_download_about')), choice.root],
-    actions: [{ act: 'download-agenda-sure', label: i18n.t('agenda_download'), tone: 'act', run }],
-  });
-}
-
-/** @param {I18n} i18n @param {AdminApi} api @param {Listed} workshop @param {() => void} onDeleted */
-export function openDeleteDialog(i18n, api, workshop, onDeleted) {
+/** @param {Props} props */
+function DeleteDialog({ page: { i18n, api, load }, workshop }) {
   const { code } = workshop;
-  const again = el('input', { class: 'input', inputmode: 'numeric', autocomplete: 'off', 'data-field': 'again' });
-  const typedCode = () => westernDigits(again.value).replace(/\D/g, '');
-  openActionDialog(i18n, {
-    name: 'delete',
-    title: i18n.t('delete_title', { title: i18n.pick(workshop.title).text }),
-    body: [
-      el('p', null, i18n.t('delete_about')),
-      el('label', { class: 'field' }, el('span', null, i18n.t('delete_confirm', { code })), again),
-    ],
-    actions: [
-      {
-        act: 'download-archive',
-        label: i18n.t('delete_download'),
-        stays: true,
-        run: () => api.download(workshop, 'hand-over.zip', '.zip'),
-      },
-      {
-        act: 'delete-sure',
-        label: i18n.t('delete'),
-        tone: 'danger',
-        run: () => api.remove(code, typedCode()).then(onDeleted),
-      },
-    ],
-  });
+  const [again, setAgain] = useState('');
+  const download = () => api.download(workshop, 'hand-over.zip', '.zip').then(() => false);
+  const remove = () => api.remove(code, westernDigits(again).replace(/\D/g, '')).then(load);
+  return (
+    <Dialog
+      name="delete"
+      title={i18n.t('delete_title', { title: i18n.pick(workshop.title).text })}
+      submit="delete-sure"
+      actions={[
+        { act: 'cancel', label: i18n.t('cancel') },
+        { act: 'download-archive', label: i18n.t('delete_download'), run: download },
+        { act: 'delete-sure', label: i18n.t('delete'), tone: 'danger', run: remove },
+      ]}
+    >
+      <p>{i18n.t('delete_about')}</p>
+      <TextField label={i18n.t('delete_confirm', { code })} name="again" inputMode="numeric" autofocus value={again} onChange={setAgain} />
+    </Dialog>
+  );
 }

@@ -1,112 +1,118 @@
 // Restores a backup in the desktop app: choose a file, see what it holds, confirm, and wait for the server to restart.
 
-import { el, setAttr, setShown, setText } from '../../shared/dom.js';
-import { openDialog } from '../widgets/dialog.js';
-import { openActionDialog } from './action_dialog.jsx';
-import { createFolderPath } from './folder_path.jsx';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { Dialog, showDialog, useClose } from '../components/dialog.jsx';
+import { ErrorText } from '../components/text.jsx';
+import { FolderPath } from './folder_path.jsx';
 
-/** @typedef {import('../../shared/i18n.js').I18n} I18n */
-/** @typedef {import('./admin_api.js').AdminApi} AdminApi */
+/** @typedef {import('./start_state.js').StartPage} StartPage */
 /** @typedef {import('./admin_api.js').AppStatus} AppStatus */
+/** @typedef {{name: string, workshops: number, entries: number, connected: number}} Backup */
 
 /** The server's limit for one request. */
 const PIECE_BYTES = 1024 * 1024;
 const RESTART_POLL_MS = 300;
 const RESTART_WITHIN_MS = 120000;
 
-/** @param {I18n} i18n @param {AdminApi} api @param {() => Promise<void>} onRestored */
-export function openRestoreDialog(i18n, api, onRestored) {
-  const input = el('input', {
-    type: 'file',
-    accept: '.zip,application/zip',
-    hidden: true,
-    'data-field': 'backup',
-    onchange,
-  });
-  const progress = el('progress');
-  const working = el('label', { class: 'field', hidden: true }, i18n.t('restore_reading'), progress);
-  const problem = el('p', { class: 'wrong', role: 'alert' });
-  const { dialog, close } = openDialog(i18n, {
-    name: 'restore',
-    title: i18n.t('restore_title'),
-    body: [el('p', null, i18n.t('restore_about')), input, working, problem],
-    answers: [
-      { act: 'cancel', label: i18n.t('cancel') },
-      {
-        act: 'restore-choose',
-        label: i18n.t('restore_choose'),
-        tone: 'act',
-        run() {
-          if (working.hidden) input.click();
-          return false;
-        },
-      },
-    ],
-  });
+/** @param {StartPage} page */
+export const openRestoreDialog = (page) => showDialog(page, () => <ChooseBackup page={page} />);
 
-  /** Stops early if the dialog is closed. @param {File} file */
+/** @param {{page: StartPage}} props */
+function ChooseBackup({ page }) {
+  const { i18n, api } = page,
+    close = useClose();
+  // Null once the dialog has closed.
+  const input = useRef(/** @type {HTMLInputElement | null} */ (null));
+  const [progress, setProgress] = useState(/** @type {number | null} */ (null));
+  const [problem, setProblem] = useState('');
+
+  /** @param {File} file @returns {Promise<Backup | null>} null if the dialog was closed meanwhile */
   async function upload(file) {
     if ((await file.slice(0, 2).text()) !== 'PK') throw new Error(i18n.t('restore_not_zip'));
-    for (let offset = 0; offset < file.size && dialog.open; offset += PIECE_BYTES) {
-      progress.value = offset / file.size;
+    for (let offset = 0; offset < file.size && input.current; offset += PIECE_BYTES) {
+      setProgress(offset / file.size);
       await api.app.upload(offset, new Uint8Array(await file.slice(offset, offset + PIECE_BYTES).arrayBuffer()));
     }
-    setAttr(progress, 'value', null);
+    if (!input.current) return null;
+    setProgress(1);
+    const content = await api.app.checkUpload(),
+      { connected } = await api.app.status();
+    return input.current && { name: file.name, connected, ...content };
   }
 
-  async function onchange() {
-    const file = input.files?.[0];
+  /** @param {import('preact').TargetedEvent<HTMLInputElement>} event */
+  async function read({ currentTarget: field }) {
+    const file = field.files?.[0];
     if (!file) return;
-    setText(problem, '');
-    setShown(working, true);
+    setProblem('');
     try {
-      await upload(file);
-      if (!dialog.open) return api.app.cancelRestore();
-      const content = await api.app.checkUpload();
-      const { connected } = await api.app.status();
-      if (!dialog.open) return api.app.cancelRestore();
+      const backup = await upload(file);
       close();
-      openConfirmation(i18n, api, { name: file.name, connected, ...content }, onRestored);
+      if (backup) showDialog(page, () => <Confirmation page={page} backup={backup} />);
+      else api.app.cancelRestore();
     } catch (error) {
-      setText(problem, /** @type {Error} */ (error).message);
-      setShown(working, false);
-      input.value = ''; // so that the same file can be chosen again
+      setProblem(/** @type {Error} */ (error).message);
+      setProgress(null);
+      field.value = ''; // so that the same file can be chosen again
     }
   }
+
+  const choose = () => (input.current?.click(), false);
+  return (
+    <Dialog
+      name="restore"
+      title={i18n.t('restore_title')}
+      actions={[
+        { act: 'cancel', label: i18n.t('cancel') },
+        { act: 'restore-choose', label: i18n.t('restore_choose'), tone: 'act', off: progress !== null, run: choose },
+      ]}
+    >
+      <p>{i18n.t('restore_about')}</p>
+      <input ref={input} type="file" accept=".zip,application/zip" hidden data-field="backup" onChange={read} />
+      {progress !== null && (
+        <label class="field">
+          {i18n.t('restore_reading')}
+          {progress < 1 ? <progress key="upload" value={progress} /> : <progress key="check" />}
+        </label>
+      )}
+      <ErrorText>{problem}</ErrorText>
+    </Dialog>
+  );
 }
 
-/**
- * @param {I18n} i18n @param {AdminApi} api
- * @param {{name: string, workshops: number, entries: number, connected: number}} facts
- * @param {() => Promise<void>} onRestored
- */
-function openConfirmation(i18n, api, { name, workshops, entries, connected }, onRestored) {
-  let is_restoring = false;
+/** @param {{page: StartPage, backup: Backup}} props */
+function Confirmation({ page, backup: { name, workshops, entries, connected } }) {
+  const { i18n, api } = page,
+    is_restoring = useRef(false);
+  useLayoutEffect(() => () => void (is_restoring.current || api.app.cancelRestore()), [api]);
   async function run() {
     const { restores } = await api.app.status();
     await api.app.restore();
-    is_restoring = true;
+    is_restoring.current = true;
     // After this dialog has closed, so that it does not take the focus from the next one.
-    setTimeout(() => showRestart(i18n, api, restores, onRestored));
+    setTimeout(() => showRestart(page, restores));
   }
-  const dialog = openActionDialog(i18n, {
-    name: 'restore-confirm',
-    title: i18n.t('restore_title'),
-    body: [
-      el('p', { class: 'start-file' }, el('bdi', null, name)),
-      el('p', null, i18n.t('restore_holds', { workshops, entries })),
-      el('p', null, i18n.t('restore_replaces')),
-      connected > 0 && el('p', { class: 'start-warning' }, i18n.t('app_connected', { count: connected })),
-    ],
-    actions: [{ act: 'restore-sure', label: i18n.t('restore_sure'), tone: 'danger', run }],
-  });
-  dialog.addEventListener('close', () => {
-    if (!is_restoring) api.app.cancelRestore();
-  });
+  return (
+    <Dialog
+      name="restore-confirm"
+      title={i18n.t('restore_title')}
+      actions={[
+        { act: 'cancel', label: i18n.t('cancel') },
+        { act: 'restore-sure', label: i18n.t('restore_sure'), tone: 'danger', run },
+      ]}
+    >
+      <p class="start-file">
+        <bdi>{name}</bdi>
+      </p>
+      <p>{i18n.t('restore_holds', { workshops, entries })}</p>
+      <p>{i18n.t('restore_replaces')}</p>
+      {connected > 0 && <p class="start-warning">{i18n.t('app_connected', { count: connected })}</p>}
+    </Dialog>
+  );
 }
 
-/** @param {AdminApi} api @param {number} restores_before @returns {Promise<AppStatus | null>} null if it takes too long */
-async function waitForRestart(api, restores_before) {
+/** @param {StartPage} page @param {number} restores_before @returns {Promise<AppStatus | null>} null if it takes too long */
+async function waitForRestart({ api }, restores_before) {
   for (const deadline = Date.now() + RESTART_WITHIN_MS; Date.now() < deadline;) {
     await new Promise((resolve) => setTimeout(resolve, RESTART_POLL_MS));
     const status = await api.app.status().catch(() => null);
@@ -115,39 +121,38 @@ async function waitForRestart(api, restores_before) {
   return null;
 }
 
-/** @param {I18n} i18n @param {AdminApi} api @param {number} restores_before @param {() => Promise<void>} onRestored */
-async function showRestart(i18n, api, restores_before, onRestored) {
-  const waiting = openDialog(i18n, {
-    name: 'restore-waiting',
-    title: i18n.t('restore_title'),
-    body: [el('label', { class: 'field' }, i18n.t('restore_waiting'), el('progress'))],
-  });
-  const status = await waitForRestart(api, restores_before);
-  if (status) await onRestored();
-  waiting.close();
-  openDialog(i18n, { ...outcomeOf(i18n, status), answers: [{ act: 'ok', label: i18n.t('app_ok'), tone: 'act' }] });
+/** @param {StartPage} page @param {number} restores_before */
+async function showRestart(page, restores_before) {
+  const close = showDialog(page, () => (
+    <Dialog name="restore-waiting" title={page.i18n.t('restore_title')}>
+      <label class="field">
+        {page.i18n.t('restore_waiting')}
+        <progress />
+      </label>
+    </Dialog>
+  ));
+  const status = await waitForRestart(page, restores_before);
+  if (status) await page.load();
+  close();
+  showDialog(page, () => <Outcome page={page} status={status} />);
 }
 
-/** @param {I18n} i18n @param {AppStatus | null} status */
-function outcomeOf(i18n, status) {
-  if (!status)
-    return {
-      name: 'restore-unknown',
-      title: i18n.t('restore_title'),
-      body: [el('p', null, i18n.t('restore_no_answer'))],
-    };
-  if (status.replaced_data)
-    return {
-      name: 'restore-done',
-      title: i18n.t('restore_done'),
-      body: [el('p', null, i18n.t('restore_kept')), createFolderPath(i18n, 'replaced-data', status.replaced_data)],
-    };
-  return {
-    name: 'restore-failed',
-    title: i18n.t('restore_failed'),
-    body: [
-      el('p', null, i18n.t('restore_unchanged')),
-      el('p', { class: 'wrong start-file', lang: 'en', dir: 'ltr' }, status.restore_problem),
-    ],
-  };
+/** @param {{page: StartPage, status: AppStatus | null}} props */
+function Outcome({ page: { i18n }, status }) {
+  const [name, title, text] = !status
+    ? ['restore-unknown', 'restore_title', 'restore_no_answer']
+    : status.replaced_data
+      ? ['restore-done', 'restore_done', 'restore_kept']
+      : ['restore-failed', 'restore_failed', 'restore_unchanged'];
+  return (
+    <Dialog name={name} title={i18n.t(title)} actions={[{ act: 'ok', label: i18n.t('app_ok'), tone: 'act' }]}>
+      <p>{i18n.t(text)}</p>
+      {status?.replaced_data && <FolderPath name="replaced-data" path={status.replaced_data} />}
+      {status && !status.replaced_data && (
+        <p class="wrong start-file" lang="en" dir="ltr">
+          {status.restore_problem}
+        </p>
+      )}
+    </Dialog>
+  );
 }

@@ -1,137 +1,146 @@
-// The workshops on this server, each with its links and actions. Archived ones are in a collapsed section.
+// The workshops on this server, each with its state, links and actions. Archived ones are in a collapsed section.
 
-import { el, setText } from '../../shared/dom.js';
-import { icon } from '../../shared/icons.js';
+import { useMemo, useState } from 'preact/hooks';
 import { inDigits } from '../../shared/numbers.js';
 import { randomId } from '../../shared/random_id.js';
+import { Button, Buttons, ExternalLink } from '../components/button.jsx';
+import { Disclosure } from '../components/fields.jsx';
+import { ErrorText, UserText } from '../components/text.jsx';
 import { openDiscardDialog, openKeepEditsDialog } from '../rehearsal/dialogs.jsx';
 import { openWorkshop, pageAddress } from './admin_api.js';
 import { COMPARED, openCompareDialog } from './compare_dialog.jsx';
 import { openAgendaDialog, openDeleteDialog, openDuplicateDialog } from './lifecycle_dialogs.jsx';
+import { searchWorkshops } from './search.js';
 
 /** @typedef {import('./admin_api.js').Listed} Listed */
-/** @typedef {{i18n: import('../../shared/i18n.js').I18n, api: import('./admin_api.js').AdminApi, reload: () => void}} Page */
+/** @typedef {import('./start_state.js').StartPage} StartPage */
 /** @typedef {[act: string, label: string, run: () => unknown]} Action */
 
-/** @param {Page} page @param {Listed[]} workshops @param {boolean} shows_archived the section starts open */
-export function createWorkshopList(page, workshops, shows_archived) {
+const STATE_CLASS = { draft: 'chip', running: 'chip chip-kept', held: 'chip chip-counted' };
+
+/** @param {{page: StartPage, workshops: Listed[]}} props */
+export function WorkshopList({ page, workshops }) {
   const { i18n } = page;
+  const [query, setQuery] = useState('');
+  const found = searchWorkshops(workshops, query),
+    archived = found.filter((one) => one.archived),
+    comparable = workshops.filter((one) => !one.rehearsal_of);
   /** @param {Listed[]} some */
-  const list = (some) => el('ul', { class: 'lobby-list' }, ...some.map((one) => createRow(page, one)));
-  const current = workshops.filter(({ archived }) => !archived),
-    archived = workshops.filter((one) => one.archived);
-  const comparable = workshops.filter((one) => !one.rehearsal_of);
-  const onclick = () => openCompareDialog(i18n, page.api, comparable);
-  return el(
-    'section',
-    { class: 'start-workshops' },
-    current.length > 0 && el('h2', null, i18n.t('lobby_list')),
-    current.length > 0 && list(current),
-    archived.length > 0 &&
-      el(
-        'details',
-        { class: 'rule-more', 'data-part': 'archived', open: shows_archived },
-        el('summary', { 'data-act': 'show-archived' }, i18n.t('archived_list', { count: archived.length })),
-        list(archived),
-      ),
-    comparable.length >= COMPARED.least &&
-      el(
-        'p',
-        null,
-        el('button', { type: 'button', class: 'button', 'data-act': 'compare', onclick }, i18n.t('compare_workshops')),
-      ),
+  const list = (some) => (
+    <ul class="start-list">
+      {some.map((one) => (
+        <WorkshopRow key={one.code} page={page} workshop={one} />
+      ))}
+    </ul>
+  );
+  return (
+    <section class="start-list">
+      <div class="row start-list-head">
+        <h2>{i18n.t('lobby_list')}</h2>
+        <input
+          type="search"
+          class="input"
+          dir="auto"
+          data-field="search"
+          aria-label={i18n.t('start_search')}
+          placeholder={i18n.t('start_search')}
+          value={query}
+          onInput={({ currentTarget }) => setQuery(currentTarget.value)}
+        />
+        {comparable.length >= COMPARED.least && (
+          <Button act="compare" label={i18n.t('compare_workshops')} run={() => openCompareDialog(page, comparable)} />
+        )}
+      </div>
+      <p class="soft start-none" role="status">
+        {found.length === 0 && i18n.t('start_no_match')}
+      </p>
+      {found.length > archived.length && list(found.filter((one) => !one.archived))}
+      {archived.length > 0 && (
+        <Disclosure
+          act="show-archived"
+          label={i18n.t('archived_list', { count: archived.length })}
+          open={query.trim() !== ''}
+        >
+          {list(archived)}
+        </Disclosure>
+      )}
+    </section>
   );
 }
 
-/** @param {Page} page @param {Listed} workshop @returns {Action[]} */
-function actionsFor({ i18n, api, reload }, workshop) {
-  const { code, archived, sample } = workshop;
-  /** @type {Action} */
-  const download = ['download-agenda', i18n.t('agenda_download'), () => openAgendaDialog(i18n, api, workshop)];
+/** @param {StartPage} page @param {Listed} workshop @param {string} id of the rehearsal that would be created @returns {Action[]} */
+function actionsFor(page, workshop, id) {
+  const { i18n, api, load } = page,
+    { code, archived, sample } = workshop;
   if (workshop.rehearsal_of)
     return [
       ['keep-edits', i18n.t('keep_edits'), () => openKeepEditsDialog(i18n, api, code)],
-      ['discard-rehearsal', i18n.t('rehearsal_discard'), () => openDiscardDialog(i18n, api, code, reload)],
+      ['discard-rehearsal', i18n.t('rehearsal_discard'), () => openDiscardDialog(i18n, api, code, load)],
     ];
-  const id = randomId(); // one for this row, so that a double click creates one rehearsal
   /** @type {Action[]} */
   const actions = [
     ['rehearse', i18n.t('rehearse'), () => api.copy({ copy: code, id, rehearsal: true }).then(openWorkshop)],
-    ['duplicate', i18n.t('duplicate'), () => openDuplicateDialog(i18n, api, workshop)],
-    download,
+    ['duplicate', i18n.t('duplicate'), () => openDuplicateDialog(page, workshop)],
+    ['download-agenda', i18n.t('agenda_download'), () => openAgendaDialog(page, workshop)],
     archived
-      ? ['unarchive', i18n.t('unarchive'), () => api.setArchived(workshop, false).then(reload)]
-      : ['archive', i18n.t('archive'), () => api.setArchived(workshop, true).then(reload)],
+      ? ['unarchive', i18n.t('unarchive'), () => api.setArchived(workshop, false).then(load)]
+      : ['archive', i18n.t('archive'), () => api.setArchived(workshop, true).then(load)],
   ];
-  if (archived || sample)
-    actions.push(['delete', i18n.t('delete'), () => openDeleteDialog(i18n, api, workshop, reload)]);
+  if (archived || sample) actions.push(['delete', i18n.t('delete'), () => openDeleteDialog(page, workshop)]);
   return actions;
 }
 
-/** @param {Page} page @param {Listed} workshop */
-function createRow(page, workshop) {
-  const { i18n } = page;
-  const title = i18n.pick(workshop.title);
-  const problem = el('p', { class: 'wrong', role: 'alert' });
-  const created = new Intl.DateTimeFormat(`${i18n.lang === 'ar' ? 'ar-PS' : i18n.lang}-u-nu-${i18n.digits}`, {
-    dateStyle: 'medium',
-    timeStyle: 'short',
-  }).format(workshop.created);
-
-  /** @param {Action} action */
-  function button([act, label, run]) {
-    async function onclick() {
-      setText(problem, '');
-      try {
-        await run();
-      } catch (error) {
-        setText(problem, /** @type {Error} */ (error).message);
-      }
-    }
-    return el('button', { type: 'button', class: 'button button-quiet', 'data-act': act, onclick }, label);
-  }
-
-  /** @param {'stage' | 'records'} name */
-  const link = (name) =>
-    el(
-      'a',
-      {
-        class: 'head-link',
-        href: pageAddress(name, workshop),
-        target: '_blank',
-        rel: 'noopener',
-        'data-act': `open-${name}`,
-      },
-      i18n.t(`page_${name}`),
-      icon('out'),
-    );
-
-  return el(
-    'li',
-    { class: 'card lobby-workshop', 'data-code': workshop.code },
-    el(
-      'div',
-      { class: 'row' },
-      el(
-        'h3',
-        null,
-        el(
-          'a',
-          { href: pageAddress('desk', workshop), lang: title.lang || null, dir: title.dir, 'data-act': 'enter' },
-          title.text,
-        ),
-      ),
-      workshop.sample &&
-        el('span', { class: 'chip chip-sample' }, i18n.t(workshop.rehearsal_of ? 'rehearsal' : 'sample')),
-      el('bdi', { class: 'code' }, inDigits(workshop.code.replace(/(\d{3})(\d{3})/, '$1\u00a0$2'), i18n.digits)),
-      el('span', { class: 'small soft' }, created),
-    ),
-    el(
-      'div',
-      { class: 'row start-row-actions' },
-      el('div', { class: 'row' }, ...actionsFor(page, workshop).map(button)),
-      el('div', { class: 'row' }, link('stage'), link('records')),
-    ),
-    problem,
+/** @param {{page: StartPage, workshop: Listed}} props */
+function WorkshopRow({ page, workshop }) {
+  const { i18n } = page,
+    { code, state, held, participants } = workshop;
+  const [problem, setProblem] = useState('');
+  // One for each version of the list, so that a double click creates one rehearsal.
+  const id = useMemo(() => workshop && randomId(), [workshop]);
+  const date = new Intl.DateTimeFormat(`${i18n.lang === 'ar' ? 'ar-PS' : i18n.lang}-u-nu-${i18n.digits}`, {
+    dateStyle: 'long',
+    timeStyle: held ? undefined : 'short',
+  }).format(held ?? workshop.created);
+  /** @param {Action} action @returns {import('../components/button.jsx').ButtonProps} */
+  const button = ([act, label, run]) => ({
+    act,
+    label,
+    tone: 'quiet',
+    run: () => (setProblem(''), Promise.resolve(run()).catch(({ message }) => setProblem(message))),
+  });
+  return (
+    <li class="card start-workshop" data-code={code} data-state={state}>
+      <div class="row">
+        <h3>
+          <a href={pageAddress('desk', workshop)} data-act="enter">
+            <UserText text={workshop.title} />
+          </a>
+        </h3>
+        <span class={STATE_CLASS[state]}>{i18n.t(`start_state_${state}`)}</span>
+        {workshop.sample && (
+          <span class="chip chip-sample">{i18n.t(workshop.rehearsal_of ? 'rehearsal' : 'sample')}</span>
+        )}
+        <bdi class="code">{inDigits(code.replace(/(\d{3})(\d{3})/, '$1\u00a0$2'), i18n.digits)}</bdi>
+      </div>
+      <p class="small soft" data-fact="summary">
+        {held ? date : i18n.t('start_created', { date })}
+        {participants > 0 && ` · ${i18n.t('start_participants', { n: participants })}`}
+      </p>
+      <div class="row start-actions">
+        <Buttons list={actionsFor(page, workshop, id).map(button)} />
+        {
+          /** @type {const} */ (['stage', 'records']).map((name) => (
+            <ExternalLink
+              key={name}
+              class="button button-quiet"
+              act={`open-${name}`}
+              label={i18n.t(`page_${name}`)}
+              href={pageAddress(name, workshop)}
+            />
+          ))
+        }
+      </div>
+      <ErrorText>{problem}</ErrorText>
+    </li>
   );
 }

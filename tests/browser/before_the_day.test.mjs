@@ -1,0 +1,127 @@
+// Pasting an agenda, the translation table, and the check before the day with its clean start.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { violations } from './room/axe.mjs';
+import { cellOf, fillsCell, makesCleanStart, opensInPrepare, seesFindings } from './room/before_the_day.mjs';
+import { choosesInAddMenu } from './room/editor.mjs';
+import { Desk, Phone, Stage } from './room/people.mjs';
+import { facilitator, inEachEngine, server } from './room/suite.mjs';
+
+const poll = {
+  id: 'poll',
+  kind: 'vote',
+  method: 'plurality',
+  title: { ar: 'أين نلتقي؟', en: 'Where do we meet?' },
+  options: [
+    { id: 'a', text: { ar: 'المسرح', en: 'Indoors' } },
+    { id: 'b', text: { ar: 'الحديقة', en: 'Garden' } },
+  ],
+};
+const agendaOf = (...items) => ({ sawt: 1, title: 'Sample', languages: ['ar', 'en'], items });
+const saved = async (running) =>
+  JSON.parse(await running.get(`/api/workshops/${running.code}/agenda.json`, running.keys.facilitator));
+const seesText = (person, text) =>
+  person.sees(`the page says ${text}`, (wanted) => document.body.innerText.includes(wanted), text);
+const textOf = (person) => person.page.eval(() => document.body.innerText);
+const seesCount = (desk, selector, count) =>
+  desk.sees(
+    `${count} of ${selector}`,
+    (where, wanted) => document.querySelectorAll(where).length === wanted,
+    selector,
+    count,
+  );
+
+inEachEngine(
+  'before the day',
+  (place) => {
+    async function open(t, agenda) {
+      const running = await server(t, agenda),
+        desk = await Desk.open(await place.context(t), running);
+      await desk.setsLanguage('en');
+      return { running, desk };
+    }
+
+    test('a pasted agenda is shown, corrected and added as one undo step', async (t) => {
+      const { running, desk } = await open(t, agendaOf(poll));
+      await choosesInAddMenu(desk, 'paste-agenda');
+      await desk.sees('the field has the focus', () => document.activeElement.dataset.field === 'agenda');
+      await desk.page.raw.keyboard.insertText(
+        'Sample day\n1.\tWhich days?\na.\t<b>Monday</b>\nb.\tFriday\n2.\tلماذا؟\n',
+      );
+      await seesCount(desk, '[data-pasted]', 3);
+      await desk.picks('[data-pasted="slide"] select', 'skip');
+      await desk.picks('[data-pasted="plurality"] select', 'approval');
+      await seesText(desk, 'Add 2 items');
+      assert.deepEqual(await violations(desk.page), []);
+      await desk.click('[data-act="paste-agenda-sure"]');
+      await seesCount(desk, 'dialog[open]', 0);
+      assert.deepEqual(
+        (await saved(running)).items
+          .slice(1)
+          .map(({ title, method, options }) => [title, method, options?.map(({ text }) => text)]),
+        [
+          ['Which days?', 'approval', ['<b>Monday</b>', 'Friday']],
+          ['لماذا؟', 'words', undefined],
+        ],
+      );
+      await desk.click('[data-act="undo"]');
+      await seesCount(desk, '.thumb', 1);
+    });
+
+    test('the room reads a changed text until its translation is updated or confirmed', async (t) => {
+      const { running, desk } = await open(t, agendaOf(poll));
+      await opensInPrepare(desk, 'translations');
+      await fillsCell(desk, cellOf('poll', 'title', 'en'), 'When do we meet?');
+      await fillsCell(desk, cellOf('poll', 'options/a/text', 'en'), 'Inside');
+      await seesCount(desk, '[data-lang="ar"][data-outdated]', 2);
+      assert.deepEqual(await violations(desk.page), []);
+
+      await (await facilitator(t, running)).act('open', { item: 'poll' });
+      const room = await place.context(t),
+        readers = [await Stage.open(room, running), await Phone.open(room, running, { lang: 'ar' })];
+      for (const reader of readers) {
+        await seesText(reader, 'When do we meet?');
+        assert.doesNotMatch(await textOf(reader), /أين نلتقي|المسرح/);
+      }
+
+      await fillsCell(desk, cellOf('poll', 'title', 'ar'), 'متى نلتق');
+      await seesCount(desk, '[data-outdated]', 1);
+      await fillsCell(desk, cellOf('poll', 'title', 'ar'), 'متى نلتقي؟');
+      await desk.click('[data-act="confirm-translation"]');
+      for (const reader of readers) await seesText(reader, 'المسرح');
+      const [{ title, outdated }] = (await saved(running)).items;
+      assert.deepEqual([title, outdated], [{ ar: 'متى نلتقي؟', en: 'When do we meet?' }, undefined]);
+    });
+
+    test('the check leads to each fault, and a clean start allows cards after a test', async (t) => {
+      const changed = { ...poll, title: { ar: 'متى؟' }, outdated: { title: { en: 'Where?' } } },
+        single = { ...poll, id: 'single', options: poll.options.slice(1) };
+      const { running, desk } = await open(t, agendaOf(changed, single));
+      const remote = await facilitator(t, running);
+      await remote.act('open', { item: 'poll' });
+      const phone = await Phone.open(await place.context(t), running, { lang: 'en' });
+      await remote.line.hear('the phone has joined', ({ type, voters }) => type === 'room' && voters === 1);
+
+      await opensInPrepare(desk, 'checklist');
+      await seesFindings(desk, ['tested', 'outdated', 'options']);
+      assert.deepEqual(await violations(desk.page), []);
+      await makesCleanStart(desk);
+      await seesText(phone, 'The test is over');
+      await remote.act('agenda', { what: { settings: { admission: 'cards' } } });
+
+      await opensInPrepare(desk, 'checklist');
+      await seesFindings(desk, ['no_cards', 'outdated', 'options']);
+      await desk.click('[data-act="review-translations"]');
+      await desk.click('[data-act="confirm-translation"]');
+      await seesCount(desk, '[data-outdated]', 0);
+      await desk.click('[data-act="done"]');
+      await opensInPrepare(desk, 'checklist');
+      await seesFindings(desk, ['no_cards', 'options']);
+      await desk.click('[data-act="go-to-item"]');
+      await seesCount(desk, '[data-editing="single"]', 1);
+    });
+  },
+  ['chromium'],
+);

@@ -1,0 +1,68 @@
+// What would go wrong if the workshop began now. Pure.
+
+import { itemsInOrder } from '../../shared/store.js';
+import { hasBallots } from '../state/ui.js';
+import { isAmendable } from '../translations/rows.js';
+import { outdatedOf, textsOf } from '../translations/outdated.js';
+
+/** @typedef {import('../../shared/store.js').State} State */
+/** @typedef {import('../../shared/wire.js').Item} Item */
+/**
+ * @typedef {object} Finding
+ * @property {'empty'|'unsaved'|'options'|'source'|'source_later'|'image'|'logo'|'outdated'|'no_cards'|'locked'|'tested'} kind
+ * @property {string} [item]
+ * @property {string[]} [languages] that are outdated
+ */
+
+/** The server's limit: a workshop that more people took part in cannot be cleared. */
+const TEST_PARTICIPANTS_MAX = 10;
+
+/** Whether somebody has joined, or a vote was opened, and a clean start can still clear that. @param {State} state */
+export function isTested(state) {
+  const votes = itemsInOrder(state).filter(({ kind }) => kind === 'vote'),
+    rounds = votes.flatMap((vote) => vote.rounds ?? []);
+  if (Math.max(state.room.voters, ...rounds.map(({ ballots }) => ballots)) > TEST_PARTICIPANTS_MAX) return false;
+  return state.room.voters > 0 || rounds.some(({ status }) => status !== 'waiting');
+}
+
+/** @param {State} state @param {Item} vote that has not been opened @returns {Finding['kind'] | null} */
+function voteProblem({ items, order }, { id, form, options = [], carries }) {
+  if (form?.ballot === 'texts') return null;
+  if (carries === undefined) return options.length < (form?.ballot === 'choice' ? 2 : 1) ? 'options' : null;
+  if (items[carries]?.kind !== 'vote') return options.length === 0 ? 'source' : null;
+  return order.indexOf(carries) > order.indexOf(id) && items[carries].status !== 'closed' ? 'source_later' : null;
+}
+
+/**
+ * @param {State} state
+ * @param {object} known what the state does not tell
+ * @param {(holder: {image?: import('../../shared/wire.js').Image, options?: Item['options']}) => boolean} known.lacksImage
+ * @param {string[]} known.unsaved the ids of items whose changes cannot be saved
+ * @returns {Finding[]}
+ */
+export function findingsOf(state, { lacksImage, unsaved }) {
+  const { workshop, room } = state;
+  if (!workshop) return [];
+  /** @param {import('../translations/outdated.js').Owner} owner @param {boolean} [is_locked] @returns {Finding | false} */
+  function outdated(owner, is_locked) {
+    const texts = owner.outdated ? textsOf(owner).filter(({ path }) => !is_locked || isAmendable(path)) : [];
+    const languages = workshop?.languages.filter((lang) => texts.some((text) => lang in outdatedOf(owner, text))) ?? [];
+    return languages.length > 0 && { kind: 'outdated', item: owner.id, languages };
+  }
+  /** @param {Finding['kind'] | null | false} kind @param {string} [item] @returns {Finding | false} */
+  const finding = (kind, item) => !!kind && { kind, item };
+  return [
+    finding(isTested(state) && 'tested'),
+    finding(room.locked === true && room.voters === 0 && workshop.admission !== 'cards' && 'locked'),
+    finding(workshop.admission === 'cards' && room.cards?.issued === room.cards?.revoked && 'no_cards'),
+    finding(state.order.length + unsaved.length === 0 && 'empty'),
+    finding((workshop.branding?.logos ?? []).some((image) => lacksImage({ image })) && 'logo'),
+    outdated(workshop),
+    ...unsaved.map((id) => finding('unsaved', id)),
+    ...itemsInOrder(state).flatMap((item) => [
+      finding(item.kind === 'vote' && item.status === 'waiting' && voteProblem(state, item), item.id),
+      finding(lacksImage(item) && 'image', item.id),
+      outdated(item, hasBallots(state, item)),
+    ]),
+  ].flatMap((one) => one || []);
+}

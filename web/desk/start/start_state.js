@@ -1,0 +1,67 @@
+// What the start page knows of the server. It is the host of the page's components and dialogs.
+
+import { createAdminApi } from './admin_api.js';
+import { watchServer } from './server_watch.js';
+
+/**
+ * @typedef {object} StartState
+ * @property {import('./admin_api.js').Listed[] | null} workshops null without the admin key
+ * @property {import('./admin_api.js').AppStatus | null} app
+ * @property {import('./admin_api.js').Connection | null} connection
+ * @property {string} problem
+ * @property {boolean} is_gone the server does not answer
+ * @property {boolean} has_quit
+ */
+/** @typedef {ReturnType<typeof createStartPage>} StartPage */
+
+/** @param {import('../../shared/i18n.js').I18n} i18n @param {string} key */
+export function createStartPage(i18n, key) {
+  const api = createAdminApi(i18n, key);
+  /** @type {StartState} */
+  const state = { workshops: null, app: null, connection: null, problem: '', is_gone: false, has_quit: false };
+  /** @type {Set<() => void>} */
+  const listeners = new Set();
+  /** @type {(() => void) | undefined} */
+  let stopWatching;
+
+  /** @param {Partial<StartState>} part */
+  function change(part) {
+    Object.assign(state, part);
+    for (const listener of listeners) listener();
+  }
+
+  /** @param {boolean} is_gone */
+  function onGone(is_gone) {
+    change({ is_gone });
+    if (!is_gone) void load();
+  }
+
+  async function load() {
+    if (key === '') return change({ problem: i18n.t('lobby_key') });
+    try {
+      const { workshops, desktop_app, connection_check } = await api.overview();
+      const [app, connection] = await Promise.all([
+        desktop_app ? api.app.status() : null,
+        connection_check ? api.connection() : null,
+      ]);
+      if (connection) stopWatching ??= watchServer(api, { onStatus: (now) => change({ connection: now }), onGone });
+      return change({ workshops, app, connection, problem: '' });
+    } catch (error) {
+      return change({ problem: /** @type {Error} */ (error).message });
+    }
+  }
+
+  return {
+    ...{ i18n, api, state, change, load },
+    /** @param {() => void} listener */
+    subscribe(listener) {
+      listeners.add(listener);
+      return () => void listeners.delete(listener);
+    },
+    async quit() {
+      await api.app.quit();
+      stopWatching?.();
+      change({ has_quit: true });
+    },
+  };
+}
