@@ -74,7 +74,9 @@ inEachEngine(
       const { running, desk } = await open(t, agendaOf(poll));
       await opensInPrepare(desk, 'translations');
       await fillsCell(desk, cellOf('poll', 'title', 'en'), 'When do we meet?');
-      await fillsCell(desk, cellOf('poll', 'options/a/text', 'en'), 'Inside');
+      await desk.page.raw.fill(`${cellOf('poll', 'options/a/text', 'en')} textarea`, 'Inside');
+      await desk.page.raw.keyboard.press('Escape'); // saves too
+      await opensInPrepare(desk, 'translations');
       await seesCount(desk, '[data-lang="ar"][data-outdated]', 2);
       assert.deepEqual(await violations(desk.page), []);
 

@@ -72,7 +72,13 @@ export async function agendaOf(scenario, random, draw) {
   for (const item of agenda.items) item.speaker_note = 'ملاحظة للميسّر وحده';
 
   if (scenario.questions !== 'off' && !survey && !agenda.items.some(({ questions }) => questions))
-    agenda.items.unshift({ id: 'questions', kind: 'slide', title: { ar: 'أسئلتكم', en: 'Questions' }, questions: 3 });
+    agenda.items.unshift({
+      id: 'questions',
+      kind: 'slide',
+      title: { ar: 'أسئلتكم', en: 'Questions' },
+      outdated: { title: { fr: 'Ancien titre' } },
+      questions: 3,
+    });
   if (scenario.questions === 'off') agenda.items = agenda.items.filter(({ questions }) => !questions);
 
   if (scenario.deck) {

@@ -6,6 +6,7 @@ import { Images } from '../room/images.mjs';
 import { Desk } from '../room/people.mjs';
 import { arrivesInConsole, backToStart, pressesOnRow } from '../room/start_page.mjs';
 import { agendaOf } from './agenda.mjs';
+import { checkBeforeTheDay } from './before_the_day.mjs';
 import { keepsSettings, settingsOf } from './settings.mjs';
 import { nameOf } from './texts.mjs';
 
@@ -77,6 +78,7 @@ export async function prepare(workshop, context) {
   const desk = new Desk(await screens.newPage(context, 'start page'));
   await createWorkshop(workshop, desk.page);
   await editAgenda(workshop, desk);
+  await checkBeforeTheDay(workshop, desk);
   const original = { code: running.code, keys: running.keys };
 
   await backToStart(desk, running);

@@ -51,7 +51,7 @@ function Checklist() {
     close = useClose(),
     findings = check(desk);
   return (
-    <Dialog name="checklist" title={i18n.t('checklist')} actions={[{ act: 'done', label: i18n.t('shut') }]}>
+    <Dialog name="checklist" title={i18n.t('checklist')} actions={[{ act: 'done', label: i18n.t('app_ok') }]}>
       {findings.length === 0 && (
         <p class="row" data-finding="none">
           <Icon name="check" />

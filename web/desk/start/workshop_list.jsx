@@ -120,7 +120,9 @@ function WorkshopRow({ page, workshop }) {
         {workshop.sample && (
           <span class="chip chip-sample">{i18n.t(workshop.rehearsal_of ? 'rehearsal' : 'sample')}</span>
         )}
-        <bdi class="code">{inDigits(code.replace(/(\d{3})(\d{3})/, '$1\u00a0$2'), i18n.digits)}</bdi>
+        <span class="start-code">
+          <bdi class="code">{inDigits(code.replace(/(\d{3})(\d{3})/, '$1\u00a0$2'), i18n.digits)}</bdi>
+        </span>
       </div>
       <p class="small soft" data-fact="summary">
         {held ? date : i18n.t('start_created', { date })}

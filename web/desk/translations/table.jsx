@@ -105,7 +105,7 @@ function TranslationTable({ only_outdated = false, item: wanted }) {
           onChange={setFiltered}
         />
       }
-      actions={[{ act: 'done', label: i18n.t('shut'), tone: 'act' }]}
+      actions={[{ act: 'done', label: i18n.t('app_ok'), tone: 'act' }]}
     >
       <p class="soft">{i18n.t(sections.some(({ rows }) => rows.length > 0) ? 'texts_about' : 'texts_all_current')}</p>
       <table class="texts" ref={table}>

@@ -1,0 +1,41 @@
+// The organiser tries the workshop out and clears the test, then rewords a text and leaves its translations outdated.
+
+import { cellOf, fillsCell, makesCleanStart, opensInPrepare } from '../room/before_the_day.mjs';
+import { yesOrNo } from './agenda.mjs';
+import { keepsSettings } from './settings.mjs';
+
+/** @param {import('./workshop.mjs').Workshop} workshop @param {import('../room/people.mjs').Desk} desk */
+async function testAndClear(workshop, desk) {
+  const trial = yesOrNo('trial', 'سؤال للتجربة');
+  await workshop.remote.act('add', { what: trial });
+  await workshop.remote.act('open', { item: trial.id });
+  await workshop.addParticipants(1);
+  const tester = workshop.crowd.pop();
+  await tester.send({ type: 'cast', item: trial.id, round: 1, ballot: { choice: trial.options[0].id } });
+  await opensInPrepare(desk, 'checklist');
+  await workshop.screens.lookAt('console', desk.page, 'check before the day');
+  await makesCleanStart(desk);
+  await tester.line.closed;
+  await workshop.remote.act('remove', { item: (await workshop.state()).items.at(-1).id });
+  await workshop.connect(); // forgets what it heard of the test
+}
+
+/** @param {import('./workshop.mjs').Workshop} workshop @param {import('../room/people.mjs').Desk} desk */
+async function reword(workshop, desk) {
+  const { items, languages } = await workshop.state(),
+    lang = workshop.random.pick('reworded language', languages),
+    item = items.slice(0, -1).find(({ title }) => languages.every((one) => title[one]));
+  if (!item || languages.length < 2) return;
+  await opensInPrepare(desk, 'translations');
+  const words = `${item.title[lang]} (2)`;
+  await fillsCell(desk, cellOf(item.id, 'title', lang), words);
+  await desk.sees('a translation is outdated', () => !!document.querySelector('[data-dialog] [data-outdated]'));
+  await workshop.screens.lookAt('console', desk.page, 'translations');
+  workshop.faults.compare('settings', 'after rewording, ', (await workshop.item(item.id)).title, { [lang]: words });
+}
+
+/** @param {import('./workshop.mjs').Workshop} workshop @param {import('../room/people.mjs').Desk} desk */
+export async function checkBeforeTheDay(workshop, desk) {
+  await keepsSettings(workshop, 'Clean start', () => testAndClear(workshop, desk));
+  await reword(workshop, desk);
+}
