@@ -66,6 +66,7 @@ const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 // The desk has a small picture of the wall: this page in a frame, which only looks on.
 const is_picture = window.parent !== window;
+const is_preview = is_picture && new URLSearchParams(location.search).has('preview');
 const code = /^\/stage\/(\d{6})(?:\/|$)/.exec(location.pathname)?.[1];
 const prefs = openPrefs(openStorage('sawt.stage.'));
 const i18n = createI18n(words);
@@ -120,7 +121,7 @@ const pace = paced({
   setTimeout: (run, ms) => setTimeout(run, ms),
   frame: (run) => requestAnimationFrame(run),
 });
-const store = createStore(show, pace.soon);
+const store = createStore(show, is_preview ? undefined : pace.soon);
 
 const pagesNow = () => `${pager.page}/${pager.pages}/${pager.story}`;
 
@@ -274,16 +275,14 @@ function ask(wanted) {
 /** The console's preview has no connection: the page around it sends what to show. */
 function followConsole() {
   link = { phase: 'open', lost_ms: 0 };
-  addEventListener('message', ({ source, origin, data }) => {
-    if (source !== window.parent || origin !== location.origin) return;
+  addEventListener('preview', (event) => {
     since = Date.now();
-    pace.hurry();
-    store.dispatch(data);
+    store.dispatch(/** @type {CustomEvent} */ (event).detail);
   });
 }
 
 function start() {
-  if (is_picture && new URLSearchParams(location.search).has('preview')) return followConsole();
+  if (is_preview) return followConsole();
   const key = keyOfPage();
   if (!code || !key) {
     link = { phase: 'ended', lost_ms: 0, reason: code ? 'no-key' : 'no-code' };

@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { until } from '../engines/until.mjs';
+import { choosesInAddMenu } from './editor.mjs';
 
 export const emptyAgenda = (items = []) => ({ sawt: 1, title: 'ورشة (عيّنة)', languages: ['ar', 'en'], items });
 
@@ -45,14 +46,18 @@ export async function savesDialog(desk, act = 'save') {
 }
 
 export async function importsPdf(desk, path) {
-  await desk.click('.agenda [data-act="import-deck"]');
+  await choosesInAddMenu(desk, 'import-deck');
   await choosesPdf(desk, path);
   await savesDialog(desk, 'deck-save');
 }
 
 export async function selectsPage(desk, id) {
   await desk.click(`[data-act="select-page"][data-page="${id}"]`);
-  await desk.sees(`${id} is in the middle`, (wanted) => !!document.querySelector(`[data-item-now="${wanted}"]`), id);
+  await desk.sees(
+    `${id} is in the middle`,
+    (wanted) => !!document.querySelector(`[data-item-now="${wanted}"], [data-editing="${wanted}"]`),
+    id,
+  );
 }
 
 /** Uploads a file in an image field, and waits until the field shows it. @param {string} scope contains the field */

@@ -75,6 +75,7 @@ export function createImageStore(i18n, { code, key }, onChange = () => {}) {
       }
       return hashes.some((hash) => missing.get(hash));
     },
+    missingCount: () => [...missing.values()].filter(Boolean).length,
     /**
      * Copies the images of an agenda from another workshop on this server. Those that it lacks stay missing.
      * @param {string} source its code @param {object} agenda

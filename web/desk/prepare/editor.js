@@ -40,6 +40,7 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
     selected_draft = '',
     waiting = 0,
     bursts = 0,
+    version = 0,
     was_online = false;
 
   const isOnline = () => desk.ui.link.phase === 'open';
@@ -51,6 +52,7 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
     waiting += 1;
     const result = queue.then(task).finally(() => {
       waiting -= 1;
+      version += 1;
       dropOutdatedDrafts();
       notify();
     });
@@ -66,9 +68,10 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
   }
 
   /** Other tabs keep their drafts under the same key, so only this one's entry is written. @param {string} id @param {Draft | undefined} draft */
-  function put(id, draft) {
+  function put(id, draft, is_typing = false) {
     if (draft) drafts.set(id, draft);
     else drafts.delete(id);
+    if (!is_typing) version += 1;
     const kept = { ...storage.get(code), [id]: draft && isDirty(draft) ? draft : undefined };
     if (Object.values(kept).some(Boolean)) storage.set(code, kept);
     else storage.remove(code);
@@ -155,7 +158,7 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
     const burst = field && `${bursts}/${id}/${field}`,
       last = history.undo[history.undo.length - 1];
     if (!(burst && last && 'id' in last && last.burst === burst)) record({ id, draft: draftOf(id), burst });
-    put(id, draft && { ...draft, burst });
+    put(id, draft && { ...draft, burst }, !!field);
     clearTimeout(timer);
     if (field) timer = setTimeout(saveAll, PAUSE_MS);
     else void saveAll();
@@ -277,7 +280,10 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
     }
     const count = drafts.size;
     if (waiting === 0) dropOutdatedDrafts();
-    if (drafts.size !== count) notify();
+    if (drafts.size !== count) {
+      version += 1;
+      notify();
+    }
     if (isOnline() && !was_online) void flush();
     was_online = isOnline();
   });
@@ -298,6 +304,10 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
     shown(id) {
       const draft = drafts.get(id);
       return draft ? build(draft).what : desk.state.items[id];
+    },
+    /** Changes with the drafts, except for typing in the selected one. */
+    get version() {
+      return version;
     },
     /** @returns {'saved' | 'saving' | 'offline' | 'draft'} */
     get status() {

@@ -26,7 +26,11 @@ function ProjectorFrame({ welcome }) {
     frame.current?.setAttribute('src', `/stage/${code}?preview`);
     return () => observer.disconnect();
   }, [code]);
-  useLayoutEffect(() => frame.current?.contentWindow?.postMessage(welcome, location.origin), [welcome, loads]);
+  // Unlike postMessage, this arrives before the next frame is drawn.
+  useLayoutEffect(
+    () => void frame.current?.contentWindow?.dispatchEvent(new CustomEvent('preview', { detail: welcome })),
+    [welcome, loads],
+  );
   return (
     <div class="projector-frame" style={{ '--scale': width / PROJECTOR_PX }}>
       <iframe ref={frame} title={i18n.t('preview')} tabIndex={-1} inert onLoad={() => setLoads((count) => count + 1)} />

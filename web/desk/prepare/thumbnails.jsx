@@ -1,6 +1,6 @@
 // The agenda as thumbnails, and the menu that adds to it.
 
-import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { LANGUAGES } from '../../shared/i18n.js';
 import { imageUrl } from '../../shared/images.js';
 import { useDesk } from '../components/context.js';
@@ -9,6 +9,7 @@ import { deckName } from '../deck/decks.js';
 import { openPasteAgenda } from '../paste/agenda_dialog.jsx';
 import { isSurvey } from '../survey/survey.js';
 import { outdatedLanguages } from '../translations/outdated.js';
+import { Cached } from './cached.jsx';
 import { addSlide, addVote, moveRow, rowsOf } from './commands.js';
 import { COMMON_METHODS, KindIcon, kindName, typeOf } from './kinds.jsx';
 import { useReorder } from './use_reorder.js';
@@ -21,8 +22,8 @@ const BLOCK = 8;
 /** The buttons that add something. @param {{prefix?: string}} props `prefix` goes before each `data-act` */
 export function AddButtons({ prefix = '' }) {
   const desk = useDesk(),
-    { i18n, editor, state } = desk,
-    is_live = !isSurvey(state);
+    { i18n, editor } = desk,
+    is_live = !isSurvey(desk.state);
   /** @param {string} act @param {string} type @param {string} label @param {() => void} run */
   const button = (act, type, label, run) => (
     <button key={act} type="button" class="add-kind" data-act={prefix + act} onClick={run}>
@@ -46,7 +47,7 @@ export function AddButtons({ prefix = '' }) {
         openPasteAgenda(
           desk,
           follows()
-            .filter((id) => state.items[id])
+            .filter((id) => desk.state.items[id])
             .pop() ?? null,
         ),
       )}
@@ -78,50 +79,77 @@ function badgesOf({ i18n, editor, state, images }, row, rows) {
   return badges.flatMap(([name, text]) => (text ? [[name, text]] : []));
 }
 
-/** @param {{id: string, number: string, title: string, type?: string, name?: string, image?: string, bars?: number, badges?: string[][], current: boolean}} props */
-const Thumbnail = ({ id, number, title, type, name, image, bars = 0, badges = [], current }) => (
-  <li data-row={id}>
-    <span class="thumb-number num" data-handle="" aria-hidden="true">
-      {number}
-    </span>
-    <button
-      type="button"
-      class="thumb"
-      data-act="select"
-      data-item={id}
-      data-handle=""
-      aria-current={current || undefined}
-      aria-keyshortcuts="Alt+ArrowUp Alt+ArrowDown"
-      tabIndex={current ? 0 : -1}
-    >
-      <bdi class="thumb-title">{title}</bdi>
-      {type && (
-        <>
-          {image ? (
-            <img src={image} alt="" draggable={false} />
-          ) : (
-            <span class="thumb-bars" data-type={type}>
-              {Array.from({ length: bars }, (_, at) => (
-                <i key={at} />
-              ))}
-            </span>
-          )}
-          <span class="thumb-kind">
-            <KindIcon type={type} />
-            <span>{name}</span>
-          </span>
-          <span class="thumb-badges">
-            {badges.map(([badge, text]) => (
-              <span key={badge} data-badge={badge}>
-                {text}
-              </span>
-            ))}
-          </span>
-        </>
+/** What a thumbnail shows besides its title. @param {{row: string[], rows: string[][]}} props */
+function Contents({ row, rows }) {
+  const desk = useDesk(),
+    { i18n, editor, code } = desk,
+    item = editor.shown(row[0]),
+    type = typeOf(item),
+    bars = ['swot', 'texts'].includes(type) ? 4 : Math.min(3, item.options?.length ?? 0);
+  return (
+    <>
+      {item.image ? (
+        <img src={imageUrl(code, item.image.small)} alt="" draggable={false} />
+      ) : (
+        <span class="thumb-bars" data-type={type}>
+          {Array.from({ length: bars }, (_, at) => (
+            <i key={at} />
+          ))}
+        </span>
       )}
-    </button>
-  </li>
-);
+      <span class="thumb-kind">
+        <KindIcon type={type} />
+        <span>{item.deck ? i18n.t('deck_length', { pages: row.length }) : kindName(i18n, item)}</span>
+      </span>
+      <span class="thumb-badges">
+        {badgesOf(desk, row, rows).map(([badge, text]) => (
+          <span key={badge} data-badge={badge}>
+            {text}
+          </span>
+        ))}
+      </span>
+    </>
+  );
+}
+
+/** Far from the screen it is an empty frame with a name. @param {{rows: string[][], at: number, is_current: boolean, is_near: boolean}} props */
+function Thumbnail({ rows, at, is_current, is_near }) {
+  const { i18n, editor, state } = useDesk(),
+    row = rows[at],
+    item = editor.shown(row[0]),
+    { lang } = editor.languages();
+  const pick = (/** @type {import('../../shared/wire.js').T | undefined} */ text) => i18n.pick(text, lang).text;
+  const title =
+    (item.deck
+      ? deckName(
+          row.map((page) => state.items[page]),
+          pick,
+        )
+      : pick(item.title)) || i18n.t('untitled');
+  return (
+    <li data-row={row[0]}>
+      {is_near && (
+        <span class="thumb-number num" data-handle="" aria-hidden="true">
+          {i18n.number(at + 1)}
+        </span>
+      )}
+      <button
+        type="button"
+        class="thumb"
+        data-act="select"
+        data-item={row[0]}
+        data-handle=""
+        aria-current={is_current || undefined}
+        aria-label={is_near ? undefined : title}
+        aria-keyshortcuts={is_current ? 'Alt+ArrowUp Alt+ArrowDown Delete' : undefined}
+        tabIndex={is_current ? 0 : -1}
+      >
+        {is_near && <bdi class="thumb-title">{title}</bdi>}
+        {is_near && <Contents row={row} rows={rows} />}
+      </button>
+    </li>
+  );
+}
 
 export function Thumbnails() {
   const desk = useDesk(),
@@ -143,37 +171,21 @@ export function Thumbnails() {
     follows_keys.current = false;
   }, [current, reorder.ref]);
 
-  /** Unchanged rows keep their element, so that typing renders one thumbnail. @type {Map<string, {key: string, node: import('preact').VNode}>} */
-  const drawn = useMemo(() => new Map(), []);
-  const pick = (/** @type {import('../../shared/wire.js').T | undefined} */ text) => i18n.pick(text, lang).text;
-  /** @param {string[]} row @param {number} at */
-  function thumbnail(row, at) {
-    const [id] = row,
-      item = editor.shown(id),
-      is_near = at === current || (at >= (block - 1) * BLOCK && at < (block + 3) * BLOCK);
-    const title = item.deck
-      ? deckName(
-          row.map((page) => state.items[page]),
-          pick,
-        )
-      : pick(item.title);
-    const props = {
-      id,
-      number: is_near ? i18n.number(at + 1) : '',
-      title: title || i18n.t('untitled'),
-      current: at === current,
-      ...(is_near && {
-        type: typeOf(item),
-        name: item.deck ? i18n.t('deck_length', { pages: row.length }) : kindName(i18n, item),
-        image: item.image && imageUrl(desk.code, item.image.small),
-        bars: ['swot', 'texts'].includes(typeOf(item)) ? 4 : Math.min(3, item.options?.length ?? 0),
-        badges: badgesOf(desk, row, rows),
-      }),
-    };
-    const key = JSON.stringify(props);
-    if (drawn.get(id)?.key !== key) drawn.set(id, { key, node: <Thumbnail key={id} {...props} /> });
-    return drawn.get(id)?.node;
-  }
+  // Typing changes only the current row. The others keep their elements until something else happens.
+  const others = useRef({ by: /** @type {unknown[]} */ ([]), nodes: /** @type {import('preact').VNode[]} */ ([]) }),
+    by = [state.items, state.order, editor.version, lang, current, block, desk.images.missingCount()];
+  /** @param {number} at */
+  const thumbnail = (at) => (
+    <Thumbnail
+      key={rows[at][0]}
+      rows={rows}
+      at={at}
+      is_current={at === current}
+      is_near={at === current || (at >= (block - 1) * BLOCK && at < (block + 3) * BLOCK)}
+    />
+  );
+  if (by.some((value, at) => value !== others.current.by[at]))
+    others.current = { by, nodes: [...rows.keys()].map(thumbnail) };
 
   /** @param {Event} event */
   function onScroll({ currentTarget }) {
@@ -198,10 +210,10 @@ export function Thumbnails() {
   return (
     <nav class="thumbs" aria-label={i18n.t('agenda_title')}>
       <Menu label={i18n.t('add_item')} act="add" tone="act" list={[]}>
-        <AddButtons />
+        <Cached by={[state.workshop]}>{() => <AddButtons />}</Cached>
       </Menu>
       <ol class="thumb-list scroller" {...reorder} {...{ onScroll, onKeyDown, onClick }}>
-        {rows.map(thumbnail)}
+        {others.current.nodes.map((node, at) => (at === current ? thumbnail(at) : node))}
       </ol>
     </nav>
   );

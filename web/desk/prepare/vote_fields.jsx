@@ -1,6 +1,5 @@
 // A vote's fields: its question and options first, and the other settings folded.
 
-import { useMemo } from 'preact/hooks';
 import { isWeighted } from '../../shared/result_status.js';
 import { SECRECIES } from '../../shared/secrecy.js';
 import { Segmented } from '../components/button.jsx';
@@ -10,7 +9,8 @@ import { ELECTORATE, FAMILIES, METHODS, hasOptions } from '../editor/catalogue.j
 import { chartsFor } from '../editor/chart_types.js';
 import { BATCH_SIZES, isSecrecyLocked } from '../editor/draft.js';
 import { isSurvey } from '../survey/survey.js';
-import { kindOfDraft, pickIn, rulesOf, withValue } from './item_draft.js';
+import { Cached } from './cached.jsx';
+import { build, kindOfDraft, pickIn, rulesOf } from './item_draft.js';
 import { COMMON_METHODS, kindName } from './kinds.jsx';
 import { pasteOptions, withMethod } from './paste_options.js';
 import { Rows, pastedList } from './rows.jsx';
@@ -223,31 +223,24 @@ function DecisionSetting({ draft, fields }) {
 /** @param {Props} props */
 function OptionsSetting({ draft }) {
   const { i18n, set } = useDraft(draft),
-    { state, editor } = useDesk(),
+    { state } = useDesk(),
     { carries = '', shuffle = false } = draft.value,
     titleOf = (/** @type {string} */ id) => pickIn(draft.languages)(state.items[id]?.title);
   const sources = isSurvey(state) ? [] : state.order.filter((id) => id !== draft.id && state.items[id].kind === 'vote');
   const source = titleOf(carries) || i18n.t('carries_none');
-  // The list is as long as the agenda, so it is not rendered again for each keystroke.
-  const key = JSON.stringify([i18n.lang, carries, sources.map((id) => [id, titleOf(id)])]);
-  const select = useMemo(() => {
-    const [, chosen, options] = JSON.parse(key),
-      onChange = (/** @type {string} */ id) => editor.edit(draft.id, (now) => withValue(now, { carries: id }));
-    return (
-      <SelectField
-        label={i18n.t('carries_is')}
-        name="carries"
-        value={chosen}
-        options={[['', i18n.t('carries_none')], ...options]}
-        onChange={onChange}
-      />
-    );
-  }, [key, editor, i18n, draft.id]);
+  /** @type {[string, string][]} */
+  const options = sources.map((id) => [id, titleOf(id)]);
   return (
     <>
       {sources.length > 0 && (
         <Disclosure label={i18n.t('carries_is')} value={source} act="setting-source">
-          {select}
+          <SelectField
+            label={i18n.t('carries_is')}
+            name="carries"
+            value={carries}
+            options={[['', i18n.t('carries_none')], ...options]}
+            onChange={(id) => set({ carries: id })}
+          />
         </Disclosure>
       )}
       <Disclosure
@@ -266,9 +259,9 @@ function OptionsSetting({ draft }) {
   );
 }
 
-/** @param {Props} props */
-export function VoteFields({ draft }) {
-  const { i18n, edit, set } = useDraft(draft),
+/** Everything below the options. @param {Props} props */
+function Settings({ draft }) {
+  const { i18n, set } = useDraft(draft),
     { state } = useDesk(),
     { value, method } = draft,
     kind = kindOfDraft(draft),
@@ -282,23 +275,8 @@ export function VoteFields({ draft }) {
     on: value.as === as,
     run: () => set({ as }),
   }));
-  /** @param {ClipboardEvent} event */
-  function onPaste(event) {
-    const text = has_options && pastedList(event);
-    if (text) edit((now) => pasteOptions(now, { text, at: Infinity, before: { options: [], ...now.value } }));
-  }
   return (
     <>
-      <MethodField draft={draft} />
-      <ItemText
-        draft={draft}
-        member="title"
-        name="question"
-        label={i18n.t('question')}
-        placeholder={i18n.t('question_hint')}
-        onPaste={onPaste}
-      />
-      {has_options && <Rows draft={draft} list="options" label={i18n.t('conflict_options')} />}
       {kind.fields.map(
         (field) => !folded.includes(field) && <RuleField key={`${method}/${field.name}`} draft={draft} field={field} />,
       )}
@@ -318,6 +296,40 @@ export function VoteFields({ draft }) {
           <ItemText draft={draft} member="note" name="note" label={i18n.t('about_note')} />
         </Disclosure>
       </div>
+    </>
+  );
+}
+
+/** @param {Props} props */
+export function VoteFields({ draft }) {
+  const { i18n, edit } = useDraft(draft),
+    { items, workshop } = useDesk().state,
+    { value, method, rules, electorate, languages } = draft,
+    has_options = hasOptions(kindOfDraft(draft));
+  const settings = JSON.stringify([
+    { ...value, title: 0, options: 0, speaker_note: 0, outdated: 0 },
+    build(draft).wrong,
+  ]);
+  /** @param {ClipboardEvent} event */
+  function onPaste(event) {
+    const text = has_options && pastedList(event);
+    if (text) edit((now) => pasteOptions(now, { text, at: Infinity, before: { options: [], ...now.value } }));
+  }
+  return (
+    <>
+      <Cached by={[method, workshop]}>{() => <MethodField draft={draft} />}</Cached>
+      <ItemText
+        draft={draft}
+        member="title"
+        name="question"
+        label={i18n.t('question')}
+        placeholder={i18n.t('question_hint')}
+        onPaste={onPaste}
+      />
+      {has_options && <Rows draft={draft} list="options" label={i18n.t('conflict_options')} />}
+      <Cached by={[settings, method, rules, electorate, languages, items, workshop]}>
+        {() => <Settings draft={draft} />}
+      </Cached>
     </>
   );
 }
