@@ -8,6 +8,7 @@ import { test } from 'node:test';
 
 import { csvOf, encoded, xlsxOf } from '../../web/test/unit/spreadsheets.js';
 import { cardCodes, seesElement } from './room/audience.mjs';
+import { settle, violations } from './room/axe.mjs';
 import { Line } from './room/clients.mjs';
 import { Desk, Phone } from './room/people.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
@@ -137,6 +138,20 @@ inEachEngine(
       assert.deepEqual(desk.page.errors, []);
     });
 
+    test('can be turned on after a test join, by a clean start from their dialog', async (t) => {
+      const running = await server(t, { ...meeting({}), groups: [] });
+      const line = await Line.open(running.port, running.code, { role: 'voter' });
+      await line.hear('the test join', ({ type }) => type === 'welcome');
+      const desk = await openCards(await place.context(t), running);
+      await press(desk, 'cards', 'turn-on');
+      await seesElement(desk, '[data-dialog="cards"] .wrong:not(:empty)');
+      await press(desk, 'cards', 'clean-start');
+      await press(desk, 'clean-start', 'clean-start-sure');
+      await seesClosed(desk, 'clean-start');
+      await press(desk, 'cards', 'turn-on');
+      await seesElement(desk, '[data-dialog="cards"] [data-act="make"]');
+    });
+
     test('are all reissued in one step, with a warning while a survey is running', async (t) => {
       const running = await server(t, meeting({ admission: 'cards', self_paced: true })),
         console = await facilitator(t, running);
@@ -206,6 +221,9 @@ inEachEngine(
       await press(desk, 'roster', 'import-list');
       await seesTotal(desk, 'issued', 2);
       await seesClosed(desk, 'roster');
+
+      await settle(desk.page);
+      assert.deepEqual(await violations(desk.page), []);
 
       await desk.click('[data-card="2"] [data-act="open-card"]');
       const other = await openCards(await place.context(t), running, 'en');

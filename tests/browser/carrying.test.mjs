@@ -116,7 +116,10 @@ inEachEngine(
       await desk.page.press('Escape');
       const [said] = await textsOf(stage.page, '.turnout-channels');
       assert.match(said, /5.*12/u);
-      assert.deepEqual(await textsOf(desk.page, '[data-part="channels"], .room .big-number'), ['17', said]);
+      assert.deepEqual(await textsOf(desk.page, '[data-tab]:not([hidden]) :is(.big-number, [data-part="channels"])'), [
+        '17',
+        said,
+      ]);
       await desk.click(`[data-field="hands-${two}"]`); // Space goes on from a field for hands too
       await closes();
       const { rounds } = (await running.results()).items.find(({ id }) => id === item);

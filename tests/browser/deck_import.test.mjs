@@ -8,6 +8,7 @@ import { test } from 'node:test';
 import { wordsOf } from '../../web/words/books.js';
 import { engines, need, until } from './engines/index.mjs';
 import { settle, violations } from './room/axe.mjs';
+import { choosesInAddMenu, entersMode, saves } from './room/editor.mjs';
 import { annotatedPdf, arabicPdf, encryptedPdf, plainPdf, scansAndFontsPdf } from './room/pdf_files.mjs';
 import { Desk } from './room/people.mjs';
 import {
@@ -60,7 +61,7 @@ inEachEngine(
       await importsPdf(desk, path);
       assert.equal(await loaded(), true);
       await desk.setsLanguage('en');
-      await desk.click('.agenda [data-act="import-deck"]');
+      await choosesInAddMenu(desk, 'import-deck');
       await choosesPdf(desk, path);
       await desk.page.eval(() => {
         const target = document.querySelector('[data-field="deck-target"]');
@@ -83,7 +84,7 @@ inEachEngine(
       const { colours } = await pixelsOf(desk.page, imagePath(running, arabic[0].full), line);
       assert.ok(colours.some(([red]) => red < 60) && colours.some(([red]) => red > 240), 'the heading is drawn');
 
-      await desk.click('.agenda [data-act="import-deck"]');
+      await choosesInAddMenu(desk, 'import-deck');
       await choosesPdf(desk, fileFor(running, 'scans.pdf', scansAndFontsPdf()));
       const means = [];
       for (const url of await thumbnails(desk)) means.push((await pixelsOf(desk.page, url)).mean);
@@ -125,7 +126,7 @@ inEachEngine(
         [huge, message('deck_too_big', { most: 50 })],
         [fileFor(running, 'long.pdf', plainPdf(101)), message('deck_too_many_pages', { count: 101, most: 100 })],
       ];
-      await desk.click('.agenda [data-act="import-deck"]');
+      await choosesInAddMenu(desk, 'import-deck');
       for (const [path, wanted] of cases) {
         await choosesPdf(desk, path);
         await desk.page.eval(() => document.querySelector('[data-act="deck-save"]').click());
@@ -150,7 +151,7 @@ inEachEngine(
       const { running, desk } = await openConsole(t, place);
       const path = fileFor(running, 'talk.pdf', plainPdf(4));
       const limitFileSize = (bytes) => execFileSync('prlimit', [`--pid=${running.child.pid}`, `--fsize=${bytes}:`]);
-      await desk.click('.agenda [data-act="import-deck"]');
+      await choosesInAddMenu(desk, 'import-deck');
       await choosesPdf(desk, path);
       limitFileSize(1);
       const refusal = desk.page.raw.waitForResponse('**/images');
@@ -173,7 +174,7 @@ inEachEngine(
 
       // The connection loses every command after the second, and the facilitator reloads the page.
       await desk.page.reload();
-      await desk.click('.agenda [data-act="import-deck"]');
+      await choosesInAddMenu(desk, 'import-deck');
       await choosesPdf(desk, path);
       assert.deepEqual(await savedIds(running), []);
       await desk.page.eval(() => {
@@ -205,6 +206,7 @@ inEachEngine(
         ],
       };
       const { running, desk } = await openConsole(t, place, [vote]);
+      await entersMode(desk, 'prepare');
       await desk.page.eval(
         (bytes) => {
           const dataTransfer = new DataTransfer();
@@ -216,25 +218,20 @@ inEachEngine(
       await waitsForImport(desk, 'talk.pdf');
       await savesDialog(desk, 'deck-save');
       const hasRows = (count) =>
-        desk.sees(`the agenda has ${count} rows`, (n) => document.querySelectorAll('.agenda-item').length === n, count);
+        desk.sees(`the agenda has ${count} rows`, (n) => document.querySelectorAll('.thumb').length === n, count);
       await hasRows(2);
       const [, first, second, third] = await savedIds(running);
       await selectsPage(desk, second);
       await desk.picks('[data-field="move-here"]', 'poll');
       await hasRows(3);
-      await desk.presses('edit');
       await desk.page.type('[data-field="speaker-note"]', 'Pause here');
       await desk.page.type('[data-field="image-alt"]', 'A chart');
-      await savesDialog(desk);
-      await desk.sees(
-        'the note',
-        () => document.querySelector('[data-part="speaker-note"]').textContent === 'Pause here',
-      );
+      await saves(desk);
       await settle(desk.page);
       assert.deepEqual(await violations(desk.page), []);
       const before = (await savedAgenda(running)).items[1];
 
-      await desk.presses('deck-replace');
+      await desk.click('[data-act="deck-replace"]');
       await choosesPdf(desk, fileFor(running, 'final.pdf', plainPdf(3, 'New')));
       await savesDialog(desk, 'deck-save');
       assert.deepEqual(await savedIds(running), [first, second, 'poll', third]);
@@ -242,10 +239,15 @@ inEachEngine(
       assert.notEqual(after.image.full, before.image.full);
       assert.deepEqual([after.title, after.speaker_note, after.image.alt], ['talk (2)', 'Pause here', 'A chart']);
 
-      await desk.presses('deck-remove');
+      await desk.click('[data-act="deck-remove"]');
       await savesDialog(desk, 'remove-sure');
       await hasRows(1);
       assert.deepEqual(await savedIds(running), ['poll']);
+      await desk.click('[data-act="undo"]:enabled');
+      await until(
+        'one undo brings the deck back',
+        async () => (await savedIds(running)).join() === [first, second, 'poll', third].join(),
+      );
     });
 
     test('an agenda file without its images gives a warning, and importing the PDF again repairs it', async (t) => {
@@ -257,14 +259,15 @@ inEachEngine(
         desk.sees(
           `the warning is ${wanted ? 'shown' : 'gone'}`,
           (on) =>
-            document.querySelector('[data-part="image-missing"]').checkVisibility() === on &&
+            !!document.querySelector('[data-part="image-missing"]') === on &&
             !!document.querySelector('.agenda-item[data-missing]') === on,
           wanted,
         );
       await warns(true);
       await importsPdf(desk, path);
+      await desk.sees('the page', () => document.querySelector('.deck-strip img').naturalWidth > 0);
+      await entersMode(desk, 'present');
       await warns(false);
-      await desk.sees('the page', () => document.querySelector('[data-part="slide-current"] img').naturalWidth > 0);
     });
   },
   ['chromium'],

@@ -3,6 +3,7 @@
 
 import { randomId } from '../../shared/random_id.js';
 import { fetchWith, unveiled, veiled } from '../../shared/shown_key.js';
+import { askOrThrow } from '../state/ask.js';
 
 /**
  * @typedef {object} Card
@@ -66,9 +67,7 @@ export function createCardList(desk, key, onChange) {
 
     /** @param {import('../state/acts.js').Act} command */
     async run(command) {
-      const answer = await desk.ask(command);
-      if (!answer.done)
-        throw Object.assign(new Error(answer.text ?? i18n.t('cards_no_answer')), { reason: answer.reason });
+      await askOrThrow(desk, command, 'cards_no_answer');
       await load();
     },
 

@@ -103,7 +103,7 @@ function CardsDialog({ list }) {
               act="clean-start"
               label={t('clean_start')}
               detail={t('clean_start_first')}
-              run={() => openCleanStart(desk)}
+              run={() => [setError(null), openCleanStart(desk)]}
             />
           )}
         </>
