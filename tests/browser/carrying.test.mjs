@@ -116,7 +116,7 @@ inEachEngine(
       await desk.page.press('Escape');
       const [said] = await textsOf(stage.page, '.turnout-channels');
       assert.match(said, /5.*12/u);
-      assert.deepEqual(await textsOf(desk.page, '[data-tab]:not([hidden]) :is(.big-number, [data-part="channels"])'), [
+      assert.deepEqual(await textsOf(desk.page, '[data-tab="side-agenda"] :is(.big-number, [data-part="channels"])'), [
         '17',
         said,
       ]);
