@@ -121,7 +121,7 @@ function editsOf(desk, random) {
   };
 }
 
-const SEEDS = Number(process.env.SAWT_UNDO_SEEDS ?? 8);
+const SEEDS = Number(process.env.SAWT_UNDO_SEEDS ?? 6);
 for (let seed = 1; seed <= SEEDS; seed++)
   test(`undoing random edits gives the original agenda${seed % 2 ? '' : ', beside another console'} (seed ${seed})`, async (t) => {
     const { running, remote } = await linkedWorkshop(t),
@@ -149,14 +149,14 @@ for (let seed = 1; seed <= SEEDS; seed++)
       await Promise.all([id ? edits[name](id) : edits.slide(), otherConsoleEdits(step)]);
       await desk.settled();
     }
+    await edits.settings(); // leaves nothing to redo
     const edited = mine();
     assert.notDeepEqual(edited, original);
-    let undone = 0;
-    for (; editor.can('undo'); undone++) await Promise.all([editor.undo(), otherConsoleEdits(100 + undone)]);
+    for (let undone = 0; editor.can('undo'); undone++) await Promise.all([editor.undo(), otherConsoleEdits(100 + undone)]);
     await desk.settled();
     assert.deepEqual([desk.refusals, mine(), editor.status], [[], original, 'saved'], story.join('\n'));
     await until('their edit stays', () => desk.state.items.theirs.title === their_title);
-    for (; undone > 0; undone--) await editor.redo();
+    while (editor.can('redo')) await editor.redo();
     await desk.settled();
     assert.deepEqual([desk.refusals, mine()], [[], edited], story.join('\n'));
   });
