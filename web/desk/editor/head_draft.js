@@ -102,7 +102,7 @@ export const changedFields = (now, before) =>
   Object.fromEntries(Object.entries(now).filter(([name, value]) => !isEqual(value, before[name])));
 
 /**
- * @param {HeadDraft} draft @param {Head | null} old null for a new workshop @param {(text: T | undefined) => import('../../shared/dom.js').Words} pick
+ * @param {HeadDraft} draft @param {Head | null} old null for a new workshop @param {(text: T | undefined) => import('../../shared/i18n.js').Words} pick
  * @param {string} [suffix] of new groups' ids
  * @returns {{what: Record<string, unknown>, wrong: Wrong[], notices: import('./revision.js').Notice[]}} `what`: the members of an agenda file that are other than before
  */

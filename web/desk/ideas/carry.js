@@ -19,7 +19,7 @@ import { categoriesOfTerm, categoryLabel } from './categories.js';
 import { isWaitingForOptions } from '../state/steps.js';
 import { currentItem, hasBallots, isCarrying, outcomeKey, roundOf } from '../state/ui.js';
 
-/** @typedef {import('../../shared/dom.js').Words} Words */
+/** @typedef {import('../../shared/i18n.js').Words} Words */
 /** @typedef {import('../../shared/store.js').State} State */
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../../shared/wire.js').Option} Option */
