@@ -51,7 +51,9 @@ function OptionDetails({ draft, row, change }) {
   const { i18n, state } = useDesk(),
     answers = /** @type {string[]} */ (row.answers ?? []);
   const lines = itemsInOrder(state).flatMap((item) =>
-    Object.entries(item.lines ?? {}).flatMap(([quarter, all]) => all.map((line) => ({ ...line, quarter }))),
+    /** @type {(keyof typeof QUARTERS)[]} */ (Object.keys(QUARTERS)).flatMap((quarter) =>
+      (item.lines?.[quarter] ?? []).map((line) => ({ ...line, quarter })),
+    ),
   );
   return (
     <div class="row-details">
