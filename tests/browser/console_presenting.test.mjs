@@ -128,9 +128,9 @@ inEachEngine(
       for (const count of [1, 2, 3, 4]) {
         const file = count < 4 ? fileFor(running, `logo-${count}.png`, png) : fileFor(running, 'white.svg', white_svg);
         await desk.page.upload('[data-field="logo"]', [file]);
-        await desk.sees(`logo ${count}`, (n) => document.querySelectorAll('.logo-list li').length === n, count);
+        await desk.sees(`logo ${count}`, (n) => document.querySelectorAll('.logo-list img').length === n, count);
       }
-      assert.equal(await desk.page.eval(() => document.querySelector('[data-act="logo-choose"]').hidden), true);
+      assert.equal(await desk.page.eval(() => document.querySelector('[data-act="logo-choose"]')), null);
       await desk.page.type('[data-field="logo-2-alt"]', 'Funder');
       await desk.page.type('[data-field="accent"]', 'FFDD00');
       await isAccessible(desk);

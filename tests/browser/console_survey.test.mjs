@@ -128,7 +128,7 @@ inEachEngine(
       await desk.click('[data-field="self-paced"]');
       await desk.click('dialog [data-act="save"]');
       await desk.sees('the item is named', () =>
-        document.querySelector('.dialog-foot .wrong').textContent.includes('What do you want'),
+        document.querySelector('.dialog-foot').textContent.includes('What do you want'),
       );
       await desk.page.press('Escape');
       await entersMode(desk, 'prepare');

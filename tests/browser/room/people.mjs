@@ -131,7 +131,7 @@ export class Desk extends Person {
         menu?.querySelector('summary').setAttribute('data-opener', '');
         return menu ? { selector: '[data-opener]' } : {};
       },
-      selector,
+      selector.replace(/ >> .*/, ''),
     );
     if (opener.selector) await this.page.click(opener.selector);
     await this.page.click(selector);

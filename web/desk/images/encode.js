@@ -1,7 +1,6 @@
 // Re-encodes images as the two files that the server stores: PNG for a transparent logo, and otherwise JPEG.
 // Drawing on a canvas applies the EXIF orientation and drops all metadata.
 
-import { el } from '../../shared/dom.js';
 import { backdropFor } from './backdrop.js';
 
 /** @typedef {{px: number, bytes: number, quality: number}} Limit `px` is the longer side */
@@ -32,7 +31,7 @@ export const FILE_MB_MAX = 25;
 /** @param {HTMLImageElement | HTMLCanvasElement} source @param {number} scale @param {string} [backdrop] */
 function draw(source, scale, backdrop = 'transparent') {
   const [width, height] = [source.width, source.height].map((side) => Math.max(1, Math.round(side * scale)));
-  const canvas = el('canvas', { width, height });
+  const canvas = Object.assign(document.createElement('canvas'), { width, height });
   const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
   context.fillStyle = backdrop;
   context.fillRect(0, 0, width, height);

@@ -6,7 +6,6 @@
 /** @typedef {import('./acts.js').Answer} Answer */
 /** @typedef {import('./keys.js').Command} Command */
 /** @typedef {import('./ui.js').Ui} Ui */
-/** @typedef {{root: Element, update: () => void}} Part a piece of the page: made once for a language, then kept in step */
 /**
  * @typedef {object} Desk
  * @property {I18n} i18n
