@@ -113,6 +113,27 @@ describe('three nodes', () => {
     );
   });
 
+  test('list a workshop that was held at another node, and clear it with a reset', async (t) => {
+    await workshop();
+    const desk = await deskAt(t, nodes[0]),
+      { ready, workshop: made } = nodes[2];
+    const isListed = (state, participants) =>
+      until(`it is listed as ${state}`, async () => {
+        const headers = { authorization: `Bearer ${ready.admin_key}` },
+          { workshops } = await (await fetch(`http://${ready.listen}/api/workshops`, { headers })).json();
+        return workshops.some(
+          (one) => one.code === made.code && one.state === state && one.participants === participants,
+        );
+      });
+    await desk.act('open', 'one');
+    await (await voterAt(t, nodes[1])).cast('one', { choice: 'a' });
+    await isListed('running', 1);
+    await desk.act('close', 'one');
+    await isListed('held', 1);
+    await desk.act('reset');
+    await isListed('draft', 0);
+  });
+
   test('first look, then answer: a new workshop, the newest ballot and its proof are at every node', async (t) => {
     await workshop();
     await (await deskAt(t, nodes[1])).act('open', 'one');
