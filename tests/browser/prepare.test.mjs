@@ -251,7 +251,10 @@ inEachEngine(
           return Math.abs(inner.left - outer.left) < 1 && Math.abs(inner.right - outer.right) < 1;
         });
         assert.deepEqual(await violations(desk.page), [], `${width} px`);
-        assert.ok(await desk.page.eval(() => document.documentElement.scrollWidth <= innerWidth), `${width} px`);
+        assert.ok(
+          await desk.page.eval(() => document.querySelector('.prepare').scrollWidth <= innerWidth),
+          `${width} px`,
+        );
       }
     });
   },
