@@ -36,11 +36,3 @@ export function createTeller() {
     window.parent.postMessage({ seen }, location.origin);
   };
 }
-
-/** For the desk. @param {HTMLIFrameElement} picture @param {(seen: Seen) => void} hear */
-export function listenTo(picture, hear) {
-  addEventListener('message', (event) => {
-    if (event.source === picture.contentWindow && event.origin === location.origin && event.data.seen)
-      hear(event.data.seen);
-  });
-}

@@ -89,9 +89,6 @@ export function rulesOf(draft, pick) {
   return (draft.rules[draft.method] ??= firstValues(kindOf(draft.method), pick));
 }
 
-/** @param {Draft} draft @param {Item | null} item */
-export const isDeciding = ({ decides, method }, item) => decides ?? !kindOf(method, item).asks;
-
 /** @param {Item} item @param {Pick} pick @returns {Draft} */
 export function draftOf(item, pick) {
   const { params = {}, method = '' } = item,
