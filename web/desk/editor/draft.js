@@ -6,7 +6,7 @@ import { chartsFor } from './chart_types.js';
 import { imageOf } from '../images/image_draft.js';
 import { trimmed } from '../paste/cells.js';
 import { wireCost, withCost } from '../paste/costs.js';
-import { headingOf, isChanged, readList } from '../paste/paste.js';
+import { isChanged, readList } from '../paste/paste.js';
 import { firstValues, paramsOf, valuesOf } from './draft_rule.js';
 import { suffixFor, withIds } from './ids.js';
 import { createReviser, oneLine } from './revision.js';
@@ -146,17 +146,6 @@ function ownLines(item, pick) {
 
 /** @param {Draft} draft @param {Line} line */
 export const isKept = ({ kept }, { left, text }) => left === '' || kept.includes(text);
-
-/**
- * The question after the list has changed: its heading moves up where nothing is written yet, once, and back down if it turns out
- * to be an option.
- * @param {Draft} draft @param {import('../paste/paste.js').Pasted} pasted @returns {{question: string, lifted: string}}
- */
-export function liftHeading({ question, lifted }, { question: found, lines }) {
-  if (found !== null && found !== lifted && question.trim() === '') return { question: found, lifted: found };
-  const is_option = lifted !== '' && lines[0]?.left === '' && headingOf(lines[0].text) === lifted;
-  return is_option && question === lifted ? { question: '', lifted: '' } : { question, lifted };
-}
 
 /**
  * @param {Draft} draft @param {string} id of the item @param {Item | null} item what it replaces @param {Pick} pick

@@ -1,6 +1,6 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { blank, draftOf, liftHeading, linesOf, rulesOf, voteOf } from '../../desk/editor/draft.js';
+import { blank, draftOf, linesOf, rulesOf, voteOf } from '../../desk/editor/draft.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
 
@@ -226,22 +226,6 @@ test('costs and a budget that nobody touched come back as they were, however exa
   assert.deepEqual(wrong, []);
   assert.deepEqual(what.params, { budget: '1234.567', costs: { a: '7/2', b: '1.234', c: 5, o1_x: 1500 } });
   assert.deepEqual(/** @type {any} */ (what.options).slice(0, 3), options);
-});
-
-test('the heading of a list moves up once, stays up while it is rewritten, and comes down if it is an option', () => {
-  let draft = { ...blank(), text: 'Which frist?\nLab\nFair' };
-  const change = (/** @type {Partial<typeof draft>} */ more) => {
-    draft = { ...draft, ...more };
-    draft = { ...draft, ...liftHeading(draft, linesOf(draft, null, pick)) };
-    return [draft.question, /** @type {any} */ (voteOf(draft, 'v1', null, pick).what.options).length];
-  };
-  assert.deepEqual(change({}), ['Which frist?', 2]);
-  assert.deepEqual(change({ question: 'Which first?' }), ['Which first?', 2]);
-  assert.deepEqual(change({ question: '' }), ['', 2]);
-  assert.deepEqual(places(voteOf(draft, 'v1', null, pick).wrong), ['question'], 'an empty field means what it shows');
-  assert.deepEqual(change({ text: 'When?\nWhere\nWho' }), ['When?', 2], 'another list has another heading');
-  assert.deepEqual(change({ text: 'When?\nWhere?\nWho?' }), ['', 3]);
-  assert.deepEqual(change({ question: 'Mine', text: 'When?\nWhere\nWho' }), ['Mine', 3]);
 });
 
 test('one switch takes the lines as they are, and is offered only where it would change something', () => {
