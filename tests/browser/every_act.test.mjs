@@ -147,6 +147,8 @@ inEachEngine(
       assert.deepEqual(page.errors ?? [], []);
       const counted = new Map(await cardsOf(page)),
         alone = await page.eval(() => document.querySelector('.finding').dataset.programs === '1');
+      const finding = await page.eval(() => document.querySelector('.finding').textContent);
+      assert.ok(alone || /clean start|بداية نظيفة/.test(finding), 'the reset is mentioned');
       for (const [id] of whole) assert.ok(counted.get(id) || alone, `${id} has its result`);
       assert.equal(counted.size, whole.length);
     });

@@ -78,10 +78,15 @@ export function sectionsOfTable(text) {
   const first = header ? header.findIndex(isQuestionLabel) : questionColumn(wide);
   if (!header && wide[0].filter(isFilled).every(isQuestion)) return byColumns(rows, wide[0]);
 
+  const is_last =
+    !header &&
+    wide.every((row) => !row.slice(first + 1).some(isFilled)) &&
+    wide.some((row) => row.filter(isFilled).length > 2);
   /** @type {Section[]} */
   const sections = [];
   for (const row of rows) {
-    const isOption = (/** @type {number} */ at) => (header?.[at] ? isOptionLabel(header[at]) : at > first);
+    const isOption = (/** @type {number} */ at) =>
+      header?.[at] ? isOptionLabel(header[at]) : at > first || (is_last && at < first);
     const cell = row[first] ?? '',
       title = (markOf(cell).rest || cell).split(BREAK).join(' '),
       lines = row.filter((one, at) => one !== '' && isOption(at)).map((one) => one.split(BREAK).join('\n')),

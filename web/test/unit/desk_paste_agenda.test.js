@@ -34,6 +34,7 @@ const FORMS = {
   'a fenced Markdown table':
     '```md\n| Question | Options |\n|---|---|\n| Where? | Hall, Online |\n| When? | Monday; Friday; Never |\n```',
   'control characters': 'Where?\0\nHall\nOnline\nWhen?\nMonday\nFriday\nNever',
+  'questions in the last column': 'Hall\tOnline\t\tWhere?\nMonday\tFriday\tNever\tWhen?',
   CSV: '\ufeff"Question";"Option 1";"Option 2";"Option 3"\nWhere?;Hall;Online;\n"When?";Monday;Friday;Never',
 };
 for (const [name, text] of Object.entries(FORMS)) test(`reads ${name}`, () => assert.deepEqual(read(text), TWO));
