@@ -45,7 +45,7 @@ export function Present() {
       <AgendaList current={item} />
       <section class="now" data-pane="now" data-item-now={item?.id} aria-label={i18n.t('pane_now')}>
         <ProjectorTools item={item} />
-        <div class="now-main">
+        <div class="now-main" tabindex={0}>
           <LiveProjector />
           {item ? <CurrentItem key={item.id} item={item} /> : <EmptyAgenda />}
         </div>
