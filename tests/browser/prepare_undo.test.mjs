@@ -5,7 +5,7 @@ import { test } from 'node:test';
 
 import { METHODS } from '../../web/desk/editor/catalogue.js';
 import { definitionOf } from '../../web/desk/editor/item_definition.js';
-import { addSlide, addVote, duplicateItem, moveRow, removeItem } from '../../web/desk/prepare/commands.js';
+import { addSlide, addVote, duplicateItem, editCosts, moveRow, removeItem } from '../../web/desk/prepare/commands.js';
 import { createEditor } from '../../web/desk/prepare/editor.js';
 import { withValue } from '../../web/desk/prepare/item_draft.js';
 import { pasteOptions, withMethod } from '../../web/desk/prepare/paste_options.js';
@@ -152,7 +152,8 @@ for (let seed = 1; seed <= SEEDS; seed++)
     await edits.settings(); // leaves nothing to redo
     const edited = mine();
     assert.notDeepEqual(edited, original);
-    for (let undone = 0; editor.can('undo'); undone++) await Promise.all([editor.undo(), otherConsoleEdits(100 + undone)]);
+    for (let undone = 0; editor.can('undo'); undone++)
+      await Promise.all([editor.undo(), otherConsoleEdits(100 + undone)]);
     await desk.settled();
     assert.deepEqual([desk.refusals, mine(), editor.status], [[], original, 'saved'], story.join('\n'));
     await until('their edit stays', () => desk.state.items.theirs.title === their_title);
@@ -228,4 +229,24 @@ test('an option that is cleared, saved and retyped does not keep its id once the
   }
   const [{ id, text }] = desk.state.items.points.options;
   assert.deepEqual([id === 'lab', text], [false, 'سوق جديد']);
+});
+
+test('options that were carried to a budget stay a draft until they have costs, and keep their provenance links', async (t) => {
+  const { running } = await linkedWorkshop(t),
+    desk = await openConsole(t, running);
+  const options = ['lab', 'design'].map((id) => ({ text: id, from: [{ item: 'one', round: 1, options: [id] }] }));
+  editCosts(
+    desk,
+    { id: 'budget', kind: 'vote', title: 'Fund', method: 'pb_greedy', params: { budget: 9 }, options },
+    'one',
+  );
+  await desk.settled();
+  assert.equal(desk.editor.status, 'draft');
+  desk.editor.edit('budget', (draft) => ({ ...draft, costs: { o1: '4', o2: '6' } }));
+  await desk.settled();
+  const { id, params, options: saved } = desk.agenda()[2];
+  assert.deepEqual(
+    [id, params.costs, saved],
+    ['budget', { o1: 4, o2: 6 }, options.map((option, at) => ({ id: `o${at + 1}`, ...option }))],
+  );
 });

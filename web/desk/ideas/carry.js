@@ -5,9 +5,9 @@ import { categoriesOf } from '../../shared/categories.js';
 import { standingRound } from '../../shared/result.js';
 import { stacksOf } from '../../shared/stacks.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
-import { FIRST_QUESTION, hasCosts, kindOf } from '../editor/catalogue.js';
-import { OPTIONS_MAX, blank } from '../editor/draft.js';
-import { firstValues, paramsOf } from '../editor/draft_rule.js';
+import { ELECTORATE, FIRST_QUESTION, hasCosts, kindOf } from '../editor/catalogue.js';
+import { OPTIONS_MAX } from '../editor/draft.js';
+import { firstValues, paramsOf, valuesOf } from '../editor/draft_rule.js';
 import { derivedVote } from '../editor/derived_vote.js';
 import { withSafeIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
@@ -350,7 +350,11 @@ const isBare = (text) =>
 function ruleOf({ method, seats }, many, pick) {
   const kind = kindOf(method),
     words = (/** @type {T | undefined} */ text) => pick(text).text;
-  const values = { ...firstValues(kind, words), ...blank().electorate, seats: seats ?? seatsFor(many) };
+  const values = {
+    ...firstValues(kind, words),
+    ...valuesOf({ fields: ELECTORATE }, {}, words),
+    seats: seats ?? seatsFor(many),
+  };
   const { params, wrong } = paramsOf(kind, values, { item: null, many, pick: words, point: '' });
   // The budget is asked for together with the costs.
   if (!hasCosts(kind)) return { params, wrong };

@@ -223,11 +223,6 @@ function splitLine(line) {
 /** @param {string | undefined} sign */
 const isDigit = (sign) => sign !== undefined && /\d/u.test(westernDigits(sign));
 
-/** As a line of the form. @param {string} name @param {import('../../shared/wire.js').Wire | undefined} cost */
-export function withCost(name, cost) {
-  return cost === undefined ? name : `${name}; ${cost}`;
-}
-
 /** Whole costs go as numbers, others as exact decimals in a string. @param {string} cost @returns {import('../../shared/wire.js').Wire} */
 export function wireCost(cost) {
   return /^\d{1,15}$/u.test(cost) ? Number(cost) : cost;

@@ -3,11 +3,12 @@
 import { randomId } from '../../shared/random_id.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { ITEMS_MAX } from '../deck/decks.js';
+import { suffixFor, withIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
 import { QUESTIONS_MAX, isSurvey, surveyQuestions } from '../survey/survey.js';
 import { QUARTERS } from '../../shared/quarters.js';
 import { QUESTIONS, build } from './item_draft.js';
-import { optionPrefix } from './paste_options.js';
+import { newVote } from './paste_options.js';
 import { isLocked } from './undo.js';
 
 /** @typedef {import('../state/context.js').Desk} Desk */
@@ -57,9 +58,10 @@ function add(desk, value) {
 
 /** @param {Desk} desk @param {string} [method] */
 export function addVote(desk, method = 'plurality') {
-  const results = isSurvey(desk.state) ? { results: 'hidden', decides: false } : { results: 'live', batch: 1 };
-  const options = [1, 2].map((number) => ({ id: `${optionPrefix(method)}${number}`, text: '' }));
-  add(desk, { kind: 'vote', title: '', method, options, secrecy: 'pseudonymous', ...results });
+  add(desk, {
+    ...newVote(method),
+    ...(isSurvey(desk.state) && { results: 'hidden', batch: undefined, decides: false }),
+  });
 }
 
 /** @param {Desk} desk @param {'slide' | 'swot' | 'questions'} [type] */
@@ -78,7 +80,9 @@ export function editItem(desk, item) {
 /** Starts a budget vote whose options were carried over and need costs. @param {Desk} desk @param {Definition} what @param {string | null} after null if it is on the agenda */
 export function editCosts(desk, what, after) {
   desk.change({ mode: 'prepare', carry: null });
-  desk.editor.begin(what, after ?? undefined);
+  const saved = desk.state.items[what.id],
+    options = withIds(what.options, saved?.options ?? [], 'o', suffixFor(saved));
+  desk.editor.begin({ ...what, options }, after ?? undefined);
 }
 
 /** The copy has no ballots, and its options keep their provenance links. @param {Desk} desk @param {string} id */

@@ -24,6 +24,17 @@ import { ownText, tidy, withText } from './texts.js';
 /** Working groups are shown with their ids, as table numbers. @param {string} method */
 export const optionPrefix = (method) => (method === 'sheets' ? '' : 'o');
 
+/** An anonymous vote with live results and two empty options. @param {string} method @returns {Definition} */
+export const newVote = (method) => ({
+  kind: 'vote',
+  title: '',
+  method,
+  options: [1, 2].map((number) => ({ id: `${optionPrefix(method)}${number}`, text: '' })),
+  secrecy: 'pseudonymous',
+  results: 'live',
+  batch: 1,
+});
+
 /**
  * Rows with new ids.
  * @param {Draft} draft @param {Definition[]} rows the list that they will join @param {string} prefix @param {string[]} texts

@@ -6,7 +6,8 @@ import { Segmented } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog } from '../components/dialog.jsx';
 import { TextField } from '../components/fields.jsx';
-import { blank, voteOf } from '../editor/draft.js';
+import { build, createDraft } from '../prepare/item_draft.js';
+import { newVote, pasteOptions } from '../prepare/paste_options.js';
 import { currentItem } from '../state/ui.js';
 
 const METHODS = ['plurality', 'approval', 'words'];
@@ -23,8 +24,10 @@ export function QuickQuestion() {
   async function add(opens) {
     // Without options, the question is one of yes or no.
     const lines = options.some((line) => line.trim()) ? options : [i18n.t('quick_yes'), i18n.t('quick_no')];
-    const draft = { ...blank(), method, question, text: lines.join('\n') },
-      { what, wrong } = voteOf(draft, id, null, (words) => i18n.pick(words).text);
+    const { usual, all } = desk.editor.languages(),
+      before = { ...newVote(method), id, title: question },
+      draft = createDraft(before, { languages: { lang: usual, usual, all }, suffix: '', cards: false }),
+      { what, wrong } = build(pasteOptions(draft, { text: lines.join('\n'), at: 0, before }));
     if (wrong.length > 0) throw new Error(i18n.t(wrong[0].key ?? `wrong_${wrong[0].at}`, wrong[0].args));
     const after = currentItem(desk.state, desk.ui)?.id,
       answer = await desk.editor.apply([{ do: 'add', what, after }]);

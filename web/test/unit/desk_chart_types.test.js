@@ -6,11 +6,10 @@ import { test } from 'node:test';
 
 import { chartsFor } from '../../desk/editor/chart_types.js';
 import { derivedVote } from '../../desk/editor/derived_vote.js';
-import { draftOf, voteOf } from '../../desk/editor/draft.js';
+import { edited } from './drafts.js';
 
 const options = ['a', 'b'].map((id) => ({ id, text: `Option ${id}` }));
 const poll = { id: 'poll', kind: 'vote', title: 'Which?', method: 'plurality', params: {}, options, chart: 'donut' };
-const pick = (text) => text ?? '';
 
 test('every method with summed results offers charts, and only a single choice offers the donut', () => {
   const table = readFileSync(new URL('../../../server/record/counting/methods.inc', import.meta.url), 'utf8');
@@ -23,7 +22,7 @@ test('every method with summed results offers charts, and only a single choice o
 });
 
 test('the form keeps the chart unless it is set to automatic or the new method lacks it', () => {
-  const saved = (changes) => voteOf({ ...draftOf(poll, pick), ...changes }, poll.id, poll, pick).what.chart;
+  const saved = (changes) => edited(poll, changes).what.chart;
   assert.equal(saved({ question: 'Which one?' }), 'donut');
   assert.equal(saved({ chart: '' }), undefined);
   assert.equal(saved({ method: 'approval' }), undefined);

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { draftOf, voteOf } from '../../desk/editor/draft.js';
 import { withSafeIds } from '../../desk/editor/ids.js';
 import { definitionOf } from '../../desk/editor/item_definition.js';
 import { mergeEdit } from '../../desk/editor/merge_edit.js';
 import { isCorrection, spellingOf } from '../../desk/paste/spelling.js';
+import { edited } from './drafts.js';
 
 const pick = (text) => (typeof text === 'string' ? text : (text?.en ?? ''));
 const from = [{ item: 'ideas', round: 1, options: ['lab'] }];
@@ -18,7 +18,9 @@ const item = {
   ...{ options: [lab, school], secrecy: 'pseudonymous', results: 'hidden', shuffle: false, decides: true },
 };
 
-const typed = (changes, old = item) => voteOf({ ...draftOf(old, pick), ...changes }, 'v', old, pick, '_x');
+const typed = (changes, old = item) => edited(old, changes);
+const road = { id: 'o1_x', text: 'Road' },
+  my_fair = { id: 'o1_x', text: 'Fair' };
 /** What the form saves while another console has made the changes in `theirs`. */
 const saved = (changes, theirs = {}, { old = item, winner } = {}) =>
   mergeEdit(
@@ -42,35 +44,6 @@ test('only a change of spelling is a correction', () => {
     ...['جِلْد|جَلَد', 'الحسن|الحسين', 'العمال|الأعمال'],
   ])
     assert.equal(corrects(pair), false, pair);
-});
-
-test('a corrected option keeps its id and all that the form does not show, wherever it is moved', () => {
-  assert.deepEqual(typed({ text: 'School\nTesting laboratory' }).what.options, [
-    school,
-    { ...lab, text: { ar: 'مختبر', en: 'Testing laboratory' } },
-  ]);
-});
-
-test('a replaced option gets a new id, and keeps its translations only if the facilitator says so', () => {
-  const text = 'Testing labratory\nAcademy',
-    { what, notices } = typed({ text });
-  assert.deepEqual(what.options[1], { id: 'o1_x', text: 'Academy' });
-  assert.deepEqual(notices, [{ kind: 'replaced', key: 'options/1', before: 'School', after: 'Academy', same: false }]);
-  assert.deepEqual(typed({ text, same: { 'options/1': true } }).what.options[1], {
-    id: 'o1_x',
-    text: { ar: 'مدرسة', en: 'Academy' },
-    answers: ['w1'],
-  });
-});
-
-test('an id that an earlier edit removed is not used again', () => {
-  const used = new Set(['o1', 'o2']);
-  let now = item;
-  for (const text of ['Fair\nRoad', 'Park\nPool', 'Shop\nMill']) {
-    now = voteOf({ ...draftOf(now, pick), text }, 'v', now, pick).what;
-    for (const { id } of now.options) used.add(id);
-  }
-  assert.equal(used.size, 8);
 });
 
 test('once a vote has been open, an option whose meaning changes gets a new id, and its cost follows', () => {
@@ -102,29 +75,22 @@ test('changing the question changes nothing else, however little of it the form 
     const old = { ...item, ...rule, options };
     assert.deepEqual(
       saved({ question: 'New' }, {}, { old }).value,
-      definitionOf(old, { title: { ar: 'سؤال', en: 'New' } }),
+      definitionOf(old, { title: { en: 'New' }, outdated: { title: { ar: 'سؤال' } } }),
     );
   }
 });
 
 test('changes by two consoles to different fields, languages and options are all kept', () => {
-  const theirs = { title: { ...item.title, ar: 'جديد' }, options: [lab, school, fair], params: { eligible: 9 } };
-  const both = saved({ question: 'New', text: 'Road\nSchool\nTesting labratory', shuffle: true }, theirs);
+  const theirs = { title: { ...item.title, fr: 'Nouveau' }, options: [lab, school, fair], params: { eligible: 9 } };
+  const both = saved({ question: 'New', options: [road, school, lab], shuffle: true }, theirs);
   assert.deepEqual(both.conflicts, []);
   assert.deepEqual(texts(both), ['Road', 'School', 'Fair', 'Testing labratory']);
   assert.deepEqual(
     [both.value.title, both.value.params, both.value.shuffle],
-    [{ ar: 'جديد', en: 'New' }, { eligible: 9 }, true],
+    [{ fr: 'Nouveau', en: 'New' }, { eligible: 9 }, true],
   );
-  assert.deepEqual(texts(saved({ text: 'Testing labratory\nSchool\nFair' }, theirs)), [
-    'Testing labratory',
-    'School',
-    'Fair',
-  ]);
-  assert.deepEqual(texts(saved({ text: 'Testing labratory\nSchool\nRoad' }, { options: [school] })), [
-    'School',
-    'Road',
-  ]);
+  assert.deepEqual(texts(saved({ options: [lab, school, my_fair] }, theirs)), ['Testing labratory', 'School', 'Fair']);
+  assert.deepEqual(texts(saved({ options: [lab, school, road] }, { options: [school] })), ['School', 'Road']);
 });
 
 test('changes to the same thing conflict, and the chosen side wins only there', () => {
@@ -134,7 +100,12 @@ test('changes to the same thing conflict, and the chosen side wins only there', 
   const { value } = saved(mine, theirs, { winner: 'theirs' });
   assert.deepEqual([value.title.en, value.shuffle], ['Theirs', true]);
   const paths = (...args) => saved(...args).conflicts.map(({ path }) => path.join('.'));
-  assert.deepEqual(paths({ text: 'Testing laboratory\nSchool' }, { options: [school] }), ['options.o1']);
-  assert.deepEqual(paths({ text: 'School\nFair' }, { options: [{ ...lab, detail: 'New' }, school] }), ['options.o1']);
+  assert.deepEqual(
+    paths({ options: [{ ...lab, text: { ...lab.text, en: 'Testing laboratory' } }, school] }, { options: [school] }),
+    ['options.o1'],
+  );
+  assert.deepEqual(paths({ options: [school, my_fair] }, { options: [{ ...lab, detail: 'New' }, school] }), [
+    'options.o1',
+  ]);
   assert.deepEqual(paths({ method: 'dots' }, { params: { majority: '1/2' } }), ['method']);
 });

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { derivedVote } from '../../desk/editor/derived_vote.js';
-import { blank, draftOf, rulesOf, voteOf } from '../../desk/editor/draft.js';
 import { agendaFields, headDraft, headOf } from '../../desk/editor/head_draft.js';
 import { withSafeIds } from '../../desk/editor/ids.js';
 import { definitionOf } from '../../desk/editor/item_definition.js';
@@ -12,6 +11,7 @@ import { ballotOf, beginCarry } from '../../desk/ideas/carry.js';
 import { askAgainActs } from '../../desk/present/ask_again.js';
 import { nextStep } from '../../desk/state/steps.js';
 import { empty } from '../../shared/store.js';
+import { edited } from './drafts.js';
 
 const pick = (text) => (typeof text === 'object' ? text.en : (text ?? ''));
 const words = (text) => ({ text: pick(text) });
@@ -54,17 +54,14 @@ const stateWith = (item, result) => ({
 });
 
 test('the vote form keeps images, speaker notes and categories with their translations', () => {
-  const { what } = voteOf({ ...draftOf(logos, pick), question: 'Which one?' }, 'logos', logos, pick);
+  const { what } = edited(logos, { question: 'Which one?' });
   assert.deepEqual([what.options, what.speaker_note], [logos.options, logos.speaker_note]);
-  assert.deepEqual(voteOf(draftOf(swot, pick), 'swot', swot, pick).what.params.categories, categories);
+  assert.deepEqual(edited(swot).what.params.categories, categories);
 });
 
 test('categories need two different names, and make the ideas cards', () => {
-  const draft = { ...blank(), question: 'Q', method: 'words' };
-  const withNames = (...names) => {
-    rulesOf(draft, pick).categories = names.map((name) => ({ id: '', name }));
-    return voteOf(draft, 'v', null, pick);
-  };
+  const withNames = (...names) =>
+    edited(null, { question: 'Q', method: 'words', rules: { categories: names.map((name) => ({ id: '', name })) } });
   for (const names of [
     ['Keep', ''],
     ['Keep', 'Keep '],
@@ -166,11 +163,9 @@ test('on a Q&A slide, Next shows the top question until the limit or the last on
 });
 
 test('a vote keeps counting voting cards as its electorate, and a quorum counts them where there are cards', () => {
-  const eligibleOf = (draft, item) => voteOf(draft, 'logos', item, pick).what.params.eligible;
-  const by_cards = { ...logos, params: { eligible: 'cards' } };
-  assert.equal(eligibleOf(draftOf(by_cards, pick), by_cards), 'cards');
-  const quorum = { ...draftOf(logos, pick), electorate: { eligible: null, quorum: '1/2' } };
-  assert.equal(eligibleOf({ ...quorum, cards: true }, logos), 'cards');
-  assert.equal(eligibleOf({ ...quorum, cards: true, electorate: { eligible: 9, quorum: '1/2' } }, logos), 9);
-  assert.deepEqual(voteOf(quorum, 'logos', logos, pick).wrong, [{ at: 'eligible' }]);
+  const eligibleOf = (...args) => edited(...args).what.params.eligible;
+  assert.equal(eligibleOf({ ...logos, params: { eligible: 'cards' } }), 'cards');
+  assert.equal(eligibleOf(logos, { cards: true, electorate: { quorum: '1/2' } }), 'cards');
+  assert.equal(eligibleOf(logos, { cards: true, electorate: { eligible: 9, quorum: '1/2' } }), 9);
+  assert.deepEqual(edited(logos, { electorate: { quorum: '1/2' } }).wrong, [{ at: 'eligible' }]);
 });

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 
 import { others } from '../../desk/present/actions.js';
 import { createCommands } from '../../desk/commands.js';
-import { blank, draftOf, isLive, isSecrecyLocked, voteOf } from '../../desk/editor/draft.js';
+import { isSecrecyLocked } from '../../desk/editor/draft.js';
 import { isWeighted } from '../../shared/result_status.js';
 import { viewButtons } from '../../desk/present/projector_buttons.js';
 import { wantedParts } from '../../phone/needs.js';
@@ -13,13 +13,13 @@ import { badgeText, isSealed, secrecyOf } from '../../shared/secrecy.js';
 import { empty } from '../../shared/store.js';
 import { sceneOf } from '../../stage/scene.js';
 import { forms } from './forms.js';
+import { edited } from './drafts.js';
 
 const i18n = /** @type {any} */ ({
   t: (/** @type {string} */ key) => key,
   clock: String,
   pick: (/** @type {any} */ text) => ({ text }),
 });
-const pick = (/** @type {any} */ text) => String(text ?? '');
 const vote = (more = {}) =>
   /** @type {any} */ ({
     id: 'v',
@@ -63,32 +63,24 @@ test('an item that says nothing is pseudonymous, which has no badge', () => {
 });
 
 test('desk: the secrecy of a draft goes to the server and comes back, pseudonymous unless chosen', () => {
-  const draft = { ...blank(), question: 'Q', text: 'a\nb' };
-  assert.equal(voteOf(draft, 'v', null, pick).what.secrecy, 'pseudonymous');
-  assert.equal(voteOf({ ...draft, secrecy: 'named' }, 'v', null, pick).what.secrecy, 'named');
-  assert.equal(draftOf(vote({ secrecy: 'secret' }), pick).secrecy, 'secret');
+  assert.equal(edited(null).what.secrecy, 'pseudonymous');
+  assert.equal(edited(null, { secrecy: 'named' }).what.secrecy, 'named');
   assert.equal(
-    voteOf(draftOf(vote({ secrecy: 'named' }), pick), 'v', vote({ secrecy: 'named' }), pick).what.secrecy,
+    edited(vote({ secrecy: 'named' }), { question: 'New' }).what.secrecy,
     'named',
     'another wording keeps it',
   );
 });
 
-test('desk: of a secret vote the room sees nothing while it votes, and the wish for it is not lost', () => {
-  const draft = { ...blank(), question: 'Q', text: 'a\nb', live: true };
-  const results = (secrecy) => voteOf({ ...draft, secrecy }, 'v', null, pick).what.results;
+test('desk: of a secret vote the room sees nothing while it votes', () => {
+  const results = (secrecy) => edited(null, { secrecy }).what.results;
   assert.deepEqual(['secret', 'pseudonymous', 'named'].map(results), ['hidden', 'live', 'live']);
-  assert.equal(isLive({ ...draft, secrecy: 'secret' }), false);
-  assert.equal(draft.live, true);
 });
 
 test('desk: weights of groups and a secret ballot, which has no group, do not go together', () => {
-  const weighted = vote({ params: { group_weights: { g: '2' } } }),
-    draft = draftOf(weighted, pick);
-  assert.deepEqual(voteOf({ ...draft, secrecy: 'secret' }, 'v', weighted, pick).wrong, [
-    { at: 'secrecy', key: 'secret_no_weights' },
-  ]);
-  assert.deepEqual(voteOf({ ...draft, secrecy: 'named' }, 'v', weighted, pick).wrong, []);
+  const weighted = vote({ params: { group_weights: { g: '2' } } });
+  assert.deepEqual(edited(weighted, { secrecy: 'secret' }).wrong, [{ at: 'secrecy', key: 'secret_no_weights' }]);
+  assert.deepEqual(edited(weighted, { secrecy: 'named' }).wrong, []);
   assert.equal(isWeighted(weighted, []), true);
   assert.equal(isWeighted(null, [{ id: 'g', name: 'G', weight: '3/2' }]), true);
   assert.equal(isWeighted(vote(), [{ id: 'g', name: 'G' }]), false);
