@@ -12,8 +12,9 @@ std::string export_format_of(const export_options& with) {
     if (!with.format.empty()) return with.format;
     if (const auto* format = formats::format_by_extension(with.to)) return std::string(format->name);
     // Any other ".json" is left to the log, which scripts have always got under that name.
-    constexpr auto endings = std::to_array<std::pair<const char*, const char*>>({{".csv", "csv"}, {".xlsx", "xlsx"},
-        {".html", "report"}, {".htm", "report"}, {".docx", "plan"}, {".zip", "hand-over"}, {"agenda.json", "agenda"}});
+    constexpr auto endings = std::to_array<std::pair<const char*, const char*>>(
+        {{".csv", "csv"}, {".xlsx", "xlsx"}, {".html", "report"}, {".htm", "report"}, {".docx", "plan"},
+            {".pptx", "slides"}, {".zip", "hand-over"}, {"agenda.json", "agenda"}});
     const std::string path = formats::lower_case(with.to);
     for (const auto& [ending, format] : endings)
         if (path.ends_with(ending)) return format;

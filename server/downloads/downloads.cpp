@@ -3,6 +3,7 @@
 #include "server/export/comparison.hpp"
 #include "server/export/csv.hpp"
 #include "server/export/docx/document.hpp"
+#include "server/export/pptx/presentation.hpp"
 #include "server/export/read_me.hpp"
 #include "server/export/html/report.hpp"
 #include "server/downloads/workbook_file.hpp"
@@ -37,6 +38,8 @@ constexpr std::array kinds{
     download_kind{download_format::agenda, "agenda", "agenda.json", "-agenda.json", "application/json; charset=utf-8"},
     download_kind{download_format::comparison, "comparison", "comparison.json", "-comparison.json",
         "application/json; charset=utf-8"},
+    download_kind{download_format::slides, "slides", "slides.pptx", "-slides.pptx",
+        "application/vnd.openxmlformats-officedocument.presentationml.presentation"},
 };
 
 utc_seconds seconds_now() {
@@ -123,14 +126,25 @@ std::string plan_html(const exporting::minutes& told, std::string_view language)
     return exporting::strategy_file(in, plan, font_faces()).html;
 }
 
-// The strategy as a Word file.
-boost::system::result<platform::file> make_document(const exporting::minutes& told, std::string_view language) {
+// The strategy as a Word file, or the results as a PowerPoint file.
+boost::system::result<platform::file> make_document(
+    const exporting::minutes& told, download_format format, std::string_view language) {
     const exporting::voice in(
         exporting::report_language(told.plan, language), told.plan.rules.digits == "arab", &platform::local_offset);
     auto archive = zip_archive::make(told.until);
     if (!archive) return archive.error();
-    for (const auto& [name, content] : exporting::document_parts(in, exporting::strategy_of(in, told)))
-        archive->add(name, content);
+    const exporting::ooxml::package package = format == download_format::slides
+        ? exporting::results_presentation(in, told)
+        : exporting::word_document(in, exporting::strategy_of(in, told));
+    for (const auto& [name, content] : package.parts) archive->add(name, content);
+    for (const auto& [name, parts] : package.workbooks) {
+        auto workbook = zip_archive::make(told.until);
+        if (!workbook) return workbook.error();
+        for (const auto& [part, content] : parts) workbook->add(part, content);
+        const auto file = std::move(*workbook).finish();
+        if (!file) return file.error();
+        archive->add_stored(name, *file);
+    }
     return std::move(*archive).finish();
 }
 
@@ -172,9 +186,12 @@ boost::system::result<platform::file> make_hand_over(
         const auto sheets = book.make(language);
         if (!sheets) return sheets.error();
         archive->add_stored(folder + "sheets-" + language + ".xlsx", *sheets);
-        const auto plan = make_document(told, language);
+        const auto plan = make_document(told, download_format::plan, language);
         if (!plan) return plan.error();
         archive->add_stored(folder + "plan-" + language + ".docx", *plan);
+        const auto slides = make_document(told, download_format::slides, language);
+        if (!slides) return slides.error();
+        archive->add_stored(folder + "slides-" + language + ".pptx", *slides);
         archive->add(folder + "plan-" + language + ".html", plan_html(told, language));
     }
     archive->add_deflated(folder + "log.csv", {&csv});
@@ -196,7 +213,8 @@ boost::system::result<platform::file> make_illustrated(
     auto told = minutes_with_images(entries);
     if (!told) return told.error();
     if (on.as_adopted) exporting::omit_progress(told->strategy);
-    if (format == download_format::plan) return make_document(*told, on.language);
+    if (format == download_format::plan || format == download_format::slides)
+        return make_document(*told, format, on.language);
     if (format == download_format::hand_over) return make_hand_over(entries, *told, on.signer);
     auto file = platform::file::scratch();
     if (!file) return file.error();
@@ -209,7 +227,8 @@ boost::system::result<platform::file> make_file(
     const entry_pass& entries, download_format format, const download_terms& on) {
     const exporting::chronicle& folded = entries.folded;
     if (format == download_format::xlsx) return make_workbook(entries, on.language);
-    if (format == download_format::report || format == download_format::plan || format == download_format::hand_over)
+    if (format == download_format::report || format == download_format::plan || format == download_format::slides ||
+        format == download_format::hand_over)
         return make_illustrated(entries, format, on);
     auto file = platform::file::scratch();
     if (!file) return file.error();
@@ -238,6 +257,7 @@ int replay_share(download_format format) {
         case download_format::jsonl: return 80;
         case download_format::report:
         case download_format::plan:
+        case download_format::slides:
         case download_format::comparison:
         case download_format::agenda: break;
     }

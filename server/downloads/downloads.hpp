@@ -21,7 +21,7 @@ namespace sawt::hall {
 
 // `hand_over` is one archive with all the others, of one and the same moment, the signed checkpoint and the page that
 // checks. `comparison` has the results that the page which compares workshops needs if it lacks the library.
-enum class download_format : std::uint8_t { jsonl, csv, xlsx, report, plan, hand_over, agenda, comparison };
+enum class download_format : std::uint8_t { jsonl, csv, xlsx, report, plan, hand_over, agenda, comparison, slides };
 
 struct download_kind {
     download_format format;

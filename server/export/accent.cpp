@@ -58,4 +58,6 @@ std::string tinted(std::string_view colour, double share) {
     return colour_text(mixed(read_colour(colour), share, 255));
 }
 
+std::string document_accent(std::string_view accent) { return accent.empty() ? "0B5D66" : readable_accent(accent); }
+
 }  // namespace sawt::exporting

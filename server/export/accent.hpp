@@ -12,6 +12,9 @@ inline constexpr double accent_background_share = 0.1;
 // "#rrggbb", darkened as far as needed for a WCAG contrast of 4.5:1 against the documents' light backgrounds.
 std::string readable_accent(std::string_view accent);
 
+// The same, or the default colour if `accent` is empty.
+std::string document_accent(std::string_view accent);
+
 // The colour mixed with white; `share` is from 0 (white) to 1.
 std::string tinted(std::string_view colour, double share);
 

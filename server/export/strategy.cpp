@@ -2,6 +2,7 @@
 
 #include "server/export/html.hpp"
 #include "server/export/plan_progress.hpp"
+#include "server/export/strategy_parts.hpp"
 #include "server/export/words.hpp"
 
 #include <algorithm>
@@ -10,29 +11,10 @@ namespace sawt::exporting {
 
 namespace {
 
-strategy_cell cell_or(const voice& in, std::string text, word missing) {
-    const bool is_missing = text.empty();
-    return {is_missing ? std::string(in(missing)) : std::move(text), "", is_missing};
-}
-
-std::string joined(const std::vector<std::string>& texts, std::string_view between) {
-    std::string all;
-    for (const std::string& one : texts) all.append(all.empty() ? "" : between).append(one);
-    return all;
-}
-
 std::vector<std::string> lines_in(const voice& in, const std::vector<local_text>& lines) {
     std::vector<std::string> texts;
     for (const local_text& line : lines) texts.push_back(isolated(in.text(line)));
     return texts;
-}
-
-std::string share_text(const voice& in, const plan_objective& of) {
-    return of.share ? in.percent(to_percent(*of.share)) : "";
-}
-
-std::string people_text(const voice& in, const plan_objective& of) {
-    return of.people > 0 ? in(words::plan_people, rational(of.people)) : "";
 }
 
 strategy_cell step_cell(const voice& in, const plan_project& of) {
@@ -46,45 +28,6 @@ const plan_project* leading(const plan_objective& of) {
     const auto found =
         std::find_if(of.projects.begin(), of.projects.end(), [](const plan_project& one) { return !one.is_void; });
     return found == of.projects.end() ? nullptr : &*found;
-}
-
-std::string annulment_text(const voice& in, const plan_objective& of) {
-    return in(words::plan_annulled, isolated(in.text(of.annulled)));
-}
-
-// The projects that the total covers, most votes first.
-std::vector<const plan_project*> counted_projects(const strategy_plan& plan) {
-    std::vector<const plan_project*> all;
-    for (const plan_objective& objective : plan.objectives)
-        for (const plan_project& one : objective.projects)
-            if (!one.is_void && (one.is_chosen || !plan.has_chosen)) all.push_back(&one);
-    std::ranges::stable_sort(all, std::greater{}, &plan_project::votes);
-    return all;
-}
-
-std::string total_text(const voice& in, const strategy_plan& plan) {
-    if (!plan.cost) return {};
-    std::string text =
-        in(plan.has_chosen ? words::plan_total_chosen : words::plan_total_all, cost_text(in, *plan.cost, plan.money));
-    std::vector<std::string> unknown;
-    for (const plan_project* one : counted_projects(plan))
-        if (!one->cost) unknown.push_back(isolated(one->what.empty() ? one->id : one->what));
-    return unknown.empty() ? text : text + " " + in(words::plan_total_without, joined(unknown, in(words::and_)));
-}
-
-strategy_part chosen_projects(const voice& in, const strategy_plan& plan) {
-    strategy_part part{std::string(in(words::plan_selected)), {}, {}, {}, true};
-    if (std::string total = total_text(in, plan); !total.empty()) part.paragraphs.push_back(std::move(total));
-    for (const word head :
-        {words::number_sign, words::plan_project, words::plan_lead, words::plan_by, words::plan_cost})
-        part.table.heads.emplace_back(in(head));
-    part.table.widths = {5, 42, 19, 15, 19};
-    for (const plan_project* one : counted_projects(plan))
-        part.table.rows.push_back(
-            {{in.number(std::uint64_t{part.table.rows.size() + 1}), ""}, cell_or(in, one->what, words::plan_to_fill),
-                cell_or(in, one->lead, words::plan_nobody), cell_or(in, due_text(in, one->by), words::plan_to_fill),
-                cell_or(in, one->cost ? cost_text(in, *one->cost, plan.money) : "", words::plan_to_fill)});
-    return part;
 }
 
 strategy_part objectives(const voice& in, const strategy_plan& plan) {
@@ -120,13 +63,6 @@ strategy_part objectives(const voice& in, const strategy_plan& plan) {
     return part;
 }
 
-std::string helpers_text(const voice& in, const plan_project& of, bool with_names) {
-    std::string many = in(words::plan_helpers, rational(of.helpers.size()));
-    std::vector<std::string> names;
-    for (const std::string& name : of.helpers) names.push_back(isolated(name));
-    return with_names ? in(words::pair, many, joined(names, in(words::and_))) : many;
-}
-
 strategy_table project_table(const voice& in, const strategy_plan& plan, const plan_objective& one, bool with_names) {
     strategy_table table;
     for (const word head : {words::number_sign, words::plan_activity, words::plan_lead, words::plan_with,
@@ -147,46 +83,6 @@ strategy_table project_table(const voice& in, const strategy_plan& plan, const p
             cell_or(in, each.sign, words::plan_to_fill), {each.votes > 0 ? in.number(each.votes) : "", ""}});
     }
     return table;
-}
-
-// Why it is an objective, and what is to be done for it.
-strategy_part objective(
-    const voice& in, const strategy_plan& plan, const plan_objective& one, std::uint64_t number, bool with_names) {
-    strategy_part part{in.number(number) + ". " + isolated(in.text(one.text)), {}, {}, {}};
-    if (!one.annulled.empty()) {
-        part.paragraphs.push_back(annulment_text(in, one));
-        return part;
-    }
-    std::vector<std::string> why;
-    if (const std::string share = share_text(in, one); !share.empty()) why.push_back(in(words::plan_got, share));
-    if (one.people > 0) why.push_back(people_text(in, one));
-    if (one.ideas > 0) why.push_back(in(words::plan_ideas, rational(one.ideas)));
-    if (!one.answers.empty()) why.push_back(in(words::plan_answers, joined(lines_in(in, one.answers), " · ")));
-    if (!why.empty()) part.paragraphs.push_back(joined(why, " · "));
-    if (!one.tied_with.empty()) part.paragraphs.push_back(tie_break_text(in, one));
-    if (leading(one) == nullptr) {
-        part.paragraphs.emplace_back(in(words::plan_no_project));
-        return part;
-    }
-    part.table = project_table(in, plan, one, with_names);
-    return part;
-}
-
-// What a working group wrote for a priority that was not adopted.
-strategy_part not_adopted_part(const voice& in, const strategy_plan& plan, const plan_objective& one, bool with_names) {
-    return {in(words::plan_not_adopted, isolated(in.text(one.text))), {std::string(in(words::plan_not_adopted_is))},
-        project_table(in, plan, one, with_names), {}};
-}
-
-strategy_part asked(const voice& in, const strategy_plan& plan) {
-    strategy_part part{std::string(in(words::plan_asked)), {}, {}, {}};
-    for (const plan_objective& objective : plan.objectives)
-        for (const plan_project& one : objective.projects)
-            if (!one.is_void && !one.with.empty() && (one.is_chosen || !plan.has_chosen))
-                part.points.push_back(in(words::plan_ask, isolated(one.with),
-                    isolated(one.what.empty() ? in.text(objective.text) : one.what)));
-    if (plan.cost && !plan.has_chosen) part.points.push_back(total_text(in, plan));
-    return part;
 }
 
 std::string loose_end(const voice& in, const plan_loose_end& end) {
@@ -217,6 +113,120 @@ void label_cards(const voice& in, strategy_plan& plan) {
 }
 
 }  // namespace
+
+strategy_cell cell_or(const voice& in, std::string text, word missing) {
+    const bool is_missing = text.empty();
+    return {is_missing ? std::string(in(missing)) : std::move(text), "", is_missing};
+}
+
+std::string joined(const std::vector<std::string>& texts, std::string_view between) {
+    std::string all;
+    for (const std::string& one : texts) all.append(all.empty() ? "" : between).append(one);
+    return all;
+}
+
+std::string share_text(const voice& in, const plan_objective& of) {
+    return of.share ? in.percent(to_percent(*of.share)) : "";
+}
+
+std::string people_text(const voice& in, const plan_objective& of) {
+    return of.people > 0 ? in(words::plan_people, rational(of.people)) : "";
+}
+
+std::string annulment_text(const voice& in, const plan_objective& of) {
+    return in(words::plan_annulled, isolated(in.text(of.annulled)));
+}
+
+std::vector<const plan_project*> counted_projects(const strategy_plan& plan) {
+    std::vector<const plan_project*> all;
+    for (const plan_objective& objective : plan.objectives)
+        for (const plan_project& one : objective.projects)
+            if (!one.is_void && (one.is_chosen || !plan.has_chosen)) all.push_back(&one);
+    std::ranges::stable_sort(all, std::greater{}, &plan_project::votes);
+    return all;
+}
+
+std::string total_text(const voice& in, const strategy_plan& plan) {
+    if (!plan.cost) return {};
+    std::string text =
+        in(plan.has_chosen ? words::plan_total_chosen : words::plan_total_all, cost_text(in, *plan.cost, plan.money));
+    std::vector<std::string> unknown;
+    for (const plan_project* one : counted_projects(plan))
+        if (!one->cost) unknown.push_back(isolated(one->what.empty() ? one->id : one->what));
+    return unknown.empty() ? text : text + " " + in(words::plan_total_without, joined(unknown, in(words::and_)));
+}
+
+strategy_part chosen_projects(const voice& in, const strategy_plan& plan) {
+    strategy_part part{std::string(in(words::plan_selected)), {}, {}, {}, true};
+    if (std::string total = total_text(in, plan); !total.empty()) part.paragraphs.push_back(std::move(total));
+    for (const word head :
+        {words::number_sign, words::plan_project, words::plan_lead, words::plan_by, words::plan_cost})
+        part.table.heads.emplace_back(in(head));
+    part.table.widths = {5, 42, 19, 15, 19};
+    for (const plan_project* one : counted_projects(plan))
+        part.table.rows.push_back(
+            {{in.number(std::uint64_t{part.table.rows.size() + 1}), ""}, cell_or(in, one->what, words::plan_to_fill),
+                cell_or(in, one->lead, words::plan_nobody), cell_or(in, due_text(in, one->by), words::plan_to_fill),
+                cell_or(in, one->cost ? cost_text(in, *one->cost, plan.money) : "", words::plan_to_fill)});
+    return part;
+}
+
+std::string helpers_text(const voice& in, const plan_project& of, bool with_names) {
+    std::string many = in(words::plan_helpers, rational(of.helpers.size()));
+    std::vector<std::string> names;
+    for (const std::string& name : of.helpers) names.push_back(isolated(name));
+    return with_names ? in(words::pair, many, joined(names, in(words::and_))) : many;
+}
+
+strategy_part objective_part(
+    const voice& in, const strategy_plan& plan, const plan_objective& one, std::uint64_t number, bool with_names) {
+    strategy_part part{in.number(number) + ". " + isolated(in.text(one.text)), {}, {}, {}};
+    if (!one.annulled.empty()) {
+        part.paragraphs.push_back(annulment_text(in, one));
+        return part;
+    }
+    std::vector<std::string> why;
+    if (const std::string share = share_text(in, one); !share.empty()) why.push_back(in(words::plan_got, share));
+    if (one.people > 0) why.push_back(people_text(in, one));
+    if (one.ideas > 0) why.push_back(in(words::plan_ideas, rational(one.ideas)));
+    if (!one.answers.empty()) why.push_back(in(words::plan_answers, joined(lines_in(in, one.answers), " · ")));
+    if (!why.empty()) part.paragraphs.push_back(joined(why, " · "));
+    if (!one.tied_with.empty()) part.paragraphs.push_back(tie_break_text(in, one));
+    if (leading(one) == nullptr) {
+        part.paragraphs.emplace_back(in(words::plan_no_project));
+        return part;
+    }
+    part.table = project_table(in, plan, one, with_names);
+    return part;
+}
+
+strategy_part not_adopted_part(const voice& in, const strategy_plan& plan, const plan_objective& one, bool with_names) {
+    return {in(words::plan_not_adopted, isolated(in.text(one.text))), {std::string(in(words::plan_not_adopted_is))},
+        project_table(in, plan, one, with_names), {}};
+}
+
+strategy_part support_requested(const voice& in, const strategy_plan& plan) {
+    strategy_part part{std::string(in(words::plan_asked)), {}, {}, {}};
+    for (const plan_objective& objective : plan.objectives)
+        for (const plan_project& one : objective.projects)
+            if (!one.is_void && !one.with.empty() && (one.is_chosen || !plan.has_chosen))
+                part.points.push_back(in(words::plan_ask, isolated(one.with),
+                    isolated(one.what.empty() ? in.text(objective.text) : one.what)));
+    if (plan.cost && !plan.has_chosen) part.points.push_back(total_text(in, plan));
+    return part;
+}
+
+strategy_part open_issues(const voice& in, const strategy_plan& plan) {
+    strategy_part part{std::string(in(words::part_open)), {}, {}, {}};
+    for (const plan_loose_end& end : plan.open) part.points.push_back(loose_end(in, end));
+    return part;
+}
+
+strategy_plan plan_in_language(const voice& in, const strategy_record& told) {
+    strategy_plan plan = translated(in, told.plan);
+    if (told.has_cards) label_cards(in, plan);
+    return plan;
+}
 
 strategy_plan translated(const voice& in, strategy_plan plan) {
     for_each_priority(plan, [&](plan_objective& objective) {
@@ -254,8 +264,7 @@ std::string cost_text(const voice& in, const cost_band& cost, const std::string&
 }
 
 strategy strategy_of(const voice& in, const strategy_record& told, bool with_names) {
-    strategy_plan plan = translated(in, told.plan);
-    if (told.has_cards) label_cards(in, plan);
+    const strategy_plan plan = plan_in_language(in, told);
     strategy all;
     all.code = told.code;
     all.logos = logos_of(in, told.look, {});
@@ -275,7 +284,7 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
     all.parts.push_back(objectives(in, plan));
     std::uint64_t number = 0;
     for (const plan_objective& one : plan.objectives)
-        all.parts.push_back(objective(in, plan, one, ++number, with_names));
+        all.parts.push_back(objective_part(in, plan, one, ++number, with_names));
     for (const plan_objective& one : plan.not_adopted) all.parts.push_back(not_adopted_part(in, plan, one, with_names));
     if (told.omits_progress) {
         auto& first = all.parts.front().paragraphs;
@@ -283,11 +292,9 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
     }
     if (strategy_part part = timeline_part(in, plan); !part.table.rows.empty()) all.parts.push_back(std::move(part));
     if (in.language() != told.language) mark_untranslated(in, told.plan, all.parts);
-    if (strategy_part part = asked(in, plan); !part.points.empty()) all.parts.push_back(std::move(part));
+    if (strategy_part part = support_requested(in, plan); !part.points.empty()) all.parts.push_back(std::move(part));
     if (!plan.equal.empty()) all.parts.push_back({std::string(in(words::plan_firm)), {in.text(plan.equal)}, {}, {}});
-    strategy_part open{std::string(in(words::part_open)), {}, {}, {}};
-    for (const plan_loose_end& end : plan.open) open.points.push_back(loose_end(in, end));
-    if (!open.points.empty()) all.parts.push_back(std::move(open));
+    if (strategy_part part = open_issues(in, plan); !part.points.empty()) all.parts.push_back(std::move(part));
     for (const local_text& who : told.paper.signs) all.signatures.push_back(in.text(who));
     if (all.signatures.empty()) all.signatures.assign(3, std::string(in(words::sign_here)));
     all.proof =

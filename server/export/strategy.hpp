@@ -6,6 +6,7 @@
 #include "server/export/category_board.hpp"
 #include "server/export/minutes.hpp"
 #include "server/export/html/report.hpp"
+#include "server/export/result_chart.hpp"
 #include "server/export/voice.hpp"
 
 #include <array>
@@ -22,6 +23,7 @@ struct strategy_cell {
     bool struck = false;
     std::string_view status{};  // of a project, as in the protocol, or "overdue"
     std::string note{};         // right after the text: that it is not translated
+    double tint = 0;            // of a figure, from 0 for the lowest to 1 for the highest
 };
 
 struct status_total {
@@ -30,10 +32,20 @@ struct status_total {
     std::uint64_t count = 0;
 };
 
+// Only the Word file has other tables than lists.
+enum class table_layout : std::uint8_t {
+    list,
+    list_with_total,
+    figures,    // names in the first column, and tinted figures beside them
+    sheet,      // a title row, and then labels and values in turn
+    signatures  // only heads
+};
+
 struct strategy_table {
     std::vector<std::string> heads;
     std::vector<int> widths;  // in hundredths of the page
     std::vector<std::vector<strategy_cell>> rows;
+    table_layout layout = table_layout::list;
 };
 
 // Names in its sentences stand between isolates (html.hpp), and so does a title's. What is a text of people as a whole,
@@ -46,6 +58,12 @@ struct strategy_part {
     bool as_cards = false;   // on a screen, each row of the table is a card
     category_board board{};  // only in the Word file; the report has it with its vote
     std::vector<status_total> totals{};
+
+    // Only in the Word file. A part without a title continues the one before it.
+    int level = 1;  // of its heading
+    bool begins_page = false;
+    std::vector<result_chart> charts{};
+    std::vector<std::string> notes{};  // in small print at its end
 };
 
 struct strategy_link {
@@ -83,7 +101,7 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
 // The same for the public page, without names.
 strategy public_strategy(const voice& in, strategy_record told, const plan_version& version);
 
-// The same as a paper that stands alone: with what the room also said, and how each vote was decided.
+// The strategy document, which has chapters of its own: from a summary to the annexes.
 strategy strategy_of(const voice& in, const minutes& told);
 
 // The plan with each project's answers in the voice's language, where they are translated.

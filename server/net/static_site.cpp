@@ -53,9 +53,11 @@ std::string_view caching(const page& found) {
     return "public, max-age=86400";
 }
 
-// The desk has a live picture of the wall: the stage's own page. No other page frames one or stands in one.
+// The console and the results page draw with the projector's page in a frame, and print the report from one. No other
+// page has a frame or is in one.
 framing frames_of(std::string_view name) {
-    return name == "desk" ? framing::frames_own : name == "stage" ? framing::framed_by_own : framing::none;
+    if (name == "desk" || name == "records") return framing::frames_own;
+    return name == "stage" ? framing::framed_by_own : framing::none;
 }
 
 response answer_with(const page& found, const request& asked) {
@@ -90,7 +92,7 @@ std::string page_policy(std::string_view script_hash, std::string_view style_has
     if (is_host(host)) policy.append(" ws://").append(host).append(" wss://").append(host);
     if (!public_origin.empty() && !public_origin.ends_with("://" + std::string(host)))
         policy.append(" ws").append(public_origin.substr(4));  // http and https become ws and wss
-    if (frames == framing::frames_own) policy.append("; frame-src 'self'");
+    if (frames == framing::frames_own) policy.append("; frame-src 'self' blob:");
     policy.append("; base-uri 'none'; form-action 'none'; frame-ancestors ");
     policy.append(frames == framing::framed_by_own ? "'self'" : "'none'");
     policy.append("; require-trusted-types-for 'script'");

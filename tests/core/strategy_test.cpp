@@ -40,7 +40,7 @@ strategy told(const char* language, bool with_tables) {
 
 std::string whole(const strategy& of) {
     std::string xml;
-    for (const auto& [name, content] : document_parts(voice("ar", false), of)) xml += content;
+    for (const auto& [name, content] : word_document(voice("ar", false), of).parts) xml += content;
     return xml;
 }
 
@@ -95,10 +95,10 @@ TEST_CASE("a sentence runs as its document does, whatever name it begins with") 
     strategy plan = told("en", false);
     plan.parts = {{"A heading", {}, {}, {isolated("اسم") + " has no project yet."}}};
     std::string xml;
-    for (const auto& [name, content] : document_parts(voice("en", false), plan)) xml += content;
-    CHECK(xml.find(R"(<w:dir w:val="rtl"><w:r><w:rPr><w:rtl/><w:cs/></w:rPr><w:t xml:space="preserve">اسم<)") !=
+    for (const auto& [name, content] : word_document(voice("en", false), plan).parts) xml += content;
+    CHECK(xml.find("\u202b</w:t></w:r><w:r><w:rPr><w:rtl/><w:cs/></w:rPr><w:t xml:space=\"preserve\">اسم<") !=
         std::string::npos);
-    CHECK(xml.find("\u200e has no project yet.") != std::string::npos);
+    CHECK(xml.find("\u202c\u200e has no project yet.") != std::string::npos);
     CHECK(xml.find("<w:bidi/>") == std::string::npos);
 }
 

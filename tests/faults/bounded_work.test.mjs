@@ -86,7 +86,7 @@ const routesOfWorkshop = {
   unarchive: large,
   ...getOnly('attendance.xlsx', 'images/HASH', 'cards', 'results', 'round', 'checkpoint', 'proof', 'consistency'),
   ...getOnly('ballots', 'export-progress', 'log.jsonl', 'log.csv', 'log.xlsx', 'report.html', 'plan.docx'),
-  ...getOnly('hand-over.zip', 'comparison.json'),
+  ...getOnly('slides.pptx', 'hand-over.zip', 'comparison.json'),
 };
 const otherRoutes = {
   '/api/workshops': [agendaOf([], { title: marks(4000) }), { copy: marks(BODY), id: newId() }],

@@ -7,6 +7,7 @@
 #include "server/export/csv.hpp"
 #include "server/export/docx/document.hpp"
 #include "server/export/html/report.hpp"
+#include "server/export/pptx/presentation.hpp"
 #include "server/room/room.hpp"
 #include "tests/counting/random_ballots.hpp"
 
@@ -359,7 +360,8 @@ private:
         for (const std::string& language : told.plan.languages) {
             must(!exporting::report_of(told, {language, {}, here}).html.empty(), "no report");
             const exporting::voice in(language, false, here);
-            must(!exporting::document_parts(in, exporting::strategy_of(in, told)).empty(), "no plan");
+            must(!exporting::word_document(in, exporting::strategy_of(in, told)).parts.empty(), "no plan");
+            must(!exporting::results_presentation(in, told).parts.empty(), "no slides");
         }
         const exporting::log_table table(all, told);
         for (const log::stored_entry& one : lines) must(!exporting::csv_line(table, one.line).empty(), "no row");

@@ -118,7 +118,8 @@ test('approved and answered questions are in the report and the workbook, as tex
 test('speaker notes and pending or hidden text are in no export but the log, and markup is in none as markup', async () => {
   const files = new Map();
   const collect = (name, bytes) => {
-    if (/\.(zip|xlsx|docx)$/.test(name)) for (const [inner, part] of unzipped(bytes)) collect(`${name}/${inner}`, part);
+    if (/\.(zip|xlsx|docx|pptx)$/.test(name))
+      for (const [inner, part] of unzipped(bytes)) collect(`${name}/${inner}`, part);
     else files.set(name, String(bytes));
   };
   for (const name of ['hand-over.zip', 'log.csv', 'log.xlsx', 'report.html', 'plan.docx', 'agenda.json', 'results'])

@@ -133,7 +133,7 @@ test('after erasure no name, key or ciphertext is in the folder or in new export
     folder = () => Buffer.concat(readdirSync(data).map((name) => readFileSync(join(data, name)))),
     proofs = async () => [closedRounds(await server.get('results')), await server.get('checkpoint')];
   const unpacked = (name, bytes) =>
-    /\.(zip|xlsx|docx)$/.test(name) ? [...unzipped(bytes)].map((part) => unpacked(...part)).join() : String(bytes);
+    /\.(zip|xlsx|docx|pptx)$/.test(name) ? [...unzipped(bytes)].map((part) => unpacked(...part)).join() : String(bytes);
   const namesIn = async (route) => {
     const text = unpacked(route, await bytesOf(workshop, route));
     return names.filter((name) => text.includes(name));

@@ -33,7 +33,7 @@ const LAYERS = [
   ['server/core'],
   ['server/wasm', 'server/wasm/stand_ins', 'server/wasm/stand_ins/openssl'],
   ['server/export', 'server/export/html'],
-  ['server/export/docx'],
+  ['server/export/docx', 'server/export/ooxml', 'server/export/pptx'],
   ['server/formats'],
   ['server/auth'],
   [

@@ -51,7 +51,7 @@ const outputs = {
   'public plan': async (day) => withoutMarkup(await publicText(day, `/plan/${day.running.code}?lang=en`)),
   report: async (day) => withoutMarkup((await day.file('report.html?lang=en')).toString()),
   'Word file': async (day) =>
-    (await wordFile(day)).flatMap(({ text, under }) => (under.startsWith('Annex') ? [] : text)).join('\n'),
+    (await wordFile(day)).flatMap(({ text, under }) => (under.startsWith('Annex: original') ? [] : text)).join('\n'),
   workbook: (day) => sheetText(day, 'Plan'),
 };
 
@@ -98,7 +98,9 @@ test('every output shows the same corrected, hidden and annulled content, and ch
     }
   }
   assert.deepEqual(await codes(), before);
-  const annex = (await wordFile(day)).filter(({ under }) => under.startsWith('Annex')).map(({ text }) => text);
+  const annex = (await wordFile(day))
+    .filter(({ under }) => under.startsWith('Annex: original'))
+    .map(({ text }) => text);
   assert.ok(annex.includes('A draft') && !annex.includes('Mesurer'), annex.join('|'));
   assert.doesNotMatch((await day.file('log.csv')).toString(), /Mesurer|\u202e/);
   assert.match((await day.file('log.jsonl')).toString(), /Mesurer[^]*"type":"format","version":3/);
@@ -160,7 +162,7 @@ test('a bad or stale edit is refused with its cause, and a translation keeps the
     ['ar', written[1][0].what],
   ]) {
     assert.equal(projectsOf(item, resultIn(welcome, 'tables'), lang)[0].sheet.what, title);
-    assert.equal((await wordFile(day, lang)).find(({ row, cell }) => row === 1 && cell === 1).text, title);
+    assert.equal((await wordFile(day, lang)).filter(({ row, cell }) => row === 1 && cell === 1)[1].text, title);
   }
 });
 
@@ -191,7 +193,7 @@ test('votes stay with the project they were cast for, in the wording of the ball
   assert.deepEqual(await chosen(), [[what, lead, 4]], 'a new round');
 });
 
-test('in the Word file no run mixes directions, and project rows may split across pages', async (t) => {
+test('in the Word file no run mixes directions, and a project’s sheet stays on one page', async (t) => {
   const day = await StrategyDay.open(t);
   await day.whole();
   await edit(day, '1-1', { what: 'مختبر ISO 17025 (testing) مشترك' });
@@ -204,9 +206,16 @@ test('in the Word file no run mixes directions, and project rows may split acros
         run.replace(/<[^>]*>|&#?\w+;/g, ''),
         run.includes('<w:rtl/>') ? /[A-Za-z]/ : /[\u0621-\u064a]/,
       );
-    const rows = xml.split('<w:tr>').filter((row) => row.includes('ISO 17025') && !row.includes('<w:tblHeader/>'));
-    assert.ok(rows.some((row) => row.includes('>1-1<')));
-    assert.ok(rows.every((row) => !row.includes('<w:cantSplit/>')));
+    const sheet = xml
+        .match(/<w:tbl>.*?<\/w:tbl>/g)
+        .find((table) => />1-1</.test(table) && !table.includes('<w:tblHeader/>')),
+      rows = sheet.split('<w:tr>').slice(1);
+    assert.ok(rows[0].includes('ISO 17025'));
+    assert.ok(rows.every((row) => row.includes('<w:cantSplit/>')));
+    assert.deepEqual(
+      rows.map((row) => row.includes('<w:keepNext/>')),
+      [true, true, true, true, false],
+    );
   }
 });
 

@@ -97,7 +97,7 @@ test('a year later, page, report, ZIP, Word file and workbook agree on statuses,
     [false, false, true],
   );
   assert.deepEqual(
-    (await wordTable('en', 'Timeline')).map((row) => row[2][0]),
+    (await wordTable('en', 'Updates')).map((row) => row[2][0]),
     timeline,
   );
 

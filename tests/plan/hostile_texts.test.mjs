@@ -6,13 +6,13 @@ import { test } from 'node:test';
 
 import { readCsv } from '../browser/room/recount.mjs';
 import { hostile, StrategyDay } from './strategy_day.mjs';
-import { unzipped } from './word_file.mjs';
+import { chartsOf, unzipped } from './word_file.mjs';
 
 const TURNS = /[\u202A-\u202E]/u;
 const escaped = (text) => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 const asXml = (text) => escaped(text).replaceAll('"', '&quot;');
 
-test('hostile texts stay texts on the page, in the report, the Word file, the sheets and the CSV', async (t) => {
+test('hostile texts stay texts on the page, in the report, the Word file, the slides, the sheets and the CSV', async (t) => {
   const day = await StrategyDay.open(t);
   await day.whole();
 
@@ -25,12 +25,18 @@ test('hostile texts stay texts on the page, in the report, the Word file, the sh
   }
   assert.doesNotMatch(page, TURNS);
 
-  const word = unzipped(await day.file('plan.docx?lang=ar'));
-  for (const [name, content] of word) {
-    const xml = content.toString();
-    assert.doesNotMatch(xml, TURNS, name);
-    assert.doesNotMatch(xml, /<img/, name);
+  // These two files embed names in their own direction, and end each embedding within its paragraph.
+  const word = unzipped(await day.file('plan.docx?lang=ar')),
+    slides = unzipped(await day.file('slides.pptx?lang=ar'));
+  const parts = [...word, ...slides].flatMap(([name, content]) =>
+    name.endsWith('.xlsx') ? [...unzipped(content)] : [[name, content]],
+  );
+  for (const [name, content] of parts) {
+    assert.doesNotMatch(String(content), /<img|<f[ >]|[\u202D\u202E]/u, name);
+    for (const text of String(content).split(/<\/(?:w:p|a:p|c:v|is)>/))
+      assert.equal(text.split(/[\u202A\u202B]/u).length, text.split('\u202C').length, `${name}: ${text.slice(-200)}`);
   }
+  assert.ok(chartsOf(slides, 'ppt').some(({ stored }) => stored.some(([label]) => label === hostile.markup)));
   assert.ok(word.get('word/document.xml').toString().includes(asXml(hostile.markup)));
 
   const sheets = unzipped(await day.file('log.xlsx?lang=ar'));

@@ -77,6 +77,7 @@ export function planIn(log) {
     const all = points.flatMap((one) => Object.values(one)).reduce((a, b) => a + b, 0);
     return {
       text: option.text,
+      sources: (option.from ?? []).flatMap((source) => source.options),
       share: points.reduce((sum, one) => sum + (one[id] ?? 0), 0) / all,
       people: points.filter((one) => one[id] > 0).length,
       ideas: (option.from ?? []).flatMap((source) => source.options).length,
@@ -90,6 +91,7 @@ export function planIn(log) {
         text: table.text,
         people: 0,
         ideas: 0,
+        sources: [],
         answers: answered(table),
         projects: chosenFirst(projectsOf(table)),
       });
@@ -108,6 +110,7 @@ export function planIn(log) {
   return {
     code,
     agenda,
+    entries,
     voters: new Set(entries.filter(({ type }) => type === 'join').map((one) => one.participant)).size,
     opened: entries.find(({ type }) => type === 'open')?.at,
     objectives,

@@ -133,14 +133,14 @@ export const written = {
 const chosenFrom = (id, title, options, more) => ({ id, kind: 'vote', title, method: 'approval', ...more, options });
 
 export class StrategyDay {
-  /** @param {import('node:test').TestContext} t @param {object} [more] members of the agenda */
-  static async open(t, more) {
+  /** @param {import('node:test').TestContext} t @param {object} [more] members of the agenda @param {(string | null)[]} [groups] of each participant */
+  static async open(t, more, groups = Array(5).fill(null)) {
     const day = new StrategyDay();
     day.running = await Server.start({ ...agenda, ...more });
     t.after(() => day.running.stop());
     day.desk = await Facilitator.open(day.running);
     t.after(() => day.desk.close());
-    day.hall = Array.from({ length: 5 }, () => new Voter(day.running, null));
+    day.hall = groups.map((group) => new Voter(day.running, group));
     t.after(() => day.hall.forEach((voter) => voter.stop()));
     await Promise.all(day.hall.map((voter) => voter.start()));
     return day;

@@ -48,9 +48,51 @@ export function paragraphsOf(xml) {
     else if (name === 'pStyle') now.style = /w:val="(\w+)"/.exec(attributes)?.[1] ?? '';
     else if (name === 't' && !closes) now.text += textOf(text);
     else if (name === 'p' && now.text !== '') {
-      if (now.style === 'Heading1') under = now.text;
+      if (now.style.startsWith('Heading')) under = now.text;
       all.push({ ...now, under, ...(inTable ? place : {}) });
     }
   }
   return all;
+}
+
+const all = (xml, pattern) => [...String(xml).matchAll(pattern)].map(([, found]) => found);
+const DIRECTIONS = /[\u200e\u200f\u202a-\u202c]/gu;
+const cellText = (xml) => textOf(xml).replace(DIRECTIONS, '');
+
+/**
+ * The charts of a Word or PowerPoint file, in order: what each draws, and the rows of its workbook without the head.
+ * @param {Map<string, Buffer>} files @param {'word' | 'ppt'} folder
+ */
+export function chartsOf(files, folder) {
+  const charts = [];
+  for (let number = 1; files.has(`${folder}/charts/chart${number}.xml`); number++) {
+    const series = all(files.get(`${folder}/charts/chart${number}.xml`), /<c:ser>(.*?)<\/c:ser>/g),
+      points = (xml, tag) => all(all(xml, new RegExp(`<c:${tag}>(.*?)</c:${tag}>`, 'g'))[0], /<c:v>(.*?)<\/c:v>/g),
+      values = series.map((xml) => points(xml, 'val').map(Number));
+    const sheet = unzipped(files.get(`${folder}/embeddings/chart${number}.xlsx`)).get('xl/worksheets/sheet1.xml');
+    charts.push({
+      drawn: points(series[0], 'cat').map((label, at) => [cellText(label), ...values.map((list) => list[at])]),
+      stored: all(sheet, /<row [^>]*>(.*?)<\/row>/g)
+        .slice(1)
+        .map((row) => [cellText(all(row, /<t>(.*?)<\/t>/g)[0]), ...all(row, /<v>(.*?)<\/v>/g).map(Number)]),
+    });
+  }
+  return charts;
+}
+
+/** Each slide's paragraphs outside its table, and its table's rows. @param {Map<string, Buffer>} files */
+export function slidesOf(files) {
+  const slides = [],
+    texts = (xml) => all(xml, /<a:t>(.*?)<\/a:t>/g).map(cellText);
+  for (let number = 1; files.has(`ppt/slides/slide${number}.xml`); number++) {
+    const xml = String(files.get(`ppt/slides/slide${number}.xml`));
+    slides.push({
+      texts: texts(xml.replace(/<a:tbl>.*<\/a:tbl>/, '')),
+      rows: all(xml, /<a:tr [^>]*>(.*?)<\/a:tr>/g)
+        .slice(1)
+        .map(texts),
+      has_chart: xml.includes('<c:chart '),
+    });
+  }
+  return slides;
 }

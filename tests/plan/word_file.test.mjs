@@ -1,5 +1,5 @@
-// Every word and number of the Word file stands in the log, or is a sentence of the books of words: nothing is made up, nothing of a
-// project is left out, and what is still open is exactly that.
+// Every word and number of the Word file and the slides is in the verified log, or is a sentence of the catalogue: nothing is made
+// up, nothing of a project is left out, and what is still open is exactly that.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -7,8 +7,9 @@ import { test } from 'node:test';
 import { termOf } from '../counting/outsider/words.mjs';
 import { planIn } from './plan_in_log.mjs';
 import { plain, tongue } from './said.mjs';
+import { sampleDay } from './sample_day.mjs';
 import { letterhead, StrategyDay } from './strategy_day.mjs';
-import { paragraphsOf, unzipped } from './word_file.mjs';
+import { chartsOf, paragraphsOf, slidesOf, unzipped } from './word_file.mjs';
 
 /** All that may be said of a thing: texts as they were written, numbers as the language writes them. */
 const known = (...texts) =>
@@ -19,196 +20,343 @@ const known = (...texts) =>
       .map((text) => plain(String(text))),
   );
 
-/** @param {Map<string, Buffer>} files of the Word file @param {ReturnType<typeof planIn>} plan @param {string} lang */
-function holds(files, plan, lang) {
-  const { words, number, percent, pick, due, day, says } = tongue(lang);
-  const part = (name) => paragraphsOf(plain(files.get(`word/${name}.xml`).toString()));
-  const all = part('document');
-  const saysOnly = (paragraphs, facts, where) => {
-    for (const { text } of paragraphs)
-      assert.ok(says(text, facts), `${lang}, ${where}: the log does not say "${text}"`);
-  };
-  const under = (heading) => all.filter((one) => one.under === heading && one.text !== heading);
-  const cost = (band) =>
-    band
-      ? [
-          number(band.above),
-          band.upto && number(band.upto),
-          band.upto && `${number(band.upto)} ${plan.money}`,
-          `${number(band.above)} ${plan.money}`,
-        ]
-      : [];
-  const told = (one) => [
-    one.id,
-    one.what,
-    one.lead,
-    one.with,
-    one.step,
-    one.by && due(one.by),
-    one.sign,
-    one.votes && number(one.votes),
-    one.helpers.length && number(one.helpers.length),
-    one.helpers,
-  ];
-  const ofObjective = (one) => [
-    pick(one.text),
-    one.share && percent(one.share),
-    number(one.people),
-    number(one.ideas),
-    one.answers.map(pick),
-  ];
-  const rowsOf = (paragraphs) =>
-    Object.values(
-      Object.groupBy?.(paragraphs, ({ row }) => row) ??
-        paragraphs.reduce((rows, one) => ({ ...rows, [one.row]: [...(rows[one.row] ?? []), one] }), {}),
-    ).slice(1);
+const sum = (numbers) => numbers.reduce((a, b) => a + b, 0);
+/** A score is a number or "p/q". */
+const valueOf = (score) =>
+  String(score)
+    .split('/')
+    .map(Number)
+    .reduce((p, q) => p / q);
 
-  const { agenda } = plan,
-    paper = agenda.letterhead ?? {};
-  const place = [paper.place && pick(paper.place), plan.opened && day(plan.opened)].filter(Boolean).join(' · ');
+/** What the log says, in one language. @param {ReturnType<typeof planIn>} plan @param {string} lang */
+function factsOf(plan, lang) {
+  const language = tongue(lang),
+    { number, percent, pick, due, day, says } = language;
+  const cost = (band) =>
+    band ? [band.above, band.upto].flatMap((n) => n && [number(n), `${number(n)} ${plan.money}`]) : [];
+  const total = (name) => sum(plan.projects.map((one) => one.cost?.[name] ?? 0));
+  const paper = plan.agenda.letterhead ?? {},
+    place = [paper.place && pick(paper.place), plan.opened && day(plan.opened)].filter(Boolean).join(' · ');
+  return {
+    ...language,
+    cost,
+    cover: [pick(plan.agenda.title), place, number(plan.voters), paper.host && pick(paper.host)],
+    total: [
+      cost({ above: total('above'), upto: total('upto') }),
+      plan.projects.filter((one) => !one.cost).map(({ what }) => what),
+    ],
+    chosen: plan.projects.filter((one) => one.chosen).sort((a, b) => b.votes - a.votes),
+    project: (one) => [
+      one.id,
+      one.what,
+      one.lead,
+      one.with,
+      one.step,
+      one.by && due(one.by),
+      one.sign,
+      one.votes && number(one.votes),
+      one.helpers.length && number(one.helpers.length),
+      one.helpers,
+    ],
+    objective: (one) => [
+      pick(one.text),
+      one.share && percent(one.share),
+      number(one.people),
+      number(one.ideas),
+      one.answers.map(pick),
+      one.sources,
+    ],
+    vote: (one) => [
+      pick(one.title),
+      (one.options ?? []).map(({ text }) => pick(text)),
+      Object.values(one.result.spellings ?? {}),
+      number(one.ballots),
+      number(one.voters),
+      one.check,
+    ],
+    /** The bars of a vote's chart, by label. */
+    bars: ({ options, result, adopted }) =>
+      new Map(
+        Object.entries(result.scores).map(([id, score]) => [
+          (adopted.includes(id) ? '★ ' : '') +
+            pick(options?.find((option) => option.id === id).text ?? result.spellings?.[id] ?? id),
+          Math.round(100 * valueOf(score)) / 100,
+        ]),
+      ),
+    saysOnly(texts, ...facts) {
+      const allowed = known(facts);
+      for (const one of texts)
+        assert.ok(says(one.text ?? one, allowed), `${lang}: the log does not say "${one.text ?? one}"`);
+    },
+  };
+}
+
+function chartHolds({ drawn, stored }, bars) {
+  assert.deepEqual(stored, drawn);
+  assert.equal(drawn.length, Math.min(12, bars.size));
+  for (const [label, value] of drawn) assert.equal(value, bars.get(label), label);
+}
+
+/** Lists, by a key that keeps their order. */
+function grouped(paragraphs, keyOf) {
+  const groups = new Map();
+  for (const one of paragraphs) groups.set(keyOf(one), [...(groups.get(keyOf(one)) ?? []), one]);
+  return [...groups.values()];
+}
+const rowsOf = (paragraphs) =>
+  grouped(
+    paragraphs.filter(({ row }) => row > 0),
+    ({ table, row }) => `${table}/${row}`,
+  );
+const proseOf = (paragraphs) => paragraphs.filter(({ row }) => !(row > 0));
+const textsOf = (paragraphs) => paragraphs.map(({ text }) => text);
+
+/** @param {Map<string, Buffer>} files of the Word file @param {ReturnType<typeof planIn>} plan @param {string} lang */
+function documentHolds(files, plan, lang) {
+  const log = factsOf(plan, lang),
+    { words, number, pick, saysOnly } = log;
+  const all = paragraphsOf(plain(files.get('word/document.xml').toString())),
+    unread = new Set(all.filter(({ style }) => !style.startsWith('Heading')));
+  function under(heading) {
+    const found = [...unread].filter((one) => one.under === plain(heading));
+    for (const one of found) unread.delete(one);
+    return found;
+  }
+  /** Each row has nothing but its own facts. */
+  function tableHolds(paragraphs, facts) {
+    assert.equal(rowsOf(paragraphs).length, facts.length);
+    rowsOf(paragraphs).forEach((row, at) => saysOnly(row, facts[at]));
+  }
+
+  const cover = under('');
   assert.deepEqual(
-    part('header1').map(({ text }) => text),
-    paper.host ? [pick(paper.host)] : [],
+    textsOf(cover.filter(({ style }) => style === 'TOC1')),
+    all.filter(({ style }) => style === 'Heading1').map(({ text }) => `${text}·`),
   );
   saysOnly(
-    all.filter((one) => one.under === '' && one.style !== 'Heading1'),
-    known(pick(agenda.title), place, number(plan.voters)),
-    'the head',
+    [...cover.filter(({ style }) => style !== 'TOC1'), ...paragraphsOf(plain(String(files.get('word/header1.xml'))))],
+    log.cover,
   );
 
-  const first = rowsOf(under(words.plan_objectives).filter(({ row }) => row !== undefined));
-  assert.equal(first.length, plan.objectives.length);
-  plan.objectives.forEach((one, at) => {
-    const [project] = one.projects;
-    saysOnly(
-      first[at],
-      known(number(at + 1), ofObjective(one), project ? [told(project), cost(project.cost)] : []),
-      pick(one.text),
+  const priorities = plan.votes.find(({ id }) => id === 'priorities'),
+    votes = plan.votes.map((vote, at) => [number(at + 1), log.vote(vote)]);
+  const summary = under(words.document_summary);
+  saysOnly(proseOf(summary), number(plan.voters), priorities && number(priorities.ballots), log.total);
+  tableHolds(summary, plan.objectives.length > 0 ? [] : votes);
+  const objectives = under(words.plan_objectives),
+    selected = under(words.plan_selected);
+  tableHolds(
+    objectives,
+    plan.objectives.map((one, at) => [number(at + 1), log.objective(one)]),
+  );
+  tableHolds(
+    selected,
+    log.chosen.map((one, at) => [number(at + 1), log.project(one), log.cost(one.cost)]),
+  );
+  saysOnly(proseOf([...objectives, ...selected]), log.total);
+
+  const groups = (plan.agenda.groups ?? []).map(({ id, name }) => ({ name: pick(name), id }));
+  const joined = (id) => plan.entries.filter(({ type, group }) => type === 'join' && group === id);
+  tableHolds(
+    under(words.people_joined),
+    groups.length === 0
+      ? []
+      : [...groups.map(({ id, name }) => [name, number(joined(id).length)]), number(plan.voters)],
+  );
+
+  for (const { title, lines } of plan.agenda.items.filter(({ kind }) => kind === 'swot'))
+    assert.deepEqual(
+      textsOf(under(pick(title)).filter(({ style }) => style === 'ListBullet')),
+      ['strengths', 'weaknesses', 'opportunities', 'threats']
+        .flatMap((name) => lines[name] ?? [])
+        .map(({ text }) => pick(text)),
+    );
+  for (const vote of plan.votes.filter(({ params }) => params?.categories))
+    assert.deepEqual(
+      textsOf(under(pick(vote.title)).filter(({ style }) => style === 'ListBullet')).sort(),
+      [...log.bars(vote)].map(([text, count]) => `${text} (${count})`).sort(),
     );
 
-    const heading = `${number(at + 1)}. ${pick(one.text)}`,
-      section = under(heading);
-    assert.ok(
-      all.some(({ text, style }) => style === 'Heading1' && text === heading),
-      heading,
-    );
-    saysOnly(
-      section.filter(({ row }) => row === undefined),
-      known(ofObjective(one)),
-      heading,
-    );
-    const rows = rowsOf(section.filter(({ row }) => row !== undefined));
+  // The explanations of a count have tests of their own, so only their numbers are compared here.
+  const numbersIn = (paragraphs) =>
+    paragraphs.flatMap(({ text }) => text.replace(priorities.check, '').match(/\b\d+\b/g) ?? []).map(Number);
+  const charted =
+      plan.projects.length > 0
+        ? [priorities]
+        : [priorities, ...plan.votes.filter((vote) => vote !== priorities && vote.ballots > 0)].filter(Boolean),
+    charts = chartsOf(files, 'word');
+  assert.equal(charts.length, charted.length);
+  charted.forEach((vote, at) => {
+    chartHolds(charts[at], log.bars(vote));
+    const texts = under(vote === priorities ? words.document_priorities : pick(vote.title));
+    saysOnly(texts.slice(0, -1), log.vote(vote));
+    for (const n of numbersIn(texts.slice(-1)))
+      assert.ok(Object.values(vote.params).includes(n), `${n} is no rule of the vote`);
+  });
+  const by_group = under(words.document_groups);
+  for (const n of numbersIn(proseOf(by_group))) assert.ok(n <= priorities.options.length, `${n} is no place`);
+  const heads = by_group.filter(({ row, cell }) => row === 0 && cell > 0);
+  assert.deepEqual(
+    textsOf(heads),
+    groups.map(({ name }) => name),
+  );
+  for (const [label, ...cells] of rowsOf(by_group))
+    for (const { text, table, cell } of cells) {
+      const group = groups[heads.findIndex((head) => head.table === table && head.cell === cell)].id,
+        option = priorities.options.find((one) => label.text.endsWith(pick(one.text))).id,
+        points = plan.entries
+          .filter((one) => one.type === 'ballot' && one.item === 'priorities' && one.group === group)
+          .map(({ ballot }) => ballot.points);
+      const share = (100 * sum(points.map((one) => one[option] ?? 0))) / sum(points.flatMap(Object.values));
+      assert.ok(
+        Math.abs(parseFloat(text.replace(',', '.')) - share) <= 0.5,
+        `${label.text}, ${group}: ${text} for ${share}`,
+      );
+    }
+
+  const headings = plan.objectives.map((one, at) => `${number(at + 1)}. ${pick(one.text)}`);
+  plan.objectives.forEach((one, at) => {
+    const section = under(headings[at]),
+      prose = section.filter(({ row }) => row === undefined),
+      sheets = grouped(
+        section.filter(({ row }) => row !== undefined),
+        ({ table }) => table,
+      );
+    saysOnly(prose, log.objective(one));
+    for (const idea of one.sources) assert.ok(textsOf(prose).join().includes(idea), idea);
     assert.deepEqual(
-      rows.map(([{ text }]) => text),
+      sheets.map(([{ text }]) => text),
       one.projects.map(({ id }) => id),
     );
     one.projects.forEach((each, i) => {
-      saysOnly(rows[i], known(told(each), cost(each.cost)), each.id);
-      const row = rows[i].map(({ text }) => text).join('\n');
-      for (const fact of known(told(each))) assert.ok(row.includes(fact), `${lang}: ${each.id} lacks "${fact}"`);
+      saysOnly(sheets[i], log.project(each), log.cost(each.cost));
+      for (const fact of known(log.project(each)))
+        assert.ok(textsOf(sheets[i]).join('\n').includes(fact), `${lang}: ${each.id} lacks "${fact}"`);
     });
   });
 
-  const texts = (heading) => under(heading).map(({ text }) => text);
-  const sum = (name) => plan.projects.reduce((sums, one) => sums + (one.cost?.[name] ?? 0), 0);
+  const ofProject = (one) => [
+    headings[plan.objectives.findIndex(({ projects }) => projects.includes(one))],
+    log.project(one),
+    log.cost(one.cost),
+  ];
+  const by_votes = [...plan.projects].sort((a, b) => b.votes - a.votes),
+    dueOf = ({ by = '' }) => `${by}~`,
+    budget = under(words.document_budget);
+  tableHolds(
+    under(words.report_timeline),
+    by_votes.sort((a, b) => Number(dueOf(a) > dueOf(b)) - Number(dueOf(a) < dueOf(b))).map(ofProject),
+  );
+  tableHolds(under(words.document_framework), plan.projects.map(ofProject));
+  tableHolds(budget, plan.projects.length > 0 ? [...plan.projects.map(ofProject), log.total] : []);
   saysOnly(
-    under(words.plan_asked),
-    known(
-      plan.projects.flatMap((one) => [one.what, one.with]),
-      cost({ above: sum('above'), upto: sum('upto') }),
-      number(plan.projects.filter((one) => !one.cost).length),
-    ),
-    words.plan_asked,
+    [...proseOf(budget), ...under(words.plan_asked)],
+    plan.projects.map((one) => [one.what, one.with]),
+    log.total,
   );
-  const chosen = plan.projects.filter((one) => one.chosen).sort((a, b) => b.votes - a.votes),
-    selected = under(words.plan_selected);
+
   assert.deepEqual(
-    selected.filter(({ row, cell }) => row > 0 && cell === 1).map(({ text }) => text),
-    chosen.map(({ what }) => plain(what)),
-  );
-  rowsOf(selected.filter(({ row }) => row !== undefined)).forEach((row, at) =>
-    saysOnly(row, known(number(at + 1), told(chosen[at]), cost(chosen[at].cost)), chosen[at].id),
-  );
-  saysOnly(
-    selected.filter(({ row }) => row === undefined),
-    known(
-      chosen.map(({ what }) => what),
-      cost({ above: sum('above'), upto: sum('upto') }),
-    ),
-    words.plan_selected,
-  );
-  assert.deepEqual(
-    texts(words.part_open).sort(),
+    textsOf(under(words.part_open)).sort(),
     plan.open.map(([key, text]) => plain(words[`plan_open_${key}`]).replace('{a}', () => pick(text))).sort(),
   );
+  saysOnly(under(words.document_signatures), (plan.agenda.letterhead?.signs ?? []).map(pick));
   const taken = new Set([...plan.taken].map(termOf));
   assert.deepEqual(
-    texts(words.plan_said)
-      .filter((text) => text !== words.plan_said_is)
-      .map(termOf)
-      .sort(),
+    textsOf(under(words.plan_said)).slice(1).map(termOf).sort(),
     plan.left.filter((term) => !taken.has(term)).sort(),
   );
-
-  const votes = under(words.plan_decided),
-    rows = rowsOf(votes.filter(({ row }) => row !== undefined));
-  assert.equal(rows.length, plan.votes.length);
-  plan.votes.forEach((vote, at) => {
-    const options = (vote.options ?? []).map(({ text }) => pick(text));
-    saysOnly(
-      rows[at],
-      known(
-        number(at + 1),
-        pick(vote.title),
-        options,
-        plan.spellings,
-        number(vote.ballots),
-        number(vote.voters),
-        vote.check,
-      ),
-      pick(vote.title),
-    );
-  });
-  const last = all.filter(({ style }) => style === 'Small').at(-1);
-  saysOnly([last], known(plan.code, plan.votes.find(({ id }) => id === 'priorities')?.check), 'the proof');
+  const annex = under(words.plan_decided);
+  tableHolds(annex, votes);
+  saysOnly(proseOf(annex), plan.code, priorities?.check);
+  assert.deepEqual(textsOf([...unread]), [], 'every section was compared');
 }
 
-test('a whole day: every word and number of the Word file is in the log, in each language', async (t) => {
+/** @param {Map<string, Buffer>} files of the PowerPoint file @param {ReturnType<typeof planIn>} plan @param {string} lang */
+function slidesHold(files, plan, lang) {
+  const log = factsOf(plan, lang),
+    { number, saysOnly } = log;
+  const [cover, ...slides] = slidesOf(files),
+    charts = chartsOf(files, 'ppt');
+  saysOnly(cover.texts, log.cover);
+  for (const vote of plan.votes.filter(({ status }) => status === 'closed')) {
+    const { texts, has_chart } = slides.shift();
+    assert.equal(texts[0], log.pick(vote.title));
+    assert.ok(texts.at(-1).includes(vote.check));
+    saysOnly(texts, log.vote(vote), vote.ballots === 0 && '0');
+    assert.equal(has_chart, vote.ballots > 0);
+    if (has_chart) chartHolds(charts.shift(), log.bars(vote));
+  }
+  const facts = [
+    ...plan.objectives.map((one, at) => [number(at + 1), log.objective(one)]),
+    ...log.chosen.map((one, at) => [number(at + 1), log.project(one), log.cost(one.cost)]),
+  ];
+  const rows = slides.flatMap((slide) => slide.rows);
+  assert.equal(rows.length, facts.length);
+  rows.forEach((row, at) => saysOnly(row.filter(Boolean), facts[at]));
+  saysOnly(
+    slides.flatMap(({ texts }) => texts),
+    log.total,
+  );
+}
+
+async function filesHold(day, languages) {
+  const plan = planIn((await day.file('log.jsonl')).toString());
+  for (const lang of languages) {
+    documentHolds(unzipped(await day.file(`plan.docx?lang=${lang}`)), plan, lang);
+    slidesHold(unzipped(await day.file(`slides.pptx?lang=${lang}`)), plan, lang);
+  }
+  return plan;
+}
+
+test('a whole day: every word and number of the Word file and the slides is in the log, in each language', async (t) => {
   const day = await StrategyDay.open(t, { letterhead });
   await day.whole();
-  const plan = planIn((await day.file('log.jsonl')).toString());
+  const plan = await filesHold(day, ['ar', 'en', 'fr']);
   assert.equal(plan.objectives.length, 4);
-  for (const lang of ['ar', 'en', 'fr']) holds(unzipped(await day.file(`plan.docx?lang=${lang}`)), plan, lang);
 
-  // Whoever changes the file is found out, wherever it is.
-  const files = unzipped(await day.file('plan.docx?lang=en')),
-    part = 'word/document.xml',
-    document = files.get(part).toString();
+  // Whoever changes a file is found out, wherever it is.
+  const checkOf = (vote) => plan.votes.find(({ id }) => id === vote).check;
   const changes = [
-    ['39%', '40%'],
-    ['4 people', '5 people'],
-    ['Testing laboratory<', 'A laboratory<'],
-    ['15 January 2027', '16 January 2027'],
-    ['10,000 to 50,000 EUR', '10,000 to 60,000 EUR'],
-    ['2 (عيّنة)', '9 (عيّنة)'],
-    ['“Training the young” has no project yet.', '“Water treatment” has no project yet.'],
-    ['شعار مشترك', 'شعار آخر'],
-    ['Nobody tests leather', 'Cheap imports'],
-    [plan.votes.find(({ id }) => id === 'first').check, plan.votes.find(({ id }) => id === 'helpers').check],
+    ['word/document.xml', '39%', '40%'],
+    ['word/document.xml', '4 people', '5 people'],
+    ['word/document.xml', 'Testing laboratory<', 'A laboratory<'],
+    ['word/document.xml', '15 January 2027', '16 January 2027'],
+    ['word/document.xml', '10,000 to 50,000 EUR', '10,000 to 60,000 EUR'],
+    ['word/document.xml', '“Training the young” has no project yet.', '“Water treatment” has no project yet.'],
+    ['word/document.xml', 'شعار مشترك', 'شعار آخر'],
+    ['word/document.xml', 'Nobody tests leather', 'Cheap imports'],
+    ['word/document.xml', checkOf('first'), checkOf('helpers')],
+    ['word/charts/chart1.xml', '<c:v>9<', '<c:v>8<'],
+    ['ppt/charts/chart2.xml', '<c:v>9<', '<c:v>8<'],
+    ['ppt/slides/slide4.xml', '5 of 5', '4 of 5'],
+    ['ppt/slides/slide7.xml', '39%', '40%'],
   ];
-  for (const [from, to] of changes) {
-    assert.ok(document.includes(from), from);
-    const changed = new Map(files).set(part, Buffer.from(document.replace(from, to)));
-    assert.throws(() => holds(changed, plan, 'en'), assert.AssertionError, `${from} → ${to}`);
+  const files = {
+    word: unzipped(await day.file('plan.docx?lang=en')),
+    ppt: unzipped(await day.file('slides.pptx?lang=en')),
+  };
+  for (const [part, from, to] of changes) {
+    const [folder] = part.split('/'),
+      xml = String(files[folder].get(part));
+    assert.ok(xml.includes(from), from);
+    const changed = new Map(files[folder]).set(part, Buffer.from(xml.replace(from, to)));
+    assert.throws(
+      () => (folder === 'word' ? documentHolds : slidesHold)(changed, plan, 'en'),
+      assert.AssertionError,
+      `${from} → ${to}`,
+    );
   }
+});
+
+test('so it is with sixty participants in seven groups, five objectives and twelve projects', async (t) => {
+  const plan = await filesHold(await sampleDay(t), ['ar', 'fr']);
+  assert.deepEqual([plan.objectives.length, plan.objectives.flatMap(({ projects }) => projects).length], [5, 12]);
 });
 
 test('a day that stopped after the first vote, and one on which nobody voted at all', async (t) => {
   const day = await StrategyDay.open(t);
   await day.holds('monthly', []);
-  for (const step of [() => {}, () => day.findsPriorities()]) {
-    await step();
-    const plan = planIn((await day.file('log.jsonl')).toString());
-    holds(unzipped(await day.file('plan.docx?lang=en')), plan, 'en');
-  }
+  await filesHold(day, ['en']);
+  await day.findsPriorities();
+  await filesHold(day, ['en']);
 });

@@ -1,16 +1,12 @@
-// The strategy as a Word file (Office Open XML, ECMA-376): the parts that an archive has to hold, by their names. Word
-// and LibreOffice open it as a document of their own, with headings, tables whose heads repeat, and Arabic from right
-// to left. Pure.
+// The strategy as a Word file on portrait A4: a cover, a contents list, and its parts with Word's own styles and
+// editable charts. Pure.
 #pragma once
 
+#include "server/export/ooxml/package.hpp"
 #include "server/export/strategy.hpp"
-
-#include <string>
-#include <utility>
-#include <vector>
 
 namespace sawt::exporting {
 
-std::vector<std::pair<std::string, std::string>> document_parts(const voice& in, const strategy& of);
+ooxml::package word_document(const voice& in, const strategy& of);
 
 }  // namespace sawt::exporting

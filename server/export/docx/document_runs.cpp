@@ -61,26 +61,43 @@ bool runs_right_to_left(std::string_view text) {
     return false;
 }
 
-// Word has no isolates. An embedding between two marks of the paragraph's direction has the same effect.
-std::string text_runs(std::string_view text, bool right_to_left, std::string_view format) {
+bool has_letters(std::string_view text) {
+    for (std::size_t at = 0; at < text.size(); at += character_at(text, at).size())
+        if (letter_direction(character_at(text, at))) return true;
+    return false;
+}
+
+std::vector<text_piece> text_pieces(std::string_view text) {
     constexpr std::string_view isolate = "\u2068", end = "\u2069";
-    const std::string_view mark = right_to_left ? "\u200f" : "\u200e";
+    std::vector<text_piece> pieces;
+    for (bool is_name = false; !text.empty(); is_name = !is_name) {
+        const std::size_t size = std::min(text.find(is_name ? end : isolate), text.size());
+        if (size > 0) pieces.push_back({without_directions(std::string(text.substr(0, size))), is_name});
+        text.remove_prefix(std::min(size + isolate.size(), text.size()));
+    }
+    return pieces;
+}
+
+std::string embedded(const std::string& name, bool right_to_left) {
+    const bool is_number =
+        !has_letters(name) && name.find_first_of("-+") == std::string::npos && name.find("\u2212") == std::string::npos;
+    if (is_number || runs_right_to_left(name) == right_to_left) return name;
+    return right_to_left ? "\u200f\u202a" + name + "\u202c\u200f" : "\u200e\u202b" + name + "\u202c\u200e";
+}
+
+// LibreOffice ignores Word's <w:dir> element, so an embedding is written as characters.
+std::string text_runs(std::string_view text, bool right_to_left, std::string_view format) {
+    constexpr std::size_t marks_bytes = 6;  // on each side of an embedded name
     std::string xml, pending;
-    while (!text.empty()) {
-        const std::size_t from = std::min(text.find(isolate), text.size());
-        pending += without_directions(std::string(text.substr(0, from)));
-        text.remove_prefix(std::min(from + isolate.size(), text.size()));
-        const std::size_t to = std::min(text.find(end), text.size());
-        const std::string name = without_directions(std::string(text.substr(0, to)));
-        text.remove_prefix(std::min(to + end.size(), text.size()));
-        if (name.empty() || runs_right_to_left(name) == right_to_left) {
-            pending += name;
+    for (const auto& [piece, is_name] : text_pieces(text)) {
+        const std::string written = is_name ? embedded(piece, right_to_left) : piece;
+        if (written == piece) {
+            pending += piece;
             continue;
         }
-        xml += runs_by_direction(pending.append(mark), right_to_left, format);
-        xml += right_to_left ? "<w:dir w:val=\"ltr\">" : "<w:dir w:val=\"rtl\">";
-        xml += runs_by_direction(name, !right_to_left, format) + "</w:dir>";
-        pending = mark;
+        xml += runs_by_direction(pending.append(written, 0, marks_bytes), right_to_left, format);
+        xml += runs_by_direction(piece, !right_to_left, format);
+        pending = written.substr(written.size() - marks_bytes);
     }
     return xml + runs_by_direction(pending, right_to_left, format);
 }

@@ -4,11 +4,25 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace sawt::exporting {
 
 // By the first letter. Text without letters, such as a number, runs from left to right.
 bool runs_right_to_left(std::string_view text);
+
+bool has_letters(std::string_view text);
+
+// A sentence's own words, and the names that stood between isolates. No piece has a character that changes direction.
+struct text_piece {
+    std::string text;
+    bool is_name = false;
+};
+std::vector<text_piece> text_pieces(std::string_view text);
+
+// A name as it is written in a paragraph of this direction. Office has no isolates, but an embedding between two marks
+// of the paragraph's direction has the same effect. A name of that direction, and a plain number, need neither.
+std::string embedded(const std::string& name, bool right_to_left);
 
 // The runs of one paragraph, each with the properties in `format`. A name between isolates keeps its own direction.
 std::string text_runs(std::string_view text, bool right_to_left, std::string_view format);

@@ -56,6 +56,9 @@ std::string ideas(const voice& in, const minutes& told, const decision& of);
 // Texts that no option grew from, as they were written, those that most people wrote first.
 std::vector<std::string> left_ideas(const voice& in, const minutes& told, const decision& of);
 
+// The written responses that an option grew from, without hidden ones.
+std::vector<std::string> ideas_behind(const voice& in, const minutes& told, const option& of);
+
 // The other way: which texts and options the options of a vote grew from; "" where from none.
 std::string sources(const voice& in, const minutes& told, const decision& of);
 

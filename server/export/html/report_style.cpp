@@ -131,9 +131,10 @@ pre{margin:1px 0 0;line-height:1.45;white-space:pre-wrap;overflow-wrap:anywhere;
 .parameters{margin-block-start:6px;font-weight:600;break-after:avoid}
 @media (max-width:700px){main{padding:20px 14px}.result,.outcomes{display:block;overflow-x:auto}}
 @page{size:A4;margin:12mm 14mm 14mm;@bottom-center{font:9pt cairo,sans-serif;color:#55606b}}
-@media print{.other-version{display:none}body{background:#fff;font-size:9.5pt}main{max-width:none;padding:0}.front{break-after:page}.appendix{break-before:page;font-size:8.5pt}h1{font-size:20pt}h2{font-size:12.5pt}h3{font-size:9.5pt}section{margin-block-start:16px}
+@media print{.other-version{display:none}body{background:#fff;font-size:9.5pt}main{max-width:none;padding:0}.appendix{font-size:8.5pt;border-block-start:2px solid var(--act);padding-block-start:8px}h1{font-size:20pt}h2{font-size:12.5pt}h3{font-size:9.5pt}section{margin-block-start:16px}
 .letterhead{min-height:20mm}.held{font-size:11.5pt}table{font-size:8.5pt;margin-block-start:6px}th,td{padding:2px 6px}thead th,caption{font-size:8pt}.outcomes{font-size:9pt}.outcomes th,.outcomes td{padding-block:2.5px}.outcomes .part th{font-size:10.5pt;padding-block-start:8px}.signatures{margin-block-start:14mm}
 .decided{font-size:11pt;padding:4px 10px}.earlier .decided{font-size:10pt}.facts,.why,.remark,.by-name{font-size:8.5pt;line-height:1.45}html[dir=rtl] :is(.facts,.why){line-height:1.6}.group{font-size:8pt}thead .group{font-size:7pt}.strip{height:9px}.appendix table{font-size:7.5pt}.appendix th,.appendix td{padding:1px 5px}.hash,pre{font-size:7pt}
+.sheet{break-inside:auto}.board,.fields tr{break-inside:avoid}thead,caption,.part,.kind,p:has(+table),p:has(+p+table),.strategy-part p:has(+ul){break-after:avoid}tbody tr:first-child+tr,tbody tr+tr:last-child,.appendix table:last-of-type tr+tr:nth-last-child(-n+12){break-before:avoid}
 .plane-frame{width:230px}p,li{orphans:2;widows:2}}
 )";
 

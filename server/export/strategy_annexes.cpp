@@ -1,20 +1,18 @@
-// What a strategy on paper has beside the plan: ideas that went into no option, and each vote with what it came to.
+// The strategy document's annexes.
 #include "server/export/html.hpp"
 #include "server/export/html/report_parts.hpp"
 #include "server/export/sheet_text.hpp"
-#include "server/export/strategy.hpp"
+#include "server/export/strategy_parts.hpp"
 #include "server/export/words.hpp"
 
 namespace sawt::exporting {
 
 namespace {
 
-bool has_standing_ideas(const decision& of) { return of.speaks && of.status == item_status::closed && !of.is_void(); }
-
 strategy_part also_said(const voice& in, const minutes& told) {
     strategy_part part{std::string(in(words::plan_said)), {}, {}, {}};
     for (const decision& one : told.decisions)
-        if (has_standing_ideas(one) && at(one.result, {"categories"}).is_null())  // else its board has them
+        if (has_final_result(one) && at(one.result, {"categories"}).is_null())  // else its board has them
             for (std::string& idea : left_ideas(in, told, one)) part.points.push_back(isolated(std::move(idea)));
     if (!part.points.empty()) part.paragraphs.emplace_back(in(words::plan_said_is));
     return part;
@@ -72,39 +70,27 @@ std::string came_to(const voice& in, const decision& of) {
     return of.is_void() ? in(words::pair, text, isolated(in.text(of.annulled))) : text;
 }
 
-strategy_part how_decided(const voice& in, const minutes& told) {
-    strategy_part part{std::string(in(words::plan_decided)), {}, {}, {}};
-    for (const word head : {words::number_sign, words::question, words::result, words::ballots, words::check_code})
-        part.table.heads.emplace_back(in(head));
-    part.table.widths = {5, 27, 42, 13, 13};
-    for (const decision& one : told.decisions) {
-        if (!one.speaks || is_by_tables(one.plan)) continue;
-        const std::string ballots =
-            one.voters == 0 ? in.number(one.ballots) : in(words::n_of_m, in.number(one.ballots), in.number(one.voters));
-        part.table.rows.push_back({{in.number(std::uint64_t{part.table.rows.size() + 1}), ""},
-            {in.text(one.plan.title), std::string(method_name(in, one.plan.method))}, {came_to(in, one), ""},
-            {ballots, ""}, {one.check, ""}});
-    }
-    const decision* priorities = told.of(told.strategy.plan.item, told.strategy.plan.round);
-    if (priorities == nullptr) return part;
-    for (const local_text* text : {&priorities->why.how, &priorities->why.common, &priorities->why.divides})
-        if (!text->empty()) part.paragraphs.push_back(in.text(*text));
-    return part;
-}
-
 }  // namespace
 
-strategy strategy_of(const voice& in, const minutes& told) {
-    strategy all = strategy_of(in, told.strategy, true);
-    if (told.ends_early) all.warning = in(words::ends_early, in.number(told.entries));
-    all.logos = logos_of(in, told.plan.look, told.images);
-    for (const decision& one : told.decisions)
-        if (category_board board = category_board_of(in, one); has_standing_ideas(one) && !board.fields.empty())
-            all.parts.push_back({isolated(in.text(one.plan.title)), {}, {}, {}, false, std::move(board)});
-    if (strategy_part part = also_said(in, told); !part.points.empty()) all.parts.push_back(std::move(part));
-    if (strategy_part part = how_decided(in, told); !part.table.rows.empty()) all.parts.push_back(std::move(part));
-    if (strategy_part part = original_wording(in, told); !part.table.rows.empty()) all.parts.push_back(std::move(part));
-    return all;
+strategy_table votes_table(const voice& in, const minutes& told) {
+    strategy_table table{{}, {5, 30, 39, 12, 14}, {}};
+    for (const word head : {words::number_sign, words::question, words::result, words::ballots, words::check_code})
+        table.heads.emplace_back(in(head));
+    for (const decision& one : told.decisions) {
+        if (!one.speaks || is_by_tables(one.plan)) continue;
+        table.rows.push_back({{in.number(std::uint64_t{table.rows.size() + 1}), ""},
+            {in.text(one.plan.title), std::string(method_name(in, one.plan.method))}, {came_to(in, one), ""},
+            {ballots_text(in, one), ""}, {one.check, ""}});
+    }
+    return table;
+}
+
+std::vector<strategy_part> strategy_annexes(const voice& in, const minutes& told, const std::string& proof) {
+    std::vector<strategy_part> parts{{std::string(in(words::plan_decided)), {}, votes_table(in, told), {}}};
+    parts.front().notes = {proof};
+    if (strategy_part part = also_said(in, told); !part.points.empty()) parts.push_back(std::move(part));
+    if (strategy_part part = original_wording(in, told); !part.table.rows.empty()) parts.push_back(std::move(part));
+    return parts;
 }
 
 }  // namespace sawt::exporting

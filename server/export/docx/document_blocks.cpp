@@ -1,0 +1,171 @@
+#include "server/export/docx/document_blocks.hpp"
+
+#include "server/export/accent.hpp"
+#include "server/export/docx/document_frame.hpp"
+#include "server/export/docx/document_runs.hpp"
+#include "server/export/html.hpp"
+
+namespace sawt::exporting {
+
+namespace {
+
+// A shorter table stays on one page.
+constexpr std::size_t unbroken_rows_max = 8;
+// LibreOffice drops what does not fit on a page from a row that must not split.
+constexpr std::size_t unbroken_row_bytes_max = 1600;
+
+std::size_t text_bytes(std::string_view xml) {
+    std::size_t bytes = 0;
+    bool is_in_tag = false;
+    for (const char c : xml) {
+        is_in_tag = is_in_tag || c == '<';
+        bytes += is_in_tag ? 0 : 1;
+        is_in_tag = is_in_tag && c != '>';
+    }
+    return bytes;
+}
+
+std::string word_cell(int percent, const std::string& content, const std::string& fill = "", std::size_t columns = 1) {
+    return ooxml::filled(R"(<w:tc><w:tcPr><w:tcW w:w="%width%" w:type="dxa"/>%span%%fill%</w:tcPr>%content%</w:tc>)",
+        {{"width", std::to_string(word_text_width * percent / 100)}, {"content", content},
+            {"span", columns > 1 ? "<w:gridSpan w:val=\"" + std::to_string(columns) + "\"/>" : ""},
+            {"fill", fill.empty() ? "" : R"(<w:shd w:val="clear" w:color="auto" w:fill=")" + fill + "\"/>"}});
+}
+
+std::string word_row(const std::string& cells, const std::string& properties = "") {
+    return "<w:tr><w:trPr>" + std::string(text_bytes(cells) <= unbroken_row_bytes_max ? "<w:cantSplit/>" : "") +
+        properties + "</w:trPr>" + cells + "</w:tr>";
+}
+
+}  // namespace
+
+std::string word_blocks::paragraph(const std::string& text, const paragraph_format& format) const {
+    // A whole text of the other direction has a paragraph of that direction, but stays on the side where its column
+    // begins.
+    const bool is_sentence = !has_letters(text) || text.find("\u2068") != std::string::npos;
+    const bool rtl = is_sentence ? is_rtl_ : runs_right_to_left(without_directions(text));
+    std::string xml = "<w:p><w:pPr>";
+    if (!format.style.empty()) xml.append("<w:pStyle w:val=\"").append(format.style).append("\"/>");
+    if (format.stays_with_next) xml += "<w:keepNext/>";
+    if (format.begins_page) xml += "<w:pageBreakBefore/>";
+    if (rtl) xml += "<w:bidi/>";
+    if (format.space_before > 0) xml += "<w:spacing w:before=\"" + std::to_string(format.space_before) + "\"/>";
+    if (format.centred || rtl != is_rtl_)
+        xml += format.centred ? R"(<w:jc w:val="center"/>)" : R"(<w:jc w:val="end"/>)";
+    std::string letters = format.strong ? "<w:b/><w:bCs/>" : "";
+    if (format.struck) letters += "<w:strike/>";
+    if (format.missing) letters += R"(<w:color w:val="8A3F00"/><w:shd w:val="clear" w:color="auto" w:fill="FDF0D9"/>)";
+    const std::string runs = text_runs(has_letters(text) ? text : isolated(text), rtl, letters);
+    return xml + "</w:pPr>" + format.xml_before + runs + format.xml_after + "</w:p>";
+}
+
+std::string word_blocks::cell_content(const strategy_cell& of, paragraph_format format) const {
+    const bool stays = format.stays_with_next;
+    format.style = "TableText";
+    format.missing = of.missing;
+    format.struck = of.struck;
+    std::string xml = paragraph(of.text, format);
+    if (!of.note.empty()) xml += paragraph(of.note, {.style = "Small", .missing = true, .stays_with_next = stays});
+    if (!of.beneath.empty()) xml += paragraph(of.beneath, {.style = "Small", .stays_with_next = stays});
+    return xml;
+}
+
+std::string word_blocks::list_rows(const strategy_table& of) const {
+    const bool has_figures = of.layout == table_layout::figures;
+    const std::string shade = tinted(accent_, accent_background_share);
+    std::string cells;
+    for (std::size_t i = 0; i < of.heads.size(); ++i)
+        cells += word_cell(of.widths[i],
+            paragraph(of.heads[i],
+                {.style = "Small", .strong = true, .centred = has_figures && i > 0, .stays_with_next = true}),
+            shade);
+    std::string xml = word_row(cells, "<w:tblHeader/>");
+    for (std::size_t at = 0; at < of.rows.size(); ++at) {
+        const std::size_t left = of.rows.size() - at - 1;
+        const bool is_total = of.layout == table_layout::list_with_total && left == 0;
+        const bool stays = left > 0 && (of.rows.size() <= unbroken_rows_max || at == 0 || left == 1);
+        cells.clear();
+        for (std::size_t i = 0; i < of.rows[at].size(); ++i) {
+            const strategy_cell& cell = of.rows[at][i];
+            const std::string tint = cell.tint > 0 ? tinted(accent_, 0.45 * cell.tint) : "";
+            cells += word_cell(of.widths[i],
+                cell_content(cell, {.strong = is_total, .centred = has_figures && i > 0, .stays_with_next = stays}),
+                is_total ? shade : tint);
+        }
+        xml += word_row(cells);
+    }
+    return xml;
+}
+
+// The last cell of a row takes the columns that are left.
+std::string word_blocks::sheet_rows(const strategy_table& of) const {
+    std::string xml;
+    for (const auto& row : of.rows) {
+        const bool is_title = &row == &of.rows.front(), stays = &row != &of.rows.back();
+        std::string cells;
+        int left = 100;
+        for (std::size_t i = 0; i < row.size(); left -= of.widths[i++]) {
+            const bool is_last = i + 1 == row.size(), is_label = !is_title && i % 2 == 0;
+            cells += word_cell(is_last ? left : of.widths[i],
+                is_label ? paragraph(row[i].text, {.style = "Small", .stays_with_next = stays})
+                         : cell_content(row[i], {.strong = is_title, .stays_with_next = stays}),
+                is_title ? tinted(accent_, accent_background_share) : "", is_last ? of.widths.size() - i : 1);
+        }
+        xml += word_row(cells);
+    }
+    return xml;
+}
+
+std::string word_blocks::signature_rows(const strategy_table& of) const {
+    std::string names, space;
+    for (std::size_t i = 0; i < of.heads.size(); ++i) {
+        names += word_cell(
+            of.widths[i], paragraph(of.heads[i], {.style = "TableText", .strong = true, .stays_with_next = true}));
+        space += word_cell(of.widths[i], paragraph("", {}));
+    }
+    return word_row(names) + word_row(space, R"(<w:trHeight w:val="1300"/>)");
+}
+
+std::string word_blocks::table(const strategy_table& of) const {
+    if (of.layout == table_layout::signatures) return framed(of.widths, signature_rows(of));
+    if (of.rows.empty()) return {};
+    return framed(of.widths, of.layout == table_layout::sheet ? sheet_rows(of) : list_rows(of));
+}
+
+std::string word_blocks::board(const category_board& of) const {
+    if (of.fields.empty()) return {};
+    const int width = static_cast<int>(100 / of.columns);
+    std::string xml;
+    for (std::size_t first = 0; first < of.fields.size(); first += of.columns) {
+        std::string names, lists;
+        for (std::size_t i = first; i < first + of.columns; ++i) {
+            const category_board::field field = i < of.fields.size() ? of.fields[i] : category_board::field{};
+            names +=
+                word_cell(width, paragraph(field.name, {.style = "TableText", .strong = true, .stays_with_next = true}),
+                    tinted(accent_, accent_background_share));
+            std::string cards;
+            for (const auto& [text, count] : field.cards)
+                cards += paragraph(isolated(text) + (count.empty() ? "" : " (" + count + ")"), {.style = "ListBullet"});
+            lists += word_cell(width, cards.empty() ? paragraph("", {}) : cards);
+        }
+        xml += word_row(names) + word_row(lists);
+    }
+    return framed(std::vector<int>(of.columns, width), xml);
+}
+
+// Without a paragraph after it, a table would join the next one.
+std::string word_blocks::framed(const std::vector<int>& widths, const std::string& rows) const {
+    std::string grid;
+    for (const int width : widths) grid += "<w:gridCol w:w=\"" + std::to_string(word_text_width * width / 100) + "\"/>";
+    return ooxml::filled(
+               R"(<w:tbl><w:tblPr>%direction%<w:tblW w:w="%width%" w:type="dxa"/><w:tblInd w:w="0" w:type="dxa"/><w:tblBorders>)"
+               R"(<w:top w:val="single" w:sz="8" w:color="%accent%"/><w:bottom w:val="single" w:sz="4" w:color="D8D2C6"/>)"
+               R"(<w:insideH w:val="single" w:sz="4" w:color="D8D2C6"/></w:tblBorders><w:tblLayout w:type="fixed"/><w:tblCellMar>)"
+               R"(<w:top w:w="50" w:type="dxa"/><w:left w:w="80" w:type="dxa"/><w:bottom w:w="50" w:type="dxa"/>)"
+               R"(<w:right w:w="80" w:type="dxa"/></w:tblCellMar></w:tblPr><w:tblGrid>%grid%</w:tblGrid>%rows%</w:tbl>)",
+               {{"direction", is_rtl_ ? "<w:bidiVisual/>" : ""}, {"width", std::to_string(word_text_width)},
+                   {"accent", accent_}, {"grid", grid}, {"rows", rows}}) +
+        paragraph("", {.style = "Small"});
+}
+
+}  // namespace sawt::exporting

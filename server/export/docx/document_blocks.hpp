@@ -1,0 +1,44 @@
+// The paragraphs and tables of a Word file, as WordprocessingML. Pure.
+#pragma once
+
+#include "server/export/strategy.hpp"
+
+#include <string>
+#include <string_view>
+
+namespace sawt::exporting {
+
+struct paragraph_format {
+    std::string_view style{};
+    bool strong = false;
+    bool missing = false;  // shaded, so that it is found and filled in
+    bool struck = false;
+    bool centred = false;
+    bool stays_with_next = false;
+    bool begins_page = false;
+    int space_before = 0;                   // twentieths of a point
+    std::string xml_before{}, xml_after{};  // around the text's runs
+};
+
+class word_blocks {
+public:
+    word_blocks(bool right_to_left, std::string accent) : is_rtl_(right_to_left), accent_(std::move(accent)) {}
+
+    std::string paragraph(const std::string& text, const paragraph_format& format) const;
+
+    // Both are "" without content.
+    std::string table(const strategy_table& of) const;
+    std::string board(const category_board& of) const;
+
+private:
+    std::string list_rows(const strategy_table& of) const;
+    std::string sheet_rows(const strategy_table& of) const;
+    std::string signature_rows(const strategy_table& of) const;
+    std::string cell_content(const strategy_cell& of, paragraph_format format) const;
+    std::string framed(const std::vector<int>& widths, const std::string& rows) const;
+
+    bool is_rtl_;
+    std::string accent_;
+};
+
+}  // namespace sawt::exporting

@@ -1,0 +1,202 @@
+#include "server/export/pptx/presentation.hpp"
+
+#include "server/export/accent.hpp"
+#include "server/export/html.hpp"
+#include "server/export/image_type.hpp"
+#include "server/export/ooxml/chart.hpp"
+#include "server/export/pptx/slide_master.hpp"
+#include "server/export/sheet_text.hpp"
+#include "server/export/strategy_parts.hpp"
+#include "server/export/words.hpp"
+
+#include <algorithm>
+
+namespace sawt::exporting {
+
+namespace {
+
+using ooxml::filled;
+
+constexpr std::size_t bars_on_slide = 12;
+constexpr std::size_t table_rows_on_slide = 6;
+constexpr pptx::box slide_content{pptx::margin_mm, 49, pptx::content_width_mm, 126};
+constexpr pptx::box slide_note{pptx::margin_mm, 176, pptx::content_width_mm, 9};
+
+class slide_writer {
+public:
+    slide_writer(const voice& in, const strategy& about)
+        : in_(in), about_(about), accent_(document_accent(about.accent)), is_rtl_(in.is_right_to_left()) {}
+
+    void add_title() {
+        ooxml::relationships links;
+        links.add("slideLayout", pptx::title_layout);
+        std::string lines;
+        for (const std::string& line : {about_.host, about_.held, about_.people, about_.sample, about_.warning})
+            if (!line.empty()) lines += paragraph(line, R"( sz="2000")");
+        const std::string shapes = pptx::placeholder(2, "ctrTitle", paragraph(about_.title, R"( sz="4400")")) +
+            pptx::placeholder(3, "subTitle", lines) + logos(links);
+        add(shapes, links);
+    }
+
+    void add_vote(const decision& of) {
+        const std::string title = in_.text(of.plan.title), verdict = verdict_text(in_, of),
+                          facts = result_facts(in_, of);
+        const std::vector<result_chart> charts = result_charts(in_, of, bars_on_slide);
+        if (charts.empty()) add(texts(title, outcome_text(in_, of), facts), content_links());
+        for (const result_chart& chart : charts) {
+            const int points = chart.categories.size() > 8 ? 13 : 16;
+            const auto height =
+                std::min(slide_content.height, static_cast<std::int64_t>(24 + 20 * chart.categories.size()));
+            ooxml::add_chart(files_, chart, ++charts_, {"ppt", accent_, points, is_rtl_});
+            ooxml::relationships links = content_links();
+            const std::string link = links.add("chart", "../charts/chart" + std::to_string(charts_) + ".xml");
+            add(texts(title, verdict, facts) + frame(title, ooxml::chart_graphic(link), height), links);
+        }
+    }
+
+    // A long table continues on further slides.
+    void add_table(const strategy_part& part) {
+        const auto& rows = part.table.rows;
+        const std::size_t slides = (rows.size() + table_rows_on_slide - 1) / table_rows_on_slide;
+        for (std::size_t slide = 0; slide < slides; ++slide) {
+            const std::size_t first = (slide * rows.size() + slides - 1) / slides,
+                              end = ((slide + 1) * rows.size() + slides - 1) / slides;
+            add(texts(part.title, joined(part.paragraphs, " "), "") +
+                    frame(part.title, table(part.table, std::span(rows).subspan(first, end - first))),
+                content_links());
+        }
+    }
+
+    ooxml::package finish() && {
+        pptx::add_presentation(files_, slides_, accent_, is_rtl_);
+        return std::move(files_).finish("ppt/presentation.xml", about_.title, in_.language());
+    }
+
+private:
+    static ooxml::relationships content_links() {
+        ooxml::relationships links;
+        links.add("slideLayout", pptx::content_layout);
+        return links;
+    }
+
+    void add(const std::string& shapes, const ooxml::relationships& links) {
+        files_.add("ppt/slides/slide" + std::to_string(++slides_) + ".xml", "presentationml.slide",
+            pptx::slide_part("sld", shapes), links);
+    }
+
+    std::string paragraph(const std::string& text, const std::string& attributes = "") const {
+        return filled(
+            R"(<a:p><a:pPr %direction%/><a:r><a:rPr lang="%language%"%attributes%/><a:t>%text%</a:t></a:r></a:p>)",
+            {{"direction", is_rtl_ ? R"(algn="r" rtl="1")" : R"(algn="l" rtl="0")"},
+                {"language", escaped(in_.language())}, {"attributes", attributes},
+                {"text", ooxml::embedded_text(text, is_rtl_)}});
+    }
+
+    std::string texts(const std::string& title, const std::string& lead, const std::string& note) const {
+        const auto size = [](const std::string& text, std::size_t bytes_max, const char* smaller) {
+            return text.size() > bytes_max ? " sz=\"" + std::string(smaller) + "\"" : "";
+        };
+        std::string xml = pptx::placeholder(2, "title", paragraph(title, size(title, 160, "2000")));
+        if (!lead.empty()) xml += pptx::placeholder(3, "body", paragraph(lead, size(lead, 260, "1200")));
+        if (note.empty()) return xml;
+        return xml +
+            filled(
+                R"(<p:sp><p:nvSpPr><p:cNvPr id="4" name="Note"/><p:cNvSpPr txBox="1"/><p:nvPr/></p:nvSpPr><p:spPr><a:xfrm>%place%</a:xfrm>)"
+                R"(<a:prstGeom prst="rect"><a:avLst/></a:prstGeom></p:spPr><p:txBody><a:bodyPr wrap="square"/>%text%</p:txBody></p:sp>)",
+                {{"place", pptx::placed(slide_note)}, {"text", paragraph(note, R"( sz="1200")")}});
+    }
+
+    static std::string frame(
+        const std::string& title, const std::string& graphic, std::int64_t height = slide_content.height) {
+        return filled(
+            R"(<p:graphicFrame><p:nvGraphicFramePr><p:cNvPr id="5" name="Content" descr="%title%"/><p:cNvGraphicFramePr/>)"
+            R"(<p:nvPr/></p:nvGraphicFramePr><p:xfrm>%place%</p:xfrm>%graphic%</p:graphicFrame>)",
+            {{"title", escaped(without_directions(title))},
+                {"place", pptx::placed({slide_content.x, slide_content.y, slide_content.width, height})},
+                {"graphic", graphic}});
+    }
+
+    std::string cell(const strategy_cell& of, bool is_head) const {
+        const std::string size = of.text.size() > 140 ? R"( sz="1200")" : R"( sz="1600")";
+        const std::string format = size + (is_head ? R"( b="1")" : "") + (of.missing ? R"( i="1")" : "") +
+            (of.struck ? R"( strike="sngStrike")" : "");
+        return filled(
+            R"(<a:tc><a:txBody><a:bodyPr/>%text%</a:txBody><a:tcPr anchor="ctr"><a:lnL><a:noFill/></a:lnL><a:lnR><a:noFill/></a:lnR>)"
+            R"(<a:lnT><a:noFill/></a:lnT><a:lnB w="9525"><a:solidFill><a:srgbClr val="D8D2C6"/></a:solidFill></a:lnB>%fill%</a:tcPr></a:tc>)",
+            {{"text", paragraph(of.text, format) + (of.beneath.empty() ? "" : paragraph(of.beneath, R"( sz="1200")"))},
+                {"fill", is_head ? R"(<a:solidFill><a:schemeClr val="bg2"/></a:solidFill>)" : "<a:noFill/>"}});
+    }
+
+    // LibreOffice ignores a table's direction, so the columns are written in their visual order.
+    std::string table(const strategy_table& of, std::span<const std::vector<strategy_cell>> rows) const {
+        const auto column = [&](std::size_t i) { return is_rtl_ ? of.widths.size() - 1 - i : i; };
+        std::string grid, xml = R"(<a:tr h="396000">)";
+        for (std::size_t i = 0; i < of.widths.size(); ++i) {
+            grid += "<a:gridCol w=\"" +
+                std::to_string(slide_content.width * ooxml::emu_per_mm * of.widths[column(i)] / 100) + "\"/>";
+            xml += cell({of.heads[column(i)], ""}, true);
+        }
+        for (const auto& row : rows) {
+            xml += R"(</a:tr><a:tr h="648000">)";
+            for (std::size_t i = 0; i < row.size(); ++i) xml += cell(row[column(i)], false);
+        }
+        return R"(<a:graphic><a:graphicData uri="http://schemas.openxmlformats.org/drawingml/2006/table"><a:tbl>)"
+               R"(<a:tblPr firstRow="1"/><a:tblGrid>)" +
+            grid + "</a:tblGrid>" + xml + "</a:tr></a:tbl></a:graphicData></a:graphic>";
+    }
+
+    // In a row above the title, each at most 20 mm high and 52 mm wide.
+    std::string logos(ooxml::relationships& links) {
+        std::vector<document_image> all = about_.logos;
+        if (!about_.logo.empty())
+            all.insert(all.begin(), {"", "", about_.logo.width, about_.logo.height, about_.logo.png});
+        std::erase_if(all, [](const document_image& logo) { return logo.file.empty(); });
+        constexpr std::int64_t mm = ooxml::emu_per_mm;
+        std::string xml;
+        std::int64_t start = (pptx::margin_mm + 3) * mm;
+        for (std::size_t i = 0; i < all.size(); ++i) {
+            const document_image& logo = all[i];
+            const std::int64_t pixel = std::min(20 * mm / logo.height, 52 * mm / logo.width);
+            const std::int64_t width = logo.width * pixel, height = logo.height * pixel;
+            const std::string name = "media/logo" + std::to_string(i + 1) + image_extension(logo.file);
+            files_.add_image("ppt/" + name, logo.file);
+            xml += filled(
+                R"(<p:pic><p:nvPicPr><p:cNvPr id="%id%" name="Logo" descr="%alt%"/><p:cNvPicPr/><p:nvPr/></p:nvPicPr><p:blipFill>)"
+                R"(<a:blip r:embed="%link%"/><a:stretch><a:fillRect/></a:stretch></p:blipFill><p:spPr>%shape%</p:spPr></p:pic>)",
+                {{"id", std::to_string(10 + i)}, {"alt", escaped(logo.alt)}, {"link", links.add("image", "../" + name)},
+                    {"shape",
+                        ooxml::picture_shape(logo, is_rtl_ ? pptx::slide_width_mm * mm - start - width : start,
+                            28 * mm - height / 2, width, height)}});
+            start += width + 8 * mm;
+        }
+        return xml;
+    }
+
+    const voice& in_;
+    const strategy& about_;
+    std::string accent_;
+    bool is_rtl_;
+    ooxml::package_writer files_;
+    std::size_t slides_ = 0, charts_ = 0;
+};
+
+}  // namespace
+
+ooxml::package results_presentation(const voice& in, const minutes& told) {
+    strategy about = strategy_of(in, told.strategy, false);
+    about.logos = logos_of(in, told.plan.look, told.images);
+    if (told.ends_early) about.warning = in(words::ends_early, in.number(told.entries));
+    slide_writer slides(in, about);
+    slides.add_title();
+    for (const decision& one : told.decisions)
+        if (has_final_result(one)) slides.add_vote(one);
+    const strategy_plan plan = plan_in_language(in, told.strategy);
+    slides.add_table(adopted_priorities(in, plan));
+    strategy_part projects = chosen_projects(in, plan);
+    projects.title = in(words::plan_title);
+    projects.table.widths = {4, 36, 20, 16, 24};
+    slides.add_table(projects);
+    return std::move(slides).finish();
+}
+
+}  // namespace sawt::exporting

@@ -1,0 +1,12 @@
+// The results as a PowerPoint file: a title slide, each vote with an editable chart, the priorities and the plan. Pure.
+#pragma once
+
+#include "server/export/minutes.hpp"
+#include "server/export/ooxml/package.hpp"
+#include "server/export/voice.hpp"
+
+namespace sawt::exporting {
+
+ooxml::package results_presentation(const voice& in, const minutes& told);
+
+}  // namespace sawt::exporting

@@ -1,0 +1,131 @@
+#include "server/export/pptx/slide_master.hpp"
+
+#include "server/export/accent.hpp"
+
+namespace sawt::exporting::pptx {
+
+namespace {
+
+using ooxml::filled;
+
+constexpr box title_box{margin_mm, 8, content_width_mm, 24}, body_box{margin_mm, 32, content_width_mm, 16};
+constexpr box cover_title_box{margin_mm, 50, content_width_mm, 50},
+    cover_text_box{margin_mm, 104, content_width_mm, 50};
+constexpr std::string_view no_text = "<a:p/>";
+
+std::string namespaces() {
+    return R"( xmlns:p="http://schemas.openxmlformats.org/presentationml/2006/main")" +
+        std::string(ooxml::drawing_namespaces);
+}
+
+std::string theme(const std::string& accent) {
+    std::string colours;
+    for (const auto& [name, colour] : ooxml::named_texts{{"dk1", "17212B"}, {"lt1", "FFFFFF"}, {"dk2", "55606B"},
+             {"lt2", tinted(accent, accent_background_share)}, {"accent1", accent}, {"accent2", "D9661F"},
+             {"accent3", "5B5FC7"}, {"accent4", "C2457A"}, {"accent5", "B7791F"}, {"accent6", "857F70"},
+             {"hlink", accent}, {"folHlink", "55606B"}})
+        colours += filled(R"(<a:%name%><a:srgbClr val="%colour%"/></a:%name%>)", {{"name", name}, {"colour", colour}});
+    const std::string fill = R"(<a:solidFill><a:schemeClr val="phClr"/></a:solidFill>)";
+    return filled(
+        R"(<a:theme%spaces% name="Sawt"><a:themeElements><a:clrScheme name="Workshop">%colours%</a:clrScheme>)"
+        R"(<a:fontScheme name="Sawt"><a:majorFont>%fonts%</a:majorFont><a:minorFont>%fonts%</a:minorFont></a:fontScheme>)"
+        R"(<a:fmtScheme name="Sawt"><a:fillStyleLst>%fill%%fill%%fill%</a:fillStyleLst><a:lnStyleLst>%line%%line%%line%</a:lnStyleLst>)"
+        R"(<a:effectStyleLst>%effect%%effect%%effect%</a:effectStyleLst><a:bgFillStyleLst>%fill%%fill%%fill%</a:bgFillStyleLst>)"
+        R"(</a:fmtScheme></a:themeElements></a:theme>)",
+        {{"spaces", std::string(ooxml::drawing_namespaces)}, {"colours", colours}, {"fill", fill},
+            {"fonts", R"(<a:latin typeface="Calibri"/><a:ea typeface=""/><a:cs typeface="Arial"/>)"},
+            {"line", R"(<a:ln w="9525">)" + fill + "</a:ln>"},
+            {"effect", "<a:effectStyle><a:effectLst/></a:effectStyle>"}});
+}
+
+std::string master(const std::string& accent, bool right_to_left) {
+    const auto text_style = [&](const char* size, const char* bold, const char* colour) {
+        return filled(R"(<a:lvl1pPr marL="0" indent="0" %direction%><a:buNone/><a:defRPr sz="%size%" b="%bold%">)"
+                      R"(<a:solidFill><a:schemeClr val="%colour%"/></a:solidFill><a:latin typeface="+mn-lt"/>)"
+                      R"(<a:cs typeface="+mn-cs"/></a:defRPr></a:lvl1pPr>)",
+            {{"direction", right_to_left ? R"(algn="r" rtl="1")" : R"(algn="l" rtl="0")"}, {"size", size},
+                {"bold", bold}, {"colour", colour}});
+    };
+    const std::string stripe = filled(
+        R"(<p:sp><p:nvSpPr><p:cNvPr id="4" name="Stripe"/><p:cNvSpPr/><p:nvPr userDrawn="1"/></p:nvSpPr><p:spPr><a:xfrm>%place%</a:xfrm>)"
+        R"(<a:prstGeom prst="rect"><a:avLst/></a:prstGeom><a:solidFill><a:srgbClr val="%accent%"/></a:solidFill>)"
+        R"(<a:ln><a:noFill/></a:ln></p:spPr></p:sp>)",
+        {{"place", placed({0, 0, slide_width_mm + 1, 4})}, {"accent", accent}});
+    return slide_part("sldMaster",
+        stripe + placeholder(2, "title", std::string(no_text), &title_box) +
+            placeholder(3, "body", std::string(no_text), &body_box),
+        R"(<p:clrMap bg1="lt1" tx1="dk1" bg2="lt2" tx2="dk2" accent1="accent1" accent2="accent2" accent3="accent3")"
+        R"( accent4="accent4" accent5="accent5" accent6="accent6" hlink="hlink" folHlink="folHlink"/><p:sldLayoutIdLst>)"
+        R"(<p:sldLayoutId id="2147483649" r:id="rId1"/><p:sldLayoutId id="2147483650" r:id="rId2"/></p:sldLayoutIdLst>)"
+        "<p:txStyles><p:titleStyle>" +
+            text_style("2800", "1", "accent1") + "</p:titleStyle><p:bodyStyle>" + text_style("1600", "0", "tx2") +
+            "</p:bodyStyle></p:txStyles>");
+}
+
+}  // namespace
+
+std::string placed(const box& at) {
+    const auto emu = [](std::int64_t mm) { return std::to_string(mm * ooxml::emu_per_mm); };
+    return filled(R"(<a:off x="%x%" y="%y%"/><a:ext cx="%width%" cy="%height%"/>)",
+        {{"x", emu(at.x)}, {"y", emu(at.y)}, {"width", emu(at.width)}, {"height", emu(at.height)}});
+}
+
+std::string placeholder(int id, const std::string& type, const std::string& paragraphs, const box* at) {
+    const bool is_title = type == "title" || type == "ctrTitle";
+    return filled(R"(<p:sp><p:nvSpPr><p:cNvPr id="%id%" name="%type%"/><p:cNvSpPr><a:spLocks noGrp="1"/></p:cNvSpPr>)"
+                  R"(<p:nvPr><p:ph type="%type%"%index%/></p:nvPr></p:nvSpPr><p:spPr>%place%</p:spPr>)"
+                  R"(<p:txBody><a:bodyPr anchor="%anchor%"><a:normAutofit/></a:bodyPr>%text%</p:txBody></p:sp>)",
+        {{"id", std::to_string(id)}, {"type", type}, {"index", is_title ? "" : R"( idx="1")"},
+            {"anchor", is_title ? "b" : "t"},
+            {"place",
+                at == nullptr
+                    ? ""
+                    : "<a:xfrm>" + placed(*at) + R"(</a:xfrm><a:prstGeom prst="rect"><a:avLst/></a:prstGeom>)"},
+            {"text", paragraphs}});
+}
+
+std::string slide_part(
+    const std::string& root, const std::string& shapes, const std::string& after, const std::string& attributes) {
+    return filled(
+        R"(<p:%root%%attributes%><p:cSld>%background%<p:spTree><p:nvGrpSpPr><p:cNvPr id="1" name=""/><p:cNvGrpSpPr/><p:nvPr/>)"
+        R"(</p:nvGrpSpPr><p:grpSpPr/>%shapes%</p:spTree></p:cSld>%after%</p:%root%>)",
+        {{"root", root}, {"attributes", namespaces() + attributes}, {"shapes", shapes}, {"after", after},
+            {"background",
+                root == "sldMaster" ? R"(<p:bg><p:bgRef idx="1001"><a:schemeClr val="bg1"/></p:bgRef></p:bg>)" : ""}});
+}
+
+void add_presentation(ooxml::package_writer& files, std::size_t slides, const std::string& accent, bool right_to_left) {
+    ooxml::relationships of_layout, of_master, links;
+    of_layout.add("slideMaster", "../slideMasters/slideMaster1.xml");
+    of_master.add("slideLayout", title_layout);
+    of_master.add("slideLayout", content_layout);
+    of_master.add("theme", "../theme/theme1.xml");
+    const std::string empty(no_text);
+    files.add("ppt/theme/theme1.xml", "theme", theme(accent));
+    files.add(
+        "ppt/slideMasters/slideMaster1.xml", "presentationml.slideMaster", master(accent, right_to_left), of_master);
+    files.add("ppt/slideLayouts/slideLayout1.xml", "presentationml.slideLayout",
+        slide_part("sldLayout",
+            placeholder(2, "ctrTitle", empty, &cover_title_box) + placeholder(3, "subTitle", empty, &cover_text_box),
+            "", R"( type="title")"),
+        of_layout);
+    files.add("ppt/slideLayouts/slideLayout2.xml", "presentationml.slideLayout",
+        slide_part("sldLayout", placeholder(2, "title", empty, &title_box) + placeholder(3, "body", empty, &body_box),
+            "", R"( type="tx")"),
+        of_layout);
+    links.add("slideMaster", "slideMasters/slideMaster1.xml");
+    links.add("theme", "theme/theme1.xml");
+    std::string list;
+    for (std::size_t number = 1; number <= slides; ++number)
+        list += filled(R"(<p:sldId id="%id%" r:id="%link%"/>)",
+            {{"id", std::to_string(255 + number)},
+                {"link", links.add("slide", "slides/slide" + std::to_string(number) + ".xml")}});
+    files.add("ppt/presentation.xml", "presentationml.presentation.main",
+        filled(
+            R"(<p:presentation%spaces% rtl="%rtl%"><p:sldMasterIdLst><p:sldMasterId id="2147483648" r:id="rId1"/></p:sldMasterIdLst>)"
+            R"(<p:sldIdLst>%slides%</p:sldIdLst><p:sldSz cx="12192000" cy="6858000"/><p:notesSz cx="6858000" cy="9144000"/></p:presentation>)",
+            {{"spaces", namespaces()}, {"rtl", right_to_left ? "1" : "0"}, {"slides", list}}),
+        links);
+}
+
+}  // namespace sawt::exporting::pptx

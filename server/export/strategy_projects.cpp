@@ -1,0 +1,154 @@
+// The strategy document's chapters on objectives and projects.
+#include "server/export/html.hpp"
+#include "server/export/html/report_parts.hpp"
+#include "server/export/plan_progress.hpp"
+#include "server/export/strategy_parts.hpp"
+#include "server/export/words.hpp"
+
+#include <algorithm>
+
+namespace sawt::exporting {
+
+namespace {
+
+strategy_cell plain_cell(std::string_view text) { return {std::string(text), ""}; }
+
+strategy_cell cost_cell(const voice& in, const strategy_plan& plan, const plan_project& of) {
+    return cell_or(in, of.cost ? cost_text(in, *of.cost, plan.money) : "", words::plan_to_fill);
+}
+
+strategy_cell deadline_cell(const voice& in, const plan_project& of) {
+    return cell_or(in, due_text(in, of.by), words::plan_to_fill);
+}
+
+strategy_cell title_cell(const voice& in, const plan_project& of) { return cell_or(in, of.what, words::plan_to_fill); }
+
+strategy_cell project_state(const voice& in, const strategy_plan& plan, const plan_project& of, utc_seconds now) {
+    const std::string votes = of.votes > 0 ? in(words::pair, in(words::plan_votes), in.number(of.votes)) : "";
+    if (!is_followed(plan, of))
+        return {std::string(in(of.is_chosen ? words::plan_chosen : words::document_proposed)), votes};
+    strategy_cell cell{std::string(project_status_name(in, of.status())), votes};
+    if (is_overdue(of, local_day(in, now))) cell.note = in(words::report_overdue);
+    return cell;
+}
+
+strategy_part project_sheet(const voice& in, const strategy_plan& plan, const plan_project& of, utc_seconds now) {
+    const auto label = [&](word name) { return plain_cell(in(name)); };
+    strategy_part part{"", {}, {}, {}};
+    part.table.layout = table_layout::sheet;
+    part.table.widths = {15, 40, 15, 30};
+    part.table.rows = {{plain_cell(of.id), title_cell(in, of)},
+        {label(words::plan_lead), cell_or(in, of.lead, words::plan_nobody), label(words::plan_with),
+            cell_or(in, of.with, words::plan_nobody)},
+        {label(words::plan_first_step), cell_or(in, of.step, words::plan_to_fill), label(words::plan_by),
+            deadline_cell(in, of)},
+        {label(words::plan_sign), cell_or(in, of.sign, words::plan_to_fill), label(words::plan_cost),
+            cost_cell(in, plan, of)},
+        {label(words::report_status), project_state(in, plan, of, now)}};
+    if (!of.helpers.empty())
+        part.table.rows.back().insert(
+            part.table.rows.back().end(), {label(words::document_volunteers), plain_cell(helpers_text(in, of, true))});
+    return part;
+}
+
+std::string ideas_text(const voice& in, const minutes& told, const plan_objective& of) {
+    const decision* vote = told.of(told.strategy.plan.item, told.strategy.plan.round);
+    if (vote == nullptr || !of.annulled.empty()) return {};
+    const auto found = std::ranges::find(vote->plan.options, of.option, &option::id);
+    if (found == vote->plan.options.end()) return {};
+    std::vector<std::string> ideas;
+    for (std::string& idea : ideas_behind(in, told, *found)) ideas.push_back(isolated(std::move(idea)));
+    return ideas.empty() ? "" : in(words::pair, in(words::document_ideas), joined(ideas, " · "));
+}
+
+strategy_part table_part(const voice& in, word title, std::initializer_list<word> heads, std::vector<int> widths) {
+    strategy_part part{std::string(in(title)), {}, {}, {}};
+    for (const word head : heads) part.table.heads.emplace_back(in(head));
+    part.table.widths = std::move(widths);
+    return part;
+}
+
+strategy_part deadlines_part(const voice& in, const strategy_plan& plan) {
+    strategy_part part = table_part(
+        in, words::report_timeline, {words::plan_by, words::plan_project, words::plan_first_step}, {19, 42, 39});
+    auto projects = counted_projects(plan);
+    // A month without a day ends after its days, and a project without a deadline comes last.
+    std::ranges::stable_sort(projects, {}, [](const plan_project* one) { return one->by + "~"; });
+    for (const plan_project* one : projects)
+        part.table.rows.push_back(
+            {deadline_cell(in, *one), title_cell(in, *one), cell_or(in, one->step, words::plan_to_fill)});
+    return part;
+}
+
+// Calls `add` for each counted project, by objective, with the objective's name beside the first of them.
+template <class Add> void by_objective(const voice& in, const strategy_plan& plan, Add add) {
+    const auto counted = counted_projects(plan);
+    std::uint64_t number = 0;
+    for (const plan_objective& objective : plan.objectives) {
+        std::string name = in.number(++number) + ". " + isolated(in.text(objective.text));
+        for (const plan_project& one : objective.projects)
+            if (std::ranges::find(counted, &one) != counted.end()) add(plain_cell(std::exchange(name, "")), one);
+    }
+}
+
+strategy_part budget_part(const voice& in, const strategy_plan& plan) {
+    strategy_part part = table_part(
+        in, words::document_budget, {words::document_objective, words::plan_project, words::plan_cost}, {33, 38, 29});
+    if (!plan.cost) return part;
+    by_objective(in, plan, [&](const strategy_cell& objective, const plan_project& one) {
+        part.table.rows.push_back({objective, title_cell(in, one), cost_cell(in, plan, one)});
+    });
+    part.table.layout = table_layout::list_with_total;
+    part.table.rows.push_back(
+        {plain_cell(in(words::document_total)), plain_cell(""), plain_cell(cost_text(in, *plan.cost, plan.money))});
+    if (plan.projects_without_cost > 0) part.notes.push_back(total_text(in, plan));
+    return part;
+}
+
+strategy_part framework_part(const voice& in, const strategy_plan& plan) {
+    strategy_part part = table_part(in, words::document_framework,
+        {words::document_objective, words::plan_project, words::plan_sign, words::plan_lead, words::plan_by},
+        {21, 24, 23, 18, 14});
+    by_objective(in, plan, [&](const strategy_cell& objective, const plan_project& one) {
+        part.table.rows.push_back({objective, title_cell(in, one), cell_or(in, one.sign, words::plan_to_fill),
+            cell_or(in, one.lead, words::plan_nobody), deadline_cell(in, one)});
+    });
+    return part;
+}
+
+}  // namespace
+
+strategy_part adopted_priorities(const voice& in, const strategy_plan& plan) {
+    strategy_part part = table_part(
+        in, words::plan_objectives, {words::number_sign, words::document_objective, words::plan_support}, {5, 68, 27});
+    for (const plan_objective& one : plan.objectives) {
+        std::vector<std::string> support{share_text(in, one), people_text(in, one)};
+        std::erase(support, "");
+        strategy_cell name{in.text(one.text), one.tied_with.empty() ? "" : std::string(in(words::plan_by_tie_break))};
+        if (!one.annulled.empty()) name = {in.text(one.text), annulment_text(in, one), false, true};
+        part.table.rows.push_back({plain_cell(in.number(std::uint64_t{part.table.rows.size() + 1})), name,
+            plain_cell(name.struck ? "" : joined(support, " · "))});
+    }
+    return part;
+}
+
+std::vector<strategy_part> project_chapters(const voice& in, const minutes& told, const strategy_plan& plan) {
+    if (plan.objectives.empty() && plan.not_adopted.empty()) return {};
+    std::vector<strategy_part> parts{{std::string(in(words::document_projects)), {}, {}, {}}};
+    const auto add = [&](strategy_part part, const plan_objective& of) {
+        part.level = 2;
+        part.table = {};
+        if (std::string ideas = ideas_text(in, told, of); !ideas.empty()) part.paragraphs.push_back(std::move(ideas));
+        parts.push_back(std::move(part));
+        for (const plan_project& one : of.projects)
+            if (!one.is_void) parts.push_back(project_sheet(in, plan, one, told.strategy.now));
+    };
+    std::uint64_t number = 0;
+    for (const plan_objective& one : plan.objectives) add(objective_part(in, plan, one, ++number, true), one);
+    for (const plan_objective& one : plan.not_adopted) add(not_adopted_part(in, plan, one, true), one);
+    for (const auto make : {&deadlines_part, &budget_part, &framework_part})
+        if (strategy_part part = make(in, plan); !part.table.rows.empty()) parts.push_back(std::move(part));
+    return parts;
+}
+
+}  // namespace sawt::exporting
