@@ -97,7 +97,7 @@ inEachEngine(
       await desk.sees('the console presents', () => document.body.dataset.mode === 'present');
     });
 
-    test('Results is reached by keyboard, shows a hidden result’s chart and gives the report', async (t) => {
+    test('Results is reached by keyboard, shows a hidden result’s chart and saves it as an image', async (t) => {
       const running = await server(t, agenda());
       const desk = await Desk.open(await place.context(t), running);
       const [voter] = await voters(t, running, ['tanneries']);
@@ -120,10 +120,7 @@ inEachEngine(
             .querySelector('.results iframe')
             ?.contentDocument.querySelector('[data-option="lab"][data-count="1"]') != null,
       );
-      const [download] = await Promise.all([
-        desk.page.raw.waitForEvent('download'),
-        presses('[data-act="download-report"]'),
-      ]);
+      const [download] = await Promise.all([desk.page.raw.waitForEvent('download'), presses('[data-act="chart-svg"]')]);
       assert.match(readFileSync(await download.path(), 'utf8'), /What comes first\?/);
       await presses('[data-act="privacy"]');
       await desk.sees('no number is left', () => !document.querySelector('.results :is(iframe, [data-count])'));

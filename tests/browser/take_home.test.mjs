@@ -179,9 +179,10 @@ test('each language has its own sheets and report, and sawt export writes the sa
   assert.equal(written('jsonl').toString(), await running.log('jsonl'));
   assert.deepEqual(await readSheets(written('xlsx', 'ar')), await readSheets(arabic.body));
 
+  assert.deepEqual(written('slides', 'ar'), (await bytes(running, 'slides.pptx?lang=ar')).body);
   assert.deepEqual(written('plan', 'ar'), (await bytes(running, 'plan.docx?lang=ar')).body);
 
-  for (const path of ['report.html', 'plan.docx', 'log.xlsx', 'hand-over.zip']) {
+  for (const path of ['report.html', 'plan.docx', 'slides.pptx', 'log.xlsx', 'hand-over.zip']) {
     const refused = await fetch(`http://127.0.0.1:${running.port}/api/workshops/${running.code}/${path}`, {
       headers: { authorization: `Bearer ${running.keys.stage}` },
     });
@@ -211,6 +212,7 @@ test('the archive to hand over has all of it, of one moment, and proves itself',
         `sheets-${lang}.xlsx`,
         `plan-${lang}.docx`,
         `plan-${lang}.html`,
+        `slides-${lang}.pptx`,
       ]),
     ];
   assert.deepEqual(Object.keys(files).sort(), names.map((name) => `sawt-${running.code}/${name}`).sort());

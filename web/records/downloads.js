@@ -1,11 +1,14 @@
 // The report, the strategy, the sheets, the log, all of them in one archive, and the results, fetched with the organiser's key, which stays here, and handed to the browser as
 // a file, byte for byte. While a round is open the file says so in its name.
 
+import { fileNameOf } from '../shared/file_name.js';
 import { saveFile } from '../shared/save_file.js';
 import { fetchWith } from '../shared/shown_key.js';
+import { itemsInOrder } from '../shared/store.js';
 import { progressId, receive, watchPreparation } from './download_progress.js';
+import { printReport } from './print_report.js';
 
-/** @typedef {'jsonl'|'csv'|'xlsx'|'report'|'plan'|'archive'|'agenda'} Format */
+/** @typedef {'jsonl'|'csv'|'xlsx'|'report'|'plan'|'slides'|'pdf'|'archive'|'agenda'} Format */
 /** @typedef {(progress: import('./download_progress.js').Progress) => void} Report */
 /** @typedef {{ok: true, text: string} | {ok: false, problem: string}} Fetched */
 
@@ -16,8 +19,10 @@ const FILES = {
   xlsx: { address: (lang) => `log.xlsx?lang=${lang}`, ending: 'xlsx' },
   report: { address: (lang) => `report.html?lang=${lang}`, ending: 'html' },
   plan: { address: (lang) => `plan.docx?lang=${lang}`, ending: 'docx' },
+  slides: { address: (lang) => `slides.pptx?lang=${lang}`, ending: 'pptx' },
+  pdf: { address: (lang) => `report.html?lang=${lang}`, ending: 'pdf' },
   archive: { address: () => 'hand-over.zip', ending: 'zip' },
-  agenda: { address: () => 'agenda.json', ending: 'agenda.json' },
+  agenda: { address: () => 'agenda.json', ending: 'json' },
 };
 
 /** @param {{code: string, key: string, i18n: import('../shared/i18n.js').I18n}} place */
@@ -51,13 +56,21 @@ export function createDownloads({ code, key, i18n }) {
       const got = await request(name);
       return typeof got === 'string' ? { ok: false, problem: got } : { ok: true, text: await got.text() };
     },
-    /** @param {Format} format @param {boolean} open a round is open just now @param {Report} [report] @param {boolean} [as_adopted] the plan, where the file has it, without later status and news @returns {Promise<string>} what went wrong, or nothing */
-    async save(format, open, report, as_adopted = false) {
+    /** @param {Format} format @param {import('../shared/store.js').State} state @param {Report} [report] @param {boolean} [as_adopted] the plan, where the file has it, without later status and news @returns {Promise<string>} what went wrong, or nothing */
+    async save(format, state, report, as_adopted = false) {
       const { address: addressIn, ending } = FILES[format],
-        omits_progress = as_adopted && (format === 'report' || format === 'plan');
+        omits_progress = as_adopted && ['report', 'pdf', 'plan'].includes(format);
       const got = await request(addressIn(i18n.lang) + (omits_progress ? '&as=adopted' : ''), report);
       if (typeof got === 'string') return got;
-      saveFile(got, fileName(code, omits_progress ? `adopted.${ending}` : ending, open, new Date()));
+      const name = fileNameOf(
+        i18n.pick(state.workshop?.title).text,
+        i18n.t(`file_${format}`).replace(/\s*\(.*/, ''),
+        omits_progress && i18n.t('file_name_adopted'),
+        itemsInOrder(state).some(({ status }) => status === 'open') && i18n.t('file_name_open'),
+        new URLSearchParams(addressIn(i18n.lang).split('?')[1]).has('lang') && languageOf(state, i18n.lang),
+      );
+      if (format === 'pdf') await printReport(await got.text(), name);
+      else saveFile(got, `${name}.${ending}`);
       return '';
     },
     /** @param {string} format @param {string} item @param {number} round @returns {Promise<string>} what went wrong, or nothing */
@@ -71,12 +84,9 @@ export function createDownloads({ code, key, i18n }) {
   };
 }
 
-/** @param {string} code @param {string} ending @param {boolean} open @param {Date} at */
-export function fileName(code, ending, open, at) {
-  const two = (/** @type {number} */ n) => String(n).padStart(2, '0');
-  const time = `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())}-${two(at.getHours())}${two(at.getMinutes())}`;
-  return `sawt-${code}-${time}${open ? '-open' : ''}.${ending}`;
-}
+/** A file is in the workshop's first language if it does not have the wanted one. @param {import('../shared/store.js').State} state @param {string} wanted */
+const languageOf = ({ workshop }, wanted) =>
+  workshop?.languages.find((lang) => lang === wanted) ?? workshop?.languages[0] ?? wanted;
 
 /** @param {string} text */
 function problemIn(text) {

@@ -10,6 +10,7 @@ import { itemsInOrder } from '../shared/store.js';
 import { nameTab } from '../shared/tab.js';
 import { showSampleLabel } from '../shared/sample_label.js';
 import { createBallotFiles } from './ballot_files.js';
+import { createChartFigure } from './chart_figure.js';
 import { fileButton } from './file_button.js';
 import { createRoundCard } from './round_card.js';
 import { createVerdict } from './verdict.js';
@@ -83,23 +84,23 @@ export function createPage({ i18n, theme, downloads, checker }) {
         'section',
         { class: 'card take screen-only', 'aria-label': i18n.t('take_home') },
         el('h2', null, i18n.t('take_home')),
+        el('div', { class: 'take-files take-first' }, file('plan'), file('slides'), file('pdf')),
+        adopted_choice,
+        open_note,
+        failed,
+        el('h3', null, i18n.t('for_auditors')),
         el(
           'div',
           { class: 'take-files' },
           file('archive'),
-          file('report'),
-          file('plan'),
           file('xlsx'),
+          file('report'),
           file('csv'),
           file('jsonl'),
           file('agenda'),
           checkFile(),
         ),
-        adopted_choice,
-        open_note,
-        failed,
       ),
-      verdict.root,
       el(
         'section',
         { class: 'rounds', 'aria-label': i18n.t('results_all') },
@@ -107,6 +108,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
         none,
         votes,
       ),
+      verdict.root,
       secrecy(i18n),
     ),
   );
@@ -115,7 +117,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
   function file(format) {
     return fileButton(i18n, format, async (report) => {
       setText(failed, '');
-      setText(failed, await downloads.save(format, anyOpen(), report, as_adopted.checked));
+      if (last) setText(failed, await downloads.save(format, last, report, as_adopted.checked));
     });
   }
 
@@ -181,7 +183,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
         items.flatMap((item) => roundsOf(item).map((round) => ({ item, round }))),
         ({ item, round }) => `${item.id}/${round}`,
         () => {
-          const card = createRoundCard(i18n, createBallotFiles(i18n, downloads));
+          const card = createRoundCard(i18n, createBallotFiles(i18n, downloads), createChartFigure(i18n));
           cards.set(card.root, card);
           return card.root;
         },

@@ -12,6 +12,7 @@ import { createOutcomeTables } from '../shared/outcome_table.js';
 import { remarksOf } from '../shared/remarks.js';
 import { ruleParts } from '../shared/rules.js';
 import { badgeText, isSealed, secrecyOf } from '../shared/secrecy.js';
+import { isCards } from '../shared/stacks.js';
 import { tallyOf } from '../shared/store.js';
 import { createWritten, isGroupWork, isWritten } from './written.js';
 
@@ -21,8 +22,9 @@ import { createWritten, isGroupWork, isWritten } from './written.js';
 /**
  * @param {I18n} i18n
  * @param {ReturnType<typeof import('./ballot_files.js').createBallotFiles>} [files] absent on a page without a server
+ * @param {ReturnType<typeof import('./chart_figure.js').createChartFigure>} [chart] likewise
  */
-export function createRoundCard(i18n, files) {
+export function createRoundCard(i18n, files, chart) {
   const title = el('bdi'),
     status = el('span', { class: 'chip' }),
     number = el('span', { class: 'chip' }),
@@ -52,6 +54,7 @@ export function createRoundCard(i18n, files) {
       el('p', { class: 'row' }, status, secrecy, number, stands, seen),
       rule,
     ),
+    chart?.root ?? null,
     decision.root,
     annulled.root,
     facts,
@@ -158,6 +161,8 @@ export function createRoundCard(i18n, files) {
         caption: `${i18n.pick(item.title).text}: ${i18n.t('by_group')}`,
       });
     files?.update(item, round, state_of === 'closed' && counted);
+    const has_chart = counted && state_of === 'closed' && !coming && !group_work && !isCards(item);
+    chart?.update(has_chart ? { state, item: plan, round } : null, cut.length > 1);
     drawVerdict(check, item.id, round, cast);
     if (group_work && verdict.dataset.verdict !== 'wrong') setShown(verdict, false);
   }

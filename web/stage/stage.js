@@ -40,6 +40,7 @@ import { NOTHING_SEEN, createTeller } from '../shared/seen.js';
 import { nameTab } from '../shared/tab.js';
 import { ACT, CHANGE, PLAN, ROOM, TALLY, WELCOME } from '../shared/wire.js';
 import { Announcer } from './announcer.js';
+import { chartImage } from './chart_image.js';
 import { createMeasure } from './charts/text_layout.js';
 import { Help, Tools } from './components/controls.jsx';
 import { hasBreakdown, isSorted } from './faces.js';
@@ -272,12 +273,20 @@ function ask(wanted) {
   socket?.send({ type: ACT, id: randomId(), do: 'show', ...wanted });
 }
 
-/** The console's preview has no connection: the page around it sends what to show. */
+/** The console's preview has no connection: the page around it sends what to show, or asks for a chart as an image. */
 function followConsole() {
   link = { phase: 'open', lost_ms: 0 };
-  addEventListener('preview', (event) => {
+  /** @param {any} welcome */
+  function follow(welcome) {
     since = Date.now();
-    store.dispatch(/** @type {CustomEvent} */ (event).detail);
+    store.dispatch(welcome);
+  }
+  addEventListener('preview', (event) => follow(/** @type {CustomEvent} */ (event).detail));
+  addEventListener('message', async ({ source, origin, data, ports: [reply] }) => {
+    if (source !== window.parent || origin !== location.origin || !reply) return;
+    const turnTo = (/** @type {number} */ page) =>
+      follow({ ...data, workshop: { ...data.workshop, stage: { ...data.workshop.stage, page } } });
+    reply.postMessage(await chartImage(projector, turnTo).catch(() => null));
   });
 }
 

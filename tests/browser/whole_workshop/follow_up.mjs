@@ -3,7 +3,7 @@
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { paragraphsOf, unzipped } from '../../plan/word_file.mjs';
+import { paragraphsOf, slidesOf, unzipped } from '../../plan/word_file.mjs';
 import { lanName } from '../engines/packages.mjs';
 import { Records } from '../room/people.mjs';
 import { savesDialog } from '../room/presenting.mjs';
@@ -111,7 +111,7 @@ async function verifyInBrowser(workshop, context, log, key) {
 async function checkExports(workshop, page) {
   const { running, model, faults, screens, random, scenario, search } = workshop,
     lang = random.pick('export language', scenario.languages);
-  const plain = (text) => text.replace(/[\u200e\u200f\u2066-\u2069]/g, '');
+  const plain = (text) => text.replace(/[\u200e\u200f\u202a-\u202c\u2066-\u2069]/g, '');
   function expectIn(name, content, texts) {
     for (const text of texts) if (!plain(content).includes(text)) faults.add('completeness', `${name} lacks "${text}"`);
     for (const text of model.hidden) if (content.includes(text)) faults.add('completeness', `${name} shows "${text}"`);
@@ -125,6 +125,13 @@ async function checkExports(workshop, page) {
   writeFileSync(report, await workshop.get(`report.html?lang=${lang}`));
   await page.open(`file://${report}`);
   expectIn('the report', await textOfPage(), [...model.written, ...answers]);
+  const slides = slidesOf(unzipped((await bytes(running, `slides.pptx?lang=${lang}`)).body)),
+    votes = (await workshop.state()).items.filter(({ method }) => method !== 'sheets');
+  expectIn(
+    'the slides',
+    slides.flatMap(({ texts }) => texts).join('\n'),
+    votes.flatMap(({ id }) => model.shown.get(id)?.check ?? []),
+  );
   if (answers.length === 0) return;
 
   const word = unzipped((await bytes(running, `plan.docx?lang=${lang}`)).body).get('word/document.xml');

@@ -1,8 +1,8 @@
 // An item as the projector or a phone shows it. Both run their real code in a frame, which keeps their style sheets apart.
 
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { resultWelcome } from '../../shared/chart_images.js';
 import { LANGUAGES } from '../../shared/i18n.js';
-import { tallyOf } from '../../shared/store.js';
 import { Segmented } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { ErrorText } from '../components/text.jsx';
@@ -38,23 +38,12 @@ function ProjectorFrame({ welcome }) {
   );
 }
 
-/** A vote's real result, whether or not the room has seen it. @param {{item: Item, round: number}} props */
-export function ProjectorPreview({ item, round }) {
-  const { state, i18n } = useDesk(),
-    { workshop } = state,
-    tally = tallyOf(state, item.id, round),
-    { lang } = i18n;
-  const welcome = useMemo(() => {
-    const stage = { view: 'item', item: item.id, round, lang, corner: false },
-      items = [{ ...item, revealed: true }];
-    return {
-      type: 'welcome',
-      entry: 0,
-      workshop: { ...workshop, self_paced: false, items, stage },
-      tallies: tally ? [tally] : [],
-    };
-  }, [workshop, item, round, tally, lang]);
-  return <ProjectorFrame welcome={welcome} />;
+/** A vote's real result, whether or not the room has seen it. @param {{item: Item, round: number, by_group: boolean}} props */
+export function ProjectorPreview(props) {
+  const { state, i18n } = useDesk();
+  // Each new message makes the projector start from its first page.
+  const text = JSON.stringify(resultWelcome({ ...props, state, lang: i18n.lang }));
+  return <ProjectorFrame welcome={useMemo(() => JSON.parse(text), [text])} />;
 }
 
 /** @param {{item: Item, lang: string}} props */

@@ -3,12 +3,15 @@
 import { useState } from 'preact/hooks';
 import { createDownloads } from '../../records/downloads.js';
 import { nearby } from '../../shared/page_keys.js';
-import { itemsInOrder } from '../../shared/store.js';
+import { isByTables } from '../../shared/projects.js';
+import { isCards } from '../../shared/stacks.js';
+import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { Buttons, ExternalLink } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { ProjectorPreview } from '../prepare/preview.jsx';
 import { AgendaList } from '../present/agenda_list.jsx';
-import { currentItem, hasPlan, viewedRound } from '../state/ui.js';
+import { currentItem, viewedRound } from '../state/ui.js';
+import { ChartButtons } from './chart_buttons.jsx';
 import { ItemHeading } from './item_heading.jsx';
 import { VoteResult } from './vote_result.jsx';
 
@@ -19,14 +22,18 @@ export function Results() {
   const { i18n, state, ui } = useDesk(),
     current = currentItem(state, ui),
     item = current && hasResult(current) ? current : itemsInOrder(state).find(hasResult);
+  const round = item ? viewedRound(item, ui) : 1,
+    by_group = ui.cut === 'groups' && !!item?.options?.length && !!tallyOf(state, item.id, round)?.groups?.length,
+    shown = { item: /** @type {import('../../shared/wire.js').Item} */ (item), round, by_group };
   return (
     <main class="results">
       <AgendaList only={hasResult} current={item} />
       <section class="results-main now-body" aria-label={i18n.t('mode_results')} data-item-now={item?.id} tabindex={0}>
         {item ? (
           <>
-            <ItemHeading item={item} round={viewedRound(item, ui)} />
-            {!ui.hidden && <ProjectorPreview item={item} round={viewedRound(item, ui)} />}
+            <ItemHeading item={item} round={round} />
+            {!ui.hidden && <ProjectorPreview {...shown} />}
+            {!ui.hidden && !isCards(item) && !isByTables(item) && <ChartButtons {...shown} />}
             <VoteResult key={item.id} item={item} />
           </>
         ) : (
@@ -45,10 +52,7 @@ function Downloads() {
   /** @param {import('../../records/downloads.js').Format} format */
   async function save(format) {
     setBusy(format);
-    const problem = await createDownloads(desk).save(
-      format,
-      itemsInOrder(state).some(({ status }) => status === 'open'),
-    );
+    const problem = await createDownloads(desk).save(format, state);
     setBusy('');
     if (problem) desk.notices.refuse(problem);
   }
@@ -59,17 +63,14 @@ function Downloads() {
       </h2>
       <Buttons
         list={
-          /** @type {const} */ (['plan', 'report', 'xlsx']).map(
-            (format) =>
-              (format !== 'plan' || hasPlan(state)) && {
-                act: `download-${format}`,
-                label: i18n.t(`file_${format}`),
-                detail: i18n.t(busy === format ? 'download_preparing' : `file_${format}_is`),
-                icon: 'save',
-                off: busy !== '',
-                run: () => save(format),
-              },
-          )
+          /** @type {const} */ (['plan', 'slides', 'pdf', 'xlsx']).map((format) => ({
+            act: `download-${format}`,
+            label: i18n.t(`file_${format}`),
+            detail: i18n.t(busy === format ? 'download_preparing' : `file_${format}_is`),
+            icon: 'save',
+            off: busy !== '',
+            run: () => save(format),
+          }))
         }
       />
       <ExternalLink
