@@ -18,6 +18,26 @@ std::optional<double> charted_value(const sheet_cell& cell) {
     return std::nullopt;
 }
 
+// Ranked methods and committees name no column to chart. Their bars are those of the projector: the duels that an
+// option won, its votes in its last round, or its score.
+sheet_table charted_table(const sheet& of) {
+    const auto found = std::ranges::find_if(of.tables, [](const sheet_table& table) { return table.charted > 0; });
+    if (found != of.tables.end()) return *found;
+    sheet_table table{"", {sheet_words{"votes"}}, {}, 0, 1};
+    for (const sheet_line& line : of.lines)
+        if (!line.notes.empty() && line.notes.front().key == "beats") {
+            table.heads = {sheet_words{"duels"}};
+            table.rows.push_back({line.id, {std::get<rational>(line.notes.front().with.front().second)}});
+        } else if (charted_value(line.value)) {
+            table.rows.push_back({line.id, {line.value}});
+        }
+    if (!table.rows.empty() || of.tables.front().heads.empty()) return table;
+    table = of.tables.front();
+    table.charted_from = table.heads.size() - 1;
+    table.charted = 1;
+    return table;
+}
+
 // Merged ideas are one bar, as on the projector.
 result_chart ideas_chart(const voice& in, const decision& of, result_chart chart, std::size_t rows_max) {
     chart.all_series.resize(1);
@@ -47,8 +67,8 @@ bool has_final_result(const decision& of) {
 
 std::vector<result_chart> result_charts(const voice& in, const decision& of, std::size_t rows_max) {
     if (!of.has_result() || of.sheet.tables.empty()) return {};
-    const sheet_table& table = of.sheet.tables.front();
-    if (table.charted == 0 || table.rows.empty()) return {};
+    const sheet_table table = charted_table(of.sheet);
+    if (table.rows.empty()) return {};
     result_chart empty{in.text(of.plan.title), {}, {}, false, stacks_best_first(table)};
     for (std::size_t i = 0; i < table.charted; ++i)
         empty.all_series.push_back({without_isolates(cell_text(in, of, table.heads[table.charted_from + i])), {}});

@@ -66,7 +66,11 @@ strategy_part original_wording(const voice& in, const minutes& told) {
 
 std::string came_to(const voice& in, const decision& of) {
     if (of.status != item_status::closed) return std::string(status_name(in, of.status));
-    const std::string text = outcome_text(in, of);
+    // Each option has a line: names of the other direction are hard to read in a running list.
+    std::string text = outcome_text(in, of);
+    const std::string between = "\u2069" + std::string(in(words::and_)) + "\u2068";
+    for (std::size_t at = text.find(between); at != std::string::npos; at = text.find(between, at))
+        text.replace(at, between.size(), "\u2069\n\u2068");
     return of.is_void() ? in(words::pair, text, isolated(in.text(of.annulled))) : text;
 }
 

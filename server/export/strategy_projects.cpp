@@ -26,7 +26,7 @@ strategy_cell title_cell(const voice& in, const plan_project& of) { return cell_
 strategy_cell project_state(const voice& in, const strategy_plan& plan, const plan_project& of, utc_seconds now) {
     const std::string votes = of.votes > 0 ? in(words::pair, in(words::plan_votes), in.number(of.votes)) : "";
     if (!is_followed(plan, of))
-        return {std::string(in(of.is_chosen ? words::plan_chosen : words::document_proposed)), votes};
+        return {std::string(in(of.is_chosen ? words::document_selected : words::document_proposed)), votes};
     strategy_cell cell{std::string(project_status_name(in, of.status())), votes};
     if (is_overdue(of, local_day(in, now))) cell.note = in(words::report_overdue);
     return cell;

@@ -360,3 +360,21 @@ test('a day that stopped after the first vote, and one on which nobody voted at 
   await day.findsPriorities();
   await filesHold(day, ['en']);
 });
+
+test('rankings, committees and grades have a chart too, with the winner first', async (t) => {
+  const options = ['a', 'b', 'c'].map((id) => ({ id, text: id.toUpperCase() })),
+    ranking = { ranking: [['b'], ['a'], ['c']] };
+  const votes = [
+    ['schulze', {}, ranking, ['★ B', 2]],
+    ['irv', {}, ranking, ['★ B', 5]],
+    ['seq_pav', { seats: 1 }, { approve: ['b'] }, ['★ B', 5]],
+    ['majority_judgment', { grades: ['Poor', 'Good'] }, { scores: { a: 0, b: 1, c: 0 } }, ['★ B', 5, 0]],
+  ];
+  const items = votes.map(([method, params]) => ({ id: method, kind: 'vote', title: method, method, params, options })),
+    day = await StrategyDay.open(t, { items });
+  for (const [method, , ballot] of votes) await day.holds(method, Array(5).fill(ballot));
+  assert.deepEqual(
+    chartsOf(unzipped(await day.file('slides.pptx?lang=en')), 'ppt').map(({ drawn }) => drawn[0]),
+    votes.map((vote) => vote[3]),
+  );
+});

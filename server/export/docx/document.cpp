@@ -92,7 +92,9 @@ ooxml::package word_document(const voice& in, const strategy& of) {
                 "</w:p>";
         }
         body += write.table(part.table) + write.board(part.board);
-        for (const std::string& point : part.points) body += write.paragraph(point, {.style = "ListBullet"});
+        for (const std::string& point : part.points)
+            body += write.paragraph(point,
+                {.style = "ListBullet", .stays_with_next = &point == part.points.data() && part.points.size() > 1});
         for (const std::string& note : part.notes) body += write.paragraph(note, {.style = "Small"});
     }
     return framed_document(in, of, body, std::move(links), std::move(files));

@@ -64,7 +64,11 @@ std::string word_blocks::cell_content(const strategy_cell& of, paragraph_format 
     format.style = "TableText";
     format.missing = of.missing;
     format.struck = of.struck;
-    std::string xml = paragraph(of.text, format);
+    std::string xml;
+    for (std::size_t start = 0, end = 0; end != std::string::npos; start = end + 1) {
+        end = of.text.find('\n', start);
+        xml += paragraph(of.text.substr(start, end - start), format);
+    }
     if (!of.note.empty()) xml += paragraph(of.note, {.style = "Small", .missing = true, .stays_with_next = stays});
     if (!of.beneath.empty()) xml += paragraph(of.beneath, {.style = "Small", .stays_with_next = stays});
     return xml;
