@@ -2,26 +2,30 @@
 //
 // Hooks that tests and other programs may rely on:
 //   [data-view]   on <body>: connecting, cockpit, ended, lobby, stopped
+//   [data-mode]   on <body>: prepare, present, results. The address chooses it with ?mode=
+//   [data-editing] the item that Prepare shows; [data-save] whether it is saved
 //   [data-entry]  on <body>: the log's entry that this page has come to
 //   [data-item]   ID of the item of an agenda entry; [data-item-now] on .now: the item in the middle
 //   [data-pane]   agenda, now, room
 //   [data-act]    on what can be pressed: open, close (a second press, then "armed" is over), cancel-close, open-again, reveal, hide,
 //                 next, show, round, round-sure, previous, forward, return; show-item, show-groups, show-join, show-black, qr, freeze;
 //                 countdown, countdown-SECONDS, countdown-start, countdown-more, countdown-stop, then-warn, then-close;
-//                 select, new-vote, new-slide, save, save-open, edit, amend, remove, remove-sure, family-NAME, method-NAME,
-//                 results-NAME, more-methods, ask-again, make-anonymous,
-//                 toggle-shuffle, toggle-plain, thousands, fraction, keep-line, drop-line, discard; cut-all, cut-groups, round-NUMBER, show-round, sort, privacy;
+//                 mode-NAME, select, quick-question, method-NAME, save, save-open, edit, amend, ask-again, make-anonymous;
+//                 Prepare: add, add-KIND (first-add-KIND in an empty agenda), paste-agenda, undo, redo, duplicate-item, remove, remove-sure,
+//                 setting-NAME, results-NAME, option-details, toggle-shuffle, toggle-plain, discard, preview-projector, preview-phone,
+//                 edit-in-LANG, translations, confirm-translation, checklist, clean-start;
+//                 Results: download-FORMAT, chart-png, chart-svg, chart-copy; cut-all, cut-groups, round-NUMBER, show-round, sort, privacy;
 //                 addresses, copy-PAGE, visit-PAGE, open-stage, open-records, language, theme, full, keys, toggle-singles, dismiss, pane-NAME;
 //                 door-lock, door-unlock, late, late-sure, late-back, cover (with data-word), uncover, undo-cover;
 //                 sort-ideas, sort-join, sort-part, sort-part-text, sort-speak, sort-cover, sort-next, sort-back, sort-finish;
 //                 carry (what goes on the next ballot), carry-tick, carry-none, carry-all, carry-take, carry-pass; hands, tablet, cards; as-cards, as-cloud;
 //                 merge-skip; project-add, project-hide, project-show, project-save, project-restore, project-translate,
-//                 project-hide-answer, project-mine, project-theirs; links; conflict-mine, conflict-theirs, same-entry, dismiss-wake,
+//                 project-hide-answer, project-mine, project-theirs; links; conflict-mine, conflict-theirs, dismiss-wake,
 //                 remove-withdrawn;
 //                 the start page: a template's id (quick-poll, cluster-day, blank, …), new-workshop, agenda-file, unlock, enter, rehearse,
 //                 duplicate, download-agenda, archive, unarchive, delete; a rehearsal: add-simulated, stop-simulated, keep-edits, discard-rehearsal;
-//                 decks: import-deck, deck-choose, deck-save, deck-replace, deck-remove, select-page, vote-after; images: option-images,
-//                 image-choose, image-remove; categories-PRESET, category-add, category-remove; audience questions: side-agenda,
+//                 decks: import-deck, deck-choose, deck-save, deck-replace, deck-remove, select-page, vote-after; images:
+//                 image-choose, image-remove; categories-PRESET, category-add, category-remove; the side panel: side-agenda (turnout), side-people,
 //                 side-questions, qa-enable, qa-mode-MODE, qa-filter-STATE, qa-approve, qa-show, qa-answered, qa-hide, next-question;
 //                 progress: track-plan, project-progress, project-news, status-STATUS, progress-save, news-save, news-withdraw, repeat-copy;
 //                 a survey: survey-start, survey-end (each with -sure), survey-deadline, survey-use, survey-create; compare, compare-sure;
