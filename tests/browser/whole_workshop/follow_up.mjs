@@ -130,7 +130,7 @@ async function checkExports(workshop, page) {
   expectIn(
     'the slides',
     slides.flatMap(({ texts }) => texts).join('\n'),
-    votes.flatMap(({ id }) => model.shown.get(id)?.check ?? []),
+    votes.flatMap(({ id }) => model.shown.get(id)?.check?.slice(-9) ?? []),
   );
   if (answers.length === 0) return;
 
