@@ -112,6 +112,7 @@ inEachEngine('text on the projector', (place) => {
 
   test('the list of keys is a menu, and Escape closes it', async (t) => {
     const stage = await Stage.open(await place.context(t), await server(t, agenda()), { lang: 'en' });
+    await stage.shows({ view: 'join' });
     await stage.page.press('?');
     await stage.click('.keys [data-action="theme"]');
     await stage.sees('the dark theme', () => document.documentElement.dataset.theme === 'dark');
