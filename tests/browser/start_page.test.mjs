@@ -135,7 +135,8 @@ inEachEngine(
       await remote.act('close', { item: 'poll' });
 
       const desk = await openStartPage(await place.context(t), running);
-      const rowOf = ({ code }) => desk.page.eval((where) => document.querySelector(where).innerText, `[data-code="${code}"]`);
+      const rowOf = ({ code }) =>
+        desk.page.eval((where) => document.querySelector(where).innerText, `[data-code="${code}"]`);
       assert.match(await rowOf(draft), /Draft[^]*Created/);
       assert.match(await rowOf(held), /Held[^]*1 participant/);
       assert.deepEqual(await violations(desk.page), []);

@@ -8,7 +8,11 @@ export const cellOf = (item, path, lang) => `[data-texts="${item}"] [data-path="
 export async function opensInPrepare(desk, act, dialog = act) {
   await entersMode(desk, 'prepare');
   await desk.click(`[data-act="${act}"]`);
-  await desk.sees(`the ${dialog} dialog is open`, (name) => !!document.querySelector(`[data-dialog="${name}"][open]`), dialog);
+  await desk.sees(
+    `the ${dialog} dialog is open`,
+    (name) => !!document.querySelector(`[data-dialog="${name}"][open]`),
+    dialog,
+  );
 }
 
 /** Replaces a cell's text and leaves it, which saves it. */
@@ -21,7 +25,8 @@ export async function fillsCell(desk, cell, text) {
 export const seesFindings = (desk, kinds) =>
   desk.sees(
     `the check finds ${kinds}`,
-    (wanted) => [...document.querySelectorAll('[data-finding]')].map(({ dataset }) => dataset.finding).join() === wanted,
+    (wanted) =>
+      [...document.querySelectorAll('[data-finding]')].map(({ dataset }) => dataset.finding).join() === wanted,
     kinds.join(),
   );
 

@@ -74,7 +74,8 @@ function Notes({ i18n, edits: { target, agenda, overwritten } }) {
 }
 
 /** @param {I18n} i18n @param {AdminApi} api @param {string} code of the rehearsal */
-export const openKeepEditsDialog = (i18n, api, code) => showDialog({ i18n }, () => <KeepEditsDialog {...{ i18n, api, code }} />);
+export const openKeepEditsDialog = (i18n, api, code) =>
+  showDialog({ i18n }, () => <KeepEditsDialog {...{ i18n, api, code }} />);
 
 /** @param {{i18n: I18n, api: AdminApi, code: string}} props */
 function KeepEditsDialog({ i18n, api, code }) {

@@ -35,7 +35,8 @@ function whenReady(page) {
 const logKeyIn = (log) => JSON.parse(log.slice(log.trimEnd().lastIndexOf('\n') + 1)).key;
 
 /** @param {StartPage} page @param {Listed[]} workshops newest first */
-export const openCompareDialog = (page, workshops) => showDialog(page, () => <CompareDialog {...{ page, workshops }} />);
+export const openCompareDialog = (page, workshops) =>
+  showDialog(page, () => <CompareDialog {...{ page, workshops }} />);
 
 /** @param {{page: StartPage, workshops: Listed[]}} props */
 function CompareDialog({ page: { i18n, api }, workshops }) {
@@ -86,7 +87,9 @@ function CompareDialog({ page: { i18n, api }, workshops }) {
             label={
               <>
                 <UserText text={title} />{' '}
-                <span class="small soft">{inDigits(`${new Date(held ?? created).getFullYear()} · ${code}`, i18n.digits)}</span>
+                <span class="small soft">
+                  {inDigits(`${new Date(held ?? created).getFullYear()} · ${code}`, i18n.digits)}
+                </span>
               </>
             }
           />

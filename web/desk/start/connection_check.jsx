@@ -87,7 +87,10 @@ function ConnectionDialog({ status: { addresses, system }, is_gone }) {
                 data-act="test-address"
                 value={address.url}
                 onChange={setUrl}
-                options={addresses.map((one) => [one.url, `${i18n.t(`by_${one.by}`)} · ${new URL(one.url).hostname} · ${one.adapter}`])}
+                options={addresses.map((one) => [
+                  one.url,
+                  `${i18n.t(`by_${one.by}`)} · ${new URL(one.url).hostname} · ${one.adapter}`,
+                ])}
               />
             )}
           </div>
@@ -102,7 +105,11 @@ function ConnectionDialog({ status: { addresses, system }, is_gone }) {
               <Buttons
                 list={[
                   is_reached && { act: 'ok', label: i18n.t('app_ok'), tone: 'act', run: close },
-                  { act: 'connection-help', label: i18n.t(is_reached ? 'conn_help_other' : 'conn_help'), run: () => setHelp('asked') },
+                  {
+                    act: 'connection-help',
+                    label: i18n.t(is_reached ? 'conn_help_other' : 'conn_help'),
+                    run: () => setHelp('asked'),
+                  },
                 ]}
               />
             </div>

@@ -36,7 +36,9 @@ function DuplicateDialog({ page: { i18n, api }, workshop: { code, title } }) {
   const own = i18n.pick(title).lang;
   const [id] = useState(randomId);
   const [as, setAs] = useState(/** @type {CopyAs} */ ('template'));
-  const [texts, setTexts] = useState(/** @type {Record<string, string>} */ (typeof title === 'string' ? { [own]: title } : title));
+  const [texts, setTexts] = useState(
+    /** @type {Record<string, string>} */ (typeof title === 'string' ? { [own]: title } : title),
+  );
   const langs = Object.keys(texts).sort((a, b) => Number(b === own) - Number(a === own));
   const fields = useRef(/** @type {HTMLDivElement | null} */ (null));
   useLayoutEffect(() => fields.current?.querySelector('input')?.select(), []);
@@ -117,7 +119,14 @@ function DeleteDialog({ page: { i18n, api, load }, workshop }) {
       ]}
     >
       <p>{i18n.t('delete_about')}</p>
-      <TextField label={i18n.t('delete_confirm', { code })} name="again" inputMode="numeric" autofocus value={again} onChange={setAgain} />
+      <TextField
+        label={i18n.t('delete_confirm', { code })}
+        name="again"
+        inputMode="numeric"
+        autofocus
+        value={again}
+        onChange={setAgain}
+      />
     </Dialog>
   );
 }

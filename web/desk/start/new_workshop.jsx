@@ -19,7 +19,14 @@ import { TEMPLATES } from './templates.js';
 /** The server's limit. A larger file is not even read. */
 const AGENDA_BYTES_MAX = 1024 * 1024;
 
-const emptyDraft = () => ({ ...newHead(), template: 'quick-poll', question: '', options: '', eligible: '', cards: false });
+const emptyDraft = () => ({
+  ...newHead(),
+  template: 'quick-poll',
+  question: '',
+  options: '',
+  eligible: '',
+  cards: false,
+});
 
 /** @param {I18n} i18n @param {Template} template */
 const nameOf = (i18n, { agenda }) => (agenda.title ? i18n.pick(agenda.title).text : i18n.t('start_blank'));
@@ -83,7 +90,10 @@ export function NewWorkshop({ api, is_first }) {
       reveal(event.currentTarget.querySelector(`[data-field="${mistake.at}"]`));
     } else {
       // A quick poll is complete, and its next step is to open the vote.
-      void openCreated(api.create(JSON.stringify(agenda)), template.id === 'quick-poll' ? openWorkshop : prepareWorkshop);
+      void openCreated(
+        api.create(JSON.stringify(agenda)),
+        template.id === 'quick-poll' ? openWorkshop : prepareWorkshop,
+      );
     }
   }
   /** @param {import('preact').TargetedEvent<HTMLInputElement>} event */
@@ -105,11 +115,22 @@ export function NewWorkshop({ api, is_first }) {
         <div class="start-templates">
           {TEMPLATES.map((one) => (
             <Tile key={one.id} act={one.id} icon={one.icon} name={nameOf(i18n, one)} about={i18n.t(one.description)}>
-              <input type="radio" name="template" checked={one === template} onChange={() => change({ template: one.id })} />
+              <input
+                type="radio"
+                name="template"
+                checked={one === template}
+                onChange={() => change({ template: one.id })}
+              />
             </Tile>
           ))}
           <Tile icon="save" name={i18n.t('start_import')} about={i18n.t('about_import')}>
-            <input type="file" id="agenda-file" accept=".json,application/json" data-act="agenda-file" onChange={importFile} />
+            <input
+              type="file"
+              id="agenda-file"
+              accept=".json,application/json"
+              data-act="agenda-file"
+              onChange={importFile}
+            />
           </Tile>
         </div>
       </fieldset>
@@ -127,7 +148,11 @@ export function NewWorkshop({ api, is_first }) {
         </button>
       </div>
       <ErrorText>{problem}</ErrorText>
-      <Disclosure act="workshop-settings" label={i18n.t('head_fields')} open={has_groups || (is_first && !template.agenda.title)}>
+      <Disclosure
+        act="workshop-settings"
+        label={i18n.t('head_fields')}
+        open={has_groups || (is_first && !template.agenda.title)}
+      >
         <WorkshopFields draft={draft} onChange={change} />
       </Disclosure>
     </form>
@@ -168,7 +193,12 @@ function TemplateFields({ template: { agenda, fields }, draft, onChange }) {
           />
         ))}
       {fields.includes('eligible') && (
-        <Checkbox label={i18n.t('start_cards')} data-field="cards" checked={draft.cards} onChange={(cards) => onChange({ cards })} />
+        <Checkbox
+          label={i18n.t('start_cards')}
+          data-field="cards"
+          checked={draft.cards}
+          onChange={(cards) => onChange({ cards })}
+        />
       )}
     </div>
   );
