@@ -150,7 +150,10 @@ test('ideas stand in their categories after merging and moving, and options name
     ({ under, style }) => under === 'Analyse the sector' && style === 'ListBullet',
   );
   assert.deepEqual(
-    cards.map(({ row, cell, text }) => [2 * row + cell, text.replace(/\u200e/g, '').replace(/\((\d)\)$/, '$1')]),
+    cards.map(({ row, cell, text }) => [
+      row - 1 + cell,
+      text.replace(/[\u200e\u202b\u202c]/g, '').replace(/\((\d)\)$/, '$1'),
+    ]),
     Object.values(board).flatMap((texts, field) => texts.map((text) => [field, text])),
   );
 });

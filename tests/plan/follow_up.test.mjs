@@ -46,7 +46,7 @@ async function wordTable(lang, heading) {
   const rows = [];
   const xml = String(unzipped(await day.file(`plan.docx?lang=${lang}`)).get('word/document.xml'));
   for (const { under, row, cell, text } of paragraphsOf(xml))
-    if (under.startsWith(heading) && row > 0) ((rows[row - 1] ??= [])[cell] ??= []).push(text);
+    if (under.includes(heading) && row > 0) ((rows[row - 1] ??= [])[cell] ??= []).push(text);
   return rows;
 }
 
@@ -143,7 +143,7 @@ test('the French plan marks what is not translated, and the Arabic plan keeps it
 });
 
 test('the annex has every original value beside the present one', async () => {
-  const rows = (await wordTable('fr', 'Annexe')).map((row) => [row[0][0], row[2][0], row[3]?.[0]]),
+  const rows = (await wordTable('fr', 'texte original')).map((row) => [row[0][0], row[2][0], row[3]?.[0]]),
     { what, lead, sign } = written[1][0];
   assert.deepEqual(
     rows.filter(([id]) => id === '1-1').map(([, was, now]) => [was.replace(/\s/g, ' '), now?.replace(/\s/g, ' ')]),
