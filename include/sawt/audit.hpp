@@ -112,6 +112,14 @@ struct audit_report {
     // Why the checkpoint that the auditor brought cannot be read; empty if it can, or if there is none. That says
     // nothing against the log, but the verdict is then never `sound`.
     std::string checkpoint_problem{};
+
+    // The servers that the workshop was on before the one that signed the file, each with its log key and the number of
+    // entries that it signed for. If the auditor brought one of these keys, it proves that many entries.
+    struct earlier_signer {
+        note_key key;
+        std::uint64_t entries = 0;
+    };
+    std::vector<earlier_signer> earlier_signers{};
 };
 
 class audit {
@@ -150,6 +158,7 @@ private:
     void take_leaves(const listed_leaves& listed);
     std::uint64_t line_of(entry_number place) const;
     bool proves_list(const checkpoint& point) const;
+    std::optional<audit_fault> read_transfers(audit_report& into) const;
     signed_log read_checkpoints(audit_report& into) const;
     std::optional<audit_fault> fault_of_entries() const;
     std::optional<audit_fault> fault_under(const checkpoint& point) const;

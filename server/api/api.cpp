@@ -38,13 +38,14 @@ net::response if_found(
 
 }  // namespace
 
-api::api(hall& rooms, std::string admin_key, const net::http_server& server, desktop::app* app)
+api::api(hall& rooms, std::string admin_key, const net::http_server& server, desktop::app* app, online::access* online)
     : rooms_(rooms),
       admin_key_(std::move(admin_key)),
       numbers_(to_hex(rooms.key_for("numbers"))),
       exchange_(rooms.key_for("exchange")),
       server_(server),
-      app_(app) {}
+      app_(app),
+      online_(online) {}
 
 // A ticket is the number, a dot, and the answer to the number, the method, the address and the body: who hears
 // a request begin can put no other behind its head.
@@ -72,12 +73,17 @@ std::vector<route> api::route_table() {
     using enum route_role;
     const std::string workshop = "/api/workshops/CODE/";
     std::vector<route> table{
-        {any, "/api/number", anyone, &api::number},
+        {any, "/api/number", anyone, &api::number, {.online = true}},
         {get, "/metrics", admin, &api::metrics},
-        {get, "/plan/CODE", long_code, &api::plan, {.method_first = true}},
+        {get, "/plan/CODE", long_code, &api::plan, {.method_first = true, .online = true}},
         {get, "/api/workshops", admin, &api::list_workshops},
         {post, "/api/workshops", admin, &api::found},
         {get, "/api/connection", admin, &api::connection_status},
+        {get, "/api/online", admin, &api::online_status},
+        {post, "/api/online", admin, &api::change_online},
+        {post, "/api/import/upload", admin, &api::upload_file},
+        {post, "/api/import/apply", admin, &api::import_file},
+        {post, "/api/import/cancel", admin, &api::cancel_import},
         {get, "/test", anyone, &api::connection_test},
         {get, "/api/app", admin, &api::app_status, {.desktop_only = true}},
         {get, "/api/app/open", anyone, &api::app_open, {.desktop_only = true}},
@@ -88,6 +94,7 @@ std::vector<route> api::route_table() {
         {post, "/api/app/restore/apply", admin, &api::app_restore, {.desktop_only = true}},
         {post, "/api/app/restore/cancel", admin, &api::app_cancel, {.desktop_only = true}},
         {post, workshop + "delete", admin, &api::delete_workshop, {.when_stopped = true}},
+        {post, workshop + "file", admin, &api::save_file, {.when_stopped = true}},
         {post, workshop + "agenda.json", facilitator, &api::replace_agenda, {.when_stopped = true}},
         {post, workshop + "archive", facilitator, &api::set_archived, {.when_stopped = true}},
         {post, workshop + "unarchive", facilitator, &api::set_archived, {.when_stopped = true}},
@@ -96,17 +103,18 @@ std::vector<route> api::route_table() {
         {post, workshop + "roster", facilitator, &api::post_roster},
         {get, workshop + "attendance.xlsx", facilitator, &api::download_attendance},
         {post, workshop + "images", facilitator, &api::upload_image},
-        {get, workshop + "images/*", anyone, &api::image},
-        {post, workshop + "hello", voter, &api::hello},
-        {post, workshop + "cast", voter, &api::cast},
+        {get, workshop + "images/*", anyone, &api::image, {.online = true}},
+        {post, workshop + "hello", voter, &api::hello, {.online = true}},
+        {post, workshop + "cast", voter, &api::cast, {.online = true}},
         {get, workshop + "questions", organiser, &api::list_questions},
-        {post, workshop + "questions", voter, &api::post_question},
+        {post, workshop + "questions", voter, &api::post_question, {.online = true}},
         {get, workshop + "cards", facilitator, &api::list_cards},
         {get, workshop + "results", onlooker, &api::results},
         {get, workshop + "round", anyone, &api::whole_round},
-        {get, workshop + "checkpoint", participant, &api::checkpoint},
-        {get, workshop + "proof", participant, &api::prove},
-        {get, workshop + "consistency", participant, &api::prove_growth},
+        {get, workshop + "checkpoint", participant, &api::checkpoint, {.online = true}},
+        {get, workshop + "proof", participant, &api::prove, {.online = true}},
+        {get, workshop + "consistency", participant, &api::prove_growth, {.online = true}},
+        {get, workshop + "transfers", participant, &api::list_transfers, {.online = true}},
         {get, workshop + "ballots", organiser, &api::download_ballots, {.method_first = true, .when_stopped = true}},
         {get, workshop + "export-progress", anyone, &api::export_progress, {.when_stopped = true}},
     };
@@ -119,10 +127,11 @@ std::vector<route> api::route_table() {
 }
 
 bool api::is_desktop_client(const net::request& asked) const {
-    return app_ != nullptr && asked.from == net::read_address("127.0.0.1");
+    return app_ != nullptr && !asked.is_remote && asked.from == net::read_address("127.0.0.1");
 }
 
 void api::serve(net::request asked, std::function<void(net::response)> done) {
+    if (asked.is_remote && answer_remote(asked, done)) return;
     if (serve_first_page(asked, done)) return;
     net::response page;
     if (net::serve_page(asked, page)) return done(std::move(page));
@@ -195,7 +204,7 @@ void api::list_workshops(const net::request& asked, room_host*, const answer& do
         if (!named.rehearsal_of.empty()) list.back()["rehearsal_of"] = named.rehearsal_of;
     }
     const json listed{{"workshops", std::move(list)}, {"desktop_app", is_desktop_client(asked)},
-        {"connection_check", asked.public_origin.empty()}};
+        {"connection_check", asked.public_origin.empty()}, {"online_access", online_ != nullptr}};
     done(with_keys(asked, listed.dump(), 200));
 }
 
@@ -242,8 +251,8 @@ void api::change_keys(const net::request& asked, room_host* host, const answer& 
 void api::plan(const net::request& asked, room_host* host, const answer& done) {
     exporting::plan_version version{net::query_value(asked.query, "as") == "adopted", "?lang="};
     version.other_url.append(facts_of(page_language(asked)).code).append(version.as_adopted ? "" : "&as=adopted");
-    if (const auto who = host->identities(); !who->keys().long_code.empty())
-        version.other_url += "&long=" + who->keys().long_code;
+    if (const auto who = host->identities(); asked.is_remote || !who->keys().long_code.empty())
+        version.other_url += "&long=" + online_code(who->keys());
     host->query([asked, done, version](room_queries& room) {
         auto page = room.plan_page(page_language(asked), version);
         if (!page) return done(error(404, "not-shown", asked));
@@ -316,6 +325,10 @@ std::unique_ptr<net::conversation> api::connected(const net::request& asked, net
     if (asked.public_origin.empty()) rooms_.connection().note_visit(asked.host, asked.from);
     // A wrong code is answered on the socket, since a browser tells a page nothing of a refused upgrade.
     const std::string code = asked.path.substr(socket_path.size());
+    const auto is_online = asked.is_remote ? online_->admits(code) : nullptr;
+    if (asked.is_remote && (is_online == nullptr || !has_online_code(asked, code)))
+        return std::make_unique<session>(socket, nullptr, static_cast<std::uint32_t>(core),
+            session::terms{.bye = "wrong-long-code", .lang = language_of(asked)});
     auto host = rooms_.find(code);
     const bool has_stopped = host == nullptr ? rooms_.is_left_out(code) : host->has_stopped();
     const std::string_view bye = !may_ask(asked, code, host != nullptr || has_stopped) ? "too-many-codes"
@@ -324,11 +337,12 @@ std::unique_ptr<net::conversation> api::connected(const net::request& asked, net
                                                                                        : "";
     if (!bye.empty()) host.reset();
     const session::terms terms{net::query_value(asked.query, "number") ? &letters_ : nullptr, asked.late, asked.last,
-        host != nullptr && lacks_long_code(asked, *host), bye, language_of(asked)};
+        host != nullptr && lacks_long_code(asked, *host), bye, language_of(asked), is_online};
     return std::make_unique<session>(socket, std::move(host), static_cast<std::uint32_t>(core), terms);
 }
 
 bool api::may_ask(const net::request& asked, const std::string& code, bool is_right) {
+    if (asked.is_remote) return true;  // it has shown a code that cannot be guessed, and must not use the room's limits
     return guard_.may_ask(asked.from, code, is_right, std::chrono::steady_clock::now());
 }
 

@@ -12,7 +12,9 @@
 #include "server/auth/key_exchange.hpp"
 #include "server/auth/letter_box.hpp"
 #include "server/api/turns.hpp"
+#include "server/api/upload_store.hpp"
 #include "server/net/http.hpp"
+#include "server/online/access.hpp"
 
 #include <functional>
 #include <memory>
@@ -22,8 +24,10 @@ namespace sawt::hall {
 
 class api : public net::site {
 public:
-    // `server` is asked for its figures alone. `app` is null unless this is the desktop app.
-    api(hall& rooms, std::string admin_key, const net::http_server& server, desktop::app* app = nullptr);
+    // `server` is asked for its figures alone. `app` is null unless this is the desktop app, and `online` is null on a
+    // server that has a public address of its own.
+    api(hall& rooms, std::string admin_key, const net::http_server& server, desktop::app* app = nullptr,
+        online::access* online = nullptr);
 
     void serve(net::request asked, std::function<void(net::response)> answer) override;
     bool takes_sockets(std::string_view path) const override;
@@ -55,7 +59,8 @@ private:
     route::handler export_progress, upload_image, image, get_roster, post_roster, download_attendance;
     route::handler hello, cast, results, whole_round, checkpoint, prove, prove_growth;
     route::handler list_questions, post_question, list_cards;
-    route::handler connection_status, connection_test;
+    route::handler connection_status, connection_test, online_status, change_online;
+    route::handler save_file, upload_file, import_file, cancel_import, list_transfers;
     route::handler app_open, app_status, app_quit, app_backup, app_upload, app_check, app_restore, app_cancel;
 
     void answer_created(const net::request& asked, const hall::founding& made, const answer& done);
@@ -64,6 +69,10 @@ private:
     std::optional<secret_token> voter_in(const net::request& asked);
     std::string voter_token(const net::request& asked, const room_host& host);  // "" if it shows none
     void serve_plain(const net::request& asked, const answer& done);
+
+    bool has_online_code(const net::request& asked, const std::string& code) const;
+    bool answer_remote(const net::request& asked, const answer& done);
+    void take_offline(const std::string& code);
 
     bool may_ask(const net::request& asked, const std::string& code, bool is_right);
     void slow_down(const net::request& asked, const answer& done);
@@ -84,6 +93,9 @@ private:
     letter_box letters_;
     const net::http_server& server_;
     desktop::app* app_;
+    online::access* online_;
+    const std::string online_test_code_ = core::to_text(random_16());
+    upload_store files_;  // on the background thread
 };
 
 }  // namespace sawt::hall

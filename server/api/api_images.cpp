@@ -16,7 +16,6 @@ namespace sawt::hall {
 
 namespace {
 
-constexpr std::size_t image_bytes_max = std::size_t{700} * 1024;  // in base64 it fits the limit of a request's body
 constexpr unsigned image_side_max = 1920;
 
 std::optional<std::string> uploaded_bytes(const std::string& body) {
@@ -32,7 +31,7 @@ net::response store_image(image_store& into, const std::string& code, const net:
     if (!bytes) return error(400, "bad-message", asked, "data must be base64 with padding");
     const auto size = bytes->starts_with(exporting::png_signature) ? read_png_size(*bytes) : read_jpeg_size(*bytes);
     if (!size) return error(400, "not-a-jpeg", asked);
-    if (bytes->size() > image_bytes_max || size->width > image_side_max || size->height > image_side_max)
+    if (bytes->size() > log::image_bytes_max || size->width > image_side_max || size->height > image_side_max)
         return error(413, "image-too-big", asked);
     const auto stored = into.put(code, *bytes);
     if (stored) return json_response(nlohmann::json{{"hash", *stored}}.dump());

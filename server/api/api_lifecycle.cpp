@@ -69,13 +69,12 @@ void api::delete_workshop(const net::request& asked, room_host* host, const answ
         return done(error(400, "wrong-confirmation", asked));
     if (const room_host::label is = host->named(); !is.archived && !is.sample)
         return done(error(409, "not-archived", asked));
-    if (rooms_.log().shared() != nullptr)
-        return done(error(409, "shared-database", asked, "sawt take-out " + host->code()));
     rooms_.in_background(host->code(), [this, asked, host = host->shared_from_this(), done] {
         if (const auto why = rooms_.delete_workshop(host)) {
             spdlog::error("{}", why->text);
             return done(error(503, "not-saving", asked));
         }
+        take_offline(host->code());
         spdlog::info("workshop {} was deleted", host->code());
         done(json_response("{}"));
     });

@@ -22,8 +22,9 @@ bool api::serve_first_page(const net::request& asked, const answer& done) {
     const auto host = rooms_.find(code);
     if (!may_ask(asked, code, host != nullptr) || host == nullptr) return false;
     if (host->has_stopped() || lacks_long_code(asked, *host)) return false;
-    host->query([asked, done](
-                    room_queries& room) { done(net::answer_made_page(room.first_page(page_language(asked)), asked)); });
+    host->query([asked, done](room_queries& room) {
+        done(net::answer_made_page(room.first_page(page_language(asked), asked.is_remote), asked));
+    });
     return true;
 }
 
@@ -68,6 +69,7 @@ void api::hello(const net::request& asked, room_host* host, const answer& done) 
     if (!shown->card.empty()) says.what.card = std::move(shown->card);
     says.what.proof.clear();
     says.what.secretly = true;
+    says.what.is_remote = asked.is_remote;
     says.what.late = asked.late;
     says.what.last = asked.last;
     // With the number for the next seal, so that a phone need not ask for one each time.

@@ -32,7 +32,7 @@ std::string digits_in(const std::string& path) {
 // Proxies log URLs, and the query of a proof identifies a ballot. So phones post it as the body instead.
 bool is_posted_query(const net::request& asked) {
     return asked.method == "POST" && asked.path.starts_with("/api/workshops") &&
-        (asked.path.ends_with("/proof") || asked.path.ends_with("/consistency"));
+        (asked.path.ends_with("/proof") || asked.path.ends_with("/consistency") || asked.path.ends_with("/transfers"));
 }
 
 void turn_into_get(net::request& asked) {
@@ -82,7 +82,7 @@ void porch::serve(net::request asked, std::function<void(net::response)> answer)
             return answer(net::error_response(net::transport_error::body_too_big, asked.accept_language, false));
         turn_into_get(asked);
     }
-    if (reads(asked)) {
+    if (reads(asked) && !asked.is_remote) {
         if (asked.path == "/healthz") return answer(word(200, "ok"));
         // A balancer that took every node away with the database would show people an error in place of "paused".
         if (asked.path == "/readyz")
@@ -92,11 +92,12 @@ void porch::serve(net::request asked, std::function<void(net::response)> answer)
     }
     if (!is_open_) {
         net::response page;
-        return answer(net::serve_page(asked, page) ? std::move(page) : later(asked));
+        return answer(!asked.is_remote && net::serve_page(asked, page) ? std::move(page) : later(asked));
     }
     const bool is_plan = asked.path.starts_with("/plan/");
     const bool is_plain = !plain_form::code_in(asked.path).empty();
-    if (rooms_->log().shared() == nullptr || !(is_plan || is_plain || asked.path.starts_with("/api/workshops")))
+    if (rooms_->log().shared() == nullptr ||
+        !(is_plan || is_plain || asked.path.starts_with("/api/workshops") || asked.path == "/api/import/apply"))
         return inside_->serve(std::move(asked), std::move(answer));
     after_a_look(rooms_->writer(), *cores_[turn_++ % cores_.size()],
         [this, is_plan, is_plain, asked = std::move(asked), answer = std::move(answer)](bool is_fresh) mutable {

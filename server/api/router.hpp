@@ -29,6 +29,7 @@ struct route_options {
     bool method_first = false;  // a wrong method is reported before a wrong role
     bool when_stopped = false;  // also served for a workshop that a fault has stopped
     bool desktop_only = false;  // exists only in the desktop app, and only for clients on the same computer
+    bool online = false;        // also served through the port for online access
 };
 
 struct route {

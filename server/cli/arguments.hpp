@@ -22,5 +22,6 @@ void add_log_options(CLI::App& command, log_options& into);
 void add_serve_command(CLI::App& app, int argc, char** argv, int& status);
 void add_count_command(CLI::App& app, int& status);
 void add_export_command(CLI::App& app, int& status);
+void add_import_command(CLI::App& app, int& status);
 
 }  // namespace sawt::cli

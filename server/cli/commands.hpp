@@ -39,6 +39,11 @@ struct serve_options : log_options {
     std::string wifi_password;
     std::string wifi_password_file;  // that holds it; "" for none
     std::vector<std::string> retry;  // workshops that were left out after a fault
+    std::string online_listen = "127.0.0.1:0";
+    std::string online_url;
+    std::string tunnel_ssh;
+    unsigned tunnel_remote_port = 8081;
+    std::string tunnel_command;
 };
 
 // How the desktop app runs the server.
@@ -68,9 +73,18 @@ struct export_options : log_options {
     std::string delimiter;        // of a CSV file; "" for that of the language
     std::string item;             // the vote whose ballots are exported
     std::uint32_t round = 0;      // of that vote; 0 for the official one
+    std::string passphrase_file;  // for a workshop file; "" for none
 };
 
 int write_export(const export_options& with);
+
+struct import_options : log_options {
+    std::string file;
+    std::string passphrase_file;  // "" for none
+    bool as_copy = false;
+};
+
+int import_workshop(const import_options& with);
 
 struct backup_options : log_options {
     std::string to;  // a folder that is not there yet, or a database without a log

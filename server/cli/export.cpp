@@ -5,12 +5,14 @@
 #include "server/cli/kept_log.hpp"
 #include "server/cli/taken_home.hpp"
 #include "server/cli/terminal.hpp"
+#include "server/cli/workshop_files.hpp"
 
 #include "server/downloads/downloads.hpp"
 #include "server/downloads/round_download.hpp"
 #include "server/export/csv.hpp"
 #include "server/log/advice.hpp"
 #include "server/platform/process.hpp"
+#include "server/transfer/file_writer.hpp"
 
 #include <sawt/checkpoint.hpp>
 
@@ -98,6 +100,20 @@ int export_workshop(const log::event_log& from, const export_options& with, cons
     return deliver(with, [&](std::ostream& to) { return copy(*made, to); });
 }
 
+int export_file(const log::event_log& from, const export_options& with, bool is_template) {
+    const auto passphrase = read_passphrase(with.passphrase_file);
+    if (const auto* why = std::get_if<text_problem>(&passphrase)) return fail(2, why->text);
+    const auto key = log_key_in(with.data);
+    if (const auto* why = std::get_if<key_problem>(&key)) return fail(1, why->text);
+    const auto& seed = std::get<std::optional<key_seed>>(key);
+    if (!seed)
+        return fail(1, "there is no log-key in " + with.data + " to sign the file; `sawt serve` creates the key");
+    const auto made = transfer::write_workshop_file(
+        from, with.code, note_signer(log_origin(with.code), *seed), {is_template, std::get<std::string>(passphrase)});
+    if (const auto* why = std::get_if<transfer::file_problem>(&made)) return fail(1, problem_text(*why));
+    return deliver(with, [&](std::ostream& to) { return copy(std::get<platform::file>(made), to); });
+}
+
 }  // namespace
 
 int write_export(const export_options& with) {
@@ -105,7 +121,8 @@ int write_export(const export_options& with) {
     if (const auto why = export_option_problem(with, format)) return fail(2, *why);
     const hall::download_kind* kind = hall::download_named(format);
     const bool on_terminal = with.to.empty() && platform::is_terminal(platform::stream::output);
-    if (on_terminal && kind != nullptr && !is_for_people(kind->format))
+    const bool is_file = format == "workshop" || format == "template";
+    if (on_terminal && (is_file || (kind != nullptr && !is_for_people(kind->format))))
         return fail(2, "a terminal cannot show " + format + "; write it to a file with -o");
     if (!with.to.empty())
         if (const auto why = why_not_there(with.to, with.data)) return fail(2, *why);
@@ -122,6 +139,7 @@ int write_export(const export_options& with) {
             "there is no workshop " + with.code + " in " + place_of(with) +
                 (codes.empty() ? "; it has no workshops" : "; its workshops are " + codes));
     }
+    if (is_file) return export_file(from, with, format == "template");
     return kind != nullptr ? export_workshop(from, with, *kind)
                            : export_round(from, with, *formats::format_named(format));
 }

@@ -10,13 +10,13 @@ void add_export_command(CLI::App& app, int& status) {
     const auto kept = std::make_shared<export_options>();
     auto& exported = *kept;
     CLI::App* exporting = app.add_subcommand("export",
-        "Export a workshop's log, workbook, report, action plan, agenda or ballots; no running server is needed");
+        "Export a whole workshop, or its log, workbook, report, action plan, agenda or ballots; no running server is needed");
     exporting->add_option("CODE", exported.code, "The workshop's six-digit code")->required();
     exporting
         ->add_option("--format", exported.format,
-            "jsonl, csv, xlsx, report (HTML), plan (Word), slides (PowerPoint), hand-over (all results in a ZIP file), agenda or comparison (results and plan as JSON); for the ballots of one vote: blt, preflib, pabulib or abif (default: by the extension of -o, else jsonl)")
-        ->check(CLI::IsMember({"jsonl", "csv", "xlsx", "report", "plan", "slides", "hand-over", "agenda", "comparison",
-            "blt", "preflib", "pabulib", "abif"}));
+            "workshop (everything, for another server), template (agenda and images), jsonl, csv, xlsx, report (HTML), plan (Word), slides (PowerPoint), hand-over (all results in a ZIP file), agenda or comparison (results and plan as JSON); for the ballots of one vote: blt, preflib, pabulib or abif (default: by the extension of -o, else jsonl)")
+        ->check(CLI::IsMember({"workshop", "template", "jsonl", "csv", "xlsx", "report", "plan", "slides", "hand-over",
+            "agenda", "comparison", "blt", "preflib", "pabulib", "abif"}));
     exporting->add_option("--item", exported.item, "For blt, preflib, pabulib and abif: the id of the vote");
     exporting->add_option("--round", exported.round, "The round of that vote (default: the official one)")
         ->check(CLI::Range(1U, 1'000'000U));
@@ -28,9 +28,22 @@ void add_export_command(CLI::App& app, int& status) {
         ->capture_default_str();
     exporting->add_option("--lang", exported.language, "Language of the export (default: the workshop's first)")
         ->check(CLI::IsMember(sawt::language_codes()));
+    exporting->add_option(
+        "--passphrase-file", exported.passphrase_file, "For workshop: encrypt it with the first line of this file");
     add_log_options(*exporting, exported);
     exporting->add_option("-o,--output", exported.to, "File to write (default: standard output)");
     exporting->callback([kept, &status] { status = write_export(*kept); });
+}
+
+void add_import_command(CLI::App& app, int& status) {
+    const auto kept = std::make_shared<import_options>();
+    CLI::App* importing = app.add_subcommand(
+        "import", "Add a workshop from a .sawt file, or bring it up to date; with SQLite, stop the server first");
+    importing->add_option("FILE", kept->file, "A workshop or a template (- for standard input)")->required();
+    importing->add_option("--passphrase-file", kept->passphrase_file, "File whose first line is the passphrase");
+    importing->add_flag("--copy", kept->as_copy, "Create a new workshop with a new code and cards, and no votes");
+    add_log_options(*importing, *kept);
+    importing->callback([kept, &status] { status = import_workshop(*kept); });
 }
 
 }  // namespace sawt::cli

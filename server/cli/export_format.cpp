@@ -14,7 +14,7 @@ std::string export_format_of(const export_options& with) {
     // Any other ".json" is left to the log, which scripts have always got under that name.
     constexpr auto endings = std::to_array<std::pair<const char*, const char*>>(
         {{".csv", "csv"}, {".xlsx", "xlsx"}, {".html", "report"}, {".htm", "report"}, {".docx", "plan"},
-            {".pptx", "slides"}, {".zip", "hand-over"}, {"agenda.json", "agenda"}});
+            {".pptx", "slides"}, {".sawt", "workshop"}, {".zip", "hand-over"}, {"agenda.json", "agenda"}});
     const std::string path = formats::lower_case(with.to);
     for (const auto& [ending, format] : endings)
         if (path.ends_with(ending)) return format;
@@ -28,6 +28,8 @@ std::optional<std::string> export_option_problem(const export_options& with, con
         return "--item and --round need --format blt, preflib, pabulib or abif";
     if (with.as == "adopted" && format != "plan" && format != "report")
         return "--as adopted needs --format plan or report";
+    if (!with.passphrase_file.empty() && format != "workshop" && format != "template")
+        return "--passphrase-file needs --format workshop or template";
     if (with.delimiter.empty()) return std::nullopt;
     if (format != "csv") return "--delimiter needs --format csv";
     if (!exporting::csv_delimiter_named(with.delimiter)) return "--delimiter must be comma, semicolon or tab";

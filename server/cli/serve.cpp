@@ -5,6 +5,7 @@
 #include "server/cli/folder_checks.hpp"
 #include "server/cli/kept_keys.hpp"
 #include "server/cli/kept_log.hpp"
+#include "server/cli/online_port.hpp"
 #include "server/cli/serve_options.hpp"
 #include "server/cli/serve_output.hpp"
 #include "server/cli/terminal.hpp"
@@ -166,6 +167,7 @@ int serve(const serve_options& with, const desktop_hooks* desktop) {
 
     hall::porch site(cores);
     net::http_server server(cores, site, limits, net::read_origin(with.public_url).value_or(""));
+    online_port online(with, cores, site, limits.connections_max);
     const net::tls_files tls{with.tls_certificate, with.tls_key};
     auto listening = server.listen(with.listen, with.tls_certificate.empty() ? nullptr : &tls);
     if (desktop != nullptr)
@@ -203,13 +205,17 @@ int serve(const serve_options& with, const desktop_hooks* desktop) {
                 end_within_s, status, "sawt: timed out waiting for the log; all confirmed votes are saved\n");
         site.close();
         server.stop_accepting();
+        online.stop();
         rooms.stop(goodbye_within_s);
         return status;
     };
     if (const auto replayed = rooms.replay_all(); const auto* why = std::get_if<hall::problem>(&replayed))
         return running ? stop(fail(1, why->text)) : fail(1, why->text);
     if (const int status = found_all(rooms, with); status != 0) return running ? stop(status) : status;
-    site.open(rooms, std::make_unique<hall::api>(rooms, std::get<std::string>(admin_key), server, app));
+    site.open(rooms,
+        std::make_unique<hall::api>(rooms, std::get<std::string>(admin_key), server, app,
+            with.public_url.empty() ? &online.access() : nullptr));
+    if (with.public_url.empty()) online.start(rooms);
 
     signals.add(SIGTERM);
     signals.add(SIGINT);

@@ -92,6 +92,19 @@ void add_serve_command(CLI::App& app, int argc, char** argv, int& status) {
         "--wifi-name", served.wifi_name, "Name of the venue's Wi-Fi, shown as a QR code on the projector");
     serving->add_option("--wifi-password", served.wifi_password, "Wi-Fi password");
     serving->add_option("--wifi-password-file", served.wifi_password_file, "File that contains the Wi-Fi password");
+    serving
+        ->add_option("--online-listen", served.online_listen,
+            "For online access: the address that serves only participants, to which the tunnel leads")
+        ->capture_default_str();
+    serving->add_option("--online-url", served.online_url,
+        "For online access: the public HTTPS address (default: the one that the tunnel program prints)");
+    serving->add_option(
+        "--tunnel-ssh", served.tunnel_ssh, "For online access: the SSH server to tunnel through, USER@HOST");
+    serving->add_option("--tunnel-remote-port", served.tunnel_remote_port, "The port that the SSH server forwards")
+        ->check(CLI::Range(1, 65535))
+        ->capture_default_str();
+    serving->add_option("--tunnel-command", served.tunnel_command,
+        "For online access: another tunnel program and its arguments, with {port} for the local port");
     serving->add_option("--retry", served.retry, "Reopen a workshop that was quarantined after a crash");
     for (CLI::Option* one : serving->get_options())
         if (one != serving->get_help_ptr() && one->nonpositional()) also_from_environment(one);

@@ -1,6 +1,7 @@
 #include "server/cli/serve_options.hpp"
 
 #include "server/cli/input_file.hpp"
+#include "server/cli/online_port.hpp"
 #include "server/log/postgres_log.hpp"
 #include "server/net/http_head.hpp"
 
@@ -27,6 +28,10 @@ bool sound_options(const serve_options& with) {
     }
     if (!with.trusted_proxies.empty() && with.public_url.empty()) {
         fail(2, "--trusted-proxy needs the proxy's address in --public-url");
+        return false;
+    }
+    if (const auto why = online_option_problem(with)) {
+        fail(2, *why);
         return false;
     }
     if (with.wifi_name.empty() && !(with.wifi_password.empty() && with.wifi_password_file.empty())) {

@@ -3,6 +3,7 @@
 #include "server/cli/kept_keys.hpp"
 #include "server/cli/kept_log.hpp"
 
+#include "server/downloads/transfer_notes.hpp"
 #include "server/hall/workshop_index.hpp"
 #include "server/export/image_type.hpp"
 #include "server/log/advice.hpp"
@@ -35,7 +36,9 @@ boost::system::error_code write_whole_log(
         end.add(one.leaf);
     });
     if (!read) return read.error();
-    if (key) to.write(end.lines(note_signer(log_origin(code), *key)));
+    const auto transfers = hall::read_transfers(from, code);
+    if (!transfers) return transfers.error();
+    if (key) to.write(end.lines(note_signer(log_origin(code), *key), *transfers));
     return to.sync();
 }
 

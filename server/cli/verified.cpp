@@ -50,7 +50,10 @@ void print_yardsticks(std::ostream& to, const audit_report& found, const audit_t
     if (found.yardsticks.size() == 1 && found.yardsticks.front() == "code")
         line(
             "A check code is short enough to forge with a powerful computer. For an important vote, also give the log key");
-    if (knows.key && found.key)
+    for (const auto& earlier : found.earlier_signers)
+        line("Entries 1 to " + std::to_string(earlier.entries) + " were also signed by an earlier server, with " +
+            (earlier.key == knows.key ? "the log key that you gave" : "the log key " + one_line(to_text(earlier.key))));
+    if (knows.key && found.key == knows.key)
         line(knows.key_came_along
                 ? "The key was given as a file, which could have come with the log, so it is not trusted. Paste your own copy as text"
                 : "Signed by the log key that you gave. Make sure it is the key that the server printed, not one from this download");
@@ -187,6 +190,8 @@ std::string verdict_json(const audit_report& found, const workshop& state) {
         {"unproven_updates", found.unproven_updates}};
     out["key"] = found.key ? json(to_text(*found.key)) : json(nullptr);
     out["fault"] = nullptr;
+    for (const auto& earlier : found.earlier_signers)
+        out["earlier_signers"].push_back({{"key", to_text(earlier.key)}, {"entries", earlier.entries}});
     if (found.fault) {
         const audit_fault& fault = *found.fault;
         out["fault"] = {{"what", to_text(fault.what)}, {"text", one_line(fault.text)}};

@@ -64,6 +64,7 @@ std::string card_totals_view(const card_totals& cards) {
 void add_connections(std::string& view, const presence& here, bool is_locked) {
     add_json(view, "walls", json(here.walls).dump());
     add_number(view, "behind", here.behind);
+    if (!here.cut_off.empty()) add_json(view, "cut_off", json(here.cut_off).dump());
     if (here.rush && !is_locked) {
         std::string rush = "{";
         add_number(rush, "voters", here.rush->voters);
@@ -128,6 +129,7 @@ std::string you_view(const visible_voter& of, const guest& who) {
         add_text(you, "name", who.name);
     if (who.is_outside) add_flag(you, "outside", true);
     if (who.on_tablet) add_flag(you, "tablet", true);
+    if (who.is_remote) add_flag(you, "remote", true);
     if (of.uses_cards()) add_card(you, of, who);
     add_entries(you, of, who);
     return you + "}";

@@ -35,6 +35,7 @@ struct guest {
     std::optional<reason> card_problem{};  // why the card in the hello was not accepted
     std::string questions{};               // the members for audience questions, as JSON text without braces; or ""
     std::string ballot_keys{};             // of the open secret rounds, as JSON text; or ""
+    bool is_remote = false;                // came through online access, and so cannot see the projector
 };
 
 // The ballot of a voter in the current round of an item, as a welcome tells it; "" where there is none. What a sealed

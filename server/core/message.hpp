@@ -50,6 +50,7 @@ struct hello {
     bool last = false;                  // and of those only the ones for keys
     bool wants_questions = false;       // the voter has the panel of audience questions open
     std::string card{};                 // the digits of a voting card to claim
+    bool is_remote = false;             // came through the port for online access
 };
 
 struct cast {

@@ -35,6 +35,9 @@ struct presence {
     // Connected voters without a ballot in the current round of the item on the projector.
     std::uint64_t missing = 0;
     std::map<std::string, std::uint64_t, std::less<>> missing_by_group;
+
+    // Online participants who have lost their connection since a vote last closed, and have not voted; by group.
+    std::map<std::string, std::uint64_t, std::less<>> cut_off{};
     bool saving = true;
     std::optional<disclosure::rush> rush;
     std::optional<full_house> full;

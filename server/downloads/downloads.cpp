@@ -11,6 +11,7 @@
 #include "server/downloads/image_export.hpp"
 #include "server/downloads/log_replay.hpp"
 #include "server/downloads/roster_store.hpp"
+#include "server/downloads/transfer_notes.hpp"
 #include "server/assets/pages.hpp"
 #include "server/platform/clock.hpp"
 
@@ -51,6 +52,7 @@ struct entry_pass {
     const log::event_log& from;
     const exporting::chronicle& folded;
     progress_meter& progress;
+    std::vector<closing_checkpoint> transfers;
 
     boost::system::error_code run(const std::function<void(const log::stored_entry&)>& take) const {
         progress.begin_pass(folded.state().last(), 99);
@@ -66,6 +68,7 @@ struct entry_pass {
 template <class Output> struct jsonl_writer {
     Output& to;
     const note_signer* signer;
+    std::span<const closing_checkpoint> transfers;
     log_seal seal{};
 
     void add(const log::stored_entry& one) {
@@ -74,12 +77,12 @@ template <class Output> struct jsonl_writer {
         if (signer != nullptr) seal.add(one.leaf);
     }
     void end() {
-        if (signer != nullptr) to.write(seal.lines(*signer));
+        if (signer != nullptr) to.write(seal.lines(*signer, transfers));
     }
 };
 
 boost::system::error_code write_jsonl(const entry_pass& entries, const note_signer* signer, platform::file& to) {
-    jsonl_writer<platform::file> lines{to, signer};
+    jsonl_writer<platform::file> lines{to, signer, entries.transfers};
     if (const auto failed = entries.run([&](const log::stored_entry& one) { lines.add(one); })) return failed;
     lines.end();
     return to.finish();
@@ -162,7 +165,7 @@ boost::system::result<platform::file> make_hand_over(
     const exporting::log_table table(entries.folded, told);
     workbook_file book(told, table, &platform::local_offset);
     deflated_text csv(deflated_text::effort::fast), jsonl(deflated_text::effort::fast);
-    jsonl_writer<deflated_text> lines{jsonl, signer};
+    jsonl_writer<deflated_text> lines{jsonl, signer, entries.transfers};
     csv.write(exporting::csv_head(table));
     const auto failed = entries.run([&](const log::stored_entry& one) {
         const exporting::log_row row = table.read(one.line);
@@ -309,7 +312,9 @@ boost::system::result<platform::file> make_download(
     if (const auto failed = replay(from, code, folded, &progress)) return failed;
     if (folded.ends_early() && on.held_back) on.held_back(folded.state().last());
     if (const auto failed = name_card_holders(from, folded)) return failed;
-    auto made = make_file({from, folded, progress}, format, on);
+    auto transfers = read_transfers(from, code);
+    if (!transfers) return transfers.error();
+    auto made = make_file({from, folded, progress, *std::move(transfers)}, format, on);
     if (made) progress.finish();
     return made;
 }

@@ -13,7 +13,6 @@ namespace {
 
 using roster_bytes = std::vector<std::uint8_t>;
 
-constexpr const char* roster_blob = "roster";
 constexpr std::size_t roster_tag_bytes = crypto_aead_xchacha20poly1305_ietf_ABYTES;
 
 // A key encrypts exactly one message, so the nonce can be constant.

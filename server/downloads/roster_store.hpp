@@ -7,6 +7,8 @@
 
 namespace sawt::hall {
 
+inline constexpr const char* roster_blob = "roster";
+
 struct roster {
     std::uint64_t edition = 0;  // rises with each save, also when the list is erased
     std::vector<exporting::roster_row> rows;

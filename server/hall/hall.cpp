@@ -76,6 +76,7 @@ hall::~hall() {
 
 // On the log's thread.
 void hall::take_news(log::news&& heard) {
+    if (heard.is_deleted) return forget_deleted(heard.workshop);
     if (is_left_out(heard.workshop)) return;
     if (const auto host = find(heard.workshop)) {
         auto keys = heard.secrets ? core::read_keys(*heard.secrets) : std::nullopt;
@@ -214,19 +215,27 @@ std::optional<problem> hall::delete_workshop(const std::shared_ptr<room_host>& h
             if (auto why = log::add_deleted_code(settings_.folder, code)) failed = problem{std::move(why->text)};
         if (failed) return;
         // The room's writes that still wait for this thread fail by themselves, without those of other rooms.
-        if (const auto why = log_.take_out(code)) {
+        if (const auto why = log_.delete_everywhere(code)) {
             failed = problem{log::sentence("workshop " + code + " cannot be deleted", why)};
             return;
         }
-        prepared_.erase(code);
-        deleted_codes_.insert(code);
-        if (index_.erase(code) > 0) write_workshop_index(settings_.folder, index_);  // it has the title
-        const std::lock_guard guard(lock_);
-        rooms_.erase(code);
-        deleted_rooms_.push_back(host);
-        host->shut_down("unknown-workshop");
+        forget_deleted(code);
     });
     return failed;
+}
+
+// On the log's thread.
+void hall::forget_deleted(const std::string& code) {
+    prepared_.erase(code);
+    deleted_codes_.insert(code);
+    images_.forget(code);
+    if (index_.erase(code) > 0) write_workshop_index(settings_.folder, index_);  // it has the title
+    const std::lock_guard guard(lock_);
+    left_out_.erase(code);
+    const auto removed = rooms_.extract(code);
+    if (removed.empty()) return;
+    deleted_rooms_.push_back(removed.mapped());
+    removed.mapped()->shut_down("unknown-workshop");
 }
 
 std::variant<bool, problem> hall::change_keys(
@@ -251,7 +260,7 @@ std::variant<bool, problem> hall::change_keys(
 void hall::take_keys(room_host& host, const core::page_keys& fresh) {
     host.take_keys(fresh);
     const std::lock_guard guard(lock_);
-    host.move_to(ways_in(settings_.entrances, host.code(), host.identities()->keys(), settings_.network));
+    host.move_to(ways_to(host));
 }
 
 hash hall::key_for(std::string_view purpose) const {
@@ -283,8 +292,19 @@ void hall::move_to(std::vector<entrance> entrances) {
     settings_.entrances = std::move(entrances);
     connection_.reset(settings_.entrances);
     for (const auto& [code, host] : rooms_)
-        if (!host->is_dormant())
-            host->move_to(ways_in(settings_.entrances, code, host->identities()->keys(), settings_.network));
+        if (!host->is_dormant()) host->move_to(ways_to(*host));
+}
+
+void hall::set_online(online_entrance online) {
+    const std::lock_guard guard(lock_);
+    const online_entrance before = std::exchange(online_, std::move(online));
+    for (const auto& [code, host] : rooms_)
+        if (!host->is_dormant() && (before.workshops.contains(code) || online_.workshops.contains(code)))
+            host->move_to(ways_to(*host));
+}
+
+std::vector<room::way_in> hall::ways_to(const room_host& host) const {
+    return ways_in(settings_.entrances, host.code(), host.identities()->keys(), settings_.network, online_);
 }
 
 void hall::after(std::chrono::milliseconds time, std::function<void()> work) {

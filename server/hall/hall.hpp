@@ -12,6 +12,7 @@
 #include "server/hall/workshop_index.hpp"
 #include "server/log/event_log.hpp"
 #include "server/log/log_writer.hpp"
+#include "server/transfer/importer.hpp"
 
 #include <sawt/signed_note.hpp>
 
@@ -69,8 +70,12 @@ public:
     std::shared_ptr<room_host> find_copy(const copy_request& wanted) const;
     founding finish_copy(const std::shared_ptr<room_host>& copy, const copy_request& wanted);
 
-    // Erases a workshop's log, blobs and keys and disconnects its clients. Blocks for the disk. Not for a shared log.
+    // Erases a workshop's log, blobs and keys and disconnects its clients. Blocks for the disk.
     std::optional<problem> delete_workshop(const std::shared_ptr<room_host>& host);
+
+    // Adds a workshop file's workshop or brings it up to date. Blocks for the disk.
+    std::variant<transfer::import_result, transfer::file_problem> import_file(
+        const transfer::checked_file& file, bool as_copy);
 
     // How a file that was edited differs from what this workshop was made of, and whether it may still take it in.
     struct edit {
@@ -93,6 +98,8 @@ public:
 
     // The machine has other addresses now: every wall and desk is told.
     void move_to(std::vector<entrance> entrances);
+
+    void set_online(online_entrance online);
 
     connection_check& connection() { return connection_; }
 
@@ -149,6 +156,8 @@ private:
     std::shared_ptr<room_host> find_by_source(const std::string& source) const;
     void take_news(log::news&& heard);
     void take_keys(room_host& host, const core::page_keys& fresh);
+    void forget_deleted(const std::string& code);
+    std::vector<room::way_in> ways_to(const room_host& host) const;  // with lock_ held
     void leave_out(const std::string& code, std::string_view why);
     std::string free_code() const;
 
@@ -169,6 +178,7 @@ private:
     std::string trouble_;  // that was told last
     mutable std::mutex lock_;
     std::map<std::string, std::shared_ptr<room_host>> rooms_;  // guarded by lock_
+    online_entrance online_;                                   // guarded by lock_
     std::set<std::string> left_out_;                           // guarded by lock_
     std::map<std::string, prepared> prepared_;  // by code; the log's thread has it once the server listens
     std::set<std::string> deleted_codes_;       // likewise

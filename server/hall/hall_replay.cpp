@@ -35,6 +35,8 @@ std::optional<workshop_summary> summary_if_finished(room_host& host, const prepa
 }  // namespace
 
 std::variant<std::size_t, problem> hall::replay_all() {
+    const auto deleted = log_.deleted_workshops();
+    if (deleted) deleted_codes_.insert(deleted->begin(), deleted->end());
     const auto records = log_.workshops();
     if (!records) return problem{log::sentence("the list of workshops cannot be read", records.error())};
     const workshop_index known = settings_.folder.empty() ? workshop_index{} : read_workshop_index(settings_.folder);
@@ -124,7 +126,7 @@ std::variant<std::shared_ptr<room_host>, problem> hall::open_room(
 void hall::add_room(const std::shared_ptr<room_host>& host, prepared agenda) {
     host->open();
     const std::lock_guard guard(lock_);
-    host->move_to(ways_in(settings_.entrances, host->code(), host->identities()->keys(), settings_.network));
+    host->move_to(ways_to(*host));
     rooms_[host->code()] = host;
     prepared_[host->code()] = std::move(agenda);
 }
@@ -174,7 +176,7 @@ void hall::load_dormant(const std::shared_ptr<room_host>& host) {
         return host->shut_down("workshop-stopped");
     }
     const std::lock_guard guard(lock_);
-    host->activate(ways_in(settings_.entrances, host->code(), host->identities()->keys(), settings_.network));
+    host->activate(ways_to(*host));
 }
 
 prepared hall::read_prepared(const std::string& code) const {

@@ -19,21 +19,6 @@ constexpr std::size_t cache_overhead_bytes = 512;  // per image, so that tiny im
 constexpr std::uint64_t node_allowance_bytes = 2'000'000;
 constexpr std::size_t node_allowance_images = 100;
 
-// Wherever an agenda has an image, it has the members `full` and `small`.
-std::set<std::string> image_hashes_in(const nlohmann::json& agenda) {
-    std::set<std::string> hashes;
-    for (std::vector<const nlohmann::json*> left{&agenda}; !left.empty();) {
-        const nlohmann::json& value = *left.back();
-        left.pop_back();
-        if (!value.is_structured()) continue;
-        for (const char* size : {"full", "small"})
-            if (const auto found = value.find(size); found != value.end() && found->is_string())
-                hashes.insert(found->get<std::string>());
-        for (const nlohmann::json& inner : value) left.push_back(&inner);
-    }
-    return hashes;
-}
-
 }  // namespace
 
 boost::system::error_code image_store::write(const std::function<boost::system::result<void>()>& change) {
@@ -87,7 +72,7 @@ boost::system::result<std::string> image_store::put(const std::string& workshop,
 boost::system::error_code image_store::copy(const std::string& from, const std::string& to) {
     std::set<std::string> wanted;
     const auto read = log_.follow(
-        to, 1, 1, [&](log::stored_entry&& first) { wanted = image_hashes_in(nlohmann::json::parse(first.line)); });
+        to, 1, 1, [&](log::stored_entry&& first) { wanted = log::image_hashes_in(nlohmann::json::parse(first.line)); });
     if (!read) return read.error();
     if (wanted.empty()) return {};
     const auto present = log::list_images(log_, to), available = log::list_images(log_, from);
@@ -113,10 +98,14 @@ boost::system::error_code image_store::erase_all(const std::string& workshop) {
     for (const log::blob_info& one : *images)
         if (const auto failed = write([&] { return log_.erase_blob(workshop, log::image_blob_name(one.name)); }))
             return failed;
+    return {};
+}
+
+void image_store::forget(const std::string& workshop) {
     const std::scoped_lock guard(lock_);
+    allowances_.erase(workshop);
     for (auto one = index_.lower_bound({workshop, ""}); one != index_.end() && one->first.first == workshop;)
         evict((one++)->second);
-    return {};
 }
 
 void image_store::get(const std::string& workshop, const std::string& hash, receiver done) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "server/log/log_writer.hpp"
+#include "server/log/stored_images.hpp"
 
 #include <boost/asio/thread_pool.hpp>
 
@@ -14,8 +15,8 @@ namespace sawt::hall {
 
 class image_store {
 public:
-    static constexpr std::uint64_t workshop_bytes_max = 100'000'000;
-    static constexpr std::size_t workshop_images_max = 10'000;  // bounds the time of the quota check
+    static constexpr std::uint64_t workshop_bytes_max = log::workshop_image_bytes_max;
+    static constexpr std::size_t workshop_images_max = log::workshop_images_max;
     static constexpr std::size_t cache_bytes_max = 32'000'000;  // several decks of 30 pages
     static constexpr std::size_t waiting_max = 16'384;          // requests, while the database is slow
 
@@ -36,6 +37,9 @@ public:
 
     // Before a workshop is deleted: overwriting all its images in one transaction would hold up other rooms. Blocks.
     boost::system::error_code erase_all(const std::string& workshop);
+
+    // Drops what is cached of a workshop that was deleted or imported.
+    void forget(const std::string& workshop);
 
     // Waits for the reads that have begun.
     void stop() { reading_.join(); }

@@ -1,5 +1,7 @@
 #include "server/hall/join_sheet.hpp"
 
+#include <sawt/merkle.hpp>
+
 #include <nlohmann/json.hpp>
 #include <qrcodegen.hpp>
 
@@ -60,14 +62,20 @@ json qr_json(const std::string& text) {
     return {{"size", qr.getSize()}, {"path", std::move(path)}};
 }
 
+std::string online_code(const core::workshop_keys& keys) {
+    if (!keys.long_code.empty()) return keys.long_code;
+    const hash whole = sha256({"online\n", keys.secret});
+    return core::to_base64url(std::string(whole.begin(), whole.begin() + 12));
+}
+
 addresses addresses_of(const std::string& base, const std::string& code, const core::workshop_keys& keys) {
     return {base + "/" + code + (keys.long_code.empty() ? "" : "?long=" + keys.long_code),
         base + "/stage/" + code + "#key=" + keys.stage, base + "/desk/" + code + "#key=" + keys.facilitator,
         base + "/records/" + code + "#key=" + keys.organiser};
 }
 
-std::vector<room::way_in> ways_in(
-    const std::vector<entrance>& all, const std::string& code, const core::workshop_keys& keys, const wifi& network) {
+std::vector<room::way_in> ways_in(const std::vector<entrance>& all, const std::string& code,
+    const core::workshop_keys& keys, const wifi& network, const online_entrance& online) {
     json hosts = json::array();
     for (const entrance& one : all)
         hosts.push_back({{"host", host_of(one.url)}, {"adapter", one.adapter}, {"by", net::to_text(one.by)}});
@@ -75,7 +83,13 @@ std::vector<room::way_in> ways_in(
     for (const entrance& one : all) {
         const addresses pages = addresses_of(one.url, code, keys);
         const std::string tablet = pages.phone + "#tablet=" + core::tablet_key(keys);
-        ways.push_back({host_of(one.url), join_json(one, pages.phone, network).dump(),
+        json join = join_json(one, pages.phone, network);
+        if (!online.url.empty() && online.workshops.contains(code)) {
+            const std::string url = online.url + "/" + code + "?long=" + online_code(keys);
+            join["online"] = {{"url", url}, {"host", host_of(online.url)}, {"qr", qr_json(url)}};
+            if (online.is_down) join["online"]["down"] = true;
+        }
+        ways.push_back({host_of(one.url), join.dump(),
             json{{"phone", pages.phone}, {"stage", pages.stage}, {"desk", pages.desk}, {"records", pages.records},
                 {"tablet", {{"url", tablet}, {"qr", qr_json(tablet)}}}, {"hosts", hosts}}
                 .dump()});

@@ -8,6 +8,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -26,6 +27,17 @@ struct entrance {
     net::way by = net::way::other;
 };
 
+// The public address of online access.
+struct online_entrance {
+    std::string url;  // "" until it is known
+    bool is_down = false;
+    std::set<std::string> workshops;
+};
+
+// What a link must have as `long` to enter through the public address: the workshop's long code, or else one that is
+// derived from its secret.
+std::string online_code(const core::workshop_keys& keys);
+
 struct addresses {
     std::string phone, stage, desk, records;
 };
@@ -37,8 +49,8 @@ nlohmann::json qr_json(const std::string& text);
 addresses addresses_of(const std::string& base, const std::string& code, const core::workshop_keys& keys);
 
 // What the room tells of each entrance: J and P of the protocol.
-std::vector<room::way_in> ways_in(
-    const std::vector<entrance>& all, const std::string& code, const core::workshop_keys& keys, const wifi& network);
+std::vector<room::way_in> ways_in(const std::vector<entrance>& all, const std::string& code,
+    const core::workshop_keys& keys, const wifi& network, const online_entrance& online = {});
 
 // A QR picture for a terminal with light text on dark ground or the other way round: half blocks, quiet zone included.
 std::string qr_for_terminal(const std::string& text);

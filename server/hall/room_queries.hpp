@@ -3,6 +3,7 @@
 #pragma once
 
 #include "server/hall/first_pages.hpp"
+#include "server/hall/join_sheet.hpp"
 #include "server/hall/plan_pages.hpp"
 #include "server/room/room.hpp"
 
@@ -31,9 +32,11 @@ public:
     }
 
     // The phone's page with what is open now.
-    net::page first_page(language in) {
-        return pages_.page(
-            visible_to(disclosure::audience::everyone), room_.last_act(), room_.identities().keys().long_code, in);
+    net::page first_page(language in, bool is_remote) {
+        const core::workshop_keys& keys = room_.identities().keys();
+        return (is_remote ? remote_pages_ : pages_)
+            .page(visible_to(disclosure::audience::everyone), room_.last_act(),
+                is_remote ? online_code(keys) : keys.long_code, in);
     }
 
     // The strategy as a page for everybody; nothing before it was on the wall.
@@ -69,7 +72,7 @@ private:
     const note_signer& signer_;
     mutable std::optional<core::box_key_pair> lookup_keys_;
     plan_pages plans_;
-    first_pages pages_;
+    first_pages pages_, remote_pages_;
     told_results onlookers_;
     entry_number onlookers_act_ = 0;
     std::chrono::steady_clock::time_point onlookers_until_{};

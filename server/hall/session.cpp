@@ -54,6 +54,7 @@ session::session(net::websocket& socket, std::shared_ptr<room_host> in, std::uin
     : socket_(socket),
       in_(std::move(in)),
       asks_(on.asks),
+      is_online_(on.is_online),
       core_(core),
       lang_(on.lang),
       late_(on.late),
@@ -75,6 +76,8 @@ void session::on_text(std::string_view text) {
     if (auto* greeting = std::get_if<core::hello>(&says)) {
         lang_ = greeting->lang.value_or(lang_);
         if (uninvited_ && greeting->as == core::role::voter) return say_bye("wrong-long-code");
+        greeting->is_remote = is_online_ != nullptr;
+        if (greeting->is_remote && greeting->as != core::role::voter) return say_bye("wrong-key");
         greeting->late = late_;
         greeting->last = last_;
         greeting->number = asked_;
@@ -113,6 +116,7 @@ void session::on_behind() {
 void session::on_look(net::moment now) {
     const auto within = std::chrono::seconds(late_ ? late_hello_within_s : hello_within_s);
     if (!greeted_ && now - window_.began >= within) say_bye("hello-late");
+    if (is_online_ != nullptr && !*is_online_) say_bye("stopping");
 }
 
 void session::say_bye(std::string_view reason, core::language in) {

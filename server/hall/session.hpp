@@ -8,6 +8,7 @@
 #include "server/net/message_window.hpp"
 #include "server/net/websocket.hpp"
 
+#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -36,6 +37,7 @@ public:
         bool uninvited = false;            // it lacks the long code, so it can be no voter
         std::string_view bye;              // all that it says, where it is in no room
         core::language lang{};             // until it says hello
+        std::shared_ptr<const std::atomic<bool>> is_online{};  // of its workshop, if it came through the tunnel
     };
 
     session(net::websocket& socket, std::shared_ptr<room_host> in, std::uint32_t core, const terms& on);
@@ -71,6 +73,7 @@ private:
     std::shared_ptr<room_host> in_;
     std::uint64_t number_ = 0;
     const letter_box* asks_;
+    std::shared_ptr<const std::atomic<bool>> is_online_;
     net::fan_out* hears_ = nullptr;
     std::string asked_;           // the number that was sent
     net::message_window window_;  // before the first hello it has begun when the socket came

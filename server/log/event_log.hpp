@@ -77,6 +77,19 @@ struct news {
     std::vector<placed> entries{};                      // they follow what was told or appended before, without a gap
     std::optional<std::string> secrets{};               // where they have changed
     std::optional<std::vector<std::string>> present{};  // what each other node says of who is there, where it changed
+    bool is_deleted = false;
+};
+
+// A workshop, or its continuation, from another server. The functions must not throw; what they return ends the import.
+struct workshop_import {
+    using entry_sink = std::function<void(const stored_entry&)>;
+    using blob_sink = std::function<void(const std::string& name, const std::optional<std::string>& bytes)>;
+
+    std::string code;
+    entry_number after = 0;  // the newest entry that this log must have; 0 for a new workshop
+    std::function<std::string(const std::string& stored)> secrets;        // `stored` is "" for a new workshop
+    std::function<boost::system::error_code(const entry_sink&)> entries;  // gives those after `after`, in order
+    std::function<boost::system::error_code(const blob_sink&)> blobs;     // a blob without bytes is erased
 };
 
 // What a log that several nodes share has beside the rest. Nothing leaves it, as news or by `follow`, until a write of
@@ -140,6 +153,16 @@ public:
     // Takes a workshop away, with its record, entries and blobs; nothing of it can be read again. No success where
     // there is none.
     virtual boost::system::error_code take_out(const std::string& workshop) = 0;
+
+    // The same while other nodes are running, which hear of it as news.
+    virtual boost::system::error_code delete_everywhere(const std::string& workshop) { return take_out(workshop); }
+
+    // The codes of the workshops that were deleted from a shared log. Other logs leave them to deleted_codes.hpp.
+    virtual boost::system::result<std::vector<std::string>> deleted_workshops() { return std::vector<std::string>{}; }
+
+    // Stores entries byte for byte, with secrets and blobs, in one transaction. errc::file_exists if the workshop's log
+    // does not end at `after`. Fails otherwise as `append` does.
+    virtual boost::system::error_code import_workshop(const workshop_import& from) = 0;
 
     // Gives the entries from position `from` on, in order, at most `most` of them, each once; returns how many. A
     // damaged entry (bytes that do not give its leaf, a gap) ends it with errc::illegal_byte_sequence after the sound

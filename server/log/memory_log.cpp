@@ -80,6 +80,30 @@ public:
         return {};
     }
 
+    boost::system::error_code import_workshop(const workshop_import& from) override {
+        const std::scoped_lock lock(mutex_);
+        const auto known = logs_.find(from.code);
+        one_log grown = known == logs_.end() ? one_log{} : known->second;
+        if (grown.entries.size() != from.after) return errc::make_error_code(errc::file_exists);
+        auto failed = from.entries([&](const stored_entry& one) {
+            const auto read = read_entry(one.line);
+            const once_digest once = read.index() == 0 ? once_of(std::get<entry>(read).what) : once_digest{};
+            grown.entries.push_back(one);
+            grown.firsts.add(grown.firsts.find(once) ? once_digest{} : once);
+        });
+        if (!failed)
+            failed = from.blobs([&](const std::string& name, const std::optional<std::string>& bytes) {
+                grown.blobs.erase(name);
+                if (bytes) grown.blobs[name] = *bytes;
+            });
+        if (failed) return failed;
+        if (known == logs_.end()) records_.push_back({from.code, ""});
+        std::string& secrets = std::ranges::find(records_, from.code, &workshop_record::code)->secrets;
+        secrets = from.secrets(secrets);
+        logs_[from.code] = std::move(grown);
+        return {};
+    }
+
     boost::system::result<std::uint64_t> follow(const std::string& workshop, entry_number from, std::uint64_t most,
         const std::function<void(stored_entry&&)>& give) const override {
         std::vector<stored_entry> read;  // given without the lock, so that a slow reader stops nobody

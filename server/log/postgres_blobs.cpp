@@ -24,13 +24,6 @@ void migrate_for_blobs(connection& in) {
     if (in.ask("update log set format = 2 where format < 2 returning format").size() == 1) in.run(add_blob_table);
 }
 
-void write_blob(connection& in, const std::string& workshop, const std::string& name, std::string_view bytes) {
-    migrate_for_blobs(in);
-    in.ask(R"(insert into blob values ($1::text, $2::text, $3::bytea)
-        on conflict (workshop, name) do update set bytes = excluded.bytes where blob.bytes <> excluded.bytes)",
-        {workshop, name, bytes});
-}
-
 // Both parts come from one statement, and so from one snapshot.
 blob_state read_blob(connection& in, const std::string& workshop, const std::string& name, const key_seed& log_key) {
     const rows plain = in.ask("select secrets, format from workshop, log where code = $1::text", {workshop});
@@ -39,12 +32,20 @@ blob_state read_blob(connection& in, const std::string& workshop, const std::str
     const rows found = in.ask(R"(select secrets, bytes is not null, bytes from workshop
         left join blob on blob.workshop = code and name = $2::text where code = $1::text)",
         {workshop, name});
+    if (found.size() == 0) throw unknown_workshop(workshop);
     blob_state state{unsealed(found.bytes(0, 0), workshop, log_key), std::nullopt};
     if (found.number(0, 1) != 0) state.bytes = found.bytes(0, 2);
     return state;
 }
 
 }  // namespace
+
+void write_blob(connection& in, const std::string& workshop, const std::string& name, std::string_view bytes) {
+    migrate_for_blobs(in);
+    in.ask(R"(insert into blob values ($1::text, $2::text, $3::bytea)
+        on conflict (workshop, name) do update set bytes = excluded.bytes where blob.bytes <> excluded.bytes)",
+        {workshop, name, bytes});
+}
 
 bool has_blob_table(connection& in) {
     const std::uint64_t format = in.ask("select format from log").number(0, 0);
@@ -56,7 +57,7 @@ bool has_blob_table(connection& in) {
 boost::system::result<void> node::put_blob(
     const std::string& workshop, const std::string& name, std::string_view bytes) {
     return write_confirmed([&](connection& link) {
-        if (link.ask("select from workshop where code = $1::text", {workshop}).size() == 0)
+        if (link.ask("select from workshop where code = $1::text for key share", {workshop}).size() == 0)
             throw unknown_workshop(workshop);
         write_blob(link, workshop, name, bytes);
     });

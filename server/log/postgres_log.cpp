@@ -20,11 +20,14 @@ boost::system::result<std::vector<placed>> node::append(std::span<const proposal
         const std::scoped_lock writes(writing_);
         if (!link_ && listener_.told) return make_error_code(errc::not_connected);
     }
+    // Not thrown: that would close the connection, which the other workshops need.
+    bool is_unknown = false;
     const auto failed = attempt([&] {
         std::string codes;
         for (const std::string& code : workshops) {
             if (!heads_.contains(code)) catch_up(false);
-            if (!heads_.contains(code)) throw failure(errc::no_such_file_or_directory, "there is no workshop " + code);
+            is_unknown = !heads_.contains(code);
+            if (is_unknown) return;
             if (!firsts_.contains(code)) read_firsts(code);
             codes += code + " ";
         }
@@ -33,6 +36,11 @@ boost::system::result<std::vector<placed>> node::append(std::span<const proposal
             current_setting('synchronous_standby_names') from workshop, log
             where code = any (string_to_array($1::text, ' ')) order by code for no key update of workshop)",
             {codes});
+        is_unknown = static_cast<std::size_t>(locked.size()) != workshops.size();
+        if (is_unknown) {
+            link_->ask("rollback");
+            return catch_up(false);
+        }
         check_format(locked.number(0, 5));
         need_two_disks(locked.bytes(0, 6));
         // In statements of their own: the one that waited for the lock looks at other rows as they were before it.
@@ -53,6 +61,7 @@ boost::system::result<std::vector<placed>> node::append(std::span<const proposal
         after_commit(std::move(moved));
     });
     if (failed) return failed;
+    if (is_unknown) return make_error_code(errc::no_such_file_or_directory);
     return places;
 }
 
@@ -128,8 +137,7 @@ boost::system::error_code node::take_out(const std::string& workshop) {
             link_->ask("delete from workshop where code = $1::text returning last", {workshop}).number(0, 0) !=
                 heads_.at(workshop).last.number)
             throw failure(errc::device_or_resource_busy, "nodes are using this database: stop them all first");
-        link_->ask("delete from batch where workshop = $1::text", {workshop});
-        if (has_blob_table(*link_)) link_->ask("delete from blob where workshop = $1::text", {workshop});
+        finish_deletion(*link_, workshop);
         link_->ask("commit");
         firsts_.erase(workshop);
         const std::scoped_lock knows(knowing_);

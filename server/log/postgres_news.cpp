@@ -120,7 +120,8 @@ void node::connect() {
     check_tables(*link_, where_.log_key);
     link_->ask("select pg_advisory_lock_shared(hashtext(current_schema()))");  // by which take_out knows of us
     for (const auto& [workshop, known] : heads_)
-        if (leaf_at(*link_, workshop, known.last.number) != known.last.leaf) throw lost(workshop);
+        if (leaf_at(*link_, workshop, known.last.number) != known.last.leaf && !was_deleted(*link_, workshop))
+            throw lost(workshop);
 
     inspect_primary();
     {
@@ -168,6 +169,7 @@ void node::catch_up(bool confirm) {
     const rows all = link_->ask("select code, last, edition, founded, format from workshop, log");
     steps moved;
     std::size_t known = 0;
+    std::vector<std::string> deleted;
     for (int row = 0; row < all.size(); ++row) {
         check_format(all.number(row, 4));
         const auto had = heads_.find(std::string(all.bytes(row, 0)));
@@ -177,9 +179,12 @@ void node::catch_up(bool confirm) {
             continue;
         const rows one = link_->ask(
             "select code, last, edition, founded, secrets from workshop where code = $1::text", {all.bytes(row, 0)});
-        moved.emplace(one.bytes(0, 0), read_news(one, 0));
+        if (one.size() == 1) moved.emplace(one.bytes(0, 0), read_news(one, 0));  // else it was deleted just now
     }
     if (known < heads_.size())
+        for (std::string& code : deleted_codes_in(*link_))
+            if (heads_.contains(code)) deleted.push_back(std::move(code));
+    if (known + deleted.size() < heads_.size())
         throw failure(errc::state_not_recoverable,
             "a workshop is missing from the database: if it was deleted on purpose, restart this node", true);
     {
@@ -187,9 +192,10 @@ void node::catch_up(bool confirm) {
         health_.behind = 0;
         for (const auto& [workshop, one] : moved) health_.behind += one.heard.entries.size();
     }
-    if (moved.empty() && !confirm) return;
+    if (moved.empty() && deleted.empty() && !confirm) return;
     need_two_disks(link_->ask("select current_setting('synchronous_standby_names'), confirm()").bytes(0, 0));
     after_commit(std::move(moved));
+    forget_deleted(deleted);
 }
 
 // The row has code, last, edition, founded and secrets, all of one moment.

@@ -1,6 +1,6 @@
 // One node's side of a shared log (postgres_log.hpp): how far it has come in each workshop, and its one connection.
 // postgres_log.cpp has what it writes, postgres_news.cpp how it connects and what it hears of the others, and
-// postgres_blobs.cpp its blobs.
+// postgres_blobs.cpp its blobs. postgres_workshops.cpp imports and deletes whole workshops.
 #pragma once
 
 #include "server/log/postgres_log.hpp"
@@ -23,6 +23,9 @@ public:
     boost::system::result<std::vector<placed>> append(std::span<const proposal> batch) override;
     boost::system::result<std::vector<workshop_record>> workshops() const override;
     boost::system::error_code take_out(const std::string& workshop) override;
+    boost::system::error_code delete_everywhere(const std::string& workshop) override;
+    boost::system::result<std::vector<std::string>> deleted_workshops() override;
+    boost::system::error_code import_workshop(const workshop_import& from) override;
     boost::system::result<std::uint64_t> follow(const std::string& workshop, entry_number from, std::uint64_t most,
         const std::function<void(stored_entry&&)>& give) const override;
     boost::system::result<void> change_blob(
@@ -64,6 +67,7 @@ private:
     step read_news(const rows& workshops, int row);
     void need_two_disks(std::string_view standby_names) const;
     void after_commit(steps done);
+    void forget_deleted(const std::vector<std::string>& workshops);
     void exchange_present();
     void read_firsts(const std::string& workshop);
     placed put(const proposal& what, step& into);

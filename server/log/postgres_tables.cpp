@@ -76,6 +76,8 @@ void check_tables(connection& in, const key_seed& log_key) {
 void read_entries(connection& in, const std::string& workshop, entry_number from, entry_number until,
     const std::function<void(stored_entry&&)>& give) {
     const auto damage = [&] {
+        if (was_deleted(in, workshop))
+            return failure(errc::no_such_file_or_directory, "workshop " + workshop + " was deleted");
         return failure(errc::illegal_byte_sequence,
             "entry " + std::to_string(from) + " of workshop " + workshop + " is damaged or missing: restore a backup",
             true);

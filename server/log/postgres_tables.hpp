@@ -12,6 +12,15 @@ namespace sawt::log::postgres {
 bool has_tables(connection& in);
 bool has_blob_table(connection& in);
 
+// Within a transaction. Creates the table of blobs if it is missing.
+void write_blob(connection& in, const std::string& workshop, const std::string& name, std::string_view bytes);
+
+// Within the transaction that deletes a workshop's row: removes the rest, and records the code in the table `deleted`,
+// by which other nodes tell a deletion from a loss.
+void finish_deletion(connection& in, const std::string& workshop);
+std::vector<std::string> deleted_codes_in(connection& in);
+bool was_deleted(connection& in, const std::string& workshop);
+
 // Under a lock, where they are not there: nodes may start together.
 void make_tables(connection& in, const std::string& schema, const key_seed& log_key);
 

@@ -75,6 +75,11 @@ public:
         return writer_->take_out(workshop);
     }
 
+    boost::system::error_code import_workshop(const workshop_import& from) override {
+        if (!writer_) return errc::make_error_code(errc::read_only_file_system);
+        return writer_->import_workshop(from);
+    }
+
     boost::system::result<std::vector<workshop_record>> workshops() const override {
         const auto from = reader();
         if (!from) return errc::make_error_code(errc::io_error);

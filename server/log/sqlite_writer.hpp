@@ -28,6 +28,7 @@ public:
     boost::system::result<void> change_blob(
         const std::string& workshop, const std::string& name, const blob_store::blob_change& change);
     boost::system::error_code take_out(const std::string& workshop);
+    boost::system::error_code import_workshop(const workshop_import& from);
 
 private:
     struct head {
@@ -51,6 +52,8 @@ private:
     int put(const proposal& p, head& at, std::size_t row_bytes, placed& into);
     int find_leaf(const std::string& workshop, const head& in, place& of);
     int put_row(const std::string& workshop, head& of);
+    boost::system::error_code import_content(const workshop_import& from, head& grown);
+    int import_secrets(const workshop_import& from);
     void forget(std::span<heads::value_type*> moved);
     int begin() { return begin_.run(); }
     boost::system::error_code give_up(int result);

@@ -2,6 +2,8 @@
 
 #include <sawt/merkle.hpp>
 
+#include <nlohmann/json.hpp>
+
 #include <utility>
 
 namespace sawt::log {
@@ -21,6 +23,21 @@ bool is_image_hash(std::string_view text) {
 std::string image_blob_name(std::string_view hash) { return std::string(image_prefix).append(hash); }
 
 bool is_image_blob(std::string_view name) { return name.starts_with(image_prefix); }
+
+// Wherever an agenda has an image, it has the members `full` and `small`.
+std::set<std::string> image_hashes_in(const nlohmann::json& agenda) {
+    std::set<std::string> hashes;
+    for (std::vector<const nlohmann::json*> left{&agenda}; !left.empty();) {
+        const nlohmann::json& value = *left.back();
+        left.pop_back();
+        if (!value.is_structured()) continue;
+        for (const char* size : {"full", "small"})
+            if (const auto found = value.find(size); found != value.end() && found->is_string())
+                hashes.insert(found->get<std::string>());
+        for (const nlohmann::json& inner : value) left.push_back(&inner);
+    }
+    return hashes;
+}
 
 boost::system::result<std::vector<blob_info>> list_images(const blob_store& from, const std::string& workshop) {
     auto blobs = from.list_blobs(workshop);

@@ -4,7 +4,18 @@
 
 #include "server/log/blob_store.hpp"
 
+#include <nlohmann/json_fwd.hpp>
+
+#include <set>
+
 namespace sawt::log {
+
+// The limits of one image, and of all those of a workshop.
+inline constexpr std::size_t image_bytes_max = std::size_t{700} * 1024;  // in base64 it fits a request's body
+inline constexpr std::uint64_t workshop_image_bytes_max = 100'000'000;
+inline constexpr std::size_t workshop_images_max = 10'000;  // bounds the time of the quota check
+
+std::set<std::string> image_hashes_in(const nlohmann::json& agenda);
 
 std::string image_hash(std::string_view bytes);
 bool is_image_hash(std::string_view text);

@@ -37,6 +37,7 @@ struct request {
     bool secure = false;        // came over TLS
     bool late = false;          // came when only the places were left that are kept for those who are known
     bool last = false;          // and of those only the ones for keys
+    bool is_remote = false;     // came to the port for online access
     client_address from{};
     message_window* window = nullptr;  // of its connection, during site::serve; null for a proxy's, which many share
     std::string body;

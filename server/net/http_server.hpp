@@ -31,6 +31,9 @@ struct http_limits {
     int socket_silence_s = 60;
     int write_stall_s = 20;                        // without one byte acknowledged by the peer
     std::vector<address_range> trusted_proxies{};  // besides private addresses; their clients are limited separately
+
+    // Set on the port for online access: its public origin at this moment, which must stay valid. Any core calls it.
+    std::function<std::string_view()> tunnel_origin{};
 };
 
 // The WebSockets of all cores together.

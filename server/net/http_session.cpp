@@ -232,8 +232,9 @@ private:
         const house& here = *this->home().shared();
         read_fields(head, asked_);
         asked_.secure = is_tls<Stream>;
-        asked_.public_origin = here.public_origin;
-        asked_.from = here.public_origin.empty()
+        asked_.is_remote = limits().tunnel_origin != nullptr;
+        asked_.public_origin = asked_.is_remote ? limits().tunnel_origin() : here.public_origin;
+        asked_.from = asked_.public_origin.empty()
             ? seat_.from()
             : behind_proxy(seat_.from(), last_of(head, "X-Forwarded-For"), limits().trusted_proxies);
         asked_.late = seat_.late();
@@ -295,7 +296,8 @@ private:
     // ---- answering
 
     void serve() {
-        if (auto known = answer_internet_check(asked_.path)) return write(*std::move(known));
+        if (auto known = answer_internet_check(asked_.path); known && !asked_.is_remote)
+            return write(*std::move(known));
         asked_.body = std::move(parser_->get().body());
         if (asked_.from == seat_.from()) asked_.window = &window_;
         stage_ = stage::answering;

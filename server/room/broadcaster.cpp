@@ -109,6 +109,7 @@ void broadcaster::tell_room(std::int64_t now_ms, bool at_once) {
     members_.here().rush = arrivals_.rush(now_ms);
     if (now_ms - full_noted_ms_ > full_ms) members_.here().full.reset();
     members_.watch();
+    members_.count_cut_off();
     const auto last = last_ballots_.find(members_.watched());
     members_.here().last_ballot_ms = last == last_ballots_.end() ? 0 : last->second;
     room_moved_ = false;

@@ -49,6 +49,7 @@ struct member {
     bool has_lang = false;
     bool is_compact = true;  // as in core::hello
     bool wants_questions = false;
+    bool is_remote = false;
     std::optional<reason> card_problem;  // why the card in its last hello was not accepted
 
     disclosure::audience audience() const { return core::audience_of(as, on_tablet); }

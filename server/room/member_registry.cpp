@@ -29,6 +29,7 @@ member& member_registry::enter(member_id from, const core::hello& says, const st
     fresh.proves = !says.proof.empty() || says.secretly;
     fresh.has_lang = says.lang.has_value();
     fresh.is_compact = says.is_compact;
+    fresh.is_remote = says.is_remote;
     fresh.wants_questions = says.wants_questions && says.as == role::voter;
     if (found != members_.end()) {
         fresh.waiting = found->second.waiting;
@@ -202,6 +203,7 @@ void member_registry::tell_walls() {
 void member_registry::count_in(member_id id, member& who) {
     if (who.as != role::voter || who.visiting) return;
     if (!who.is_compact) ++full_voters_;
+    if (!cut_off_.empty()) cut_off_.erase(who.participant);
     const item_state* on = watch();
     present& here = connected_[who.participant];
     here.sockets.push_back(id);
@@ -225,6 +227,11 @@ void member_registry::count_out(member_id id, const member& who) {
     std::erase(found->second.sockets, id);
     if (!found->second.sockets.empty()) return;
     note_caster(members_.at(id), false);
+    if (who.is_remote && cut_off_.size() < cut_off_max && is_awaited(who.participant, who.group)) {
+        member& gone = cut_off_[who.participant];
+        gone.token = who.token;
+        gone.participant = who.participant;
+    }
     if (!unjoined_.empty()) unjoined_.erase(core::to_text(who.participant));
     set_missing(found->second, false);
     --here_.connected;
@@ -290,6 +297,17 @@ const item_state* member_registry::watch(bool anew) {
         for (auto& [id, who] : members_)
             if (who.as == role::voter && !who.visiting && has_voted(who, *on)) mark_voted(who.participant);
     return on;
+}
+
+void member_registry::count_cut_off() {
+    here_.cut_off.clear();
+    const item_state* on = cut_off_.empty() ? nullptr : watch();
+    const bool is_open = on != nullptr && on->now().status == item_status::open;
+    for (auto& [participant, who] : cut_off_) {
+        const auto known = state_.participants().find(core::to_text(participant));
+        if (known != state_.participants().end() && !(is_open && has_voted(who, *on)))
+            ++here_.cut_off[known->second.group];
+    }
 }
 
 void member_registry::mark_voted(const core::pseudonym& participant) {

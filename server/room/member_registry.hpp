@@ -55,6 +55,10 @@ public:
     const item_state* watch(bool anew = false);
     event with_heads(event decided);
 
+    // Online participants count as cut off from losing their connection until they return or a vote closes.
+    void count_cut_off();
+    void forget_cut_off() { cut_off_.clear(); }
+
     // These keep the counts in step with the log.
     void find_caster(flight& of_another);
     entry_number note_ballot(const flight& cast, const applied& did, const log::place& at);
@@ -92,6 +96,8 @@ private:
     std::unordered_map<member_id, member, key_hash> members_;
     std::unordered_map<core::pseudonym, present, key_hash> connected_;
     std::unordered_set<std::string> unjoined_;
+    static constexpr std::size_t cut_off_max = 2000;  // they are counted once a second
+    std::unordered_map<core::pseudonym, member, key_hash> cut_off_;
     std::map<member_id, core::screen_size> walls_;
     std::size_t full_voters_ = 0;
     core::presence here_;  // participants

@@ -168,6 +168,7 @@ core::guest room::voter_as_guest(member& who, const core::wishes& wants) {
     if (!who.card_problem && state_.has_cards() && state_.participants().contains(guest.participant))
         guest.card_problem = reason::card_revoked;  // if it needs a card, it has had one
     guest.on_tablet = who.on_tablet;
+    guest.is_remote = who.is_remote;
     guest.ballot_keys = ballot_keys_.view();
     const core::visible_workshop visible = visible_to(who.audience());
     const core::visible_voter own(visible);

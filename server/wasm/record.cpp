@@ -124,6 +124,8 @@ SAWT_PAGE("finish") const char* finish() {
             {"line", found.fault->line}, {"text", found.fault->text}};
     if (!found.checkpoint_problem.empty()) told["bad_checkpoint"] = true;
     if (found.newer) told["newer"] = found.newer->entry;
+    for (const auto& earlier : found.earlier_signers)
+        told["earlier_signers"].push_back({{"key", to_text(earlier.key)}, {"entries", earlier.entries}});
     if (found.is == audit_report::verdict::altered || found.newer || state.code().empty()) return answer_with(told);
     told["counts"] = {{"joins", found.joins}, {"acts", found.acts}, {"ballots", found.ballots},
         {"replaced", found.replaced}, {"repeated", found.repeats.many}};

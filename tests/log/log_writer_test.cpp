@@ -43,6 +43,9 @@ public:
 
     boost::system::result<std::vector<workshop_record>> workshops() const override { return inside_->workshops(); }
     boost::system::error_code take_out(const std::string& workshop) override { return inside_->take_out(workshop); }
+    boost::system::error_code import_workshop(const workshop_import& from) override {
+        return inside_->import_workshop(from);
+    }
     boost::system::result<std::uint64_t> follow(const std::string& workshop, entry_number from, std::uint64_t most,
         const std::function<void(stored_entry&&)>& give) const override {
         return inside_->follow(workshop, from, most, give);

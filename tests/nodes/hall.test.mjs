@@ -283,9 +283,6 @@ describe('three nodes', () => {
       const answer = await post(node, `/${code}/hello`, { type: 'hello', role: 'voter' }, 'f'.repeat(32));
       assert.equal(answer.reason, 'archived');
     }
-    const { error } = await post(nodes[1], `/${code}/delete`, { again: code });
-    assert.equal(error.reason, 'shared-database');
-    assert.match(error.text, new RegExp(`sawt take-out ${code}`));
     await desks[0].act('unarchive');
   });
 

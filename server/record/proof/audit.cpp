@@ -333,10 +333,28 @@ std::optional<audit_fault> audit::fault_against_kept(const checkpoint& kept, boo
             (closed ? ", and the log was signed again" : "") + ". This file does not show which one"};
 }
 
+std::optional<audit_fault> audit::read_transfers(audit_report& into) const {
+    if (!closing_) return std::nullopt;
+    std::optional<audit_fault> fault;
+    for (const closing_checkpoint& transfer : transfer_notes_in(closing_->note)) {
+        const auto point = open_transfer_note(transfer);
+        if (point) into.earlier_signers.push_back({std::get<note_key>(read_note_key(transfer.key)), point->size});
+        if (!point || point->size > tree().size() || tree().root(point->size) != point->root)
+            fault = audit_fault{flaw::checkpoint, 0, closing_line_,
+                "the entries do not match what an earlier server signed when the workshop left it"};
+    }
+    return fault;
+}
+
 // Which checkpoints may be believed, and what is wrong with those that may not.
 audit::signed_log audit::read_checkpoints(audit_report& into) const {
     signed_log found;
-    std::optional<note_key> key = knows_.key;
+    found.fault = read_transfers(into);
+    // The key of an earlier server cannot have signed the end of this file.
+    const bool is_earlier_key = knows_.key && closing_ && closing_->key != to_text(*knows_.key) &&
+        std::any_of(into.earlier_signers.begin(), into.earlier_signers.end(),
+            [&](const auto& one) { return one.key == *knows_.key; });
+    std::optional<note_key> key = is_earlier_key ? std::nullopt : knows_.key;
     const auto spoilt = [&](std::uint64_t line, std::string text) {
         if (!found.fault) found.fault = audit_fault{flaw::checkpoint, 0, line, std::move(text)};
     };
@@ -351,7 +369,7 @@ audit::signed_log audit::read_checkpoints(audit_report& into) const {
             const auto opened = open_checkpoint(closing_->note, *key);
             if (const auto* wrong = std::get_if<note_problem>(&opened)) {
                 spoilt(closing_line_, where + " " + wrong->problem);
-            } else if (knows_.key && std::get<note_key>(told) != *knows_.key) {
+            } else if (std::get<note_key>(told) != *key) {
                 spoilt(closing_line_, where + " names a different key from the one you gave");
             } else {
                 found.closing = std::get<checkpoint>(opened);
@@ -369,6 +387,9 @@ audit::signed_log audit::read_checkpoints(audit_report& into) const {
         auto opened = open(*knows_.checkpoint);
         // Without a key, a reformatted text can be read as a checkpoint of another log.
         if (recovered && (!key || std::holds_alternative<note_problem>(opened))) opened = open(*recovered);
+        for (const auto& earlier : into.earlier_signers)
+            if (recovered && std::holds_alternative<note_problem>(opened) && names_key(*recovered, earlier.key))
+                opened = open_checkpoint(*recovered, earlier.key);
         if (const auto* wrong = std::get_if<note_problem>(&opened)) {
             if (!recovered)
                 into.checkpoint_problem = "a part of it is missing or damaged";

@@ -44,13 +44,47 @@ void log_seal::add(const hash& leaf) {
     leaves_.push_back(leaf);
 }
 
-std::string log_seal::lines(const note_signer& by) const {
+closing_checkpoint make_transfer_note(const checkpoint& point, const note_signer& by) {
+    return {to_text(by.key()), by.sign(to_text(point) + "transfer\n")};
+}
+
+std::optional<checkpoint> open_transfer_note(const closing_checkpoint& transfer) {
+    const auto key = read_note_key(transfer.key);
+    if (key.index() != 0) return std::nullopt;
+    const auto opened = open_checkpoint(transfer.note, std::get<note_key>(key));
+    const auto* point = std::get_if<checkpoint>(&opened);
+    if (point == nullptr || !transfer.note.starts_with(to_text(*point) + "transfer\n\n")) return std::nullopt;
+    return *point;
+}
+
+// Each is a line "transferred KEY NOTE", with the note in base64.
+std::vector<closing_checkpoint> transfer_notes_in(std::string_view note) {
+    constexpr std::string_view mark = "\ntransferred ";
+    std::vector<closing_checkpoint> found;
+    for (auto at = note.find(mark); at != note.npos && found.size() < transfer_notes_max; at = note.find(mark)) {
+        note.remove_prefix(at + mark.size());
+        const std::string_view line = note.substr(0, note.find('\n'));
+        const std::size_t space = line.find(' ');
+        if (const auto bytes = from_base64(line.substr(space + 1)))
+            found.push_back({std::string(line.substr(0, space)), {bytes->begin(), bytes->end()}});
+    }
+    return found;
+}
+
+std::string log_seal::lines(const note_signer& by) const { return lines(by, {}); }
+
+std::string log_seal::lines(const note_signer& by, std::span<const closing_checkpoint> transfers) const {
     std::string text;
     for (std::size_t at = 0; at < leaves_.size(); at += leaves_in_line_max)
         text.append(
                 leaves_line(at + 1, std::span(leaves_).subspan(at, std::min(leaves_in_line_max, leaves_.size() - at))))
             .append(1, '\n');
-    const std::string note = by.sign(to_text(checkpoint{by.key().name, tree_.size(), tree_.root()}));
+    std::string signed_text = to_text(checkpoint{by.key().name, tree_.size(), tree_.root()});
+    for (const closing_checkpoint& one : transfers) {
+        const std::vector<std::uint8_t> bytes(one.note.begin(), one.note.end());
+        signed_text += "transferred " + one.key + " " + to_base64(bytes) + "\n";
+    }
+    const std::string note = by.sign(signed_text);
     return text.append(canonical({{"key", to_text(by.key())}, {"note", note}, {"type", "checkpoint"}}).value())
         .append(1, '\n');
 }

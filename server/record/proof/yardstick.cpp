@@ -64,7 +64,12 @@ void audit::measure(const signed_log& points, audit_report& into) const {
         into.proven = std::max(into.proven, entries);
     };
     const std::uint64_t kept = points.kept ? points.kept->size : 0;
-    if (knows_.key && !knows_.key_came_along) reach("key", std::max(points.closing ? points.closing->size : 0, kept));
+    if (knows_.key && !knows_.key_came_along) {
+        std::uint64_t by_key = into.key == knows_.key ? std::max(points.closing ? points.closing->size : 0, kept) : 0;
+        for (const auto& earlier : into.earlier_signers)
+            if (earlier.key == *knows_.key) by_key = std::max(by_key, earlier.entries);
+        reach("key", by_key);
+    }
     if (!knows_.checkpoint_came_along) reach("checkpoint", kept);
     std::uint64_t by_code = 0;
     for (const found_code& one : into.codes)
