@@ -110,8 +110,11 @@ export function createFinding(i18n) {
   });
 
   /** What the verdict is measured by, so that its reader can tell whether that came from elsewhere. @param {Finding} finding @returns {string[]} */
-  const yardsticks = ({ codes = [], key, key_from_file, kept_matches }) => [
+  const yardsticks = ({ codes = [], key, key_from_file, kept_matches, earlier_signers = [] }) => [
     ...codes.map(({ code, entry, receipt }) => i18n.t(receipt ? 'by_receipt' : 'by_code', { code, entry })),
+    ...earlier_signers.map(({ key: earlier, entries }) =>
+      i18n.t('by_earlier_server', { key: earlier, entry: entries }),
+    ),
     ...(key ? [i18n.t(key_from_file ? 'key_from_file' : 'key_yours')] : []),
     ...(kept_matches ? [i18n.t('kept_ok')] : []),
   ];

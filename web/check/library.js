@@ -22,6 +22,7 @@ import { verifyEd25519 } from '../shared/signed_note.js';
  * @property {boolean} key_from_file
  * @property {boolean} kept_matches
  * @property {boolean} [bad_checkpoint] the checkpoint that the reader brought cannot be read
+ * @property {{key: string, entries: number}[]} [earlier_signers] the servers that the workshop was on before
  * @property {Fault} [fault]
  * @property {number} [newer] the first entry that needs a newer version of Sawt; nothing is recounted then
  * @property {{joins: number, acts: number, ballots: number, replaced: number, repeated: number}} [counts]

@@ -178,7 +178,7 @@ export const BYE = 'bye';
  * @property {Stage} stage
  */
 /** @typedef {{size:number, path:string}} Qr */
-/** @typedef {{url:string, host:string, qr:Qr, plan?:{url:string, qr:Qr}, wifi?:{name:string, password?:string, qr:Qr}, alone?:true}} Join `alone`: no phone can reach it */
+/** @typedef {{url:string, host:string, qr:Qr, plan?:{url:string, qr:Qr}, wifi?:{name:string, password?:string, qr:Qr}, alone?:true, online?:{url:string, host:string, qr:Qr, down?:true}}} Join `alone`: no phone can reach it */
 /** @typedef {{host:string, adapter:string, by:string}} Host an address of the server, and by which adapter it is reached */
 /** @typedef {{phone:string, stage:string, desk:string, records:string, tablet?:{url:string, qr:Qr}, hosts?:Host[]}} Pages `tablet`: for one that goes round */
 /** @typedef {{option:string, with:string[], by:'order'|'backward', round?:number}} PartedTie who lost to an equal by the rule's own order */
@@ -237,7 +237,7 @@ export const BYE = 'bye';
  * @property {GroupTally[]} [groups]
  */
 /** @typedef {{id:string, connected:number, voters:number, voted?:number, here?:number}} RoomGroup nobody knows how many of a group have voted in a secret vote */
-/** @typedef {{type?:'room', connected:number, voters:number, voted:number, here?:number, item?:string, saving:boolean, behind?:number, locked?:true, rush?:{voters:number, seconds:number, since:number}, full?:{connected:number, largest:number, from:string}, groups?:RoomGroup[], cards?:CardTotals, walls?:[number, number][], shown?:number, last?:number}} Room `walls`: how large each open one is; `shown`: for them, since when their picture is there; `last`: when the newest ballot came */
+/** @typedef {{type?:'room', connected:number, voters:number, voted:number, here?:number, item?:string, saving:boolean, behind?:number, locked?:true, cut_off?:Record<string, number>, rush?:{voters:number, seconds:number, since:number}, full?:{connected:number, largest:number, from:string}, groups?:RoomGroup[], cards?:CardTotals, walls?:[number, number][], shown?:number, last?:number}} Room `walls`: how large each open one is; `shown`: for them, since when their picture is there; `last`: when the newest ballot came */
 /** @typedef {{winner:string, loser:string}|{tie:string[]}|{skip:string[]}} Pair */
 /** @typedef {{what?:string, lead?:string, with?:string, step?:string, by?:string, cost?:string, sign?:string}} Project what a table wrote down of one */
 /** @typedef {{choice?:string, approve?:string[], points?:Record<string, number>, scores?:Record<string, any>, ranking?:(string|string[])[], pairs?:Pair[], words?:string[], categories?:string[], table?:string, after?:number, seen?:number, sheets?:Project[], withheld?:true}} Ballot `{}` abstains; `withheld`: a secret one that this phone did not cast */
@@ -248,7 +248,7 @@ export const BYE = 'bye';
 /** @typedef {'not-started'|'in-progress'|'done'|'dropped'} ProjectStatus */
 /** @typedef {{at:number, status:ProjectStatus, news?:string, translations?:Record<string, string>}} ProjectUpdate `translations`: of the news */
 /** @typedef {ProjectEdit & {base:number, written:Project, translations?:Translations, timeline?:ProjectUpdate[]}} EditableProject */
-/** @typedef {{voter:string, token:string, group:string|null, name?:string|null, outside?:true, entries?:Record<string, number>, left_out?:string[], card?:number, card_group?:true, needs_card?:true, card_problem?:string, too_late?:string[]}} You outside: the door was locked before this voter came; entries: of the ballots that stand, by ITEM/ROUND; left_out: those of them that are not counted */
+/** @typedef {{voter:string, token:string, group:string|null, name?:string|null, remote?:true, outside?:true, entries?:Record<string, number>, left_out?:string[], card?:number, card_group?:true, needs_card?:true, card_problem?:string, too_late?:string[]}} You outside: the door was locked before this voter came; entries: of the ballots that stand, by ITEM/ROUND; left_out: those of them that are not counted */
 /** @typedef {{reason:string, retry_ms:number|null, text:string}} Bye */
 /** @typedef {{above:number, upto?:number}} Cost */
 /** @typedef {Omit<Project, 'cost'> & {item:string, id:string, table:string, cost?:Cost, void?:boolean, chosen?:boolean, votes?:number, helpers?:number, translations?:Translations, status?:ProjectStatus, timeline?:ProjectUpdate[]}} PlanProject */

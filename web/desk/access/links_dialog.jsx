@@ -21,6 +21,7 @@ export function LinksDialog() {
   if (!join) return null;
   const links = {
     phone: pages?.phone ?? join.url,
+    ...(join.online && { online: join.online.url }),
     ...(pages && { stage: pages.stage, records: pages.records, desk: pages.desk }),
     check: new URL('/check', join.url).href,
   };

@@ -19,7 +19,11 @@ export const openPrintDialog = (desk, list, first, last) =>
 function PrintDialog({ list, first, last }) {
   const desk = useDesk(),
     { t } = desk.i18n,
-    { url = '', host = '', alone } = desk.state.join ?? {};
+    { join } = desk.state;
+  const [for_online, setForOnline] = useState(false);
+  const online = for_online && join?.online,
+    { url = '', host = '' } = online || join || {},
+    warning = online ? 'cards_online_address' : join?.alone ? 'cards_no_network' : 'cards_address';
   const [from, setFrom] = useState(String(first));
   const [to, setTo] = useState(String(last));
   const [with_names, setWithNames] = useState(true);
@@ -56,7 +60,10 @@ function PrintDialog({ list, first, last }) {
       submit="print"
       actions={[{ act: 'print', label: t('cards_print_now'), tone: 'act', run: print }]}
     >
-      <p class="warning">{t(alone ? 'cards_no_network' : 'cards_address', { host })}</p>
+      {join?.online && (
+        <Checkbox act="cards-online" label={t('cards_for_online')} checked={for_online} onChange={setForOnline} />
+      )}
+      <p class="warning">{t(warning, { host })}</p>
       <div class="field-grid">
         <TextField name="first" label={t('cards_from')} inputmode="numeric" value={from} onChange={setFrom} />
         <TextField name="last" label={t('cards_to')} inputmode="numeric" value={to} onChange={setTo} />

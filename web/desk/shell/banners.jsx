@@ -21,6 +21,7 @@ export function Banners() {
           <Banner data-part="archived" text={i18n.t('archived_about')} list={[...trackButtons(desk), unarchive]} />
         )}
         <Joining />
+        <CutOff />
         {leftOpen(state).map((item) => (
           <StillOpen key={item.id} item={item} />
         ))}
@@ -47,6 +48,27 @@ function Joining() {
   if (locked) return <Banner data-door="locked" list={list} text={i18n.t('door_locked')} />;
   if (!rush || !canLock(state)) return null;
   return <Banner data-door="rush" list={list} text={i18n.t('door_rush', { n: rush.voters, seconds: rush.seconds })} />;
+}
+
+/** Online access is down, or online participants cannot vote. Their phones keep their ballots and send them on return. */
+function CutOff() {
+  const { i18n, state } = useDesk(),
+    is_down = state.join?.online?.down,
+    by_group = Object.entries(state.room.cut_off ?? {}),
+    count = by_group.reduce((sum, [, people]) => sum + people, 0);
+  const is_voting = Object.values(state.items).some(({ status }) => status === 'open');
+  if (!is_down && !(is_voting && count > 0)) return null;
+  const groups = by_group.flatMap(([id, people]) => {
+    const group = state.workshop?.groups?.find((one) => one.id === id);
+    return group ? `${i18n.pick(group.name).text}: ${i18n.number(people)}` : [];
+  });
+  const sentences = [
+    is_down && i18n.t('online_is_down'),
+    count > 0 && i18n.t('online_cut_off', { count }),
+    groups.length > 0 && `(${groups.join(' · ')})`,
+    is_voting && i18n.t('online_keep_open'),
+  ];
+  return <Banner data-cut-off={count} list={[]} text={sentences.filter(Boolean).join(' ')} />;
 }
 
 /** A vote that is open while the projector shows something else. @param {{item: import('../../shared/wire.js').Item}} props */

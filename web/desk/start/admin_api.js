@@ -13,7 +13,21 @@ import { fetchWith, unveiled } from '../../shared/shown_key.js';
 /** @typedef {Access & Activity & {title: T, sample: boolean, archived: boolean, created: number, rehearsal_of?: string}} Listed */
 /** @typedef {string | Uint8Array<ArrayBuffer>} Body */
 /** @typedef {ReturnType<typeof createAdminApi>} AdminApi */
-/** @typedef {{workshops: Listed[], desktop_app?: boolean, connection_check?: boolean}} Overview */
+/** @typedef {{workshops: Listed[], desktop_app?: boolean, connection_check?: boolean, online_access?: boolean}} Overview */
+/** @typedef {{workshops?: string[], url?: string, ssh?: string, remote_port?: number, command?: string}} OnlineSettings */
+/**
+ * @typedef {object} OnlineState
+ * @property {'off' | 'connecting' | 'connected' | 'down'} state
+ * @property {string[]} workshops
+ * @property {string} address
+ * @property {string} message
+ * @property {string} port
+ * @property {boolean} reached
+ * @property {boolean} has_program
+ * @property {boolean} can_choose_program
+ * @property {{url: string, qr: import('../../shared/wire.js').Qr}} [test]
+ */
+/** @typedef {OnlineSettings & OnlineState} Online */
 /**
  * @typedef {object} Connection
  * @property {'windows' | 'macos' | 'linux'} system
@@ -55,6 +69,12 @@ export async function callApi(i18n, key, path, body, signal) {
   throw new ApiError(error?.text ?? i18n.t('no_answer'), error?.reason);
 }
 
+/** Under the name that the server gave it. @param {Response} answer */
+async function saveAnswer(answer) {
+  const name = /filename="(.+)"/.exec(answer.headers.get('Content-Disposition') ?? '')?.[1];
+  saveFile(await answer.blob(), name ?? 'sawt');
+}
+
 /** @param {import('../../shared/i18n.js').I18n} i18n @param {string} admin_key */
 export function createAdminApi(i18n, admin_key) {
   const call = callApi.bind(null, i18n);
@@ -84,14 +104,20 @@ export function createAdminApi(i18n, admin_key) {
     list: async () => (await overview()).workshops,
     /** @returns {Promise<Connection>} */
     connection: () => readStatus('/connection'),
+    /** @returns {Promise<Online>} */
+    online: () => readStatus('/online'),
+    /** @param {OnlineSettings} changes @returns {Promise<Online>} */
+    changeOnline: async (changes) => (await call(admin_key, '/online', JSON.stringify(changes))).json(),
+    /** @param {string} code @param {{template?: boolean, passphrase?: string}} options */
+    saveToFile: async (code, options) => saveAnswer(await request(admin_key, `/${code}/file`, JSON.stringify(options))),
+    /** @param {'upload' | 'apply' | 'cancel'} step @param {string} query @param {Body} body */
+    importStep: (step, query, body) => call(admin_key, `/import/${step}?${query}`, body),
     app: {
       /** @returns {Promise<AppStatus>} */
       status: () => readStatus('/app'),
       quit: () => call(admin_key, '/app/quit', ''),
       async downloadBackup() {
-        const answer = await call(admin_key, '/app/backup.zip');
-        const name = /filename="(.+)"/.exec(answer.headers.get('Content-Disposition') ?? '')?.[1];
-        saveFile(await answer.blob(), name ?? 'sawt-backup.zip');
+        await saveAnswer(await call(admin_key, '/app/backup.zip'));
       },
       /** @param {number} offset @param {Uint8Array<ArrayBuffer>} piece */
       upload: (offset, piece) => call(admin_key, `/app/restore/upload?offset=${offset}`, piece),

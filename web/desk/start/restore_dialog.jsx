@@ -3,14 +3,13 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Dialog, showDialog, useClose } from '../components/dialog.jsx';
 import { ErrorText } from '../components/text.jsx';
+import { PIECE_BYTES } from './file_import.js';
 import { FolderPath } from './folder_path.jsx';
 
 /** @typedef {import('./start_state.js').StartPage} StartPage */
 /** @typedef {import('./admin_api.js').AppStatus} AppStatus */
 /** @typedef {{name: string, workshops: number, entries: number, connected: number}} Backup */
 
-/** The server's limit for one request. */
-const PIECE_BYTES = 1024 * 1024;
 const RESTART_POLL_MS = 300;
 const RESTART_WITHIN_MS = 120000;
 

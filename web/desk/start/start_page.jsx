@@ -13,6 +13,7 @@ import { ErrorText, LanguageSelect } from '../components/text.jsx';
 import { ConnectionBar } from './connection_check.jsx';
 import { AppButtons, AppFooter, StoppedPage } from './desktop_app.jsx';
 import { NewWorkshop } from './new_workshop.jsx';
+import { OpenFileButton } from './open_file.jsx';
 import { createStartPage } from './start_state.js';
 import { WorkshopList } from './workshop_list.jsx';
 
@@ -54,6 +55,7 @@ function Page({ page, theme }) {
       <header class="start-head">
         <Mark />
         <h1>{i18n.t('lobby')}</h1>
+        {workshops && <OpenFileButton page={page} />}
         {app && <AppButtons page={page} />}
         <LanguageSelect />
         <IconButton

@@ -8,6 +8,7 @@ import { watchServer } from './server_watch.js';
  * @property {import('./admin_api.js').Listed[] | null} workshops null without the admin key
  * @property {import('./admin_api.js').AppStatus | null} app
  * @property {import('./admin_api.js').Connection | null} connection
+ * @property {import('./admin_api.js').Online | null} online null on a server with a public address of its own
  * @property {string} problem
  * @property {boolean} is_gone the server does not answer
  * @property {boolean} has_quit
@@ -18,7 +19,15 @@ import { watchServer } from './server_watch.js';
 export function createStartPage(i18n, key) {
   const api = createAdminApi(i18n, key);
   /** @type {StartState} */
-  const state = { workshops: null, app: null, connection: null, problem: '', is_gone: false, has_quit: false };
+  const state = {
+    workshops: null,
+    app: null,
+    connection: null,
+    online: null,
+    problem: '',
+    is_gone: false,
+    has_quit: false,
+  };
   /** @type {Set<() => void>} */
   const listeners = new Set();
   /** @type {(() => void) | undefined} */
@@ -36,16 +45,26 @@ export function createStartPage(i18n, key) {
     if (!is_gone) void load();
   }
 
+  /** @param {import('./admin_api.js').Connection} connection */
+  async function onStatus(connection) {
+    change({ connection });
+    const before = state.online;
+    if (!before || before.state === 'off') return;
+    const online = await api.online().catch(() => before);
+    if (state.online === before) change({ online }); // else a change has answered meanwhile
+  }
+
   async function load() {
     if (key === '') return change({ problem: i18n.t('lobby_key') });
     try {
-      const { workshops, desktop_app, connection_check } = await api.overview();
-      const [app, connection] = await Promise.all([
+      const { workshops, desktop_app, connection_check, online_access } = await api.overview();
+      const [app, connection, online] = await Promise.all([
         desktop_app ? api.app.status() : null,
         connection_check ? api.connection() : null,
+        online_access ? api.online() : null,
       ]);
-      if (connection) stopWatching ??= watchServer(api, { onStatus: (now) => change({ connection: now }), onGone });
-      return change({ workshops, app, connection, problem: '' });
+      if (connection) stopWatching ??= watchServer(api, { onStatus, onGone });
+      return change({ workshops, app, connection, online, problem: '' });
     } catch (error) {
       return change({ problem: /** @type {Error} */ (error).message });
     }

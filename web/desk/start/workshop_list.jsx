@@ -10,6 +10,8 @@ import { openDiscardDialog, openKeepEditsDialog } from '../rehearsal/dialogs.jsx
 import { openWorkshop, pageAddress } from './admin_api.js';
 import { COMPARED, openCompareDialog } from './compare_dialog.jsx';
 import { openAgendaDialog, openDeleteDialog, openDuplicateDialog } from './lifecycle_dialogs.jsx';
+import { OnlineChip, openOnlineDialog } from './online_dialog.jsx';
+import { openSaveDialog, openTemplateDialog } from './save_file.jsx';
 import { searchWorkshops } from './search.js';
 
 /** @typedef {import('./admin_api.js').Listed} Listed */
@@ -82,10 +84,13 @@ function actionsFor(page, workshop, id) {
     ['rehearse', i18n.t('rehearse'), () => api.copy({ copy: code, id, rehearsal: true }).then(openWorkshop)],
     ['duplicate', i18n.t('duplicate'), () => openDuplicateDialog(page, workshop)],
     ['download-agenda', i18n.t('agenda_download'), () => openAgendaDialog(page, workshop)],
+    ['save-file', i18n.t('file_save'), () => openSaveDialog(page, workshop)],
+    ['share-template', i18n.t('file_template'), () => openTemplateDialog(page, workshop)],
     archived
       ? ['unarchive', i18n.t('unarchive'), () => api.setArchived(workshop, false).then(load)]
       : ['archive', i18n.t('archive'), () => api.setArchived(workshop, true).then(load)],
   ];
+  if (page.state.online) actions.push(['online', i18n.t('online_access'), () => openOnlineDialog(page, workshop)]);
   if (archived || sample) actions.push(['delete', i18n.t('delete'), () => openDeleteDialog(page, workshop)]);
   return actions;
 }
@@ -120,6 +125,7 @@ function WorkshopRow({ page, workshop }) {
         {workshop.sample && (
           <span class="chip chip-sample">{i18n.t(workshop.rehearsal_of ? 'rehearsal' : 'sample')}</span>
         )}
+        <OnlineChip online={page.state.online} code={code} />
         <span class="start-code">
           <bdi class="code">{inDigits(code.replace(/(\d{3})(\d{3})/, '$1\u00a0$2'), i18n.digits)}</bdi>
         </span>

@@ -14,7 +14,7 @@ export function SurveyPanel() {
     { i18n, state, dialogs } = desk;
   const phase = surveyPhase(state) ?? 'draft',
     deadline = deadlineOf(state),
-    url = state.pages?.phone ?? state.join?.url ?? '',
+    url = state.join?.online?.url ?? state.pages?.phone ?? state.join?.url ?? '',
     can_open = openableQuestions(desk).some(({ status }) => status !== 'open');
   const locale = `${i18n.lang === 'ar' ? 'ar-PS' : i18n.lang}-u-nu-${i18n.digits}`,
     date = deadline !== null && new Date(deadline).toLocaleString(locale, { dateStyle: 'full', timeStyle: 'short' });
@@ -44,7 +44,7 @@ export function SurveyPanel() {
         <div class="row survey-link">
           <bdi dir="ltr">{url}</bdi>
           <CopyButton name="survey" text={url} />
-          <p class="small soft">{i18n.t('survey_remote')}</p>
+          {!state.join?.online && <p class="small soft">{i18n.t('survey_remote')}</p>}
         </div>
       )}
       {phase !== 'draft' && <Progress />}

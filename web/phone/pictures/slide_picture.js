@@ -1,4 +1,5 @@
-// A slide's image on the phone. It loads only on a tap: a room of phones that followed a deck would fill the venue's Wi-Fi.
+// A slide's image on the phone. In the room it loads only on a tap, because phones that followed a deck would fill the
+// venue's Wi-Fi. Online participants cannot see the projector, so theirs loads at once.
 
 import { el, setShown, setText } from '../../shared/dom.js';
 import { createImage, setImage } from '../../shared/images.js';
@@ -34,6 +35,7 @@ function createSlidePicture({ i18n, session }, item, image) {
     setText(button, i18n.t(label));
   }
 
+  if (session.state.you?.remote) press();
   return { root: el('div', { class: 'stack slide-picture' }, picture, problem, button), update };
 }
 

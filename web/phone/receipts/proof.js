@@ -69,6 +69,17 @@ async function growth(old, now, { ask }) {
   return path && verifyConsistency(old.size, now.size, old.root, now.root, path) ? null : 'forked';
 }
 
+/**
+ * Where the server with this key handed the workshop on, if it did: a checkpoint with the further line "transfer".
+ * @param {string} key @param {Ways} ways
+ */
+async function transferBy(key, { ask, origin }) {
+  /** @type {{key: string, note: string}[]} */
+  const transfers = (await ask('transfers?').catch(() => null))?.transfers ?? [];
+  const note = String(transfers.find((one) => one.key === key)?.note);
+  return note.split('\n')[3] === 'transfer' ? checkpointIn(note, key, origin) : null;
+}
+
 /** @param {Receipt} receipt @param {Uint8Array} leaf */
 function isOf({ leaf: kept, code }, leaf) {
   const bytes = kept === undefined ? null : fromBase64(kept);
@@ -108,7 +119,9 @@ export async function checkReceipt(receipt, ways, secret) {
         : ways.ask(`proof?entry=${receipt.entry}`));
     Object.assign(outcome, { proof, known });
     if (!proof) return ended(secret ? 'unopened' : 'gone');
-    if (known && proof.key !== known.key) return ended('key');
+    const is_new_key = known && proof.key !== known.key,
+      transfer = is_new_key && (await transferBy(known.key, ways));
+    if (is_new_key && !transfer) return ended('key');
 
     const point = checkpointIn(String(proof.checkpoint), String(proof.key), ways.origin);
     outcome.steps.signature = !!point;
@@ -118,7 +131,7 @@ export async function checkReceipt(receipt, ways, secret) {
     const old = known && checkpointIn(known.checkpoint, known.key, ways.origin);
     if (old) {
       outcome.before = old.size;
-      const wrong = await growth(old, point, ways);
+      const wrong = (await growth(old, point, ways)) ?? (transfer ? await growth(transfer, point, ways) : null);
       outcome.steps.growth = !wrong;
       if (wrong) return ended(wrong);
     }

@@ -46,6 +46,20 @@ function Wifi({ wifi: { name, password, qr } }) {
   );
 }
 
+/** For those who cannot use the room's network. @param {{online: NonNullable<Join['online']>}} props */
+function Online({ online: { qr } }) {
+  const { i18n } = useProjector();
+  return (
+    <section class="join-online panel">
+      <div>
+        <Step number={false} text={i18n.t('join_online')} />
+        <p class="join-stay">{i18n.t('join_online_how')}</p>
+      </div>
+      <QrCode qr={qr} label={i18n.t('qr_online')} />
+    </section>
+  );
+}
+
 /** @param {{join: Join, code: string}} props */
 function Address({ join, code }) {
   const { i18n } = useProjector();
@@ -73,7 +87,8 @@ function Address({ join, code }) {
 /** @param {import('../context.js').ViewProps} props */
 export function JoinView({ state: { workshop, join, room } }) {
   const { i18n } = useProjector();
-  const fit = useFit([workshop, join?.wifi, room.locked, String(room.connected).length], LAYOUTS);
+  const online = join?.online?.down ? undefined : join?.online;
+  const fit = useFit([workshop, join?.wifi, online, room.locked, String(room.connected).length], LAYOUTS);
   if (!workshop) return null;
   const title = i18n.pick(workshop.title),
     second = secondOf(workshop.title, title.lang, workshop.languages);
@@ -91,7 +106,7 @@ export function JoinView({ state: { workshop, join, room } }) {
                 <UserText words={second} />
               </p>
             )}
-            {!join?.wifi && !room.locked && <p class="join-invite">{i18n.t('join_title')}</p>}
+            {!join?.wifi && !online && !room.locked && <p class="join-invite">{i18n.t('join_title')}</p>}
             {workshop.admission === 'cards' && (
               <p class="join-notice" data-card-needed="">
                 {i18n.t('join_card')}
@@ -104,6 +119,7 @@ export function JoinView({ state: { workshop, join, room } }) {
             )}
           </header>
           {join?.wifi && <Wifi wifi={join.wifi} />}
+          {online && <Online online={online} />}
           <footer class="join-connected">
             <p>
               <b class="join-number num">{i18n.number(room.connected)}</b> {i18n.t('connected', { n: room.connected })}

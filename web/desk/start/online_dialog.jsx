@@ -1,0 +1,149 @@
+// Turns online access on and off for a workshop, shows its state and tests it.
+
+import { useState } from 'preact/hooks';
+import { cleanPasted } from '../../shared/text_input.js';
+import { QrCode } from '../../stage/components/qr_code.jsx';
+import { ExternalLink } from '../components/button.jsx';
+import { useI18n } from '../components/context.js';
+import { Dialog, showDialog } from '../components/dialog.jsx';
+import { SelectField, TextField } from '../components/fields.jsx';
+
+/** @typedef {import('./admin_api.js').Online} Online */
+/** @typedef {import('./start_state.js').StartPage} StartPage */
+
+const STATE_CLASS = { off: 'chip', connecting: 'chip', connected: 'chip chip-counted', down: 'chip chip-kept' };
+
+/** @param {StartPage} page @param {{code: string}} workshop */
+export const openOnlineDialog = (page, { code }) =>
+  void showDialog(page, () => page.state.online && <OnlineDialog page={page} code={code} online={page.state.online} />);
+
+/** @param {{online: Online | null, code: string}} props */
+export function OnlineChip({ online, code }) {
+  const i18n = useI18n();
+  if (!online?.workshops.includes(code)) return null;
+  return (
+    <span class={STATE_CLASS[online.state]} data-online={online.state}>
+      {i18n.t(`online_state_${online.state}`)}
+    </span>
+  );
+}
+
+/** @param {{page: StartPage, code: string, online: Online}} props */
+function OnlineDialog({ page, code, online }) {
+  const { i18n, api } = page,
+    is_on = online.workshops.includes(code),
+    others = online.workshops.filter(
+      (other) => other !== code && page.state.workshops?.some((one) => one.code === other),
+    );
+  const [draft, setDraft] = useState({
+    kind: online.command ? 'command' : 'ssh',
+    url: online.url ?? '',
+    ssh: online.ssh ?? '',
+    remote_port: String(online.remote_port),
+    command: online.command ?? '',
+  });
+  /** @param {'url' | 'ssh' | 'remote_port' | 'command'} name @param {string} [placeholder] @param {string} [hint] */
+  const field = (name, placeholder, hint) => (
+    <TextField
+      {...{ name, placeholder, hint }}
+      label={i18n.t(`online_field_${name}`)}
+      dir="ltr"
+      spellcheck={false}
+      value={draft[name]}
+      onChange={(value) => setDraft({ ...draft, [name]: value })}
+    />
+  );
+  /** @param {import('./admin_api.js').OnlineSettings} changes */
+  const apply = async (changes) => (page.change({ online: await api.changeOnline(changes) }), false);
+  function turnOn() {
+    const url = cleanPasted(draft.url).replace(/^(?!https?:|$)/i, 'https://');
+    const program = {
+      ssh: draft.kind === 'ssh' ? cleanPasted(draft.ssh) : '',
+      remote_port: Number(draft.remote_port),
+      command: draft.kind === 'command' ? cleanPasted(draft.command) : '',
+    };
+    return apply({ workshops: [...others, code], url, ...(online.can_choose_program && program) });
+  }
+  const action = is_on
+    ? { act: 'online-off', label: i18n.t('online_turn_off'), run: () => apply({ workshops: others }) }
+    : { act: 'online-on', label: i18n.t('online_turn_on'), tone: /** @type {const} */ ('act'), run: turnOn };
+  return (
+    <Dialog
+      name="online"
+      title={i18n.t('online_access')}
+      submit="online-on"
+      actions={[
+        { act: 'cancel', label: i18n.t('shut') },
+        { id: 'switch', ...action },
+      ]}
+    >
+      {is_on ? (
+        <OnlineState online={online} code={code} />
+      ) : (
+        <>
+          <p>{i18n.t('online_about')}</p>
+          <p class="start-warning">{i18n.t('online_operator')}</p>
+          {online.can_choose_program && (
+            <>
+              <SelectField
+                label={i18n.t('online_program')}
+                name="program"
+                value={draft.kind}
+                options={['ssh', 'command'].map((kind) => [kind, i18n.t(`online_program_${kind}`)])}
+                onChange={(kind) => setDraft({ ...draft, kind })}
+              />
+              {draft.kind === 'ssh' ? (
+                <div class="start-fields">
+                  {field('ssh', 'sawt@vote.example.org')}
+                  {field('remote_port')}
+                </div>
+              ) : (
+                field('command', 'cloudflared tunnel --url http://127.0.0.1:{port}')
+              )}
+            </>
+          )}
+          {!online.can_choose_program && !online.has_program && <p class="soft small">{i18n.t('online_no_program')}</p>}
+          {field('url', 'https://vote.example.org', i18n.t('online_url_about'))}
+        </>
+      )}
+    </Dialog>
+  );
+}
+
+/** @param {{online: Online, code: string}} props */
+function OnlineState({ online, code }) {
+  const i18n = useI18n(),
+    { address, message, port, reached, state, test } = online;
+  return (
+    <>
+      <p class="row" role="status">
+        <OnlineChip online={online} code={code} />
+        <bdi dir="ltr">{address}</bdi>
+      </p>
+      {message && (
+        <p class="start-path" lang="en" dir="ltr" data-part="tunnel-message">
+          {message}
+        </p>
+      )}
+      {state === 'down' && <p>{i18n.t('online_retrying')}</p>}
+      {!online.has_program && port && (
+        <p>
+          {i18n.t('online_own_tunnel')} <bdi dir="ltr">127.0.0.1:{port}</bdi>
+        </p>
+      )}
+      {!online.url && <p class="start-warning">{i18n.t('online_address_changes')}</p>}
+      {test && state === 'connected' && (
+        <div class="online-test">
+          <QrCode qr={test.qr} label={i18n.t('conn_qr')} />
+          <div class="start-list">
+            <p class="connection-result" role="status" data-connection={reached ? 'reached' : 'untested'}>
+              {i18n.t(reached ? 'online_reached' : 'online_test')}
+            </p>
+            <ExternalLink act="test-online" label={i18n.t('online_test_here')} href={test.url} />
+            <p class="soft small">{i18n.t('online_link_where')}</p>
+          </div>
+        </div>
+      )}
+    </>
+  );
+}

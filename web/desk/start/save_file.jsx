@@ -1,0 +1,71 @@
+// The dialogs that save a workshop to a file, whole or as a template.
+
+import { useState } from 'preact/hooks';
+import { Dialog, confirmDialog, showDialog } from '../components/dialog.jsx';
+import { Checkbox, TextField } from '../components/fields.jsx';
+
+/** @typedef {import('./admin_api.js').Listed} Listed */
+/** @typedef {import('./start_state.js').StartPage} StartPage */
+
+/** @param {StartPage} page @param {Listed} workshop */
+export const openSaveDialog = (page, workshop) => void showDialog(page, () => <SaveDialog {...{ page, workshop }} />);
+
+/** @param {StartPage} page @param {Listed} workshop */
+export const openTemplateDialog = (page, { code }) =>
+  void confirmDialog(page, {
+    name: 'share-template',
+    title: page.i18n.t('file_template'),
+    text: page.i18n.t('file_template_about'),
+    actions: [
+      {
+        act: 'share-template-sure',
+        label: page.i18n.t('file_save'),
+        tone: 'act',
+        run: () => page.api.saveToFile(code, { template: true }),
+      },
+    ],
+  });
+
+/** @param {{page: StartPage, workshop: Listed}} props */
+function SaveDialog({ page: { i18n, api, load }, workshop }) {
+  const [passphrase, setPassphrase] = useState('');
+  const [again, setAgain] = useState('');
+  const [archives, setArchives] = useState(false);
+  const [is_archived, setArchived] = useState(workshop.archived);
+  async function run() {
+    if (passphrase !== again) throw new Error(i18n.t('file_passphrase_differs'));
+    // Archiving is an entry in the log. After saving, it would keep the file from coming back.
+    if (archives && !is_archived) {
+      await api.setArchived(workshop, true);
+      setArchived(true);
+      await load();
+    }
+    await api.saveToFile(workshop.code, { passphrase });
+  }
+  const secret = { type: 'password', autocomplete: 'new-password' };
+  return (
+    <Dialog
+      name="save-file"
+      title={i18n.t('file_save')}
+      submit="save-file-sure"
+      actions={[
+        { act: 'cancel', label: i18n.t('cancel') },
+        { act: 'save-file-sure', label: i18n.t('file_save'), tone: 'act', run },
+      ]}
+    >
+      <p>{i18n.t('file_save_about')}</p>
+      <TextField
+        {...secret}
+        label={i18n.t('file_passphrase')}
+        hint={i18n.t('file_passphrase_about')}
+        name="passphrase"
+        value={passphrase}
+        onChange={setPassphrase}
+      />
+      <TextField {...secret} label={i18n.t('file_passphrase_again')} name="again" value={again} onChange={setAgain} />
+      {!is_archived && (
+        <Checkbox act="archive-source" label={i18n.t('file_archive')} checked={archives} onChange={setArchives} />
+      )}
+    </Dialog>
+  );
+}
