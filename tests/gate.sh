@@ -42,7 +42,7 @@ lint() {
     check "style sheets" env -C web $bin/stylelint --max-warnings 0 '{phone,stage,desk,records,check,shared}/**/*.css'
     check "pages" env -C web $bin/html-validate '{phone,stage,desk,records,check}/**/*.html'
     check "shell" shellcheck dev tests/*.sh tests/install/*.sh tests/package/*.sh .ci/run packaging/*.sh packaging/build_dependencies tests/windows/under_wine \
-        packaging/debian/{package,man_page,completion.bash}
+        packaging/debian/{package,man_page,completion.bash} server/service/sawt-public
     check "C++ lint" node tests/lint/tidy.mjs build/asan
     report_checks
 }
@@ -73,6 +73,7 @@ install_test_tools() {
     ! wants_library || packages+=("${library_packages[@]}")
     install_missing "${packages[@]}"
     ! is_debian || unpack build/balancers nginx haproxy
+    ! is_debian || unpack build/public_host openssh-server caddy pebble
 }
 
 # --- phases -------------------------------------------------------------------------------------------------------
@@ -230,7 +231,7 @@ quick_pages() {
 quick_ctest() {
     local area=$1 programs
     mapfile -t programs < <(grep -oP '(?<=TARGET_FILE:)[\w-]+' "tests/$area/CMakeLists.txt" | sort -u)
-    if [ "$area" = nodes ]; then install_test_tools; fi
+    if [ "$area" = nodes ] || [ "$area" = online ]; then install_test_tools; fi
     compile quick sawt_record "tests/$area/all" "${programs[@]}"
     run_ctest quick --label-regex "^$area\$"
 }

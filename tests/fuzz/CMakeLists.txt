@@ -37,6 +37,9 @@ target_link_libraries(${target} PRIVATE sawt_options)
 sawt_fuzz_target(request requests request_fuzz.cpp ${PROJECT_SOURCE_DIR}/tests/net/fake_pages.cpp)
 target_link_libraries(${target} PRIVATE sawt_net sawt_options)
 
+sawt_fuzz_target(file files file_fuzz.cpp)
+target_link_libraries(${target} PRIVATE sawt_transfer sawt_options)
+
 sawt_fuzz_target(room rooms room_fuzz.cpp)
 target_link_libraries(${target} PRIVATE sawt_room sawt_export sawt_log sawt_options)
 target_compile_definitions(${target} PRIVATE SAWT_AGENDAS="${PROJECT_SOURCE_DIR}/tests/counting/agendas")

@@ -1,4 +1,4 @@
-// The days after: the plan is updated, the workshop moves to a restored backup, and everything is verified and exported.
+// The days after: the plan is updated, the workshop moves to a restored backup or through its file, and everything is verified and exported.
 
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -33,6 +33,16 @@ async function restoreBackup(workshop) {
   await workshop.restart(() => {
     rmSync(data, { recursive: true });
     renameSync(backup, data);
+  });
+}
+
+/** Into an empty data folder, which gets another log key. @param {Workshop} workshop */
+async function moveByFile(workshop) {
+  const [data, file] = ['data', 'day.sawt'].map((name) => join(workshop.running.folder, name));
+  commandOutput(['export', workshop.running.code, '-o', file, '--data', data]);
+  await workshop.restart(() => {
+    rmSync(data, { recursive: true });
+    commandOutput(['import', file, '--data', data]);
   });
 }
 
@@ -145,7 +155,8 @@ async function checkExports(workshop, page) {
 /** @param {Workshop} workshop @param {object} context the organiser's browser */
 export async function followUp(workshop, context) {
   if (workshop.model.projects.length > 0) await recordProgress(workshop);
-  await keepsSettings(workshop, 'a restore', () => restoreBackup(workshop));
+  if (workshop.seed % 2) await keepsSettings(workshop, 'a workshop file', () => moveByFile(workshop));
+  else await keepsSettings(workshop, 'a restore', () => restoreBackup(workshop));
   await workshop.screens.look('restored', { projector: 0.15, console: 0.1, phone: 0.15 });
 
   const text = await workshop.get('log.jsonl'),

@@ -1,0 +1,121 @@
+// The port that a tunnel leads to serves participants of online workshops, and nothing else.
+
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { test } from 'node:test';
+
+import { need } from '../browser/engines/packages.mjs';
+import { create, upload } from '../images/client.mjs';
+import { hashOf, jpeg } from '../images/jpeg.mjs';
+import { nameOf, routes } from '../privacy/routes.mjs';
+import { agendaOf, connect, vote } from '../releases/client.mjs';
+import { deskOf } from '../transfer/workshops.mjs';
+import { startLaptop } from './laptop.mjs';
+
+const WebSocket = need('ws');
+const url = 'https://vote.example.org';
+
+async function onlineLaptop(t) {
+  const laptop = await startLaptop(t, []),
+    { port } = await laptop.online({ workshops: [laptop.workshop.code], url });
+  return { ...laptop, listen: `127.0.0.1:${port}`, query: (await laptop.link()).search };
+}
+
+const isRefused = async (answer) => answer.status === 404 && (await answer.text()).includes('"not-found"');
+
+async function firstMessage(address, hello) {
+  const socket = new WebSocket(address, 'sawt.1');
+  socket.on('open', () => socket.send(JSON.stringify({ type: 'hello', ...hello })));
+  const [text] = await once(socket, 'message');
+  socket.close();
+  return JSON.parse(text);
+}
+
+test('of the whole route table, only the routes of participants answer, whatever the key', async (t) => {
+  const { ready, workshop, listen, query } = await onlineLaptop(t),
+    offline = await create(ready, agendaOf([vote('poll')])),
+    image = jpeg(1);
+  await Promise.all([workshop, offline].map((one) => upload(one, image)));
+  const pages = [
+    '/',
+    '/desk',
+    '/desk/CODE',
+    '/stage/CODE',
+    '/records/CODE',
+    '/check',
+    '/plain',
+    '/healthz',
+    '/readyz',
+    '/generate_204',
+  ];
+  const paths = new Set([...routes.map(({ path }) => path), ...pages]);
+  async function answering(code, search) {
+    const found = new Set();
+    for (const path of paths)
+      for (const method of ['GET', 'POST'])
+        for (const key of ['', ready.admin_key, ...Object.values(workshop.keys)]) {
+          const address = `http://${listen}${path.replace('CODE', code).replace('*', hashOf(image))}${search}`;
+          const answer = await fetch(address, { method, headers: { authorization: `Bearer ${key}` } });
+          if (!(await isRefused(answer)) && answer.status !== 405)
+            found.add(nameOf({ method, path }).replace('/api/workshops/CODE/', ''));
+        }
+    return [...found].sort();
+  }
+  const open = ['GET /api/number'];
+  assert.deepEqual(
+    await answering(workshop.code, query),
+    [
+      ...open,
+      ...['/CODE', '/plain/CODE', '/plan/CODE', 'checkpoint', 'consistency', 'images/*', 'proof', 'transfers'].map(
+        (path) => `GET ${path}`,
+      ),
+      ...['/plain/CODE', 'cast', 'consistency', 'hello', 'proof', 'questions', 'transfers'].map(
+        (path) => `POST ${path}`,
+      ),
+    ].sort(),
+  );
+  assert.deepEqual(await answering(workshop.code, '?long=guess'), [...open, 'GET images/*']);
+  assert.deepEqual(await answering(offline.code, query), open);
+
+  const socket = `ws://${listen}/ws/${workshop.code}`;
+  for (const [role, key] of Object.entries(workshop.keys))
+    assert.equal((await firstMessage(socket + query, { role, key })).reason, 'wrong-key');
+  for (const address of [socket, `ws://${listen}/ws/${offline.code}${query}`, `ws://${listen}/ws/000000`])
+    assert.equal((await firstMessage(address, { role: 'voter' })).reason, 'wrong-long-code');
+  assert.equal((await firstMessage(socket + query, { role: 'voter' })).you.remote, true);
+  assert.ok(
+    (await (await fetch(`http://${listen}/${workshop.code}${query}`)).text()).includes(
+      `/plain/${workshop.code}${query}`,
+    ),
+  );
+});
+
+test('guesses from outside use up nothing of the room, and turning it off ends the connections', async (t) => {
+  const { workshop, listen, query, online } = await onlineLaptop(t);
+  for (let guess = 0; guess < 100; guess++)
+    assert.ok(await isRefused(await fetch(`http://${listen}/${100000 + guess}`)));
+  assert.equal((await fetch(`http://${workshop.listen}/api/workshops/000000/results`)).status, 404, 'not slowed down');
+
+  const { reached, test: probe } = await online();
+  assert.equal(reached, false);
+  assert.equal((await fetch(probe.url.replace(url, `http://${listen}`))).status, 200);
+  assert.equal((await online()).reached, true);
+
+  const voter = await connect(`ws://${listen}/ws/${workshop.code}${query}`, { role: 'voter' });
+  assert.equal((await online({ workshops: [] })).state, 'off');
+  await voter.next(({ type }) => type === 'bye');
+  assert.ok(await isRefused(await fetch(`http://${listen}/${workshop.code}${query}`)));
+  assert.equal((await deskOf(workshop)).welcome.join.online, undefined);
+});
+
+test('wrong settings are refused with the cause, and a page cannot choose the program of a server', async (t) => {
+  const { workshop, online } = await startLaptop(t, []),
+    workshops = [workshop.code];
+  assert.equal((await online({ workshops, command: 'true' })).error.reason, 'tunnel-program-fixed');
+  assert.equal((await online({ workshops: ['000000'], url })).error.reason, 'unknown-workshop');
+  assert.match((await online({ workshops })).error.text, /public address/);
+  for (const wrong of ['http://vote.example.org', `${url}/path`])
+    assert.match((await online({ workshops, url: wrong })).error.text, /https:\/\//);
+  const { state, port } = await online();
+  assert.deepEqual([state, port], ['off', '']);
+});

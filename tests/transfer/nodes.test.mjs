@@ -1,0 +1,75 @@
+// Workshop files and deletion with PostgreSQL, while three nodes are running.
+
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+
+import { until } from '../browser/engines/until.mjs';
+import { create } from '../images/client.mjs';
+import { entriesOf } from '../kill/ledger.mjs';
+import { Databases, tool } from '../nodes/databases.mjs';
+import { startNodes, stopNodes } from '../nodes/nodes.mjs';
+import { agendaOf, vote } from '../releases/client.mjs';
+import * as sample from './workshops.mjs';
+
+const { admin, assertComplete, deskOf, emptyServer, listed, logOf, open, prepare, save, voterOf, workshopAt } = sample;
+
+let databases, nodes;
+before(async () => {
+  databases = await Databases.start({ servers: 2 });
+  nodes = await startNodes(databases, 3);
+});
+after(async () => {
+  await stopNodes(nodes);
+  await databases.stop();
+});
+
+test('a workshop goes from SQLite to PostgreSQL and back, twice', async (t) => {
+  const { ready } = await emptyServer(t),
+    { workshop: office, desk, cards } = await prepare(ready),
+    { code } = office;
+  assert.equal((await open(nodes[0].ready, await save(ready, code))).outcome, 'added');
+  const halls = await Promise.all(nodes.map((node) => workshopAt(node.ready, code)));
+  for (const hall of halls) await assertComplete(hall);
+  const hall_desk = await deskOf(halls[1]),
+    voter = await voterOf(halls[2], { card: cards[0].code });
+  await hall_desk.act('open', 'priorities');
+  await voter.next(({ type }) => type === 'change');
+  assert.equal((await voter.cast('priorities', { choice: 'a' })).type, 'receipt');
+  await hall_desk.act('close', 'priorities');
+
+  assert.equal((await open(ready, await save(nodes[2].ready, code))).outcome, 'updated');
+  await desk.act('reveal', 'priorities');
+  assert.equal((await open(nodes[1].ready, await save(ready, code))).outcome, 'updated');
+  for (const hall of halls) assert.equal(entriesOf(await logOf(hall)), entriesOf(await logOf(office)));
+  await hall_desk.act('archive');
+  assert.equal((await sample.verified(halls[0], '--key', await sample.logKeyOf(halls[0]))).verdict, 'sound');
+  await desk.act('hide', 'priorities');
+  assert.equal((await open(nodes[2].ready, await save(ready, code))).error.reason, 'file-diverged');
+});
+
+test('a workshop is deleted at every node while another one votes, and its code stays used', async () => {
+  const { workshop } = await prepare(nodes[0].ready),
+    { code } = workshop,
+    file = await save(nodes[0].ready, code),
+    watching = await deskOf(await workshopAt(nodes[2].ready, code)),
+    other = await create(nodes[2].ready, agendaOf([vote('poll')]));
+  await (await deskOf(other)).act('open', 'poll');
+  const voter = await voterOf(other),
+    deleting = admin(nodes[1].ready, `workshops/${code}/delete`, { again: code });
+  for (const choice of 'abcabcabc') assert.equal((await voter.cast('poll', { choice })).type, 'receipt');
+  assert.equal((await deleting).status, 200);
+  assert.equal((await watching.next(({ type }) => type === 'bye')).reason, 'unknown-workshop');
+
+  await nodes[0].end();
+  await nodes[0].start();
+  for (const { ready } of nodes) {
+    await until('the node has no such workshop', async () => (await listed(ready)).every((one) => one.code !== code));
+    assert.equal((await open(ready, file)).error.reason, 'file-code-deleted');
+  }
+  assert.equal((await voter.cast('poll', { choice: 'b' })).type, 'receipt');
+  const dump = await tool('pg_dump', ...databases.primary.words, '-n', 'sawt', '-T', 'sawt.deleted', 'sawt');
+  assert.deepEqual(
+    [other.code, code].map((one) => new RegExp(`^${one}\\t`, 'm').test(dump)),
+    [true, false],
+  );
+});

@@ -1,0 +1,161 @@
+// A file that cannot be imported gets a clear message and changes nothing.
+
+import assert from 'node:assert/strict';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+
+import { assertServes, call } from '../images/client.mjs';
+import { hashOf, jpeg } from '../images/jpeg.mjs';
+import { program, ran, scratchFolder } from '../kill/program.mjs';
+import { membersOf, repeated, zipOf } from './archives.mjs';
+import * as sample from './workshops.mjs';
+
+const { admin, deskOf, emptyServer, fileWith, listed, logOf, open, prepare, read, save, workshopAt } = sample;
+const MEGABYTE = 1024 * 1024;
+
+/** The file with members replaced, or removed if they are null. */
+const changed = (file, changes) =>
+  zipOf(Object.entries({ ...Object.fromEntries(membersOf(file)), ...changes }).filter(([, bytes]) => bytes !== null));
+
+const textOf = (file, name) => membersOf(file).get(name).toString();
+const manifestWith = (file, change) => {
+  const manifest = JSON.parse(textOf(file, 'manifest.json'));
+  return JSON.stringify({ ...manifest, ...change(manifest) });
+};
+
+function withImages(file, count) {
+  const added = Array.from({ length: count }, (_, at) => jpeg(100 + at, { bytes: 700 * 1024 }));
+  const manifest = manifestWith(file, ({ images }) => ({ images: [...images, ...added.map(hashOf)] }));
+  const members = Object.fromEntries(added.map((bytes) => [`images/${hashOf(bytes)}`, bytes]));
+  return { added, bytes: changed(file, { ...members, 'manifest.json': manifest }) };
+}
+
+async function savedWorkshop(t) {
+  const source = await emptyServer(t),
+    prepared = await prepare(source.ready);
+  return { ...source, ...prepared, file: await save(source.ready, prepared.workshop.code) };
+}
+
+test('truncated and altered files, and wrong passphrases', async (t) => {
+  const { ready: source, workshop, file } = await savedWorkshop(t),
+    { ready } = await emptyServer(t),
+    encrypted = await save(source, workshop.code, { passphrase: 'right' }),
+    image = `images/${hashOf(sample.images[0])}`,
+    log = textOf(file, 'log.jsonl');
+  const flipped = (bytes, at) => Buffer.from(bytes.map((byte, index) => (index === at ? byte ^ 1 : byte)));
+  const cases = [
+    ...['', '{"sawt":1}', zipOf([['log.jsonl', log]])].map((bytes) => ['not-a-workshop-file', Buffer.from(bytes)]),
+    ...[40, file.length >> 1, file.length - 30].map((length) => ['file-damaged', file.subarray(0, length)]),
+    ['file-damaged', flipped(file, 200)],
+    ['file-damaged', changed(file, { 'log.jsonl': log.replace('"count":3', '"count":4') })],
+    ['file-damaged', changed(file, { 'log.jsonl': log.split('{"first"')[0] })],
+    ['file-damaged', changed(file, { [image]: jpeg(77) })],
+    [
+      'file-damaged',
+      changed(file, { 'secrets.json': textOf(file, 'secrets.json').replace('"stage":"', '"stage":"x') }),
+    ],
+    ...[image, 'log.jsonl', 'participants.bin'].map((name) => ['file-damaged', changed(file, { [name]: null })]),
+    ['file-damaged', zipOf([...membersOf(file), ['log.jsonl', log]])],
+    ['file-too-new', changed(file, { 'manifest.json': manifestWith(file, () => ({ sawt_file: 2 })) })],
+    ['passphrase-needed', encrypted],
+    ['wrong-passphrase', encrypted, 'wrong'],
+    ['file-damaged', encrypted.subarray(0, -1), 'right'],
+    ['file-damaged', flipped(encrypted, 500), 'right'],
+  ];
+  for (const [index, [reason, bytes, passphrase]] of cases.entries()) {
+    const { error } = await open(ready, bytes, { passphrase });
+    assert.equal(error?.reason, reason, `case ${index}`);
+    assert.match(error.text, /^[A-Z].* .*\./);
+  }
+  assert.deepEqual(await listed(ready), []);
+  // As an archiver would pack it again.
+  const repacked = zipOf([['images/', ''], ['__MACOSX/._log.jsonl', 'x'], ...[...membersOf(file)].reverse()]);
+  assert.equal((await open(ready, repacked)).outcome, 'added');
+  assert.equal(
+    (await admin({ ...ready, admin_key: workshop.keys.facilitator }, `workshops/${workshop.code}/file`, {})).status,
+    401,
+  );
+});
+
+test('a diverged workshop, a deleted code and a taken code are refused, and can be added as a copy', async (t) => {
+  const { ready, workshop, desk, cards, file } = await savedWorkshop(t),
+    { code } = workshop,
+    hall = await emptyServer(t);
+  await open(hall.ready, file);
+  await (await deskOf(await workshopAt(hall.ready, code))).act('open', 'priorities');
+  const continued = await save(hall.ready, code);
+  await desk.act('archive');
+  const before = await logOf(workshop);
+  assert.equal((await open(ready, continued)).error.reason, 'file-diverged');
+
+  // Keys of releases before 0.2.0 have no check.
+  const secrets = JSON.stringify({ ...JSON.parse(textOf(file, 'secrets.json')), secret: 'another', check: undefined });
+  const manifest = manifestWith(file, ({ sha256 }) => ({ sha256: { ...sha256, 'secrets.json': hashOf(secrets) } }));
+  const stranger = changed(file, { 'secrets.json': secrets, 'manifest.json': manifest });
+  assert.equal((await open(ready, stranger)).error.reason, 'file-code-taken');
+  assert.equal(await logOf(workshop), before);
+
+  assert.ok((await admin(ready, `workshops/${code}/delete`, { again: code })).ok);
+  assert.equal((await open(ready, file)).error.reason, 'file-code-deleted');
+  assert.deepEqual(await listed(ready), []);
+
+  const copy = await workshopAt(ready, (await open(ready, continued, { copy: true })).code),
+    reprinted = (await read(copy, 'cards')).cards;
+  assert.notEqual(copy.code, code);
+  await sample.assertComplete(copy);
+  assert.deepEqual(
+    reprinted.map(({ card, group, code: digits }, at) => [card, group, digits === cards[at].code]),
+    cards.map(({ card, group }) => [card, group, false]),
+  );
+  assert.equal((await call(copy, 'report.html')).status, 200);
+});
+
+test('a kill during an import leaves nothing of it, and the import can be repeated', async (t) => {
+  const { workshop, file } = await savedWorkshop(t),
+    { added, bytes } = withImages(file, 60),
+    path = fileWith(bytes),
+    hall = await emptyServer(t);
+  await hall.life.end('SIGTERM');
+  const importing = spawn(program, ['import', path, '--data', hall.data], { stdio: 'ignore' }),
+    ended = once(importing, 'exit');
+  const written = () => statSync(join(hall.data, 'sawt.db-wal'), { throwIfNoEntry: false })?.size ?? 0;
+  while (written() < 2 * MEGABYTE && importing.exitCode === null) await nextTurn();
+  importing.kill('SIGKILL');
+  await ended;
+  // The kill comes early in a transaction of 42 MB. On a very busy machine it may come after it.
+  const left = (await ran(['keys', '--data', hall.data])).text.includes(workshop.code);
+  t.diagnostic(left ? 'killed after the commit' : 'killed before the commit');
+  assert.match((await ran(['import', path, '--data', hall.data])).text, left ? /nothing changed/ : /was added/);
+  const imported = await workshopAt((await emptyServer(t, hall.data)).ready, workshop.code);
+  await sample.assertComplete(imported);
+  await assertServes(imported, ...added);
+});
+
+/** Imports with at most so much memory. The address sanitizer reserves terabytes, so it enforces the cap itself. */
+function importWithin(megabytes, bytes) {
+  const words = [program, 'import', fileWith(bytes), '--data', join(scratchFolder().path, 'data')],
+    cap = `hard_rss_limit_mb=${megabytes + 60}:max_allocation_size_mb=${megabytes}:quarantine_size_mb=4`,
+    env = { ...process.env, ASAN_OPTIONS: `${process.env.ASAN_OPTIONS ?? ''}:${cap}`, MIMALLOC_ARENA_RESERVE: '0' };
+  const limits = process.env.SAWT_SANITIZE ? [] : [`--data=${megabytes * MEGABYTE}`];
+  return spawnSync('prlimit', ['--cpu=60', ...limits, ...words], { env, encoding: 'utf8' });
+}
+
+test('under a memory cap, archive bombs are refused and 98 MB of images are imported', async (t) => {
+  const { file } = await savedWorkshop(t),
+    first_entry = `${textOf(file, 'log.jsonl').split('\n')[0]}\n`;
+  const bomb = (text) => repeated(Buffer.alloc(MEGABYTE, text), 4000);
+  for (const changes of [
+    ...['manifest.json', 'secrets.json', `images/${hashOf(sample.images[0])}`].map((name) => ({ [name]: bomb('0') })),
+    ...['0', '\n', 'x\n', '{"first":\n', first_entry].map((text) => ({ 'log.jsonl': bomb(text) })),
+  ]) {
+    const { status, stderr } = importWithin(90, changed(file, changes));
+    assert.equal(status, 2, stderr);
+    assert.match(stderr, /nothing was imported/);
+  }
+  const { status, stderr } = importWithin(90, withImages(file, 137).bytes);
+  assert.equal(status, 0, stderr);
+});

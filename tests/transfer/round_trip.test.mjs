@@ -1,0 +1,173 @@
+// A workshop goes from the office to the hall and back, and a template starts several.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { checkReceipt } from '../../web/phone/receipts/proof.js';
+import { assertServes, call, create, outcome, upload } from '../images/client.mjs';
+import { jpeg } from '../images/jpeg.mjs';
+import { ran, scratchFolder } from '../kill/program.mjs';
+import { vote } from '../releases/client.mjs';
+import { membersOf } from './archives.mjs';
+import * as sample from './workshops.mjs';
+
+const {
+  admin,
+  assertComplete,
+  deskOf,
+  emptyServer,
+  logKeyOf,
+  open,
+  prepare,
+  read,
+  save,
+  verified,
+  voterOf,
+  workshopAt,
+} = sample;
+
+async function assertVerifies(workshop) {
+  const found = await verified(workshop, '--key', await logKeyOf(workshop));
+  assert.deepEqual([found.verdict, found.proven], ['sound', found.entries]);
+  return found;
+}
+
+/** A phone that keeps what it has learnt of the log, and asks whichever server is at its address. */
+function phone(code) {
+  let known = null;
+  return (workshop, receipt) =>
+    checkReceipt(receipt, {
+      origin: `sawt/${code}`,
+      ask: (what) => read(workshop, what),
+      known: () => known,
+      learn: (now) => (known = now),
+    });
+}
+
+test('a workshop is prepared at A, held at B with the cards of A, and tracked at A', async (t) => {
+  const [a, b] = await Promise.all([emptyServer(t), emptyServer(t)]),
+    other = await create(b.ready, sample.agenda),
+    other_log = await sample.logOf(other),
+    { workshop: office, desk: office_desk, cards } = await prepare(a.ready),
+    { code } = office;
+  await office_desk.act('archive');
+  const prepared = await assertVerifies(office),
+    checkpoint = await (await call(office, 'checkpoint')).text();
+
+  assert.deepEqual(
+    await open(b.ready, await save(a.ready, code, { passphrase: 'سِرّ é' }), { passphrase: 'سِرّ e\u0301' }),
+    {
+      code,
+      outcome: 'added',
+    },
+  );
+  const hall = { ...office, listen: b.ready.listen }, // with the links that were made at A
+    desk = await deskOf(hall);
+  await assertComplete(hall);
+  await assertVerifies(hall);
+  await desk.act('unarchive');
+  const voters = await Promise.all(cards.map((card) => voterOf(hall, { card: card.code })));
+  const receipts = {};
+  for (const item of ['priorities', 'motion']) {
+    await desk.act('open', item);
+    for (const voter of voters) receipts[item] = await voter.cast(item, { choice: 'b' });
+    assert.equal(receipts[item].type, 'receipt');
+    if (item === 'motion')
+      assert.deepEqual(await outcome(admin(b.ready, `workshops/${code}/file`, {})), [409, 'file-secret-vote']);
+    await desk.act('close', item);
+  }
+  const options = [{ id: '1', text: 'Table', from: [{ item: 'priorities', round: 1, options: ['b'] }] }];
+  await desk.act('add', undefined, { what: vote('tables', 'sheets', { options }) });
+  await desk.act('open', 'tables');
+  const table = await voterOf(hall, { token: voters[0].welcome.you.token, table: '1' });
+  assert.equal(
+    (await table.cast('tables', { table: '1', after: 0, sheets: [{ what: 'مختبر مشترك' }] })).type,
+    'receipt',
+  );
+  await desk.act('close', 'tables');
+  const present = [{ ...sample.rows[0], present: true }, sample.rows[1]],
+    photo = jpeg(9);
+  await call(hall, 'roster', { edition: 1, rows: present });
+  await upload(hall, photo);
+  const checkOnPhone = phone(code);
+  assert.equal((await checkOnPhone(hall, receipts.priorities)).verdict, 'found');
+  const held = await assertVerifies(hall),
+    [key_a, key_b] = await Promise.all([office, hall].map(logKeyOf));
+  assert.notEqual(key_a, key_b);
+  assert.deepEqual(held.earlier_signers, [{ key: key_a, entries: prepared.entries }]);
+  const by_old_key = await verified(hall, '--key', key_a);
+  assert.deepEqual([by_old_key.verdict, by_old_key.proven], ['unproven', prepared.entries]);
+  assert.equal((await verified(hall, '--checkpoint', checkpoint)).kept_checkpoint_matches, true);
+  assert.equal((await verified(hall, '--key', await logKeyOf(other))).verdict, 'altered');
+
+  const file = await save(b.ready, code);
+  assert.deepEqual(await open(a.ready, file), { code, outcome: 'updated' });
+  assert.deepEqual(await read(office, 'results'), await read(hall, 'results'));
+  await assertComplete(office, present);
+  await assertServes(office, photo);
+  assert.equal((await checkOnPhone(office, receipts.priorities)).verdict, 'found');
+  await office_desk.act('project', 'tables', {
+    option: '1-1',
+    base: 0,
+    set: { status: 'in-progress', news: 'وصل الجهاز' },
+  });
+  assert.match(await (await call(office, 'report.html')).text(), /وصل الجهاز/);
+  assert.ok((await assertVerifies(office)).entries > held.entries);
+  assert.deepEqual((await verified(office, '--key', key_b)).proven, held.entries);
+  assert.deepEqual(await open(a.ready, file), { code, outcome: 'unchanged' });
+  assert.equal(await sample.logOf(other), other_log);
+
+  const before = await sample.logOf(office);
+  await a.life.end();
+  assert.equal(await sample.logOf({ ...office, listen: (await emptyServer(t, a.data)).ready.listen }), before);
+
+  const everything = Buffer.concat([...membersOf(file).values()]);
+  for (const secret of [
+    b.ready.admin_key,
+    readFileSync(join(b.data, 'log-key'), 'utf8').trim(),
+    other.keys.facilitator,
+  ])
+    assert.equal(everything.includes(secret), false);
+  assert.equal(everything.includes('Second-name'), false);
+  assert.equal(JSON.parse(membersOf(file).get('secrets.json')).rounds, undefined);
+});
+
+test('a template has only the agenda and its images, and starts a new workshop each time', async (t) => {
+  const { ready } = await emptyServer(t),
+    { workshop } = await prepare(ready);
+  await upload(workshop, jpeg(9));
+  const template = await save(ready, workshop.code, { template: true });
+  assert.deepEqual([...membersOf(template).keys()].map((name) => name.split('/')[0]).sort(), [
+    ...['agenda.json', ...sample.images.map(() => 'images'), 'manifest.json'],
+  ]);
+  const made = [workshop];
+  for (const cluster of [1, 2]) {
+    const { code, outcome: what } = await open(ready, template);
+    assert.equal(what, 'created');
+    made.push(await workshopAt(ready, code));
+    await assertComplete(made[cluster], []);
+    assert.deepEqual(await read(made[cluster], 'agenda.json'), await read(workshop, 'agenda.json'));
+    await assertVerifies(made[cluster]);
+  }
+  assert.equal(new Set(made.flatMap(({ code, keys }) => [code, keys.facilitator])).size, 6);
+});
+
+test('the command line saves and imports a workshop, with a passphrase file as Notepad writes it', async (t) => {
+  const { ready, data } = await emptyServer(t),
+    { workshop, cards } = await prepare(ready),
+    { path } = scratchFolder(),
+    file = join(path, 'Day.SAWT'),
+    importing = (...words) => ran(['import', file, '--data', join(path, 'hall'), ...words]);
+  const passphrase = (bytes) => ['--passphrase-file', sample.fileWith(bytes, 'passphrase.txt')];
+  assert.equal((await ran(['export', workshop.code, '-o', file, '--data', data, ...passphrase('سر')])).code, 0);
+  assert.match((await importing()).said, /protected by a passphrase.*--passphrase-file/);
+  const notepad = passphrase(Buffer.from('\ufeffسر\r\n', 'utf16le'));
+  assert.equal((await importing(...notepad)).text, `workshop ${workshop.code} was added\n`);
+  assert.match((await importing(...notepad)).text, /nothing changed/);
+  const hall = await workshopAt((await emptyServer(t, join(path, 'hall'))).ready, workshop.code);
+  await assertComplete(hall);
+  assert.deepEqual((await read(hall, 'cards')).cards, cards);
+  assert.match((await importing(...notepad)).said, /start page/);
+});
