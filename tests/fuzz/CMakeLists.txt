@@ -38,7 +38,7 @@ sawt_fuzz_target(request requests request_fuzz.cpp ${PROJECT_SOURCE_DIR}/tests/n
 target_link_libraries(${target} PRIVATE sawt_net sawt_options)
 
 sawt_fuzz_target(file files file_fuzz.cpp)
-target_link_libraries(${target} PRIVATE sawt_transfer sawt_options)
+target_link_libraries(${target} PRIVATE sawt_transfer sawt_pages sawt_options)
 
 sawt_fuzz_target(room rooms room_fuzz.cpp)
 target_link_libraries(${target} PRIVATE sawt_room sawt_export sawt_log sawt_options)
