@@ -1,5 +1,6 @@
 // `sawt import`.
 #include "server/cli/commands.hpp"
+#include "server/cli/kept_keys.hpp"
 #include "server/cli/kept_log.hpp"
 #include "server/cli/workshop_files.hpp"
 #include "server/log/advice.hpp"
@@ -49,6 +50,9 @@ int import_workshop(const import_options& with) {
     auto opened = open_log(with, log::access::write);
     if (const auto* why = std::get_if<log::open_problem>(&opened))
         return fail(2, why->text + "; a running server opens the file on its start page");
+    // Exports from a new data folder need its key.
+    if (const auto key = log_key_of(with.data); const auto* why = std::get_if<key_problem>(&key))
+        return fail(1, why->text);
     const auto now = std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now().time_since_epoch());
     const auto imported = transfer::import_file(*std::get<std::unique_ptr<log::event_log>>(opened), file,
         {with.as_copy, log::deleted_codes(with.data), now.count()});

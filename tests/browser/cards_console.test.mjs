@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { csvOf, encoded, xlsxOf } from '../../web/test/unit/spreadsheets.js';
+import { admin } from '../transfer/workshops.mjs';
 import { cardCodes, seesElement } from './room/audience.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Line } from './room/clients.mjs';
@@ -86,6 +87,20 @@ async function importFile(desk, running, name, bytes) {
 inEachEngine(
   'voting cards in the console',
   (place) => {
+    test('are printed for the public address of online access, if that is chosen', async (t) => {
+      const running = await server(t, meeting());
+      await (await facilitator(t, running)).act('cards', { count: 1 });
+      await admin(running.ready, 'online', { workshops: [running.code], url: 'https://vote.example.org' });
+      const desk = await openCards(await place.context(t), running);
+      await press(desk, 'cards', 'print-cards');
+      await press(desk, 'print-cards', 'cards-online');
+      await press(desk, 'print-cards', 'print');
+      assert.match(
+        qrCodesByPage(await printout(desk, running.folder))[0][0],
+        new RegExp(`^https://vote.example.org/${running.code}\\?long=[\\w-]{16}#card=\\d{16}$`),
+      );
+    });
+
     test('are turned on, printed eight to a page with QR codes that work, and reissued', async (t) => {
       const running = await server(t, meeting({ digits: 'arab', group_limit: 2 })),
         desk = await openCards(await place.context(t), running);

@@ -37,10 +37,10 @@ async function assertVerifies(workshop) {
 /** A phone that keeps what it has learnt of the log, and asks whichever server is at its address. */
 function phone(code) {
   let known = null;
-  return (workshop, receipt) =>
+  return (workshop, receipt, forged = {}) =>
     checkReceipt(receipt, {
       origin: `sawt/${code}`,
-      ask: (what) => read(workshop, what),
+      ask: async (what) => forged[what] ?? read(workshop, what),
       known: () => known,
       learn: (now) => (known = now),
     });
@@ -91,7 +91,9 @@ test('a workshop is prepared at A, held at B with the cards of A, and tracked at
     photo = jpeg(9);
   await call(hall, 'roster', { edition: 1, rows: present });
   await upload(hall, photo);
-  const checkOnPhone = phone(code);
+  const checkOnPhone = phone(code),
+    checkOnOtherPhone = phone(code);
+  await checkOnOtherPhone(hall, receipts.priorities);
   assert.equal((await checkOnPhone(hall, receipts.priorities)).verdict, 'found');
   const held = await assertVerifies(hall),
     [key_a, key_b] = await Promise.all([office, hall].map(logKeyOf));
@@ -108,6 +110,9 @@ test('a workshop is prepared at A, held at B with the cards of A, and tracked at
   await assertComplete(office, present);
   await assertServes(office, photo);
   assert.equal((await checkOnPhone(office, receipts.priorities)).verdict, 'found');
+  // Anyone can get an ordinary checkpoint, so it does not vouch for a new key.
+  const transfers = [{ key: key_b, note: await (await call(hall, 'checkpoint')).text() }];
+  assert.equal((await checkOnOtherPhone(office, receipts.priorities, { 'transfers?': { transfers } })).why, 'key');
   await office_desk.act('project', 'tables', {
     option: '1-1',
     base: 0,
@@ -166,6 +171,10 @@ test('the command line saves and imports a workshop, with a passphrase file as N
   const notepad = passphrase(Buffer.from('\ufeffسر\r\n', 'utf16le'));
   assert.equal((await importing(...notepad)).text, `workshop ${workshop.code} was added\n`);
   assert.match((await importing(...notepad)).text, /nothing changed/);
+  assert.equal(
+    (await ran(['export', workshop.code, '-o', join(path, 'again.sawt'), '--data', join(path, 'hall')])).code,
+    0,
+  );
   const hall = await workshopAt((await emptyServer(t, join(path, 'hall'))).ready, workshop.code);
   await assertComplete(hall);
   assert.deepEqual((await read(hall, 'cards')).cards, cards);
