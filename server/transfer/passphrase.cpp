@@ -1,5 +1,6 @@
 #include "server/transfer/passphrase.hpp"
 
+#include <boost/algorithm/string/trim.hpp>
 #include <sodium.h>
 #include <utf8proc.h>
 
@@ -41,12 +42,13 @@ stream_bytes read_next(const platform::file& from, std::uint64_t& offset, std::s
 
 void write_bytes(platform::file& to, const stream_bytes& bytes) { to.write(std::string(bytes.begin(), bytes.end())); }
 
-// Keyboards compose the same letters in different ways, so the passphrase is normalised.
+// Keyboards compose the same letters in different ways, and editors and shells add spaces.
 std::optional<stream_key> derive_key(const std::string& passphrase, const stream_bytes& salt) {
-    stream_bytes typed(passphrase.begin(), passphrase.end());
+    const std::string trimmed = boost::trim_copy_if(passphrase, [](char letter) { return letter == ' '; });
+    stream_bytes typed(trimmed.begin(), trimmed.end());
     typed.push_back(0);
     const std::unique_ptr<utf8proc_uint8_t, void (*)(void*)> normal(utf8proc_NFC(typed.data()), &std::free);
-    const std::string text = normal ? static_cast<const char*>(static_cast<void*>(normal.get())) : passphrase;
+    const std::string text = normal ? static_cast<const char*>(static_cast<void*>(normal.get())) : trimmed;
     stream_key key{};
     if (sodium_init() < 0 ||
         crypto_pwhash(key.data(), key.size(), text.data(), text.size(), salt.data(), argon_passes, argon_bytes,

@@ -22,7 +22,12 @@ test('only another device at the tested address passes the check', async (t) => 
   const { ready, read, address } = await serve(t),
     { url } = await address();
   assert.equal(url, `${ready.url}/test`);
-  assert.deepEqual(await read('/api/workshops'), { workshops: [], connection_check: true, desktop_app: false });
+  assert.deepEqual(await read('/api/workshops'), {
+    workshops: [],
+    connection_check: true,
+    desktop_app: false,
+    online_access: true,
+  });
   assert.equal((await get(ready, '/api/connection')).status, 401);
 
   assert.match((await visitFrom('127.0.0.1', url)).text, /data-view="same-computer"/);
