@@ -17,7 +17,7 @@ cmake_dependent_option(SAWT_TESTS "Build the tests, which need the server" ${PRO
 option(SAWT_POSTGRES "Support a log in PostgreSQL (needs libpq)" ON)
 option(SAWT_MIMALLOC "Use the mimalloc allocator" ON)
 cmake_dependent_option(SAWT_IO_URING "Broadcast through io_uring where the kernel allows it (needs liburing)" ON LINUX OFF)
-option(SAWT_STATIC "Link everything into one file; see the presets windows and static" OFF)
+option(SAWT_STATIC "Link everything into one file; see the presets static, arm64, macos and windows" OFF)
 option(SAWT_FUZZ "Build the fuzz targets, and nothing else that is tested (needs clang)" OFF)
 option(SAWT_PRECOMPILE "Parse the large headers once (off: every file must find its own includes)" ON)
 option(SAWT_BATCH "Compile sources in batches, which is faster from nothing (off: one by one, best while working on them)" ON)

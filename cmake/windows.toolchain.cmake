@@ -5,13 +5,9 @@ set(CMAKE_C_COMPILER x86_64-w64-mingw32-gcc-posix)
 set(CMAKE_CXX_COMPILER x86_64-w64-mingw32-g++-posix)
 set(CMAKE_RC_COMPILER x86_64-w64-mingw32-windres)
 
-cmake_path(SET sawt_dependencies NORMALIZE ${CMAKE_CURRENT_LIST_DIR}/../build/dependencies/windows)
-set(CMAKE_FIND_ROOT_PATH ${sawt_dependencies} /usr/x86_64-w64-mingw32)
-set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)
-set(CMAKE_FIND_ROOT_PATH_MODE_LIBRARY ONLY)
-set(CMAKE_FIND_ROOT_PATH_MODE_INCLUDE ONLY)
-set(CMAKE_FIND_ROOT_PATH_MODE_PACKAGE ONLY)
-set(ENV{PKG_CONFIG_LIBDIR} ${sawt_dependencies}/lib/pkgconfig)
+set(SAWT_TARGET windows)
+include(${CMAKE_CURRENT_LIST_DIR}/cross_libraries.cmake)
+list(APPEND CMAKE_FIND_ROOT_PATH /usr/x86_64-w64-mingw32)
 
 # GNU ld and ar take minutes on objects with this many sections. The compiler ignores -fuse-ld=lld, but finds `ld` by -B.
 set(CMAKE_AR /usr/bin/llvm-ar CACHE FILEPATH "")

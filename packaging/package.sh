@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # ./dev has the helper functions
-# ./dev package: the release files, with licence notices and checksums.
+# ./dev package: the release files, with licence notices, bills of materials and checksums.
 
 package_dir=build/package
 
@@ -12,45 +12,66 @@ notices_of_build() {
     cat /usr/share/doc/emscripten/copyright
 }
 
-# package_single_file TARGET PROGRAM SYSTEM
+# bill_of_materials PRESET FILE...: of files in the package folder.
+bill_of_materials() {
+    local file
+    for file in "${@:2}"; do node packaging/bill_of_materials.mjs "build/$1" "$file" >"$file.cdx.json"; done
+}
+
+# package_single_file PRESET FILE KIND
 package_single_file() {
     build_single_file "$1"
-    install -m 755 "build/$1/$2" "$package_dir/$2"
+    install -m 755 "$(single_file_of "$1")" "$package_dir/$2"
     { notices_of_build "build/$1" && printf '\n' && cat "build/$1/NOTICES.txt"; } >"$package_dir/NOTICES-$3.txt"
+    bill_of_materials "$1" "$package_dir/$2"
+}
+
+# The packages of the shared libraries that a program loads. A package may list a file under /lib or under /usr/lib.
+shared_packages() {
+    ldd "$1" | grep -o '/[^ ]*' | xargs realpath | sed 's|^/usr||; s|^|*|' | xargs dpkg-query --search | sed 's/: .*//' | sort -u
 }
 
 package_debian() {
-    local package
+    local package compiled shared
     install_missing dpkg-dev tzdata
     build release sawt
+    mapfile -t compiled < <(header_packages)
+    mapfile -t shared < <(shared_packages build/release/sawt)
+    # The image contains the shared libraries, and the Debian package only depends on them.
+    record_libraries release < <(installed_libraries "${compiled[@]}" "${shared[@]}" tzdata)
+    compile release sawt
     {
         notices_of_build build/release
-        # These are compiled into the program. Shared libraries are packages with their own notices.
-        for package in $(dpkg-query --search /usr/include/{boost/version.hpp,nlohmann/json.hpp,CLI/CLI.hpp,spdlog/spdlog.h,fmt/core.h} | cut -d : -f 1); do
+        for package in "${compiled[@]}"; do
             printf '\n======== %s ========\n\n' "$package"
             cat "/usr/share/doc/$package/copyright"
         done
     } >build/release/NOTICES.txt
-    packaging/debian/package build/release/sawt build/release/NOTICES.txt "$package_dir"
+    packaging/debian/package build/release/sawt build/release/NOTICES.txt "$package_dir" "${shared[@]}"
+    bill_of_materials release "$package_dir"/sawt_*.{deb,oci.tar}
 }
 
-# package [windows|linux|debian ...]
+# package [--trial] [KIND ...]
 package() {
-    local kind kinds=("$@")
+    local kind kinds require_patched=yes
+    local -A presets=([windows]=windows [linux]=static [arm64]=arm64 [macos]=macos)
+    local -A files=([windows]=sawt.exe [linux]=sawt [arm64]=sawt-linux-arm64 [macos]=sawt-macos-arm64)
     is_debian || fail "packages are made on a Debian system"
     wants_library || fail "packages contain the WebAssembly library, so SAWT_LIBRARY must not be no"
+    if [ "${1:-}" = --trial ]; then require_patched='' && shift; fi
+    kinds=("$@")
+    for kind in "$@"; do
+        [[ $kind =~ ^(windows|linux|arm64|macos|debian)$ ]] || fail "unknown package $kind: use windows, linux, arm64, macos or debian"
+    done
     if [ $# -eq 0 ]; then
-        kinds=(windows linux debian)
+        kinds=(windows linux arm64 macos debian)
         rm -rf "$package_dir"
     fi
     mkdir -p "$package_dir"
+    # The libraries are checked before the long builds.
+    for kind in "${kinds[@]}"; do [ "$kind" = debian ] || prepare_single_file "${presets[$kind]}"; done
     for kind in "${kinds[@]}"; do
-        case $kind in
-        windows) package_single_file windows sawt.exe windows ;;
-        linux) package_single_file static sawt linux ;;
-        debian) package_debian ;;
-        *) fail "unknown package $kind: use windows, linux or debian" ;;
-        esac
+        if [ "$kind" = debian ]; then package_debian; else package_single_file "${presets[$kind]}" "${files[$kind]}" "$kind"; fi
     done
     title "Packages in $package_dir"
     (cd "$package_dir" && rm -f SHA256SUMS && sha256sum -- * >../SHA256SUMS && mv ../SHA256SUMS . && du -h -- *)

@@ -1,28 +1,59 @@
 # shellcheck shell=bash disable=SC2154 # ./dev has the lists of packages
-# The executables that need no installation: sawt.exe for Windows, and a static one for Linux.
+# The executables that need no installation: for Windows, for Linux on x86-64 and ARM64, and for macOS on Apple silicon.
 
 source_packages=(dpkg-dev xz-utils make)
-windows_packages=(g++-mingw-w64-x86-64-posix libz-mingw-w64-dev lld llvm autoconf automake libtool tcl librsvg2-bin icoutils)
+autotools_packages=(autoconf automake libtool tcl)
+windows_packages=(g++-mingw-w64-x86-64-posix libz-mingw-w64-dev lld llvm librsvg2-bin icoutils "${autotools_packages[@]}")
 static_packages=(libacl1-dev libbz2-dev liblzma-dev libzstd-dev liblz4-dev nettle-dev)
+arm64_packages=(g++-aarch64-linux-gnu "${static_packages[@]}")
+macos_packages=(llvm "${autotools_packages[@]}")
 single_file_bytes_max=25000000
 
-# build_single_file windows|static: leaves build/windows/sawt.exe or build/static/sawt, and NOTICES.txt beside it.
-build_single_file() {
-    local preset=$1 target program packages bytes
+# record_libraries PRESET <LIBRARIES: checks them and those of the WebAssembly library. The build reads trial.txt, and
+# `sawt --version` repeats it. With `require_patched` set, an unpatched or outdated library is an error.
+record_libraries() {
+    local folder=build/$1 problems
+    mkdir -p "$folder"
+    { cat && { ! wants_library || installed_libraries "${library_packages[@]}"; }; } | sort -u >"$folder/libraries.tsv"
+    problems=$(packaging/check_libraries <"$folder/libraries.tsv")
+    [ -z "$problems" ] || [ -z "${require_patched:-}" ] || fail "the $1 build would contain unpatched or outdated libraries:
+$problems
+Upgrade this system's packages, remove build/dependencies and try again. For files that you will not publish, use ./dev package --trial."
+    [ -z "$problems" ] || printf 'This is a trial build:\n%s\n' "$problems"
+    if [ ! -f "$folder/trial.txt" ] || [ "$problems" != "$(cat "$folder/trial.txt")" ]; then printf %s "$problems" >"$folder/trial.txt"; fi
+}
+
+# prepare_single_file windows|static|arm64|macos: the tools and libraries, and build/PRESET/NOTICES.txt.
+prepare_single_file() {
+    local preset=$1 target=$1 packages
     case $preset in
-    windows) target=windows program=build/windows/sawt.exe packages=("${windows_packages[@]}") ;;
-    static) target=linux-static program=build/static/sawt packages=("${static_packages[@]}") ;;
-    *) fail "unknown single file $preset: use windows or static" ;;
+    windows) packages=("${windows_packages[@]}") ;;
+    static) target=linux-static packages=("${static_packages[@]}") ;;
+    arm64) target=linux-arm64 packages=("${arm64_packages[@]}") ;;
+    macos) packages=("${macos_packages[@]}") ;;
+    *) fail "unknown single file $preset: use windows, static, arm64 or macos" ;;
     esac
     is_debian || fail "the single files are built on a Debian system"
     install_missing "${build_packages[@]}" "${source_packages[@]}" "${packages[@]}"
-    npm_packages build
-    ! wants_library || library
+    ! wants_library || install_missing "${library_packages[@]}"
+    [ "$preset" != macos ] || packaging/conda_environment build/conda/zig zig=0.15
     title "Building the static libraries for $target"
     refresh_package_lists
     packaging/build_dependencies "$target"
-    compile "$preset" sawt
+    record_libraries "$preset" <"build/dependencies/$target/libraries.tsv"
     cp "build/dependencies/$target/NOTICES.txt" "build/$preset/"
+}
+
+single_file_of() { if [ "$1" = windows ]; then say "build/$1/sawt.exe"; else say "build/$1/sawt"; fi; }
+
+# build_single_file PRESET
+build_single_file() {
+    local program bytes
+    program=$(single_file_of "$1")
+    prepare_single_file "$1"
+    npm_packages build
+    ! wants_library || library
+    compile "$1" sawt
     bytes=$(stat -c %s "$program")
     [ "$bytes" -le $single_file_bytes_max ] || fail "$program has $bytes bytes; the limit is $single_file_bytes_max"
     say "$program: $bytes bytes"

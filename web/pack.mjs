@@ -17,7 +17,7 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
-import { deskBundles } from './build/desk.mjs';
+import { deskBundles, packagesOf } from './build/desk.mjs';
 import { assembly, depfile, table, writeIfChanged } from './build/embed.mjs';
 import { bundlePage, hashOf, withHashedNames } from './build/page.mjs';
 import { phoneFiles } from './build/phone.mjs';
@@ -224,6 +224,7 @@ for (const file of files.filter((f) => !f.sameAs)) {
   writeIfChanged(file.path, file.plain);
   if (file.gzip.length > 0) writeIfChanged(`${file.path}.gz`, file.gzip);
 }
+writeIfChanged(join(out, 'npm_packages.txt'), packagesOf(sources).sort().join('\n')); // for the bill of materials
 writeIfChanged(join(out, 'pages.S'), assembly(files));
 writeIfChanged(join(out, 'pages.cpp'), table(files));
 writeIfChanged(join(out, 'pages.d'), depfile(join(out, 'pages.cpp'), sources));

@@ -31,10 +31,13 @@ int main(int argc, char** argv) {
 
     CLI::App app{"Sawt: live voting for workshops, with a ballot log that anyone can verify.", "sawt"};
     app.allow_windows_style_options(false);  // /data is a path on every system
-    app.set_version_flag("--version",
-        "sawt " SAWT_VERSION "\nreads agendas and messages of version 1, data folders up to format " +
-            std::to_string(sawt::log::sqlite_format) + ", databases up to format " +
-            std::to_string(sawt::log::postgres_format));
+    std::string version = "sawt " SAWT_VERSION "\nreads agendas and messages of version 1, data folders up to format " +
+        std::to_string(sawt::log::sqlite_format) + ", databases up to format " +
+        std::to_string(sawt::log::postgres_format);
+#ifdef SAWT_TRIAL_REASONS
+    version += "\ntrial build, not for publication: " SAWT_TRIAL_REASONS;
+#endif
+    app.set_version_flag("--version", version);
     app.require_subcommand(1);
     app.parse_complete_callback([&app] { read_environment(app); });
     int status = 0;

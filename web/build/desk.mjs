@@ -59,7 +59,7 @@ const onDemand = (urls) => ({
 });
 
 /** The npm packages that these files belong to. @param {string[]} sources */
-const packagesOf = (sources) => [
+export const packagesOf = (sources) => [
   ...new Set(sources.flatMap((path) => /.*node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(path)?.[1] ?? [])),
 ];
 
