@@ -95,7 +95,7 @@ class Browser {
 }
 
 /** @param {boolean} [only_lan] no other host resolves, so a page cannot connect to an address that it only shows */
-function launchOptions(only_lan = false) {
+export function launchOptions(only_lan = false) {
   const hosts = `MAP ${lanName} 127.0.0.1${only_lan ? ', MAP * ~NOTFOUND' : ''}`;
   const asRoot = process.getuid() === 0 ? ['--no-sandbox'] : [];
   return {

@@ -3,11 +3,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { launch } from '../../browser/engines/chromium.mjs';
-import { editsItem, seesInPreview } from '../../browser/room/editor.mjs';
+import { seesInPreview } from '../../browser/room/editor.mjs';
 import { Desk } from '../../browser/room/people.mjs';
 import { meterOf } from '../../browser/room/rush.mjs';
 import { Server } from '../../browser/room/server.mjs';
 import { labelsOf, titleOf } from '../../gallery/texts.mjs';
+import { launchBare } from './bare_chromium.mjs';
 
 const ITEMS = 200;
 const SLOWER = 4;
@@ -32,9 +33,9 @@ const agenda = {
 const quantile = (values, share) => [...values].sort((a, b) => a - b)[Math.ceil(share * values.length) - 1];
 
 /** @param {(string | undefined)[]} programs undefined is the one under test */
-async function withServers(programs, work) {
+async function withServers(launchBrowser, programs, work) {
   const servers = await Promise.all(programs.map((program) => Server.start(agenda, [], program))),
-    browser = await launch();
+    browser = await launchBrowser();
   try {
     return await work(browser, servers);
   } finally {
@@ -69,21 +70,28 @@ function recordKeys() {
 
 /** @returns {Promise<{p50: number, p95: number}>} from a key press to the preview, in milliseconds */
 export const consoleTyping = () =>
-  withServers([undefined], async (browser, [server]) => {
-    const desk = await Desk.open(await browser.context(), server);
-    await desk.page.viewport(1366, 768);
-    await editsItem(desk, 'v100');
-    await desk.page.raw.fill('[data-field="question"]', 'Q:');
+  withServers(launchBare, [undefined], async (browser, [server]) => {
+    const desk = new Desk(await browser.page()),
+      { page } = desk;
+    await page.viewport(1366, 768);
+    await page.open(server.address('desk').replace('#', '?mode=prepare#'));
+    await desk.sees('the question can be typed', () => {
+      document.querySelector('.thumb[data-item="v100"]')?.click();
+      const field = document.querySelector('[data-editing="v100"] [data-field="question"]');
+      field?.focus();
+      field?.select();
+      return !!field;
+    });
+    await page.send('Input.insertText', { text: 'Q:' });
     await seesInPreview(desk, 'Q:');
     await sleep(2000); // fonts load, and the first save ends
-    const slowed = await meterOf(desk.page, SLOWER);
-    await slowed(async () => {
-      await desk.page.eval(recordKeys);
+    await page.slowed(SLOWER, async () => {
+      await page.eval(recordKeys);
       // A space at the end changes nothing in the preview.
-      await desk.page.raw.keyboard.type(SENTENCE.replaceAll(' ', '-'), { delay: KEY_MS });
+      for (const key of SENTENCE.replaceAll(' ', '-')) await Promise.all([page.press(key), sleep(KEY_MS)]);
       await desk.sees('every key has been shown', (count) => globalThis.delays.length === count, SENTENCE.length);
     });
-    const delays = await desk.page.eval(() => globalThis.delays);
+    const delays = await page.eval(() => globalThis.delays);
     return { p50: quantile(delays, 0.5), p95: quantile(delays, 0.95) };
   });
 
@@ -102,7 +110,7 @@ function recordOpening() {
  * @param {string} baseline that release's program @returns {Promise<{baseline: number, prepare: number, present: number}>} medians in milliseconds
  */
 export const consoleOpening = (baseline) =>
-  withServers([baseline, undefined], async (browser, [old, current]) => {
+  withServers(launch, [baseline, undefined], async (browser, [old, current]) => {
     const inMode = (mode) => current.address('desk').replace('#', `?mode=${mode}#`),
       addresses = { baseline: old.address('desk'), prepare: inMode('prepare'), present: inMode('present') },
       times = { baseline: [], prepare: [], present: [] };

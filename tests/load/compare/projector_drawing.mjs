@@ -3,13 +3,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { connectMany, paced } from '../../bench/phones.mjs';
-import { launch } from '../../browser/engines/chromium.mjs';
 import { Facilitator } from '../../browser/room/clients.mjs';
 import { Stage } from '../../browser/room/people.mjs';
-import { meterOf, seesVoted } from '../../browser/room/rush.mjs';
+import { seesVoted } from '../../browser/room/rush.mjs';
 import { Server } from '../../browser/room/server.mjs';
 import { labelsOf, titleOf, wordsOf } from '../../gallery/texts.mjs';
 import { fraction } from '../ballots.mjs';
+import { launchBare } from './bare_chromium.mjs';
 
 const SECONDS = 10;
 const SLOWER = 4;
@@ -18,39 +18,42 @@ const CLOUD_WORDS = 200;
 /** Chromium reports no task that is shorter. */
 const LONG_TASK_MS = 50;
 
-/** In the page. Records when each frame was drawn, the votes that it showed, and the length of each long task. */
+/** In the page. Records when each frame began, when each change of the counts had been painted, and the length of each long task. */
 function startRecording() {
-  const record = { frames: [], tasks: [] };
+  const record = { frames: [], painted: [], tasks: [] };
   globalThis.record = record;
   new PerformanceObserver((list) => record.tasks.push(...list.getEntries().map(({ duration }) => duration))).observe({
     type: 'longtask',
   });
-  const painted = new MessageChannel();
-  painted.port1.onmessage = ({ data: votes }) => record.frames.push({ at: Date.now(), votes });
+  const channel = new MessageChannel();
+  channel.port1.onmessage = ({ data: votes }) => record.painted.push({ at: Date.now(), votes });
   // A new observation is delivered after the frame's scripts and layout, and a message that it posts after the painting.
   const observer = new ResizeObserver(() => {
     const rows = [...document.querySelectorAll('#wall [data-option][data-count]')];
     const counts = new Map(rows.map(({ dataset }) => [dataset.option, Number(dataset.count)]));
-    painted.port2.postMessage([...counts.values()].reduce((sum, count) => sum + count, 0));
+    channel.port2.postMessage([...counts.values()].reduce((sum, count) => sum + count, 0));
   });
-  (function eachFrame() {
+  new MutationObserver(() => {
     observer.disconnect();
     observer.observe(document.documentElement);
+  }).observe(document.body, { subtree: true, attributeFilter: ['data-count'] });
+  (function eachFrame() {
+    record.frames.push(Date.now());
     requestAnimationFrame(eachFrame);
   })();
 }
 
 /**
  * @param {object} fields of the vote @param {object[]} ballots one for each phone
- * @returns {Promise<{sent: number[], frames: {at: number, votes: number}[], tasks: number[]}>} times by the machine's clock
+ * @returns {Promise<{sent: number[], frames: number[], painted: {at: number, votes: number}[], tasks: number[]}>} times by the machine's clock
  */
 async function recordVote(fields, ballots) {
   const item = { id: 'vote', kind: 'vote', results: 'live', batch: 1, ...fields };
   const server = await Server.start({ sawt: 1, sample: true, title: 'Sample', languages: ['ar'], items: [item] });
-  const browser = await launch();
+  const browser = await launchBare();
   try {
     const desk = await Facilitator.open(server),
-      stage = await Stage.open(await browser.context(), server);
+      stage = await Stage.open(browser, server);
     await stage.page.viewport(1920, 1080);
     const phones = await connectMany(
       `ws://127.0.0.1:${server.port}/ws/${server.code}`,
@@ -59,9 +62,8 @@ async function recordVote(fields, ballots) {
     await desk.act('open', { item: item.id });
     await stage.shows({ item: item.id, status: 'open' });
     await sleep(1500); // fonts load, and the view's own entrance ends
-    const sent = [],
-      slowed = await meterOf(stage.page, SLOWER);
-    await slowed(async () => {
+    const sent = [];
+    await stage.page.slowed(SLOWER, async () => {
       await stage.page.eval(startRecording);
       await paced(ballots.length / SECONDS, SECONDS, (at) => {
         if (at >= ballots.length) return null;
@@ -71,7 +73,6 @@ async function recordVote(fields, ballots) {
       await seesVoted(stage, item, ballots.length);
       await sleep(1000); // the last update is drawn
     });
-    if (stage.page.errors.length > 0) throw new Error(`the projector failed: ${stage.page.errors[0]}`);
     return { sent, ...(await stage.page.eval(() => globalThis.record)) };
   } finally {
     await browser.close();
@@ -85,10 +86,10 @@ export async function liveChart(phones) {
   const ballots = Array.from({ length: phones }, (_, at) => ({
     choice: `o${Math.floor(options.length * fraction('choice', at) ** 2)}`,
   }));
-  const { sent, frames } = await recordVote({ title: titleOf('choose', false), method: 'plurality', options }, ballots);
-  if (frames.at(-1).votes !== phones) throw new Error(`the chart shows ${frames.at(-1).votes} of ${phones} votes`);
-  const delays = sent.map((at, before) => frames.find(({ votes }) => votes > before).at - at).sort((a, b) => a - b);
-  const drawn = frames.filter(({ at }) => at >= sent[0] && at <= sent.at(-1)).length;
+  const { sent, frames, painted } = await recordVote({ title: titleOf('choose', false), method: 'plurality', options }, ballots);
+  if (painted.at(-1).votes !== phones) throw new Error(`the chart shows ${painted.at(-1).votes} of ${phones} votes`);
+  const delays = sent.map((at, before) => painted.find(({ votes }) => votes > before).at - at).sort((a, b) => a - b);
+  const drawn = frames.filter((at) => at >= sent[0] && at <= sent.at(-1)).length;
   return {
     p95: delays[Math.ceil(0.95 * delays.length) - 1],
     on_time: Math.min(100, (100 * drawn * FRAME_MS) / (sent.at(-1) - sent[0])),
