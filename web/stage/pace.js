@@ -6,24 +6,32 @@ const LONGEST_MS = 400; // within `--calm` and `--reveal` of tokens.css, so that
 const REST = 3; // a step is so many times as long as a drawing took
 const HURRY_MS = 500; // the tally that belongs to an act comes a moment after it
 
-/** @param {{now: () => number, setTimeout: (run: () => void, ms: number) => unknown, frame: (run: () => void) => unknown}} env */
+/** @param {{now: () => number, setTimeout: (run: () => void, ms: number) => unknown, afterNextFrame: (run: (took_ms: number) => void) => unknown}} env */
 export function paced(env) {
   let last = -Infinity,
     hurried = -Infinity,
-    took = 0;
+    took = 0,
+    is_timing = false;
 
   /** One run is outstanding at most; the caller sees to that. @param {() => void} run */
   function soon(run) {
     const rest = env.now() < hurried + HURRY_MS ? 0 : Math.min(LONGEST_MS, took * REST),
       wait = last + Math.max(STEP_MS, rest) - env.now();
-    if (wait > 0) env.setTimeout(() => soon(run), Math.min(Math.ceil(wait), STEP_MS));
-    else
-      env.frame(() => {
-        last = env.now();
-        run();
-        // A timer runs once the browser has laid out and painted this frame.
-        env.setTimeout(() => (took = env.now() - last), 0);
-      });
+    if (wait > STEP_MS) env.setTimeout(() => soon(run), STEP_MS);
+    else env.setTimeout(() => draw(run), Math.max(0, wait));
+  }
+
+  /** Runs between two frames, so that the script and the painting are two short tasks. @param {() => void} run */
+  function draw(run) {
+    last = env.now();
+    run();
+    const script_ms = env.now() - last;
+    if (is_timing) return; // a hidden page has no frames
+    is_timing = true;
+    env.afterNextFrame((paint_ms) => {
+      took = script_ms + paint_ms;
+      is_timing = false;
+    });
   }
 
   return {

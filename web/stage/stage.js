@@ -26,6 +26,7 @@ import { h, render } from 'preact';
 
 import { words } from '#words/core+result+swot+pages+phone/scores+sheet+pictures+wall+costs+plan+loose_ends+stage';
 import { setText } from '../shared/dom.js';
+import { afterNextFrame } from '../shared/frames.js';
 import { createI18n } from '../shared/i18n.js';
 import { connectWith } from '../shared/key_socket.js';
 import { keyOfPage } from '../shared/page_keys.js';
@@ -120,7 +121,7 @@ const askDesk = code && !is_picture ? createRemote(code) : async () => null;
 const pace = paced({
   now: () => performance.now(),
   setTimeout: (run, ms) => setTimeout(run, ms),
-  frame: (run) => requestAnimationFrame(run),
+  afterNextFrame,
 });
 const store = createStore(show, is_preview ? undefined : pace.soon);
 

@@ -1,6 +1,6 @@
 // The agenda as thumbnails, and the menu that adds to it.
 
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { LANGUAGES } from '../../shared/i18n.js';
 import { imageUrl } from '../../shared/images.js';
 import { useDesk } from '../components/context.js';
@@ -18,6 +18,7 @@ import { useReorder } from './use_reorder.js';
 
 /** Rows are drawn in blocks of this many, once a block is near the screen. */
 const BLOCK = 8;
+const TYPING_PAUSE_MS = 300;
 
 /** The buttons that add something. @param {{prefix?: string}} props `prefix` goes before each `data-act` */
 export function AddButtons({ prefix = '' }) {
@@ -127,7 +128,7 @@ function Thumbnail({ rows, at, is_current, is_near }) {
         )
       : pick(item.title)) || i18n.t('untitled');
   return (
-    <li data-row={row[0]}>
+    <li data-row={row[0]} class={is_near ? undefined : 'thumb-far'}>
       {is_near && (
         <span class="thumb-number num" data-handle="" aria-hidden="true">
           {i18n.number(at + 1)}
@@ -151,7 +152,21 @@ function Thumbnail({ rows, at, is_current, is_near }) {
   );
 }
 
+/** While someone types, the list waits for a pause, so that the field and the preview are drawn first. */
 export function Thumbnails() {
+  const { i18n, editor, state, images } = useDesk(),
+    selected = editor.selected(),
+    draft = editor.draftOf(selected ?? '');
+  const [typed, setTyped] = useState(draft);
+  useEffect(() => {
+    const timer = setTimeout(setTyped, TYPING_PAUSE_MS, draft);
+    return () => clearTimeout(timer);
+  }, [draft]);
+  const by = [typed, selected, state, editor.version, i18n.lang, editor.languages().lang, images.missingCount()];
+  return <Cached by={by}>{() => <ThumbnailList />}</Cached>;
+}
+
+function ThumbnailList() {
   const desk = useDesk(),
     { i18n, editor, state } = desk,
     rows = rowsOf(desk),

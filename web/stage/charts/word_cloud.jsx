@@ -1,11 +1,12 @@
 // A word cloud. Its foot says how many words had no room; the table has them.
 
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useReducer, useRef, useState } from 'preact/hooks';
 
+import { afterNextFrame } from '../../shared/frames.js';
 import { stacksIn } from '../../shared/stacks.js';
 import { useProjector } from '../context.js';
 import { SERIES_COUNT } from '../palette.js';
-import { Chart, Glide, Invitation, Text } from './chart.jsx';
+import { Chart, Invitation, Text } from './chart.jsx';
 import { CloudPlacer, sizeWords, wordsOf } from './cloud_layout.js';
 import { WEIGHT } from './text_layout.js';
 
@@ -13,8 +14,8 @@ import { WEIGHT } from './text_layout.js';
 /** @typedef {import('./chart.jsx').Box} Box */
 
 const FOOT = 36;
-const TASK_MS = 12;
-const CHANGES_PER_FRAME = 24;
+const TASK_MS = 10;
+const CHANGES = { least: 6, most: 12 }; // of words in one frame
 const ANIMATED_MAX = 80; // more words than these jump to their places
 
 /** A word keeps its colour whatever its rank. @param {string} term */
@@ -58,53 +59,67 @@ function usePlaces(words, box) {
 
 /** @typedef {{term: string, text: string, count?: number, x: number, y: number, size: number}} WordProps */
 
-/** @param {WordProps} props */
-const Word = ({ term, text, count, x, y, size }) => (
-  <Glide x={x} y={y}>
-    <g
-      class="cloud-word appear"
-      style={{ fill: `var(--series-${seriesOf(term)})` }}
-      data-option={term}
-      data-count={count}
-    >
-      <Text
-        words={{ text, lang: '', dir: 'auto' }}
-        lines={[text]}
-        y={-0.06 * size}
-        size={size}
-        weight={WEIGHT.bold}
-        align="middle"
-      />
-    </g>
-  </Glide>
+/** @param {WordProps & {is_animated: boolean}} props */
+const Word = ({ term, text, count, x, y, size, is_animated }) => (
+  <g
+    class={is_animated ? 'cloud-word glide appear' : 'cloud-word'}
+    style={{ fill: `var(--series-${seriesOf(term)})`, transform: `translate(${x}px, ${y}px)` }}
+    data-option={term}
+    data-count={count}
+  >
+    <Text
+      words={{ text, lang: '', dir: 'auto' }}
+      lines={[text]}
+      y={-0.06 * size}
+      size={size}
+      weight={WEIGHT.bold}
+      align="middle"
+    />
+  </g>
 );
 
-/** Shaping text is slow, so a new layout of many words is spread over several frames. @param {{words: WordProps[]}} props */
+/**
+ * Shaping text is slow, so a new layout of many words is spread over several frames, the more the slower the computer is.
+ * @param {{words: WordProps[]}} props
+ */
 function Words({ words }) {
   const drawn = useRef(/** @type {Map<string, {key: string, node: import('preact').VNode}>} */ (new Map())),
-    [pass, redraw] = useState(0);
-  const before = drawn.current;
-  let changes = 0;
+    budget = useRef({ each_frame: CHANGES.least, left: CHANGES.least, is_waiting: false, is_behind: false }).current,
+    [, redraw] = useReducer((/** @type {number} */ count) => count + 1, 0);
+  const before = drawn.current,
+    is_animated = words.length <= ANIMATED_MAX;
   drawn.current = new Map();
+  budget.is_behind = false;
   for (const word of words) {
-    const key = `${word.x} ${word.y} ${word.size} ${word.count} ${word.text}`;
+    const key = `${word.x} ${word.y} ${word.size} ${word.count} ${is_animated} ${word.text}`;
     let own = before.get(word.term);
-    if (own?.key !== key && ++changes <= CHANGES_PER_FRAME) own = { key, node: <Word key={word.term} {...word} /> };
+    if (own?.key !== key && budget.left === 0) budget.is_behind = true;
+    else if (own?.key !== key) {
+      budget.left -= 1;
+      own = { key, node: <Word key={word.term} {...word} is_animated={is_animated} /> };
+    }
     if (own) drawn.current.set(word.term, own);
   }
-  useEffect(() => {
-    const frame = changes > CHANGES_PER_FRAME ? requestAnimationFrame(redraw) : 0;
-    return () => cancelAnimationFrame(frame);
-  }, [changes, pass]);
+  useLayoutEffect(() => {
+    if (budget.is_waiting || budget.left === budget.each_frame) return;
+    budget.is_waiting = true;
+    afterNextFrame((took_ms) => {
+      const grows = budget.is_behind && took_ms < TASK_MS;
+      budget.left = budget.each_frame = grows ? Math.min(CHANGES.most, budget.each_frame * 2) : CHANGES.least;
+      budget.is_waiting = false;
+      if (budget.is_behind) redraw(undefined);
+    });
+  });
   return <>{[...drawn.current.values()].map(({ node }) => node)}</>;
 }
 
 /** @param {import('./chart.jsx').ChartProps} props */
 export function WordCloud({ told, box }) {
   const { i18n, measure } = useProjector();
-  const all = wordsOf(stacksIn(told.item, told)),
-    area = { width: box.width, height: box.height - FOOT },
-    sized = sizeWords(all, area, measure),
+  const { item, result, round } = told,
+    area = useMemo(() => ({ width: box.width, height: box.height - FOOT }), [box]),
+    all = useMemo(() => wordsOf(stacksIn(item, { result, round })), [item, result, round]),
+    sized = useMemo(() => sizeWords(all, area, measure), [all, area, measure]),
     { words, places } = usePlaces(sized, area);
   // What was hidden meanwhile goes at once, without waiting for the next layout.
   const current = new Map(sized.map(({ term, count }) => [term, count])),
@@ -117,11 +132,7 @@ export function WordCloud({ told, box }) {
   return (
     <Chart kind="cloud" box={box}>
       <Invitation told={told} box={area} />
-      <g
-        class="cloud"
-        data-crowded={words.length > ANIMATED_MAX ? '' : undefined}
-        transform={`translate(${area.width / 2} ${area.height / 2})`}
-      >
+      <g class="cloud" transform={`translate(${area.width / 2} ${area.height / 2})`}>
         <Words words={placed} />
       </g>
       {missing > 0 && (

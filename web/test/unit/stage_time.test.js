@@ -68,7 +68,7 @@ function drawings(cost_ms, act_ms) {
   const timers = /** @type {{at: number, run: () => void}[]} */ ([]),
     drawn = /** @type {number[]} */ ([]);
   const after = (/** @type {() => void} */ run, /** @type {number} */ ms) => timers.push({ at: now + ms, run });
-  const pace = paced({ now: () => now, setTimeout: after, frame: (run) => run() });
+  const pace = paced({ now: () => now, setTimeout: after, afterNextFrame: (run) => run(0) });
   if (act_ms) after(pace.hurry, act_ms);
   const draw = () => {
     drawn.push(now);
@@ -90,7 +90,7 @@ test('the wall is drawn at most twenty times a second, the first change at once'
 
 test('a weak laptop takes new numbers more seldom, but an act as soon as any other', () => {
   assert.deepEqual(drawings(30), [0, 90, 180, 270]);
-  assert.deepEqual(drawings(150), [0, 150, 550, 950]);
+  assert.deepEqual(drawings(150), [0, 400, 800, 1200]);
   assert.deepEqual(drawings(40, 60), [0, 100, 150, 200]);
 });
 
