@@ -71,6 +71,7 @@ nodes() {
     install_missing postgresql
     build release sawt sawt-load
     [ "${1:-}" != bench ] || exec node tests/nodes/bench.mjs
+    [ "${1:-}" != scale ] || exec node tests/nodes/scale.mjs "${@:2}"
     exec node tests/nodes/fault_run.mjs "${1:-500}" "${2:-$RANDOM}"
 }
 

@@ -1,6 +1,7 @@
 #include "tests/load/address.hpp"
 
 #include <fstream>
+#include <sstream>
 #include <stdexcept>
 
 #include <arpa/inet.h>
@@ -34,6 +35,24 @@ void take_keys(options& asked, const json& ready) {
     }
 }
 
+sockaddr_in loopback_address(std::string place) {
+    if (place.starts_with("http://")) place.erase(0, 7);
+    if (place.ends_with('/')) place.pop_back();
+    const std::size_t colon = place.rfind(':');
+    std::string host = place.substr(0, colon);
+    // A server that listens everywhere also listens here.
+    if (host == "0.0.0.0" || host == "localhost") host = "127.0.0.1";
+    const int port = colon == std::string::npos ? 0 : std::atoi(place.c_str() + colon + 1);
+    sockaddr_in address{};
+    address.sin_family = AF_INET;
+    if (::inet_pton(AF_INET, host.c_str(), &address.sin_addr) != 1 || ntohl(address.sin_addr.s_addr) >> 24 != 127 ||
+        port < 1 || port > 65535)
+        throw std::runtime_error(
+            "\"" + place + "\" is not 127.x.x.x:PORT; phones are only sent to a server on this machine, without TLS");
+    address.sin_port = htons(static_cast<std::uint16_t>(port));
+    return address;
+}
+
 }  // namespace
 
 void find_server(options& asked) {
@@ -44,19 +63,9 @@ void find_server(options& asked) {
         if (place.empty()) place = ready.at("listen").get<std::string>();
     }
     if (place.empty()) throw std::runtime_error("name a server: --ready FILE, or --url http://127.0.0.1:PORT");
-    if (place.starts_with("http://")) place.erase(0, 7);
-    if (place.ends_with('/')) place.pop_back();
-    const std::size_t colon = place.rfind(':');
-    std::string host = place.substr(0, colon);
-    // A server that listens everywhere also listens here.
-    if (host == "0.0.0.0" || host == "localhost") host = "127.0.0.1";
-    const int port = colon == std::string::npos ? 0 : std::atoi(place.c_str() + colon + 1);
-    asked.server.sin_family = AF_INET;
-    if (::inet_pton(AF_INET, host.c_str(), &asked.server.sin_addr) != 1 ||
-        ntohl(asked.server.sin_addr.s_addr) >> 24 != 127 || port < 1 || port > 65535)
-        throw std::runtime_error(
-            "\"" + place + "\" is not 127.x.x.x:PORT; phones are only sent to a server on this machine, without TLS");
-    asked.server.sin_port = htons(static_cast<std::uint16_t>(port));
+    std::istringstream list(place);
+    for (std::string one; std::getline(list, one, ',');) asked.nodes.push_back(loopback_address(one));
+    asked.server = asked.nodes.front();
 }
 
 }  // namespace sawt::load

@@ -44,7 +44,8 @@ void crowd::connect(number who) {
     one.is = state::connecting;
     one.heard_us = now_us_;
     ++connecting_;
-    const int failed = ::connect(one.socket, reinterpret_cast<const sockaddr*>(&asked_.server), sizeof asked_.server);
+    const sockaddr_in& node = asked_.nodes[(mine_.first + who) % asked_.nodes.size()];
+    const int failed = ::connect(one.socket, reinterpret_cast<const sockaddr*>(&node), sizeof node);
     if (failed != 0 && errno != EINPROGRESS) return lose(who);
     epoll_event wants{.events = EPOLLIN | EPOLLOUT | EPOLLRDHUP | EPOLLET, .data = {.u32 = who}};
     ::epoll_ctl(epoll_, EPOLL_CTL_ADD, one.socket, &wants);

@@ -5,6 +5,7 @@
 #include "tests/load/results.hpp"
 #include "tests/load/talk.hpp"
 
+#include <algorithm>
 #include <exception>
 #include <iostream>
 #include <random>
@@ -16,7 +17,6 @@ using namespace sawt::load;
 
 namespace {
 
-constexpr double longest_step_s = 60;                  // for all phones to come, or to come back
 constexpr double longest_finish_s = 20;                // for what is under way
 constexpr auto rest = std::chrono::milliseconds(300);  // in which a server tidies up before its memory is looked at
 
@@ -37,6 +37,7 @@ bool wait_until_through(const course& of, int threads, double most_s) {
 }
 
 course_times take_through(course& all, const options& asked) {
+    const double longest_step_s = std::max(60.0, asked.phones / 400.0);  // for all phones to come, or to come back
     course_times times;
     const auto next = [&](step what, double most_s) {
         all.begin(what);

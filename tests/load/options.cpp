@@ -69,7 +69,8 @@ options read_options(int argc, char** argv) {
     const std::vector<option> all{
         {"--dialect", "NAME", &asked.dialect, 0, dialect_help.c_str()},
         {"--ready", "FILE", &asked.ready, 0, "holds the ready line of `sawt serve`: address, code and keys"},
-        {"--url", "URL", &asked.url, 0, "http://127.0.0.1:PORT, in place of the one in the ready line"},
+        {"--url", "URL", &asked.url, 0,
+            "http://127.0.0.1:PORT, in place of the one in the ready line; several nodes with commas"},
         {"--code", "CODE", &asked.code, 0, "a workshop (the first in the ready line)"},
         {"--key", "KEY", &asked.key, 0, "its facilitator's key"},
         {"--admin-key", "KEY", &asked.admin_key, 0, "the server's, to make a workshop with"},

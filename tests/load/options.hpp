@@ -22,7 +22,7 @@ struct open_vote {
 struct options {
     std::string dialect = "sawt";
     std::string ready;                 // a file with the ready line of `sawt serve`
-    std::string url;                   // http://127.0.0.1:PORT
+    std::string url;                   // http://127.0.0.1:PORT, or several with commas
     std::string code, key, admin_key;  // of a workshop; else those in the ready line
     std::string agenda;                // a file: a new workshop is made of it
     std::string path = "/";            // of a relay
@@ -48,7 +48,8 @@ struct options {
 
     std::vector<pid_t> server_pids;
 
-    sockaddr_in server{};
+    sockaddr_in server{};            // the first node
+    std::vector<sockaddr_in> nodes;  // the phones are spread evenly over them
     open_vote vote;
 };
 

@@ -65,7 +65,7 @@ figures fan_out(crowds_span crowds, const first_arrivals& firsts, const course_t
 figures ballots(const dialect& speaks, const course_times& times, crowds_span crowds) {
     const auto receipts = std::make_unique<histogram>(), to_all = std::make_unique<histogram>();
     std::uint64_t sent = 0, unanswered = 0, repeated = 0, changed = 0, strange = 0, unseen = 0;
-    std::int64_t last_receipt_us = 0;
+    std::int64_t last_receipt_us = 0, last_sent_us = 0;
     figures refusals = figures::object();
     for (const auto& each : crowds) {
         const ledger& book = each->ballots;
@@ -75,6 +75,7 @@ figures ballots(const dialect& speaks, const course_times& times, crowds_span cr
         changed += book.changed;
         strange += book.strange;
         last_receipt_us = std::max(last_receipt_us, book.last_receipt_us);
+        if (book.before_cut() > 0) last_sent_us = std::max(last_sent_us, book.all()[book.before_cut() - 1].sent_us);
         receipts->add(book.receipt_us);
         for (const auto& [reason, count] : book.refusals)
             refusals[reason] = refusals.value(reason, std::uint64_t{0}) + count;
@@ -92,7 +93,7 @@ figures ballots(const dialect& speaks, const course_times& times, crowds_span cr
     if (speaks.has_publisher())
         return {{"published", sent}, {"publish_to_last_ms", percentiles(*to_all)}, {"not_seen_by_all", unseen}};
     const double took_s = static_cast<double>(last_receipt_us - times.measure_us) / 1e6;
-    return {{"sent", sent}, {"receipts", receipts->count()},
+    return {{"sent", sent}, {"last_sent_us", last_sent_us}, {"receipts", receipts->count()},
         {"receipts_per_s", receipts->count() == 0 ? 0 : std::round(static_cast<double>(receipts->count()) / took_s)},
         {"receipt_ms", percentiles(*receipts)}, {"ballot_to_every_phone_ms", percentiles(*to_all)},
         {"not_seen_by_all", unseen}, {"without_receipt", unanswered}, {"receipts_repeated", repeated},

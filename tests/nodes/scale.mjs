@@ -1,0 +1,102 @@
+// A very large vote: every phone votes once within a minute, on six nodes with one PostgreSQL server, all on loopback. It runs
+// 10,000 phones and then PHONES, and fails if a receipt is lost or the cost of a phone grows by more than half.
+//
+//   node tests/nodes/scale.mjs [PHONES] [SECONDS]
+
+import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+
+import { until } from '../browser/engines/until.mjs';
+import { loadProgram } from '../load/compare/contenders.mjs';
+import { short } from '../load/compare/tables.mjs';
+import { Databases } from './databases.mjs';
+import { guest, startNodes, stopNodes } from './nodes.mjs';
+
+const REFERENCE_PHONES = 10_000;
+const GROWTH_MAX = 1.5;
+/** With 20,000 open files, a node takes about 17,000 phones. */
+const NODES = 6;
+const SERVE = ['--one-copy', '--threads', '1', '--phone-tallies', '1'];
+
+const [large, seconds] = [process.argv[2] ?? 100_000, process.argv[3] ?? 60].map(Number);
+if (!(Number.isInteger(large) && large > 0 && large <= 200_000 && seconds > 0 && seconds <= 600)) {
+  console.error('usage: node tests/nodes/scale.mjs [PHONES, at most 200,000] [SECONDS, at most 600]');
+  process.exit(2);
+}
+
+const agenda = JSON.parse(readFileSync(new URL('../load/agendas/small_tally.json', import.meta.url), 'utf8'));
+agenda.items[0].batch = 1; // the projector is sent every ballot
+
+/** The clock that sawt-load uses. */
+const nowUs = () => Number(process.hrtime.bigint() / 1000n);
+
+/** @param {number} phones @returns {Promise<object>} the figures of sawt-load */
+function vote(phones, nodes, databases) {
+  const { code, keys } = nodes[0].workshop,
+    pids = [...nodes.map(({ life }) => life.child.pid), ...databases.primary.processes().map(({ pid }) => pid)];
+  const args = [
+    ...['--url', nodes.map(({ ready }) => ready.listen).join(), '--code', code, '--key', keys.facilitator],
+    ...['--phones', phones, '--once-within', seconds, '--seconds', seconds, '--check-log'],
+    ...pids.flatMap((pid) => ['--server-pid', pid]),
+  ];
+  return new Promise((resolve, reject) =>
+    execFile(loadProgram, args.map(String), (error, out) => (out ? resolve(JSON.parse(out)) : reject(error))),
+  );
+}
+
+/** @param {number} phones @returns {Promise<Record<string, number>>} by the names of the table's rows */
+async function measure(phones) {
+  const databases = await Databases.start({ servers: 1, measured: true }),
+    nodes = await startNodes(databases, NODES, { agenda, words: SERVE }),
+    cleanups = [];
+  try {
+    const hello = { role: 'stage', key: nodes[0].workshop.keys.stage },
+      projector = await guest({ after: (end) => cleanups.push(end) }, nodes.at(-1), hello);
+    let shown = { ballots: 0, at_us: 0 };
+    projector.socket.on('message', (text) => {
+      const ballots = JSON.parse(text).result?.turnout.ballots ?? 0;
+      if (ballots > shown.ballots) shown = { ballots, at_us: nowUs() };
+    });
+    const figures = await vote(phones, nodes, databases),
+      { ballots, log, server, coming } = figures;
+    if (process.env.SAWT_VERBOSE) console.error(JSON.stringify(figures));
+    await until('the projector has every ballot', () => shown.ballots >= log.ballots);
+    return {
+      'Phones without a receipt': phones - ballots.receipts,
+      'Receipts lost, moved or counted twice':
+        log.lost + log.misplaced + log.twice + Math.abs(log.counted - log.ballots) + (shown.ballots - log.ballots),
+      'Connections lost': figures.connections_lost,
+      'Time for all to join, s': coming.connect_s + coming.greet_s,
+      'Receipt, median, ms': ballots.receipt_ms.p50,
+      'Receipt, p99, ms': ballots.receipt_ms.p99,
+      'Last ballot to projector, ms': (shown.at_us - ballots.last_sent_us) / 1000,
+      'Processor time of nodes and database, cores': server.cores,
+      'The same per phone, ms': (1000 * server.cpu_s) / phones,
+      'Memory of nodes and database, MB': server.own_memory_kb / 1024,
+      'The same per phone, KB': server.own_memory_kb / phones,
+    };
+  } finally {
+    for (const end of cleanups) end();
+    await stopNodes(nodes);
+    await databases.stop();
+  }
+}
+
+const runs = [await measure(REFERENCE_PHONES), await measure(large)],
+  growth = (name) => runs[1][name] / runs[0][name];
+console.log(
+  `| Measure | ${short(REFERENCE_PHONES)} phones | ${short(large)} phones | Ratio |\n| --- | ---: | ---: | ---: |`,
+);
+for (const name of Object.keys(runs[0]))
+  console.log(
+    `| ${[name, ...runs.map((run) => short(run[name])), runs[0][name] ? short(growth(name)) : ''].join(' | ')} |`,
+  );
+
+const failures = [
+  ...['Phones without a receipt', 'Receipts lost, moved or counted twice'].filter((name) =>
+    runs.some((run) => run[name] !== 0),
+  ),
+  ...['The same per phone, ms', 'The same per phone, KB'].filter((name) => growth(name) > GROWTH_MAX),
+];
+for (const name of failures) console.error(`missed: ${name}`);
+process.exit(failures.length > 0 ? 1 : 0);
