@@ -47,5 +47,9 @@ const components = [
   ...linesOf(join(build, 'pages/npm_packages.txt')).map(npmPackage),
 ];
 console.log(
-  JSON.stringify({ bomFormat: 'CycloneDX', specVersion: '1.5', version: 1, metadata: { component }, components }, null, 2),
+  JSON.stringify(
+    { bomFormat: 'CycloneDX', specVersion: '1.5', version: 1, metadata: { component }, components },
+    null,
+    2,
+  ),
 );

@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154 # ./dev has the helper functions
+# shellcheck shell=bash disable=SC2034,SC2154 # ./dev has the helper functions; single_files.sh reads require_patched
 # ./dev package: the release files, with licence notices, bills of materials and checksums.
 
 package_dir=build/package

@@ -41,8 +41,8 @@ lint() {
     check "scripts" node web/$bin/eslint --config web/eslint.config.js --max-warnings 0 web tests
     check "style sheets" env -C web $bin/stylelint --max-warnings 0 '{phone,stage,desk,records,check,shared}/**/*.css'
     check "pages" env -C web $bin/html-validate '{phone,stage,desk,records,check}/**/*.html'
-    check "shell" shellcheck dev tests/*.sh tests/install/*.sh tests/package/*.sh .ci/run packaging/*.sh packaging/build_dependencies tests/windows/under_wine \
-        packaging/debian/{package,man_page,completion.bash} server/service/sawt-public
+    check "shell" shellcheck dev tests/*.sh tests/install/*.sh tests/package/*.sh .ci/run packaging/*.sh tests/windows/under_wine \
+        packaging/{build_dependencies,check_libraries,conda_environment,macos/cc} packaging/debian/{package,man_page,completion.bash} server/service/sawt-public
     check "C++ lint" node tests/lint/tidy.mjs build/asan
     report_checks
 }
@@ -262,7 +262,8 @@ run_tests() {
     "") test_tiers static asan browser ;;
     full) SAWT_FULL=1 test_tiers static asan browser unit tsan ;;
     windows) test_windows ;;
-    macos | "macos "*) test_macos "${@:2}" ;;
+    macos | "macos "*) test_macos ;;
+    toolchains | "toolchains "*) test_toolchains "${@:2}" ;;
     package) test_package ;;
     quick | "quick "*) test_quick "${@:2}" ;;
     *) test_tiers "$@" ;;

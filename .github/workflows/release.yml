@@ -1,4 +1,4 @@
-# A version tag runs every test, builds the packages, and attaches them to a draft release.
+# A version tag runs every test, builds the release files, runs each on its own system, and attaches them to a draft release.
 name: Release
 
 on:
@@ -10,7 +10,11 @@ permissions:
   contents: read
 
 jobs:
-  build:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: [full, windows, toolchains]
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     container:
@@ -22,31 +26,81 @@ jobs:
     steps:
       - name: Install git
         run: apt-get update -qq && apt-get install -qq -y --no-install-recommends git ca-certificates
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: ./dev test full
-      - run: ./dev test windows
+      - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462 # v2.0.7
+        with:
+          init-shell: none
+      - run: ./dev test ${{ matrix.suite }}
+
+  build:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    container:
+      image: debian:12
+      # The tests create network namespaces and mounts, and browsers need shared memory.
+      options: --privileged --shm-size=2g --init
+    env:
+      SAWT_STRICT_SKIPS: '1'
+    steps:
+      - name: Install git
+        run: apt-get update -qq && apt-get install -qq -y --no-install-recommends git ca-certificates
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@add3a49764cedee8ee24e82dfde87f5bc2914462 # v2.0.7
+        with:
+          init-shell: none
       - run: ./dev package
       - run: ./dev test package
       - name: Check that the tag names this version
         if: github.ref_type == 'tag'
         run: test "$(build/package/sawt --version | sed -n '1s/^sawt /v/p')" = "$GITHUB_REF_NAME"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: packages
           path: build/package
           if-no-files-found: error
 
-  publish:
+  run:
     needs: build
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { runner: windows-2025, file: sawt.exe }
+          - { runner: macos-15, file: sawt-macos-arm64 }
+          - { runner: ubuntu-24.04-arm, file: sawt-linux-arm64 }
+          - { runner: ubuntu-24.04, file: sawt }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
+        with:
+          node-version: 22
+      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
+        with:
+          name: packages
+          path: packages
+      - run: npm ci --prefix web
+      - if: runner.os == 'macOS'
+        run: codesign --verify --verbose packages/${{ matrix.file }}
+      - run: node tests/package/check_program.mjs packages/${{ matrix.file }} 100
+
+  publish:
+    needs: [test, run]
     if: github.ref_type == 'tag'
     runs-on: ubuntu-24.04
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
         with:
           name: packages
           path: packages

@@ -7,6 +7,7 @@
 // It is killed while ballots are written, while it starts and replays, and while it stops. After `season` kills a new workshop begins
 // in a new folder, so that a long run stays as fast as a short one. The seed gives the same choices again, not the same timing.
 
+import { stopSignal } from '../browser/room/program.mjs';
 import { chances } from './chance.mjs';
 import { program, scratchFolder } from './program.mjs';
 import { Broken, pause, Season } from './season.mjs';
@@ -83,7 +84,7 @@ async function lifeThatEnds(way) {
   await workshop.receiptsAre(1 + chance.below(90), life);
   if (chance.in(0.5)) await pause(chance.between(0, 4));
   if (way === 'stopping') {
-    life.child.kill('SIGTERM');
+    life.child.kill(stopSignal);
     await pause(chance.between(0, 25));
   }
   const how = await life.end();

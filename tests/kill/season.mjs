@@ -3,6 +3,7 @@
 
 import { join } from 'node:path';
 
+import { stopSignal } from '../browser/room/program.mjs';
 import { Auditor, Ledger, missedDamage } from './ledger.mjs';
 import { exported, get, Life, writeAgenda } from './program.mjs';
 import { Facilitator, PostingVoter, Voter } from './voters.mjs';
@@ -98,10 +99,10 @@ export class Season {
       await pause(5);
       if (performance.now() > until) fail('some who ask again get no answer');
     }
-    const how = await life.end('SIGTERM');
+    const how = await life.end(stopSignal);
     this.people.forEach((one) => one.leave());
     await gone;
-    if (how.code !== 0) fail(`told to stop, it ended with ${how.code ?? how.signal}:\n${life.said}`);
+    if (how.code !== 0 && stopSignal !== 'SIGKILL') fail(`told to stop, it ended with ${how.code ?? how.signal}:\n${life.said}`);
     const missed = missedDamage(await this.auditFolder(), this.ledger);
     if (missed.length > 0) fail(`this test would not notice: ${missed.join(', ')}`);
   }

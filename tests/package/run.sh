@@ -44,18 +44,41 @@ completes() {
 }
 
 single_files_are_small() {
-    [ "$(find "$package_dir" \( -name sawt -o -name sawt.exe \) -size -25000001c | wc -l)" -eq 2 ]
+    [ "$(find "$package_dir"/sawt{,.exe,-linux-arm64,-macos-arm64} -size -25000001c | wc -l)" -eq 4 ]
+}
+
+# Threads on macOS have stacks of 512 KB. On Linux, this limit gives them the same.
+with_small_stacks() {
+    # shellcheck disable=SC2016 # the wrapper expands it
+    printf '#!/bin/sh\nulimit -s 512\nexec "%s" "$@"\n' "$PWD/$package_dir/sawt" >"$1/small-stacks"
+    node tests/package/check_program.mjs "$1/small-stacks"
+}
+
+arm64_under_qemu() {
+    # shellcheck disable=SC2016 # the wrapper expands it
+    printf '#!/bin/sh\nexec qemu-aarch64 "%s" "$@"\n' "$PWD/$package_dir/sawt-linux-arm64" >"$1/arm64"
+    node tests/package/check_program.mjs "$1/arm64"
+}
+
+check_workflows() {
+    packaging/conda_environment build/conda/actionlint actionlint && build/conda/actionlint/bin/actionlint .github/workflows/*.yml &&
+        ! grep -E '^[ -]*uses:' .github/workflows/*.yml | grep -vE '@[0-9a-f]{40} '
 }
 
 test_package() {
     local scratch failed_checks=()
     [ "$(id -u)" -eq 0 ] || fail "needs root, for chroot"
     [ -f "$package_dir/SHA256SUMS" ] || fail "run ./dev package first"
-    install_missing debootstrap desktop-file-utils groff-base
+    install_missing debootstrap desktop-file-utils groff-base qemu-user llvm shellcheck
     npm_packages all
     scratch=$(mktemp -d -p /var/tmp)
     check "checksums" env -C "$package_dir" sha256sum --check --quiet SHA256SUMS
-    check "both single files are at most 25 MB" single_files_are_small
+    check "the single files are at most 25 MB" single_files_are_small
+    check "libraries and bills of materials" node_tests "libraries" tests/package/libraries.test.mjs
+    check "the GitHub workflows" check_workflows
+    check "the macOS executable, without running it" inspect_macos_program "$package_dir/sawt-macos-arm64"
+    check "the static executable with small stacks" with_small_stacks "$scratch"
+    check "the ARM64 executable under QEMU" arm64_under_qemu "$scratch"
     check "the static executable in an empty root" static_in_empty_root "$scratch"
     check "the Debian package in a fresh root" debian_in_fresh_root "$scratch"
     rm -rf --one-file-system "$scratch"

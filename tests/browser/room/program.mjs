@@ -7,6 +7,9 @@ import { top } from '../engines/packages.mjs';
 
 export const program = process.env.SAWT_PROGRAM ?? join(top, 'build/release/sawt');
 
+/** On Windows, Node.js has no signal that a program can handle. */
+export const stopSignal = process.platform === 'win32' ? 'SIGKILL' : 'SIGTERM';
+
 /** @param {string} output */
 export const hasSanitizerReport = (output) => /\b[A-Z][A-Za-z]+Sanitizer:|: runtime error: /.test(output);
 

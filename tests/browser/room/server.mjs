@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
 import { lanName } from '../engines/packages.mjs';
-import { failRun, hasSanitizerReport, program } from './program.mjs';
+import { failRun, hasSanitizerReport, program, stopSignal } from './program.mjs';
 
 export { program };
 
@@ -92,7 +92,7 @@ export class Server {
   restart = () => this.#run(this.port);
 
   async stop() {
-    if (!this.child.killed) this.child.kill('SIGTERM');
+    if (!this.child.killed) this.child.kill(stopSignal);
     const how = await this.ended;
     process.removeListener('exit', this.forget);
     rmSync(this.folder, { recursive: true, force: true });

@@ -46,7 +46,9 @@ class Page {
 
   async open(url) {
     await this.send('Page.navigate', { url });
-    await until('the page has loaded', () => this.eval(() => location.host !== '' && document.readyState === 'complete'));
+    await until('the page has loaded', () =>
+      this.eval(() => location.host !== '' && document.readyState === 'complete'),
+    );
     await this.eval(() => addEventListener('error', ({ message }) => (globalThis.first_error ??= message)));
   }
 

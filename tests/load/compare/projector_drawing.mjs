@@ -86,7 +86,10 @@ export async function liveChart(phones) {
   const ballots = Array.from({ length: phones }, (_, at) => ({
     choice: `o${Math.floor(options.length * fraction('choice', at) ** 2)}`,
   }));
-  const { sent, frames, painted } = await recordVote({ title: titleOf('choose', false), method: 'plurality', options }, ballots);
+  const { sent, frames, painted } = await recordVote(
+    { title: titleOf('choose', false), method: 'plurality', options },
+    ballots,
+  );
   if (painted.at(-1).votes !== phones) throw new Error(`the chart shows ${painted.at(-1).votes} of ${phones} votes`);
   const delays = sent.map((at, before) => painted.find(({ votes }) => votes > before).at - at).sort((a, b) => a - b);
   const drawn = frames.filter((at) => at >= sent[0] && at <= sent.at(-1)).length;

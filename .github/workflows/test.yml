@@ -1,0 +1,31 @@
+# Every pull request runs the same tests as a developer does.
+name: Test
+
+on:
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      image: debian:12
+      # The tests create network namespaces and mounts, and browsers need shared memory.
+      options: --privileged --shm-size=2g --init
+    env:
+      SAWT_STRICT_SKIPS: '1'
+    steps:
+      - name: Install git
+        run: apt-get update -qq && apt-get install -qq -y --no-install-recommends git ca-certificates
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: ./dev test
