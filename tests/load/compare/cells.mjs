@@ -25,7 +25,7 @@ export const cell = (contender, load, { bytes = 300, serve = {} } = {}) => ({
 });
 
 // Fewer phones get more tallies a second, and are watched for longer, so that each cell has deliveries enough to tell their cost.
-const paces = { 1000: [10, 15], 10000: [5, 6], 17000: [2, 8] };
+const paces = { 1000: [10, 15], 5000: [5, 6], 10000: [5, 6], 17000: [2, 8] };
 
 export function fanOut(contender, phones, bytes = 300) {
   const [perSecond, seconds] = paces[phones];

@@ -1,4 +1,4 @@
-// Measures the console in Chromium, slowed four times and without a graphics card, on an agenda of 200 bilingual votes.
+// Measures the console in Chromium, without a graphics card, on an agenda of 200 bilingual votes.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -68,8 +68,8 @@ function recordKeys() {
   }).observe(preview.body, { subtree: true, characterData: true, childList: true });
 }
 
-/** @returns {Promise<{p50: number, p95: number}>} from a key press to the preview, in milliseconds */
-export const consoleTyping = () =>
+/** @param {number} slower the processor is @returns {Promise<{p50: number, p95: number}>} from a key press to the preview, in milliseconds */
+export const consoleTyping = (slower) =>
   withServers(launchBare, [undefined], async (browser, [server]) => {
     const desk = new Desk(await browser.page()),
       { page } = desk;
@@ -85,7 +85,7 @@ export const consoleTyping = () =>
     await page.send('Input.insertText', { text: 'Q:' });
     await seesInPreview(desk, 'Q:');
     await sleep(2000); // fonts load, and the first save ends
-    await page.slowed(SLOWER, async () => {
+    await page.slowed(slower, async () => {
       await page.eval(recordKeys);
       // A space at the end changes nothing in the preview.
       for (const key of SENTENCE.replaceAll(' ', '-')) await Promise.all([page.press(key), sleep(KEY_MS)]);

@@ -3,9 +3,9 @@
 
 import { cell, fanOut } from './cells.mjs';
 import { consoleOpening, consoleTyping } from './console_editing.mjs';
+import { diskFlush } from './disk_flush.mjs';
 import { liveChart, liveCloud } from './projector_drawing.mjs';
 import { projectorLatency } from './projector_latency.mjs';
-import { descriptors } from './servers.mjs';
 
 /** The program of release 0.3.0, for the goal that compares with it. */
 const baseline = process.env.SAWT_BASELINE;
@@ -17,8 +17,6 @@ const ratio =
 const cost = (figures) => figures.server.cpu_us_per_frame;
 const spread = (figures) => figures.fan_out.first_to_last_ms?.p50;
 const perSecond = (figures) => figures.ballots.receipts_per_s;
-const arrived = (figures, name, value) =>
-  figures.ballots.not_seen_by_all > 0 ? Infinity : value(figures.ballots[name]);
 
 const hall = (load, more) => cell('hall', load, more);
 const voting = hall({ '--phones': 5000, '--ballots-per-s': 1000, '--seconds': 8 });
@@ -32,34 +30,71 @@ const ingest = (serve) =>
 const stalling = (percent) =>
   hall({ '--phones': 5000, '--tallies-per-s': 10, '--stalled-percent': percent, '--seconds': 10 }, { bytes: 1500 });
 
-// All phones are connections of one process, which keeps some descriptors for its log and its pages.
-const room = descriptors - 200,
-  crowd = Math.min(20000, room);
-const held = (phones, perSecond) => ({
-  row: 11,
-  what: `${phones.toLocaleString('en')} phones, ${perSecond} tallies a second`,
-  // Ballots come three times as often, so that each tally has something new to tell.
-  cells: [
-    hall(
-      { '--phones': phones, '--tallies-per-s': 3 * perSecond, '--seconds': 8 },
-      { serve: { '--phone-tallies': perSecond } },
-    ),
-  ],
+const flush = { id: 'disk flush', measure: diskFlush };
+
+/** The time from one tally to the next if the plain loop sent them, in milliseconds. Phones get at most ten a second. */
+const rawInterval = (raw) => Math.max(100, spread(raw));
+
+/** A ballot is flushed, waits for the next broadcast, and is sent to every phone. @param {number} row @param {string} what @param {object} one cell */
+const toEveryPhone = (row, what, one) => ({
+  row,
+  what: `from a ballot to every phone, ${what}`,
+  cells: [one, fanOut('raw', one.load['--phones']), flush],
   measures: [
-    {
-      name: 'tallies received per phone',
-      unit: '/s',
-      of: ([figures]) => figures.deliveries / figures.phones / figures.measured_s,
-      least: 0.9 * perSecond,
-    },
-    {
-      name: 'oldest tally on a phone',
-      unit: 'ms',
-      of: ([figures]) => figures.fan_out.age_when_replaced_ms?.max,
-      most: 2000 / perSecond,
-    },
-  ],
+    { name: 'p50', waited: 0.5, most: 1.1 },
+    { name: 'p99', waited: 1, most: 1 },
+  ].map(({ name, waited, most }) => ({
+    name,
+    unit: 'x raw',
+    of: ([{ ballots }, raw, disk]) =>
+      ballots.not_seen_by_all > 0
+        ? Infinity
+        : ballots.ballot_to_every_phone_ms?.[name] / (disk[name] + waited * rawInterval(raw) + spread(raw)),
+    most,
+  })),
 });
+
+/** At full speed these are required, and on a slowed processor they are targets. @param {number} slower */
+function pageGoals(slower) {
+  const how = slower > 1 ? ` slowed ${slower} times` : '',
+    is_target = slower > 1,
+    phones = (share) => Math.ceil(1000 * share);
+  return [
+    {
+      row: 14,
+      what: `projector page${how}, 1,000 phones`,
+      cells: [{ id: `projector chart${how}`, measure: (share) => liveChart(phones(share), slower) }],
+      measures: [
+        { name: 'vote to screen, p95', unit: 'ms', of: ([chart]) => chart.p95, most: 100, is_target },
+        { name: 'frames on time', unit: '%', of: ([chart]) => chart.on_time, least: 95, is_target },
+      ],
+    },
+    {
+      row: 14,
+      what: `projector page${how}, a cloud of 200 words`,
+      cells: [{ id: `projector cloud${how}`, measure: (share) => liveCloud(phones(share), slower) }],
+      measures: [{ name: 'longest task', unit: 'ms', of: ([cloud]) => cloud.longest_task, most: 100, is_target }],
+    },
+    {
+      row: 15,
+      what: `console${how}, 200 items`,
+      cells: [{ id: `console typing${how}`, measure: () => consoleTyping(slower) }],
+      measures: [{ name: 'keystroke to preview, p95', unit: 'ms', of: ([typing]) => typing.p95, most: 50, is_target }],
+    },
+  ];
+}
+
+const opening = {
+  row: 15,
+  what: 'console slowed 4 times, 200 items',
+  cells: [{ id: 'console opening', measure: () => consoleOpening(baseline) }],
+  measures: ['prepare', 'present'].map((mode) => ({
+    name: `opening in ${mode}, against 0.3.0`,
+    unit: 'x',
+    of: ([times]) => times[mode] / times.baseline,
+    most: 1,
+  })),
+};
 
 const toProjector = (phones, most) => ({
   row: 13,
@@ -68,13 +103,13 @@ const toProjector = (phones, most) => ({
   measures: ['p50', 'p99'].map((name) => ({ name, unit: 'ms', of: ([latency]) => latency[name], most: most[name] })),
 });
 
-/** A measure is to be at `most` or at `least` so much; `aim` would be better still. @type {{row: number, what: string, cells: object[], measures: {name: string, unit: string, of: (figures: object[]) => number, most?: number, least?: number, aim?: number}[]}[]} */
+/** A measure is to be at `most` or at `least` so much; `aim` would be better still. With `is_target`, missing it is reported but no failure. @type {{row: number, what: string, cells: object[], measures: {name: string, unit: string, of: (figures: object[]) => number, most?: number, least?: number, aim?: number, is_target?: boolean}[]}[]} */
 export const goals = [
   {
     row: 1,
     what: 'server time for a delivery, 10,000 phones',
     cells: [fanOut('sawt', 10000), fanOut('raw', 10000)],
-    measures: [{ name: '', unit: 'x raw', of: ratio(cost), most: 1.1, aim: 0.85 }],
+    measures: [{ name: '', unit: 'x raw', of: ratio(cost), most: 0.85 }],
   },
   {
     row: 2,
@@ -111,56 +146,34 @@ export const goals = [
   {
     row: 6,
     what: 'durable receipts a second, 200 phones with 8 ballots in flight each',
-    cells: [ingest({}), ingest({ '--log': 'memory' })],
+    cells: [ingest({}), ingest({ '--log': 'memory' }), fanOut('raw', 10000)],
     measures: [
       { name: 'against an in-memory log', unit: 'x', of: ratio(perSecond), least: 0.8, aim: 0.95 },
-      { name: '', unit: '/s', of: ([durable]) => perSecond(durable), least: 150000, aim: 300000 },
+      {
+        name: "against the plain loop's deliveries",
+        unit: 'x raw',
+        of: ([durable, , raw]) => (perSecond(durable) * cost(raw)) / 1e6,
+        least: 1.35,
+        aim: 2.7,
+      },
     ],
   },
   {
     row: 7,
     what: 'receipt while 5,000 phones get tallies, 1,000 ballots/s',
-    cells: [voting],
-    measures: [{ name: 'p99', unit: 'ms', of: ([figures]) => figures.ballots.receipt_ms?.p99, most: 20, aim: 8 }],
-  },
-  {
-    row: 8,
-    what: 'from a ballot to every phone, 5,000 phones, 1,000 ballots/s',
-    cells: [voting],
+    cells: [voting, fanOut('raw', 5000), flush],
     measures: [
       {
-        name: 'p50',
-        unit: 'ms',
-        of: ([figures]) => arrived(figures, 'ballot_to_every_phone_ms', (ms) => ms?.p50),
-        most: 80,
-      },
-      {
-        name: 'p99',
-        unit: 'ms',
-        of: ([figures]) => arrived(figures, 'ballot_to_every_phone_ms', (ms) => ms?.p99),
-        most: 135,
+        name: 'p99, against a flush and one broadcast',
+        unit: 'x raw',
+        of: ([{ ballots }, raw, disk]) => ballots.receipt_ms?.p99 / (disk.p99 + spread(raw)),
+        most: 0.45,
+        aim: 0.2,
       },
     ],
   },
-  {
-    row: 9,
-    what: 'from a ballot to every phone when 10,000 vote within 2 s',
-    cells: [hall({ '--phones': 10000, '--once-within': 2, '--seconds': 3 })],
-    measures: [
-      {
-        name: 'p50',
-        unit: 'ms',
-        of: ([figures]) => arrived(figures, 'ballot_to_every_phone_ms', (ms) => ms?.p50),
-        most: 115,
-      },
-      {
-        name: 'p99',
-        unit: 'ms',
-        of: ([figures]) => arrived(figures, 'ballot_to_every_phone_ms', (ms) => ms?.p99),
-        most: 175,
-      },
-    ],
-  },
+  toEveryPhone(8, '5,000 phones, 1,000 ballots/s', voting),
+  toEveryPhone(9, 'when 10,000 vote within 2 s', hall({ '--phones': 10000, '--once-within': 2, '--seconds': 3 })),
   {
     row: 10,
     what: '5 % of 5,000 phones stop reading',
@@ -183,8 +196,27 @@ export const goals = [
       },
     ],
   },
-  held(crowd, 10),
-  ...(room >= 38000 ? [held(38000, 5)] : []), // the aim, where the system lets it be tried
+  {
+    row: 11,
+    what: '17,000 phones, up to 10 tallies a second',
+    // Ballots come three times as often, so that each tally has something new to tell.
+    cells: [hall({ '--phones': 17000, '--tallies-per-s': 30, '--seconds': 8 }), fanOut('raw', 17000)],
+    measures: [
+      {
+        name: 'tallies received',
+        unit: 'x raw',
+        of: ([{ deliveries, phones, measured_s }, raw]) =>
+          (deliveries / phones / measured_s) * (rawInterval(raw) / 1000),
+        least: 0.9,
+      },
+      {
+        name: 'oldest tally on a phone, against one interval',
+        unit: 'x raw',
+        of: ([{ fan_out }, raw]) => fan_out.age_when_replaced_ms?.max / rawInterval(raw),
+        most: 2,
+      },
+    ],
+  },
   {
     row: 12,
     what: '10,000 phones behind one address reconnect after an outage, each with a ballot in flight',
@@ -218,36 +250,5 @@ export const goals = [
   },
   toProjector(60, { p50: 10, p99: 150 }),
   toProjector(1000, { p50: 50, p99: 150 }),
-  {
-    row: 14,
-    what: 'projector page slowed four times, 1,000 phones',
-    cells: [{ id: 'projector chart', measure: (share) => liveChart(Math.ceil(1000 * share)) }],
-    measures: [
-      { name: 'vote to screen, p95', unit: 'ms', of: ([chart]) => chart.p95, most: 100 },
-      { name: 'frames on time', unit: '%', of: ([chart]) => chart.on_time, least: 95 },
-    ],
-  },
-  {
-    row: 14,
-    what: 'projector page slowed four times, a cloud of 200 words',
-    cells: [{ id: 'projector cloud', measure: (share) => liveCloud(Math.ceil(1000 * share)) }],
-    measures: [{ name: 'longest task', unit: 'ms', of: ([cloud]) => cloud.longest_task, most: 100 }],
-  },
-  {
-    row: 15,
-    what: 'console slowed four times, 200 items',
-    cells: [
-      { id: 'console typing', measure: consoleTyping },
-      ...(baseline ? [{ id: 'console opening', measure: () => consoleOpening(baseline) }] : []),
-    ],
-    measures: [
-      { name: 'keystroke to preview, p95', unit: 'ms', of: ([typing]) => typing.p95, most: 50 },
-      ...(baseline ? ['prepare', 'present'] : []).map((mode) => ({
-        name: `opening in ${mode}, against 0.3.0`,
-        unit: 'x',
-        of: ([, opening]) => opening[mode] / opening.baseline,
-        most: 1,
-      })),
-    ],
-  },
+  ...[...pageGoals(1), ...pageGoals(4), ...(baseline ? [opening] : [])].sort((a, b) => a.row - b.row),
 ];

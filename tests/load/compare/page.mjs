@@ -6,7 +6,7 @@ import { fanOutTable, goalTable, judged, short } from './tables.mjs';
 /** @param {{rounds: Map<string, object>[], goals: object[], sizes: number[][], share: number, others: object, command: string}} of */
 export function page({ rounds, goals, sizes, share, others, command }) {
   const lines = judged(goals, rounds),
-    missed = lines.filter(({ reached }) => !reached).length;
+    missed = lines.filter(({ fails }) => fails).length;
   const busy = `The run took ${short(others.minutes)} minutes. Other programs used ${short(others.others)} cores, and the hypervisor ${short(others.stolen)}.`;
   const parts = [
     '## Setup',
@@ -18,7 +18,7 @@ export function page({ rounds, goals, sizes, share, others, command }) {
         ]
       : []),
     '## Goals',
-    missed === 0 ? 'All goals are met.' : `${lines.length - missed} of ${lines.length} goals are met.`,
+    missed === 0 ? 'All required goals are met.' : `Required goals that are missed: ${missed}.`,
     goalTable(lines),
   ];
   if (sizes.length > 0)

@@ -1,4 +1,4 @@
-// Measures the projector page in Chromium, slowed four times and without a graphics card, while every phone votes once.
+// Measures the projector page in Chromium, without a graphics card, while every phone votes once.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -12,7 +12,6 @@ import { fraction } from '../ballots.mjs';
 import { launchBare } from './bare_chromium.mjs';
 
 const SECONDS = 10;
-const SLOWER = 4;
 const FRAME_MS = 1000 / 60;
 const CLOUD_WORDS = 200;
 /** Chromium reports no task that is shorter. */
@@ -44,10 +43,10 @@ function startRecording() {
 }
 
 /**
- * @param {object} fields of the vote @param {object[]} ballots one for each phone
+ * @param {object} fields of the vote @param {object[]} ballots one for each phone @param {number} slower the processor is
  * @returns {Promise<{sent: number[], frames: number[], painted: {at: number, votes: number}[], tasks: number[]}>} times by the machine's clock
  */
-async function recordVote(fields, ballots) {
+async function recordVote(fields, ballots, slower) {
   const item = { id: 'vote', kind: 'vote', results: 'live', batch: 1, ...fields };
   const server = await Server.start({ sawt: 1, sample: true, title: 'Sample', languages: ['ar'], items: [item] });
   const browser = await launchBare();
@@ -63,7 +62,7 @@ async function recordVote(fields, ballots) {
     await stage.shows({ item: item.id, status: 'open' });
     await sleep(1500); // fonts load, and the view's own entrance ends
     const sent = [];
-    await stage.page.slowed(SLOWER, async () => {
+    await stage.page.slowed(slower, async () => {
       await stage.page.eval(startRecording);
       await paced(ballots.length / SECONDS, SECONDS, (at) => {
         if (at >= ballots.length) return null;
@@ -80,8 +79,8 @@ async function recordVote(fields, ballots) {
   }
 }
 
-/** @param {number} phones @returns {Promise<{p95: number, on_time: number}>} in milliseconds, and in percent */
-export async function liveChart(phones) {
+/** @param {number} phones @param {number} slower @returns {Promise<{p95: number, on_time: number}>} in milliseconds, and in percent */
+export async function liveChart(phones, slower) {
   const options = labelsOf(8, false).map((text, at) => ({ id: `o${at}`, text }));
   const ballots = Array.from({ length: phones }, (_, at) => ({
     choice: `o${Math.floor(options.length * fraction('choice', at) ** 2)}`,
@@ -89,6 +88,7 @@ export async function liveChart(phones) {
   const { sent, frames, painted } = await recordVote(
     { title: titleOf('choose', false), method: 'plurality', options },
     ballots,
+    slower,
   );
   if (painted.at(-1).votes !== phones) throw new Error(`the chart shows ${painted.at(-1).votes} of ${phones} votes`);
   const delays = sent.map((at, before) => painted.find(({ votes }) => votes > before).at - at).sort((a, b) => a - b);
@@ -99,13 +99,13 @@ export async function liveChart(phones) {
   };
 }
 
-/** The first phones each bring a new word, and the others repeat the popular ones. @param {number} phones */
-export async function liveCloud(phones) {
+/** The first phones each bring a new word, and the others repeat the popular ones. @param {number} phones @param {number} slower */
+export async function liveCloud(phones, slower) {
   const texts = [...new Set([...wordsOf(40, false), ...labelsOf(40, false)].flatMap(({ ar, en }) => [ar, en]))];
   const word = (at) => texts[at] ?? `${texts[at - texts.length]} 2030`;
   const ballots = Array.from({ length: phones }, (_, at) => ({
     words: [word(at < CLOUD_WORDS ? at : Math.floor(CLOUD_WORDS * fraction('word', at) ** 3))],
   }));
-  const { tasks } = await recordVote({ title: titleOf('word', false), method: 'words' }, ballots);
+  const { tasks } = await recordVote({ title: titleOf('word', false), method: 'words' }, ballots, slower);
   return { longest_task: Math.max(LONG_TASK_MS, ...tasks) };
 }

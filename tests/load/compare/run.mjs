@@ -11,7 +11,7 @@ import { fanOut, run } from './cells.mjs';
 import { goals } from './goals.mjs';
 import { page } from './page.mjs';
 import { watchOthers } from './machine.mjs';
-import { ranked, sizes } from './tables.mjs';
+import { judged, ranked, sizes } from './tables.mjs';
 
 const top = (path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
 const usage = `usage: ./dev bench [quick | ROW …] [--rounds N] [--share PART]
@@ -114,4 +114,6 @@ if (asked.whole && asked.share === 1) {
     readFileSync(results, 'utf8').replace(generated, () => `\n${text}\n`),
   );
 }
-process.exit(failed > 0 ? 1 : 0);
+// With a part of the phones, the goals mean nothing.
+const has_missed = asked.share === 1 && judged(asked.goals, rounds).some(({ fails }) => fails);
+process.exit(failed > 0 || has_missed ? 1 : 0);

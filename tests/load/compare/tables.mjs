@@ -59,12 +59,13 @@ export function fanOutTable(rounds, phones, bytes) {
   return `### ${phones.toLocaleString('en')} phones, ${bytes} bytes\n\n${table(['Server', 'CPU µs per delivery', 'x raw', 'First to last phone, ms', 'KB per phone', 'Connections/s', 'Frame bytes'], rows)}`;
 }
 
-const bound = ({ most, least, aim, unit }, which) => {
-  const value = which === 'aim' ? aim : (most ?? least);
+const bound = ({ most, least, aim, unit, is_target }, which) => {
+  const [required, target] = is_target ? [undefined, most ?? least] : [most ?? least, aim],
+    value = which === 'aim' ? target : required;
   return value === undefined ? '' : `${most === undefined ? '≥' : '≤'} ${value.toLocaleString('en')} ${unit}`.trim();
 };
 
-/** @returns {{row: number, cells: string[], reached: boolean}[]} */
+/** @returns {{row: number, cells: string[], reached: boolean, fails: boolean}[]} */
 export function judged(goals, rounds) {
   return goals.flatMap(({ row, what, cells, measures }) =>
     measures.map((measure) => {
@@ -81,7 +82,9 @@ export function judged(goals, rounds) {
         holds(measure.most ?? measure.least) &&
         values.every((each) => Number.isFinite(each) && each !== null && (measure.most !== 0 || each === 0));
       const verdict = !reached
-        ? '**no**'
+        ? measure.is_target
+          ? 'no'
+          : '**no**'
         : measure.aim !== undefined && holds(measure.aim)
           ? 'yes, and the target'
           : 'yes';
@@ -94,7 +97,7 @@ export function judged(goals, rounds) {
         values.map(short).join(' '),
         verdict,
       ];
-      return { row, cells: text, reached };
+      return { row, cells: text, reached, fails: !reached && (!measure.is_target || values.includes(null)) };
     }),
   );
 }

@@ -20,3 +20,19 @@ test('a goal is met only if every round measured a possible value', () => {
   assert.equal(isMet(-22.5, -1.68, -3.23), false);
   assert.equal(isMet(0.5, -1, 0.7), false);
 });
+
+test('a missed target fails the run only if it could not be measured', () => {
+  const fails = (value, is_target) =>
+    judged(
+      [
+        {
+          row: 1,
+          what: 'sample',
+          cells: [{ id: 'a' }],
+          measures: [{ unit: 'ms', of: () => value, most: 50, is_target }],
+        },
+      ],
+      [new Map([['a', {}]])],
+    )[0].fails;
+  assert.deepEqual([fails(40, false), fails(60, false), fails(60, true), fails(NaN, true)], [false, true, false, true]);
+});
