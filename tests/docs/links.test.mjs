@@ -55,8 +55,12 @@ for (const page of pages) {
   });
 }
 
-test('the README links to every page', () => {
-  const linked = ['README.md', 'PROTOCOL.md', ...links('README.md').map(({ file }) => file)];
+test('the README or the index links to every page', () => {
+  const linked = [
+    'README.md',
+    'PROTOCOL.md',
+    ...['README.md', 'docs/README.md'].flatMap(links).map(({ file }) => file),
+  ];
   assert.deepEqual(
     pages.filter((page) => !linked.includes(page)),
     [],
