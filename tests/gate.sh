@@ -158,7 +158,7 @@ run_tier() {
         return 1
     fi
     case $tier in
-    browser) phase browser run_browsers "$preset" ${full:+--full} ;;
+    browser) phase browser run_browsers "$preset" ${full:+--full} ${sample:+--sample} ;;
     everywhere) SAWT_EVERYWHERE=1 phase everywhere run_browsers "$preset" --full ;;
     *) phase "CTest $preset" run_ctest "$preset" --output-log "$PWD/$gate_dir/ctest-$preset.log" ;;
     esac
@@ -259,7 +259,7 @@ test_quick() {
 
 run_tests() {
     case "$*" in
-    "") test_tiers static asan browser ;;
+    "") sample=yes test_tiers static asan browser ;;
     full) SAWT_FULL=1 test_tiers static asan browser unit tsan ;;
     windows) test_windows ;;
     macos | "macos "*) test_macos ;;

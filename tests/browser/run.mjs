@@ -1,7 +1,8 @@
 // Runs the browser tests against $SAWT_PROGRAM, one process per file, and prints the failures and the time per file.
 //
-//   node tests/browser/run.mjs [--full] [FILE...]
+//   node tests/browser/run.mjs [--full | --sample] [FILE...]
 //
+// --sample runs the whole workshops and a quarter of the other files, the next quarter with each commit.
 // No file is retried. The output of each file is in build/browser. SAWT_JOBS sets how many files run at once.
 
 import { spawn } from 'node:child_process';
@@ -13,20 +14,24 @@ import { parseArgs } from 'node:util';
 
 import { top } from './engines/packages.mjs';
 
-const { values, positionals } = parseArgs({ options: { full: { type: 'boolean' } }, allowPositionals: true });
+const { values, positionals } = parseArgs({
+  options: { full: { type: 'boolean' }, sample: { type: 'boolean' } },
+  allowPositionals: true,
+});
 if (values.full) process.env.SAWT_FULL = '1';
-const { isFull } = await import('./room/sampling.mjs');
+const { commitCount, isFull } = await import('./room/sampling.mjs');
 
 const folder = join(top, 'tests/browser');
 const logs = join(top, 'build/browser');
 const limit_ms = (isFull ? 60 : 15) * 60_000;
+const SAMPLE_PARTS = 4;
 
 // A test spends part of its time waiting, so one file per core would leave the cores idle.
 const jobs = Number(process.env.SAWT_JOBS) || Math.ceil(1.5 * availableParallelism());
 
 /** These start first, longest first, so that the run does not end with one long file. */
 const slowest =
-  'whole_workshop voting deck_import presenting programme first_run start_page pages networks kinds letters pictures ideas day look'.split(
+  'whole_workshop deck_import voting pages first_run kinds ideas networks look day cards_console pictures prepare start_page letters desk'.split(
     ' ',
   );
 
@@ -82,7 +87,11 @@ const allFiles = () =>
   readdirSync(folder)
     .filter((name) => name.endsWith('.test.mjs'))
     .map((name) => join(folder, name));
-const queue = (positionals.length > 0 ? positionals : allFiles()).sort((a, b) => rank(a) - rank(b));
+const files = (positionals.length > 0 ? positionals : allFiles()).sort((a, b) => rank(a) - rank(b)),
+  part = commitCount() % SAMPLE_PARTS,
+  is_sample = values.sample && !isFull;
+const queue = files.filter((file, at) => !is_sample || rank(file) === 0 || at % SAMPLE_PARTS === part);
+if (is_sample) console.log(`Running ${queue.length} of ${files.length} files. \`./dev test browser\` runs them all.`);
 const results = [];
 mkdirSync(logs, { recursive: true });
 await Promise.all(

@@ -2,12 +2,10 @@
 // docs/testing.md describes the invariants and how to choose seeds.
 
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { describe, test } from 'node:test';
 
-import { top } from './engines/packages.mjs';
-import { isFull } from './room/sampling.mjs';
+import { commitCount, isFull } from './room/sampling.mjs';
 import { atEnd, inEachEngine, server } from './room/suite.mjs';
 import { agendaOf, schema } from './whole_workshop/agenda.mjs';
 import { runDay } from './whole_workshop/day.mjs';
@@ -28,8 +26,7 @@ function seeds() {
       return range(first, last - first + 1);
     });
   if (isFull) return range(0, CYCLE);
-  const commits = Number(spawnSync('git', ['rev-list', '--count', 'HEAD'], { cwd: top }).stdout);
-  return range(commits * SAMPLE, SAMPLE).map((seed) => seed % CYCLE);
+  return range(commitCount() * SAMPLE, SAMPLE).map((seed) => seed % CYCLE);
 }
 
 test('one cycle of seeds covers every pair of settings', () => {
