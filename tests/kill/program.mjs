@@ -45,7 +45,8 @@ export class Life {
 
   constructor(words, env = {}, build = program, listen = '127.0.0.1:0') {
     this.begun = performance.now();
-    const { child, ended } = run(['serve', '--listen', listen, '--threads', '2', ...words], env, build);
+    const threads = words.includes('--threads') ? [] : ['--threads', '2'];
+    const { child, ended } = run(['serve', '--listen', listen, ...threads, ...words], env, build);
     this.child = child;
     this.ended = ended;
     child.stderr.setEncoding('utf8').on('data', (text) => (this.said += text));

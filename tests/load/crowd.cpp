@@ -24,7 +24,7 @@ constexpr int events_between_looks_at_the_clock = 16;
 constexpr std::int64_t longest_wait_us = 5000;  // how late a thread may notice the next step
 
 // The page's habits (web/shared/socket.js).
-constexpr std::int64_t sweep_us = 500'000, quiet_us = 2'000'000, silence_us = 6'000'000, opening_us = 8'000'000;
+constexpr std::int64_t sweep_us = 500'000, quiet_us = 3'000'000, silence_us = 6'000'000, opening_us = 8'000'000;
 constexpr std::int64_t speechless_us = 6'000'000;  // the server wants a hello within ten seconds
 
 }  // namespace
@@ -48,7 +48,7 @@ void crowd::run() {
     take_own_descriptors();
     ::prctl(PR_SET_TIMERSLACK, 1000, 0, 0, 0);
     epoll_ = ::epoll_create1(EPOLL_CLOEXEC);
-    now_us_ = now_us();
+    began_us_ = now_us_ = now_us();
     while (step_ != step::leave) {
         if (const step next = course_.now(); next != step_) enter(next);
         turn();
@@ -116,7 +116,8 @@ void crowd::turn() {
     if (now_us_ - swept_us_ >= sweep_us) sweep();
 
     std::int64_t until_us = now_us_ + longest_wait_us;
-    if (!returning_.empty()) until_us = std::min(until_us, returning_.top().at_us);
+    if (!returning_.empty() && connecting_ < static_cast<number>(asked_.at_once))
+        until_us = std::min(until_us, returning_.top().at_us);
     for (const pace& each : paces_)
         if (each.left > 0) until_us = std::min(until_us, static_cast<std::int64_t>(each.due_us));
     if (churn_.every_us > 0) until_us = std::min(until_us, static_cast<std::int64_t>(churn_.due_us));

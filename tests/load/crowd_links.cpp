@@ -52,8 +52,10 @@ void crowd::connect(number who) {
 }
 
 void crowd::connect_more() {
-    while (next_to_connect_ < phones_.size() && connecting_ < static_cast<number>(asked_.at_once))
-        connect(next_to_connect_++);
+    const double arrived = static_cast<double>(now_us_ - began_us_) / 1e6 * asked_.joins_per_s / asked_.threads;
+    const std::size_t due =
+        asked_.joins_per_s > 0 ? std::min(phones_.size(), static_cast<std::size_t>(arrived)) : phones_.size();
+    while (next_to_connect_ < due && connecting_ < static_cast<number>(asked_.at_once)) connect(next_to_connect_++);
 }
 
 void crowd::ask_upgrade(number who) {
@@ -83,10 +85,8 @@ void crowd::take_upgrade(number who, std::string_view& bytes) {
     phones_[who].is = state::upgraded;
     --connecting_;
     ++upgraded_;
-    if (step_ == step::connect)
-        connected_us = now_us_;
-    else
-        greet(who);
+    if (step_ == step::connect) connected_us = now_us_;
+    if (step_ != step::connect || asked_.joins_per_s > 0) greet(who);
 }
 
 void crowd::greet(number who) {
@@ -115,7 +115,7 @@ void crowd::arrive(number who, std::int64_t stamp) {
     one.is = state::there;
     --greeting_;
     ++there_;
-    if (step_ == step::greet) welcomed_us = now_us_;
+    if (step_ == step::greet || step_ == step::connect) welcomed_us = now_us_;
     if (one.lost_us != 0) back_us.add(now_us_ - one.lost_us);
     one.lost_us = now_us_;  // from here on: since when it is there
     one.reads = who < mine_.phones;

@@ -29,8 +29,9 @@ struct options {
     int bytes = 300;                   // of a relay's frame
 
     int phones = 100;
-    int threads = 0;    // 0: as many as the phones need tables of descriptors
-    int at_once = 512;  // connections, then greetings, without an answer
+    int threads = 0;         // 0: as many as the phones need tables of descriptors
+    int at_once = 512;       // connections, then greetings, without an answer
+    double joins_per_s = 0;  // 0: all connect first, and then all say hello
     bool one_address = false;
     double seconds = 5;
 

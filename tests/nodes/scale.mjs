@@ -16,6 +16,7 @@ const REFERENCE_PHONES = 10_000;
 const GROWTH_MAX = 1.5;
 /** With 20,000 open files, a node takes about 17,000 phones. */
 const NODES = 6;
+const JOINS_PER_S = 2500;
 const SERVE = ['--one-copy', '--threads', '1', '--phone-tallies', '1'];
 
 const [large, seconds] = [process.argv[2] ?? 100_000, process.argv[3] ?? 60].map(Number);
@@ -36,7 +37,17 @@ function vote(phones, nodes, databases) {
     pids = [...nodes.map(({ life }) => life.child.pid), ...databases.primary.processes().map(({ pid }) => pid)];
   const args = [
     ...['--url', nodes.map(({ ready }) => ready.listen).join(), '--code', code, '--key', keys.facilitator],
-    ...['--phones', phones, '--once-within', seconds, '--seconds', seconds, '--check-log'],
+    ...[
+      '--phones',
+      phones,
+      '--once-within',
+      seconds,
+      '--seconds',
+      seconds,
+      '--joins-per-s',
+      JOINS_PER_S,
+      '--check-log',
+    ],
     ...pids.flatMap((pid) => ['--server-pid', pid]),
   ];
   return new Promise((resolve, reject) =>
@@ -58,7 +69,7 @@ async function measure(phones) {
       if (ballots > shown.ballots) shown = { ballots, at_us: nowUs() };
     });
     const figures = await vote(phones, nodes, databases),
-      { ballots, log, server, coming } = figures;
+      { ballots, log, server } = figures;
     if (process.env.SAWT_VERBOSE) console.error(JSON.stringify(figures));
     await until('the projector has every ballot', () => shown.ballots >= log.ballots);
     return {
@@ -66,7 +77,6 @@ async function measure(phones) {
       'Receipts lost, moved or counted twice':
         log.lost + log.misplaced + log.twice + Math.abs(log.counted - log.ballots) + (shown.ballots - log.ballots),
       'Connections lost': figures.connections_lost,
-      'Time for all to join, s': coming.connect_s + coming.greet_s,
       'Receipt, median, ms': ballots.receipt_ms.p50,
       'Receipt, p99, ms': ballots.receipt_ms.p99,
       'Last ballot to projector, ms': (shown.at_us - ballots.last_sent_us) / 1000,
