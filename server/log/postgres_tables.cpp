@@ -85,9 +85,11 @@ void read_entries(connection& in, const std::string& workshop, entry_number from
     constexpr entry_number helping = 4096;  // chosen: about a megabyte
     while (from <= until) {
         const entry_number before = from;
+        // Not max(first): planned while the table is small, that reads every earlier row until the table is analysed.
         const rows found =
             in.ask(R"(select first, leaves, lines from batch where workshop = $1::text and first <= $3::text::bigint
-            and first >= (select max(first) from batch where workshop = $1 and first <= $2::text::bigint) order by first)",
+            and first >= (select first from batch where workshop = $1 and first <= $2::text::bigint
+                order by first desc limit 1) order by first)",
                 {workshop, std::to_string(from), std::to_string(std::min(until, from + helping))});
         for (int row = 0; row < found.size(); ++row) {
             std::string_view leaves = found.bytes(row, 1), lines = found.bytes(row, 2);

@@ -1,4 +1,4 @@
-// A very large vote: every phone votes once within a minute, on six nodes with one PostgreSQL server, all on loopback. It runs
+// A very large vote: every phone votes once within a minute, on several nodes with one PostgreSQL server, all on loopback. It runs
 // 10,000 phones and then PHONES, and fails if a receipt is lost or the cost of a phone grows by more than half.
 //
 //   node tests/nodes/scale.mjs [PHONES] [SECONDS]
@@ -14,8 +14,8 @@ import { guest, startNodes, stopNodes } from './nodes.mjs';
 
 const REFERENCE_PHONES = 10_000;
 const GROWTH_MAX = 1.5;
-/** With 20,000 open files, a node takes about 17,000 phones. */
-const NODES = 6;
+/** What a node takes with 20,000 open files. */
+const PHONES_PER_NODE = 17_000;
 const JOINS_PER_S = 2500;
 const SERVE = ['--one-copy', '--threads', '1', '--phone-tallies', '1'];
 
@@ -58,7 +58,7 @@ function vote(phones, nodes, databases) {
 /** @param {number} phones @returns {Promise<Record<string, number>>} by the names of the table's rows */
 async function measure(phones) {
   const databases = await Databases.start({ servers: 1, measured: true }),
-    nodes = await startNodes(databases, NODES, { agenda, words: SERVE }),
+    nodes = await startNodes(databases, Math.max(2, Math.ceil(large / PHONES_PER_NODE)), { agenda, words: SERVE }),
     cleanups = [];
   try {
     const hello = { role: 'stage', key: nodes[0].workshop.keys.stage },
@@ -70,7 +70,7 @@ async function measure(phones) {
     });
     const figures = await vote(phones, nodes, databases),
       { ballots, log, server } = figures;
-    if (process.env.SAWT_VERBOSE) console.error(JSON.stringify(figures));
+    if (!figures.coming.all_came) throw new Error(`this machine cannot keep ${phones} phones connected; try fewer`);
     await until('the projector has every ballot', () => shown.ballots >= log.ballots);
     return {
       'Phones without a receipt': phones - ballots.receipts,
