@@ -9,9 +9,9 @@ import { isSealed } from '../shared/secrecy.js';
 import { randomId } from '../shared/random_id.js';
 import { itemsInOrder } from '../shared/store.js';
 import { createBegun } from './editor/begun.js';
-import { ballotOf, beginCarry, carriesNext, isCut, needsCosts, tieBreakOf } from './ideas/carry.js';
-import { mergesNext } from './ideas/merge_step.js';
-import { isWaitingForOptions, neighbour, nextStep, turned } from './state/steps.js';
+import { ballotOf, beginCarry, isCut, needsCosts, tieBreakOf } from './ideas/carry.js';
+import { upcomingStep } from './present/next_step.js';
+import { isWaitingForOptions, neighbour, turned } from './state/steps.js';
 import {
   ARMED_MS,
   ARMED_WARNING_MS,
@@ -34,7 +34,7 @@ import { hasTooFewToClose } from './state/warnings.js';
 /** @typedef {import('../shared/wire.js').Item} Item */
 
 /** How long "open again" is offered after a close. */
-export const UNDO_MS = 10000;
+const UNDO_MS = 10000;
 
 /** @param {Desk} desk @param {import('./state/context.js').Dialogs} dialogs */
 export function createCommands(desk, dialogs) {
@@ -182,21 +182,13 @@ export function createCommands(desk, dialogs) {
   function step() {
     const of_survey = surveyStep(desk);
     if (of_survey) return void of_survey.run();
-    const state = desk.state;
-    const item = currentItem(state, desk.ui);
+    const { state } = desk,
+      item = currentItem(state, desk.ui);
     if (isCarrying(state, desk.ui)) {
       if (desk.ui.carry?.meant) return void takeCarry();
       passCarry();
     }
-    const next = nextStep(
-      item,
-      state.stage,
-      itemsInOrder(state),
-      desk.ui.seen,
-      carriesNext(state, desk.ui),
-      mergesNext(state, desk.ui),
-      state.questions?.list,
-    );
+    const next = upcomingStep(state, desk.ui, item);
     if (!next || (item?.questions && desk.pending('moderate'))) return;
     if (next.question !== undefined) desk.perform({ do: 'show', view: 'questions', question: next.question });
     if (next.do === 'turn') turn(next);
@@ -241,10 +233,6 @@ export function createCommands(desk, dialogs) {
     if (target) show(target);
   }
 
-  function black() {
-    return desk.perform({ do: 'show', view: blackout(desk.state.stage) });
-  }
-
   async function full() {
     try {
       if (document.fullscreenElement) await document.exitFullscreen();
@@ -254,39 +242,25 @@ export function createCommands(desk, dialogs) {
     }
   }
 
-  /** @param {Command} command */
-  function run(command) {
-    const { stage } = desk.state;
-    const item = currentItem(desk.state, desk.ui);
-    switch (command) {
-      case 'step':
-        return void step();
-      case 'next':
-        return void move(1);
-      case 'previous':
-        return void back();
-      case 'full':
-        return void full();
-      case 'qr':
-        return void desk.perform({ do: 'show', qr: !stage.qr });
-      case 'plan':
-        return void (hasPlan(desk.state) && plan());
-      case 'black':
-        return void black();
-      case 'reveal':
-        return void (item?.kind === 'vote' && item.status !== 'waiting' && reveal(item));
-      case 'close':
-        return void (item && close(item));
-      case 'freeze':
-        return void (desk.state.items[stage.item ?? '']?.kind === 'vote' && freeze());
-      case 'sort':
-        return void (item && canSort(item) && merge(item, viewedRound(item, desk.ui)));
-      case 'lock':
-        return void (canLock(desk.state) && desk.perform({ do: desk.state.room.locked ? 'unlock' : 'lock' }));
-      case 'keys':
-        return void dialogs.keys();
-    }
-  }
+  /** Each does nothing where it does not apply. @type {Record<Command, (item: Item | null) => unknown>} */
+  const byKey = {
+    step,
+    next: () => move(1),
+    previous: back,
+    full,
+    qr: () => desk.perform({ do: 'show', qr: !desk.state.stage.qr }),
+    plan: () => hasPlan(desk.state) && plan(),
+    black: () => desk.perform({ do: 'show', view: blackout(desk.state.stage) }),
+    reveal: (item) => item?.kind === 'vote' && item.status !== 'waiting' && reveal(item),
+    close: (item) => item && close(item),
+    freeze: () => desk.state.items[desk.state.stage.item ?? '']?.kind === 'vote' && freeze(),
+    sort: (item) => item && canSort(item) && merge(item, viewedRound(item, desk.ui)),
+    lock: () => canLock(desk.state) && desk.perform({ do: desk.state.room.locked ? 'unlock' : 'lock' }),
+    keys: dialogs.keys,
+  };
 
-  return { run, show, open, reopen, close, reveal, black, skipMerge, carry, sayCarry, passCarry, takeCarry };
+  /** @param {Command} command */
+  const run = (command) => void byKey[command]?.(currentItem(desk.state, desk.ui));
+
+  return { run, show, open, reopen, close, reveal, skipMerge, carry, sayCarry, passCarry, takeCarry };
 }

@@ -53,20 +53,6 @@ export function agendaRows(items) {
   return rows;
 }
 
-/**
- * Swaps a row with its neighbour, by moving the shorter of the two.
- * @param {Item[][]} rows @param {number} at @param {1 | -1} by @returns {Act[]}
- */
-export function moveRowActs(rows, at, by) {
-  if (!rows[at] || !rows[at + by]) return [];
-  if (rows[at + by].length < rows[at].length) return moveRowActs(rows, at + by, by > 0 ? -1 : 1);
-  const before = rows[by > 0 ? at + 1 : at - 2] ?? [];
-  return rows[at].map(({ id }, index) => {
-    const after = (rows[at][index - 1] ?? before[before.length - 1])?.id;
-    return { do: 'move', item: id, ...(after ? { after } : {}) };
-  });
-}
-
 /** The deck's pages beyond the end of a new file. @param {Item[]} items @param {string} deck @param {number} count of the file's pages */
 export function surplusPages(items, deck, count) {
   const pages = pagesOf(items, deck);
@@ -95,9 +81,8 @@ export function missingPages(items, deck, numbers) {
  * @param {Item[]} items @param {string} deck @param {number[]} numbers of the imported pages @param {number} count of the file's pages
  */
 export function itemsAfterImport(items, deck, numbers, count) {
-  const pages = pagesOf(items, deck),
-    present = pages.map((page) => pageNumber(pages, page));
-  return items.length - surplusPages(items, deck, count).length + numbers.filter((n) => !present.includes(n)).length;
+  const { omitted, appended } = missingPages(items, deck, numbers);
+  return items.length - surplusPages(items, deck, count).length + omitted.length + appended.length;
 }
 
 /**

@@ -1,7 +1,6 @@
 // The limits and types that the editing of votes shares. Pure.
 
 /** @typedef {Record<string, any>} Values of the fields of one method */
-/** @typedef {(text: import('../../shared/wire.js').T | undefined) => string} Pick the words that the facilitator sees */
 /** @typedef {{at: string, args?: Record<string, number | string>, key?: string}} Wrong  `at`: the field; `key`: of the sentence, `wrong_AT` if absent */
 
 /** The server's bound on one item. */

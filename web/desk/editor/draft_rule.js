@@ -16,7 +16,7 @@ import { createReviser } from './revision.js';
 
 /** @typedef {import('./catalogue.js').Field} Field */
 /** @typedef {import('./catalogue.js').Kind} Kind */
-/** @typedef {import('./draft.js').Pick} Pick */
+/** @typedef {import('./revision.js').Pick} Pick */
 /** @typedef {import('./draft.js').Values} Values */
 /** @typedef {import('./draft.js').Wrong} Wrong */
 /** @typedef {import('../../shared/wire.js').Item} Item */
@@ -150,7 +150,7 @@ function valueOf(field, value, wrong, { item, pick, point, reviser = createRevis
         .map((line) => line.trim())
         .filter((line) => line !== '');
       if (lines.length < 2 || new Set(lines).size < lines.length) wrong.push({ at: name });
-      const grades = reviser.texts(name, item?.params?.grades ?? FIRST_GRADES, lines.reverse());
+      const grades = reviser.texts(item?.params?.grades ?? FIRST_GRADES, lines.reverse());
       return grades.map((grade) => FIRST_GRADES.find((known) => pick(known) === grade) ?? grade);
     }
     case 'categories': {

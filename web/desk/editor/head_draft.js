@@ -31,7 +31,6 @@ import { createReviser, oneLine } from './revision.js';
  * @property {import('../images/image_draft.js').ImageDraft[]} logos
  * @property {boolean} [self_paced] it is a survey
  * @property {string} accent as typed; empty for the default colour
- * @property {Record<string, boolean>} [same] whether a rewritten line is still the same entry, where the facilitator said so
  */
 /** @typedef {import('./revision.js').Reviser} Reviser */
 /** @typedef {{at: string, key: string}} Wrong */
@@ -64,7 +63,6 @@ export function headDraft(head, pick) {
     host: pick(head.letterhead?.host),
     place: pick(head.letterhead?.place),
     signs: (head.letterhead?.signs ?? []).map((sign) => oneLine(pick(sign))).join('\n'),
-    same: {},
     logo: head.letterhead?.logo ?? '',
     logos: (head.branding?.logos ?? []).map((logo) => imageDraft(logo, pick)),
     self_paced: head.self_paced === true,
@@ -104,10 +102,10 @@ export const changedFields = (now, before) =>
 /**
  * @param {HeadDraft} draft @param {Head | null} old null for a new workshop @param {(text: T | undefined) => import('../../shared/i18n.js').Words} pick
  * @param {string} [suffix] of new groups' ids
- * @returns {{what: Record<string, unknown>, wrong: Wrong[], notices: import('./revision.js').Notice[]}} `what`: the members of an agenda file that are other than before
+ * @returns {{what: Record<string, unknown>, wrong: Wrong[]}} `what`: the members of an agenda file that are other than before
  */
 export function headOf(draft, old, pick, suffix = old ? randomSuffix() : '') {
-  const reviser = createReviser((text) => pick(text).text, draft.same);
+  const reviser = createReviser((text) => pick(text).text);
   const title = draft.title.trim() && reviser.text(old?.title, draft.title),
     groups = groupsOf(draft, old?.groups ?? [], reviser, suffix),
     limit = Number(westernDigits(draft.limit.trim()));
@@ -135,14 +133,14 @@ export function headOf(draft, old, pick, suffix = old ? randomSuffix() : '') {
     ...(old ? { self_paced: draft.self_paced === true } : {}),
   };
   const now = { title, languages: draft.languages, groups, settings, letterhead, branding };
-  return { what: changedFields(now, agendaFields(old)), wrong, notices: reviser.notices };
+  return { what: changedFields(now, agendaFields(old)), wrong };
 }
 
 /** What is empty is left out. @param {HeadDraft} draft @param {Letterhead} old @param {Reviser} reviser @returns {Letterhead} */
 function letterheadOf(draft, old, reviser) {
   const host = reviser.text(old.host, draft.host ?? ''),
     place = reviser.text(old.place, draft.place ?? ''),
-    signs = reviser.texts('signs', old.signs ?? [], (draft.signs ?? '').split('\n').map(oneLine).filter(Boolean));
+    signs = reviser.texts(old.signs ?? [], (draft.signs ?? '').split('\n').map(oneLine).filter(Boolean));
   return {
     ...(host ? { host } : {}),
     ...(draft.logo ? { logo: draft.logo } : {}),

@@ -34,15 +34,8 @@ export function createImageStore(i18n, { code, key }, onChange = () => {}) {
 
   /** Rejects with an ApiError. @param {string} data an image in base64 @returns {Promise<string>} its hash */
   async function put(data) {
-    const timeout = new AbortController();
-    const timer = setTimeout(() => timeout.abort(), UPLOAD_WITHIN_MS);
-    const answer = await callApi(
-      i18n,
-      key,
-      `/workshops/${code}/images`,
-      JSON.stringify({ data }),
-      timeout.signal,
-    ).finally(() => clearTimeout(timer));
+    const timeout = AbortSignal.timeout(UPLOAD_WITHIN_MS);
+    const answer = await callApi(i18n, key, `/workshops/${code}/images`, JSON.stringify({ data }), timeout);
     const { hash } = await answer.json();
     if (missing.get(hash)) onChange();
     missing.set(hash, false);

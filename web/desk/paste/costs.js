@@ -142,7 +142,7 @@ export const isOpen = (text) => amountIn(text) !== null && readAmount(text) === 
 /**
  * The projects of a list and what they cost.
  * @param {string[]} lines cells parted by tabs @param {Point} [said] the point, where the facilitator was asked
- * @returns {{priced: Priced[], point: Point}}
+ * @returns {{priced: Priced[]}}
  */
 export function splitCosts(lines, said = '') {
   const column = costColumn(lines.map((line) => line.split('\t')));
@@ -150,7 +150,6 @@ export function splitCosts(lines, said = '') {
   const amounts = found.map(({ amount }) => amountIn(amount)),
     of = columnOf(amounts);
   return {
-    point: of.point || said,
     priced: found.map(({ name, amount }, index) => {
       const read = amounts[index],
         cost = read && costOf(read, of, said);

@@ -11,22 +11,18 @@ import { isSameWording, spellingOf } from './spelling.js';
  * @property {string} text what would stand on the phones
  * @property {number | null} sameAs index of the first line that says the same
  * @property {''|'twin'|'heading'|'signs'} left why it is no option, unless the facilitator wants it
- * @property {string} before numbering that was taken away
- * @property {string} after a sign at the end that was taken away
  * @property {string | null} [cost] of a project, as the server takes it; null if there is none, or none that is clear
  * @property {string} [amount] what stood there as its cost
  * @property {boolean} [open] the amount can be read in two ways
  */
 /** @typedef {Pick<Line, 'cost' | 'amount' | 'open'>} Price */
-/** @typedef {{question: string | null, lines: Line[], point: import('./costs.js').Point}} Pasted `question`: the heading, where it may become the question; `point`: the sign before a fraction in this list */
+/** @typedef {{question: string | null, lines: Line[]}} Pasted `question`: the heading, where it may become the question*/
 /**
  * @typedef {object} Reading
  * @property {boolean} [costs] each line has a cost
  * @property {boolean} [titled] the question is written already, so the first line is an option as all others
- * @property {string} [lifted] the first line, where it has gone up into the question
  * @property {boolean} [plain] lines are taken as they are; of a project only the cost is parted
  * @property {import('./costs.js').Point} [point] where the facilitator was asked
- * @property {Map<string, {name: string, cost: string | null}>} [own] lines of an older vote, which stand as they are
  */
 
 /** Lines that part others, and bullets with nothing behind them. */
@@ -34,36 +30,26 @@ const SIGNS = /^(?:([-–—_=*~•·─━═])\1{2,}|[•‣▪●◦·])$/u;
 const LISTED = /[;؛,،]$/u;
 
 /** @param {string} text what was pasted @param {Reading} [reading] @returns {Pasted} */
-export function readList(text, reading = {}) {
-  const { costs = false, titled = false, lifted = '', plain = false, point = '', own = new Map() } = reading;
+export function readList(text, { costs = false, titled = false, plain = false, point = '' } = {}) {
   const all = plain ? linesIn(text) : rowsOf(text, costs);
   const parts = (/** @type {string} */ line) => !plain && isSigns(line);
-  const fresh = all.filter((line) => !own.has(line) && !parts(line));
-  /** @type {{priced: (Price & {name: string})[], point: import('./costs.js').Point}} */
-  const { priced, point: found } = costs
-    ? splitCosts(fresh, point)
-    : { priced: fresh.map((name) => ({ name })), point };
+  const fresh = all.filter((line) => !parts(line));
+  /** @type {(Price & {name: string})[]} */
+  const priced = costs ? splitCosts(fresh, point).priced : fresh.map((name) => ({ name }));
   const prices = costs ? priced.map(({ cost, amount, open }) => ({ cost, amount, open })) : [];
   const names = priced.map(({ name }) => name),
-    may_rise = names.length > 0 && own.size === 0 && (!titled || headingOf(names[0]) === lifted);
+    may_rise = names.length > 0 && !titled;
   const read = plain ? { lines: names.map(asItIs), question: null } : readNames(names, priced, may_rise);
   let next = 0;
   /** @type {Line[]} */
-  const lines = all.map((line) => {
-    const known = own.get(line);
-    if (known) return { ...asItIs(known.name), ...(costs ? { cost: known.cost } : {}) };
-    if (parts(line)) return { ...asItIs(line), left: 'signs' };
-    return { ...read.lines[next], ...prices[next++] };
-  });
-  return {
-    question: read.question,
-    point: found,
-    lines: plain ? lines : withTwins(lines, (index) => own.has(all[index])),
-  };
+  const lines = all.map((line) =>
+    parts(line) ? { ...asItIs(line), left: 'signs' } : { ...read.lines[next], ...prices[next++] },
+  );
+  return { question: read.question, lines: plain ? lines : withTwins(lines) };
 }
 
-/** @param {Line[]} lines @param {(index: number) => boolean} stays whoever wrote it wants it @returns {Line[]} */
-function withTwins(lines, stays) {
+/** @param {Line[]} lines @returns {Line[]} */
+function withTwins(lines) {
   const spellings = lines.map(({ text }) => spellingOf(text));
   /** The first line with each wording, by its loose form. @type {Map<string, number[]>} */
   const firsts = new Map();
@@ -74,7 +60,7 @@ function withTwins(lines, stays) {
       similar = firsts.get(form) ?? [],
       sameAs = similar.find((other) => isSameWording(spellings[other], spellings[index]));
     if (sameAs === undefined) firsts.set(form, [...similar, index]);
-    return sameAs === undefined || stays(index) ? line : { ...line, sameAs, left: 'twin' };
+    return sameAs === undefined ? line : { ...line, sameAs, left: 'twin' };
   });
 }
 
@@ -99,7 +85,7 @@ const isWord = (/** @type {string} */ cell) => /\p{L}.|\p{Extended_Pictographic}
 
 /** @param {string} text cells of one line are parted by a space on the phones @returns {Line} */
 function asItIs(text) {
-  return { text: joined(text), sameAs: null, left: '', before: '', after: '' };
+  return { text: joined(text), sameAs: null, left: '' };
 }
 const joined = (/** @type {string} */ text) => text.replace(/\t+/gu, ' ').trim();
 
@@ -126,12 +112,7 @@ function readNames(names, priced, may_rise) {
       is_first = index === 0 && cut === 0;
     const text = ends && !is_first ? name.slice(cut).replace(/[.;؛,،]$/u, '') : name.slice(cut);
     const left = is_first && (is_table_head || (is_heading && may_rise)) ? 'heading' : isSigns(text) ? 'signs' : '';
-    return {
-      ...asItIs(left === 'signs' ? name : text),
-      left: /** @type {Line['left']} */ (left),
-      before: left === 'signs' ? '' : name.slice(0, cut).trim(),
-      after: left === 'signs' ? '' : name.slice(cut + text.length),
-    };
+    return { ...asItIs(left === 'signs' ? name : text), left: /** @type {Line['left']} */ (left) };
   });
   return { lines, question: is_heading && may_rise ? headingOf(names[0]) : null };
 }

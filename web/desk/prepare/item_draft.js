@@ -45,7 +45,7 @@ import { tidy, withText } from './texts.js';
 /** How many questions a Q&A slide can step through. */
 export const QUESTIONS = { least: 1, most: 20, first: 5 };
 
-/** @param {Languages} languages @returns {import('../editor/draft.js').Pick} */
+/** @param {Languages} languages @returns {import('../editor/revision.js').Pick} */
 export const pickIn =
   ({ lang }) =>
   (text = '') =>
@@ -195,12 +195,11 @@ function slideFields({ lines, questions }, wrong) {
 
 /** Grades, axes and categories change in the edited language only. @param {Languages} languages @returns {import('../editor/revision.js').Reviser} */
 function reviserIn(languages) {
-  const pick = pickIn(languages),
-    reviser = createReviser(pick);
+  const pick = pickIn(languages);
   /** @param {T | undefined} old @param {string} typed */
   const text = (old, typed) =>
     typed.trim() === pick(old) ? (old ?? '') : typed.trim() && withText(old, typed.trim(), languages);
-  return { ...reviser, text };
+  return { ...createReviser(pick), text };
 }
 
 /** @param {Draft} draft @param {Wrong[]} wrong */

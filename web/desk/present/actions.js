@@ -6,17 +6,16 @@ import { isByTables } from '../../shared/projects.js';
 import { standingRound } from '../../shared/result.js';
 import { isWithheld } from '../../shared/result_status.js';
 import { isSealed } from '../../shared/secrecy.js';
-import { itemsInOrder, tallyOf } from '../../shared/store.js';
-import { ballotOf, ballotsFor, carriesNext, isCut, needsCosts, outcomesOf } from '../ideas/carry.js';
-import { mergesNext } from '../ideas/merge_step.js';
+import { tallyOf } from '../../shared/store.js';
+import { ballotOf, ballotsFor, isCut, needsCosts, outcomesOf } from '../ideas/carry.js';
 import { hasProgress } from '../projects/progress.js';
 import { isSurvey } from '../survey/survey.js';
 import { surveyStep } from '../survey/survey_step.js';
 import { missingWords, turnoutOf } from '../state/turnout.js';
-import { nextStep } from '../state/steps.js';
 import { canReopen, canSort, hasBallots, isArmed, isCarrying, isWritten, roundOf, takesHands } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
 import { hasTooFewToClose, hasTooFewToOpen } from '../state/warnings.js';
+import { upcomingStep } from './next_step.js';
 
 /** @typedef {import('../components/button.jsx').ButtonProps} Button */
 /** @typedef {import('../state/context.js').Desk} Desk */
@@ -28,67 +27,44 @@ export function primary(desk, item) {
   const of_survey = surveyStep(desk);
   if (of_survey) return of_survey;
   if (ui.carry?.meant && isCarrying(state, ui)) return { ...taking(desk, ui.carry), id: 'primary', cap: 'Space' };
-  const next = nextStep(
-    item,
-    state.stage,
-    itemsInOrder(state),
-    ui.seen,
-    carriesNext(state, ui),
-    mergesNext(state, ui),
-    state.questions?.list,
-  );
+  const next = upcomingStep(state, ui, item);
   if (!next) return null;
-  const target = state.items[next.item];
-  /** @type {Pick<Button, 'id'|'cap'|'tone'|'run'|'busy'>} */
-  const common = {
-    id: 'primary',
-    cap: 'Space',
-    tone: 'act',
-    run: () => commands.run('step'),
-    busy: desk.pending(next.do, next.item),
-  };
-  if (next.do === 'open')
-    return {
-      ...common,
-      act: 'open',
-      icon: 'play',
-      label: i18n.t(target.round > 1 ? 'act_open_round' : verbOf(target, 'act_open'), { n: target.round }),
-      ...(target.seconds ? { detail: i18n.t('with_countdown', { time: i18n.clock(target.seconds * 1000) }) } : {}),
-      ...(hasTooFewToOpen(state, target) ? { label: i18n.t('open_anyway') } : {}),
-    };
-  if (next.do === 'reveal')
-    return { ...common, act: 'reveal', icon: 'eye', label: i18n.t(verbOf(target, 'act_reveal')) };
-  if (next.do === 'close') return closing(desk, target, common);
-  if (next.do === 'merge') return { ...common, act: 'sort-ideas', icon: 'stack', label: i18n.t('act_sort') };
+  const busy = next.do !== 'turn' && desk.pending(next.do, next.item),
+    run = () => commands.run('step');
+  return { id: 'primary', cap: 'Space', tone: 'act', icon: 'next', busy, run, ...appearanceOf(desk, item, next) };
+}
+
+/** @param {Desk} desk @param {Item | null} item @param {import('../state/steps.js').Step} next @returns {Omit<Button, 'run'>} */
+function appearanceOf(desk, item, next) {
+  const { i18n, state, ui } = desk,
+    { t } = i18n,
+    target = state.items[next.item];
+  if (next.do === 'open') {
+    const usual = target.round > 1 ? 'act_open_round' : verbOf(target, 'act_open'),
+      label = t(hasTooFewToOpen(state, target) ? 'open_anyway' : usual, { n: target.round }),
+      detail = target.seconds ? t('with_countdown', { time: i18n.clock(target.seconds * 1000) }) : undefined;
+    return { act: 'open', icon: 'play', label, detail };
+  }
+  if (next.do === 'reveal') return { act: 'reveal', icon: 'eye', label: t(verbOf(target, 'act_reveal')) };
+  if (next.do === 'close') return { act: 'close', icon: 'stop', ...closing(desk, target) };
+  if (next.do === 'merge') return { act: 'sort-ideas', icon: 'stack', label: t('act_sort') };
   if (next.do === 'carry') {
-    const detail = i18n.t(leadsToTables(state, target) ? 'carry_title_tables' : 'carry_title');
-    return { ...common, act: 'carry', icon: 'next', label: carryLabel(desk, target), detail };
+    const detail = t(leadsToTables(state, target) ? 'carry_title_tables' : 'carry_title');
+    return { act: 'carry', label: carryLabel(desk, target), detail };
   }
   if (next.do === 'question') {
     const text = state.questions?.list.find(({ question }) => question === next.question)?.text;
-    const label = i18n.t(text === undefined ? 'qa_finish' : 'qa_next');
-    return { ...common, act: 'next-question', icon: 'next', label, ...(text && { detail: `\u2068${text}\u2069` }) };
+    const label = t(text === undefined ? 'qa_finish' : 'qa_next');
+    return { act: 'next-question', label, ...(text && { detail: `\u2068${text}\u2069` }) };
   }
-  if (next.do === 'plan') return { ...common, act: 'to-plan', icon: 'next', label: i18n.t('act_plan') };
-  if (next.option !== undefined)
-    return { ...common, busy: false, act: 'turn', icon: 'next', label: i18n.t('act_poster') };
-  if (next.do === 'turn')
-    return {
-      ...common,
-      busy: false,
-      act: 'turn',
-      icon: 'next',
-      label: i18n.t(ui.seen.story ? 'act_turn_step' : 'act_turn'),
-      detail: i18n.t(ui.seen.story ? 'step' : 'page', { page: next.page ?? 0, pages: ui.seen.pages }),
-    };
-  if (target === item) return { ...common, act: 'show', icon: 'wall', label: i18n.t('act_show') };
-  return {
-    ...common,
-    act: 'next',
-    icon: 'next',
-    label: i18n.t(target.deck ? 'deck_next' : 'act_next'),
-    detail: i18n.pick(target.title).text,
-  };
+  if (next.do === 'plan') return { act: 'to-plan', label: t('act_plan') };
+  if (next.option !== undefined) return { act: 'turn', label: t('act_poster') };
+  if (next.do === 'turn') {
+    const detail = t(ui.seen.story ? 'step' : 'page', { page: next.page ?? 0, pages: ui.seen.pages });
+    return { act: 'turn', label: t(ui.seen.story ? 'act_turn_step' : 'act_turn'), detail };
+  }
+  if (target === item) return { act: 'show', icon: 'wall', label: t('act_show') };
+  return { act: 'next', label: t(target.deck ? 'deck_next' : 'act_next'), detail: i18n.pick(target.title).text };
 }
 
 /** @param {import('../../shared/store.js').State} state @param {Item} item */
@@ -108,20 +84,12 @@ export const toRecords = ({ i18n, change }) => ({
   run: () => change({ mode: 'results', selected: null }),
 });
 
-/** @param {Desk} desk @param {Item} item @param {Pick<Button, 'id'|'cap'|'tone'|'run'|'busy'>} common @returns {Button} */
-function closing(desk, item, common) {
-  const { i18n, state } = desk;
-  if (!isArmed(desk.ui, item, desk.clock()))
-    return { ...common, act: 'close', icon: 'stop', label: i18n.t(verbOf(item, 'act_close')) };
-  return {
-    ...common,
-    act: 'close',
-    icon: 'stop',
-    tone: 'warn',
-    label: i18n.t('act_close_sure'),
-    detail: missingWords(i18n, item, turnoutOf(state, item)),
-    ...(hasTooFewToClose(state, item) ? { label: i18n.t('close_anyway'), detail: i18n.t('stays_hidden') } : {}),
-  };
+/** @param {Desk} desk @param {Item} item @returns {Pick<Button, 'label' | 'detail' | 'tone'>} */
+function closing({ i18n, state, ui, clock }, item) {
+  if (!isArmed(ui, item, clock())) return { label: i18n.t(verbOf(item, 'act_close')) };
+  if (hasTooFewToClose(state, item))
+    return { tone: 'warn', label: i18n.t('close_anyway'), detail: i18n.t('stays_hidden') };
+  return { tone: 'warn', label: i18n.t('act_close_sure'), detail: missingWords(i18n, item, turnoutOf(state, item)) };
 }
 
 /** What was ticked goes on a ballot. @param {Desk} desk @param {import('../ideas/carry.js').Carry} carry @returns {Button} */
@@ -142,88 +110,50 @@ function taking(desk, carry) {
 
 /** The other steps of a vote. @param {Desk} desk @param {Item | null} item @returns {Button[]} */
 export function others(desk, item) {
-  const { i18n, ui, commands } = desk;
+  const { i18n, state, ui, commands, change } = desk;
   if (item?.kind !== 'vote' || surveyStep(desk)) return [];
   /** @type {Button[]} */
   const row = [];
-  if (ui.carry && isCarrying(desk.state, ui))
-    return [
-      ...(ui.carry.meant ? [] : [{ ...taking(desk, ui.carry), tone: /** @type {const} */ ('plain') }]),
-      { act: 'carry-pass', label: i18n.t('carry_not_now'), icon: 'cross', run: commands.passCarry },
-    ];
-  if (isArmed(ui, item, desk.clock()))
-    return [{ act: 'cancel-close', label: i18n.t('act_keep_open'), run: () => desk.change({ armed: null }) }];
-  if (item.status === 'open' || (item.status === 'closed' && item.revealed)) {
-    row.push(
-      item.revealed
-        ? {
-            id: 'reveal',
-            act: 'hide',
-            label: i18n.t(verbOf(item, 'act_hide')),
-            icon: 'hidden',
-            cap: 'R',
-            busy: desk.pending('hide', item.id),
-            run: () => commands.reveal(item),
-          }
-        : {
-            id: 'reveal',
-            act: 'reveal',
-            label: i18n.t(verbOf(item, 'act_reveal')),
-            icon: 'eye',
-            cap: 'R',
-            busy: desk.pending('reveal', item.id),
-            ...(isSealed(item) ? { off: true, detail: i18n.t('secret_reveal') } : {}),
-            run: () => commands.reveal(item),
-          },
-    );
+  /** @param {string} act @param {string} label @param {Button['icon']} icon @param {Button['run']} run @param {Partial<Button>} [more] */
+  const add = (act, label, icon, run, more) => row.push({ act, label, icon, run, ...more });
+  if (ui.carry && isCarrying(state, ui)) {
+    if (!ui.carry.meant) row.push({ ...taking(desk, ui.carry), tone: 'plain' });
+    add('carry-pass', i18n.t('carry_not_now'), 'cross', commands.passCarry);
+    return row;
   }
-  if (item.status === 'open')
-    row.push({
-      act: 'countdown',
-      label:
-        item.ends !== undefined && item.ends > desk.clock()
-          ? i18n.t('countdown_runs', { left: i18n.clock(item.ends - desk.clock()) })
-          : i18n.t('act_countdown'),
-      icon: 'clock',
-      expanded: ui.timing,
-      run: () => desk.change({ timing: !ui.timing }),
+  if (isArmed(ui, item, desk.clock()))
+    return [{ act: 'cancel-close', label: i18n.t('act_keep_open'), run: () => change({ armed: null }) }];
+  if (item.status === 'open' || (item.status === 'closed' && item.revealed)) {
+    const act = item.revealed ? 'hide' : 'reveal';
+    add(act, i18n.t(verbOf(item, `act_${act}`)), item.revealed ? 'hidden' : 'eye', () => commands.reveal(item), {
+      id: 'reveal',
+      cap: 'R',
+      busy: desk.pending(act, item.id),
+      ...(!item.revealed && isSealed(item) && { off: true, detail: i18n.t('secret_reveal') }),
     });
-  if (takesHands(desk.state, item))
-    row.push({
-      act: 'hands',
-      label: i18n.t('act_hands'),
-      icon: 'hand',
-      expanded: ui.counting,
-      run: () => desk.change({ counting: !ui.counting }),
-    });
+  }
+  if (item.status === 'open') {
+    const left = (item.ends ?? 0) - desk.clock(),
+      label = left > 0 ? i18n.t('countdown_runs', { left: i18n.clock(left) }) : i18n.t('act_countdown');
+    add('countdown', label, 'clock', () => change({ timing: !ui.timing }), { expanded: ui.timing });
+  }
+  if (takesHands(state, item))
+    add('hands', i18n.t('act_hands'), 'hand', () => change({ counting: !ui.counting }), { expanded: ui.counting });
   // The next step is on the main button and is not repeated here.
   const next = primary(desk, item)?.act;
-  if (next === 'sort-ideas')
-    row.push({ act: 'merge-skip', label: i18n.t('merge_skip'), icon: 'next', run: () => commands.skipMerge(item) });
-  else if (canSort(item) && !isWithheld(tallyOf(desk.state, item.id, standingRound(item))))
-    row.push({
-      act: 'sort-ideas',
-      label: i18n.t('act_sort'),
-      icon: 'stack',
-      cap: 'J',
-      run: () => commands.run('sort'),
-    });
-  if (item.status === 'closed' && !isSurvey(desk.state)) {
-    const is_tracked = hasProgress(desk.state, item);
-    if (canReopen(item) && !is_tracked)
-      row.push({
-        act: 'open-again',
-        label: i18n.t(verbOf(item, 'open_again')),
-        icon: 'play',
-        busy: desk.pending('open', item.id),
-        run: () => reopen(desk, item),
-      });
-    // A new round starts with empty sheets, so group work has it only when it cannot be continued.
-    if (!is_tracked && (!isByTables(item) || !canReopen(item)))
-      row.push({ act: 'round', label: i18n.t('act_round'), icon: 'round', run: () => desk.dialogs.round(item) });
-    if (next !== 'carry' && outcomesOf(desk.state, item, standingRound(item)).outcomes.length > 1)
-      row.push({ act: 'carry', label: carryLabel(desk, item), icon: 'vote', run: () => commands.carry(item) });
-  }
+  if (next === 'sort-ideas') add('merge-skip', i18n.t('merge_skip'), 'next', () => commands.skipMerge(item));
+  else if (canSort(item) && !isWithheld(tallyOf(state, item.id, standingRound(item))))
+    add('sort-ideas', i18n.t('act_sort'), 'stack', () => commands.run('sort'), { cap: 'J' });
+  if (item.status !== 'closed' || isSurvey(state)) return row;
+  const is_tracked = hasProgress(state, item),
+    busy = desk.pending('open', item.id);
+  if (canReopen(item) && !is_tracked)
+    add('open-again', i18n.t(verbOf(item, 'open_again')), 'play', () => reopen(desk, item), { busy });
+  // A new round starts with empty sheets, so group work has it only when it cannot be continued.
+  if (!is_tracked && (!isByTables(item) || !canReopen(item)))
+    add('round', i18n.t('act_round'), 'round', () => desk.dialogs.round(item));
+  if (next !== 'carry' && outcomesOf(state, item, standingRound(item)).outcomes.length > 1)
+    add('carry', carryLabel(desk, item), 'vote', () => commands.carry(item));
   return row;
 }
 
@@ -233,23 +163,6 @@ export function reopen({ commands, dialogs }, item) {
   if (!isWritten(item)) return dialogs.reopen(item);
   return item.results === 'live' ? commands.open(item) : commands.reopen(item);
 }
-
-/** @param {Desk} desk @param {Item} item @returns {Button} */
-const editButton = ({ i18n, dialogs }, item) => ({
-  act: 'edit',
-  label: i18n.t('act_edit'),
-  icon: 'pencil',
-  run: () => dialogs.edit(item),
-});
-
-/** @param {Desk} desk @param {Item} item @returns {Button} */
-const amendButton = ({ i18n, dialogs }, item) => ({
-  act: 'amend',
-  label: i18n.t('act_amend'),
-  detail: i18n.t('act_amend_is'),
-  icon: 'list',
-  run: () => dialogs.amend(item),
-});
 
 /** @param {Desk} desk @returns {Button} */
 export function lockButton({ i18n, state, pending, commands }) {
@@ -267,44 +180,29 @@ export function lockButton({ i18n, state, pending, commands }) {
 
 /** What is rarely done with a round that people have voted in, each with a sentence of what it does. @param {Desk} desk @param {Item} item @param {number} round @returns {Button[]} */
 export function roundActs(desk, item, round) {
-  const { i18n, commands } = desk,
-    record = roundOf(item, round),
-    change = item.status === 'open' || hasBallots(desk.state, item) ? amendButton(desk, item) : editButton(desk, item);
+  const { i18n, commands, dialogs } = desk,
+    record = roundOf(item, round);
+  /** @param {string} act @param {Button['icon']} icon @param {Button['run']} run @returns {Button} */
+  function explained(act, icon, run) {
+    return { act, icon, run, label: i18n.t(`act_${act}`, { n: round }), detail: i18n.t(`act_${act}_is`) };
+  }
+  /** @type {Button} */
+  const change =
+    item.status === 'open' || hasBallots(desk.state, item)
+      ? explained('amend', 'list', () => dialogs.amend(item))
+      : { act: 'edit', label: i18n.t('act_edit'), icon: 'pencil', run: () => dialogs.edit(item) };
   if (!record || record.status === 'waiting') return [change];
   /** @type {Button[]} */
   const acts = [];
+  const show = () => commands.show(item, 'item', round),
+    choose = () => desk.perform({ do: 'stands', item: item.id, round });
   if (round !== standingRound(item))
-    acts.push({
-      act: 'show-round',
-      label: i18n.t('show_round'),
-      icon: 'wall',
-      run: () => commands.show(item, 'item', round),
-    });
+    acts.push({ act: 'show-round', label: i18n.t('show_round'), icon: 'wall', run: show });
   if (record.status === 'closed' && record.ballots > 0 && !isVoid(item, round) && item.stands !== round)
-    acts.push({
-      act: 'stands',
-      label: i18n.t('act_stands', { n: round }),
-      detail: i18n.t('act_stands_is'),
-      icon: 'check',
-      busy: desk.pending('stands', item.id),
-      run: () => desk.perform({ do: 'stands', item: item.id, round }),
-    });
+    acts.push({ ...explained('stands', 'check', choose), busy: desk.pending('stands', item.id) });
   acts.push(change);
   // Whose the ballots of a secret vote are, nobody knows after its close.
   if (record.status === (item.secrecy === 'secret' ? 'open' : 'closed') && (record.ballots > 0 || record.excluded))
-    acts.push({
-      act: 'late',
-      label: i18n.t('act_late'),
-      detail: i18n.t('act_late_is'),
-      icon: 'lock',
-      run: () => desk.dialogs.latecomers(item),
-    });
-  acts.push({
-    act: 'void',
-    label: i18n.t('act_void'),
-    detail: i18n.t('act_void_is'),
-    icon: 'cross',
-    run: () => desk.dialogs.annul(item),
-  });
-  return acts;
+    acts.push(explained('late', 'lock', () => dialogs.latecomers(item)));
+  return [...acts, explained('void', 'cross', () => dialogs.annul(item))];
 }

@@ -16,53 +16,27 @@ import { hasPlan, viewedRound } from '../state/ui.js';
 export function viewButtons(desk, item) {
   const { i18n, state, commands } = desk,
     { stage } = state;
-  const shown = item !== null && isShown(item, stage),
-    secret = secrecyOf(item) === 'secret';
-  /** @type {Button[]} */
-  const by_group =
-    item?.kind === 'vote' && !secret && !isCards(item) && !isByTables(item) && (state.workshop?.groups.length ?? 0) > 0
-      ? [
-          {
-            act: 'show-groups',
-            label: i18n.t('by_group'),
-            on: shown && stage.view === 'groups',
-            run: () => commands.show(item, 'groups', viewedRound(item, desk.ui)),
-          },
-        ]
-      : [];
+  const can_split = item?.kind === 'vote' && secrecyOf(item) !== 'secret' && !isCards(item) && !isByTables(item);
+  /** @param {string} view @param {string} key @param {() => unknown} run @param {string} [cap] @returns {Button} */
+  const button = (view, key, run, cap) => ({
+    act: `show-${view}`,
+    label: i18n.t(key),
+    on: stage.view === view,
+    cap,
+    run,
+  });
+  /** @param {'item' | 'groups'} view @param {string} key */
+  const ofItem = (view, key) => ({
+    ...button(view, key, () => item && commands.show(item, view, viewedRound(item, desk.ui))),
+    on: item !== null && isShown(item, stage) && stage.view === view,
+    off: !item,
+  });
   return [
-    {
-      act: 'show-item',
-      label: i18n.t('view_item'),
-      on: shown && stage.view === 'item',
-      off: !item,
-      run: () => item && commands.show(item, 'item', viewedRound(item, desk.ui)),
-    },
-    ...by_group,
-    {
-      act: 'show-join',
-      label: i18n.t('view_join'),
-      on: stage.view === 'join',
-      run: () => desk.perform({ do: 'show', view: 'join' }),
-    },
-    ...(hasPlan(state)
-      ? [
-          {
-            act: 'show-plan',
-            label: i18n.t('view_plan'),
-            cap: 'P',
-            on: stage.view === 'plan',
-            run: () => commands.run('plan'),
-          },
-        ]
-      : []),
-    {
-      act: 'show-black',
-      label: i18n.t('view_black'),
-      cap: 'B',
-      on: stage.view === 'black',
-      run: () => commands.run('black'),
-    },
+    ofItem('item', 'view_item'),
+    ...(can_split && state.workshop?.groups.length ? [ofItem('groups', 'by_group')] : []),
+    button('join', 'view_join', () => desk.perform({ do: 'show', view: 'join' })),
+    ...(hasPlan(state) ? [button('plan', 'view_plan', () => commands.run('plan'), 'P')] : []),
+    button('black', 'view_black', () => commands.run('black'), 'B'),
   ];
 }
 
@@ -83,6 +57,22 @@ export function lookButtons(desk) {
     face = there.find(([name]) => name === stage.face)?.[0] ?? 'picture';
   const item = state.items[stage.item ?? ''],
     charts = chartsFor(item?.method ?? '');
+  /** @param {object} change */
+  const show = (change) => () => desk.perform({ do: 'show', ...change });
+  /** @param {string} act @param {string} key @param {Button['icon']} icon @param {boolean} on @param {() => unknown} run @returns {Button} */
+  const toggle = (act, key, icon, on, run) => ({ act, label: i18n.t(key), icon, on, run });
+  /** @param {'dark' | 'contrast'} name @param {Button['icon']} icon */
+  function theme(name, icon) {
+    const on = stage.theme === name;
+    return toggle(
+      `wall-${name === 'dark' ? 'theme' : name}`,
+      `wall_${name}`,
+      icon,
+      on,
+      show({ theme: on ? 'light' : name }),
+    );
+  }
+  const freeze = toggle('freeze', 'stage_freeze', 'freeze', stage.frozen, () => commands.run('freeze'));
   /** @type {Button[]} */
   const switches = [
     {
@@ -92,61 +82,16 @@ export function lookButtons(desk) {
       off: !results || charts.length === 0,
       run: () => desk.perform({ do: 'chart', item: item.id, chart: charts[charts.indexOf(item.chart ?? '') + 1] }),
     },
-    {
-      act: 'wall-sorted',
-      label: i18n.t('sorted'),
-      icon: 'list',
-      on: sorted,
-      off: !results,
-      run: () => desk.perform({ do: 'show', order: sorted ? 'paper' : 'ranked' }),
-    },
-    {
-      act: 'qr',
-      label: i18n.t('stage_qr'),
-      icon: 'qr',
-      cap: 'Q',
-      on: stage.qr,
-      run: () => commands.run('qr'),
-    },
-    {
-      act: 'freeze',
-      label: i18n.t('stage_freeze'),
-      icon: 'freeze',
-      cap: 'Z',
-      on: stage.frozen,
-      off: item?.kind !== 'vote',
-      run: () => commands.run('freeze'),
-    },
-    {
-      act: 'wall-corner',
-      label: i18n.t('wall_corner'),
-      icon: 'corner',
-      on: stage.corner !== false,
-      run: () => desk.perform({ do: 'show', corner: stage.corner === false }),
-    },
-    {
-      act: 'wall-theme',
-      label: i18n.t('wall_dark'),
-      icon: 'moon',
-      on: stage.theme === 'dark',
-      run: () => desk.perform({ do: 'show', theme: stage.theme === 'dark' ? 'light' : 'dark' }),
-    },
-    {
-      act: 'wall-contrast',
-      label: i18n.t('wall_contrast'),
-      icon: 'sun',
-      on: stage.theme === 'contrast',
-      run: () => desk.perform({ do: 'show', theme: stage.theme === 'contrast' ? 'light' : 'contrast' }),
-    },
+    { ...toggle('wall-sorted', 'sorted', 'list', sorted, show({ order: sorted ? 'paper' : 'ranked' })), off: !results },
+    { ...toggle('qr', 'stage_qr', 'qr', stage.qr, () => commands.run('qr')), cap: 'Q' },
+    { ...freeze, cap: 'Z', off: item?.kind !== 'vote' },
+    toggle('wall-corner', 'wall_corner', 'corner', stage.corner !== false, show({ corner: stage.corner === false })),
+    theme('dark', 'moon'),
+    theme('contrast', 'sun'),
   ];
   return {
-    faces: there.map(([name, label]) => ({
-      act: `face-${name}`,
-      label: i18n.t(label),
-      on: face === name,
-      run: () => desk.perform({ do: 'show', face: name }),
-    })),
-    switches: switches.filter(({ off }) => !off).map((button) => ({ ...button, tone: 'quiet' })),
+    faces: there.map(([name, key]) => toggle(`face-${name}`, key, undefined, face === name, show({ face: name }))),
+    switches: switches.filter(({ off }) => !off),
   };
 }
 
@@ -156,40 +101,15 @@ export function pageButtons(desk) {
     { page, pages, story } = desk.ui.seen;
   if (pages < 2)
     return [
-      {
-        id: 'back',
-        act: 'previous',
-        label: i18n.t('nav_previous'),
-        icon: 'back',
-        tone: 'quiet',
-        run: () => commands.run('previous'),
-      },
-      {
-        id: 'on',
-        act: 'forward',
-        label: i18n.t('nav_next'),
-        icon: 'next',
-        tone: 'quiet',
-        run: () => commands.run('next'),
-      },
+      { act: 'previous', label: i18n.t('nav_previous'), run: () => commands.run('previous') },
+      { act: 'forward', label: i18n.t('nav_next'), run: () => commands.run('next') },
     ];
   const turn = (/** @type {number} */ to) => () => desk.perform({ do: 'show', page: to });
   return [
+    { act: 'page-back', label: i18n.t(story ? 'tool_back' : 'tool_page_back'), off: page === 1, run: turn(page - 1) },
     {
-      id: 'back',
-      act: 'page-back',
-      label: i18n.t(story ? 'tool_back' : 'tool_page_back'),
-      icon: 'back',
-      tone: 'quiet',
-      off: page === 1,
-      run: turn(page - 1),
-    },
-    {
-      id: 'on',
       act: 'page-next',
       label: i18n.t(story ? 'tool_next' : 'tool_page_next'),
-      icon: 'next',
-      tone: 'quiet',
       off: page === pages,
       run: turn(page + 1),
     },

@@ -23,13 +23,12 @@ export function createQuestionList(i18n, { code, key }, onChange) {
     fetched_for = /** @type {object | null} */ (null);
 
   async function fetchAll() {
-    const timeout = new AbortController();
-    setTimeout(() => timeout.abort(), FETCH_WITHIN_MS);
+    const timeout = AbortSignal.timeout(FETCH_WITHIN_MS);
     /** @type {Question[]} */
     const all = [];
     for (;;) {
       const path = `/workshops/${code}/questions?after=${all[all.length - 1]?.question ?? 0}`;
-      const { list, more } = await (await callApi(i18n, key, path, undefined, timeout.signal)).json();
+      const { list, more } = await (await callApi(i18n, key, path, undefined, timeout)).json();
       all.push(...list);
       if (!more || list.length === 0) return all;
     }

@@ -6,7 +6,7 @@ import { ballotOf, fraction } from './ballots.js';
 /** @typedef {import('../../shared/wire.js').Ballot} Ballot */
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {{index: number, token: string, name: string, group: string | null}} Participant */
-/** @typedef {Record<'words' | 'ideas' | 'swot' | 'projects' | 'partners' | 'steps' | 'indicators', string[]>} SampleTexts */
+/** @typedef {(kind: 'words' | 'ideas' | 'swot' | 'projects' | 'partners' | 'steps' | 'indicators' | 'questions') => string[]} SampleTexts */
 
 /**
  * @param {Participant} who @param {number} count of all simulated participants @param {Item} item
@@ -18,7 +18,7 @@ export function answersOf(who, count, item, texts, year) {
     return (item.options ?? []).flatMap(({ id }, place) =>
       place % count === who.index ? [{ table: id, after: 0, sheets: [projectOf(who, item, place, texts, year)] }] : [],
     );
-  const sayings = isSwot(categoriesOf(item)) ? texts.swot : item.as === 'cards' ? texts.ideas : texts.words;
+  const sayings = texts(isSwot(categoriesOf(item)) ? 'swot' : item.as === 'cards' ? 'ideas' : 'words');
   const ballot = ballotOf(who.token, who.group, item, sayings);
   return ballot ? [ballot] : [];
 }
@@ -42,12 +42,12 @@ function projectOf(who, item, place, texts, year) {
   const bounds = item.params?.costs;
   const month = 1 + Math.floor(12 * fraction(who.token, place));
   return {
-    what: pick(texts.projects),
+    what: pick(texts('projects')),
     lead: who.name,
-    with: pick(texts.partners),
-    step: pick(texts.steps),
+    with: pick(texts('partners')),
+    step: pick(texts('steps')),
     by: `${year + 1}-${String(month).padStart(2, '0')}`,
     ...(Array.isArray(bounds) && { cost: 'abcde'[place % bounds.length] }),
-    sign: pick(texts.indicators),
+    sign: pick(texts('indicators')),
   };
 }

@@ -121,7 +121,7 @@ export function createSimulation(code, i18n, getState) {
     const state = getState();
     if (!state.workshop?.rehearsal || state.workshop.archived) return;
     const open = itemsInOrder(state).filter(({ status }) => status === 'open');
-    const questions = i18n.t('simulated_questions').split('|');
+    const questions = sampleTexts(i18n)('questions');
     for (let index = 0; index < count && requests < REQUESTS_MAX; index += 1) {
       const who = participant(index);
       join(who);
@@ -154,14 +154,5 @@ export function createSimulation(code, i18n, getState) {
 
 /** @param {import('../../shared/i18n.js').I18n} i18n @returns {import('./answers.js').SampleTexts} */
 function sampleTexts(i18n) {
-  const list = (/** @type {string} */ name) => i18n.t(`simulated_${name}`).split('|');
-  return {
-    words: list('words'),
-    ideas: list('ideas'),
-    swot: list('swot'),
-    projects: list('projects'),
-    partners: list('partners'),
-    steps: list('steps'),
-    indicators: list('indicators'),
-  };
+  return (kind) => i18n.t(`simulated_${kind}`).split('|');
 }

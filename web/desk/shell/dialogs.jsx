@@ -6,7 +6,7 @@ import { confirmDialog, showDialog } from '../components/dialog.jsx';
 import { openImportDialog } from '../deck/deck_dialogs.jsx';
 import { openAmendForm } from '../editor/amend_form.jsx';
 import { openWorkshopForm } from '../settings/settings_dialog.jsx';
-import { addSlide, addVote, editCosts, editItem } from '../prepare/commands.js';
+import { addVote, editCosts, editItem } from '../prepare/commands.js';
 import { reopen } from '../present/actions.js';
 import { AnnulDialog } from '../present/annul_dialog.jsx';
 import { wouldOrphan } from '../projects/progress.js';
@@ -45,7 +45,6 @@ export function createDialogs(desk) {
         () => desk.notices.refuse(i18n.t('no_answer')),
       ),
     newVote: () => addVote(desk),
-    newSlide: () => addSlide(desk),
     importDeck: () => openImportDialog(desk),
     workshop: () => openWorkshopForm(desk),
     edit: (item) => editItem(desk, item),

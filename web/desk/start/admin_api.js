@@ -82,11 +82,8 @@ export function createAdminApi(i18n, admin_key) {
   /** @param {string} key @param {string} path under /api/workshops @param {Body} [body] */
   const request = (key, path, body) => call(key, `/workshops${path}`, body);
   /** @param {string} path @returns {Promise<any>} */
-  async function readStatus(path) {
-    const timeout = new AbortController();
-    setTimeout(() => timeout.abort(), STATUS_WITHIN_MS);
-    return (await call(admin_key, path, undefined, timeout.signal)).json();
-  }
+  const readStatus = async (path) =>
+    (await call(admin_key, path, undefined, AbortSignal.timeout(STATUS_WITHIN_MS))).json();
   /** @param {Body} [body] @returns {Promise<any>} */
   const asAdmin = async (body) => unveiled(admin_key, await (await request(admin_key, '', body)).json());
   /** @param {Access} workshop @param {string} path @param {string} [body] */
@@ -157,13 +154,10 @@ export function pageAddress(page, { code, keys }) {
 }
 
 /** Opens a workshop's console here, and its projector view in an idle projector window. @param {Access} workshop */
-export function openWorkshop(workshop) {
+export function openWorkshop(workshop, query = '') {
   callWalls(pageAddress('stage', workshop));
-  location.assign(pageAddress('desk', workshop));
+  location.assign(pageAddress('desk', workshop).replace(/#|$/, `${query}$&`));
 }
 
 /** The same in the mode Prepare. @param {Access} workshop */
-export function prepareWorkshop(workshop) {
-  callWalls(pageAddress('stage', workshop));
-  location.assign(pageAddress('desk', workshop).replace(/#|$/, '?mode=prepare$&'));
-}
+export const prepareWorkshop = (workshop) => openWorkshop(workshop, '?mode=prepare');

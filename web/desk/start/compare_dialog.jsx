@@ -14,20 +14,15 @@ const READY_WITHIN_MS = 60_000;
 
 /** @param {Window} page @returns {Promise<{has_library: boolean} | null>} null unless it asks for the logs in time */
 function whenReady(page) {
+  const signal = AbortSignal.timeout(READY_WITHIN_MS);
   return new Promise((resolve) => {
-    const timer = setTimeout(settle, READY_WITHIN_MS, null);
     /** @param {MessageEvent} event */
     function hear({ source, origin, data }) {
       if (source === page && origin === location.origin && data?.type === 'sawt-compare-ready')
-        settle({ has_library: data.has_library !== false });
+        resolve({ has_library: data.has_library !== false });
     }
-    /** @param {{has_library: boolean} | null} ready */
-    function settle(ready) {
-      clearTimeout(timer);
-      removeEventListener('message', hear);
-      resolve(ready);
-    }
-    addEventListener('message', hear);
+    addEventListener('message', hear, { signal });
+    signal.addEventListener('abort', () => resolve(null));
   });
 }
 

@@ -4,7 +4,6 @@
 /** @typedef {import('../../shared/store.js').State} State */
 /** @typedef {import('./acts.js').Act} Act */
 /** @typedef {import('./acts.js').Answer} Answer */
-/** @typedef {import('./keys.js').Command} Command */
 /** @typedef {import('./ui.js').Ui} Ui */
 /**
  * @typedef {object} Desk
@@ -33,26 +32,9 @@
  * @property {ReturnType<typeof import('../prepare/editor.js').createEditor>} editor
  * @property {ReturnType<typeof import('../merge/merge_dialog.jsx').createMerging>} sorting
  */
-/**
- * @typedef {object} Dialogs
- * @property {() => void} keys
- * @property {() => void} addresses
- * @property {() => void} tablet
- * @property {() => void} startSurvey
- * @property {() => void} endSurvey
- * @property {() => void} useSurvey
- * @property {() => void} cards
- * @property {() => void} newVote
- * @property {() => void} newSlide
- * @property {() => void} importDeck
- * @property {() => void} workshop
- * @property {(item: import('../../shared/wire.js').Item) => void} reopen
- * @property {(item: import('../../shared/wire.js').Item) => void} edit
- * @property {(what: Record<string, any>, after: string | null) => void} costs of a budget vote whose options came from another one; `after` which item it is new
- * @property {(item: import('../../shared/wire.js').Item) => void} amend
- * @property {(item: import('../../shared/wire.js').Item) => void} annul
- * @property {(item: import('../../shared/wire.js').Item) => void} latecomers
- * @property {(item: import('../../shared/wire.js').Item) => void} round
- */
+/** @typedef {'keys' | 'addresses' | 'tablet' | 'cards' | 'newVote' | 'importDeck' | 'workshop' | `${'start' | 'end' | 'use'}Survey`} WorkshopDialog */
+/** @typedef {'reopen' | 'edit' | 'amend' | 'annul' | 'latecomers' | 'round'} ItemDialog */
+/** @typedef {(what: Record<string, any>, after: string | null) => void} CostsDialog of a budget vote whose options came from another one; `after` which item it is new */
+/** @typedef {Record<WorkshopDialog, () => void> & Record<ItemDialog, (item: import('../../shared/wire.js').Item) => void> & {costs: CostsDialog}} Dialogs */
 
 export {};

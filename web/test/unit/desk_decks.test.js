@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { DeckImport } from '../../desk/deck/deck_import.js';
-import { agendaRows, deckName, importActs, itemsAfterImport, moveRowActs } from '../../desk/deck/decks.js';
+import { agendaRows, deckName, importActs, itemsAfterImport } from '../../desk/deck/decks.js';
 import { readPdf, renderPages } from '../../desk/deck/pdf_file.js';
 
 const pick = (text) => text ?? '';
@@ -68,13 +68,10 @@ test('a new name changes only the titles that were generated', () => {
   ]);
 });
 
-test('adjacent pages move as one row, and an item passes them in one step', () => {
+test('adjacent pages share one row', () => {
   const agenda = [vote('a'), page(1), page(2), page(3), vote('b'), page(4)];
   const rows = agendaRows(agenda);
   assert.deepEqual(rows.map(ids), ['a', 'd-1 d-2 d-3', 'b', 'd-4']);
-  assert.equal(ids(applied(agenda, moveRowActs(rows, 1, -1))), 'd-1 d-2 d-3 a b d-4');
-  assert.equal(ids(applied(agenda, moveRowActs(rows, 2, -1))), 'a b d-1 d-2 d-3 d-4');
-  assert.deepEqual(moveRowActs(rows, 0, -1), []);
 });
 
 /** An import of a file of five pages that has opened. */

@@ -25,7 +25,6 @@ test('a new workshop has what was typed, and groups with ids of their own', () =
   draft.groups = ['Tanneries', ' ', 'Designers'].map((name) => ({ id: '', name, weight: '' }));
   assert.deepEqual(headOf(draft, null, pick), {
     wrong: [],
-    notices: [],
     what: {
       title: 'Small producers',
       languages: ['en', 'ar'],
@@ -38,7 +37,15 @@ test('a new workshop has what was typed, and groups with ids of their own', () =
 });
 
 test('what was not touched is not sent', () => {
-  assert.deepEqual(headOf(headDraft(old, words), old, pick), { what: {}, wrong: [], notices: [] });
+  assert.deepEqual(headOf(headDraft(old, words), old, pick), { what: {}, wrong: [] });
+});
+
+test('a signatory keeps the translations when moved or corrected, and not when replaced', () => {
+  const [chair, secretary, treasurer] = ['Chair', 'Secretary', 'Tresurer'].map((en) => ({ en, fr: `${en} (fr)` }));
+  const signed = { ...old, letterhead: { signs: [chair, secretary, treasurer] } };
+  const draft = { ...headDraft(signed, words), signs: 'Treasurer\nMayor\nChair' };
+  const { signs } = headOf(draft, signed, pick).what.letterhead;
+  assert.deepEqual(signs, [{ ...treasurer, en: 'Treasurer' }, 'Mayor', chair]);
 });
 
 test('a changed text keeps its other languages, and a group its id', () => {

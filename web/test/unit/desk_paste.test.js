@@ -155,16 +155,8 @@ for (const row of NUMBERED.trim().split('\n'))
     assert.deepEqual(options(list.replaceAll('|', '\n')), left.split('|'));
   });
 
-test('what was taken from a line is told, and the switch gives it back', () => {
-  const { lines } = readList('1) one;\n2) two;\n3) three');
-  assert.deepEqual(
-    lines.map(({ before, text, after }) => [before, text, after]),
-    [
-      ['1)', 'one', ';'],
-      ['2)', 'two', ';'],
-      ['3)', 'three', ''],
-    ],
-  );
+test('numbers and closing signs are taken from a line, and the switch gives them back', () => {
+  assert.deepEqual(options('1) one;\n2) two;\n3) three'), ['one', 'two', 'three']);
   const text = 'What?\n1) one\n2) One\n---\n"x\ny"';
   assert.deepEqual(options(text, { plain: true }), text.split('\n'));
 });
@@ -248,13 +240,6 @@ test('a heading moves up to the question only where none is written', () => {
     assert.equal(options(text, {}).length, text.split('\n').length - (question === null ? 0 : 1));
   }
   assert.deepEqual(options('Priorities:\n- a\n- b', { titled: true }), ['Priorities:', 'a', 'b']);
-  assert.deepEqual(options('Priorities:\n- a\n- b', { titled: true, lifted: 'Priorities' }), ['a', 'b']);
-});
-
-test('lines of an older vote stand as they are among new ones', () => {
-  const own = new Map(['1. one', '2. two', '2. two!'].map((name) => [name, { name, cost: null }]));
-  assert.deepEqual(options('1. one\n2. two\n2. two!\nthree', { own }), ['1. one', '2. two', '2. two!', 'three']);
-  assert.deepEqual(options('1. one\n- three\n- four', { own }), ['1. one', 'three', 'four']);
 });
 
 test('words that differ in their vowel marks are different options', () => {
