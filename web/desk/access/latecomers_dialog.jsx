@@ -3,7 +3,7 @@
 import { useState } from 'preact/hooks';
 import { isByTables } from '../../shared/projects.js';
 import { useDesk } from '../components/context.js';
-import { Dialog, showDialog } from '../components/dialog.jsx';
+import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { Checkbox, SelectField } from '../components/fields.jsx';
 import { askOrThrow } from '../state/ask.js';
 import { roundOf, viewedRound } from '../state/ui.js';
@@ -41,11 +41,10 @@ function LatecomersDialog({ item, round, moments }) {
     if (locks) lock();
   }
   return (
-    <Dialog
+    <ConfirmDialog
       name="late"
       title={i18n.t('late_title', { n: round })}
       actions={[
-        { act: 'cancel', label: i18n.t('cancel') },
         !!roundOf(item, round)?.excluded && {
           act: 'late-back',
           label: i18n.t('late_back'),
@@ -70,6 +69,6 @@ function LatecomersDialog({ item, round, moments }) {
           <Checkbox data-field="lock" label={i18n.t('late_lock')} checked={locks} onChange={setLocks} />
         </>
       )}
-    </Dialog>
+    </ConfirmDialog>
   );
 }

@@ -1,17 +1,14 @@
 // The ways into a workshop: the links of its pages, and the shared tablet's QR code.
 
-import { inDigits } from '../../shared/numbers.js';
 import { nearby } from '../../shared/page_keys.js';
 import { QrCode } from '../../stage/components/qr_code.jsx';
 import { Button, CopyButton, ExternalLink } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog, confirmDialog, useClose } from '../components/dialog.jsx';
 import { SelectField } from '../components/fields.jsx';
+import { joinCode } from '../components/format.js';
 import { Menu } from '../components/menu.jsx';
 import { changeKeys } from './new_keys.js';
-
-/** @param {{code: string, i18n: import('../../shared/i18n.js').I18n}} workshop */
-export const joinCode = ({ code, i18n }) => inDigits(code.replace(/(\d{3})(\d{3})/, '$1\u00a0$2'), i18n.digits);
 
 export function LinksDialog() {
   const desk = useDesk(),
@@ -32,12 +29,8 @@ export function LinksDialog() {
   }
   function askToChange() {
     close();
-    confirmDialog(desk, {
-      name: 'new-keys',
-      title: i18n.t('new_keys_title'),
-      text: i18n.t('new_keys_text'),
-      actions: [{ act: 'new-keys-sure', label: i18n.t('new_keys_sure'), tone: 'danger', run: change }],
-    });
+    const [title, text, label] = ['title', 'text', 'sure'].map((part) => i18n.t(`new_keys_${part}`));
+    confirmDialog(desk, { name: 'new-keys', title, text, label, tone: 'danger', run: change });
   }
   const footer = (
     <Menu

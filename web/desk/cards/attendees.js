@@ -1,6 +1,6 @@
 // Voting cards together with the people on the participant list. Pure.
 
-import { westernDigits } from '../../shared/numbers.js';
+import { wholeNumber } from '../components/format.js';
 import { containsWords, nameWords } from './name_form.js';
 
 /** @typedef {import('./card_list.js').Row} Row */
@@ -18,12 +18,6 @@ export const isPresent = ({ claimed_at, row }) => claimed_at !== undefined || ro
 /** @param {Pick<import('../state/context.js').Desk, 'i18n' | 'state'>} desk @param {string | undefined} id @param {string} [lang] */
 export const groupName = ({ i18n, state }, id, lang) =>
   i18n.pick(state.workshop?.groups.find((group) => group.id === id)?.name, lang).text;
-
-/** Also in Arabic-Indic digits; NaN for anything else. @param {string} text */
-export function wholeNumber(text) {
-  const digits = westernDigits(text.trim());
-  return /^\d+$/.test(digits) ? Number(digits) : NaN;
-}
 
 /** A number finds that card, and words find names, organisations and groups. @param {Attendee[]} attendees @param {string} query @param {(id?: string) => string} nameOfGroup */
 export function findAttendees(attendees, query, nameOfGroup) {

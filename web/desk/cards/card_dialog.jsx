@@ -1,7 +1,7 @@
 // One voting card: the name that goes with it, and reissuing, revoking and printing it.
 
 import { useRef, useState } from 'preact/hooks';
-import { Buttons } from '../components/button.jsx';
+import { ButtonRow } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog, confirmDialog, useClose } from '../components/dialog.jsx';
 import { TextField } from '../components/fields.jsx';
@@ -17,14 +17,9 @@ const FIELDS = /** @type {const} */ (['name', 'org', 'proxy']);
  * @param {() => unknown} [then] once the question has closed
  */
 export function confirmStep(desk, step, text, work, then = () => {}) {
-  const label = desk.i18n.t(`cards_${step}`),
+  const title = desk.i18n.t(`cards_${step}`),
     run = () => work().then(() => setTimeout(then));
-  confirmDialog(desk, {
-    name: `confirm-${step}`,
-    title: label,
-    text,
-    actions: [{ act: 'confirm', label, tone: 'danger', run }],
-  });
+  confirmDialog(desk, { name: `confirm-${step}`, title, text, act: 'confirm', tone: 'danger', run });
 }
 
 /** @param {{list: import('./card_list.js').CardList, card: number}} props */
@@ -54,21 +49,11 @@ export function CardDialog({ list, card }) {
   }
   const print = () => openPrintDialog(desk, list, card, card);
   /** @param {'reissue' | 'revoke'} step @param {string} warning its key */
-  const stepButton = (step, warning) => ({
-    act: step,
-    label: t(`cards_${step}`),
-    run: () =>
-      confirmStep(
-        desk,
-        step,
-        t(warning, { card }),
-        () => list.run({ do: step, card }),
-        () => {
-          close();
-          if (step === 'reissue') print();
-        },
-      ),
-  });
+  function stepButton(step, warning) {
+    const then = () => [close(), step === 'reissue' && print()],
+      run = () => confirmStep(desk, step, t(warning, { card }), () => list.run({ do: step, card }), then);
+    return { act: step, label: t(`cards_${step}`), run };
+  }
   const reissued = claimed_at === undefined ? 'unclaimed' : isSurveyRunning(desk.state) ? 'survey' : 'claimed';
 
   return (
@@ -91,16 +76,14 @@ export function CardDialog({ list, card }) {
           onChange={(typed) => setTexts(texts.map((text, other) => (other === at ? typed : text)))}
         />
       ))}
-      <div class="row">
-        <Buttons
-          list={[
-            state === 'unclaimed' && { act: 'print-card', label: t('cards_print_now'), run: print },
-            state === 'unclaimed' && { act: 'show-digits', label: t('cards_show_digits'), run: () => showDigits(true) },
-            stepButton('reissue', `cards_reissue_${reissued}`),
-            state !== 'revoked' && stepButton('revoke', 'cards_revoke_warning'),
-          ]}
-        />
-      </div>
+      <ButtonRow
+        list={[
+          state === 'unclaimed' && { act: 'print-card', label: t('cards_print_now'), run: print },
+          state === 'unclaimed' && { act: 'show-digits', label: t('cards_show_digits'), run: () => showDigits(true) },
+          stepButton('reissue', `cards_reissue_${reissued}`),
+          state !== 'revoked' && stepButton('revoke', 'cards_revoke_warning'),
+        ]}
+      />
       {shows_digits && <p class="code">{inFours(code)}</p>}
     </Dialog>
   );

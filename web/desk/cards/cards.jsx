@@ -6,12 +6,12 @@ import { useEffect, useState } from 'preact/hooks';
 import { saveFile } from '../../shared/save_file.js';
 import { openCleanStart } from '../checklist/clean_start.jsx';
 import { isTested } from '../checklist/findings.js';
-import { Button, Buttons } from '../components/button.jsx';
+import { Button, ButtonRow, Buttons } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog } from '../components/dialog.jsx';
 import { SelectField, TextField } from '../components/fields.jsx';
+import { wholeNumber } from '../components/format.js';
 import { ErrorText } from '../components/text.jsx';
-import { wholeNumber } from './attendees.js';
 import { confirmStep } from './card_dialog.jsx';
 import { createCardList } from './card_list.js';
 import { CheckIn } from './check_in.jsx';
@@ -167,10 +167,7 @@ function AddCards({ list, task }) {
             label={t('cards_field_group')}
             value={group}
             onChange={setGroup}
-            options={[
-              ['', t('cards_any_group')],
-              ...groups.map(({ id, name }) => /** @type {[string, string]} */ ([id, pick(name).text])),
-            ]}
+            options={[{ id: '', name: t('cards_any_group') }, ...groups].map(({ id, name }) => [id, pick(name).text])}
           />
         )}
       </div>
@@ -212,16 +209,15 @@ function Outputs({ list, task }) {
   }
   const eraseAll = () => confirmStep(desk, 'erase_all', t('cards_erase_warning'), () => list.changeRows(() => []));
   return (
-    <div class="field">
-      <Buttons
-        list={[
-          { act: 'print-cards', label: t('cards_print'), tone: 'act', run: print },
-          task('print_attendance', () => list.load().then(() => printAttendance(desk, list))),
-          task('download_attendance', download),
-          claimed > 0 && { ...task('reissue_all', reissueAll), tone: 'quiet' },
-          list.rows.length > 0 && { ...task('erase_all', eraseAll), tone: 'quiet' },
-        ]}
-      />
-    </div>
+    <ButtonRow
+      class="field"
+      list={[
+        { act: 'print-cards', label: t('cards_print'), tone: 'act', run: print },
+        task('print_attendance', () => list.load().then(() => printAttendance(desk, list))),
+        task('download_attendance', download),
+        claimed > 0 && { ...task('reissue_all', reissueAll), tone: 'quiet' },
+        list.rows.length > 0 && { ...task('erase_all', eraseAll), tone: 'quiet' },
+      ]}
+    />
   );
 }

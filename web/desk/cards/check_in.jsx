@@ -4,6 +4,7 @@ import { useRef, useState } from 'preact/hooks';
 import { useDesk } from '../components/context.js';
 import { showDialog } from '../components/dialog.jsx';
 import { Checkbox, TextField } from '../components/fields.jsx';
+import { Status } from '../components/text.jsx';
 import { attendeesOf, findAttendees, groupName, isPresent } from './attendees.js';
 import { CardDialog } from './card_dialog.jsx';
 import { Table, TextCells } from './table.jsx';
@@ -18,7 +19,8 @@ export function CheckIn({ list, onError }) {
   const [query, setQuery] = useState('');
   const [saving, setSaving] = useState(/** @type {Record<number, boolean | undefined>} */ ({})); // ticks, by card
   const saved = useRef(Promise.resolve());
-  const found = findAttendees(attendeesOf(list), query, (id) => groupName(desk, id));
+  const found = findAttendees(attendeesOf(list), query, (id) => groupName(desk, id)),
+    unlisted = found.length - ROWS_SHOWN;
 
   /** One save at a time, so that quick ticks do not conflict with each other. @param {number} card @param {boolean} present */
   function tick(card, present) {
@@ -74,10 +76,7 @@ export function CheckIn({ list, onError }) {
           );
         })}
       </Table>
-      <p class="soft small" role="status">
-        {found.length > ROWS_SHOWN && t('cards_more', { n: found.length - ROWS_SHOWN })}
-        {found.length === 0 && t('cards_no_match')}
-      </p>
+      <Status text={unlisted > 0 ? t('cards_more', { n: unlisted }) : found.length === 0 && t('cards_no_match')} />
     </div>
   );
 }

@@ -1,10 +1,12 @@
 // Asks which voting cards to print, and warns that their QR codes contain this computer's present address.
 
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog } from '../components/dialog.jsx';
 import { Checkbox, TextField } from '../components/fields.jsx';
-import { wholeNumber } from './attendees.js';
+import { Status } from '../components/text.jsx';
+import { wholeNumber } from '../components/format.js';
+import { useIsMounted } from '../components/hooks.js';
 import { printCards, removePrintout } from './printing.jsx';
 
 /** @typedef {import('./card_list.js').CardList} CardList */
@@ -28,14 +30,8 @@ function PrintDialog({ list, first, last }) {
   const [to, setTo] = useState(String(last));
   const [with_names, setWithNames] = useState(true);
   const [progress, setProgress] = useState('');
-  const is_open = useRef(true);
-  useLayoutEffect(
-    () => () => {
-      is_open.current = false;
-      removePrintout();
-    },
-    [],
-  );
+  const is_open = useIsMounted();
+  useLayoutEffect(() => removePrintout, []);
 
   async function print() {
     const [start, end] = [from, to].map(wholeNumber);
@@ -71,9 +67,7 @@ function PrintDialog({ list, first, last }) {
       {list.rows.length > 0 && (
         <Checkbox name="names" label={t('cards_print_names')} checked={with_names} onChange={setWithNames} />
       )}
-      <p class="soft small" role="status">
-        {progress || t('cards_print_hint')}
-      </p>
+      <Status text={progress || t('cards_print_hint')} />
     </Dialog>
   );
 }

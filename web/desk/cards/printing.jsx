@@ -6,6 +6,7 @@ import { direction } from '../../shared/i18n.js';
 import { canBeTyped } from '../../shared/qr.js';
 import { QrCode } from '../../stage/components/qr_code.jsx';
 import { HostContext, useDesk } from '../components/context.js';
+import { formatDate } from '../components/format.js';
 import { UserText } from '../components/text.jsx';
 import { attendeesOf, groupName, inFours, isPresent } from './attendees.js';
 import { Table, TextCells } from './table.jsx';
@@ -86,12 +87,10 @@ function PrintedCard({ attendee: { card, code, group, qr, row }, url }) {
 /** It has no card's digits, so it can be passed around. @param {{attendees: Attendee[]}} props */
 function AttendanceSheet({ attendees }) {
   const desk = useDesk(),
-    { t, lang, digits } = desk.i18n,
+    { t } = desk.i18n,
     { workshop } = desk.state;
   const valid = attendees.filter(({ state }) => state !== 'revoked');
-  const date = new Intl.DateTimeFormat(`${lang === 'ar' ? 'ar-PS' : lang}-u-nu-${digits}`, {
-    dateStyle: 'long',
-  }).format(desk.clock());
+  const date = formatDate(desk.i18n, desk.clock(), { dateStyle: 'long' });
   return (
     <div class="printed-attendance">
       <h1>{t('cards_attendance')}</h1>

@@ -1,19 +1,12 @@
 import { useI18n } from '../components/context.js';
+import { TableHead } from '../components/table.jsx';
 
 /** @param {{headings: string[], children: import('preact').ComponentChildren}} props `headings` are keys of the catalogue */
 export function Table({ headings, children }) {
   const { t } = useI18n();
   return (
     <table class="cards-table">
-      <thead>
-        <tr>
-          {headings.map((key) => (
-            <th key={key} scope="col">
-              {t(key)}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead headings={headings.map((key) => t(key))} />
       <tbody>{children}</tbody>
     </table>
   );

@@ -75,6 +75,13 @@ export const IconButton = ({ act, label, icon, off, run }) => (
 /** Without an element around them. @param {{list: ButtonList}} props */
 export const Buttons = ({ list }) => <>{list.map((each) => each && <Button key={each.id ?? each.act} {...each} />)}</>;
 
+/** @param {{list: ButtonList, class?: string}} props */
+export const ButtonRow = ({ list, class: name = 'row' }) => (
+  <div class={name}>
+    <Buttons list={list} />
+  </div>
+);
+
 /** A choice of one, or tabs. The chosen button has `on`. @param {{label: string, list: ButtonList}} props */
 export const Segmented = ({ label, list }) =>
   list.some(Boolean) && (
@@ -82,6 +89,22 @@ export const Segmented = ({ label, list }) =>
       <Buttons list={list} />
     </div>
   );
+
+/**
+ * The same for a list of values. A button's `data-act` is `act` and its value, and its label's key is `words` and its value.
+ * @template {string} Value
+ * @param {{label: string, act: string, words?: string, values: readonly Value[], value?: string, onChange: (value: Value) => unknown}} props
+ */
+export function Choice({ label, act, words = act.replace(/-/g, '_'), values, value, onChange }) {
+  const { t } = useI18n();
+  const list = values.map((each) => ({
+    act: act + each,
+    label: t(words + each),
+    on: each === value,
+    run: () => onChange(each),
+  }));
+  return <Segmented label={label} list={list} />;
+}
 
 /** Opens in a new tab. @param {{act: string, label: string, href: string | null | undefined, class?: string}} props */
 export const ExternalLink = ({ act, label, href, class: name = 'button' }) => (

@@ -57,15 +57,17 @@ const blur = () => document.activeElement instanceof HTMLElement && document.act
  */
 
 /**
- * @param {object} props
- * @param {string} props.name for `data-dialog`
- * @param {string} props.title
- * @param {boolean} [props.wide]
- * @param {(DialogAction | false | null | undefined)[]} [props.actions] at the foot
- * @param {string} [props.submit] the `act` of the action that Enter in a field runs
- * @param {import('preact').ComponentChildren} [props.footer] before the actions
- * @param {import('preact').ComponentChildren} props.children the element with `autofocus` gets the focus
+ * @typedef {object} DialogProps
+ * @property {string} name for `data-dialog`
+ * @property {string} title
+ * @property {boolean} [wide]
+ * @property {(DialogAction | false | null | undefined)[]} [actions] at the foot
+ * @property {string} [submit] the `act` of the action that Enter in a field runs
+ * @property {Children} [footer] before the actions
+ * @property {Children} children the element with `autofocus` gets the focus
  */
+
+/** @param {DialogProps} props */
 export function Dialog({ name, title, wide, actions = [], submit, footer, children }) {
   const i18n = useI18n(),
     close = useClose(),
@@ -130,13 +132,25 @@ export function Dialog({ name, title, wide, actions = [], submit, footer, childr
   );
 }
 
+/** @typedef {Omit<DialogProps, 'submit'> & Partial<Pick<DialogAction, 'act' | 'label' | 'tone' | 'off' | 'run'>> & {submits?: boolean}} ConfirmProps */
+
 /**
- * Asks a question in a sentence or two. Cancel comes first.
- * @param {import('./context.js').Host} host @param {{name: string, title: string, text: string, actions: (DialogAction | false)[]}} question
+ * A dialog with Cancel, then any `actions`, then the button that does `run`. That button is named after the dialog unless it has
+ * an `act` and a `label` of its own. With `submits`, Enter in a field presses it.
+ * @param {ConfirmProps} props
  */
-export const confirmDialog = (host, { name, title, text, actions }) =>
+export function ConfirmDialog({ act, label, tone = 'act', off, run, submits, actions = [], ...dialog }) {
+  const cancel = { act: 'cancel', label: useI18n().t('cancel') },
+    confirm = { act: act ?? `${dialog.name}-sure`, label: label ?? dialog.title, tone, off, run };
+  return (
+    <Dialog {...dialog} actions={[cancel, ...actions, run && confirm]} submit={submits ? confirm.act : undefined} />
+  );
+}
+
+/** Asks a question in a sentence or two. @param {import('./context.js').Host} host @param {Omit<ConfirmProps, 'children'> & {text: string}} question */
+export const confirmDialog = (host, { text, ...props }) =>
   showDialog(host, () => (
-    <Dialog name={name} title={title} actions={[{ act: 'cancel', label: host.i18n.t('cancel') }, ...actions]}>
+    <ConfirmDialog {...props}>
       <p>{text}</p>
-    </Dialog>
+    </ConfirmDialog>
   ));

@@ -43,19 +43,43 @@ export function TextField({ label, name, hint, error, onChange, ...rest }) {
   );
 }
 
-/** @param {FieldProps & {value: string, onChange: (value: string) => unknown, options: [value: string, label: string][]} & Record<string, any>} props */
-export const SelectField = ({ label, name, hint, error, onChange, options, ...rest }) => (
-  <Field {...{ label, name, hint, error }}>
-    {(own) => (
-      <select {...own} {...rest} onChange={({ currentTarget }) => onChange(currentTarget.value)}>
-        {options.map(([value, text]) => (
-          <option key={value} value={value}>
-            {text}
-          </option>
-        ))}
-      </select>
-    )}
-  </Field>
+/** @typedef {[value: string, label: string] | [group: string, options: [value: string, label: string][]]} SelectOption */
+/** @typedef {{value: string, onChange: (value: string) => unknown, options: SelectOption[]} & Record<string, any>} SelectProps */
+
+/** @param {SelectOption} option @returns {Children} */
+const renderOption = ([value, content]) =>
+  Array.isArray(content) ? (
+    <optgroup key={value} label={value}>
+      {content.map(renderOption)}
+    </optgroup>
+  ) : (
+    <option key={value} value={value}>
+      {content}
+    </option>
+  );
+
+/**
+ * A list without a visible label. `children` come before the options. A list of `commands` gives up its choice and the focus at
+ * once, or a clicker's keys would change it.
+ * @param {SelectProps & {commands?: boolean}} props
+ */
+export function Select({ options, onChange, commands, children, ...rest }) {
+  /** @param {HTMLSelectElement} list */
+  function choose(list) {
+    onChange(list.value);
+    if (commands) Object.assign(list, { value: '' }).blur();
+  }
+  return (
+    <select {...rest} onChange={({ currentTarget }) => choose(currentTarget)}>
+      {children}
+      {options.map(renderOption)}
+    </select>
+  );
+}
+
+/** @param {FieldProps & SelectProps} props */
+export const SelectField = ({ label, name, hint, error, ...rest }) => (
+  <Field {...{ label, name, hint, error }}>{(own) => <Select {...own} {...rest} />}</Field>
 );
 
 /** With `type="radio"` and a `name`, a radio button. @param {{label: Children, act?: string, checked: boolean, onChange: (checked: boolean) => unknown} & Record<string, any>} props */

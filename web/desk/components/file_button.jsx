@@ -20,7 +20,7 @@ export function FileButton({ name, accept, onFile, ...button }) {
           currentTarget.value = ''; // so that the same file can be chosen again
         }}
       />
-      <Button {...button} run={() => input.current?.click()} />
+      <Button {...button} run={() => button.busy || input.current?.click()} />
     </>
   );
 }

@@ -17,6 +17,48 @@ export function UserText({ text, ...rest }) {
   return <Words words={useI18n().pick(text)} {...rest} />;
 }
 
+/** @param {{texts: T[] | undefined, as?: 'ul' | 'ol', class?: string}} props what users wrote, one an item */
+export const TextList = ({ texts = [], as: Tag = 'ul', ...rest }) => (
+  <Tag {...rest}>
+    {texts.map((text, at) => (
+      <UserText key={at} as="li" text={text} />
+    ))}
+  </Tag>
+);
+
+/** @typedef {{text: string | false | null | undefined, class?: string} & Record<string, any>} NoteProps */
+
+/** A remark, small and soft unless it has another `class`. Renders nothing without a text. @param {NoteProps} props */
+export const Note = ({ text, ...rest }) =>
+  !!text && (
+    <p class="small soft" {...rest}>
+      {text}
+    </p>
+  );
+
+/** A remark that is announced when it changes, and so stays in the page while it is empty. @param {NoteProps} props */
+export const Status = ({ text, ...rest }) => (
+  <p class="small soft" role="status" {...rest}>
+    {text}
+  </p>
+);
+
+/** Renders nothing without a text. @param {NoteProps} props */
+export const Chip = ({ text, class: name, ...rest }) =>
+  !!text && (
+    <span class={name ? `chip ${name}` : 'chip'} {...rest}>
+      {text}
+    </span>
+  );
+
+/** Without a share, or once it is complete, the bar only shows that work goes on. @param {{label: string, share?: number}} props */
+export const Progress = ({ label, share = 1 }) => (
+  <label class="field">
+    {label}
+    {share < 1 ? <progress key="share" value={share} /> : <progress key="busy" />}
+  </label>
+);
+
 /** Takes no space while it is empty. @param {{children: import('preact').ComponentChildren}} props */
 export const ErrorText = ({ children }) => (
   <p class="wrong" role="alert" dir="auto">

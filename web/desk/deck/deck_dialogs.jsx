@@ -1,13 +1,15 @@
 // The dialogs that import a PDF and remove a deck, and dropping a file on the console.
 
-import { useLayoutEffect, useMemo, useReducer, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { itemsInOrder } from '../../shared/store.js';
-import { wholeNumber } from '../cards/attendees.js';
 import { useDesk } from '../components/context.js';
-import { Dialog, confirmDialog, showDialog, useClose } from '../components/dialog.jsx';
+import { ConfirmDialog, confirmDialog, showDialog, useClose } from '../components/dialog.jsx';
 import { Checkbox, SelectField, TextField } from '../components/fields.jsx';
 import { FileButton } from '../components/file_button.jsx';
-import { ErrorText } from '../components/text.jsx';
+import { wholeNumber } from '../components/format.js';
+import { useIsMounted, useRedraw } from '../components/hooks.js';
+import { ErrorText, Status } from '../components/text.jsx';
+import { applyOrThrow } from '../state/ask.js';
 import { selecting } from '../state/ui.js';
 import { DeckImport, NAME_LENGTH_MAX } from './deck_import.js';
 import { PAGES_MAX, deckName, pagesOf, surplusPages } from './decks.js';
@@ -40,17 +42,16 @@ function ImportDialog({ replaces, dropped }) {
   const desk = useDesk(),
     { t } = desk.i18n,
     close = useClose(),
-    [, redraw] = useReducer((/** @type {number} */ count) => count + 1, 0);
+    redraw = useRedraw(),
+    is_open = useIsMounted();
   const [file, setFile] = useState(dropped);
   const [job, setJob] = useState(/** @type {DeckImport | null} */ (null));
-  const is_open = useRef(true);
-  useLayoutEffect(() => () => void (is_open.current = false), []);
   useLayoutEffect(() => {
-    const started = file ? new DeckImport(desk, file, replaces, () => redraw(0)) : null;
+    const started = file ? new DeckImport(desk, file, replaces, redraw) : null;
     setJob(started);
     void started?.start();
     return () => started?.cancel();
-  }, [desk, file, replaces]);
+  }, [desk, file, replaces, redraw]);
 
   const { phase = 'idle', count = 0, problem = '', progress = { done: 0, total: 0 } } = job ?? {};
   const is_ready = phase === 'idle' && count > 0;
@@ -83,20 +84,14 @@ function ImportDialog({ replaces, dropped }) {
   );
   return (
     <div data-phase={phase} onDrop={({ dataTransfer }) => take(dataTransfer?.files[0])}>
-      <Dialog
+      <ConfirmDialog
         name="deck"
         title={t(replaces ? 'deck_replace' : 'deck_import')}
         footer={footer}
-        actions={[
-          { act: 'cancel', label: t('cancel') },
-          {
-            act: 'deck-save',
-            label: t('deck_save'),
-            tone: 'act',
-            off: !is_ready,
-            run: () => (job && void save(job), false),
-          },
-        ]}
+        act="deck-save"
+        label={t('deck_save')}
+        off={!is_ready}
+        run={() => (job && void save(job), false)}
       >
         <div class={count > 0 ? 'deck-import fills-dialog' : 'deck-import'}>
           <div class="field-stack" inert={phase === 'uploading' || phase === 'adding'}>
@@ -117,7 +112,7 @@ function ImportDialog({ replaces, dropped }) {
           </div>
           {job && count > 0 && <Thumbnails job={job} />}
         </div>
-      </Dialog>
+      </ConfirmDialog>
     </div>
   );
 }
@@ -178,9 +173,7 @@ function ImportSettings({ job }) {
         />
       )}
       {job.deck !== job.new_deck && (
-        <p class="warning small" role="status" data-part="deck-effect">
-          {effects.filter(Boolean).join(' ')}
-        </p>
+        <Status class="warning small" data-part="deck-effect" text={effects.filter(Boolean).join(' ')} />
       )}
       {omitted.length > 0 && (
         <Checkbox
@@ -223,18 +216,14 @@ const PageImage = ({ image }) => (
 export function openRemoveDeckDialog(desk, deck) {
   const { t, pick } = desk.i18n;
   const pages = () => pagesOf(itemsInOrder(desk.state), deck);
-  async function remove() {
-    const answer = await desk.editor.apply(
-      pages()
-        .reverse()
-        .map(({ id }) => ({ do: 'remove', item: id })),
-    );
-    if (!answer.done) throw new Error(answer.text ?? t('no_answer'));
-  }
+  const removals = () => pages().map(({ id }) => ({ do: 'remove', item: id }));
   confirmDialog(desk, {
     name: 'remove-deck',
     title: t('deck_remove'),
     text: t('deck_remove_about', { name: deckName(pages(), (text) => pick(text).text), count: pages().length }),
-    actions: [{ act: 'remove-sure', label: t('remove_sure'), tone: 'danger', run: remove }],
+    act: 'remove-sure',
+    label: t('remove_sure'),
+    tone: 'danger',
+    run: () => applyOrThrow(desk, removals().reverse()),
   });
 }

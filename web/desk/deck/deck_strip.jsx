@@ -5,6 +5,8 @@ import { imageUrl } from '../../shared/images.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
+import { Select } from '../components/fields.jsx';
+import { perform } from '../prepare/commands.js';
 import { isShown } from '../state/steps.js';
 import { currentItem, selecting } from '../state/ui.js';
 import { openImportDialog, openRemoveDeckDialog } from './deck_dialogs.jsx';
@@ -30,14 +32,8 @@ export function DeckStrip() {
     items = itemsInOrder(state),
     pages = pagesOf(items, deck),
     others = items.filter((item) => !item.deck);
-  /** @param {HTMLSelectElement} list */
-  async function moveHere(list) {
-    const moving = desk.editor.apply([{ do: 'move', item: list.value, after: current?.id }]);
-    list.value = '';
-    list.blur(); // a clicker's keys would change a focused list
-    const answer = await moving;
-    if (!answer.done) desk.notices.refuse(answer.text ?? t('no_answer'));
-  }
+  const replace = () => openImportDialog(desk, deck),
+    remove = () => openRemoveDeckDialog(desk, deck);
   return (
     <section class="deck field-stack" aria-label={t('deck_pages')}>
       <ol class="deck-strip" ref={strip}>
@@ -64,37 +60,24 @@ export function DeckStrip() {
         ))}
       </ol>
       <div class="row">
+        {' '}
         <Button act="vote-after" label={t('deck_vote_after')} icon="plus" tone="quiet" run={desk.dialogs.newVote} />
         {others.length > 0 && (
-          <select
+          <Select
+            commands
+            value=""
             class="language"
             data-field="move-here"
             aria-label={t('deck_move_here')}
-            value=""
-            onChange={({ currentTarget }) => moveHere(currentTarget)}
-          >
-            <option value="">{t('deck_move_here')}</option>
-            {others.map(({ id, title }) => (
-              <option key={id} value={id}>
-                {i18n.pick(title).text}
-              </option>
-            ))}
-          </select>
+            options={[{ id: '', title: t('deck_move_here') }, ...others].map(({ id, title }) => [
+              id,
+              i18n.pick(title).text,
+            ])}
+            onChange={(item) => perform(desk, [{ do: 'move', item, after: current.id }])}
+          />
         )}
-        <Button
-          act="deck-replace"
-          label={t('deck_replace')}
-          icon="round"
-          tone="quiet"
-          run={() => openImportDialog(desk, deck)}
-        />
-        <Button
-          act="deck-remove"
-          label={t('deck_remove')}
-          icon="trash"
-          tone="quiet"
-          run={() => openRemoveDeckDialog(desk, deck)}
-        />
+        <Button act="deck-replace" label={t('deck_replace')} icon="round" tone="quiet" run={replace} />
+        <Button act="deck-remove" label={t('deck_remove')} icon="trash" tone="quiet" run={remove} />
       </div>
     </section>
   );

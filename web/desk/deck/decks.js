@@ -41,14 +41,14 @@ export function deckName(pages, pick) {
 
 /**
  * The agenda's rows: adjacent pages of a deck share one, and every other item has its own.
- * @param {Item[]} items @returns {Item[][]}
+ * @template Entry @param {Entry[]} entries items or their ids @param {(entry: Entry) => string | undefined} deckOf
  */
-export function agendaRows(items) {
-  /** @type {Item[][]} */
+export function agendaRows(entries, deckOf) {
+  /** @type {Entry[][]} */
   const rows = [];
-  for (const [at, item] of items.entries()) {
-    if (item.deck && item.deck === items[at - 1]?.deck) rows[rows.length - 1].push(item);
-    else rows.push([item]);
+  for (const [at, entry] of entries.entries()) {
+    if (at > 0 && deckOf(entry) && deckOf(entry) === deckOf(entries[at - 1])) rows[rows.length - 1].push(entry);
+    else rows.push([entry]);
   }
   return rows;
 }

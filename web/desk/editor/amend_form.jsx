@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { LANGUAGES, direction } from '../../shared/i18n.js';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog, useClose } from '../components/dialog.jsx';
+import { TableHead } from '../components/table.jsx';
 import { ErrorText } from '../components/text.jsx';
 import { withNewIds } from '../prepare/item_draft.js';
 import { tidy } from '../prepare/texts.js';
@@ -117,16 +118,7 @@ function AmendForm({ item }) {
     >
       <p class="soft">{i18n.t(hasBallots(desk.state, item) ? 'amend_locked' : 'amend_free')}</p>
       <table class="amend-table">
-        <thead>
-          <tr>
-            <td />
-            {langs.map((lang) => (
-              <th key={lang} scope="col" lang={lang || undefined}>
-                {nameOf(lang)}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead headings={[null, ...langs.map((lang) => <span lang={lang || undefined}>{nameOf(lang)}</span>)]} />
         <tbody>
           {texts.map((text, at) => (
             <tr key={at}>

@@ -3,6 +3,7 @@
 import { byCategory, categoriesOf } from '../../shared/categories.js';
 import { Icon } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
+import { Select } from '../components/fields.jsx';
 import { UserText } from '../components/text.jsx';
 import { useDrag } from '../merge/use_drag.js';
 import { IdeaCard, topicsOf } from './ideas.jsx';
@@ -29,26 +30,19 @@ export function CategoryBoard({ item, tally, visible }) {
 
   /** @param {Topic} topic */
   const categoryList = (topic) => (
-    <select
+    <Select
+      commands
+      value=""
       data-field="category"
       aria-label={i18n.t('category_move', { text: topic.text })}
       title={i18n.t('category_move', { text: topic.text })}
-      value=""
-      onChange={({ currentTarget: list }) => {
-        void move(topic, list.value);
-        list.value = '';
-        list.blur(); // a clicker's keys would change a focused list
-      }}
+      options={categories.map(({ id, name }) => [id, i18n.pick(name).text])}
+      onChange={(category) => move(topic, category)}
     >
       <option value="" disabled>
         {i18n.t('category_move_to')}
       </option>
-      {categories.map(({ id, name }) => (
-        <option key={id} value={id}>
-          {i18n.pick(name).text}
-        </option>
-      ))}
-    </select>
+    </Select>
   );
   return (
     <div class="category-board">

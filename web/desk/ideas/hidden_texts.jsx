@@ -5,6 +5,7 @@ import { LANGS } from '../../shared/i18n.js';
 import { isCards } from '../../shared/stacks.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
+import { Select } from '../components/fields.jsx';
 
 /** @typedef {import('../state/context.js').Desk} Desk */
 
@@ -22,12 +23,8 @@ const showText = (desk, item, word) => desk.perform({ do: 'uncover', item, word 
 /** Offers to show it again. @param {Desk} desk @param {string} item @param {string} word */
 export async function hideText(desk, item, word) {
   if (!(await desk.perform({ do: 'cover', item, word, text: REASONS[0] })).done) return;
-  desk.notices.offer(
-    'cover_done',
-    {},
-    { act: 'undo-cover', label: 'uncover', run: () => showText(desk, item, word) },
-    UNDO_MS,
-  );
+  const undo = { act: 'undo-cover', label: 'uncover', run: () => showText(desk, item, word) };
+  desk.notices.offer('cover_done', {}, undo, UNDO_MS);
 }
 
 /** A word cloud's words as buttons that hide them, and whatever is hidden. @param {import('./ideas.jsx').IdeasProps} props */
@@ -70,24 +67,18 @@ export function HiddenTexts({ item, tally, visible }) {
 function HiddenText({ item, word, reason }) {
   const desk = useDesk(),
     { t, pick } = desk.i18n;
-  const reasons = new Map([reason, ...REASONS].map((each) => [pick(each).text, each]));
+  const reasons = new Map(REASONS.map((each) => [pick(each).text, /** @type {T} */ (each)]));
+  if (!reasons.has(pick(reason).text)) reasons.set(pick(reason).text, reason);
   return (
     <div class="row" data-covered={word}>
       <bdi>{word}</bdi>
-      <select
+      <Select
         class="input"
         aria-label={t('cover_why', { word })}
         value={pick(reason).text}
-        onChange={({ currentTarget }) =>
-          desk.perform({ do: 'cover', item, word, text: reasons.get(currentTarget.value) })
-        }
-      >
-        {[...new Set([...REASONS, reason].map((each) => pick(each).text))].map((text) => (
-          <option key={text} value={text}>
-            {text}
-          </option>
-        ))}
-      </select>
+        options={[...reasons.keys()].map((text) => [text, text])}
+        onChange={(text) => desk.perform({ do: 'cover', item, word, text: reasons.get(text) })}
+      />
       <Button act="uncover" label={t('uncover')} tone="quiet" run={() => showText(desk, item, word)} />
     </div>
   );

@@ -5,12 +5,12 @@ import { categoriesOf } from '../../shared/categories.js';
 import { isByTables } from '../../shared/projects.js';
 import { ruleParts } from '../../shared/rules.js';
 import { secrecyOf } from '../../shared/secrecy.js';
-import { wholeNumber } from '../cards/attendees.js';
-import { Button } from '../components/button.jsx';
+import { Button, ButtonRow } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
-import { Checkbox, Disclosure, Field, SelectField, TextField } from '../components/fields.jsx';
-import { ErrorText, UserText } from '../components/text.jsx';
-import { useFocusInvalid } from '../components/use_focus_invalid.js';
+import { Checkbox, Disclosure, SelectField, TextField } from '../components/fields.jsx';
+import { joinFacts, wholeNumber } from '../components/format.js';
+import { useFocusInvalid } from '../components/hooks.js';
+import { ErrorText, Note, Status, TextList, UserText } from '../components/text.jsx';
 import { FAMILIES, hasOptions, kindOf } from '../editor/catalogue.js';
 import { wrongWords } from '../editor/mistakes.js';
 import { isCarrying } from '../state/ui.js';
@@ -55,6 +55,12 @@ function NextBallotForm({ choices }) {
     const others = (desk.ui.carry?.left_out ?? []).filter((other) => other !== id);
     commands.sayCarry({ left_out: offered ? others : [...others, id] });
   }
+  const voteAgain = () => commands.sayCarry(runOff(state, choices, i18n.pick));
+  /** @param {Item} ballot @returns {[string, string]} */
+  function ballotOption({ id, title, carries }) {
+    const { text } = i18n.pick(title);
+    return [id, carries === source.id ? t('carry_waits', { title: text }) : text];
+  }
   /** Its number on the ballot. @param {Row} row */
   const numberOf = ({ own, options: [first] }) =>
     1 +
@@ -78,16 +84,7 @@ function NextBallotForm({ choices }) {
           label={t('carry_into')}
           value={choices.into}
           onChange={(into) => commands.sayCarry({ into })}
-          options={[
-            ...ballotsFor(state, source).map(({ id, title, carries }) => {
-              const { text } = i18n.pick(title);
-              return /** @type {[string, string]} */ ([
-                id,
-                carries === source.id ? t('carry_waits', { title: text }) : text,
-              ]);
-            }),
-            ['', t('carry_fresh')],
-          ]}
+          options={[...ballotsFor(state, source).map(ballotOption), ['', t('carry_fresh')]]}
         />
         {!target && <NewVoteFields choices={choices} vote={/** @type {any} */ (what)} invalid={mistake?.at} />}
       </div>
@@ -115,31 +112,19 @@ function NextBallotForm({ choices }) {
           tabindex={-1}
         >
           <p>{t('carry_asks', { tied: tied.length, places })}</p>
-          <div class="row">
-            {source.form?.ballot !== 'texts' && (
-              <Button
-                act="carry-again"
-                label={t('carry_again')}
-                run={() => commands.sayCarry(runOff(state, choices, i18n.pick))}
-              />
-            )}
-            <Button act="carry-none" label={t('carry_none')} run={() => mark(tied, { ticked: false })} />
-            <Button act="carry-all" label={t('carry_all')} run={() => mark(tied, { ticked: true })} />
-          </div>
+          <ButtonRow
+            list={[
+              source.form?.ballot !== 'texts' && { act: 'carry-again', label: t('carry_again'), run: voteAgain },
+              { act: 'carry-none', label: t('carry_none'), run: () => mark(tied, { ticked: false }) },
+              { act: 'carry-all', label: t('carry_all'), run: () => mark(tied, { ticked: true }) },
+            ]}
+          />
         </div>
       )}
-      {tieBreakOf(state, choices, i18n.pick) && (
-        <p class="small soft" role="status" data-part="carry-tie-break">
-          {t('carry_tie_break')}
-        </p>
-      )}
+      {tieBreakOf(state, choices, i18n.pick) && <Status data-part="carry-tie-break" text={t('carry_tie_break')} />}
       {existing.length > 0 && (
         <Disclosure label={t('carry_there', { n: existing.length })}>
-          <ol class="next-ballot-existing">
-            {existing.map(({ id, text }) => (
-              <UserText key={id} as="li" text={text} />
-            ))}
-          </ol>
+          <TextList as="ol" class="next-ballot-existing" texts={existing.map(({ text }) => text)} />
         </Disclosure>
       )}
       <ol>
@@ -178,25 +163,16 @@ function NewVoteFields({ choices, vote, invalid }) {
         value={i18n.pick(choices.title).text}
         onChange={(title) => commands.sayCarry({ title })}
       />
-      <Field name="carry-method" label={t('carry_kind')}>
-        {(attributes) => (
-          <select
-            {...attributes}
-            value={choices.method}
-            onChange={({ currentTarget }) => commands.sayCarry({ method: currentTarget.value })}
-          >
-            {FAMILIES.filter(({ kinds }) => kinds.some(hasOptions)).map(({ family, kinds }) => (
-              <optgroup key={family} label={t(`family_${family}`)}>
-                {kinds.filter(hasOptions).map(({ method }) => (
-                  <option key={method} value={method}>
-                    {t(`kind_${method}`)}
-                  </option>
-                ))}
-              </optgroup>
-            ))}
-          </select>
-        )}
-      </Field>
+      <SelectField
+        name="carry-method"
+        label={t('carry_kind')}
+        value={choices.method}
+        onChange={(method) => commands.sayCarry({ method })}
+        options={FAMILIES.filter(({ kinds }) => kinds.some(hasOptions)).map(({ family, kinds }) => [
+          t(`family_${family}`),
+          kinds.filter(hasOptions).map(({ method }) => [method, t(`kind_${method}`)]),
+        ])}
+      />
       {form.fields.some(({ name }) => name === 'seats') && (
         <TextField
           name="carry-seats"
@@ -215,9 +191,7 @@ function NewVoteFields({ choices, vote, invalid }) {
           }}
         />
       )}
-      <p class="small soft" data-part="carry-rules">
-        {t('carry_rules')} {rules.join(' · ')}
-      </p>
+      <Note data-part="carry-rules" text={`${t('carry_rules')} ${rules.join(' · ')}`} />
     </>
   );
 }
@@ -281,7 +255,7 @@ function OptionRow({ row, number, invalid, doubles, onChange }) {
           run={() => onChange({ twice: !row.twice })}
         />
       )}
-      <span class="small next-ballot-facts">{facts.filter(Boolean).join(' · ')}</span>
+      <span class="small next-ballot-facts">{joinFacts(...facts)}</span>
     </li>
   );
 }

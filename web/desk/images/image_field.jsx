@@ -5,6 +5,7 @@ import { imageUrl } from '../../shared/images.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { TextField } from '../components/fields.jsx';
+import { FileButton } from '../components/file_button.jsx';
 import { ErrorText } from '../components/text.jsx';
 import { FILE_MB_MAX, decodeFile, encodeImage } from './encode.js';
 
@@ -26,33 +27,21 @@ async function uploadFile({ i18n, images }, file, use) {
 /** The file is uploaded at once, so that a draft only has to keep its hashes. @param {Place & {label: string, onImage: (image: Image) => void}} props */
 export function ImagePicker({ use, name, label, onImage }) {
   const desk = useDesk(),
-    input = useRef(/** @type {HTMLInputElement | null} */ (null)),
     latest = useRef(onImage);
   const [{ busy, error }, setStatus] = useState({ busy: false, error: '' });
   latest.current = onImage; // the form may change during the upload
-  /** @param {HTMLInputElement} field */
-  async function take(field) {
-    const [file] = field.files ?? [];
-    if (!file) return;
+  /** @param {File} file */
+  async function take(file) {
     setStatus({ busy: true, error: '' });
     const problem = await uploadFile(desk, file, use).then(
       (image) => void latest.current(image),
       ({ message }) => message,
     );
-    field.value = ''; // so that the same file can be chosen again
     setStatus({ busy: false, error: problem ?? '' });
   }
   return (
     <>
-      <input
-        ref={input}
-        type="file"
-        accept="image/*"
-        hidden
-        data-field={name}
-        onChange={({ currentTarget }) => take(currentTarget)}
-      />
-      <Button act={`${name}-choose`} label={label} busy={busy} run={() => busy || input.current?.click()} />
+      <FileButton act={`${name}-choose`} name={name} label={label} accept="image/*" busy={busy} onFile={take} />
       <ErrorText>{error}</ErrorText>
     </>
   );

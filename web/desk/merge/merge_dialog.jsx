@@ -1,9 +1,12 @@
 // The dialog that merges ideas which mean the same. Every step is one key or one touch.
 
-import { useLayoutEffect, useReducer, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Buttons, Icon, IconButton } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog, useClose } from '../components/dialog.jsx';
+import { Status } from '../components/text.jsx';
+import { joinFacts } from '../components/format.js';
+import { useRedraw } from '../components/hooks.js';
 import { Notices } from '../shell/notices.jsx';
 import { categoryLabel } from '../ideas/categories.js';
 import { hideText } from '../ideas/hidden_texts.jsx';
@@ -48,7 +51,7 @@ function MergeDialog({ item, session }) {
   const desk = useDesk(),
     { t } = desk.i18n,
     close = useClose(),
-    [, redraw] = useReducer((/** @type {number} */ count) => count + 1, 0);
+    redraw = useRedraw();
   const list = useRef(/** @type {HTMLUListElement | null} */ (null)),
     search = useRef(/** @type {HTMLInputElement | null} */ (null));
   const { now } = session,
@@ -63,7 +66,7 @@ function MergeDialog({ item, session }) {
   function perform(step) {
     step();
     session.read();
-    redraw(0);
+    redraw();
     (session.now.query === '' ? list : search).current?.focus({ preventScroll: true });
   }
   function finish() {
@@ -137,9 +140,10 @@ function MergeDialog({ item, session }) {
           <section class="merge-column">
             <CurrentTopic item={item} {...parts} />
             {now.suggested.length > 0 && <Suggestions {...parts} />}
-            <p class="merge-progress soft num" role="status">
-              {t('sort_far', progress)} · {t('stacks', { n: progress.stacks })}
-            </p>
+            <Status
+              class="merge-progress soft num"
+              text={joinFacts(t('sort_far', progress), t('stacks', { n: progress.stacks }))}
+            />
           </section>
           <section class="merge-column">
             <header>
@@ -161,15 +165,11 @@ function MergeDialog({ item, session }) {
                 value={query}
                 onInput={({ currentTarget }) => {
                   session.search(currentTarget.value);
-                  redraw(0);
+                  redraw();
                 }}
               />
             </header>
-            {query !== '' && rows.length === 0 && (
-              <p class="soft" role="status">
-                {t('sort_unmatched')}
-              </p>
-            )}
+            {query !== '' && rows.length === 0 && <Status class="soft" text={t('sort_unmatched')} />}
             <ul
               ref={list}
               class="merge-list"
@@ -201,7 +201,7 @@ function CurrentTopic({ item, session, now: { stack: topic, held }, perform, dra
   return (
     <div class="merge-current">
       <h3 class="side-title">
-        {[t('sort_hand'), topic.count > 1 && t('responses', { n: topic.count }), category].filter(Boolean).join(' · ')}
+        {joinFacts(t('sort_hand'), topic.count > 1 && t('responses', { n: topic.count }), category)}
       </h3>
       <ul>
         {topic.ideas.map(({ term, text }, at) => (
@@ -262,7 +262,7 @@ function OtherIdea({ id, row, session, now, perform, drag }) {
         <b>
           <bdi>{topic.ideas.find((idea) => idea.term === term)?.text ?? term}</bdi>
         </b>
-        <span class="small soft">{details.filter(Boolean).join(' · ')}</span>
+        <span class="small soft">{joinFacts(...details)}</span>
       </span>
       <Icon name={now.held === null ? 'next' : is === 'held' ? 'check' : 'plus'} />
     </li>

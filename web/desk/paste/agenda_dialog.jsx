@@ -3,16 +3,19 @@
 import { useMemo, useState } from 'preact/hooks';
 import { randomId } from '../../shared/random_id.js';
 import { useDesk } from '../components/context.js';
-import { Dialog, showDialog } from '../components/dialog.jsx';
-import { TextField } from '../components/fields.jsx';
+import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
+import { Select, TextField } from '../components/fields.jsx';
+import { Note } from '../components/text.jsx';
+import { joinFacts } from '../components/format.js';
+import { ITEMS_MAX } from '../deck/decks.js';
+import { OPTIONS_MAX } from '../editor/draft.js';
+import { applyOrThrow } from '../state/ask.js';
 import { definitionOfPasted, readAgenda } from './agenda.js';
 
 /** @typedef {import('./agenda.js').PastedItem} PastedItem */
-/** @typedef {import('./agenda.js').PastedKind | 'skip'} Choice */
+/** @typedef {import('./agenda.js').PastedKind | 'skip'} Treatment */
 
-/** The server's limits. */
-const ITEMS_MAX = 200;
-const OPTIONS_MAX = 200;
+/** The server's limit. */
 const TEXT_BYTES_MAX = 4000;
 /** Ten times what 200 items are likely to need. */
 const PASTED_MAX = 500_000;
@@ -33,7 +36,7 @@ function PasteAgenda({ after }) {
   const desk = useDesk(),
     { i18n, state } = desk;
   const [text, setText] = useState('');
-  const [choices, setChoices] = useState(/** @type {Record<string, Choice>} */ ({}));
+  const [choices, setChoices] = useState(/** @type {Record<string, Treatment>} */ ({}));
   // The same ids for every attempt, so that a retry adds only what is missing.
   const [prefix] = useState(() => `p-${randomId().slice(0, 8)}`);
   const { items, skipped } = useMemo(() => readAgenda(text.length > PASTED_MAX ? '' : text), [text]);
@@ -50,32 +53,23 @@ function PasteAgenda({ after }) {
   async function add() {
     const is_survey = state.workshop?.self_paced === true;
     const first = after !== null && state.items[after] ? after : undefined;
-    const answer = await desk.editor.apply(
-      missing.map((item) => ({
-        do: 'add',
-        what: definitionOfPasted(item, item.id, is_survey),
-        after: wanted[wanted.indexOf(item) - 1]?.id ?? first,
-      })),
-    );
-    if (!answer.done) throw new Error(answer.text ?? i18n.t('no_answer'));
+    const additions = missing.map((item) => ({
+      do: 'add',
+      what: definitionOfPasted(item, item.id, is_survey),
+      after: wanted[wanted.indexOf(item) - 1]?.id ?? first,
+    }));
+    await applyOrThrow(desk, additions);
     desk.editor.select(wanted[0].id);
   }
 
   return (
-    <Dialog
+    <ConfirmDialog
       name="paste-agenda"
       title={i18n.t('add_pasted')}
       wide
-      actions={[
-        { act: 'cancel', label: i18n.t('cancel') },
-        {
-          act: 'paste-agenda-sure',
-          label: i18n.t('paste_add', { n: missing.length }),
-          tone: 'act',
-          off: missing.length === 0 || is_too_much || wanted.some(problemOf),
-          run: add,
-        },
-      ]}
+      label={i18n.t('paste_add', { n: missing.length })}
+      off={missing.length === 0 || is_too_much || wanted.some(problemOf)}
+      run={add}
     >
       <div class="paste-agenda">
         <TextField
@@ -101,17 +95,15 @@ function PasteAgenda({ after }) {
             ))}
           </ol>
           {skipped.length > 0 && (
-            <p class="small soft" data-fact="skipped">
-              {i18n.t('paste_skipped', { texts: [...new Set(skipped)].join(' · ') })}
-            </p>
+            <Note data-fact="skipped" text={i18n.t('paste_skipped', { texts: joinFacts(...new Set(skipped)) })} />
           )}
         </section>
       </div>
-    </Dialog>
+    </ConfirmDialog>
   );
 }
 
-/** @param {{item: PastedItem, choice: Choice, onChange: (choice: Choice) => void}} props */
+/** @param {{item: PastedItem, choice: Treatment, onChange: (choice: Treatment) => void}} props */
 function Understood({ item, choice, onChange }) {
   const { i18n } = useDesk(),
     problem = choice !== 'skip' && problemOf({ ...item, kind: choice });
@@ -121,19 +113,14 @@ function Understood({ item, choice, onChange }) {
       <b>
         <bdi>{item.title}</bdi>
       </b>
-      <select
+      <Select
         class="input"
         data-act="pasted-kind"
         aria-label={i18n.t('paste_kind', { title: item.title })}
         value={choice}
-        onChange={({ currentTarget }) => onChange(/** @type {Choice} */ (currentTarget.value))}
-      >
-        {kinds.map((kind) => (
-          <option key={kind} value={kind}>
-            {i18n.t(`paste_as_${kind}`)}
-          </option>
-        ))}
-      </select>
+        options={kinds.map((kind) => [kind, i18n.t(`paste_as_${kind}`)])}
+        onChange={(kind) => onChange(/** @type {Treatment} */ (kind))}
+      />
       {item.options.length > 0 && (
         <ul>
           {item.options.map((option, at) => (

@@ -2,7 +2,7 @@
 
 import { randomId } from '../../shared/random_id.js';
 import { itemsInOrder } from '../../shared/store.js';
-import { ITEMS_MAX } from '../deck/decks.js';
+import { ITEMS_MAX, agendaRows } from '../deck/decks.js';
 import { suffixFor, withIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
 import { QUESTIONS_MAX, isSurvey, surveyQuestions } from '../survey/survey.js';
@@ -28,17 +28,7 @@ export async function perform(desk, commands) {
 }
 
 /** The agenda's ids in rows: adjacent pages of a deck share one. @param {Desk} desk */
-export function rowsOf({ state: { items }, editor }) {
-  /** @type {string[][]} */
-  const rows = [];
-  let deck;
-  for (const id of editor.order()) {
-    if (deck && items[id]?.deck === deck) rows[rows.length - 1].push(id);
-    else rows.push([id]);
-    deck = items[id]?.deck;
-  }
-  return rows;
-}
+export const rowsOf = ({ state: { items }, editor }) => agendaRows(editor.order(), (id) => items[id]?.deck);
 
 /** Says so if the agenda is full. @param {Desk} desk @param {string} kind */
 function hasRoom({ state, i18n, notices }, kind) {

@@ -2,11 +2,11 @@
 
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { QUARTERS } from '../../shared/quarters.js';
-import { Button, Buttons, IconButton } from '../components/button.jsx';
+import { Button, IconButton } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
-import { Dialog, showDialog } from '../components/dialog.jsx';
+import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { Checkbox } from '../components/fields.jsx';
-import { UserText } from '../components/text.jsx';
+import { TextList, UserText } from '../components/text.jsx';
 import { openAmendForm } from '../editor/amend_form.jsx';
 import { Conflicts } from '../editor/conflicts.jsx';
 import { wrongWords } from '../editor/mistakes.js';
@@ -28,24 +28,12 @@ export function deleteItem(desk, id) {
     item = state.items[id],
     dependents = item ? dependentsOf(state, item) : [];
   if (dependents.length === 0) return void removeItem(desk, id);
-  const actions = [
-    { act: 'cancel', label: i18n.t('cancel') },
-    {
-      act: 'remove-sure',
-      label: i18n.t('remove_sure'),
-      tone: /** @type {const} */ ('danger'),
-      run: () => void removeItem(desk, id),
-    },
-  ];
+  const run = () => void removeItem(desk, id);
   return void showDialog(desk, () => (
-    <Dialog name="remove" title={i18n.t('remove_title')} actions={actions}>
+    <ConfirmDialog name="remove" title={i18n.t('remove_title')} label={i18n.t('remove_sure')} tone="danger" run={run}>
       <p>{i18n.t('remove_dependents', { title: i18n.pick(item.title).text })}</p>
-      <ul class="edit-list">
-        {dependents.map((each) => (
-          <UserText key={each.id} as="li" text={each.title} />
-        ))}
-      </ul>
-    </Dialog>
+      <TextList class="edit-list" texts={dependents.map(({ title }) => title)} />
+    </ConfirmDialog>
   ));
 }
 
@@ -104,11 +92,7 @@ function LockedFields({ item }) {
   return (
     <>
       <UserText as="h3" text={item.title} />
-      <ul class="edit-list">
-        {item.options?.map(({ id, text }) => (
-          <UserText key={id} as="li" text={text} />
-        ))}
-      </ul>
+      <TextList class="edit-list" texts={item.options?.map(({ text }) => text)} />
       <p class="soft small">{i18n.t(hasBallots(desk.state, item) ? 'amend_locked' : 'amend_open')}</p>
       <Button act="amend" label={i18n.t('amend_title')} icon="pencil" run={() => openAmendForm(desk, item)} />
       <ChartField
@@ -131,17 +115,10 @@ function DraftNotice({ draft }) {
       <p dir="auto">
         <b>{i18n.t('badge_draft')}</b> · {mistake ? wrongWords(i18n, draft.method, mistake) : refusal}
       </p>
-      <Buttons
-        list={[
-          !mistake && {
-            act: 'retry',
-            label: i18n.t('draft_retry'),
-            tone: 'quiet',
-            run: () => editor.edit(id, (now) => now),
-          },
-          opened && { act: 'discard', label: i18n.t('discard'), tone: 'quiet', run: () => editor.discard(id) },
-        ]}
-      />
+      {!mistake && (
+        <Button act="retry" label={i18n.t('draft_retry')} tone="quiet" run={() => editor.edit(id, (now) => now)} />
+      )}
+      {opened && <Button act="discard" label={i18n.t('discard')} tone="quiet" run={() => editor.discard(id)} />}
     </div>
   );
 }
@@ -155,7 +132,9 @@ export function ItemPanel({ draft }) {
     is_locked = isLocked(state, item),
     shown = editor.shown(id),
     stuck = editor.stuck(id),
-    rows = rowsOf(desk);
+    rows = rowsOf(desk),
+    [is_first, is_last] = [rows[0], rows[rows.length - 1]].map((row) => row.includes(id));
+  const move = (/** @type {number} */ by) => () => moveRow(desk, id, (at) => at + by);
   const fields = useRef(/** @type {HTMLDivElement | null} */ (null)),
     is_new = useRef(!item);
   useLayoutEffect(() => {
@@ -173,20 +152,8 @@ export function ItemPanel({ draft }) {
       <div class="item-head">
         <KindIcon type={typeOf(shown)} />
         <h2 id="item-kind">{kindName(i18n, shown)}</h2>
-        <IconButton
-          act="move-up"
-          label={i18n.t('move_up')}
-          icon="up"
-          off={rows[0].includes(id)}
-          run={() => moveRow(desk, id, (at) => at - 1)}
-        />
-        <IconButton
-          act="move-down"
-          label={i18n.t('move_down')}
-          icon="down"
-          off={rows[rows.length - 1].includes(id)}
-          run={() => moveRow(desk, id, (at) => at + 1)}
-        />
+        <IconButton act="move-up" label={i18n.t('move_up')} icon="up" off={is_first} run={move(-1)} />
+        <IconButton act="move-down" label={i18n.t('move_down')} icon="down" off={is_last} run={move(1)} />
         <IconButton
           act="duplicate-item"
           label={i18n.t('duplicate_item')}

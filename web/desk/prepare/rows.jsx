@@ -4,7 +4,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { QUARTERS } from '../../shared/quarters.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { SERIES_COUNT, seriesOf } from '../../stage/palette.js';
-import { Button, IconButton, Segmented } from '../components/button.jsx';
+import { Button, Choice, IconButton } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Checkbox, TextField } from '../components/fields.jsx';
 import { UserText } from '../components/text.jsx';
@@ -92,15 +92,9 @@ function PasteNotes({ draft, paste }) {
     { ambiguous = '', skipped = [] } = paste,
     sign = ambiguous.includes(',') ? ',' : '.';
   const read = (/** @type {Partial<typeof paste>} */ how) => edit((now) => pasteOptions(now, { ...paste, ...how }));
-  const points = /** @type {const} */ ([
-    ['thousands', sign === ',' ? '.' : ','],
-    ['fraction', sign],
-  ]).map(([act, point]) => ({
-    act,
-    label: i18n.t(`point_${act}`),
-    on: paste.point === point,
-    run: () => read({ point }),
-  }));
+  /** @type {Record<string, import('../paste/costs.js').Point>} */
+  const points = { thousands: sign === ',' ? '.' : ',', fraction: sign },
+    chosen = Object.keys(points).find((name) => points[name] === paste.point);
   const question = i18n.t('which_point', { amount: ambiguous });
   return (
     <div class="small" data-part="paste-notes">
@@ -118,7 +112,16 @@ function PasteNotes({ draft, paste }) {
         />
       )}
       {ambiguous && <p>{question}</p>}
-      {ambiguous && <Segmented label={question} list={points} />}
+      {ambiguous && (
+        <Choice
+          label={question}
+          act=""
+          words="point_"
+          values={Object.keys(points)}
+          value={chosen}
+          onChange={(name) => read({ point: points[name] })}
+        />
+      )}
     </div>
   );
 }

@@ -2,7 +2,7 @@
 
 import { useRef } from 'preact/hooks';
 import { isSwot } from '../../shared/categories.js';
-import { Button, IconButton, Segmented } from '../components/button.jsx';
+import { Button, Choice, IconButton } from '../components/button.jsx';
 import { Checkbox, SelectField, TextField } from '../components/fields.jsx';
 import { CATEGORIES, ELECTORATE, SWOT_CATEGORIES } from '../editor/catalogue.js';
 import { fieldKey } from '../editor/mistakes.js';
@@ -12,6 +12,12 @@ import { NumberField, useDraft } from './text_field.jsx';
 /** @typedef {import('./item_draft.js').Draft} Draft */
 /** @typedef {import('../editor/catalogue.js').Field} Field */
 /** @typedef {{draft: Draft, value: any, set: (value: any, field?: string) => void}} Props */
+
+const PRESETS = /** @type {const} */ (['none', 'swot', 'custom']);
+const AXIS_PARTS = /** @type {const} */ (['name', 'low', 'high']);
+
+/** @template Row @param {Row[]} rows @param {number} at @param {Partial<Row>} change */
+const withChange = (rows, at, change) => rows.map((row, index) => (index === at ? { ...row, ...change } : row));
 
 /** @param {Draft} draft @param {Field} field */
 const valueOf = (draft, field) => (ELECTORATE.includes(field) ? draft.electorate : rulesOf(draft))[field.name];
@@ -45,16 +51,16 @@ function Categories({ draft, value, set }) {
     custom: [blank, blank],
   });
   Object.assign(typed, { none: [], [preset]: rows });
-  const presets = Object.entries(typed).map(([name, own]) => ({
-    act: `categories-${name}`,
-    label: i18n.t(`categories_${name}`),
-    on: name === preset,
-    run: () => set(own),
-  }));
   return (
     <fieldset class="field plain category-fields">
       <legend>{i18n.t('field_categories')}</legend>
-      <Segmented label={i18n.t('field_categories')} list={presets} />
+      <Choice
+        label={i18n.t('field_categories')}
+        act="categories-"
+        values={PRESETS}
+        value={preset}
+        onChange={(name) => set(typed[name])}
+      />
       {rows.map((row, at) => (
         <div key={at} class="row-line">
           <input
@@ -64,12 +70,7 @@ function Categories({ draft, value, set }) {
             aria-label={i18n.t('category_number', { number: at + 1 })}
             placeholder={i18n.t('category_number', { number: at + 1 })}
             value={row.name}
-            onInput={({ currentTarget }) =>
-              set(
-                rows.map((old, index) => (index === at ? { ...old, name: currentTarget.value } : old)),
-                `category/${at}`,
-              )
-            }
+            onInput={({ currentTarget: { value: name } }) => set(withChange(rows, at, { name }), `category/${at}`)}
           />
           <IconButton
             act="category-remove"
@@ -102,22 +103,17 @@ function Axes({ draft, value, set }) {
     <>
       {words.map((axis, at) => (
         <div key={at} class="axis-fields">
-          {
-            /** @type {const} */ (['name', 'low', 'high']).map((part) => (
-              <TextField
-                key={part}
-                label={i18n.t(`axis_field_${part}`)}
-                name={part === 'name' ? 'axes' : `axis-${part}`}
-                value={axis[part]}
-                onChange={(typed) =>
-                  set(
-                    { ...value, words: words.map((old) => (old === axis ? { ...old, [part]: typed } : old)) },
-                    `axis/${at}/${part}`,
-                  )
-                }
-              />
-            ))
-          }
+          {AXIS_PARTS.map((part) => (
+            <TextField
+              key={part}
+              label={i18n.t(`axis_field_${part}`)}
+              name={part === 'name' ? 'axes' : `axis-${part}`}
+              value={axis[part]}
+              onChange={(typed) =>
+                set({ ...value, words: withChange(words, at, { [part]: typed }) }, `axis/${at}/${part}`)
+              }
+            />
+          ))}
         </div>
       ))}
       <NumberField

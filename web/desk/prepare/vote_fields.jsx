@@ -2,9 +2,10 @@
 
 import { isWeighted } from '../../shared/result_status.js';
 import { SECRECIES } from '../../shared/secrecy.js';
-import { Segmented } from '../components/button.jsx';
+import { Choice } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
-import { Checkbox, Disclosure, Field, SelectField } from '../components/fields.jsx';
+import { Checkbox, Disclosure, SelectField } from '../components/fields.jsx';
+import { Note } from '../components/text.jsx';
 import { ELECTORATE, FAMILIES, METHODS, hasOptions } from '../editor/catalogue.js';
 import { chartsFor } from '../editor/chart_types.js';
 import { BATCH_SIZES, isSecrecyLocked } from '../editor/draft.js';
@@ -30,37 +31,25 @@ const isFolded = ({ name, more, first }) => more || name === 'majority' || (name
 function MethodField({ draft }) {
   const { i18n, edit } = useDraft(draft),
     { state } = useDesk();
-  const option = (/** @type {string} */ method) => (
-    <option key={method} value={method}>
-      {kindName(i18n, { kind: 'vote', method })}
-    </option>
-  );
-  const is_listed = (/** @type {string} */ method) =>
+  /** @param {string} method @returns {[string, string]} */
+  const option = (method) => [method, kindName(i18n, { kind: 'vote', method })];
+  const is_listed = (/** @type {{method: string}} */ { method }) =>
     !COMMON_METHODS.includes(method) && !(method === 'sheets' && isSurvey(state));
+  const first = [...COMMON_METHODS, ...(METHODS.includes(draft.method) ? [] : [draft.method])].map(option);
+  /** @type {import('../components/fields.jsx').SelectOption[]} */
+  const families = FAMILIES.map(({ family, kinds }) => [
+    i18n.t(`family_${family}`),
+    kinds.filter(is_listed).map(({ method }) => option(method)),
+  ]);
   return (
-    <Field
+    <SelectField
       label={i18n.t('families')}
       name="method"
       hint={!COMMON_METHODS.includes(draft.method) && i18n.t(`when_${draft.method}`, {}, '')}
-    >
-      {(own) => (
-        <select
-          {...own}
-          value={draft.method}
-          onChange={({ currentTarget }) => edit((now) => withMethod(now, currentTarget.value), 'method')}
-        >
-          {[...COMMON_METHODS, ...(METHODS.includes(draft.method) ? [] : [draft.method])].map(option)}
-          {FAMILIES.map(({ family, kinds }) => (
-            <optgroup key={family} label={i18n.t(`family_${family}`)}>
-              {kinds
-                .map(({ method }) => method)
-                .filter(is_listed)
-                .map(option)}
-            </optgroup>
-          ))}
-        </select>
-      )}
-    </Field>
+      value={draft.method}
+      options={[...first, ...families]}
+      onChange={(method) => edit((now) => withMethod(now, method), 'method')}
+    />
   );
 }
 
@@ -68,19 +57,19 @@ function MethodField({ draft }) {
 export function ChartField({ method, chart, onChange }) {
   const { i18n } = useDesk(),
     charts = chartsFor(method);
-  const list = [undefined, ...charts].map((each) => ({
-    act: `set-chart-${each ?? 'automatic'}`,
-    label: i18n.t(`chart_${each ?? 'automatic'}`),
-    on: each === charts.find((known) => known === chart),
-    run: () => onChange(each),
-  }));
+  if (charts.length === 0) return null;
   return (
-    charts.length > 0 && (
-      <div class="field">
-        <b>{i18n.t('chart_type')}</b>
-        <Segmented label={i18n.t('chart_type')} list={list} />
-      </div>
-    )
+    <div class="field">
+      <b>{i18n.t('chart_type')}</b>
+      <Choice
+        label={i18n.t('chart_type')}
+        act="set-chart-"
+        words="chart_"
+        values={['automatic', ...charts]}
+        value={charts.find((known) => known === chart) ?? 'automatic'}
+        onChange={(chosen) => onChange(chosen === 'automatic' ? undefined : chosen)}
+      />
+    </div>
   );
 }
 
@@ -96,7 +85,8 @@ function ResultsSetting({ draft, is_weighted }) {
     batches: { results: 'live', batch: limit >= BATCH_SIZES.least ? limit : FALLBACK_BATCH },
     hidden: { results: 'hidden', batch: undefined },
   };
-  const waits = is_weighted && chosen !== 'hidden' && batch === undefined;
+  const waits = is_weighted && chosen !== 'hidden' && batch === undefined,
+    hint = is_secret ? 'display_secret' : waits ? 'results_at_close' : `display_${chosen}_hint`;
   return (
     <Disclosure label={i18n.t('setting_results')} value={i18n.t(`display_${chosen}`)} act="setting-results">
       <div class="choices" role="radiogroup" aria-label={i18n.t('display_title')}>
@@ -113,9 +103,7 @@ function ResultsSetting({ draft, is_weighted }) {
           />
         ))}
       </div>
-      <p class="small soft" data-part="display-hint">
-        {i18n.t(is_secret ? 'display_secret' : waits ? 'results_at_close' : `display_${chosen}_hint`)}
-      </p>
+      <Note data-part="display-hint" text={i18n.t(hint)} />
       {chosen === 'batches' && (
         <NumberField
           label={i18n.t('field_batch')}
@@ -198,20 +186,16 @@ function TimerSetting({ draft }) {
 function DecisionSetting({ draft, fields }) {
   const { i18n, set } = useDraft(draft),
     usual = !kindOfDraft(draft).asks,
-    decides = draft.value.decides ?? usual;
-  const purposes = [true, false].map((each) => ({
-    act: each ? 'decides' : 'asks',
-    label: i18n.t(each ? 'decides' : 'asks'),
-    on: each === decides,
-    run: () => set({ decides: each === usual ? undefined : each }),
-  }));
+    purpose = (draft.value.decides ?? usual) ? 'decides' : 'asks';
+  const choose = (/** @type {string} */ chosen) =>
+    set({ decides: (chosen === 'decides') === usual ? undefined : !usual });
   return (
     <Disclosure
       label={i18n.t('setting_rules')}
-      value={summaryOf(i18n, draft, fields) || i18n.t(decides ? 'decides' : 'asks')}
+      value={summaryOf(i18n, draft, fields) || i18n.t(purpose)}
       act="setting-rules"
     >
-      <Segmented label={i18n.t('decides_is')} list={purposes} />
+      <Choice label={i18n.t('decides_is')} act="" values={['decides', 'asks']} value={purpose} onChange={choose} />
       {fields.map((field) => (
         <RuleField key={`${draft.method}/${field.name}`} draft={draft} field={field} />
       ))}
@@ -269,18 +253,21 @@ function Settings({ draft }) {
     is_live = !isSurvey(state),
     is_weighted = isWeighted(value, state.workshop?.groups ?? []);
   const folded = kind.fields.filter(isFolded);
-  const looks = [undefined, 'cards'].map((as) => ({
-    act: as ? 'as-cards' : 'as-cloud',
-    label: i18n.t(as ? 'as_cards' : 'as_cloud'),
-    on: value.as === as,
-    run: () => set({ as }),
-  }));
+  const setLook = (/** @type {string} */ look) => set({ as: look === 'cards' ? look : undefined });
   return (
     <>
       {kind.fields.map(
         (field) => !folded.includes(field) && <RuleField key={`${method}/${field.name}`} draft={draft} field={field} />,
       )}
-      {!has_options && !rulesOf(draft).categories?.length && <Segmented label={i18n.t('as_is')} list={looks} />}
+      {!has_options && !rulesOf(draft).categories?.length && (
+        <Choice
+          label={i18n.t('as_is')}
+          act="as-"
+          values={['cloud', 'cards']}
+          value={value.as ?? 'cloud'}
+          onChange={setLook}
+        />
+      )}
       <ChartField method={method} chart={value.chart} onChange={(chart) => set({ chart })} />
       <div>
         {is_live && <ResultsSetting draft={draft} is_weighted={is_weighted} />}

@@ -8,6 +8,7 @@ import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { Buttons, Icon } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { showDialog } from '../components/dialog.jsx';
+import { joinFacts } from '../components/format.js';
 import { UserText } from '../components/text.jsx';
 import { agendaRows, deckName, pageNumber, pagesOf } from '../deck/decks.js';
 import { trackButtons } from '../projects/progress_view.jsx';
@@ -21,7 +22,8 @@ import { QuickQuestion } from './quick_question.jsx';
 export function AgendaList({ current, only }) {
   const desk = useDesk(),
     { i18n, state, ui } = desk,
-    items = itemsInOrder(state);
+    items = itemsInOrder(state),
+    rows = agendaRows(items, ({ deck }) => deck);
   const list = useRef(/** @type {HTMLOListElement | null} */ (null));
   // Scrolls only the list: scrollIntoView would also move the page.
   useLayoutEffect(() => {
@@ -34,7 +36,7 @@ export function AgendaList({ current, only }) {
   return (
     <nav class="agenda" aria-label={i18n.t('agenda_title')} data-pane="agenda">
       <ol class="agenda-list" ref={list}>
-        {agendaRows(items).map(
+        {rows.map(
           (row, at) =>
             (only?.(row[0]) ?? true) && (
               <Row key={row[0].id} row={row} number={at + 1} items={items} current={current} />
@@ -83,9 +85,7 @@ function Row({ row, number, items, current }) {
         </span>
         <span>
           <UserText class="agenda-title" text={title} />
-          <span class="agenda-facts">
-            {[is_missing && i18n.t('image_missing'), ...facts].filter(Boolean).join(' · ')}
-          </span>
+          <span class="agenda-facts">{joinFacts(is_missing && i18n.t('image_missing'), ...facts)}</span>
         </span>
         {row.some((each) => isShown(each, state.stage)) && (
           <span class="agenda-wall" role="img" aria-label={i18n.t('on_stage')}>

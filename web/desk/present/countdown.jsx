@@ -9,6 +9,7 @@ import { Checkbox } from '../components/fields.jsx';
 import { ErrorText } from '../components/text.jsx';
 
 const PRESET_SECONDS = [30, 60, 120, 180, 300];
+const AT_ZERO = /** @type {const} */ (['warn', 'close']);
 
 /** "1.5", "1,5", "٢" and "1:30" are minutes. @param {string} typed */
 function secondsOf(typed) {
@@ -79,19 +80,17 @@ export function Countdown({ item }) {
       <ErrorText>{is_wrong && i18n.t('countdown_wrong')}</ErrorText>
       <div class="row" role="radiogroup" aria-label={i18n.t('at_zero')}>
         <span class="small soft">{i18n.t('at_zero')}</span>
-        {
-          /** @type {const} */ (['warn', 'close']).map((value) => (
-            <Checkbox
-              key={value}
-              type="radio"
-              name="countdown-then"
-              act={`then-${value}`}
-              label={i18n.t(`then_${value}`)}
-              checked={then === value}
-              onChange={() => setThen(value)}
-            />
-          ))
-        }
+        {AT_ZERO.map((value) => (
+          <Checkbox
+            key={value}
+            type="radio"
+            name="countdown-then"
+            act={`then-${value}`}
+            label={i18n.t(`then_${value}`)}
+            checked={then === value}
+            onChange={() => setThen(value)}
+          />
+        ))}
       </div>
     </section>
   );

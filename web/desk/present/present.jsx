@@ -2,12 +2,13 @@
 
 import { imageUrl } from '../../shared/images.js';
 import { isByTables } from '../../shared/projects.js';
+import { QUARTERS } from '../../shared/quarters.js';
 import { isSealed } from '../../shared/secrecy.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { Banner } from '../components/banner.jsx';
-import { Buttons } from '../components/button.jsx';
+import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
-import { UserText } from '../components/text.jsx';
+import { TextList, UserText } from '../components/text.jsx';
 import { DeckStrip } from '../deck/deck_strip.jsx';
 import { NextBallot } from '../ideas/next_ballot.jsx';
 import { QuestionSlide } from '../questions/question_slide.jsx';
@@ -26,6 +27,8 @@ import { SidePanel } from './side_panel.jsx';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../state/context.js').Desk} Desk */
+
+const FIELDS = /** @type {(keyof typeof QUARTERS)[]} */ (Object.keys(QUARTERS));
 
 /** Whether the facilitator has something to read or do that the projector does not show. @param {Desk} desk @param {Item} item */
 function needsCentre({ state, ui }, item) {
@@ -93,18 +96,12 @@ function Board({ item }) {
   const { i18n } = useDesk();
   return (
     <div class="board">
-      {
-        /** @type {const} */ (['strengths', 'weaknesses', 'opportunities', 'threats']).map((field) => (
-          <section key={field} class="board-field" data-field={field}>
-            <h3>{i18n.t(field)}</h3>
-            <ul>
-              {item.lines?.[field]?.map(({ id, text }) => (
-                <UserText key={id} as="li" text={text} />
-              ))}
-            </ul>
-          </section>
-        ))
-      }
+      {FIELDS.map((field) => (
+        <section key={field} class="board-field" data-field={field}>
+          <h3>{i18n.t(field)}</h3>
+          <TextList texts={item.lines?.[field]?.map(({ text }) => text)} />
+        </section>
+      ))}
     </div>
   );
 }
@@ -114,16 +111,12 @@ function EmptyAgenda() {
   return (
     <div class="blank">
       <h2 class="question">{i18n.t('empty_title')}</h2>
-      <Buttons
-        list={[
-          {
-            act: 'to-prepare',
-            label: i18n.t('mode_prepare'),
-            icon: 'pencil',
-            tone: 'act',
-            run: () => change({ mode: 'prepare' }),
-          },
-        ]}
+      <Button
+        act="to-prepare"
+        label={i18n.t('mode_prepare')}
+        icon="pencil"
+        tone="act"
+        run={() => change({ mode: 'prepare' })}
       />
     </div>
   );
@@ -131,7 +124,7 @@ function EmptyAgenda() {
 
 /** What only the presenter sees. @param {{item: Item}} props */
 function Notes({ item }) {
-  const { i18n, state } = useDesk(),
+  const { i18n, state, code, images } = useDesk(),
     items = itemsInOrder(state),
     at = items.indexOf(item) + 1,
     next = items[at];
@@ -144,27 +137,18 @@ function Notes({ item }) {
       <section data-part="slide-next">
         <h3>{i18n.t('presenter_next')}</h3>
         <p>
-          {next ? (
-            <>
-              {i18n.number(at + 1)} · <UserText text={next.title} />
-            </>
-          ) : (
-            i18n.t('agenda_done')
-          )}
+          {next ? `${i18n.number(at + 1)} · ` : i18n.t('agenda_done')}
+          {next && <UserText text={next.title} />}
         </p>
-        {next?.image && <Thumbnail item={next} image={next.image} />}
+        {next?.image && !images.isMissing(next) && (
+          <img
+            src={imageUrl(code, next.image.small)}
+            alt={i18n.pick(next.image.alt).text}
+            data-backdrop={next.image.backdrop}
+          />
+        )}
       </section>
     </div>
-  );
-}
-
-/** @param {{item: Item, image: import('../../shared/wire.js').Image}} props */
-function Thumbnail({ item, image }) {
-  const { i18n, code, images } = useDesk();
-  return (
-    !images.isMissing(item) && (
-      <img src={imageUrl(code, image.small)} alt={i18n.pick(image.alt).text} data-backdrop={image.backdrop} />
-    )
   );
 }
 
@@ -173,25 +157,23 @@ function PhoneTabs() {
   const desk = useDesk(),
     { i18n, ui } = desk,
     shown = ui.pane === 'room' && ui.side === 'questions' ? 'questions' : ui.pane;
-  /** @type {[string, string, import('../../shared/icons.js').Icon, Partial<Desk['ui']>][]} */
-  const tabs = [
-    ['agenda', i18n.t('agenda_title'), 'list', { pane: 'agenda' }],
-    ['now', i18n.t('pane_now'), 'vote', { pane: 'now' }],
-    ['questions', labelWithPending(desk, 'qa_short'), 'hand', QUESTIONS_PANE],
-    ['room', i18n.t('room'), 'people', { pane: 'room', side: 'turnout' }],
-  ];
+  /** @param {string} name @param {string} label @param {import('../../shared/icons.js').Icon} icon @param {Partial<Desk['ui']>} part */
+  const tab = (name, label, icon, part) => (
+    <Button
+      act={`pane-${name}`}
+      label={label}
+      icon={icon}
+      tone="quiet"
+      on={shown === name}
+      run={() => desk.change(part)}
+    />
+  );
   return (
     <nav class="panes" aria-label={i18n.t('panes')}>
-      <Buttons
-        list={tabs.map(([name, label, icon, change]) => ({
-          act: `pane-${name}`,
-          label,
-          icon,
-          tone: 'quiet',
-          on: shown === name,
-          run: () => desk.change(change),
-        }))}
-      />
+      {tab('agenda', i18n.t('agenda_title'), 'list', { pane: 'agenda' })}
+      {tab('now', i18n.t('pane_now'), 'vote', { pane: 'now' })}
+      {tab('questions', labelWithPending(desk, 'qa_short'), 'hand', QUESTIONS_PANE)}
+      {tab('room', i18n.t('room'), 'people', { pane: 'room', side: 'turnout' })}
     </nav>
   );
 }

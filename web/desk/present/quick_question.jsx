@@ -2,12 +2,13 @@
 
 import { useState } from 'preact/hooks';
 import { randomId } from '../../shared/random_id.js';
-import { Segmented } from '../components/button.jsx';
+import { Choice } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog } from '../components/dialog.jsx';
 import { TextField } from '../components/fields.jsx';
 import { build, createDraft } from '../prepare/item_draft.js';
 import { newVote, pasteOptions } from '../prepare/paste_options.js';
+import { applyOrThrow } from '../state/ask.js';
 import { currentItem } from '../state/ui.js';
 
 const METHODS = ['plurality', 'approval', 'words'];
@@ -29,9 +30,7 @@ export function QuickQuestion() {
       draft = createDraft(before, { languages: { lang: usual, usual, all }, suffix: '', cards: false }),
       { what, wrong } = build(pasteOptions(draft, { text: lines.join('\n'), at: 0, before }));
     if (wrong.length > 0) throw new Error(i18n.t(wrong[0].key ?? `wrong_${wrong[0].at}`, wrong[0].args));
-    const after = currentItem(desk.state, desk.ui)?.id,
-      answer = await desk.editor.apply([{ do: 'add', what, after }]);
-    if (!answer.done) throw new Error(answer.text ?? i18n.t('no_answer'));
+    await applyOrThrow(desk, [{ do: 'add', what, after: currentItem(desk.state, desk.ui)?.id }]);
     if (opens) void desk.commands.open(desk.state.items[id]);
     desk.change({ pane: 'now' });
   }
@@ -45,14 +44,13 @@ export function QuickQuestion() {
         { act: 'save-open', label: i18n.t('save_open'), tone: 'act', run: () => add(true) },
       ]}
     >
-      <Segmented
+      <Choice
         label={i18n.t('quick_type')}
-        list={METHODS.map((each) => ({
-          act: `method-${each}`,
-          label: i18n.t(`kind_${each}`),
-          on: each === method,
-          run: () => setMethod(each),
-        }))}
+        act="method-"
+        words="kind_"
+        values={METHODS}
+        value={method}
+        onChange={setMethod}
       />
       <TextField
         name="question"

@@ -1,7 +1,8 @@
 // Beside the current item: turnout, audience questions and people, and whether everything is saved.
 
-import { Button, Buttons, Segmented } from '../components/button.jsx';
+import { Button, Segmented } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
+import { Note } from '../components/text.jsx';
 import { QuestionsPanel, labelWithPending } from '../questions/questions_panel.jsx';
 import { canLock } from '../state/ui.js';
 import { lockButton } from './actions.js';
@@ -44,25 +45,14 @@ export function SidePanel({ item }) {
       {ui.side === 'questions' && <QuestionsPanel />}
       <div class="room-tab" data-tab="side-people" hidden={ui.side !== 'people'}>
         {ui.side === 'people' && <Turnout vote={null} />}
-        <Buttons
-          list={[
-            // Otherwise a banner has this button.
-            !room.locked && !room.rush && !room.full && canLock(state) && lockButton(desk),
-            { act: 'cards', label: i18n.t('voting_cards'), icon: 'qr', run: dialogs.cards },
-            state.pages?.tablet && {
-              act: 'tablet',
-              label: i18n.t('tablet_title'),
-              icon: 'tablet',
-              run: dialogs.tablet,
-            },
-          ]}
-        />
+        {/* Otherwise a banner has this button. */}
+        {!room.locked && !room.rush && !room.full && canLock(state) && <Button {...lockButton(desk)} />}
+        <Button act="cards" label={i18n.t('voting_cards')} icon="qr" run={dialogs.cards} />
+        {state.pages?.tablet && (
+          <Button act="tablet" label={i18n.t('tablet_title')} icon="tablet" run={dialogs.tablet} />
+        )}
       </div>
-      {state.join?.alone && (
-        <p class="small late" role="alert" data-part="alone">
-          {i18n.t('alone')}
-        </p>
-      )}
+      {state.join?.alone && <Note class="small late" role="alert" data-part="alone" text={i18n.t('alone')} />}
       <Health />
     </section>
   );

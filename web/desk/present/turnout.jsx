@@ -6,7 +6,7 @@ import { isByTables } from '../../shared/projects.js';
 import { secrecyOf } from '../../shared/secrecy.js';
 import { tallyOf } from '../../shared/store.js';
 import { useDesk } from '../components/context.js';
-import { Meter, UserText } from '../components/text.jsx';
+import { Meter, Note, UserText } from '../components/text.jsx';
 import { missingWords, turnoutOf } from '../state/turnout.js';
 import { viewedRound } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
@@ -30,28 +30,16 @@ export function Turnout({ vote }) {
           {turnout && i18n.t(turnout.here ? 'of_here' : 'of_voters', { n: turnout.of })}
         </p>
         {turnout && <Meter value={turnout.voted} max={turnout.of} />}
-        {turnout?.channels && (
-          <p class="small" data-part="channels">
-            {channelWords(i18n, turnout.channels)}
-          </p>
-        )}
+        {turnout?.channels && <Note class="small" data-part="channels" text={channelWords(i18n, turnout.channels)} />}
         {turnout && vote.status === 'open' && <p class="soft small">{missingWords(i18n, vote, turnout)}</p>}
         {is_frozen && (
           <p class="small late" data-since={since}>
             {i18n.t('frozen_now')} · {since > 0 ? i18n.t('since', { n: since }) : i18n.t('since_none')}
           </p>
         )}
-        {room.cards && (
-          <p class="small" data-part="cards">
-            {i18n.t('cards_in_use', room.cards)}
-          </p>
-        )}
+        {room.cards && <Note class="small" data-part="cards" text={i18n.t('cards_in_use', room.cards)} />}
       </div>
-      {is_secret && (
-        <p class="soft small" data-part="unrecorded">
-          {i18n.t('secret_groups')}
-        </p>
-      )}
+      {is_secret && <Note data-part="unrecorded" text={i18n.t('secret_groups')} />}
       <Groups vote={is_secret || isByTables(vote) || vote?.status === 'waiting' ? null : vote} />
     </>
   );

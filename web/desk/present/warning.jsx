@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { tallyOf } from '../../shared/store.js';
 import { Banner } from '../components/banner.jsx';
 import { useDesk } from '../components/context.js';
+import { joinFacts } from '../components/format.js';
 import { isSecrecyLocked } from '../editor/draft.js';
 import { withSafeIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
@@ -31,36 +32,25 @@ export function Warning() {
     .map((item) => warningFor(state, item, isArmed(ui, item, desk.clock())))
     .find((each) => each && !dismissed.includes(keyOf(each)));
   const missing = current && desk.images.isMissing(current) && (
-    <Banner
-      data-part="image-missing"
-      text={i18n.t(current.deck ? 'image_missing_deck' : 'image_missing_item')}
-      list={[]}
-    />
+    <Banner data-part="image-missing" text={i18n.t(current.deck ? 'image_missing_deck' : 'image_missing_item')} />
   );
   if (!warning) return missing;
-  const { kind, item } = warning;
+  const { kind, item } = warning,
+    withdrawn = withdrawnOptions(state, item);
   const text = i18n.t(`warning_${kind}`, {
     needed: state.workshop?.group_limit ?? 1,
     joined: state.room.voters,
     received: tallyOf(state, item.id)?.ballots ?? 0,
-    options: withdrawnOptions(state, item)
-      .map((option) => i18n.number((item.options ?? []).indexOf(option) + 1))
-      .join(' · '),
-    groups: rareWeights(state, item)
-      .map(({ name }) => i18n.pick(name).text)
-      .join(' · '),
+    options: joinFacts(...withdrawn.map((option) => i18n.number((item.options ?? []).indexOf(option) + 1))),
+    groups: joinFacts(...rareWeights(state, item).map(({ name }) => i18n.pick(name).text)),
   });
-  const list = alternatives(desk, warning, () => setDismissed([...dismissed, keyOf(warning)])).map(
-    ([act, label, action]) => ({
-      act,
-      label: i18n.t(label),
-      off: busy,
-      async run() {
-        setBusy(true);
-        await Promise.resolve(action()).finally(() => setBusy(false));
-      },
-    }),
-  );
+  /** @param {() => unknown} action */
+  async function perform(action) {
+    setBusy(true);
+    await Promise.resolve(action()).finally(() => setBusy(false));
+  }
+  const offered = alternatives(desk, warning, () => setDismissed([...dismissed, keyOf(warning)])),
+    list = offered.map(([act, key, action]) => ({ act, label: i18n.t(key), off: busy, run: () => perform(action) }));
   return (
     <>
       {missing}
@@ -83,13 +73,8 @@ function alternatives(desk, { kind, item }, dismiss) {
     const gone = withdrawnOptions(desk.state, item),
       options = (item.options ?? []).filter((option) => !gone.includes(option)),
       carries = item.carries ?? (options.length === 0 ? gone[0].from?.[0].item : undefined);
-    return [
-      [
-        'remove-withdrawn',
-        'remove_withdrawn',
-        replace({ options, carries, params: fittedParams(item, options.length) }),
-      ],
-    ];
+    const remove = replace({ options, carries, params: fittedParams(item, options.length) });
+    return [['remove-withdrawn', 'remove_withdrawn', remove]];
   }
   if (kind === 'withheld' || (kind === 'secret_open' && isSecrecyLocked(item))) return [again('ask_again')];
   if (kind === 'secret_open') return [['make-anonymous', 'make_anonymous', replace({ secrecy: 'pseudonymous' })]];
@@ -104,15 +89,8 @@ function alternatives(desk, { kind, item }, dismiss) {
     hide = is_editable
       ? replace({ results: 'hidden', batch: undefined })
       : () => desk.perform({ do: 'hide', item: item.id });
-  /** @type {Alternative} */
-  const equal = [
-    'equal-weights',
-    'equal_weights',
-    replace({ params: { ...item.params, group_weights: {}, group_mode: undefined } }),
-  ];
-  return [
-    ['hide-live', 'display_hidden', hide],
-    ...(kind === 'live_weight' && is_editable ? [equal] : []),
-    ['keep-live', 'keep_live', dismiss],
-  ];
+  const equalise = replace({ params: { ...item.params, group_weights: {}, group_mode: undefined } });
+  /** @type {Alternative[]} */
+  const equal = kind === 'live_weight' && is_editable ? [['equal-weights', 'equal_weights', equalise]] : [];
+  return [['hide-live', 'display_hidden', hide], ...equal, ['keep-live', 'keep_live', dismiss]];
 }

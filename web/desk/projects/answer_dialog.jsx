@@ -6,9 +6,10 @@ import { useDesk } from '../components/context.js';
 import { Dialog } from '../components/dialog.jsx';
 import { Checkbox, Disclosure, SelectField, TextField } from '../components/fields.jsx';
 import { answerChoices, answerLabel, answerText } from './answer_text.js';
-import { changesOf, commandFor, conflicts } from './changes.js';
+import { changesOf, commandFor, conflicts, projectCommand } from './changes.js';
 import {
   LimitedText,
+  ProjectText,
   TranslationFields,
   checkLengths,
   isMultilingual,
@@ -58,9 +59,7 @@ export function AnswerDialog({ place, name, title }) {
     if (Object.keys(wanted).length === 0) return true;
     const before = project(),
       { members, rest } = commandFor(before, known.seen, wanted);
-    const is_saved =
-      !conflicts(known.seen, current(), wanted) &&
-      (await send({ do: 'project', item: place.item, round: place.round, option: place.project, ...members }));
+    const is_saved = !conflicts(known.seen, current(), wanted) && (await send(projectCommand(place, members)));
     setConflict(!is_saved);
     if (!is_saved || !rest) return is_saved;
     for (let waited = 0; project().base === before.base && waited < VERSION_WAIT_MS; waited += VERSION_POLL_MS)
@@ -88,6 +87,7 @@ export function AnswerDialog({ place, name, title }) {
     onChange: setText,
     autofocus: true,
   };
+  const their_translations = Object.keys(changes.translations ?? {}).map((lang) => now.translations[lang]);
   const offered = choices && [...new Set(['', ...(choices.includes(draft.text) ? [] : [draft.text]), ...choices])];
   return (
     <Dialog
@@ -113,19 +113,13 @@ export function AnswerDialog({ place, name, title }) {
       {has_conflict && (
         <div class="warning" role="alert" data-part="conflict" ref={scrollIntoView}>
           <p>{t('project_conflict')}</p>
-          <p class="project-text" dir="auto">
-            {[display(now.text), ...Object.keys(changes.translations ?? {}).map((lang) => now.translations[lang])]
-              .filter(Boolean)
-              .join('\n')}
-          </p>
+          <ProjectText text={[display(now.text), ...their_translations].filter(Boolean).join('\n')} />
         </div>
       )}
       {!has_conflict && now.written !== '' && now.written !== draft.text && (
         <div class="project-original">
           <p class="small soft">{t('project_original')}</p>
-          <p class="project-text" dir="auto">
-            {display(now.written)}
-          </p>
+          <ProjectText text={display(now.written)} />
           <Button act="project-restore" label={t('project_restore')} run={() => setText(now.written)} />
         </div>
       )}

@@ -1,5 +1,7 @@
 // Turns an edit of one answer into `project` commands. Pure.
 
+import { oneLine } from '../editor/revision.js';
+
 /** @typedef {import('./model.js').Answer} Answer */
 /** @typedef {{text: string, translations: Record<string, string>, hidden: boolean}} Draft */
 /** @typedef {{text?: string, translations?: Record<string, string>, hidden?: boolean}} Changes */
@@ -7,17 +9,23 @@
 /** The server takes 720 bytes, and a UTF-16 unit needs at most three. */
 export const LENGTH_MAX = 240;
 
-/** @param {string} text */
-export const tidy = (text) => text.replace(/\s*[\r\n\t]\s*/gu, ' ').trim();
+/** @param {import('./model.js').Place} place @param {object} members */
+export const projectCommand = ({ item, round, project }, members) => ({
+  do: 'project',
+  item,
+  round,
+  option: project,
+  ...members,
+});
 
 /** Only what the facilitator changed, so that the rest is left as others have set it. @param {Answer} opened as the editor first showed it @param {Draft} draft @returns {Changes} */
 export function changesOf(opened, draft) {
-  const text = tidy(draft.text);
+  const text = oneLine(draft.text);
   const translations = Object.entries(draft.translations)
-    .map(([lang, typed]) => [lang, tidy(typed)])
-    .filter(([lang, typed]) => typed !== tidy(opened.translations[lang] ?? ''));
+    .map(([lang, typed]) => [lang, oneLine(typed)])
+    .filter(([lang, typed]) => typed !== oneLine(opened.translations[lang] ?? ''));
   return {
-    ...(text !== tidy(opened.text) && { text }),
+    ...(text !== oneLine(opened.text) && { text }),
     ...(translations.length > 0 && { translations: Object.fromEntries(translations) }),
     ...(draft.hidden !== opened.hidden && { hidden: draft.hidden }),
   };
@@ -39,7 +47,7 @@ export function conflicts(seen, now, { text, translations }) {
  * @returns {{members: Record<string, unknown>, rest: Changes | null}}
  */
 export function commandFor(project, { name, written }, { text, translations, hidden }) {
-  const value = text === undefined ? translations : text === tidy(written) ? null : text;
+  const value = text === undefined ? translations : text === oneLine(written) ? null : text;
   const others = project.answers.filter((other) => other.hidden && other.name !== name).map((other) => other.name);
   return {
     members: {

@@ -1,14 +1,15 @@
 // What the dialogs for a project's answers and its progress share.
 
-import { useLayoutEffect, useRef } from 'preact/hooks';
 import { LANGUAGES } from '../../shared/i18n.js';
 import { useDesk } from '../components/context.js';
 import { TextField } from '../components/fields.jsx';
-import { LENGTH_MAX, tidy } from './changes.js';
+import { useIsMounted } from '../components/hooks.js';
+import { oneLine } from '../editor/revision.js';
+import { LENGTH_MAX } from './changes.js';
 
 /** One line of text. Text over the limit is marked, never cut off. @param {Parameters<typeof TextField>[0]} props */
 export function LimitedText(props) {
-  const used = tidy(props.value).length;
+  const used = oneLine(props.value).length;
   return (
     <TextField
       rows={2}
@@ -34,6 +35,13 @@ export const TranslationFields = ({ name, value, onChange }) =>
     />
   ));
 
+/** What a group wrote, in its own direction. @param {{text: string, class?: string}} props */
+export const ProjectText = ({ text, class: name = '' }) => (
+  <p class={`project-text ${name}`} dir="auto">
+    {text}
+  </p>
+);
+
 /** @param {import('../state/context.js').Desk} desk */
 export const isMultilingual = ({ state }) => (state.workshop?.languages.length ?? 0) > 1;
 
@@ -49,8 +57,7 @@ export function checkLengths(i18n, texts) {
  */
 export function useSend() {
   const desk = useDesk(),
-    is_open = useRef(true);
-  useLayoutEffect(() => () => void (is_open.current = false), []);
+    is_open = useIsMounted();
   return async (command) => {
     const reply = await desk.ask(command);
     if (reply.done) return true;

@@ -8,10 +8,12 @@ import { nearby } from '../../shared/page_keys.js';
 import { Button, ExternalLink } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { showDialog } from '../components/dialog.jsx';
-import { UserText } from '../components/text.jsx';
+import { joinFacts } from '../components/format.js';
+import { Chip, UserText } from '../components/text.jsx';
 import { withdrawnOptions } from '../state/withdrawn.js';
 import { answerLabel, answerText } from './answer_text.js';
 import { AnswerDialog } from './answer_dialog.jsx';
+import { projectCommand } from './changes.js';
 import { progressOf, projectAt, tablesOf } from './model.js';
 import { ProgressRow } from './progress_view.jsx';
 
@@ -64,7 +66,7 @@ function WorkingGroup({ item, round, group: { id, theme, annulled, projects, nex
         <h3>
           <span class="soft">{group_name}</span> <UserText text={theme} />
         </h3>
-        {annulled && <span class="chip">{t('project_annulled')}</span>}
+        {annulled && <Chip text={t('project_annulled')} />}
         {next !== null && !annulled && (
           <Button act="project-add" label={t('project_add')} icon="plus" tone="quiet" run={() => edit(next, 'what')} />
         )}
@@ -92,15 +94,7 @@ function ProjectCard({ place, project, tracks, onEdit }) {
     if (is_saving) return;
     setSaving(true);
     // Answers that were hidden on their own stay hidden.
-    await perform({
-      do: 'project',
-      item: place.item,
-      round: place.round,
-      option: id,
-      base,
-      set: { hidden: !hidden },
-      was: {},
-    });
+    await perform(projectCommand(place, { base, set: { hidden: !hidden }, was: {} }));
     setSaving(false);
   }
   const toggle = hidden ? 'show' : 'hide';
@@ -155,7 +149,7 @@ function AnswerCell({ item, answer: { name, text, written, corrected, translatio
       aria-haspopup="dialog"
       onClick={onClick}
     >
-      <span class="small soft">{marks.filter(Boolean).join(' · ')}</span>
+      <span class="small soft">{joinFacts(...marks)}</span>
       <bdi class="project-text">{text ? answerText(i18n, item, name, text) : i18n.t('project_missing')}</bdi>
       {written !== '' && written !== text && (
         <span class="small soft project-was">

@@ -5,12 +5,14 @@ import { useRef, useState } from 'preact/hooks';
 import { dateText } from '../../shared/answers.js';
 import { localDay } from '../../shared/project_progress.js';
 import { useDesk } from '../components/context.js';
-import { Dialog } from '../components/dialog.jsx';
+import { ConfirmDialog } from '../components/dialog.jsx';
 import { Checkbox } from '../components/fields.jsx';
 import { isEqual } from '../editor/merge_edit.js';
-import { tidy } from './changes.js';
+import { oneLine } from '../editor/revision.js';
+import { projectCommand } from './changes.js';
 import {
   LimitedText,
+  ProjectText,
   TranslationFields,
   checkLengths,
   isMultilingual,
@@ -53,10 +55,11 @@ function UpdateDialog({ place, name, title, changes, withdraws, children }) {
     const is_saved =
       (has_conflict || isEqual(opened.current, timeline)) &&
       (!is_archived || (await send({ do: 'unarchive' }))) &&
-      (await send({ do: 'project', item: place.item, round: place.round, option: place.project, base, set, was: {} }));
+      (await send(projectCommand(place, { base, set, was: {} })));
     setConflict(!is_saved);
     return is_saved;
   }
+  const withdraw_label = t(is_sure ? 'track_withdraw_sure' : 'track_withdraw');
   /** The first press only asks. */
   function withdraw() {
     setSure(true);
@@ -64,24 +67,16 @@ function UpdateDialog({ place, name, title, changes, withdraws, children }) {
   }
 
   return (
-    <Dialog
+    <ConfirmDialog
       name={name}
       title={title}
-      submit={`${name}-save`}
-      actions={[
-        { act: 'cancel', label: t('cancel') },
-        withdraws && {
-          act: 'news-withdraw',
-          label: t(is_sure ? 'track_withdraw_sure' : 'track_withdraw'),
-          tone: 'danger',
-          run: withdraw,
-        },
-        { act: `${name}-save`, label: t('save'), tone: 'act', run: () => save(changes) },
-      ]}
+      actions={[withdraws && { act: 'news-withdraw', label: withdraw_label, tone: 'danger', run: withdraw }]}
+      act={`${name}-save`}
+      label={t('save')}
+      run={() => save(changes)}
+      submits
     >
-      <p class="project-text" dir="auto">
-        {answers[0].text}
-      </p>
+      <ProjectText text={answers[0].text} />
       {children}
       <p class="small soft">{t('track_public')}</p>
       {is_archived && <p class="warning small">{t('track_archived')}</p>}
@@ -99,15 +94,13 @@ function UpdateDialog({ place, name, title, changes, withdraws, children }) {
                 <p class="small soft">
                   {dateText(i18n, localDay(update.at))} · {statusText(i18n, update.status)}
                 </p>
-                <p class="project-text" dir="auto">
-                  {newsText(i18n, update)}
-                </p>
+                <ProjectText text={newsText(i18n, update)} />
               </li>
             ))}
           </ol>
         </section>
       )}
-    </Dialog>
+    </ConfirmDialog>
   );
 }
 
@@ -119,7 +112,7 @@ export function ProgressDialog({ place }) {
   const [chosen, setChosen] = useState('');
   const [news, setNews] = useState('');
   const status = chosen || (project.timeline.length === 0 && STATUSES[0]);
-  const changes = { ...(status && { status }), ...(tidy(news) && { news: tidy(news) }) };
+  const changes = { ...(status && { status }), ...(oneLine(news) && { news: oneLine(news) }) };
   return (
     <UpdateDialog place={place} name="progress" title={i18n.t('track_update')} changes={changes}>
       <div class="row check-row" role="radiogroup" aria-label={i18n.t('track_state')}>
@@ -147,14 +140,12 @@ export function NewsDialog({ place }) {
   const { news = '', translations = {} } = useRef(latestNews(projectAt(desk.state, place))).current ?? {};
   const [typed, setTyped] = useState(translations);
   const changed = Object.entries(typed)
-    .map(([lang, text]) => [lang, tidy(text)])
+    .map(([lang, text]) => [lang, oneLine(text)])
     .filter(([lang, text]) => text !== (translations[lang] ?? ''));
   const changes = changed.length > 0 ? { news: Object.fromEntries(changed) } : {};
   return (
     <UpdateDialog place={place} name="news" title={t('track_latest')} changes={changes} withdraws>
-      <p class="project-original project-text" dir="auto">
-        {news}
-      </p>
+      <ProjectText class="project-original" text={news} />
       {isMultilingual(desk) && (
         <>
           <h3 class="side-title">{t('project_translations')}</h3>

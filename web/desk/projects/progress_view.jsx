@@ -4,6 +4,7 @@ import { localDay, showsAsAdopted } from '../../shared/project_progress.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { showDialog } from '../components/dialog.jsx';
+import { Chip } from '../components/text.jsx';
 import { selecting } from '../state/ui.js';
 import { isOverdue, isTracked, latestNews, statusOf, statusText, trackableItem } from './progress.js';
 import { NewsDialog, ProgressDialog, newsText } from './progress_dialogs.jsx';
@@ -32,15 +33,9 @@ export function ProgressRow({ place, project }) {
   const open = (/** @type {typeof NewsDialog} */ Content) => () => showDialog(desk, () => <Content place={place} />);
   return (
     <div class="row project-progress">
-      {is_tracked && (
-        <span class="chip" data-progress={statusOf(project)}>
-          {statusText(i18n, statusOf(project))}
-        </span>
-      )}
+      {is_tracked && <Chip data-progress={statusOf(project)} text={statusText(i18n, statusOf(project))} />}
       {is_tracked && isOverdue(project, localDay(desk.clock())) && (
-        <span class="chip" data-progress="overdue">
-          {i18n.t('track_overdue')}
-        </span>
+        <Chip data-progress="overdue" text={i18n.t('track_overdue')} />
       )}
       <bdi class="small project-text project-news">{latest && newsText(i18n, latest)}</bdi>
       {latest && <Button act="project-news" label={i18n.t('track_latest')} tone="quiet" run={open(NewsDialog)} />}

@@ -1,7 +1,7 @@
 // Moderates audience questions, beside the current item, so that the clicker keeps working.
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { Buttons, Segmented } from '../components/button.jsx';
+import { Button, Choice, Segmented } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { ErrorText } from '../components/text.jsx';
 import { heldOrder, rankedIds } from './question_list.js';
@@ -28,12 +28,8 @@ export function QuestionsPanel() {
       ) : (
         <div class="qa-intro">
           <p>{i18n.t('qa_intro')}</p>
-          <Buttons
-            list={[
-              { act: 'qa-enable', label: i18n.t('qa_enable'), tone: 'act', run: enable('moderated') },
-              { act: 'qa-enable-open', label: i18n.t('qa_enable_open'), run: enable('open') },
-            ]}
-          />
+          <Button act="qa-enable" label={i18n.t('qa_enable')} tone="act" run={enable('moderated')} />
+          <Button act="qa-enable-open" label={i18n.t('qa_enable_open')} run={enable('open')} />
         </div>
       )}
       <p class="soft qa-log">{i18n.t('qa_log')}</p>
@@ -75,15 +71,7 @@ function Moderation() {
   }
   return (
     <>
-      <Segmented
-        label={i18n.t('qa_mode')}
-        list={MODES.map((mode) => ({
-          act: `qa-mode-${mode}`,
-          label: i18n.t(`qa_mode_${mode}`),
-          on: stage.questions === mode,
-          run: () => setMode(mode),
-        }))}
-      />
+      <Choice label={i18n.t('qa_mode')} act="qa-mode-" values={MODES} value={stage.questions} onChange={setMode} />
       <Segmented
         label={i18n.t('qa_filter')}
         list={STATES.map((each) => ({
@@ -95,25 +83,20 @@ function Moderation() {
         }))}
       />
       <div class="qa-tools">
-        <Buttons
-          list={[
-            {
-              id: 'project',
-              act: is_projected ? 'qa-leave' : 'qa-project',
-              label: i18n.t(is_projected ? 'qa_leave' : 'qa_project'),
-              icon: 'wall',
-              tone: 'quiet',
-              run: () => perform({ do: 'show', view: !is_projected ? 'questions' : stage.item ? 'item' : 'join' }),
-            },
-            {
-              act: 'qa-reorder',
-              label: i18n.t('qa_reorder'),
-              icon: 'round',
-              tone: 'quiet',
-              off: order.current.join() === ranked.join(),
-              run: () => reorder(filter),
-            },
-          ]}
+        <Button
+          act={is_projected ? 'qa-leave' : 'qa-project'}
+          label={i18n.t(is_projected ? 'qa_leave' : 'qa_project')}
+          icon="wall"
+          tone="quiet"
+          run={() => perform({ do: 'show', view: !is_projected ? 'questions' : stage.item ? 'item' : 'join' })}
+        />
+        <Button
+          act="qa-reorder"
+          label={i18n.t('qa_reorder')}
+          icon="round"
+          tone="quiet"
+          off={order.current.join() === ranked.join()}
+          run={() => reorder(filter)}
         />
       </div>
       {rows.length === 0 && <p class="soft small qa-empty">{i18n.t('qa_none')}</p>}
@@ -159,24 +142,20 @@ function Question({ question, text, votes, state, has_left }) {
         {i18n.t(is_projected ? 'on_stage' : `qa_state_${state}`)} · {i18n.t('qa_votes', { votes })}
       </p>
       <div class="qa-actions" role="group" aria-labelledby={`question-${question}`}>
-        <Buttons
-          list={[
-            {
-              act: 'qa-approve',
-              label: i18n.t('qa_approve'),
-              off: state === 'approved',
-              run: () => moderate('approved'),
-            },
-            { act: 'qa-show', label: i18n.t('qa_show'), on: is_projected, off: state === 'hidden', run: show },
-            {
-              act: 'qa-answered',
-              label: i18n.t('qa_answered'),
-              off: state !== 'approved',
-              run: () => moderate('answered'),
-            },
-            { act: 'qa-hide', label: i18n.t('qa_hide'), off: state === 'hidden', run: () => moderate('hidden') },
-          ]}
+        <Button
+          act="qa-approve"
+          label={i18n.t('qa_approve')}
+          off={state === 'approved'}
+          run={() => moderate('approved')}
         />
+        <Button act="qa-show" label={i18n.t('qa_show')} on={is_projected} off={state === 'hidden'} run={show} />
+        <Button
+          act="qa-answered"
+          label={i18n.t('qa_answered')}
+          off={state !== 'approved'}
+          run={() => moderate('answered')}
+        />
+        <Button act="qa-hide" label={i18n.t('qa_hide')} off={state === 'hidden'} run={() => moderate('hidden')} />
       </div>
     </li>
   );

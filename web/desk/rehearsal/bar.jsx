@@ -6,7 +6,7 @@ import { savedAdminKey } from '../../shared/page_keys.js';
 import { Banner } from '../components/banner.jsx';
 import { useDesk } from '../components/context.js';
 import { createAdminApi } from '../start/admin_api.js';
-import { openDiscardDialog, openKeepEditsDialog } from './dialogs.jsx';
+import { endButtons } from './dialogs.jsx';
 import { SIMULATED_MAX } from './simulation.js';
 
 export function RehearsalBar() {
@@ -27,18 +27,7 @@ export function RehearsalBar() {
       list={[
         { act: 'add-simulated', label: i18n.t('simulated_add'), run: add },
         count > 0 && { act: 'stop-simulated', label: i18n.t('simulated_stop'), run: () => setCount(0) },
-        api && {
-          act: 'keep-edits',
-          label: i18n.t('keep_edits'),
-          tone: 'quiet',
-          run: () => openKeepEditsDialog(i18n, api, code),
-        },
-        api && {
-          act: 'discard-rehearsal',
-          label: i18n.t('rehearsal_discard'),
-          tone: 'quiet',
-          run: () => openDiscardDialog(i18n, api, code, () => location.assign('/desk')),
-        },
+        ...(api ? endButtons(i18n, api, code, () => location.assign('/desk')) : []),
       ]}
     >
       <input

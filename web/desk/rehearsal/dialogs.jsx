@@ -1,7 +1,8 @@
 // The two ways to end a rehearsal: copy its agenda to the original workshop, or discard it.
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { Dialog, confirmDialog, showDialog } from '../components/dialog.jsx';
+import { ConfirmDialog, confirmDialog, showDialog } from '../components/dialog.jsx';
+import { TextList } from '../components/text.jsx';
 import { isEqual } from '../editor/merge_edit.js';
 import { createImageStore } from '../images/image_store.js';
 import { ApiError, openWorkshop } from '../start/admin_api.js';
@@ -60,22 +61,12 @@ function Notes({ i18n, edits: { target, agenda, overwritten } }) {
       {lost.length > 0 && (
         <div class="start-warning" data-fact="overwritten">
           <p>{i18n.t('keep_overwritten')}</p>
-          <ul class="edit-list">
-            {lost.map((text, at) => (
-              <li key={at}>
-                <bdi>{text}</bdi>
-              </li>
-            ))}
-          </ul>
+          <TextList class="edit-list" texts={lost} />
         </div>
       )}
     </>
   );
 }
-
-/** @param {I18n} i18n @param {AdminApi} api @param {string} code of the rehearsal */
-export const openKeepEditsDialog = (i18n, api, code) =>
-  showDialog({ i18n }, () => <KeepEditsDialog {...{ i18n, api, code }} />);
 
 /** @param {{i18n: I18n, api: AdminApi, code: string}} props */
 function KeepEditsDialog({ i18n, api, code }) {
@@ -116,34 +107,30 @@ function KeepEditsDialog({ i18n, api, code }) {
   }
 
   return (
-    <Dialog
+    <ConfirmDialog
       name="keep-edits"
       title={i18n.t('keep_edits')}
-      actions={[
-        { act: 'cancel', label: i18n.t('cancel') },
-        { act: 'keep-as-new', label: i18n.t('keep_as_new'), run: saveAsNew },
-        { act: 'keep-edits-sure', label: i18n.t('keep_update'), tone: 'act', run: updateOriginal },
-      ]}
+      actions={[{ act: 'keep-as-new', label: i18n.t('keep_as_new'), run: saveAsNew }]}
+      label={i18n.t('keep_update')}
+      run={updateOriginal}
     >
       <p>{i18n.t('keep_about')}</p>
       <div class="start-list" aria-live="polite">
         {shown && <Notes i18n={i18n} edits={shown} />}
       </div>
-    </Dialog>
+    </ConfirmDialog>
   );
 }
 
-/** @param {I18n} i18n @param {AdminApi} api @param {string} code of the rehearsal @param {() => void} onDeleted */
-export function openDiscardDialog(i18n, api, code, onDeleted) {
+/** @param {I18n} i18n @param {AdminApi} api @param {string} code of the rehearsal @param {() => void} onDeleted @returns {ButtonProps[]} */
+export function endButtons(i18n, api, code, onDeleted) {
   const title = i18n.t('rehearsal_discard'),
+    text = i18n.t('rehearsal_discard_about'),
     run = () => api.remove(code, code).then(onDeleted);
-  confirmDialog(
-    { i18n },
-    {
-      name: 'discard-rehearsal',
-      title,
-      text: i18n.t('rehearsal_discard_about'),
-      actions: [{ act: 'discard-rehearsal-sure', label: title, tone: 'danger', run }],
-    },
-  );
+  const keep = () => showDialog({ i18n }, () => <KeepEditsDialog {...{ i18n, api, code }} />),
+    discard = () => confirmDialog({ i18n }, { name: 'discard-rehearsal', title, text, tone: 'danger', run });
+  return [
+    { act: 'keep-edits', label: i18n.t('keep_edits'), tone: 'quiet', run: keep },
+    { act: 'discard-rehearsal', label: title, tone: 'quiet', run: discard },
+  ];
 }

@@ -1,6 +1,6 @@
 import { IMAGE_ACTIONS, drawChart, exportChart } from '../../shared/chart_images.js';
 import { fileNameOf } from '../../shared/file_name.js';
-import { Buttons } from '../components/button.jsx';
+import { ButtonRow } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 
 /** Saves or copies a result's chart as an image. @param {{item: import('../../shared/wire.js').Item, round: number, by_group: boolean}} props */
@@ -14,16 +14,14 @@ export function ChartButtons(props) {
     else if (message) notices.refuse(i18n.t(message));
   }
   return (
-    <div class="row">
-      <Buttons
-        list={IMAGE_ACTIONS.map((action) => ({
-          act: `chart-${action}`,
-          label: i18n.t(`chart_save_${action}`),
-          icon: action === 'copy' ? 'copy' : 'save',
-          tone: 'quiet',
-          run: () => save(action),
-        }))}
-      />
-    </div>
+    <ButtonRow
+      list={IMAGE_ACTIONS.map((action) => ({
+        act: `chart-${action}`,
+        label: i18n.t(`chart_save_${action}`),
+        icon: action === 'copy' ? 'copy' : 'save',
+        tone: 'quiet',
+        run: () => save(action),
+      }))}
+    />
   );
 }

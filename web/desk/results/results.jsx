@@ -6,7 +6,7 @@ import { nearby } from '../../shared/page_keys.js';
 import { isByTables } from '../../shared/projects.js';
 import { isCards } from '../../shared/stacks.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
-import { Buttons, ExternalLink } from '../components/button.jsx';
+import { Button, ExternalLink } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { ProjectorPreview } from '../prepare/preview.jsx';
 import { AgendaList } from '../present/agenda_list.jsx';
@@ -14,6 +14,8 @@ import { currentItem, viewedRound } from '../state/ui.js';
 import { ChartButtons } from './chart_buttons.jsx';
 import { ItemHeading } from './item_heading.jsx';
 import { VoteResult } from './vote_result.jsx';
+
+const FORMATS = /** @type {const} */ (['plan', 'slides', 'pdf', 'xlsx']);
 
 /** @param {import('../../shared/wire.js').Item} item */
 const hasResult = ({ kind, status, round }) => kind === 'vote' && (status !== 'waiting' || round > 1);
@@ -61,18 +63,17 @@ function Downloads() {
       <h2 id="downloads" class="side-title">
         {i18n.t('take_home')}
       </h2>
-      <Buttons
-        list={
-          /** @type {const} */ (['plan', 'slides', 'pdf', 'xlsx']).map((format) => ({
-            act: `download-${format}`,
-            label: i18n.t(`file_${format}`),
-            detail: i18n.t(busy === format ? 'download_preparing' : `file_${format}_is`),
-            icon: 'save',
-            off: busy !== '',
-            run: () => save(format),
-          }))
-        }
-      />
+      {FORMATS.map((format) => (
+        <Button
+          key={format}
+          act={`download-${format}`}
+          label={i18n.t(`file_${format}`)}
+          detail={i18n.t(busy === format ? 'download_preparing' : `file_${format}_is`)}
+          icon="save"
+          off={busy !== ''}
+          run={() => save(format)}
+        />
+      ))}
       <ExternalLink
         act="all-results"
         class="head-link"

@@ -5,6 +5,8 @@ import { compare, shares, toNumber } from '../../shared/numbers.js';
 import { arePlaces } from '../../shared/outcome.js';
 import { adoptedBy, cellText, saidText, tablesOf } from '../../shared/sheet.js';
 import { useDesk, useI18n } from '../components/context.js';
+import { joinFacts } from '../components/format.js';
+import { TableHead } from '../components/table.jsx';
 import { Words } from '../components/text.jsx';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
@@ -80,15 +82,7 @@ export function ResultTables({ item, tally: { sheet, result }, final }) {
         {at > 0 && <h4 class="side-title">{name}</h4>}
         <div class="outcome-frame" tabindex={0} role="region" aria-label={caption}>
           <table class="outcome-table">
-            <thead>
-              <tr>
-                {head.map((text, column) => (
-                  <th key={column} scope="col">
-                    {text}
-                  </th>
-                ))}
-              </tr>
-            </thead>
+            <TableHead headings={head} />
             <tbody>
               {lines.map(({ id, cells, lead, number, words }, row, _, tie = at === 0 && tieOf(id)) => (
                 <tr key={row} data-option={id || undefined} data-lead={lead || undefined}>
@@ -119,6 +113,12 @@ export function GroupTable({ item, groups, shown }) {
   const { i18n, state } = useDesk(),
     columns = groups.map((group) => ({ ...group, ...groupName(i18n, group, state.workshop?.groups ?? []) })),
     names = columns.find(({ merged }) => merged)?.merged;
+  const headings = columns.map(({ name, ballots, voters }) => (
+    <>
+      <bdi>{name}</bdi>
+      <span class="group-ballots num">{i18n.t('n_of_m', { a: ballots, b: voters })}</span>
+    </>
+  ));
   return (
     <div class="group-figure">
       <div
@@ -128,17 +128,7 @@ export function GroupTable({ item, groups, shown }) {
         aria-label={`${i18n.pick(item.title).text}: ${i18n.t('by_group')}`}
       >
         <table class="group-table">
-          <thead>
-            <tr>
-              <td />
-              {columns.map(({ id, name, ballots, voters }) => (
-                <th key={id} scope="col">
-                  <bdi>{name}</bdi>
-                  <span class="group-ballots num">{i18n.t('n_of_m', { a: ballots, b: voters })}</span>
-                </th>
-              ))}
-            </tr>
-          </thead>
+          <TableHead headings={[null, ...headings]} />
           <tbody>
             {item.options?.map(({ id, text }, at) => (
               <tr key={id}>
@@ -158,9 +148,7 @@ export function GroupTable({ item, groups, shown }) {
         </table>
       </div>
       <p class="small soft">
-        {[names && i18n.t('groups_small', { names }), arePlaces(item) && i18n.t('groups_places')]
-          .filter(Boolean)
-          .join(' · ')}
+        {joinFacts(names && i18n.t('groups_small', { names }), arePlaces(item) && i18n.t('groups_places'))}
       </p>
     </div>
   );

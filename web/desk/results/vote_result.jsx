@@ -13,9 +13,9 @@ import { isWithheld } from '../../shared/result_status.js';
 import { isSealed } from '../../shared/secrecy.js';
 import { toneOf, verdictText } from '../../shared/sheet.js';
 import { tallyOf } from '../../shared/store.js';
-import { Buttons, Segmented } from '../components/button.jsx';
+import { Button, Segmented } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
-import { UserText } from '../components/text.jsx';
+import { Note, UserText } from '../components/text.jsx';
 import { CategoryBoard } from '../ideas/category_board.jsx';
 import { HiddenTexts } from '../ideas/hidden_texts.jsx';
 import { Ideas } from '../ideas/ideas.jsx';
@@ -29,7 +29,7 @@ const EXPLAINED = /** @type {const} */ (['decided', 'margin', 'tie', 'robust', '
 
 /** @param {{item: Item}} props */
 export function VoteResult({ item: planned }) {
-  const { i18n, state, ui, change } = useDesk();
+  const { i18n, state, ui } = useDesk();
   const round = viewedRound(planned, ui),
     item = asItStands(planned, round),
     tally = tallyOf(state, item.id, round),
@@ -49,72 +49,16 @@ export function VoteResult({ item: planned }) {
     as_tables = shown && !by_group && !has_categories && !isBars(item) && !(tally?.short && !tally.sheet?.tables);
   const verdict =
       result?.decision && !ui.hidden && !by_tables && hasVerdict(item, tally) && verdictText(i18n, item, tally?.sheet),
-    findings = shown ? [tally?.explained?.common, tally?.explained?.divides].filter(Boolean) : [],
-    rounds = item.rounds ?? [];
-  const heading = by_tables
-    ? 'working_groups'
-    : final
-      ? 'result'
-      : status === 'open' && !isSealed(item)
-        ? 'so_far'
-        : 'the_options';
+    findings = shown ? [tally?.explained?.common, tally?.explained?.divides].filter(Boolean) : [];
+  const is_growing = status === 'open' && !isSealed(item),
+    heading = by_tables ? 'working_groups' : final ? 'result' : is_growing ? 'so_far' : 'the_options';
+  const is_cut = (shown && !!result?.untold) || (status !== 'waiting' && !by_tables && tally?.short),
+    why_cut = final && tally?.short ? 'whole_coming' : result?.untold ? 'untold' : 'short_tally';
   return (
     <section class="live" aria-label={i18n.t('result')} data-waiting={status === 'waiting' || undefined}>
       <header class="live-head">
         {(has_options || is_counted) && <h3 class="side-title">{i18n.t(heading)}</h3>}
-        <Segmented
-          label={i18n.t('rounds')}
-          list={rounds.map(
-            ({ round: n }) =>
-              rounds.length > 1 && {
-                act: `round-${n}`,
-                label: i18n.t(n === item.stands ? 'round_stands' : 'round', { n }),
-                on: n === round,
-                run: () => change({ round: n }),
-              },
-          )}
-        />
-        <Segmented
-          label={i18n.t('cut')}
-          list={[
-            has_groups && {
-              act: 'cut-all',
-              label: i18n.t('cut_all'),
-              on: !by_group,
-              run: () => change({ cut: 'all' }),
-            },
-            has_groups && {
-              act: 'cut-groups',
-              label: i18n.t('by_group'),
-              on: by_group,
-              run: () => change({ cut: 'groups' }),
-            },
-          ]}
-        />
-        <div class="row">
-          <Buttons
-            list={[
-              shown &&
-                !by_group &&
-                isBars(item) && {
-                  act: 'sort',
-                  label: i18n.t('sorted'),
-                  icon: 'list',
-                  tone: 'quiet',
-                  on: ui.sorted,
-                  run: () => change({ sorted: !ui.sorted }),
-                },
-              item.status !== 'waiting' && {
-                act: 'privacy',
-                label: i18n.t('privacy'),
-                icon: ui.hidden ? 'hidden' : 'eye',
-                tone: 'quiet',
-                on: ui.hidden,
-                run: () => change({ hidden: !ui.hidden }),
-              },
-            ]}
-          />
-        </div>
+        <ViewSwitches item={item} round={round} has_groups={has_groups} can_sort={shown && !by_group && isBars(item)} />
       </header>
       <ul class="annulled">
         {annulmentsOf(i18n, item, round).map(({ id, text }) => (
@@ -124,17 +68,13 @@ export function VoteResult({ item: planned }) {
         ))}
       </ul>
       {isSealed(item) && round === item.round && (
-        <p class="sealed" data-part="sealed">
-          {i18n.t('secret_waits')}
-        </p>
+        <Note class="sealed" data-part="sealed" text={i18n.t('secret_waits')} />
       )}
       {ui.hidden && (is_counted || has_grid) && (
         <p class="soft small">{i18n.t(by_tables ? 'hidden_here_tables' : 'hidden_here')}</p>
       )}
       {verdict && (
-        <p class="decision" data-decision={result.decision?.is} data-tone={toneOf(result.decision)}>
-          {verdict}
-        </p>
+        <Note class="decision" data-decision={result.decision?.is} data-tone={toneOf(result.decision)} text={verdict} />
       )}
       {findings.length > 0 && (
         <div class="sealed common-ground" data-part="common-ground">
@@ -143,15 +83,7 @@ export function VoteResult({ item: planned }) {
           ))}
         </div>
       )}
-      {((shown && !!result?.untold) || (status !== 'waiting' && !by_tables && tally?.short)) && (
-        <p class="sealed" data-part="untold">
-          {final && tally?.short
-            ? i18n.t('whole_coming')
-            : result?.untold
-              ? i18n.t('untold', { more: result.untold })
-              : i18n.t('short_tally')}
-        </p>
-      )}
+      {is_cut && <Note class="sealed" data-part="untold" text={i18n.t(why_cut, { more: result?.untold ?? 0 })} />}
       {has_options && !has_grid && !by_group && !as_tables && (
         <Bars {...barsOf(i18n, item, tally, { final, sorted: ui.sorted && shown, shown: shown && isBars(item) })} />
       )}
@@ -165,9 +97,7 @@ export function VoteResult({ item: planned }) {
         {shown &&
           result &&
           remarksOf(i18n, item, result).map(({ key, tone, text }) => (
-            <p key={key} class="remark" data-tone={tone}>
-              {text}
-            </p>
+            <Note key={key} class="remark" data-tone={tone} text={text} />
           ))}
         {check !== undefined && (
           <p class="check-code">
@@ -177,6 +107,45 @@ export function VoteResult({ item: planned }) {
         {shown && !by_group && tally?.explained && <Explanation explained={tally.explained} />}
       </footer>
     </section>
+  );
+}
+
+/** Which round is shown, and how. @param {{item: Item, round: number, has_groups: boolean, can_sort: boolean}} props */
+function ViewSwitches({ item, round, has_groups, can_sort }) {
+  const { i18n, ui, change } = useDesk();
+  const rounds = (item.rounds ?? []).map(({ round: n }) => ({
+    act: `round-${n}`,
+    label: i18n.t(n === item.stands ? 'round_stands' : 'round', { n }),
+    on: n === round,
+    run: () => change({ round: n }),
+  }));
+  /** @param {typeof ui.cut} cut @param {string} key */
+  const cutBy = (cut, key) => ({
+    act: `cut-${cut}`,
+    label: i18n.t(key),
+    on: ui.cut === cut,
+    run: () => change({ cut }),
+  });
+  /** @param {string} act @param {string} key @param {'sorted' | 'hidden'} name @param {ButtonProps['icon']} icon */
+  const toggle = (act, key, name, icon) => (
+    <Button
+      act={act}
+      label={i18n.t(key)}
+      icon={icon}
+      tone="quiet"
+      on={ui[name]}
+      run={() => change({ [name]: !ui[name] })}
+    />
+  );
+  return (
+    <>
+      {rounds.length > 1 && <Segmented label={i18n.t('rounds')} list={rounds} />}
+      {has_groups && <Segmented label={i18n.t('cut')} list={[cutBy('all', 'cut_all'), cutBy('groups', 'by_group')]} />}
+      <div class="row">
+        {can_sort && toggle('sort', 'sorted', 'sorted', 'list')}
+        {item.status !== 'waiting' && toggle('privacy', 'privacy', 'hidden', ui.hidden ? 'hidden' : 'eye')}
+      </div>
+    </>
   );
 }
 

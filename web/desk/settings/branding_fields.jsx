@@ -4,6 +4,7 @@ import { accentPalette } from '../../shared/accent.js';
 import { imageUrl } from '../../shared/images.js';
 import { Button } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
+import { Status } from '../components/text.jsx';
 import { accentOf } from '../editor/head_draft.js';
 import { ImageField, ImagePicker } from '../images/image_field.jsx';
 
@@ -47,9 +48,7 @@ export function BrandingFields({ draft, onChange, invalid, code }) {
           />
           <Button act="accent-reset" label={t('accent_reset')} tone="quiet" run={() => onChange({ accent: '' })} />
         </div>
-        <p class="small soft" role="status">
-          {accent && accentPalette(accent, 'light')['--act'] !== accent && t('accent_adjusted')}
-        </p>
+        <Status text={accent && accentPalette(accent, 'light')['--act'] !== accent && t('accent_adjusted')} />
       </fieldset>
       <div class="field-grid" role="img" aria-label={t('preview')}>
         {THEMES.map((theme) => (

@@ -37,14 +37,8 @@ function Joining() {
     { i18n, state } = desk,
     { locked, rush, full } = state.room;
   const list = [canLock(state) && lockButton(desk)];
-  if (full)
-    return (
-      <Banner
-        data-door="full"
-        list={list}
-        text={i18n.t('door_full', { all: full.connected, most: full.largest, from: full.from })}
-      />
-    );
+  const limits = full && { all: full.connected, most: full.largest, from: full.from };
+  if (limits) return <Banner data-door="full" list={list} text={i18n.t('door_full', limits)} />;
   if (locked) return <Banner data-door="locked" list={list} text={i18n.t('door_locked')} />;
   if (!rush || !canLock(state)) return null;
   return <Banner data-door="rush" list={list} text={i18n.t('door_rush', { n: rush.voters, seconds: rush.seconds })} />;
@@ -68,7 +62,7 @@ function CutOff() {
     groups.length > 0 && `(${groups.join(' · ')})`,
     is_voting && i18n.t('online_keep_open'),
   ];
-  return <Banner data-cut-off={count} list={[]} text={sentences.filter(Boolean).join(' ')} />;
+  return <Banner data-cut-off={count} text={sentences.filter(Boolean).join(' ')} />;
 }
 
 /** A vote that is open while the projector shows something else. @param {{item: import('../../shared/wire.js').Item}} props */

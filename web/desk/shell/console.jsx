@@ -3,7 +3,7 @@
 import { savedAdminKey } from '../../shared/page_keys.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
-import { LanguageSelect } from '../components/text.jsx';
+import { LanguageSelect, Status } from '../components/text.jsx';
 import { Prepare } from '../prepare/prepare.jsx';
 import { Present } from '../present/present.jsx';
 import { Results } from '../results/results.jsx';
@@ -20,11 +20,7 @@ export function Console({ view }) {
     Mode = VIEWS[ui.mode];
   if (view === 'ended') return <Disconnected />;
   if (view === 'connecting')
-    return (
-      <p class="waiting" role="status">
-        {lost_ms > 400 && i18n.t(lost_ms > 3000 ? 'reconnecting' : 'connecting')}
-      </p>
-    );
+    return <Status class="waiting" text={lost_ms > 400 && i18n.t(lost_ms > 3000 ? 'reconnecting' : 'connecting')} />;
   return (
     <div class="desk">
       <Header />

@@ -3,12 +3,12 @@
 import { useMemo } from 'preact/hooks';
 import { nearby, savedAdminKey } from '../../shared/page_keys.js';
 import { randomId } from '../../shared/random_id.js';
-import { joinCode } from '../access/links_dialog.jsx';
 import { ChecklistButton } from '../checklist/checklist.jsx';
-import { Button, ExternalLink, Icon, Segmented } from '../components/button.jsx';
+import { Button, Choice, ExternalLink, Icon } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
+import { joinCode } from '../components/format.js';
 import { Menu } from '../components/menu.jsx';
-import { LanguageSelect, UserText } from '../components/text.jsx';
+import { Chip, LanguageSelect, UserText } from '../components/text.jsx';
 import { SaveStatus, UndoButtons } from '../prepare/prepare.jsx';
 import { createAdminApi, openWorkshop } from '../start/admin_api.js';
 import { openTranslations } from '../translations/table.jsx';
@@ -22,7 +22,6 @@ export function Header() {
     { i18n, ui, theme, dialogs } = desk,
     { workshop, pages } = desk.state;
   const is_preparing = ui.mode === 'prepare',
-    is_dark = theme.current === 'dark',
     has_admin_key = savedAdminKey() !== '';
   const rehearsal_id = useMemo(randomId, []); // a double click creates one rehearsal
   async function rehearse() {
@@ -48,22 +47,18 @@ export function Header() {
         <h1 class="head-title">
           <UserText text={workshop?.title} />
         </h1>
-        {workshop?.sample && (
-          <span class="chip chip-sample">{i18n.t(workshop.rehearsal ? 'rehearsal' : 'sample')}</span>
-        )}
+        {workshop?.sample && <Chip class="chip-sample" text={i18n.t(workshop.rehearsal ? 'rehearsal' : 'sample')} />}
         <span class="chip chip-kept" role="status">
           {ui.link.phase !== 'open' && ui.link.lost_ms >= LOST_MS ? i18n.t('reconnecting') : null}
         </span>
         {is_preparing && <SaveStatus />}
       </div>
-      <Segmented
+      <Choice
         label={i18n.t('modes')}
-        list={MODES.map((mode) => ({
-          act: `mode-${mode}`,
-          label: i18n.t(`mode_${mode}`),
-          on: ui.mode === mode,
-          run: () => switchMode(desk, mode),
-        }))}
+        act="mode-"
+        values={MODES}
+        value={ui.mode}
+        onChange={(mode) => switchMode(desk, mode)}
       />
       <div class="head-end">
         {is_preparing ? (
@@ -105,8 +100,8 @@ export function Header() {
             { act: 'links', label: i18n.t('addresses'), icon: 'link', run: dialogs.addresses },
             {
               act: 'theme',
-              label: i18n.t(is_dark ? 'theme_light' : 'theme_dark'),
-              icon: is_dark ? 'sun' : 'moon',
+              label: i18n.t(theme.current === 'dark' ? 'theme_light' : 'theme_dark'),
+              icon: theme.current === 'dark' ? 'sun' : 'moon',
               run: () => [theme.toggle(), desk.change({})],
             },
             { act: 'full', label: i18n.t('key_full'), icon: 'full', run: () => desk.commands.run('full') },

@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { inDigits } from '../../shared/numbers.js';
-import { Dialog, showDialog } from '../components/dialog.jsx';
+import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { Checkbox } from '../components/fields.jsx';
 import { UserText } from '../components/text.jsx';
 
@@ -63,14 +63,7 @@ function CompareDialog({ page: { i18n, api }, workshops }) {
   }
 
   return (
-    <Dialog
-      name="compare"
-      title={i18n.t('compare_workshops')}
-      actions={[
-        { act: 'cancel', label: i18n.t('cancel') },
-        { act: 'compare-sure', label: i18n.t('compare_open'), tone: 'act', run },
-      ]}
-    >
+    <ConfirmDialog name="compare" title={i18n.t('compare_workshops')} label={i18n.t('compare_open')} run={run}>
       <p>{i18n.t('compare_about', COMPARED)}</p>
       <div class="field">
         {workshops.map(({ title, code, created, held }) => (
@@ -90,6 +83,6 @@ function CompareDialog({ page: { i18n, api }, workshops }) {
           />
         ))}
       </div>
-    </Dialog>
+    </ConfirmDialog>
   );
 }

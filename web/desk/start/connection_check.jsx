@@ -3,7 +3,7 @@
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { QrCode } from '../../stage/components/qr_code.jsx';
-import { Button, Buttons, Icon } from '../components/button.jsx';
+import { Button, Icon } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
 import { Dialog, showDialog, useClose } from '../components/dialog.jsx';
 import { SelectField } from '../components/fields.jsx';
@@ -102,15 +102,11 @@ function ConnectionDialog({ status: { addresses, system }, is_gone }) {
           {can_test && help && <ConnectionHelp system={system} url={address.url} takes_focus={help === 'asked'} />}
           {can_test && !help && (
             <div class="row">
-              <Buttons
-                list={[
-                  is_reached && { act: 'ok', label: i18n.t('app_ok'), tone: 'act', run: close },
-                  {
-                    act: 'connection-help',
-                    label: i18n.t(is_reached ? 'conn_help_other' : 'conn_help'),
-                    run: () => setHelp('asked'),
-                  },
-                ]}
+              {is_reached && <Button act="ok" label={i18n.t('app_ok')} tone="act" run={close} />}
+              <Button
+                act="connection-help"
+                label={i18n.t(is_reached ? 'conn_help_other' : 'conn_help')}
+                run={() => setHelp('asked')}
               />
             </div>
           )}

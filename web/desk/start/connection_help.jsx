@@ -1,7 +1,7 @@
 // The likely reasons why a phone cannot reach this computer, one at a time, with the steps for the server's system.
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { Buttons } from '../components/button.jsx';
+import { Button } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
 
 /** @param {{system: import('./admin_api.js').Connection['system'], url: string, takes_focus: boolean}} props */
@@ -36,12 +36,8 @@ export function ConnectionHelp({ system, url, takes_focus }) {
         ))}
       <p class="soft">{i18n.t('conn_retry')}</p>
       <div class="row">
-        <Buttons
-          list={[
-            step < causes.length - 1 && { act: 'next-cause', label: i18n.t('conn_next'), run: move(1) },
-            step > 0 && { act: 'previous-cause', label: i18n.t('conn_previous'), tone: 'quiet', run: move(-1) },
-          ]}
-        />
+        {step < causes.length - 1 && <Button act="next-cause" label={i18n.t('conn_next')} run={move(1)} />}
+        {step > 0 && <Button act="previous-cause" label={i18n.t('conn_previous')} tone="quiet" run={move(-1)} />}
       </div>
     </section>
   );

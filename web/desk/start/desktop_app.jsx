@@ -1,9 +1,9 @@
 // The parts of the start page that only the desktop app has: Back up, Restore, Quit and the data folder.
 
 import { useEffect, useRef } from 'preact/hooks';
-import { Buttons } from '../components/button.jsx';
+import { Button } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
-import { Dialog, showDialog } from '../components/dialog.jsx';
+import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { Mark } from '../components/mark.jsx';
 import { FolderPath } from './folder_path.jsx';
 import { openRestoreDialog } from './restore_dialog.jsx';
@@ -13,13 +13,9 @@ import { openRestoreDialog } from './restore_dialog.jsx';
 /** @param {{page: StartPage}} props */
 export const AppButtons = ({ page }) => (
   <div class="row start-app">
-    <Buttons
-      list={[
-        { act: 'backup', label: page.i18n.t('backup'), tone: 'quiet', run: () => openBackupDialog(page) },
-        { act: 'restore', label: page.i18n.t('restore'), tone: 'quiet', run: () => openRestoreDialog(page) },
-        { act: 'quit', label: page.i18n.t('app_quit'), tone: 'quiet', run: () => openQuitDialog(page) },
-      ]}
-    />
+    <Button act="backup" label={page.i18n.t('backup')} tone="quiet" run={() => openBackupDialog(page)} />
+    <Button act="restore" label={page.i18n.t('restore')} tone="quiet" run={() => openRestoreDialog(page)} />
+    <Button act="quit" label={page.i18n.t('app_quit')} tone="quiet" run={() => openQuitDialog(page)} />
   </div>
 );
 
@@ -27,37 +23,29 @@ export const AppButtons = ({ page }) => (
 function openBackupDialog(page) {
   const { i18n, api } = page;
   showDialog(page, () => (
-    <Dialog
+    <ConfirmDialog
       name="backup"
       title={i18n.t('backup')}
-      actions={[
-        { act: 'cancel', label: i18n.t('cancel') },
-        { act: 'backup-sure', label: i18n.t('backup_download'), tone: 'act', run: api.app.downloadBackup },
-      ]}
+      label={i18n.t('backup_download')}
+      run={api.app.downloadBackup}
     >
       <p>{i18n.t('backup_about')}</p>
       <p class="start-warning">{i18n.t('backup_private')}</p>
-    </Dialog>
+    </ConfirmDialog>
   ));
 }
 
 /** @param {StartPage} page */
 async function openQuitDialog(page) {
   const { i18n, api } = page,
-    count = (await api.app.status().catch(() => null))?.connected ?? 0;
+    count = (await api.app.status().catch(() => null))?.connected ?? 0,
+    tone = count > 0 ? 'danger' : 'act';
   if (document.querySelector('dialog[open]')) return; // a double click
   showDialog(page, () => (
-    <Dialog
-      name="quit"
-      title={i18n.t('app_quit_title')}
-      actions={[
-        { act: 'cancel', label: i18n.t('cancel') },
-        { act: 'quit-sure', label: i18n.t('app_quit'), tone: count > 0 ? 'danger' : 'act', run: page.quit },
-      ]}
-    >
+    <ConfirmDialog name="quit" title={i18n.t('app_quit_title')} label={i18n.t('app_quit')} tone={tone} run={page.quit}>
       {count > 0 && <p class="start-warning">{i18n.t('app_connected', { count })}</p>}
       <p>{i18n.t('app_quit_about')}</p>
-    </Dialog>
+    </ConfirmDialog>
   ));
 }
 

@@ -1,12 +1,12 @@
 // Puts the question, options and number of voters from the start page into a template's first item. Pure.
 
 import { westernDigits } from '../../shared/numbers.js';
+import { OPTIONS_MAX } from '../editor/draft.js';
 import { readList } from '../paste/paste.js';
 
 /** @typedef {import('./templates.js').Agenda} Agenda */
 /** @typedef {import('./templates.js').Field} Field */
 
-const OPTIONS_MAX = 200;
 const ELIGIBLE_MAX = 1_000_000;
 
 /**

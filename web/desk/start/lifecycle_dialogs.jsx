@@ -5,7 +5,7 @@ import { LANGUAGES } from '../../shared/i18n.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { randomId } from '../../shared/random_id.js';
 import { useI18n } from '../components/context.js';
-import { Dialog, showDialog } from '../components/dialog.jsx';
+import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { Checkbox, TextField } from '../components/fields.jsx';
 import { prepareWorkshop } from './admin_api.js';
 
@@ -51,15 +51,7 @@ function DuplicateDialog({ page: { i18n, api }, workshop: { code, title } }) {
   }
   const run = () => api.copy({ copy: code, id, as, title: typedTitle() }).then(prepareWorkshop);
   return (
-    <Dialog
-      name="duplicate"
-      title={i18n.t('duplicate')}
-      submit="duplicate-sure"
-      actions={[
-        { act: 'cancel', label: i18n.t('cancel') },
-        { act: 'duplicate-sure', label: i18n.t('duplicate'), tone: 'act', run },
-      ]}
-    >
+    <ConfirmDialog name="duplicate" title={i18n.t('duplicate')} run={run} submits>
       <p>{i18n.t('duplicate_about')}</p>
       <div class="start-list" ref={fields}>
         {langs.map((lang, at) => (
@@ -78,7 +70,7 @@ function DuplicateDialog({ page: { i18n, api }, workshop: { code, title } }) {
         ))}
       </div>
       <CopyChoice as={as} onChange={setAs} />
-    </Dialog>
+    </ConfirmDialog>
   );
 }
 
@@ -87,17 +79,10 @@ function AgendaDialog({ page: { i18n, api }, workshop }) {
   const [as, setAs] = useState(/** @type {CopyAs} */ ('template'));
   const run = () => api.download(workshop, `agenda.json?as=${as}`, '-agenda.json');
   return (
-    <Dialog
-      name="agenda-download"
-      title={i18n.t('agenda_download')}
-      actions={[
-        { act: 'cancel', label: i18n.t('cancel') },
-        { act: 'download-agenda-sure', label: i18n.t('agenda_download'), tone: 'act', run },
-      ]}
-    >
+    <ConfirmDialog name="agenda-download" title={i18n.t('agenda_download')} act="download-agenda-sure" run={run}>
       <p>{i18n.t('agenda_download_about')}</p>
       <CopyChoice as={as} onChange={setAs} />
-    </Dialog>
+    </ConfirmDialog>
   );
 }
 
@@ -108,15 +93,14 @@ function DeleteDialog({ page: { i18n, api, load }, workshop }) {
   const download = () => api.download(workshop, 'hand-over.zip', '.zip').then(() => false);
   const remove = () => api.remove(code, westernDigits(again).replace(/\D/g, '')).then(load);
   return (
-    <Dialog
+    <ConfirmDialog
       name="delete"
       title={i18n.t('delete_title', { title: i18n.pick(workshop.title).text })}
-      submit="delete-sure"
-      actions={[
-        { act: 'cancel', label: i18n.t('cancel') },
-        { act: 'download-archive', label: i18n.t('delete_download'), run: download },
-        { act: 'delete-sure', label: i18n.t('delete'), tone: 'danger', run: remove },
-      ]}
+      actions={[{ act: 'download-archive', label: i18n.t('delete_download'), run: download }]}
+      label={i18n.t('delete')}
+      tone="danger"
+      run={remove}
+      submits
     >
       <p>{i18n.t('delete_about')}</p>
       <TextField
@@ -127,6 +111,6 @@ function DeleteDialog({ page: { i18n, api, load }, workshop }) {
         value={again}
         onChange={setAgain}
       />
-    </Dialog>
+    </ConfirmDialog>
   );
 }

@@ -7,11 +7,12 @@ import { ExternalLink } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
 import { Dialog, showDialog } from '../components/dialog.jsx';
 import { SelectField, TextField } from '../components/fields.jsx';
+import { Chip, Note } from '../components/text.jsx';
 
 /** @typedef {import('./admin_api.js').Online} Online */
 /** @typedef {import('./start_state.js').StartPage} StartPage */
 
-const STATE_CLASS = { off: 'chip', connecting: 'chip', connected: 'chip chip-counted', down: 'chip chip-kept' };
+const STATE_CLASS = { off: '', connecting: '', connected: 'chip-counted', down: 'chip-kept' };
 
 /** @param {StartPage} page @param {{code: string}} workshop */
 export const openOnlineDialog = (page, { code }) =>
@@ -22,9 +23,7 @@ export function OnlineChip({ online, code }) {
   const i18n = useI18n();
   if (!online?.workshops.includes(code)) return null;
   return (
-    <span class={STATE_CLASS[online.state]} data-online={online.state}>
-      {i18n.t(`online_state_${online.state}`)}
-    </span>
+    <Chip class={STATE_CLASS[online.state]} data-online={online.state} text={i18n.t(`online_state_${online.state}`)} />
   );
 }
 
@@ -120,11 +119,7 @@ function OnlineState({ online, code }) {
         <OnlineChip online={online} code={code} />
         <bdi dir="ltr">{address}</bdi>
       </p>
-      {message && (
-        <p class="start-path" lang="en" dir="ltr" data-part="tunnel-message">
-          {message}
-        </p>
-      )}
+      <Note class="start-path" lang="en" dir="ltr" data-part="tunnel-message" text={message} />
       {state === 'down' && <p>{i18n.t('online_retrying')}</p>}
       {!online.has_program && port && (
         <p>

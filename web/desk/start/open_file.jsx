@@ -4,7 +4,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { Dialog, showDialog } from '../components/dialog.jsx';
 import { TextField } from '../components/fields.jsx';
 import { FileButton } from '../components/file_button.jsx';
-import { ErrorText, UserText } from '../components/text.jsx';
+import { ErrorText, Progress, UserText } from '../components/text.jsx';
 import { openWorkshop, prepareWorkshop } from './admin_api.js';
 import { createImport } from './file_import.js';
 
@@ -86,12 +86,7 @@ function ImportDialog({ page, file }) {
       ]}
     >
       <p class="start-file">{workshop ? <UserText text={workshop.title} /> : <bdi>{file.name}</bdi>}</p>
-      {progress !== undefined && (
-        <label class="field">
-          {i18n.t('file_reading')}
-          {progress < 1 ? <progress key="upload" value={progress} /> : <progress key="check" />}
-        </label>
-      )}
+      {progress !== undefined && <Progress label={i18n.t('file_reading')} share={progress} />}
       <p role="status" data-outcome={imported?.outcome}>
         {imported && i18n.t(`file_outcome_${imported.outcome}`)}
         {error?.reason === 'passphrase-needed' && error.message}

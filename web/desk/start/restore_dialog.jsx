@@ -1,8 +1,8 @@
 // Restores a backup in the desktop app: choose a file, see what it holds, confirm, and wait for the server to restart.
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { Dialog, showDialog, useClose } from '../components/dialog.jsx';
-import { ErrorText } from '../components/text.jsx';
+import { ConfirmDialog, Dialog, showDialog, useClose } from '../components/dialog.jsx';
+import { ErrorText, Note, Progress } from '../components/text.jsx';
 import { PIECE_BYTES } from './file_import.js';
 import { FolderPath } from './folder_path.jsx';
 
@@ -58,24 +58,19 @@ function ChooseBackup({ page }) {
 
   const choose = () => (input.current?.click(), false);
   return (
-    <Dialog
+    <ConfirmDialog
       name="restore"
       title={i18n.t('restore_title')}
-      actions={[
-        { act: 'cancel', label: i18n.t('cancel') },
-        { act: 'restore-choose', label: i18n.t('restore_choose'), tone: 'act', off: progress !== null, run: choose },
-      ]}
+      act="restore-choose"
+      label={i18n.t('restore_choose')}
+      off={progress !== null}
+      run={choose}
     >
       <p>{i18n.t('restore_about')}</p>
       <input ref={input} type="file" accept=".zip,application/zip" hidden data-field="backup" onChange={read} />
-      {progress !== null && (
-        <label class="field">
-          {i18n.t('restore_reading')}
-          {progress < 1 ? <progress key="upload" value={progress} /> : <progress key="check" />}
-        </label>
-      )}
+      {progress !== null && <Progress label={i18n.t('restore_reading')} share={progress} />}
       <ErrorText>{problem}</ErrorText>
-    </Dialog>
+    </ConfirmDialog>
   );
 }
 
@@ -92,13 +87,13 @@ function Confirmation({ page, backup: { name, workshops, entries, connected } })
     setTimeout(() => showRestart(page, restores));
   }
   return (
-    <Dialog
+    <ConfirmDialog
       name="restore-confirm"
       title={i18n.t('restore_title')}
-      actions={[
-        { act: 'cancel', label: i18n.t('cancel') },
-        { act: 'restore-sure', label: i18n.t('restore_sure'), tone: 'danger', run },
-      ]}
+      act="restore-sure"
+      label={i18n.t('restore_sure')}
+      tone="danger"
+      run={run}
     >
       <p class="start-file">
         <bdi>{name}</bdi>
@@ -106,7 +101,7 @@ function Confirmation({ page, backup: { name, workshops, entries, connected } })
       <p>{i18n.t('restore_holds', { workshops, entries })}</p>
       <p>{i18n.t('restore_replaces')}</p>
       {connected > 0 && <p class="start-warning">{i18n.t('app_connected', { count: connected })}</p>}
-    </Dialog>
+    </ConfirmDialog>
   );
 }
 
@@ -124,10 +119,7 @@ async function waitForRestart({ api }, restores_before) {
 async function showRestart(page, restores_before) {
   const close = showDialog(page, () => (
     <Dialog name="restore-waiting" title={page.i18n.t('restore_title')}>
-      <label class="field">
-        {page.i18n.t('restore_waiting')}
-        <progress />
-      </label>
+      <Progress label={page.i18n.t('restore_waiting')} />
     </Dialog>
   ));
   const status = await waitForRestart(page, restores_before);
@@ -147,11 +139,7 @@ function Outcome({ page: { i18n }, status }) {
     <Dialog name={name} title={i18n.t(title)} actions={[{ act: 'ok', label: i18n.t('app_ok'), tone: 'act' }]}>
       <p>{i18n.t(text)}</p>
       {status?.replaced_data && <FolderPath name="replaced-data" path={status.replaced_data} />}
-      {status && !status.replaced_data && (
-        <p class="wrong start-file" lang="en" dir="ltr">
-          {status.restore_problem}
-        </p>
-      )}
+      {!status?.replaced_data && <Note class="wrong start-file" lang="en" dir="ltr" text={status?.restore_problem} />}
     </Dialog>
   );
 }

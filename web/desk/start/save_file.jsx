@@ -1,7 +1,7 @@
 // The dialogs that save a workshop to a file, whole or as a template.
 
 import { useState } from 'preact/hooks';
-import { Dialog, confirmDialog, showDialog } from '../components/dialog.jsx';
+import { ConfirmDialog, confirmDialog, showDialog } from '../components/dialog.jsx';
 import { Checkbox, TextField } from '../components/fields.jsx';
 
 /** @typedef {import('./admin_api.js').Listed} Listed */
@@ -16,14 +16,8 @@ export const openTemplateDialog = (page, { code }) =>
     name: 'share-template',
     title: page.i18n.t('file_template'),
     text: page.i18n.t('file_template_about'),
-    actions: [
-      {
-        act: 'share-template-sure',
-        label: page.i18n.t('file_save'),
-        tone: 'act',
-        run: () => page.api.saveToFile(code, { template: true }),
-      },
-    ],
+    label: page.i18n.t('file_save'),
+    run: () => page.api.saveToFile(code, { template: true }),
   });
 
 /** @param {{page: StartPage, workshop: Listed}} props */
@@ -44,15 +38,7 @@ function SaveDialog({ page: { i18n, api, load }, workshop }) {
   }
   const secret = { type: 'password', autocomplete: 'new-password' };
   return (
-    <Dialog
-      name="save-file"
-      title={i18n.t('file_save')}
-      submit="save-file-sure"
-      actions={[
-        { act: 'cancel', label: i18n.t('cancel') },
-        { act: 'save-file-sure', label: i18n.t('file_save'), tone: 'act', run },
-      ]}
-    >
+    <ConfirmDialog name="save-file" title={i18n.t('file_save')} run={run} submits>
       <p>{i18n.t('file_save_about')}</p>
       <TextField
         {...secret}
@@ -66,6 +52,6 @@ function SaveDialog({ page: { i18n, api, load }, workshop }) {
       {!is_archived && (
         <Checkbox act="archive-source" label={i18n.t('file_archive')} checked={archives} onChange={setArchives} />
       )}
-    </Dialog>
+    </ConfirmDialog>
   );
 }

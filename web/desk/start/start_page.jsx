@@ -9,7 +9,7 @@ import { IconButton } from '../components/button.jsx';
 import { HostContext, useI18n } from '../components/context.js';
 import { TextField } from '../components/fields.jsx';
 import { Mark } from '../components/mark.jsx';
-import { ErrorText, LanguageSelect } from '../components/text.jsx';
+import { ErrorText, LanguageSelect, Note } from '../components/text.jsx';
 import { ConnectionBar } from './connection_check.jsx';
 import { AppButtons, AppFooter, StoppedPage } from './desktop_app.jsx';
 import { NewWorkshop } from './new_workshop.jsx';
@@ -72,9 +72,7 @@ function Page({ page, theme }) {
         </p>
         {connection && !is_gone && <ConnectionBar page={page} status={connection} />}
         {app?.keeps_awake === false && (
-          <p class="start-warning small" data-part="may-sleep">
-            {i18n.t('app_may_sleep')}
-          </p>
+          <Note class="start-warning small" data-part="may-sleep" text={i18n.t('app_may_sleep')} />
         )}
         {!workshops && <KeyForm />}
         {!!workshops?.length && <WorkshopList page={page} workshops={workshops} />}

@@ -1,12 +1,12 @@
 // The workshops on this server, each with its state, links and actions. Archived ones are in a collapsed section.
 
 import { useMemo, useState } from 'preact/hooks';
-import { inDigits } from '../../shared/numbers.js';
 import { randomId } from '../../shared/random_id.js';
 import { Button, Buttons, ExternalLink } from '../components/button.jsx';
 import { Disclosure } from '../components/fields.jsx';
-import { ErrorText, UserText } from '../components/text.jsx';
-import { openDiscardDialog, openKeepEditsDialog } from '../rehearsal/dialogs.jsx';
+import { formatDate, joinCode } from '../components/format.js';
+import { Chip, ErrorText, Status, UserText } from '../components/text.jsx';
+import { endButtons } from '../rehearsal/dialogs.jsx';
 import { openWorkshop, pageAddress } from './admin_api.js';
 import { COMPARED, openCompareDialog } from './compare_dialog.jsx';
 import { openAgendaDialog, openDeleteDialog, openDuplicateDialog } from './lifecycle_dialogs.jsx';
@@ -18,7 +18,8 @@ import { searchWorkshops } from './search.js';
 /** @typedef {import('./start_state.js').StartPage} StartPage */
 /** @typedef {[act: string, label: string, run: () => unknown]} Action */
 
-const STATE_CLASS = { draft: 'chip', running: 'chip chip-kept', held: 'chip chip-counted' };
+const STATE_CLASS = { draft: '', running: 'chip-kept', held: 'chip-counted' };
+const PAGES = /** @type {const} */ (['stage', 'records']);
 
 /** @param {{page: StartPage, workshops: Listed[]}} props */
 export function WorkshopList({ page, workshops }) {
@@ -53,9 +54,7 @@ export function WorkshopList({ page, workshops }) {
           <Button act="compare" label={i18n.t('compare_workshops')} run={() => openCompareDialog(page, comparable)} />
         )}
       </div>
-      <p class="soft start-none" role="status">
-        {found.length === 0 && i18n.t('start_no_match')}
-      </p>
+      <Status class="soft start-none" text={found.length === 0 && i18n.t('start_no_match')} />
       {found.length > archived.length && list(found.filter((one) => !one.archived))}
       {archived.length > 0 && (
         <Disclosure
@@ -74,11 +73,7 @@ export function WorkshopList({ page, workshops }) {
 function actionsFor(page, workshop, id) {
   const { i18n, api, load } = page,
     { code, archived, sample } = workshop;
-  if (workshop.rehearsal_of)
-    return [
-      ['keep-edits', i18n.t('keep_edits'), () => openKeepEditsDialog(i18n, api, code)],
-      ['discard-rehearsal', i18n.t('rehearsal_discard'), () => openDiscardDialog(i18n, api, code, load)],
-    ];
+  if (workshop.rehearsal_of) return endButtons(i18n, api, code, load).map(({ act, label, run }) => [act, label, run]);
   /** @type {Action[]} */
   const actions = [
     ['rehearse', i18n.t('rehearse'), () => api.copy({ copy: code, id, rehearsal: true }).then(openWorkshop)],
@@ -102,10 +97,7 @@ function WorkshopRow({ page, workshop }) {
   const [problem, setProblem] = useState('');
   // One for each version of the list, so that a double click creates one rehearsal.
   const id = useMemo(() => workshop && randomId(), [workshop]);
-  const date = new Intl.DateTimeFormat(`${i18n.lang === 'ar' ? 'ar-PS' : i18n.lang}-u-nu-${i18n.digits}`, {
-    dateStyle: 'long',
-    timeStyle: held ? undefined : 'short',
-  }).format(held ?? workshop.created);
+  const date = formatDate(i18n, held ?? workshop.created, { dateStyle: 'long', timeStyle: held ? undefined : 'short' });
   /** @param {Action} action @returns {import('../components/button.jsx').ButtonProps} */
   const button = ([act, label, run]) => ({
     act,
@@ -121,13 +113,11 @@ function WorkshopRow({ page, workshop }) {
             <UserText text={workshop.title} />
           </a>
         </h3>
-        <span class={STATE_CLASS[state]}>{i18n.t(`start_state_${state}`)}</span>
-        {workshop.sample && (
-          <span class="chip chip-sample">{i18n.t(workshop.rehearsal_of ? 'rehearsal' : 'sample')}</span>
-        )}
+        <Chip class={STATE_CLASS[state]} text={i18n.t(`start_state_${state}`)} />
+        {workshop.sample && <Chip class="chip-sample" text={i18n.t(workshop.rehearsal_of ? 'rehearsal' : 'sample')} />}
         <OnlineChip online={page.state.online} code={code} />
         <span class="start-code">
-          <bdi class="code">{inDigits(code.replace(/(\d{3})(\d{3})/, '$1\u00a0$2'), i18n.digits)}</bdi>
+          <bdi class="code">{joinCode({ code, i18n })}</bdi>
         </span>
       </div>
       <p class="small soft" data-fact="summary">
@@ -136,17 +126,15 @@ function WorkshopRow({ page, workshop }) {
       </p>
       <div class="row start-actions">
         <Buttons list={actionsFor(page, workshop, id).map(button)} />
-        {
-          /** @type {const} */ (['stage', 'records']).map((name) => (
-            <ExternalLink
-              key={name}
-              class="button button-quiet"
-              act={`open-${name}`}
-              label={i18n.t(`page_${name}`)}
-              href={pageAddress(name, workshop)}
-            />
-          ))
-        }
+        {PAGES.map((name) => (
+          <ExternalLink
+            key={name}
+            class="button button-quiet"
+            act={`open-${name}`}
+            label={i18n.t(`page_${name}`)}
+            href={pageAddress(name, workshop)}
+          />
+        ))}
       </div>
       <ErrorText>{problem}</ErrorText>
     </li>

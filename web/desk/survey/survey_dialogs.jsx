@@ -2,8 +2,9 @@
 
 import { useRef, useState } from 'preact/hooks';
 import { useDesk } from '../components/context.js';
-import { Dialog } from '../components/dialog.jsx';
+import { ConfirmDialog } from '../components/dialog.jsx';
 import { Field } from '../components/fields.jsx';
+import { Note } from '../components/text.jsx';
 import { askOrThrow } from '../state/ask.js';
 import { canReopen } from '../state/ui.js';
 import { hasTooFewToClose } from '../state/warnings.js';
@@ -39,14 +40,12 @@ export function StartDialog() {
     }
   }
   return (
-    <Dialog
+    <ConfirmDialog
       name="survey-start"
       title={i18n.t(is_running ? 'survey_change_deadline' : 'survey_start')}
-      submit="survey-start-sure"
-      actions={[
-        { act: 'cancel', label: i18n.t('cancel') },
-        { act: 'survey-start-sure', label: i18n.t(is_running ? 'save' : 'survey_start'), tone: 'act', run },
-      ]}
+      label={i18n.t(is_running ? 'save' : 'survey_start')}
+      run={run}
+      submits
     >
       {!is_running && <p>{i18n.t('survey_start_about')}</p>}
       <Field
@@ -67,7 +66,7 @@ export function StartDialog() {
           />
         )}
       </Field>
-    </Dialog>
+    </ConfirmDialog>
   );
 }
 
@@ -82,22 +81,13 @@ export function EndDialog() {
     desk.change({ selected: questions[0]?.id ?? null, round: null });
   }
   return (
-    <Dialog
-      name="survey-end"
-      title={i18n.t('survey_end')}
-      actions={[
-        { act: 'cancel', label: i18n.t('cancel') },
-        { act: 'survey-end-sure', label: i18n.t('survey_end'), tone: 'danger', run },
-      ]}
-    >
+    <ConfirmDialog name="survey-end" title={i18n.t('survey_end')} tone="danger" run={run}>
       <p>{i18n.t('survey_end_about')}</p>
       {questions
         .filter((item) => item.status === 'open' && hasTooFewToClose(state, item))
         .map(({ id, title }) => (
-          <p key={id} class="warning">
-            {i18n.t('survey_too_few', { title: i18n.pick(title).text })}
-          </p>
+          <Note key={id} class="warning" text={i18n.t('survey_too_few', { title: i18n.pick(title).text })} />
         ))}
-    </Dialog>
+    </ConfirmDialog>
   );
 }

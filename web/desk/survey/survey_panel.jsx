@@ -1,7 +1,9 @@
 // A survey's state, the link to send and each question's progress.
 
-import { Buttons, CopyButton } from '../components/button.jsx';
+import { Button, CopyButton } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
+import { TableHead } from '../components/table.jsx';
+import { formatDate } from '../components/format.js';
 import { UserText } from '../components/text.jsx';
 import { currentItem, selecting } from '../state/ui.js';
 import { deadlineOf, questionProgress, surveyPhase, surveyQuestions } from './survey.js';
@@ -16,29 +18,20 @@ export function SurveyPanel() {
     deadline = deadlineOf(state),
     url = state.join?.online?.url ?? state.pages?.phone ?? state.join?.url ?? '',
     can_open = openableQuestions(desk).some(({ status }) => status !== 'open');
-  const locale = `${i18n.lang === 'ar' ? 'ar-PS' : i18n.lang}-u-nu-${i18n.digits}`,
-    date = deadline !== null && new Date(deadline).toLocaleString(locale, { dateStyle: 'full', timeStyle: 'short' });
+  const date = deadline !== null && formatDate(i18n, deadline, { dateStyle: 'full', timeStyle: 'short' });
+  /** @param {string} act @param {string} key @param {() => void} run */
+  const button = (act, key, run) => <Button key={act} act={act} label={i18n.t(key)} run={run} />;
   return (
     <section class="panel survey" aria-label={i18n.t('survey')} data-phase={phase}>
       <div class="row">
         <p role="status" class="survey-status">
           {i18n.t(`survey_phase_${phase}`)} {date && i18n.t('survey_closes', { date })}
         </p>
-        <Buttons
-          list={[
-            phase === 'starting' && { act: 'survey-end', label: i18n.t('survey_end'), run: dialogs.endSurvey },
-            phase === 'running' && {
-              act: 'survey-deadline',
-              label: i18n.t('survey_change_deadline'),
-              run: dialogs.startSurvey,
-            },
-            phase === 'ending' &&
-              can_open && { act: 'survey-start', label: i18n.t('survey_open_rest'), run: dialogs.startSurvey },
-            phase === 'ended' && { act: 'survey-use', label: i18n.t('survey_use'), run: dialogs.useSurvey },
-            phase === 'ended' &&
-              can_open && { act: 'survey-reopen', label: i18n.t('survey_reopen'), run: dialogs.startSurvey },
-          ]}
-        />
+        {phase === 'starting' && button('survey-end', 'survey_end', dialogs.endSurvey)}
+        {phase === 'running' && button('survey-deadline', 'survey_change_deadline', dialogs.startSurvey)}
+        {phase === 'ending' && can_open && button('survey-start', 'survey_open_rest', dialogs.startSurvey)}
+        {phase === 'ended' && button('survey-use', 'survey_use', dialogs.useSurvey)}
+        {phase === 'ended' && can_open && button('survey-reopen', 'survey_reopen', dialogs.startSurvey)}
       </div>
       {phase !== 'ended' && (
         <div class="row survey-link">
@@ -58,15 +51,7 @@ function Progress() {
   return (
     <div class="survey-scroll">
       <table class="survey-progress">
-        <thead>
-          <tr>
-            {['question', ...COLUMNS.map((name) => `survey_${name}`)].map((key) => (
-              <th key={key} scope="col">
-                {i18n.t(key)}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead headings={[i18n.t('question'), ...COLUMNS.map((name) => i18n.t(`survey_${name}`))]} />
         <tbody>
           {surveyQuestions(state).map((item) => (
             <tr key={item.id} data-progress-of={item.id}>

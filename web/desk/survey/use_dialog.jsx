@@ -5,7 +5,7 @@ import { savedAdminKey } from '../../shared/page_keys.js';
 import { standingRound } from '../../shared/result.js';
 import { saveFile } from '../../shared/save_file.js';
 import { useDesk } from '../components/context.js';
-import { Dialog, showDialog } from '../components/dialog.jsx';
+import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { Checkbox, TextField } from '../components/fields.jsx';
 import { UserText } from '../components/text.jsx';
 import { OPTIONS_MAX } from '../editor/draft.js';
@@ -31,14 +31,11 @@ function UseDialog({ sources }) {
   const { i18n, state, code } = useDesk();
   const [title, setTitle] = useState(i18n.pick(state.workshop?.title).text);
   // All of a question's options are proposed, and the most frequent ideas.
-  const [ticked, setTicked] = useState(
-    () =>
-      new Set(
-        /** @type {object[]} */ (
-          sources.flatMap(({ outcomes }) => outcomes.filter(({ count, is }) => count === undefined || is !== 'out'))
-        ),
-      ),
+  /** @type {object[]} */
+  const proposed = sources.flatMap(({ outcomes }) =>
+    outcomes.filter(({ count, is }) => count === undefined || is !== 'out'),
   );
+  const [ticked, setTicked] = useState(new Set(proposed));
   /** @param {object} entry a question or one of its outcomes */
   const tick = (entry) => ({
     checked: ticked.has(entry),
@@ -68,19 +65,13 @@ function UseDialog({ sources }) {
   }
 
   return (
-    <Dialog
+    <ConfirmDialog
       name="survey-use"
       title={i18n.t('survey_use')}
-      actions={[
-        { act: 'cancel', label: i18n.t('cancel') },
-        { act: 'survey-download', label: i18n.t('agenda_download'), run: download },
-        savedAdminKey() !== '' && {
-          act: 'survey-create',
-          label: i18n.t('new_workshop_make'),
-          tone: 'act',
-          run: create,
-        },
-      ]}
+      actions={[{ act: 'survey-download', label: i18n.t('agenda_download'), run: download }]}
+      act="survey-create"
+      label={i18n.t('new_workshop_make')}
+      run={savedAdminKey() ? create : undefined}
     >
       <TextField name="title" label={i18n.t('workshop_title')} autofocus value={title} onChange={setTitle} />
       <p class="soft">{i18n.t(sources.length > 0 ? 'survey_use_about' : 'survey_use_nothing')}</p>
@@ -114,6 +105,6 @@ function UseDialog({ sources }) {
           </div>
         </div>
       ))}
-    </Dialog>
+    </ConfirmDialog>
   );
 }

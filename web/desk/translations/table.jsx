@@ -7,6 +7,8 @@ import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog } from '../components/dialog.jsx';
 import { Checkbox } from '../components/fields.jsx';
+import { joinFacts } from '../components/format.js';
+import { TableHead } from '../components/table.jsx';
 import { ErrorText, UserText } from '../components/text.jsx';
 import { definitionOf } from '../editor/item_definition.js';
 import { isLocked } from '../prepare/undo.js';
@@ -109,16 +111,7 @@ function TranslationTable({ only_outdated = false, item: wanted }) {
     >
       <p class="soft">{i18n.t(sections.some(({ rows }) => rows.length > 0) ? 'texts_about' : 'texts_all_current')}</p>
       <table class="texts" ref={table}>
-        <thead>
-          <tr>
-            <td />
-            {languages.map((lang) => (
-              <th key={lang} scope="col" lang={lang}>
-                {LANGUAGES[lang].name}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead headings={[null, ...languages.map((lang) => <span lang={lang}>{LANGUAGES[lang].name}</span>)]} />
         {sections.map(
           ({ id, at, item, rows, is_locked }) =>
             rows.length > 0 && (
@@ -182,9 +175,7 @@ function Cell({ row, lang, is_fixed, save }) {
         lang={lang}
         dir={/** @type {'auto'} */ (direction(lang))}
         readOnly={is_fixed}
-        aria-label={[i18n.t(labelOf(row.path)), name, is_outdated && i18n.t('texts_outdated')]
-          .filter(Boolean)
-          .join(' · ')}
+        aria-label={joinFacts(i18n.t(labelOf(row.path)), name, is_outdated && i18n.t('texts_outdated'))}
         aria-invalid={problem ? 'true' : undefined}
         value={typed ?? saved}
         onInput={({ currentTarget }) => setTyped(currentTarget.value)}

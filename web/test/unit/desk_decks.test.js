@@ -70,7 +70,7 @@ test('a new name changes only the titles that were generated', () => {
 
 test('adjacent pages share one row', () => {
   const agenda = [vote('a'), page(1), page(2), page(3), vote('b'), page(4)];
-  const rows = agendaRows(agenda);
+  const rows = agendaRows(agenda, ({ deck }) => deck);
   assert.deepEqual(rows.map(ids), ['a', 'd-1 d-2 d-3', 'b', 'd-4']);
 });
 

@@ -1,4 +1,14 @@
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useReducer, useRef } from 'preact/hooks';
+
+/** Renders the component again, for state that is kept outside it. @returns {() => void} */
+export const useRedraw = () => /** @type {() => void} */ (useReducer((/** @type {number} */ count) => count + 1, 0)[1]);
+
+/** For work that may end after its dialog has closed. */
+export function useIsMounted() {
+  const is_mounted = useRef(true);
+  useLayoutEffect(() => () => void (is_mounted.current = false), []);
+  return is_mounted;
+}
 
 /**
  * After each failed attempt to submit a form, unfolds and focuses its first invalid field.
