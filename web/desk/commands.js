@@ -29,9 +29,7 @@ import { surveyStep } from './survey/survey_step.js';
 import { verbOf } from './state/verbs.js';
 import { hasTooFewToClose } from './state/warnings.js';
 
-/** @typedef {import('./state/context.js').Desk} Desk */
 /** @typedef {import('./state/keys.js').Command} Command */
-/** @typedef {import('../shared/wire.js').Item} Item */
 
 /** How long "open again" is offered after a close. */
 const UNDO_MS = 10000;
@@ -40,7 +38,7 @@ const UNDO_MS = 10000;
 export function createCommands(desk, dialogs) {
   const blackout = createBlackout();
 
-  /** What brings an item to the stage. The middle goes there at once, and comes back if the server refuses. @param {import('./state/acts.js').Act & {item: string}} act @param {number | null} round */
+  /** What brings an item to the stage. The middle goes there at once, and comes back if the server refuses. @param {Act & {item: string}} act @param {number | null} round */
   async function send(act, round) {
     desk.change({ selected: null, sent: act.item, round, armed: null });
     const answer = await desk.perform(act);

@@ -9,11 +9,10 @@ import { askOrThrow } from '../state/ask.js';
 import { roundOf, viewedRound } from '../state/ui.js';
 
 /** @typedef {{since: number, at: number, rush?: true, voters: number, ballots: number}} Moment */
-/** @typedef {import('../../shared/wire.js').Item} Item */
 
 const MOMENTS_MAX = 40;
 
-/** @param {import('../state/context.js').Desk} desk @param {Item} item */
+/** @param {Desk} desk @param {Item} item */
 export async function openLatecomersDialog(desk, item) {
   const round = viewedRound(item, desk.ui),
     moments = (await desk.arrivals(item.id, round)).filter(({ ballots }) => ballots > 0).slice(-MOMENTS_MAX);

@@ -15,7 +15,7 @@ export function attendeesOf({ cards, rows }) {
 /** @param {Attendee} attendee */
 export const isPresent = ({ claimed_at, row }) => claimed_at !== undefined || row?.present === true;
 
-/** @param {Pick<import('../state/context.js').Desk, 'i18n' | 'state'>} desk @param {string | undefined} id @param {string} [lang] */
+/** @param {Pick<Desk, 'i18n' | 'state'>} desk @param {string | undefined} id @param {string} [lang] */
 export const groupName = ({ i18n, state }, id, lang) =>
   i18n.pick(state.workshop?.groups.find((group) => group.id === id)?.name, lang).text;
 

@@ -13,7 +13,7 @@ const FIELDS = /** @type {const} */ (['name', 'org', 'proxy']);
 
 /**
  * Asks before a step that cannot be undone.
- * @param {import('../state/context.js').Desk} desk @param {string} step @param {string} text @param {() => Promise<unknown>} work
+ * @param {Desk} desk @param {string} step @param {string} text @param {() => Promise<unknown>} work
  * @param {() => unknown} [then] once the question has closed
  */
 export function confirmStep(desk, step, text, work, then = () => {}) {
@@ -22,7 +22,7 @@ export function confirmStep(desk, step, text, work, then = () => {}) {
   confirmDialog(desk, { name: `confirm-${step}`, title, text, act: 'confirm', tone: 'danger', run });
 }
 
-/** @param {{list: import('./card_list.js').CardList, card: number}} props */
+/** @param {{list: CardList, card: number}} props */
 export function CardDialog({ list, card }) {
   const desk = useDesk(),
     { t } = desk.i18n,

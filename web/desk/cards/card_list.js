@@ -20,7 +20,7 @@ import { askOrThrow } from '../state/ask.js';
 
 const SAVE_ATTEMPTS = 5;
 
-/** @param {import('../state/context.js').Desk} desk @param {string} key the facilitator's @param {() => void} onChange */
+/** @param {Desk} desk @param {string} key the facilitator's @param {() => void} onChange */
 export function createCardList(desk, key, onChange) {
   const { i18n } = desk;
   /** @type {Card[]} */
@@ -65,7 +65,7 @@ export function createCardList(desk, key, onChange) {
     withQr: async (first, count, url) =>
       (await read(`cards?first=${first}&count=${count}&url=${encodeURIComponent(url)}`)).cards,
 
-    /** @param {import('../state/acts.js').Act} command */
+    /** @param {Act} command */
     async run(command) {
       await askOrThrow(desk, command, 'cards_no_answer');
       await load();

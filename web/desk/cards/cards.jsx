@@ -19,9 +19,7 @@ import { openPrintDialog } from './print_dialog.jsx';
 import { printAttendance, removePrintout } from './printing.jsx';
 import { isSurveyRunning, reissueClaimed } from './reissue.js';
 
-/** @typedef {import('../state/context.js').Desk} Desk */
-/** @typedef {import('./card_list.js').CardList} CardList */
-/** @typedef {(name: string, work: () => unknown) => import('../components/button.jsx').ButtonProps} Task a button whose failure is shown */
+/** @typedef {(name: string, work: () => unknown) => ButtonProps} Task a button whose failure is shown */
 
 const WATCH_MS = 500;
 /** The list is not in the log, so another console's changes to it are found by asking. */

@@ -12,7 +12,7 @@ import { Table, TextCells } from './table.jsx';
 const ROWS_SHOWN = 100;
 const HEADINGS = ['card', 'name', 'org', 'group', 'state', 'present'].map((key) => `cards_field_${key}`);
 
-/** @param {{list: import('./card_list.js').CardList, onError: (error: Error | null) => void}} props */
+/** @param {{list: CardList, onError: (error: Error | null) => void}} props */
 export function CheckIn({ list, onError }) {
   const desk = useDesk(),
     { t, dir } = desk.i18n;

@@ -9,11 +9,9 @@ import { wholeNumber } from '../components/format.js';
 import { useIsMounted } from '../components/hooks.js';
 import { printCards, removePrintout } from './printing.jsx';
 
-/** @typedef {import('./card_list.js').CardList} CardList */
-
 const CARDS_PER_REQUEST = 100;
 
-/** @param {import('../state/context.js').Desk} desk @param {CardList} list @param {number} first @param {number} last the range that is offered */
+/** @param {Desk} desk @param {CardList} list @param {number} first @param {number} last the range that is offered */
 export const openPrintDialog = (desk, list, first, last) =>
   showDialog(desk, () => <PrintDialog list={list} first={first} last={last} />);
 

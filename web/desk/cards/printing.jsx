@@ -12,7 +12,6 @@ import { attendeesOf, groupName, inFours, isPresent } from './attendees.js';
 import { Table, TextCells } from './table.jsx';
 
 /** @typedef {import('./attendees.js').Attendee} Attendee */
-/** @typedef {import('../state/context.js').Desk} Desk */
 /** @typedef {Parameters<typeof attendeesOf>[0]} List */
 
 const CARDS_PER_PAGE = 8;
@@ -20,7 +19,7 @@ const HEADINGS = ['card', 'name', 'org', 'group', 'present', 'proxy', 'signature
 
 export const removePrintout = () => document.querySelector('.printout')?.remove();
 
-/** The sheet stays in the page, unseen, until the dialog closes: some browsers print after `print` has returned. @param {Desk} desk @param {import('preact').ComponentChildren} pages */
+/** The sheet stays in the page, unseen, until the dialog closes: some browsers print after `print` has returned. @param {Desk} desk @param {Children} pages */
 async function printPages(desk, pages) {
   removePrintout();
   const root = document.body.appendChild(Object.assign(document.createElement('div'), { className: 'printout' }));

@@ -1,14 +1,12 @@
 // Reissuing claimed cards: what to warn of, and doing it for a whole room.
 
-/** @typedef {import('../state/context.js').Desk} Desk */
-
 /** A survey has no later round, so a reissued card misses all of it. @param {Desk['state']} state */
 export const isSurveyRunning = ({ workshop, items }) =>
   workshop?.self_paced === true && Object.values(items).some(({ status }) => status === 'open');
 
 /**
  * A refused card does not stop the others. Repeating it after a failure reissues only those that are still claimed.
- * @param {Pick<Desk, 'ask' | 'i18n'>} desk @param {Pick<import('./card_list.js').CardList, 'cards' | 'load'>} list
+ * @param {Pick<Desk, 'ask' | 'i18n'>} desk @param {Pick<CardList, 'cards' | 'load'>} list
  */
 export async function reissueClaimed({ ask, i18n }, list) {
   await list.load();

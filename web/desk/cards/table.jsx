@@ -1,7 +1,7 @@
 import { useI18n } from '../components/context.js';
 import { TableHead } from '../components/table.jsx';
 
-/** @param {{headings: string[], children: import('preact').ComponentChildren}} props `headings` are keys of the catalogue */
+/** @param {{headings: string[], children: Children}} props `headings` are keys of the catalogue */
 export function Table({ headings, children }) {
   const { t } = useI18n();
   return (

@@ -9,8 +9,6 @@ import { openTranslations } from '../translations/table.jsx';
 import { openCleanStart } from './clean_start.jsx';
 import { findingsOf } from './findings.js';
 
-/** @typedef {import('../state/context.js').Desk} Desk */
-
 /** @param {Desk} desk */
 const check = ({ state, images, editor }) =>
   findingsOf(state, { lacksImage: images.isMissing, unsaved: editor.order().filter(editor.stuck) });

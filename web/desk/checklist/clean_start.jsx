@@ -4,7 +4,7 @@ import { itemsInOrder } from '../../shared/store.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { askOrThrow } from '../state/ask.js';
 
-/** @param {import('../state/context.js').Desk} desk */
+/** @param {Desk} desk */
 export function openCleanStart(desk) {
   const { i18n } = desk;
   async function run() {

@@ -5,8 +5,6 @@ import { hasBallots } from '../state/ui.js';
 import { isAmendable } from '../translations/rows.js';
 import { outdatedOf, textsOf } from '../translations/outdated.js';
 
-/** @typedef {import('../../shared/store.js').State} State */
-/** @typedef {import('../../shared/wire.js').Item} Item */
 /**
  * @typedef {object} Finding
  * @property {'empty'|'unsaved'|'options'|'source'|'source_later'|'image'|'logo'|'outdated'|'no_cards'|'locked'|'tested'} kind

@@ -5,7 +5,7 @@ import { useContext } from 'preact/hooks';
 
 /**
  * @typedef {object} Host a workshop's `desk`, or the start page
- * @property {import('../../shared/i18n.js').I18n} i18n
+ * @property {I18n} i18n
  * @property {(listener: () => void) => () => void} [subscribe] calls the listener after each render of the page
  */
 
@@ -13,4 +13,4 @@ export const HostContext = createContext(/** @type {Host} */ (/** @type {unknown
 
 export const useI18n = () => useContext(HostContext).i18n;
 
-export const useDesk = () => /** @type {import('../state/context.js').Desk} */ (useContext(HostContext));
+export const useDesk = () => /** @type {Desk} */ (useContext(HostContext));

@@ -14,7 +14,7 @@ export const useClose = () => useContext(CloseContext);
 /**
  * Opens a dialog, and renders it again whenever the page does.
  * @param {import('./context.js').Host} host
- * @param {(close: () => void) => import('preact').ComponentChildren} content renders a `Dialog`; hooks belong in a component inside it
+ * @param {(close: () => void) => Children} content renders a `Dialog`; hooks belong in a component inside it
  * @returns {() => void} closes it
  */
 export function showDialog(host, content) {
@@ -51,7 +51,7 @@ export function showDialog(host, content) {
 const blur = () => document.activeElement instanceof HTMLElement && document.activeElement.blur();
 
 /**
- * @typedef {Omit<import('./button.jsx').ButtonProps, 'run'> & {run?: () => unknown}} DialogAction
+ * @typedef {Omit<ButtonProps, 'run'> & {run?: () => unknown}} DialogAction
  *   The dialog closes after `run`, unless that returns false. While a returned promise is pending, the dialog takes no input;
  *   if it is rejected, the dialog stays open and shows the error's message.
  */

@@ -5,7 +5,6 @@ import { randomId } from '../../shared/random_id.js';
 import { Icon } from './button.jsx';
 import { ErrorText } from './text.jsx';
 
-/** @typedef {import('preact').ComponentChildren} Children */
 /** @typedef {{label: Children, name?: string, hint?: Children, error?: string | false | null}} FieldProps */
 
 /** @param {FieldProps & {children: (attributes: Record<string, unknown>) => Children}} props `children` renders the input */

@@ -3,7 +3,7 @@ import { Button } from './button.jsx';
 
 /**
  * A button that asks for a file.
- * @param {Omit<import('./button.jsx').ButtonProps, 'run'> & {name: string, accept: string, onFile: (file: File) => unknown}} props `name` is the input's `data-field`
+ * @param {Omit<ButtonProps, 'run'> & {name: string, accept: string, onFile: (file: File) => unknown}} props `name` is the input's `data-field`
  */
 export function FileButton({ name, accept, onFile, ...button }) {
   const input = useRef(/** @type {HTMLInputElement | null} */ (null));

@@ -5,7 +5,7 @@ import { Buttons, Icon } from './button.jsx';
 
 /**
  * Renders nothing when it would be empty.
- * @param {{label: string, list: import('./button.jsx').ButtonList, act?: string, tone?: string, children?: import('preact').ComponentChildren}} props
+ * @param {{label: string, list: import('./button.jsx').ButtonList, act?: string, tone?: string, children?: Children}} props
  *   `children` follow the buttons, and a click on them leaves the menu open
  */
 export function Menu({ label, list, act, tone = 'quiet', children }) {

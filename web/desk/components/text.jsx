@@ -5,14 +5,14 @@ import { useI18n } from './context.js';
 
 /** @typedef {{as?: 'bdi'|'p'|'h1'|'h2'|'h3'|'li'|'span'} & Record<string, any>} TextProps */
 
-/** A user's text with its own language and direction. @param {{words: ReturnType<import('../../shared/i18n.js').I18n['pick']>} & TextProps} props */
+/** A user's text with its own language and direction. @param {{words: ReturnType<I18n['pick']>} & TextProps} props */
 export const Words = ({ words: { text, lang, dir, struck }, as: Tag = 'bdi', ...rest }) => (
   <Tag lang={lang || undefined} dir={/** @type {'auto'} */ (dir)} data-struck={struck ? '' : undefined} {...rest}>
     {text}
   </Tag>
 );
 
-/** The same, in the reader's language if the text has it. @param {{text: import('../../shared/wire.js').T | undefined} & TextProps} props */
+/** The same, in the reader's language if the text has it. @param {{text: T | undefined} & TextProps} props */
 export function UserText({ text, ...rest }) {
   return <Words words={useI18n().pick(text)} {...rest} />;
 }
@@ -59,7 +59,7 @@ export const Progress = ({ label, share = 1 }) => (
   </label>
 );
 
-/** Takes no space while it is empty. @param {{children: import('preact').ComponentChildren}} props */
+/** Takes no space while it is empty. @param {{children: Children}} props */
 export const ErrorText = ({ children }) => (
   <p class="wrong" role="alert" dir="auto">
     {children || null}

@@ -15,8 +15,6 @@ import { DeckImport, NAME_LENGTH_MAX } from './deck_import.js';
 import { PAGES_MAX, deckName, pagesOf, surplusPages } from './decks.js';
 import { FILE_MB_MAX } from './pdf_file.js';
 
-/** @typedef {import('../state/context.js').Desk} Desk */
-
 const ENDS = /** @type {const} */ (['from', 'to']);
 
 /** A file dropped anywhere starts an import. Without this, the browser would leave the console to show it. @param {Desk} desk */

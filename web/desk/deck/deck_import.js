@@ -27,7 +27,7 @@ export const NAME_LENGTH_MAX = 100;
 
 export class DeckImport {
   /**
-   * @param {import('../state/context.js').Desk} desk
+   * @param {Desk} desk
    * @param {File} file
    * @param {string | undefined} replaces the deck that the facilitator asked to replace
    * @param {() => void} onChange

@@ -2,10 +2,8 @@
 
 import { definitionOf } from '../editor/item_definition.js';
 
-/** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../../shared/wire.js').Image} Image */
 /** @typedef {import('../editor/revision.js').Pick} Pick */
-/** @typedef {import('../state/acts.js').Act} Act */
 
 export const PAGES_MAX = 100;
 /** The server's limit for an agenda. */

@@ -16,11 +16,7 @@ import { changesMeaning } from './ids.js';
 import { definitionOf } from './item_definition.js';
 import { isEqual, mergeEdit } from './merge_edit.js';
 
-/** @typedef {import('../../shared/wire.js').Item} Item */
-/** @typedef {import('../../shared/wire.js').T} T */
-/** @typedef {Record<string, any>} Definition */
-
-/** @param {import('../state/context.js').Desk} desk @param {Item} item */
+/** @param {Desk} desk @param {Item} item */
 export const openAmendForm = (desk, item) => void showDialog(desk, () => <AmendForm item={item} />);
 
 /** The title, then each option's text. @param {Definition} vote @returns {T[]} */
@@ -36,7 +32,7 @@ const withTexts = (vote, [title, ...texts]) => ({
   })),
 });
 
-/** One command for each changed text. @param {import('../../shared/store.js').State} state @param {Definition} wanted @param {Definition} current */
+/** One command for each changed text. @param {State} state @param {Definition} wanted @param {Definition} current */
 function commandsFor(state, wanted, current) {
   const { id: item, outdated = {} } = wanted,
     { what, renamed } = withNewIds(wanted, state.items[item]);

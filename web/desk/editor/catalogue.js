@@ -242,7 +242,7 @@ export const METHODS = [...KINDS.keys()];
 
 /**
  * A method that is not in the catalogue (a newer server's) has no fields, and keeps its parameters; what voters fill in its item tells.
- * @param {string} method @param {import('../../shared/wire.js').Item | null} [item] @returns {Kind & {family: string}}
+ * @param {string} method @param {Item | null} [item] @returns {Kind & {family: string}}
  */
 export function kindOf(method, item) {
   const known = item?.method === method ? item : null;
@@ -262,7 +262,7 @@ export const hasCosts = ({ ballot }) => ballot === 'budget';
 /** @param {Pick<Kind, 'ballot'>} kind */
 export const hasOptions = ({ ballot }) => ballot !== 'texts';
 
-/** A text of ours in every language, as a workshop keeps it. @param {string} key @returns {import('../../shared/wire.js').T} */
+/** A text of ours in every language, as a workshop keeps it. @param {string} key @returns {T} */
 const inAll = (key) => Object.fromEntries(LANGS.map((lang) => [lang, words[lang][key]]));
 
 /** What a vote on the room's own options asks unless somebody writes another question. */

@@ -27,7 +27,7 @@ const LABELS = {
   questions: 'qa_title',
 };
 
-/** The other console's value, where it is readable. @param {import('../../shared/i18n.js').I18n} i18n @param {Conflict} conflict */
+/** The other console's value, where it is readable. @param {I18n} i18n @param {Conflict} conflict */
 function theirValue(i18n, { path: [field, part], theirs }) {
   if (theirs === undefined) return i18n.t('conflict_removed');
   if (typeof theirs === 'number') return i18n.number(theirs);

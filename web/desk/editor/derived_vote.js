@@ -5,8 +5,6 @@ import { COMMON_PARAMS, kindOf } from './catalogue.js';
 import { chartsFor } from './chart_types.js';
 import { definitionOf } from './item_definition.js';
 
-/** @typedef {import('../../shared/wire.js').Item} Item */
-
 /** What cannot apply to the new vote, by what differs from the source. The names are fields or parameters. */
 export const NOT_INHERITED = {
   always: ['id'],

@@ -8,7 +8,7 @@ export const OPTIONS_MAX = 200;
 /** The sizes that "Show in batches" accepts. */
 export const BATCH_SIZES = { least: 2, most: 1000 };
 
-/** Once voting on it was open, a vote keeps its secrecy. @param {import('../../shared/wire.js').Item | null} item */
+/** Once voting on it was open, a vote keeps its secrecy. @param {Item | null} item */
 export function isSecrecyLocked(item) {
   return item !== null && (item.settled === true || item.status !== 'waiting' || item.round > 1);
 }

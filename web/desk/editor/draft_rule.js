@@ -19,8 +19,6 @@ import { createReviser } from './revision.js';
 /** @typedef {import('./revision.js').Pick} Pick */
 /** @typedef {import('./draft.js').Values} Values */
 /** @typedef {import('./draft.js').Wrong} Wrong */
-/** @typedef {import('../../shared/wire.js').Item} Item */
-/** @typedef {import('../../shared/wire.js').T} T */
 /** @typedef {{id: string, name: string}} CategoryRow `id` is empty for a new one */
 /** @typedef {{name: string, low: string, high: string}} AxisWords */
 /** @typedef {{item: Item | null, pick: Pick, point: import('../paste/costs.js').Point, reviser?: Reviser, cards?: boolean}} Around `point`: the sign before a fraction in the costs */

@@ -9,7 +9,6 @@ import { isEqual } from './merge_edit.js';
 import { createReviser, oneLine } from './revision.js';
 
 /** @typedef {import('../../shared/wire.js').Lang} Lang */
-/** @typedef {import('../../shared/wire.js').T} T */
 /** @typedef {import('../../shared/wire.js').Group} Group */
 /** @typedef {import('../../shared/wire.js').Letterhead} Letterhead */
 /** @typedef {Omit<import('../../shared/wire.js').Workshop, 'items'|'stage'>} Head */

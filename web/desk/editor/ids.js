@@ -4,9 +4,6 @@
 import { randomId } from '../../shared/random_id.js';
 import { isCorrection, spellingOf } from '../paste/spelling.js';
 
-/** @typedef {import('../../shared/wire.js').Item} Item */
-/** @typedef {import('../../shared/wire.js').T} T */
-
 export const randomSuffix = () => `_${randomId().slice(0, 8)}`;
 
 /**

@@ -2,8 +2,6 @@
 
 import { kindOf } from './catalogue.js';
 
-/** @typedef {import('../../shared/wire.js').Item} Item */
-
 /** The fields of an agenda item. The server refuses any other, such as `status`. */
 const MEMBERS = new Set([
   ...['id', 'kind', 'title', 'note', 'lines', 'options', 'method', 'params', 'secrecy', 'results', 'batch', 'decides'],

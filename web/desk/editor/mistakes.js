@@ -10,7 +10,7 @@ export const fieldKey = (ballot, name) =>
   LABELS[name] ??
   ((name === 'min' || name === 'max') && ballot !== 'approval' ? `field_scale_${name}` : `field_${name}`);
 
-/** @param {import('../../shared/i18n.js').I18n} i18n @param {string} method @param {import('./draft.js').Wrong} wrong */
+/** @param {I18n} i18n @param {string} method @param {import('./draft.js').Wrong} wrong */
 export function wrongWords(i18n, method, { at, key, args }) {
   const text = i18n.t(key ?? `wrong_${at}`, args);
   return key === 'wrong_number' ? `${i18n.t(fieldKey(kindOf(method).ballot, at))}: ${text}` : text;

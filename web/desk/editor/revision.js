@@ -2,7 +2,6 @@
 
 import { isCorrection, spellingOf } from '../paste/spelling.js';
 
-/** @typedef {import('../../shared/wire.js').T} T */
 /** @typedef {(text: T | undefined) => string} Pick the text in the facilitator's language */
 /** @typedef {ReturnType<typeof createReviser>} Reviser */
 

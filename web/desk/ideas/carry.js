@@ -20,10 +20,7 @@ import { isWaitingForOptions } from '../state/steps.js';
 import { currentItem, hasBallots, isCarrying, outcomeKey, roundOf } from '../state/ui.js';
 
 /** @typedef {import('../../shared/i18n.js').Words} Words */
-/** @typedef {import('../../shared/store.js').State} State */
-/** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../../shared/wire.js').Option} Option */
-/** @typedef {import('../../shared/wire.js').T} T */
 /** @typedef {(text: T | undefined) => Words} Pick in the facilitator's language */
 /**
  * @typedef {object} Outcome one thing that may go on
@@ -133,7 +130,7 @@ export function ballotsFor(state, item) {
   return [...free.filter(waits), ...free.filter((other) => !waits(other))];
 }
 
-/** Says so where it stands; nothing for all other items. @param {import('../../shared/i18n.js').I18n} i18n @param {State} state @param {Item} item */
+/** Says so where it stands; nothing for all other items. @param {I18n} i18n @param {State} state @param {Item} item */
 export const waitsWords = (i18n, state, item) =>
   isWaitingForOptions(item) && state.items[item.carries ?? '']
     ? i18n.t('waits_for', { title: i18n.pick(state.items[item.carries ?? '']?.title).text })

@@ -3,11 +3,10 @@
 import { byCategory, categoriesOf } from '../../shared/categories.js';
 
 /** @typedef {import('../../shared/wire.js').Category} Category */
-/** @typedef {import('../../shared/wire.js').T} T */
 
 /**
  * The categories that an idea is shown under.
- * @param {import('../../shared/wire.js').Item | undefined} item
+ * @param {Item | undefined} item
  * @param {import('../../shared/wire.js').Result | undefined} result
  * @param {string} term of the idea, or of the first idea of a merged group
  * @returns {Category[]}

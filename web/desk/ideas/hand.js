@@ -17,7 +17,7 @@ import { roundOf } from '../state/ui.js';
 /** @typedef {{act: Joining, entry?: number}} Sent `entry`: where it stands in the log, once the server has said so */
 
 /**
- * @param {Pick<import('../state/context.js').Desk, 'state'|'perform'>} desk @param {string} item @param {number} round
+ * @param {Pick<Desk, 'state'|'perform'>} desk @param {string} item @param {number} round
  * @param {Set<string>} looked what was in this desk's hand
  * @param {() => void} onChange after an answer
  */

@@ -7,8 +7,6 @@ import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Select } from '../components/fields.jsx';
 
-/** @typedef {import('../state/context.js').Desk} Desk */
-
 /** In every language, because the report may be read in any. The first is the default, so it says the least. */
 const REASONS = ['cover_off', 'cover_rude', 'cover_names'].map((key) =>
   Object.fromEntries(LANGS.map((lang) => [lang, String(messages[lang][key])])),
@@ -63,7 +61,7 @@ export function HiddenTexts({ item, tally, visible }) {
   );
 }
 
-/** @param {{item: string, word: string, reason: import('../../shared/wire.js').T}} props */
+/** @param {{item: string, word: string, reason: T}} props */
 function HiddenText({ item, word, reason }) {
   const desk = useDesk(),
     { t, pick } = desk.i18n;

@@ -6,10 +6,9 @@ import { useDesk } from '../components/context.js';
 import { hideText } from './hidden_texts.jsx';
 
 /** @typedef {import('../../shared/stacks.js').Stack} Topic */
-/** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {{item: Item, tally: import('../../shared/wire.js').Tally | null, visible: boolean}} IdeasProps */
 
-/** What a topic has besides the text that names it. @param {import('../../shared/i18n.js').I18n} i18n @param {Topic} topic @param {string} [term] */
+/** What a topic has besides the text that names it. @param {I18n} i18n @param {Topic} topic @param {string} [term] */
 export const contentsOf = (i18n, topic, term = topic.term) =>
   topic.count < 2 ? '' : [i18n.t('responses', { n: topic.count }), ...othersIn(topic, term)].join(' · ');
 
@@ -17,7 +16,7 @@ export const contentsOf = (i18n, topic, term = topic.term) =>
 export const topicsOf = (item, tally) =>
   tally?.result ? stacksIn(item, { result: tally.result, round: tally.round }) : [];
 
-/** @param {{item: Item, topic: Topic, children?: import('preact').ComponentChildren}} props the others go to the list item */
+/** @param {{item: Item, topic: Topic, children?: Children}} props the others go to the list item */
 export function IdeaCard({ item, topic, children, ...rest }) {
   const desk = useDesk(),
     { term, text, count } = topic;

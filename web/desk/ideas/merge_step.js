@@ -5,8 +5,8 @@ import { isCards } from '../../shared/stacks.js';
 import { isCarried, outcomesOf } from './carry.js';
 import { canSort, isCarrying, outcomeKey } from '../state/ui.js';
 
-/** It is offered once: for revealed ideas that nobody has merged or carried yet. @param {import('../../shared/store.js').State} state @param {import('../state/ui.js').Ui} ui */
-export const mergesNext = (state, ui) => (/** @type {import('../../shared/wire.js').Item} */ item) => {
+/** It is offered once: for revealed ideas that nobody has merged or carried yet. @param {State} state @param {import('../state/ui.js').Ui} ui */
+export const mergesNext = (state, ui) => (/** @type {Item} */ item) => {
   if (!isCards(item) || !canSort(item) || !item.revealed) return false;
   if (ui.merge_offered.includes(outcomeKey(item)) || isCarrying(state, ui) || isCarried(state, item)) return false;
   const { outcomes } = outcomesOf(state, item, standingRound(item));

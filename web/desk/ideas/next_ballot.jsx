@@ -18,7 +18,6 @@ import { ballotOf, ballotsFor, reworded, rowsOf, runOff, seatsFor, tieBreakOf } 
 
 /** @typedef {import('./carry.js').Carry} Choices what the facilitator has chosen so far */
 /** @typedef {import('./carry.js').Row} Row */
-/** @typedef {import('../../shared/wire.js').Item} Item */
 
 /** Renders nothing unless this is the current step. */
 export function NextBallot() {

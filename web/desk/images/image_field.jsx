@@ -13,7 +13,7 @@ import { FILE_MB_MAX, decodeFile, encodeImage } from './encode.js';
 /** @typedef {import('./image_draft.js').ImageDraft} ImageDraft */
 /** @typedef {{use: import('./encode.js').Use, name: string}} Place `name` is for `data-field` and `data-act` */
 
-/** Rejects with a translated message. @param {import('../state/context.js').Desk} desk @param {File} file @param {Place['use']} use */
+/** Rejects with a translated message. @param {Desk} desk @param {File} file @param {Place['use']} use */
 async function uploadFile({ i18n, images }, file, use) {
   if (file.size > FILE_MB_MAX * 2 ** 20) throw new Error(i18n.t('image_file_too_big', { most: FILE_MB_MAX }));
   const encoded = await decodeFile(file)

@@ -23,7 +23,7 @@ function imageHashes(part) {
 }
 
 /**
- * @param {import('../../shared/i18n.js').I18n} i18n
+ * @param {I18n} i18n
  * @param {{code: string, key: string}} workshop with its facilitator key
  * @param {() => void} [onChange] called when an image turns out to be missing, or is there again
  */

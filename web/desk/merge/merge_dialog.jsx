@@ -20,7 +20,7 @@ import { useDrag } from './use_drag.js';
 /** @typedef {(step: () => unknown) => void} Perform runs a step of the session and shows its effect */
 /** @typedef {{session: Session, now: Session['now'], perform: Perform, drag: (term: string) => object}} PartProps */
 
-/** Opens and closes the dialog. @param {import('../state/context.js').Desk} desk */
+/** Opens and closes the dialog. @param {Desk} desk */
 export function createMerging(desk) {
   /** The ideas that were looked at, by vote and round, so that merging continues where it stopped. @type {Record<string, Set<string>>} */
   const seen = {};
@@ -35,7 +35,7 @@ export function createMerging(desk) {
     update() {
       if (this.is_open && (desk.ui.link.phase === 'ended' || !session?.read())) close();
     },
-    /** @param {import('../../shared/wire.js').Item} item @param {number} round */
+    /** @param {Item} item @param {number} round */
     open({ id }, round) {
       if (document.querySelector('dialog[open]')) return;
       const opened = createHand(desk, id, round, (seen[`${id}/${round}`] ??= new Set()), () => desk.change({}));

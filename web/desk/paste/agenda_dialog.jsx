@@ -20,7 +20,7 @@ const TEXT_BYTES_MAX = 4000;
 /** Ten times what 200 items are likely to need. */
 const PASTED_MAX = 500_000;
 
-/** @param {import('../state/context.js').Desk} desk @param {string | null} after the item that the new ones follow; null for the end */
+/** @param {Desk} desk @param {string | null} after the item that the new ones follow; null for the end */
 export const openPasteAgenda = (desk, after) => showDialog(desk, () => <PasteAgenda after={after} />);
 
 /** @param {PastedItem} item @returns {string | undefined} the key of why the server would refuse it */

@@ -2,7 +2,7 @@ import { Component } from 'preact';
 
 /**
  * Renders its children again only when one of `by` has changed, so that a keystroke renders little more than its own field.
- * @extends {Component<{by: unknown[], children: () => import('preact').ComponentChildren}>}
+ * @extends {Component<{by: unknown[], children: () => Children}>}
  */
 export class Cached extends Component {
   /** @param {{by: unknown[]}} next */

@@ -11,10 +11,6 @@ import { QUESTIONS, build } from './item_draft.js';
 import { newVote } from './paste_options.js';
 import { isLocked } from './undo.js';
 
-/** @typedef {import('../state/context.js').Desk} Desk */
-/** @typedef {import('../../shared/wire.js').Item} Item */
-/** @typedef {import('./item_draft.js').Definition} Definition */
-
 const OFFER_MS = 8000;
 
 /** @param {string} kind */
@@ -114,7 +110,7 @@ export function moveRow(desk, id, target) {
   });
 }
 
-/** The items that take their options from this one, came from it, or answer its SWOT lines. @param {import('../../shared/store.js').State} state @param {Item} item */
+/** The items that take their options from this one, came from it, or answer its SWOT lines. @param {State} state @param {Item} item */
 export function dependentsOf(state, item) {
   const lines = Object.values(item.lines ?? {}).flatMap((quarter) => quarter.map(({ id }) => id));
   return itemsInOrder(state).filter(

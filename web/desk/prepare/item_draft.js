@@ -16,7 +16,6 @@ import { tidy, withText } from './texts.js';
 /** @typedef {Record<string, any>} Definition an item as an agenda file has it */
 /** @typedef {import('../editor/draft.js').Wrong} Wrong */
 /** @typedef {import('../editor/draft.js').Values} Values */
-/** @typedef {import('../../shared/wire.js').T} T */
 /** @typedef {import('./texts.js').Languages} Languages */
 /**
  * @typedef {object} Draft
@@ -90,7 +89,7 @@ export function inLanguage(draft, languages) {
 
 /**
  * Gives options new ids where phones may hold a ballot with their old meaning.
- * @param {Definition} what @param {import('../../shared/wire.js').Item | undefined} saved
+ * @param {Definition} what @param {Item | undefined} saved
  * @param {import('../../shared/wire.js').Option[]} [earlier] options that a save has left out since, while their rows were empty
  */
 export function withNewIds(what, saved, earlier = []) {

@@ -22,7 +22,7 @@ import { ChartField, VoteFields } from './vote_fields.jsx';
 
 /** @typedef {{draft: import('./item_draft.js').Draft}} Props */
 
-/** Deletes at once, because it can be undone, unless other items depend on this one. @param {import('../state/context.js').Desk} desk @param {string} id */
+/** Deletes at once, because it can be undone, unless other items depend on this one. @param {Desk} desk @param {string} id */
 export function deleteItem(desk, id) {
   const { i18n, state } = desk,
     item = state.items[id],
@@ -85,7 +85,7 @@ function SlideFields({ draft }) {
   );
 }
 
-/** A vote that is open or has ballots. @param {{item: import('../../shared/wire.js').Item}} props */
+/** A vote that is open or has ballots. @param {{item: Item}} props */
 function LockedFields({ item }) {
   const desk = useDesk(),
     { i18n } = desk;

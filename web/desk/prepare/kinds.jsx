@@ -2,8 +2,6 @@
 
 import { kindOf } from '../editor/catalogue.js';
 
-/** @typedef {Record<string, any>} Definition */
-
 /** The methods that are offered first, under plain names. */
 export const COMMON_METHODS = ['plurality', 'approval', 'dots', 'borda', 'score', 'words'];
 
@@ -36,7 +34,7 @@ export function typeOf(item) {
   return item.deck ? 'deck' : item.questions === undefined ? item.kind : 'questions';
 }
 
-/** @param {import('../../shared/i18n.js').I18n} i18n @param {Definition} item */
+/** @param {I18n} i18n @param {Definition} item */
 export function kindName(i18n, item) {
   const { method } = item;
   if (item.kind === 'vote')

@@ -8,7 +8,6 @@ import { kindOfDraft, withValue } from './item_draft.js';
 import { ownText, tidy, withText } from './texts.js';
 
 /** @typedef {import('./item_draft.js').Draft} Draft */
-/** @typedef {import('./item_draft.js').Definition} Definition */
 /**
  * @typedef {object} Paste kept, so that the list can be read in another way
  * @property {string} text

@@ -19,7 +19,6 @@ import { ownText, tidy, withText } from './texts.js';
 import { useReorder } from './use_reorder.js';
 
 /** @typedef {import('./item_draft.js').Draft} Draft */
-/** @typedef {import('./item_draft.js').Definition} Definition */
 
 /** @param {ClipboardEvent} event @returns {string} the pasted text, if it has several lines or cells; the event is then taken */
 export function pastedList(event) {

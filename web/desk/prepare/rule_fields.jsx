@@ -22,11 +22,11 @@ const withChange = (rows, at, change) => rows.map((row, index) => (index === at 
 /** @param {Draft} draft @param {Field} field */
 const valueOf = (draft, field) => (ELECTORATE.includes(field) ? draft.electorate : rulesOf(draft))[field.name];
 
-/** @param {import('../../shared/i18n.js').I18n} i18n @param {Field} field @param {string} value */
+/** @param {I18n} i18n @param {Field} field @param {string} value */
 const choiceName = (i18n, { name, values = [] }, value) =>
   values.includes(value) ? i18n.t(`choice_${name}_${value.replace('/', '_') || 'none'}`) : value;
 
-/** The fields that differ from a new vote's, in a few words. @param {import('../../shared/i18n.js').I18n} i18n @param {Draft} draft @param {Field[]} fields */
+/** The fields that differ from a new vote's, in a few words. @param {I18n} i18n @param {Draft} draft @param {Field[]} fields */
 export function summaryOf(i18n, draft, fields) {
   const parts = fields.flatMap((field) => {
     const value = valueOf(draft, field),

@@ -17,14 +17,14 @@ export function useDraft(draft) {
   return {
     i18n,
     edit,
-    /** @param {import('./item_draft.js').Definition} changes @param {string} [field] */
+    /** @param {Definition} changes @param {string} [field] */
     set: (changes, field) => edit((now) => withValue(now, changes), field),
     /** @param {string} field */
     invalid: (field) => build(draft).wrong.some(({ at }) => at === field) || undefined,
   };
 }
 
-/** Attributes of a text area for one language of a text. Another language's wording is the placeholder. @param {Draft} draft @param {import('../../shared/wire.js').T | undefined} text @param {string} [hint] */
+/** Attributes of a text area for one language of a text. Another language's wording is the placeholder. @param {Draft} draft @param {T | undefined} text @param {string} [hint] */
 export function textAttributes({ languages }, text, hint = ' ') {
   const value = ownText(text, languages);
   // `rows` is for browsers without field-sizing.

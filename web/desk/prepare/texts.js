@@ -1,6 +1,5 @@
 // Reads and writes one language of a text that may have several. Pure.
 
-/** @typedef {import('../../shared/wire.js').T} T */
 /** @typedef {import('../../shared/wire.js').Lang} Lang */
 /** @typedef {{lang: Lang, usual: Lang, all: readonly Lang[]}} Languages the one being edited, the one this facilitator writes in, and the workshop's */
 

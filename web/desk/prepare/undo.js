@@ -6,8 +6,7 @@ import { definitionOf } from '../editor/item_definition.js';
 import { isEqual } from '../editor/merge_edit.js';
 import { hasBallots } from '../state/ui.js';
 
-/** @typedef {import('../../shared/store.js').State} State */
-/** @typedef {import('../state/acts.js').Act & {what?: any, follows?: string[]}} Command `follows`: the items before it, of which the last that still exists becomes `after` */
+/** @typedef {Act & {what?: any, follows?: string[]}} Command `follows`: the items before it, of which the last that still exists becomes `after` */
 /**
  * @typedef {object} Step
  * @property {Command[]} commands
@@ -19,7 +18,7 @@ import { hasBallots } from '../state/ui.js';
 /** @param {State} state @param {string} id */
 export const savedDefinition = (state, id) => (state.items[id] ? definitionOf(state.items[id]) : undefined);
 
-/** Whether the server refuses to replace or remove it. @param {State} state @param {import('../../shared/wire.js').Item | undefined} item */
+/** Whether the server refuses to replace or remove it. @param {State} state @param {Item | undefined} item */
 export const isLocked = (state, item) => item?.kind === 'vote' && (item.status === 'open' || hasBallots(state, item));
 
 /** @param {State} state @param {string[]} names */
@@ -73,7 +72,7 @@ function resolve(state, { follows, ...command }) {
 
 /**
  * Sends commands until one is refused. The server reports a change before its receipt, so the state is current after each.
- * @param {Pick<import('../state/context.js').Desk, 'state' | 'ask'>} desk @param {Command[]} commands
+ * @param {Pick<Desk, 'state' | 'ask'>} desk @param {Command[]} commands
  * @returns {Promise<{answer: import('../state/acts.js').Answer, step: Step, rest: Command[]}>} `step` reverses what was done; `rest` was not done
  */
 export async function send(desk, commands) {

@@ -17,11 +17,7 @@ import { verbOf } from '../state/verbs.js';
 import { hasTooFewToClose, hasTooFewToOpen } from '../state/warnings.js';
 import { upcomingStep } from './next_step.js';
 
-/** @typedef {import('../components/button.jsx').ButtonProps} Button */
-/** @typedef {import('../state/context.js').Desk} Desk */
-/** @typedef {import('../../shared/wire.js').Item} Item */
-
-/** The natural step. @param {Desk} desk @param {Item | null} item @returns {Button | null} */
+/** The natural step. @param {Desk} desk @param {Item | null} item @returns {ButtonProps | null} */
 export function primary(desk, item) {
   const { i18n, state, ui, commands } = desk;
   const of_survey = surveyStep(desk);
@@ -34,7 +30,7 @@ export function primary(desk, item) {
   return { id: 'primary', cap: 'Space', tone: 'act', icon: 'next', busy, run, ...appearanceOf(desk, item, next) };
 }
 
-/** @param {Desk} desk @param {Item | null} item @param {import('../state/steps.js').Step} next @returns {Omit<Button, 'run'>} */
+/** @param {Desk} desk @param {Item | null} item @param {import('../state/steps.js').Step} next @returns {Omit<ButtonProps, 'run'>} */
 function appearanceOf(desk, item, next) {
   const { i18n, state, ui } = desk,
     { t } = i18n,
@@ -67,13 +63,13 @@ function appearanceOf(desk, item, next) {
   return { act: 'next', label: t(target.deck ? 'deck_next' : 'act_next'), detail: i18n.pick(target.title).text };
 }
 
-/** @param {import('../../shared/store.js').State} state @param {Item} item */
+/** @param {State} state @param {Item} item */
 const leadsToTables = (state, item) => isByTables(ballotsFor(state, item)[0]);
 
 /** @param {Desk} desk @param {Item} item */
 const carryLabel = ({ i18n, state }, item) => i18n.t(leadsToTables(state, item) ? 'act_carry_tables' : 'act_carry');
 
-/** The agenda is done: the way goes on to what the room takes home. @param {Desk} desk @returns {Button} */
+/** The agenda is done: the way goes on to what the room takes home. @param {Desk} desk @returns {ButtonProps} */
 export const toRecords = ({ i18n, change }) => ({
   id: 'primary',
   act: 'to-records',
@@ -84,7 +80,7 @@ export const toRecords = ({ i18n, change }) => ({
   run: () => change({ mode: 'results', selected: null }),
 });
 
-/** @param {Desk} desk @param {Item} item @returns {Pick<Button, 'label' | 'detail' | 'tone'>} */
+/** @param {Desk} desk @param {Item} item @returns {Pick<ButtonProps, 'label' | 'detail' | 'tone'>} */
 function closing({ i18n, state, ui, clock }, item) {
   if (!isArmed(ui, item, clock())) return { label: i18n.t(verbOf(item, 'act_close')) };
   if (hasTooFewToClose(state, item))
@@ -92,7 +88,7 @@ function closing({ i18n, state, ui, clock }, item) {
   return { tone: 'warn', label: i18n.t('act_close_sure'), detail: missingWords(i18n, item, turnoutOf(state, item)) };
 }
 
-/** What was ticked goes on a ballot. @param {Desk} desk @param {import('../ideas/carry.js').Carry} carry @returns {Button} */
+/** What was ticked goes on a ballot. @param {Desk} desk @param {import('../ideas/carry.js').Carry} carry @returns {ButtonProps} */
 function taking(desk, carry) {
   const { i18n, state } = desk,
     { what } = ballotOf(state, carry, '', i18n.pick);
@@ -108,13 +104,13 @@ function taking(desk, carry) {
   };
 }
 
-/** The other steps of a vote. @param {Desk} desk @param {Item | null} item @returns {Button[]} */
+/** The other steps of a vote. @param {Desk} desk @param {Item | null} item @returns {ButtonProps[]} */
 export function others(desk, item) {
   const { i18n, state, ui, commands, change } = desk;
   if (item?.kind !== 'vote' || surveyStep(desk)) return [];
-  /** @type {Button[]} */
+  /** @type {ButtonProps[]} */
   const row = [];
-  /** @param {string} act @param {string} label @param {Button['icon']} icon @param {Button['run']} run @param {Partial<Button>} [more] */
+  /** @param {string} act @param {string} label @param {ButtonProps['icon']} icon @param {ButtonProps['run']} run @param {Partial<ButtonProps>} [more] */
   const add = (act, label, icon, run, more) => row.push({ act, label, icon, run, ...more });
   if (ui.carry && isCarrying(state, ui)) {
     if (!ui.carry.meant) row.push({ ...taking(desk, ui.carry), tone: 'plain' });
@@ -164,7 +160,7 @@ export function reopen({ commands, dialogs }, item) {
   return item.results === 'live' ? commands.open(item) : commands.reopen(item);
 }
 
-/** @param {Desk} desk @returns {Button} */
+/** @param {Desk} desk @returns {ButtonProps} */
 export function lockButton({ i18n, state, pending, commands }) {
   const { locked } = state.room;
   return {
@@ -178,21 +174,21 @@ export function lockButton({ i18n, state, pending, commands }) {
   };
 }
 
-/** What is rarely done with a round that people have voted in, each with a sentence of what it does. @param {Desk} desk @param {Item} item @param {number} round @returns {Button[]} */
+/** What is rarely done with a round that people have voted in, each with a sentence of what it does. @param {Desk} desk @param {Item} item @param {number} round @returns {ButtonProps[]} */
 export function roundActs(desk, item, round) {
   const { i18n, commands, dialogs } = desk,
     record = roundOf(item, round);
-  /** @param {string} act @param {Button['icon']} icon @param {Button['run']} run @returns {Button} */
+  /** @param {string} act @param {ButtonProps['icon']} icon @param {ButtonProps['run']} run @returns {ButtonProps} */
   function explained(act, icon, run) {
     return { act, icon, run, label: i18n.t(`act_${act}`, { n: round }), detail: i18n.t(`act_${act}_is`) };
   }
-  /** @type {Button} */
+  /** @type {ButtonProps} */
   const change =
     item.status === 'open' || hasBallots(desk.state, item)
       ? explained('amend', 'list', () => dialogs.amend(item))
       : { act: 'edit', label: i18n.t('act_edit'), icon: 'pencil', run: () => dialogs.edit(item) };
   if (!record || record.status === 'waiting') return [change];
-  /** @type {Button[]} */
+  /** @type {ButtonProps[]} */
   const acts = [];
   const show = () => commands.show(item, 'item', round),
     choose = () => desk.perform({ do: 'stands', item: item.id, round });

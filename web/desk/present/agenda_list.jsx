@@ -16,8 +16,6 @@ import { isShown, isWaitingForOptions } from '../state/steps.js';
 import { roundOf, selecting } from '../state/ui.js';
 import { QuickQuestion } from './quick_question.jsx';
 
-/** @typedef {import('../../shared/wire.js').Item} Item */
-
 /** @param {{current: Item | null | undefined, only?: (item: Item) => boolean}} props */
 export function AgendaList({ current, only }) {
   const desk = useDesk(),
@@ -97,7 +95,7 @@ function Row({ row, number, items, current }) {
   );
 }
 
-/** @param {import('../state/context.js').Desk} desk @param {Item} item */
+/** @param {Desk} desk @param {Item} item */
 function factsOf({ i18n, state }, item) {
   if (item.kind !== 'vote') return [i18n.t(item.questions ? 'qa_title' : `kind_${item.kind}`)];
   if (isWaitingForOptions(item)) return [badgeText(i18n, item), i18n.t('waits_options')];

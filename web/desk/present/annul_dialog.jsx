@@ -7,7 +7,7 @@ import { Checkbox, TextField } from '../components/fields.jsx';
 import { askOrThrow } from '../state/ask.js';
 import { roundOf, viewedRound } from '../state/ui.js';
 
-/** @param {{item: import('../../shared/wire.js').Item}} props */
+/** @param {{item: Item}} props */
 export function AnnulDialog({ item }) {
   const desk = useDesk(),
     { i18n } = desk;

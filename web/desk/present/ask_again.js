@@ -6,12 +6,10 @@ import { derivedVote } from '../editor/derived_vote.js';
 import { definitionOf } from '../editor/item_definition.js';
 import { hasBallots } from '../state/ui.js';
 
-/** @typedef {import('../../shared/wire.js').Item} Item */
-
 /**
  * The commands, in order: close the vote, add its copy, and point the votes that wait for its outcome at the copy.
- * @param {import('../../shared/store.js').State} state @param {Item} item @param {string} id of the copy
- * @returns {import('../state/acts.js').Act[]}
+ * @param {State} state @param {Item} item @param {string} id of the copy
+ * @returns {Act[]}
  */
 export function askAgainActs(state, item, id) {
   const dependants = itemsInOrder(state).filter(
@@ -28,7 +26,7 @@ export function askAgainActs(state, item, id) {
   ];
 }
 
-/** Opens the copy. Stops at the first refusal, which the console shows. @param {import('../state/context.js').Desk} desk @param {Item} item */
+/** Opens the copy. Stops at the first refusal, which the console shows. @param {Desk} desk @param {Item} item */
 export async function askAgain(desk, item) {
   const id = `vote-${randomId().slice(0, 8)}`;
   for (const act of askAgainActs(desk.state, item, id)) if (!(await desk.perform(act)).done) return;

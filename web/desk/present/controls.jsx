@@ -12,7 +12,7 @@ import { pageButtons } from './projector_buttons.js';
 /** The rest go into the menu. */
 const BESIDE_MAX = 2;
 
-/** @param {{item: import('../../shared/wire.js').Item}} props */
+/** @param {{item: Item}} props */
 export function Controls({ item }) {
   const desk = useDesk(),
     { i18n, state, ui } = desk,

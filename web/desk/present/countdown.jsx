@@ -18,7 +18,7 @@ function secondsOf(typed) {
   return clock ? Number(clock[1]) * 60 + Number(clock[2]) : Math.round(Number(text) * 60);
 }
 
-/** @param {{item: import('../../shared/wire.js').Item}} props */
+/** @param {{item: Item}} props */
 export function Countdown({ item }) {
   const { i18n, clock, perform, change } = useDesk();
   const [then, setThen] = useState(item.then ?? 'warn'),

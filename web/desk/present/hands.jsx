@@ -10,7 +10,7 @@ import { roundOf } from '../state/ui.js';
 const countOf = (typed) =>
   /^\d{0,6}$/u.test(westernDigits(typed.trim())) ? Number(westernDigits(typed.trim())) : null;
 
-/** @param {{item: import('../../shared/wire.js').Item}} props */
+/** @param {{item: Item}} props */
 export function Hands({ item }) {
   const { i18n, perform, commands } = useDesk(),
     saved = roundOf(item, item.round)?.hands ?? {};

@@ -25,9 +25,6 @@ import { Hands } from './hands.jsx';
 import { LiveProjector, ProjectorTools } from './live_projector.jsx';
 import { SidePanel } from './side_panel.jsx';
 
-/** @typedef {import('../../shared/wire.js').Item} Item */
-/** @typedef {import('../state/context.js').Desk} Desk */
-
 const FIELDS = /** @type {(keyof typeof QUARTERS)[]} */ (Object.keys(QUARTERS));
 
 /** Whether the facilitator has something to read or do that the projector does not show. @param {Desk} desk @param {Item} item */

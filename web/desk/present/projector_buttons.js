@@ -8,16 +8,12 @@ import { isCards } from '../../shared/stacks.js';
 import { isShown } from '../state/steps.js';
 import { hasPlan, viewedRound } from '../state/ui.js';
 
-/** @typedef {import('../components/button.jsx').ButtonProps} Button */
-/** @typedef {import('../state/context.js').Desk} Desk */
-/** @typedef {import('../../shared/wire.js').Item} Item */
-
-/** @param {Desk} desk @param {Item | null} item @returns {Button[]} */
+/** @param {Desk} desk @param {Item | null} item @returns {ButtonProps[]} */
 export function viewButtons(desk, item) {
   const { i18n, state, commands } = desk,
     { stage } = state;
   const can_split = item?.kind === 'vote' && secrecyOf(item) !== 'secret' && !isCards(item) && !isByTables(item);
-  /** @param {string} view @param {string} key @param {() => unknown} run @param {string} [cap] @returns {Button} */
+  /** @param {string} view @param {string} key @param {() => unknown} run @param {string} [cap] @returns {ButtonProps} */
   const button = (view, key, run, cap) => ({
     act: `show-${view}`,
     label: i18n.t(key),
@@ -40,7 +36,7 @@ export function viewButtons(desk, item) {
   ];
 }
 
-/** How a result is told, and the switches of the wall. Each is offered only while it applies. @param {Desk} desk @returns {{faces: Button[], switches: Button[]}} */
+/** How a result is told, and the switches of the wall. Each is offered only while it applies. @param {Desk} desk @returns {{faces: ButtonProps[], switches: ButtonProps[]}} */
 export function lookButtons(desk) {
   const { i18n, state, commands } = desk,
     { stage } = state,
@@ -59,9 +55,9 @@ export function lookButtons(desk) {
     charts = chartsFor(item?.method ?? '');
   /** @param {object} change */
   const show = (change) => () => desk.perform({ do: 'show', ...change });
-  /** @param {string} act @param {string} key @param {Button['icon']} icon @param {boolean} on @param {() => unknown} run @returns {Button} */
+  /** @param {string} act @param {string} key @param {ButtonProps['icon']} icon @param {boolean} on @param {() => unknown} run @returns {ButtonProps} */
   const toggle = (act, key, icon, on, run) => ({ act, label: i18n.t(key), icon, on, run });
-  /** @param {'dark' | 'contrast'} name @param {Button['icon']} icon */
+  /** @param {'dark' | 'contrast'} name @param {ButtonProps['icon']} icon */
   function theme(name, icon) {
     const on = stage.theme === name;
     return toggle(
@@ -73,7 +69,7 @@ export function lookButtons(desk) {
     );
   }
   const freeze = toggle('freeze', 'stage_freeze', 'freeze', stage.frozen, () => commands.run('freeze'));
-  /** @type {Button[]} */
+  /** @type {ButtonProps[]} */
   const switches = [
     {
       act: 'wall-chart',
@@ -95,7 +91,7 @@ export function lookButtons(desk) {
   };
 }
 
-/** Through the pages of what is on the wall, while it has several; else through the agenda. @param {Desk} desk @returns {Button[]} */
+/** Through the pages of what is on the wall, while it has several; else through the agenda. @param {Desk} desk @returns {ButtonProps[]} */
 export function pageButtons(desk) {
   const { i18n, commands } = desk,
     { page, pages, story } = desk.ui.seen;

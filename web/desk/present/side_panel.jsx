@@ -10,7 +10,7 @@ import { Turnout } from './turnout.jsx';
 
 const SLOW_MS = 800;
 
-/** @param {{item: import('../../shared/wire.js').Item | null}} props */
+/** @param {{item: Item | null}} props */
 export function SidePanel({ item }) {
   const desk = useDesk(),
     { i18n, state, ui, dialogs, wakeLock } = desk,

@@ -11,7 +11,7 @@ import { missingWords, turnoutOf } from '../state/turnout.js';
 import { viewedRound } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
 
-/** @typedef {{vote: import('../../shared/wire.js').Item | null}} Props */
+/** @typedef {{vote: Item | null}} Props */
 
 /** @param {Props} props */
 export function Turnout({ vote }) {
@@ -69,7 +69,7 @@ function Groups({ vote }) {
 
 /**
  * While voting is open, `of` counts those who are here, and afterwards those who could vote. Merged small groups are one row.
- * @param {import('../state/context.js').Desk} desk @param {Props['vote']} vote
+ * @param {Desk} desk @param {Props['vote']} vote
  */
 function groupsOf({ i18n, state, ui }, vote) {
   const { room, workshop } = state,

@@ -63,7 +63,7 @@ export function Warning() {
   );
 }
 
-/** @param {import('../state/context.js').Desk} desk @param {Found} warning @param {() => void} dismiss @returns {Alternative[]} */
+/** @param {Desk} desk @param {Found} warning @param {() => void} dismiss @returns {Alternative[]} */
 function alternatives(desk, { kind, item }, dismiss) {
   const replace = (/** @type {Partial<Found['item']>} */ changes) => () =>
     desk.perform({ do: 'replace', item: item.id, what: withSafeIds(definitionOf(item, changes), item) });

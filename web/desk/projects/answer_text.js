@@ -3,9 +3,6 @@
 import { costText, dateText } from '../../shared/answers.js';
 import { costOf } from '../../shared/projects.js';
 
-/** @typedef {import('../../shared/i18n.js').I18n} I18n */
-/** @typedef {import('../../shared/wire.js').Item} Item */
-
 const MONTHS_OFFERED = 24;
 const COST_BANDS = 'abcdefghijklmnopqrstuvwxyz';
 

@@ -42,10 +42,10 @@ export const ProjectText = ({ text, class: name = '' }) => (
   </p>
 );
 
-/** @param {import('../state/context.js').Desk} desk */
+/** @param {Desk} desk */
 export const isMultilingual = ({ state }) => (state.workshop?.languages.length ?? 0) > 1;
 
-/** Throws if a text is too long to save. @param {import('../../shared/i18n.js').I18n} i18n @param {string[]} texts */
+/** Throws if a text is too long to save. @param {I18n} i18n @param {string[]} texts */
 export function checkLengths(i18n, texts) {
   if (texts.some(({ length }) => length > LENGTH_MAX))
     throw new Error(i18n.t('project_too_long', { most: LENGTH_MAX }));
@@ -53,7 +53,7 @@ export function checkLengths(i18n, texts) {
 
 /**
  * Sends a dialog's commands. A refusal is thrown, and is also shown as a notice if the dialog has closed meanwhile.
- * @returns {(command: import('../state/acts.js').Act) => Promise<boolean>} false if somebody else changed the project first
+ * @returns {(command: Act) => Promise<boolean>} false if somebody else changed the project first
  */
 export function useSend() {
   const desk = useDesk(),

@@ -17,7 +17,6 @@ import { projectCommand } from './changes.js';
 import { progressOf, projectAt, tablesOf } from './model.js';
 import { ProgressRow } from './progress_view.jsx';
 
-/** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('./model.js').Place} Place */
 
 /** @param {{item: Item, round: number}} props */

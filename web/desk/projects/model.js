@@ -2,8 +2,6 @@
 
 import { isByTables, questionsOf } from '../../shared/projects.js';
 
-/** @typedef {import('../../shared/store.js').State} State */
-/** @typedef {import('../../shared/wire.js').Item} Item */
 /**
  * @typedef {object} Answer
  * @property {string} name
@@ -14,7 +12,7 @@ import { isByTables, questionsOf } from '../../shared/projects.js';
  * @property {boolean} hidden on its own, not as part of a hidden project
  */
 /** @typedef {{id: string, number: number, base: number, hidden: boolean, answers: Answer[], gaps: number, timeline: import('./progress.js').Update[]}} Project */
-/** @typedef {{id: string, theme: import('../../shared/wire.js').T, annulled: boolean, projects: Project[], next: string | null}} Table `next`: the id of one more project, if there is room */
+/** @typedef {{id: string, theme: T, annulled: boolean, projects: Project[], next: string | null}} Table `next`: the id of one more project, if there is room */
 /** @typedef {{item: string, round: number, project: string}} Place */
 
 const DEFAULT_PROJECTS_PER_TABLE = 3;

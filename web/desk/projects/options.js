@@ -5,8 +5,6 @@ import { LANGS, LANGUAGES, direction } from '../../shared/i18n.js';
 import { decimal, written } from '../../shared/numbers.js';
 import { costOf, projectsOf } from '../../shared/projects.js';
 
-/** @typedef {import('../../shared/wire.js').Item} Item */
-/** @typedef {import('../../shared/wire.js').T} T */
 /** @typedef {import('../../shared/wire.js').Translations} Translations */
 
 /** `i18n.t` knows only the page's language. @param {string} lang @param {string} key @param {string} value */

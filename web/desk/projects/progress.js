@@ -3,14 +3,12 @@
 import { isByTables } from '../../shared/projects.js';
 import { itemsInOrder } from '../../shared/store.js';
 
-/** @typedef {import('../../shared/store.js').State} State */
-/** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('./model.js').Project} Project */
 /** @typedef {{at: number, status: string, news?: string, translations?: Record<string, string>}} Update */
 
 export const STATUSES = ['not-started', 'in-progress', 'done', 'dropped'];
 
-/** @param {import('../../shared/i18n.js').I18n} i18n @param {string} status */
+/** @param {I18n} i18n @param {string} status */
 export const statusText = (i18n, status) => i18n.t(`track_status_${status.replace('-', '_')}`);
 
 /** @param {Project} project */

@@ -25,7 +25,7 @@ import { STATUSES, latestNews, statusOf, statusText } from './progress.js';
 /** @typedef {import('./model.js').Place} Place */
 /** @typedef {{status?: string, news?: string | Record<string, string> | null}} Changes */
 
-/** @param {import('../../shared/i18n.js').I18n} i18n @param {import('./progress.js').Update} update */
+/** @param {I18n} i18n @param {import('./progress.js').Update} update */
 export const newsText = (i18n, { news = '', translations = {} }) => translations[i18n.lang] ?? news;
 
 /**
@@ -35,7 +35,7 @@ export const newsText = (i18n, { news = '', translations = {} }) => translations
  * @param {string} props.title
  * @param {Changes} props.changes what Save sends
  * @param {boolean} [props.withdraws] the latest news can be withdrawn
- * @param {import('preact').ComponentChildren} props.children
+ * @param {Children} props.children
  */
 function UpdateDialog({ place, name, title, changes, withdraws, children }) {
   const desk = useDesk(),

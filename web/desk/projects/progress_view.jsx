@@ -9,14 +9,14 @@ import { selecting } from '../state/ui.js';
 import { isOverdue, isTracked, latestNews, statusOf, statusText, trackableItem } from './progress.js';
 import { NewsDialog, ProgressDialog, newsText } from './progress_dialogs.jsx';
 
-/** @param {import('../state/context.js').Desk} desk @returns {import('../components/button.jsx').ButtonProps[]} none until group work has ended */
+/** @param {Desk} desk @returns {ButtonProps[]} none until group work has ended */
 export function trackButtons({ i18n, state, change, perform }) {
   const item = trackableItem(state),
     on = showsAsAdopted(state.stage);
   if (!item) return [];
   const track = () => change({ ...selecting(state, item), mode: 'present', carry: null, hidden: false });
   const toggleAdopted = () => perform({ do: 'show', view: 'plan', face: on ? 'picture' : 'adopted' });
-  /** @type {import('../components/button.jsx').ButtonProps[]} */
+  /** @type {ButtonProps[]} */
   const buttons = [
     { act: 'track-plan', label: i18n.t('track_plan'), icon: 'clock', tone: 'quiet', run: track },
     { act: 'plan-as-adopted', label: i18n.t('track_as_adopted'), tone: 'quiet', on, run: toggleAdopted },

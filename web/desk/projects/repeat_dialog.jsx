@@ -7,7 +7,7 @@ import { createAdminApi, openWorkshop } from '../start/admin_api.js';
 
 /**
  * Without the admin key, the copy is an agenda file to import on the start page.
- * @param {import('../state/context.js').Desk} desk
+ * @param {Desk} desk
  * @param {string} key the facilitator's
  * @param {() => void} proceed repeats the vote in this workshop anyway
  */

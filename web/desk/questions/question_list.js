@@ -11,7 +11,7 @@ const RETRY_MS = 3000;
 const FETCH_WITHIN_MS = 20_000;
 
 /**
- * @param {import('../../shared/i18n.js').I18n} i18n
+ * @param {I18n} i18n
  * @param {{code: string, key: string}} workshop
  * @param {() => void} onChange
  */

@@ -4,7 +4,7 @@ import { isShown } from '../state/steps.js';
 import { QUESTIONS_PANE } from '../state/ui.js';
 import { labelWithPending } from './questions_panel.jsx';
 
-/** How far a Q&A slide is. @param {{item: import('../../shared/wire.js').Item}} props */
+/** How far a Q&A slide is. @param {{item: Item}} props */
 export function QuestionSlide({ item }) {
   const desk = useDesk(),
     { stage } = desk.state,

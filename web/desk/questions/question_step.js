@@ -10,7 +10,7 @@ export const byVotes = (a, b) => b.votes - a.votes || a.question - b.question;
 
 /**
  * What Next does while a Q&A slide is on the projector.
- * @param {import('../../shared/wire.js').Item} slide
+ * @param {Item} slide
  * @param {import('../../shared/wire.js').Stage} stage
  * @param {Question[]} questions
  * @returns {{answered?: number, question?: number}} the question to mark answered, and the one to show; without one, the agenda goes on

@@ -12,7 +12,7 @@ import { heldOrder, rankedIds } from './question_list.js';
 const STATES = ['pending', 'approved', 'answered', 'hidden'];
 const MODES = ['moderated', 'open', 'closed'];
 
-/** The label of a button that opens the panel, with the number of waiting questions. @param {import('../state/context.js').Desk} desk @param {string} key */
+/** The label of a button that opens the panel, with the number of waiting questions. @param {Desk} desk @param {string} key */
 export function labelWithPending({ i18n, state }, key) {
   const pending = state.questions?.pending ?? 0;
   return pending > 0 ? `${i18n.t(key)} (${i18n.number(pending)})` : i18n.t(key);

@@ -4,7 +4,6 @@ import { categoriesOf, isSwot } from '../../shared/categories.js';
 import { ballotOf, fraction } from './ballots.js';
 
 /** @typedef {import('../../shared/wire.js').Ballot} Ballot */
-/** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {{index: number, token: string, name: string, group: string | null}} Participant */
 /** @typedef {(kind: 'words' | 'ideas' | 'swot' | 'projects' | 'partners' | 'steps' | 'indicators' | 'questions') => string[]} SampleTexts */
 

@@ -202,7 +202,7 @@ for (const method of ['pb_greedy', 'pb_mes', 'seq_pav', 'seq_phragmen']) ballots
 /**
  * @param {string} voter any word that is this voter's own
  * @param {string|null} group
- * @param {import('../../shared/wire.js').Item} item
+ * @param {Item} item
  * @param {string[]} sayings what people write, where they write
  * @param {number} mood another number is another mind
  * @returns {Ballot|null} null for a method that is not known here

@@ -8,7 +8,6 @@ import { createImageStore } from '../images/image_store.js';
 import { ApiError, openWorkshop } from '../start/admin_api.js';
 import { keptAgenda, overwrittenEdits } from './kept_agenda.js';
 
-/** @typedef {import('../../shared/i18n.js').I18n} I18n */
 /** @typedef {import('../start/admin_api.js').AdminApi} AdminApi */
 /** @typedef {import('../start/admin_api.js').Access} Access */
 /** @typedef {import('./kept_agenda.js').AgendaFile} AgendaFile */

@@ -2,7 +2,7 @@
 
 import { isEqual } from '../editor/merge_edit.js';
 
-/** @typedef {{id: string, title: import('../../shared/wire.js').T}} AgendaItem */
+/** @typedef {{id: string, title: T}} AgendaItem */
 /** @typedef {{sample?: boolean, settings?: Record<string, unknown>, items: AgendaItem[]} & Record<string, unknown>} AgendaFile */
 /** @typedef {{items: AgendaItem[], settings: boolean}} Overwritten `settings` stands for everything but the items */
 

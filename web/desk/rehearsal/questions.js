@@ -9,7 +9,7 @@ const UPVOTED_MAX = 10;
 /**
  * Each sample question is asked once. Some questions appeal to more people than others, so that a ranking appears.
  * @param {import('./answers.js').Participant} who
- * @param {import('../../shared/store.js').State} state
+ * @param {State} state
  * @param {string[]} samples
  * @returns {{type: string, id: string}[]} messages whose ids stay the same after a retry or a reload
  */

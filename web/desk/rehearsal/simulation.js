@@ -25,7 +25,7 @@ const THINKING_MS = { least: 500, spread: 6000 };
 
 /**
  * The count and the participants' identities are kept in the browser, so a reload continues with the same people.
- * @param {string} code @param {import('../../shared/i18n.js').I18n} i18n @param {() => import('../../shared/store.js').State} getState
+ * @param {string} code @param {I18n} i18n @param {() => State} getState
  */
 export function createSimulation(code, i18n, getState) {
   const storage = openStorage(`sawt.rehearsal.${code}.`);
@@ -94,7 +94,7 @@ export function createSimulation(code, i18n, getState) {
     sockets.set(who.index, socket);
   }
 
-  /** @param {Participant} who @param {import('../../shared/wire.js').Item} item */
+  /** @param {Participant} who @param {Item} item */
   function answer(who, item) {
     const work = `${item.id}/${item.round}/${who.index}`;
     if (!isDue(work, THINKING_MS.least + THINKING_MS.spread * fraction(who.token, work))) return;
@@ -152,7 +152,7 @@ export function createSimulation(code, i18n, getState) {
   };
 }
 
-/** @param {import('../../shared/i18n.js').I18n} i18n @returns {import('./answers.js').SampleTexts} */
+/** @param {I18n} i18n @returns {import('./answers.js').SampleTexts} */
 function sampleTexts(i18n) {
   return (kind) => i18n.t(`simulated_${kind}`).split('|');
 }

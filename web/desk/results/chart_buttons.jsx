@@ -3,7 +3,7 @@ import { fileNameOf } from '../../shared/file_name.js';
 import { ButtonRow } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 
-/** Saves or copies a result's chart as an image. @param {{item: import('../../shared/wire.js').Item, round: number, by_group: boolean}} props */
+/** Saves or copies a result's chart as an image. @param {{item: Item, round: number, by_group: boolean}} props */
 export function ChartButtons(props) {
   const { i18n, state, notices } = useDesk();
   /** @param {(typeof IMAGE_ACTIONS)[number]} action */

@@ -12,7 +12,7 @@ import { verbOf } from '../state/verbs.js';
 import { warningFor } from '../state/warnings.js';
 import { isSurvey } from '../survey/survey.js';
 
-/** @param {{item: import('../../shared/wire.js').Item, round: number}} props */
+/** @param {{item: Item, round: number}} props */
 export function ItemHeading({ item, round }) {
   const { i18n, state, clock } = useDesk();
   const title = <UserText as="h2" class="question" text={item.title} />;

@@ -17,7 +17,7 @@ import { VoteResult } from './vote_result.jsx';
 
 const FORMATS = /** @type {const} */ (['plan', 'slides', 'pdf', 'xlsx']);
 
-/** @param {import('../../shared/wire.js').Item} item */
+/** @param {Item} item */
 const hasResult = ({ kind, status, round }) => kind === 'vote' && (status !== 'waiting' || round > 1);
 
 export function Results() {
@@ -26,7 +26,7 @@ export function Results() {
     item = current && hasResult(current) ? current : itemsInOrder(state).find(hasResult);
   const round = item ? viewedRound(item, ui) : 1,
     by_group = ui.cut === 'groups' && !!item?.options?.length && !!tallyOf(state, item.id, round)?.groups?.length,
-    shown = { item: /** @type {import('../../shared/wire.js').Item} */ (item), round, by_group };
+    shown = { item: /** @type {Item} */ (item), round, by_group };
   return (
     <main class="results">
       <AgendaList only={hasResult} current={item} />

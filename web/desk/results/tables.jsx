@@ -9,8 +9,6 @@ import { joinFacts } from '../components/format.js';
 import { TableHead } from '../components/table.jsx';
 import { Words } from '../components/text.jsx';
 
-/** @typedef {import('../../shared/wire.js').Item} Item */
-
 /** @param {{fill: number}} props from -1 to 1 */
 const Track = ({ fill }) => (
   <span class="bar-track">

@@ -23,8 +23,6 @@ import { ProjectGrid } from '../projects/grid.jsx';
 import { roundOf, viewedRound } from '../state/ui.js';
 import { Bars, GroupTable, ResultTables } from './tables.jsx';
 
-/** @typedef {import('../../shared/wire.js').Item} Item */
-
 const EXPLAINED = /** @type {const} */ (['decided', 'margin', 'tie', 'robust', 'equal', 'how']);
 
 /** @param {{item: Item}} props */

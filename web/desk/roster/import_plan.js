@@ -31,7 +31,7 @@ export const blockingFlag = ({ flags }) => flags.find((flag) => BLOCKING.include
 export const isTicked = ({ ticks }, { row, flags }) => ticks.get(row) ?? !flags.some((flag) => LEFT_OUT.includes(flag));
 
 /**
- * @param {import('../../shared/i18n.js').I18n} i18n @param {Table} table @param {Choices} choices @param {import('./people.js').Known} known
+ * @param {I18n} i18n @param {Table} table @param {Choices} choices @param {import('./people.js').Known} known
  * @returns {{fields: import('./columns.js').Field[], people: Person[], chosen: Person[], question: string}} `fields` can be given a
  *   column; `question` must be answered before the import
  */
@@ -55,7 +55,7 @@ export function planImport({ t }, table, choices, known) {
 
 /**
  * Cards are made before the names are saved. If that fails in between, another attempt finds them free and uses them.
- * @param {import('../../shared/i18n.js').I18n} i18n @param {import('../cards/card_list.js').CardList} list @param {Person[]} people
+ * @param {I18n} i18n @param {CardList} list @param {Person[]} people
  */
 export async function importPeople(i18n, list, people) {
   await list.load();

@@ -28,7 +28,7 @@ import { FURTHER_NAMES, NAME_FIELDS, headingForm, isErrorValue, isTotal } from '
  * @property {import('./columns.js').Columns} columns
  * @property {Map<string, string>} groups the organiser's choices for unknown groups: a group's id or '', by headingForm
  */
-/** @typedef {{groups: {id: string, name: import('../../shared/wire.js').T}[], cards: Card[], rows: Row[]}} Known */
+/** @typedef {{groups: {id: string, name: T}[], cards: Card[], rows: Row[]}} Known */
 
 export const CELL_BYTES_MAX = 320;
 /** Rows with these flags start unticked. @type {readonly Flag[]} */

@@ -10,12 +10,11 @@ import { firstChoices, importPeople, planImport } from './import_plan.js';
 import { ImportPreview } from './preview.jsx';
 import { FILE_BYTES_MAX, readTableFile, readText } from './table_file.js';
 
-/** @typedef {import('../cards/card_list.js').CardList} CardList */
 /** @typedef {import('./table_file.js').Table} Table */
 /** @typedef {import('./table_file.js').TextChoices} TextChoices */
 /** @typedef {{table: Table, choices: import('./import_plan.js').Choices, known: import('./people.js').Known}} Reading */
 
-/** @param {import('../state/context.js').Desk} desk @param {CardList} list */
+/** @param {Desk} desk @param {CardList} list */
 export const openImport = (desk, list) => showDialog(desk, () => <ImportDialog list={list} />);
 
 /** @param {File | string} source a file or pasted text @param {TextChoices} format @returns {Promise<Table | import('./table_file.js').Unreadable>} */

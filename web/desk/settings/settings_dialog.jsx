@@ -17,7 +17,7 @@ import { WorkshopFields } from './workshop_fields.jsx';
 
 /** @typedef {import('../editor/head_draft.js').HeadDraft} HeadDraft */
 
-/** @param {import('../state/context.js').Desk} desk */
+/** @param {Desk} desk */
 export function openWorkshopForm(desk) {
   const opened = desk.state.workshop;
   if (!opened) return;

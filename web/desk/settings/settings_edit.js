@@ -11,7 +11,7 @@ import { markOutdated } from '../translations/outdated.js';
  * @param {Workshop} edit.opened the workshop as the form first showed it
  * @param {import('../editor/head_draft.js').HeadDraft} edit.draft
  * @param {string} edit.suffix of new groups' ids
- * @param {import('../../shared/i18n.js').I18n['pick']} edit.pick
+ * @param {I18n['pick']} edit.pick
  * @param {Workshop & {outdated?: object}} current
  * @param {import('../editor/merge_edit.js').Side} [winner] of each conflict
  */

@@ -65,7 +65,7 @@ function CutOff() {
   return <Banner data-cut-off={count} text={sentences.filter(Boolean).join(' ')} />;
 }
 
-/** A vote that is open while the projector shows something else. @param {{item: import('../../shared/wire.js').Item}} props */
+/** A vote that is open while the projector shows something else. @param {{item: Item}} props */
 function StillOpen({ item }) {
   const { i18n, state, ui, commands, clock, pending } = useDesk(),
     sure = isArmed(ui, item, clock());

@@ -17,9 +17,7 @@ import { EndDialog, StartDialog } from '../survey/survey_dialogs.jsx';
 import { openUseDialog } from '../survey/use_dialog.jsx';
 import { ShortcutsDialog } from './shortcuts_dialog.jsx';
 
-/** @typedef {import('../../shared/wire.js').Item} Item */
-
-/** @param {import('../state/context.js').Desk} desk @returns {import('../state/context.js').Dialogs} */
+/** @param {Desk} desk @returns {import('../state/context.js').Dialogs} */
 export function createDialogs(desk) {
   const { i18n } = desk;
   const opening = (/** @type {import('preact').FunctionComponent} */ Content) => () =>

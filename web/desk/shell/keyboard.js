@@ -12,7 +12,7 @@ const isBusy = () => document.querySelector('dialog[open]') !== null || document
 const isTyping = (target) => target.matches('input:not([type=radio], [type=checkbox]), textarea, select');
 
 /**
- * @param {import('../state/context.js').Desk} desk
+ * @param {Desk} desk
  * @returns {(press: import('../../shared/remote.js').Press, seen: import('../../shared/seen.js').Seen) => string} handles a key that
  *   was pressed in the projector's window, and returns a hint to show there
  */

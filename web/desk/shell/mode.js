@@ -16,7 +16,7 @@ export function rememberMode(mode) {
   history.replaceState(history.state, '', url);
 }
 
-/** Present always starts from what the projector shows. @param {import('../state/context.js').Desk} desk @param {Mode} mode */
+/** Present always starts from what the projector shows. @param {Desk} desk @param {Mode} mode */
 export function switchMode(desk, mode) {
   if (mode === desk.ui.mode) return;
   void desk.editor.flush();

@@ -9,7 +9,7 @@ import { useDesk } from '../components/context.js';
 
 const READ_MS = 8000;
 
-/** @param {import('../../shared/i18n.js').I18n} i18n @param {() => void} onChange */
+/** @param {I18n} i18n @param {() => void} onChange */
 export function createNotices(i18n, onChange) {
   /** @type {Notice[]} */
   let all = [];

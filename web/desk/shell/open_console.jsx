@@ -31,7 +31,7 @@ const PING_EVERY_MS = 4000;
 /** For countdowns, second presses and notices. */
 const TICK_MS = 250;
 
-/** @param {Pick<import('../state/context.js').Desk, 'code'|'key'|'i18n'|'theme'> & {root: HTMLElement, storage: import('../../shared/storage.js').Storage}} page */
+/** @param {Pick<Desk, 'code'|'key'|'i18n'|'theme'> & {root: HTMLElement, storage: import('../../shared/storage.js').Storage}} page */
 export function openConsole({ root, code, key, i18n, storage, theme }) {
   const store = createStore(draw, whenNothingIsPressed());
   /** @type {Set<() => void>} */
@@ -68,7 +68,7 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
   });
   const acts = createActs({ send: socket.send, now: () => Date.now(), onChange: store.schedule });
 
-  const desk = /** @type {import('../state/context.js').Desk} */ ({
+  const desk = /** @type {Desk} */ ({
     code,
     key,
     i18n,

@@ -6,7 +6,6 @@ import { callWalls } from '../../shared/remote.js';
 import { saveFile } from '../../shared/save_file.js';
 import { fetchWith, unveiled } from '../../shared/shown_key.js';
 
-/** @typedef {import('../../shared/wire.js').T} T */
 /** @typedef {'template' | 'repeat'} CopyAs whether options that came from participants are removed or kept */
 /** @typedef {{code: string, keys: Record<string, string>}} Access */
 /** @typedef {{state: 'draft' | 'running' | 'held', held?: number, participants: number}} Activity */
@@ -54,7 +53,7 @@ export class ApiError extends Error {
 }
 
 /**
- * @param {import('../../shared/i18n.js').I18n} i18n @param {string} key @param {string} path under /api
+ * @param {I18n} i18n @param {string} key @param {string} path under /api
  * @param {Body} [body] makes it a POST @param {AbortSignal} [signal]
  */
 export async function callApi(i18n, key, path, body, signal) {
@@ -75,7 +74,7 @@ async function saveAnswer(answer) {
   saveFile(await answer.blob(), name ?? 'sawt');
 }
 
-/** @param {import('../../shared/i18n.js').I18n} i18n @param {string} admin_key */
+/** @param {I18n} i18n @param {string} admin_key */
 export function createAdminApi(i18n, admin_key) {
   const call = callApi.bind(null, i18n);
 

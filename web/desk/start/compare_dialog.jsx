@@ -6,9 +6,6 @@ import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { Checkbox } from '../components/fields.jsx';
 import { UserText } from '../components/text.jsx';
 
-/** @typedef {import('./admin_api.js').Listed} Listed */
-/** @typedef {import('./start_state.js').StartPage} StartPage */
-
 export const COMPARED = { least: 2, most: 10 };
 const READY_WITHIN_MS = 60_000;
 

@@ -11,7 +11,6 @@ import { ConnectionHelp } from './connection_help.jsx';
 
 /** @typedef {import('./admin_api.js').Connection} Connection */
 /** @typedef {Connection['addresses'][number]} Address */
-/** @typedef {import('./start_state.js').StartPage} StartPage */
 
 /** Time to unlock a phone, scan the code and see the page fail. */
 const HELP_AFTER_MS = 45000;

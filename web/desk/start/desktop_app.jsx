@@ -8,8 +8,6 @@ import { Mark } from '../components/mark.jsx';
 import { FolderPath } from './folder_path.jsx';
 import { openRestoreDialog } from './restore_dialog.jsx';
 
-/** @typedef {import('./start_state.js').StartPage} StartPage */
-
 /** @param {{page: StartPage}} props */
 export const AppButtons = ({ page }) => (
   <div class="row start-app">

@@ -9,9 +9,7 @@ import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { Checkbox, TextField } from '../components/fields.jsx';
 import { prepareWorkshop } from './admin_api.js';
 
-/** @typedef {import('./admin_api.js').Listed} Listed */
 /** @typedef {import('./admin_api.js').CopyAs} CopyAs */
-/** @typedef {import('./start_state.js').StartPage} StartPage */
 /** @typedef {{page: StartPage, workshop: Listed}} Props */
 
 /** @param {import('preact').FunctionComponent<Props>} Content @returns {(page: StartPage, workshop: Listed) => void} */

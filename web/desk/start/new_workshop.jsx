@@ -13,7 +13,6 @@ import { fillTemplate } from './fill_template.js';
 import { TEMPLATES } from './templates.js';
 
 /** @typedef {import('./templates.js').Template} Template */
-/** @typedef {import('../../shared/i18n.js').I18n} I18n */
 /** @typedef {ReturnType<typeof emptyDraft>} Draft */
 
 /** The server's limit. A larger file is not even read. */
@@ -159,7 +158,7 @@ export function NewWorkshop({ api, is_first }) {
   );
 }
 
-/** @param {{act?: string, icon: Template['icon'], name: string, about: string, children: import('preact').ComponentChildren}} props */
+/** @param {{act?: string, icon: Template['icon'], name: string, about: string, children: Children}} props */
 const Tile = ({ act, icon, name, about, children }) => (
   <label class="start-template" data-act={act}>
     {children}

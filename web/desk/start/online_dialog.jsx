@@ -10,7 +10,6 @@ import { SelectField, TextField } from '../components/fields.jsx';
 import { Chip, Note } from '../components/text.jsx';
 
 /** @typedef {import('./admin_api.js').Online} Online */
-/** @typedef {import('./start_state.js').StartPage} StartPage */
 
 const STATE_CLASS = { off: '', connecting: '', connected: 'chip-counted', down: 'chip-kept' };
 

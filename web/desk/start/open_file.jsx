@@ -8,7 +8,6 @@ import { ErrorText, Progress, UserText } from '../components/text.jsx';
 import { openWorkshop, prepareWorkshop } from './admin_api.js';
 import { createImport } from './file_import.js';
 
-/** @typedef {import('./start_state.js').StartPage} StartPage */
 /** @typedef {{progress?: number, error?: import('./admin_api.js').ApiError, imported?: import('./file_import.js').Imported}} Step */
 
 const NEEDS_PASSPHRASE = ['passphrase-needed', 'wrong-passphrase'];
@@ -63,7 +62,7 @@ function ImportDialog({ page, file }) {
     needs_passphrase = NEEDS_PASSPHRASE.includes(error?.reason ?? ''),
     can_copy = CAN_BE_COPIED.includes(error?.reason ?? '');
   const retry = (/** @type {boolean} */ copy) => () => (setWanted({ passphrase, copy }), false);
-  /** @param {import('./admin_api.js').Listed} listed */
+  /** @param {Listed} listed */
   async function enter(listed) {
     if (listed.archived) await api.setArchived(listed, false);
     (listed.state === 'draft' ? prepareWorkshop : openWorkshop)(listed);

@@ -6,7 +6,6 @@ import { ErrorText, Note, Progress } from '../components/text.jsx';
 import { PIECE_BYTES } from './file_import.js';
 import { FolderPath } from './folder_path.jsx';
 
-/** @typedef {import('./start_state.js').StartPage} StartPage */
 /** @typedef {import('./admin_api.js').AppStatus} AppStatus */
 /** @typedef {{name: string, workshops: number, entries: number, connected: number}} Backup */
 

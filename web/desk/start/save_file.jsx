@@ -4,9 +4,6 @@ import { useState } from 'preact/hooks';
 import { ConfirmDialog, confirmDialog, showDialog } from '../components/dialog.jsx';
 import { Checkbox, TextField } from '../components/fields.jsx';
 
-/** @typedef {import('./admin_api.js').Listed} Listed */
-/** @typedef {import('./start_state.js').StartPage} StartPage */
-
 /** @param {StartPage} page @param {Listed} workshop */
 export const openSaveDialog = (page, workshop) => void showDialog(page, () => <SaveDialog {...{ page, workshop }} />);
 

@@ -6,7 +6,7 @@ import { bareForm } from '../../shared/same_form.js';
 const looseForm = (text) => bareForm(text.normalize('NFD').replace(/\p{M}/gu, ''));
 
 /**
- * @template {{title: import('../../shared/wire.js').T, code: string}} Workshop
+ * @template {{title: T, code: string}} Workshop
  * @param {Workshop[]} workshops @param {string} query every word must occur @returns {Workshop[]}
  */
 export function searchWorkshops(workshops, query) {

@@ -18,9 +18,8 @@ import { createStartPage } from './start_state.js';
 import { WorkshopList } from './workshop_list.jsx';
 
 /** @typedef {ReturnType<typeof import('../../shared/theme.js').createTheme>} Theme */
-/** @typedef {import('./start_state.js').StartPage} StartPage */
 
-/** @param {{root: HTMLElement, key: string, i18n: import('../../shared/i18n.js').I18n, theme: Theme}} place */
+/** @param {{root: HTMLElement, key: string, i18n: I18n, theme: Theme}} place */
 export function openStartPage({ root, key, i18n, theme }) {
   const page = createStartPage(i18n, key);
   page.subscribe(() => {

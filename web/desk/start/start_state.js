@@ -5,7 +5,7 @@ import { watchServer } from './server_watch.js';
 
 /**
  * @typedef {object} StartState
- * @property {import('./admin_api.js').Listed[] | null} workshops null without the admin key
+ * @property {Listed[] | null} workshops null without the admin key
  * @property {import('./admin_api.js').AppStatus | null} app
  * @property {import('./admin_api.js').Connection | null} connection
  * @property {import('./admin_api.js').Online | null} online null on a server with a public address of its own
@@ -15,7 +15,7 @@ import { watchServer } from './server_watch.js';
  */
 /** @typedef {ReturnType<typeof createStartPage>} StartPage */
 
-/** @param {import('../../shared/i18n.js').I18n} i18n @param {string} key */
+/** @param {I18n} i18n @param {string} key */
 export function createStartPage(i18n, key) {
   const api = createAdminApi(i18n, key);
   /** @type {StartState} */

@@ -8,7 +8,6 @@ import prioritise from '../../../server/agendas/prioritise.json';
 import quick_poll from '../../../server/agendas/quick-poll.json';
 import survey from '../../../server/agendas/survey.json';
 
-/** @typedef {import('../../shared/wire.js').T} T */
 /** @typedef {{title: T, options?: {id: string, text: T}[], params?: Record<string, unknown>}} TemplateItem */
 /** @typedef {{sawt: number, title?: T, settings?: object, items: TemplateItem[]}} Agenda */
 /** @typedef {'question' | 'options' | 'eligible'} Field of the template's first item */

@@ -14,8 +14,6 @@ import { OnlineChip, openOnlineDialog } from './online_dialog.jsx';
 import { openSaveDialog, openTemplateDialog } from './save_file.jsx';
 import { searchWorkshops } from './search.js';
 
-/** @typedef {import('./admin_api.js').Listed} Listed */
-/** @typedef {import('./start_state.js').StartPage} StartPage */
 /** @typedef {[act: string, label: string, run: () => unknown]} Action */
 
 const STATE_CLASS = { draft: '', running: 'chip-kept', held: 'chip-counted' };
@@ -98,7 +96,7 @@ function WorkshopRow({ page, workshop }) {
   // One for each version of the list, so that a double click creates one rehearsal.
   const id = useMemo(() => workshop && randomId(), [workshop]);
   const date = formatDate(i18n, held ?? workshop.created, { dateStyle: 'long', timeStyle: held ? undefined : 'short' });
-  /** @param {Action} action @returns {import('../components/button.jsx').ButtonProps} */
+  /** @param {Action} action @returns {ButtonProps} */
   const button = ([act, label, run]) => ({
     act,
     label,

@@ -1,6 +1,6 @@
 /**
  * Sends a command from a dialog, which shows the error.
- * @param {import('./context.js').Desk} desk @param {import('./acts.js').Act} command
+ * @param {Desk} desk @param {Act} command
  * @param {string} [unanswered] the message's key if the server does not answer
  * @throws {Error} with a translated message
  */

@@ -1,8 +1,5 @@
 // The one object that the parts of the desk share: what is known, what is looked at, and how to act.
 
-/** @typedef {import('../../shared/i18n.js').I18n} I18n */
-/** @typedef {import('../../shared/store.js').State} State */
-/** @typedef {import('./acts.js').Act} Act */
 /** @typedef {import('./acts.js').Answer} Answer */
 /** @typedef {import('./ui.js').Ui} Ui */
 /**
@@ -35,6 +32,6 @@
 /** @typedef {'keys' | 'addresses' | 'tablet' | 'cards' | 'newVote' | 'importDeck' | 'workshop' | `${'start' | 'end' | 'use'}Survey`} WorkshopDialog */
 /** @typedef {'reopen' | 'edit' | 'amend' | 'annul' | 'latecomers' | 'round'} ItemDialog */
 /** @typedef {(what: Record<string, any>, after: string | null) => void} CostsDialog of a budget vote whose options came from another one; `after` which item it is new */
-/** @typedef {Record<WorkshopDialog, () => void> & Record<ItemDialog, (item: import('../../shared/wire.js').Item) => void> & {costs: CostsDialog}} Dialogs */
+/** @typedef {Record<WorkshopDialog, () => void> & Record<ItemDialog, (item: Item) => void> & {costs: CostsDialog}} Dialogs */
 
 export {};

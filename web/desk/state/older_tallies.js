@@ -38,8 +38,8 @@ export function createOlderTallies(fetchTally, dispatch, later = setTimeout) {
 
   /**
    * Fetches what is missing of an item, and of the vote that it takes its options from.
-   * @param {import('../../shared/store.js').State} state
-   * @param {import('../../shared/wire.js').Item | null} shown
+   * @param {State} state
+   * @param {Item | null} shown
    */
   function load(state, shown) {
     retry = () => load(state, shown);

@@ -4,7 +4,7 @@
 import { toNumber } from '../../shared/numbers.js';
 
 /**
- * @param {import('../../shared/store.js').State} state @param {import('../../shared/wire.js').Item} item
+ * @param {State} state @param {Item} item
  * @returns {import('../../shared/wire.js').Group[]} those whose weight fewer people have than the workshop's limit
  */
 export function rareWeights({ workshop, room }, { id, params, status }) {

@@ -6,7 +6,6 @@ import { standingRound } from '../../shared/result.js';
 import { NOTHING_SEEN } from '../../shared/seen.js';
 import { questionStep } from '../questions/question_step.js';
 
-/** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../../shared/wire.js').Stage} Stage */
 /** @typedef {import('../../shared/seen.js').Seen} Seen */
 /** @typedef {{do: 'open'|'close'|'reveal'|'show'|'turn'|'merge'|'carry'|'plan'|'question', item: string, view?: 'item', round?: number, page?: number, option?: string, question?: number, answered?: number}} Step `question`: show an audience question; `answered`: one to mark answered along with the step; `turn`: to another page of what is on the wall, or another project; `carry`: ask what of its outcome goes on the next ballot */

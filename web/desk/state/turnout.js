@@ -6,11 +6,9 @@ import { tallyOf } from '../../shared/store.js';
 import { progressOf } from '../projects/model.js';
 import { verbOf } from './verbs.js';
 
-/** @typedef {import('../../shared/i18n.js').I18n} I18n */
-/** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {{voted: number, of: number, here: boolean, present?: number, incomplete?: number, channels?: import('../../shared/wire.js').Channels}} Turnout here: of those who are here now; present: how many those are, where `of` is a fixed electorate; incomplete: projects with gaps */
 
-/** @param {import('../../shared/store.js').State} state @param {import('../../shared/wire.js').Item} item @param {number} [round] the current one if absent @returns {Turnout} */
+/** @param {State} state @param {Item} item @param {number} [round] the current one if absent @returns {Turnout} */
 export function turnoutOf(state, item, round = item.round) {
   const { room } = state,
     tally = tallyOf(state, item.id, round),

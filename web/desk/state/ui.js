@@ -7,8 +7,6 @@ import { standingRound } from '../../shared/result.js';
 import { NOTHING_SEEN } from '../../shared/seen.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 
-/** @typedef {import('../../shared/store.js').State} State */
-/** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../../shared/wire.js').Round} Round */
 /**
  * @typedef {object} Ui

@@ -1,7 +1,5 @@
 // What is done in a vote has the words of its kind: people vote, or they write ideas, and tables write projects. Pure but for the words.
 
-/** @typedef {import('../../shared/wire.js').Item} Item */
-
 /** By what a ballot holds; of all others it is said that people vote. @type {Record<string, string | undefined>} */
 const KINDS = { texts: 'ideas', sheets: 'tables' };
 

@@ -8,8 +8,6 @@ import { rareWeights } from './rare_weights.js';
 import { isWaitingForOptions } from './steps.js';
 import { withdrawnOptions } from './withdrawn.js';
 
-/** @typedef {import('../../shared/store.js').State} State */
-/** @typedef {import('../../shared/wire.js').Item} Item */
 /**
  * @typedef {object} Warning
  * @property {'secret_open'|'secret_close'|'secret_timer'|'withheld'|'live_weight'|'live_small'|'withdrawn'} kind

@@ -2,9 +2,6 @@
 
 import { bareForm } from '../../shared/same_form.js';
 
-/** @typedef {import('../../shared/store.js').State} State */
-/** @typedef {import('../../shared/wire.js').Item} Item */
-
 /** @param {State} state @param {import('../../shared/wire.js').Source} source */
 function isWithdrawn(state, { item: id, round = 1, options }) {
   const item = state.items[id],

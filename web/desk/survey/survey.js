@@ -4,9 +4,6 @@
 import { isByTables } from '../../shared/projects.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 
-/** @typedef {import('../../shared/store.js').State} State */
-/** @typedef {import('../../shared/wire.js').Item} Item */
-/** @typedef {import('../state/acts.js').Act} Act */
 /** @typedef {'draft' | 'starting' | 'running' | 'ending' | 'ended'} Phase `starting` and `ending`: only some questions have changed */
 
 /** The server's limits. */

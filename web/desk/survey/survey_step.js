@@ -3,8 +3,8 @@
 import { surveyPhase } from './survey.js';
 
 /**
- * @param {import('../state/context.js').Desk} desk
- * @returns {import('../components/button.jsx').ButtonProps | null} null in a workshop and after the end
+ * @param {Desk} desk
+ * @returns {ButtonProps | null} null in a workshop and after the end
  */
 export function surveyStep({ i18n, state, dialogs }) {
   const phase = surveyPhase(state);

@@ -17,7 +17,7 @@ import { surveySources, workshopAgenda } from './workshop_agenda.js';
 
 /** @typedef {import('./workshop_agenda.js').Source} Source */
 
-/** @param {import('../state/context.js').Desk} desk */
+/** @param {Desk} desk */
 export function openUseDialog(desk) {
   const { state } = desk,
     sources = surveySources(state);

@@ -7,8 +7,7 @@ import { agendaFields } from '../editor/head_draft.js';
 import { outcomesOf, seatsFor } from '../ideas/carry.js';
 import { surveyQuestions } from './survey.js';
 
-/** @typedef {import('../../shared/store.js').State} State */
-/** @typedef {{item: import('../../shared/wire.js').Item, outcomes: import('../ideas/carry.js').Outcome[]}} Source */
+/** @typedef {{item: Item, outcomes: import('../ideas/carry.js').Outcome[]}} Source */
 
 /** The questions that give at least two options or ideas, best first. @param {State} state @returns {Source[]} */
 export const surveySources = (state) =>
@@ -19,7 +18,7 @@ export const surveySources = (state) =>
 
 /**
  * Each question becomes a vote with five points to spread.
- * @param {State['workshop']} survey @param {import('../../shared/wire.js').T} title @param {Source[]} chosen
+ * @param {State['workshop']} survey @param {T} title @param {Source[]} chosen
  * @returns {Record<string, any>}
  */
 export function workshopAgenda(survey, title, chosen) {

@@ -1,7 +1,6 @@
 // Outdated translations. When a text changes in one language, its other languages move to the `outdated` field of its
 // item or workshop, which only the console reads. Everyone else then falls back to the current text. Pure.
 
-/** @typedef {import('../../shared/wire.js').T} T */
 /** @typedef {Record<string, string>} ByLanguage */
 /** @typedef {Record<string, any>} Owner an item or the workshop's own fields, as in an agenda file */
 /** @typedef {{path: string, text: T, holder: any, key: string | number}} Located the text is `holder[key]` */

@@ -3,7 +3,6 @@
 import { markOutdated, outdatedOf, textsOf } from './outdated.js';
 
 /** @typedef {import('./outdated.js').Owner} Owner */
-/** @typedef {import('../../shared/wire.js').T} T */
 
 /** A text of no stated language counts as the first workshop language that is written in its script. @param {T} text @param {readonly string[]} languages @returns {Record<string, string>} */
 function byLanguage(text, languages) {

@@ -14,7 +14,6 @@ import { definitionOf } from '../editor/item_definition.js';
 import { isLocked } from '../prepare/undo.js';
 import { commandFor, isAmendable, rowsOf, withCell } from './rows.js';
 
-/** @typedef {import('../state/context.js').Desk} Desk */
 /** @typedef {ReturnType<typeof rowsOf>[number]} Row */
 
 /** The catalogue key that names a text, by the last named step of its path. @type {Record<string, string>} */
