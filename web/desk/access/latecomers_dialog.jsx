@@ -22,7 +22,7 @@ export async function openLatecomersDialog(desk, item) {
 /** @param {{item: Item, round: number, moments: Moment[]}} props */
 function LatecomersDialog({ item, round, moments }) {
   const desk = useDesk(),
-    { i18n } = desk;
+    { t, i18n } = desk;
   // A rush of new voters is most likely what is meant. Otherwise the latest time, which excludes the fewest.
   const [since, setSince] = useState((moments.find(({ rush }) => rush) ?? moments[moments.length - 1])?.since);
   const [locks, setLocks] = useState(true),
@@ -31,7 +31,7 @@ function LatecomersDialog({ item, round, moments }) {
   const is_barred = desk.state.workshop?.admission === 'cards' && item.secrecy === 'pseudonymous' && !isByTables(item);
   const time = new Intl.DateTimeFormat(`${i18n.lang}-u-nu-${i18n.digits}`, { timeStyle: 'medium' });
   const labelOf = (/** @type {Moment} */ { at, rush, ballots }) =>
-    `${rush ? i18n.t('late_rush', { time: time.format(at) }) : time.format(at)} · ${i18n.t('late_ballots', { n: ballots })}`;
+    `${rush ? t('late_rush', { time: time.format(at) }) : time.format(at)} · ${t('late_ballots', { n: ballots })}`;
   const command = { do: 'exclude', item: item.id, round },
     lock = () => void desk.perform({ do: 'lock', since });
   async function exclude() {
@@ -42,30 +42,30 @@ function LatecomersDialog({ item, round, moments }) {
   return (
     <ConfirmDialog
       name="late"
-      title={i18n.t('late_title', { n: round })}
+      title={t('late_title', { n: round })}
       actions={[
         !!roundOf(item, round)?.excluded && {
           act: 'late-back',
-          label: i18n.t('late_back'),
+          label: t('late_back'),
           run: () => askOrThrow(desk, command),
         },
-        was_refused && { act: 'late-lock', label: i18n.t('late_only_lock'), run: lock },
-        moments.length > 0 && { act: 'late-sure', label: i18n.t('late_sure'), tone: 'danger', run: exclude },
+        was_refused && { act: 'late-lock', label: t('late_only_lock'), run: lock },
+        moments.length > 0 && { act: 'late-sure', label: t('late_sure'), tone: 'danger', run: exclude },
       ]}
     >
-      {!is_barred && <p class="soft">{i18n.t('late_text')}</p>}
+      {!is_barred && <p class="soft">{t('late_text')}</p>}
       {moments.length === 0 ? (
-        <p>{i18n.t(is_barred ? 'late_cards' : 'late_none')}</p>
+        <p>{t(is_barred ? 'late_cards' : 'late_none')}</p>
       ) : (
         <>
           <SelectField
             name="since"
-            label={i18n.t('late_from')}
+            label={t('late_from')}
             value={String(since)}
             options={moments.map((moment) => [String(moment.since), labelOf(moment)])}
             onChange={(value) => setSince(Number(value))}
           />
-          <Checkbox data-field="lock" label={i18n.t('late_lock')} checked={locks} onChange={setLocks} />
+          <Checkbox data-field="lock" label={t('late_lock')} checked={locks} onChange={setLocks} />
         </>
       )}
     </ConfirmDialog>

@@ -13,7 +13,7 @@ import { changeKeys } from './new_keys.js';
 export function LinksDialog() {
   const desk = useDesk(),
     close = useClose(),
-    { i18n } = desk,
+    { t } = desk,
     { join, pages } = desk.state;
   if (!join) return null;
   const links = {
@@ -25,26 +25,24 @@ export function LinksDialog() {
   // The server guesses which of its networks the phones are on.
   const hosts = (pages?.hosts ?? []).filter(({ host, by }) => by !== 'nowhere' || host === join.host);
   async function change() {
-    if (!(await changeKeys(desk.code, desk.key).catch(() => false))) desk.notices.refuse(i18n.t('new_keys_failed'));
+    if (!(await changeKeys(desk.code, desk.key).catch(() => false))) desk.notices.refuse(t('new_keys_failed'));
   }
   function askToChange() {
     close();
-    const [title, text, label] = ['title', 'text', 'sure'].map((part) => i18n.t(`new_keys_${part}`));
+    const [title, text, label] = ['title', 'text', 'sure'].map((part) => t(`new_keys_${part}`));
     confirmDialog(desk, { name: 'new-keys', title, text, label, tone: 'danger', run: change });
   }
   const footer = (
     <Menu
-      label={i18n.t('keys_menu')}
-      list={[
-        { act: 'new-keys', label: i18n.t('new_keys'), detail: i18n.t('new_keys_is'), icon: 'lock', run: askToChange },
-      ]}
+      label={t('keys_menu')}
+      list={[{ act: 'new-keys', label: t('new_keys'), detail: t('new_keys_is'), icon: 'lock', run: askToChange }]}
     />
   );
   return (
-    <Dialog name="addresses" title={i18n.t('addresses')} wide footer={footer}>
+    <Dialog name="addresses" title={t('addresses')} wide footer={footer}>
       <div class="addresses">
         <div class="address-qr">
-          <QrCode qr={join.qr} label={i18n.t('qr_join')} />
+          <QrCode qr={join.qr} label={t('qr_join')} />
           <bdi class="code">{joinCode(desk)}</bdi>
           <bdi class="join-host" dir="ltr">
             {join.host}
@@ -52,9 +50,9 @@ export function LinksDialog() {
           {hosts.length > 1 && (
             <SelectField
               data-act="host"
-              label={i18n.t('phones_by')}
+              label={t('phones_by')}
               value={join.host}
-              options={hosts.map(({ host, adapter, by }) => [host, `${i18n.t(`by_${by}`)} · ${adapter} · ${host}`])}
+              options={hosts.map(({ host, adapter, by }) => [host, `${t(`by_${by}`)} · ${adapter} · ${host}`])}
               onChange={(host) => [desk.sendPhonesTo(host), close()]}
             />
           )}
@@ -63,38 +61,38 @@ export function LinksDialog() {
           {Object.entries(links).map(([name, url]) => (
             <li key={name} class="address">
               <p>
-                <b>{i18n.t(`page_${name}`)}</b> <span class="small soft">{i18n.t(`page_${name}_is`)}</span>
+                <b>{t(`page_${name}`)}</b> <span class="small soft">{t(`page_${name}_is`)}</span>
                 <bdi class="address-url" dir="ltr">
                   {url.split('#')[0]}
                 </bdi>
               </p>
               <CopyButton name={name} text={url} />
-              <ExternalLink act={`visit-${name}`} label={i18n.t('visit')} href={nearby(url)} />
+              <ExternalLink act={`visit-${name}`} label={t('visit')} href={nearby(url)} />
             </li>
           ))}
         </ul>
       </div>
-      <p class="soft small">{i18n.t('keys_copied')}</p>
+      <p class="soft small">{t('keys_copied')}</p>
     </Dialog>
   );
 }
 
 /** The address is not written out: it holds a key, and the console may be mirrored to the projector. */
 export function TabletDialog() {
-  const { i18n, state } = useDesk(),
+  const { t, state } = useDesk(),
     tablet = state.pages?.tablet;
   if (!tablet) return null;
   const { pathname, search, hash } = new URL(tablet.url);
   return (
-    <Dialog name="tablet" title={i18n.t('tablet_title')}>
-      <p>{i18n.t('tablet_text')}</p>
+    <Dialog name="tablet" title={t('tablet_title')}>
+      <p>{t('tablet_text')}</p>
       <div class="tablet-qr">
-        <QrCode qr={tablet.qr} label={i18n.t('tablet_qr')} />
+        <QrCode qr={tablet.qr} label={t('tablet_qr')} />
       </div>
       <div class="row">
         <Button
           act="slips"
-          label={i18n.t('tablet_here')}
+          label={t('tablet_here')}
           icon="out"
           run={() => open(pathname + search + hash, '_blank', 'noopener')}
         />

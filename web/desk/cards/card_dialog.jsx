@@ -17,7 +17,7 @@ const FIELDS = /** @type {const} */ (['name', 'org', 'proxy']);
  * @param {() => unknown} [then] once the question has closed
  */
 export function confirmStep(desk, step, text, work, then = () => {}) {
-  const title = desk.i18n.t(`cards_${step}`),
+  const title = desk.t(`cards_${step}`),
     run = () => work().then(() => setTimeout(then));
   confirmDialog(desk, { name: `confirm-${step}`, title, text, act: 'confirm', tone: 'danger', run });
 }
@@ -25,7 +25,7 @@ export function confirmStep(desk, step, text, work, then = () => {}) {
 /** @param {{list: CardList, card: number}} props */
 export function CardDialog({ list, card }) {
   const desk = useDesk(),
-    { t } = desk.i18n,
+    { t } = desk,
     close = useClose();
   const { state, code, claimed_at } = list.cards[card - 1];
   const rowIn = (/** @type {typeof list.rows} */ rows) => rows.find((row) => row.card === card);

@@ -59,7 +59,7 @@ function admissionCommand({ state }, admission) {
 /** @param {{list: CardList}} props */
 function CardsDialog({ list }) {
   const desk = useDesk(),
-    { t } = desk.i18n;
+    { t } = desk;
   const [error, setError] = useState(/** @type {Error & {reason?: string} | null} */ (null));
   const [running, setRunning] = useState('');
   useEffect(() => watchCards(desk, list, setError), [desk, list]);
@@ -112,7 +112,7 @@ function CardsDialog({ list }) {
 
 /** @param {{cards: CardList['cards']}} props */
 function Totals({ cards }) {
-  const { i18n } = useDesk();
+  const { t, i18n } = useDesk();
   const totals = {
     issued: cards,
     claimed: cards.filter(({ claimed_at }) => claimed_at !== undefined),
@@ -123,7 +123,7 @@ function Totals({ cards }) {
     <dl class="cards-totals">
       {Object.entries(totals).map(([name, { length }]) => (
         <div key={name}>
-          <dt class="small soft">{i18n.t(`cards_total_${name}`)}</dt>
+          <dt class="small soft">{t(`cards_total_${name}`)}</dt>
           <dd data-total={name}>{i18n.number(length)}</dd>
         </div>
       ))}

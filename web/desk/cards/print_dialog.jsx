@@ -18,7 +18,7 @@ export const openPrintDialog = (desk, list, first, last) =>
 /** @param {{list: CardList, first: number, last: number}} props */
 function PrintDialog({ list, first, last }) {
   const desk = useDesk(),
-    { t } = desk.i18n,
+    { t } = desk,
     { join } = desk.state;
   const [for_online, setForOnline] = useState(false);
   const online = for_online && join?.online,

@@ -86,7 +86,7 @@ function PrintedCard({ attendee: { card, code, group, qr, row }, url }) {
 /** It has no card's digits, so it can be passed around. @param {{attendees: Attendee[]}} props */
 function AttendanceSheet({ attendees }) {
   const desk = useDesk(),
-    { t } = desk.i18n,
+    { t } = desk,
     { workshop } = desk.state;
   const valid = attendees.filter(({ state }) => state !== 'revoked');
   const date = formatDate(desk.i18n, desk.clock(), { dateStyle: 'long' });

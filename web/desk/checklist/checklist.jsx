@@ -19,7 +19,7 @@ export function ChecklistButton() {
   return (
     <Button
       act="checklist"
-      label={count > 0 ? desk.i18n.t('checklist_count', { count }) : desk.i18n.t('checklist')}
+      label={count > 0 ? desk.t('checklist_count', { count }) : desk.t('checklist')}
       icon={count > 0 ? 'warn' : 'check'}
       tone="quiet"
       run={() => showDialog(desk, () => <Checklist />)}
@@ -29,31 +29,31 @@ export function ChecklistButton() {
 
 /** @param {Desk} desk @param {import('./findings.js').Finding} finding @returns {[act: string, label: string, run: () => unknown] | null} */
 function remedyFor(desk, { kind, item }) {
-  const { i18n } = desk;
-  if (kind === 'tested') return ['clean-start', i18n.t('clean_start'), () => openCleanStart(desk)];
+  const { t } = desk;
+  if (kind === 'tested') return ['clean-start', t('clean_start'), () => openCleanStart(desk)];
   if (kind === 'outdated')
     return [
       'review-translations',
-      i18n.t('translations'),
+      t('translations'),
       () => openTranslations(desk, { only_outdated: true, item: item ?? '' }),
     ];
-  if (kind === 'no_cards') return ['make-cards', i18n.t('voting_cards'), () => desk.dialogs.cards()];
-  if (kind === 'logo') return ['edit-logos', i18n.t('checklist_settings'), () => desk.dialogs.workshop()];
-  if (kind === 'locked') return ['allow-joining', i18n.t('checklist_unlock'), () => desk.perform({ do: 'unlock' })];
-  return item ? ['go-to-item', i18n.t('checklist_go'), () => desk.editor.select(item)] : null;
+  if (kind === 'no_cards') return ['make-cards', t('voting_cards'), () => desk.dialogs.cards()];
+  if (kind === 'logo') return ['edit-logos', t('checklist_settings'), () => desk.dialogs.workshop()];
+  if (kind === 'locked') return ['allow-joining', t('checklist_unlock'), () => desk.perform({ do: 'unlock' })];
+  return item ? ['go-to-item', t('checklist_go'), () => desk.editor.select(item)] : null;
 }
 
 function Checklist() {
   const desk = useDesk(),
-    { i18n } = desk,
+    { t, i18n } = desk,
     close = useClose(),
     findings = check(desk);
   return (
-    <Dialog name="checklist" title={i18n.t('checklist')} actions={[{ act: 'done', label: i18n.t('app_ok') }]}>
+    <Dialog name="checklist" title={t('checklist')} actions={[{ act: 'done', label: t('app_ok') }]}>
       {findings.length === 0 && (
         <p class="row" data-finding="none">
           <Icon name="check" />
-          {i18n.t('checklist_clear')}
+          {t('checklist_clear')}
         </p>
       )}
       <ul class="checklist">
@@ -71,7 +71,7 @@ function Checklist() {
                     <UserText text={desk.editor.shown(item)?.title} />
                   </b>
                 )}
-                {i18n.t(`finding_${kind}`, { languages: names })}
+                {t(`finding_${kind}`, { languages: names })}
               </p>
               {remedy && <Button act={remedy[0]} label={remedy[1]} run={() => (close(), remedy[2]())} />}
             </li>

@@ -6,7 +6,7 @@ import { askOrThrow } from '../state/ask.js';
 
 /** @param {Desk} desk */
 export function openCleanStart(desk) {
-  const { i18n } = desk;
+  const { t } = desk;
   async function run() {
     await desk.editor.flush();
     const closes = itemsInOrder(desk.state).flatMap(({ id, status }) =>
@@ -19,15 +19,9 @@ export function openCleanStart(desk) {
     const rounds = itemsInOrder(desk.state).flatMap((item) => item.rounds ?? []);
     const ballots = rounds.reduce((sum, round) => sum + round.ballots, 0);
     return (
-      <ConfirmDialog
-        name="clean-start"
-        title={i18n.t('clean_start')}
-        label={i18n.t('clean_start_sure')}
-        tone="danger"
-        run={run}
-      >
-        <p class="start-warning">{i18n.t('clean_start_clears', { participants: desk.state.room.voters, ballots })}</p>
-        <p>{i18n.t('clean_start_keeps')}</p>
+      <ConfirmDialog name="clean-start" title={t('clean_start')} label={t('clean_start_sure')} tone="danger" run={run}>
+        <p class="start-warning">{t('clean_start_clears', { participants: desk.state.room.voters, ballots })}</p>
+        <p>{t('clean_start_keeps')}</p>
       </ConfirmDialog>
     );
   });

@@ -69,7 +69,7 @@ const blur = () => document.activeElement instanceof HTMLElement && document.act
 
 /** @param {DialogProps} props */
 export function Dialog({ name, title, wide, actions = [], submit, footer, children }) {
-  const i18n = useI18n(),
+  const { t } = useI18n(),
     close = useClose(),
     dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
   const [busy, setBusy] = useState(false);
@@ -114,7 +114,7 @@ export function Dialog({ name, title, wide, actions = [], submit, footer, childr
         <h2 id={`dialog-${name}`} class="dialog-title">
           {title}
         </h2>
-        <IconButton act="close-dialog" label={i18n.t('shut')} icon="cross" run={() => dialog.current?.close()} />
+        <IconButton act="close-dialog" label={t('shut')} icon="cross" run={() => dialog.current?.close()} />
       </header>
       <div class="dialog-body" inert={busy} onKeyDown={submitOnEnter}>
         {children}

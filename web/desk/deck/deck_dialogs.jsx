@@ -38,7 +38,7 @@ export const openImportDialog = (desk, replaces) => void showDialog(desk, () => 
 /** @param {{replaces?: string, dropped?: File}} props */
 function ImportDialog({ replaces, dropped }) {
   const desk = useDesk(),
-    { t } = desk.i18n,
+    { t } = desk,
     close = useClose(),
     redraw = useRedraw(),
     is_open = useIsMounted();

@@ -15,8 +15,7 @@ import { pageNumber, pagesOf } from './decks.js';
 /** Renders nothing unless the current item is a page of a deck. */
 export function DeckStrip() {
   const desk = useDesk(),
-    { i18n, state, images } = desk,
-    { t } = i18n;
+    { t, i18n, state, images } = desk;
   const current = currentItem(state, desk.ui),
     strip = useRef(/** @type {HTMLOListElement | null} */ (null));
   // Scrolls only the strip; scrollIntoView would also scroll the notes out of sight.

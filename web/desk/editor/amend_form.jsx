@@ -48,7 +48,7 @@ function commandsFor(state, wanted, current) {
 function AmendForm({ item }) {
   const desk = useDesk(),
     close = useClose(),
-    { i18n } = desk,
+    { t, i18n } = desk,
     opened = definitionOf(item),
     before = textsIn(opened);
   const [texts, setTexts] = useState(before),
@@ -56,17 +56,17 @@ function AmendForm({ item }) {
     [asked, setAsked] = useState(/** @type {import('./merge_edit.js').Conflict[]} */ ([]));
   // One nameless language where nothing has been translated yet.
   const langs = before.every((text) => typeof text === 'string') ? [''] : (desk.state.workshop?.languages ?? []);
-  const nameOf = (/** @type {string} */ lang) => (lang ? LANGUAGES[lang].name : i18n.t('any_language')),
+  const nameOf = (/** @type {string} */ lang) => (lang ? LANGUAGES[lang].name : t('any_language')),
     byLanguage = (/** @type {T} */ text) => (typeof text === 'string' ? { [langs[0]]: text } : text);
   const tidied = texts.map((text, at) => (text === before[at] ? text : (tidy(text) ?? '')));
 
   /** @param {import('./merge_edit.js').Side} [winner] @returns {Promise<boolean>} whether it is saved */
   async function save(winner) {
     const current = savedDefinition(desk.state, item.id);
-    if (tidied.includes('')) return (setError(i18n.t('wrong_title')), false);
+    if (tidied.includes('')) return (setError(t('wrong_title')), false);
     // Without a connection, the console does not know what the others have changed.
     if (!current || desk.ui.link.phase !== 'open')
-      return (setError(i18n.t(current ? 'no_answer' : 'conflict_removed')), false);
+      return (setError(t(current ? 'no_answer' : 'conflict_removed')), false);
     // A corrected spelling leaves the translations as they are.
     const reworded = withTexts(
         opened,
@@ -77,7 +77,7 @@ function AmendForm({ item }) {
     // An answer holds only for the conflicts that were shown.
     if (conflicts.length > 0 && !(winner && isEqual(conflicts, asked))) return (setAsked(conflicts), false);
     const answer = await desk.editor.apply(commandsFor(desk.state, value, current));
-    if (!answer.done) setError(answer.text ?? i18n.t('no_answer'));
+    if (!answer.done) setError(answer.text ?? t('no_answer'));
     return answer.done;
   }
 
@@ -91,7 +91,7 @@ function AmendForm({ item }) {
           dir={direction(lang)}
           lang={lang || undefined}
           autocomplete="off"
-          aria-label={`${at ? i18n.number(at) : i18n.t('question')} · ${nameOf(lang)}`}
+          aria-label={`${at ? i18n.number(at) : t('question')} · ${nameOf(lang)}`}
           data-option={item.options?.[at - 1]?.id}
           data-lang={lang || undefined}
           value={byLanguage(text)[lang] ?? ''}
@@ -108,17 +108,17 @@ function AmendForm({ item }) {
     <Dialog
       name="amend"
       wide
-      title={i18n.t('amend_title')}
+      title={t('amend_title')}
       footer={<ErrorText>{error}</ErrorText>}
-      actions={[{ act: 'save', label: i18n.t('save'), tone: 'act', run: save }]}
+      actions={[{ act: 'save', label: t('save'), tone: 'act', run: save }]}
     >
-      <p class="soft">{i18n.t(hasBallots(desk.state, item) ? 'amend_locked' : 'amend_free')}</p>
+      <p class="soft">{t(hasBallots(desk.state, item) ? 'amend_locked' : 'amend_free')}</p>
       <table class="amend-table">
         <TableHead headings={[null, ...langs.map((lang) => <span lang={lang || undefined}>{nameOf(lang)}</span>)]} />
         <tbody>
           {texts.map((text, at) => (
             <tr key={at}>
-              <th scope="row">{at ? i18n.number(at) : i18n.t('question')}</th>
+              <th scope="row">{at ? i18n.number(at) : t('question')}</th>
               {langs.map((lang) => cell(text, at, lang))}
             </tr>
           ))}
@@ -126,7 +126,7 @@ function AmendForm({ item }) {
       </table>
       <div role="status">
         {is_reworded && isLocked(desk.state, desk.state.items[item.id]) && (
-          <p class="draft-notice">{i18n.t('amend_meaning')}</p>
+          <p class="draft-notice">{t('amend_meaning')}</p>
         )}
       </div>
       {asked.length > 0 && <Conflicts conflicts={asked} onAnswer={async (winner) => (await save(winner)) && close()} />}

@@ -12,7 +12,7 @@ import { IdeaCard, topicsOf } from './ideas.jsx';
 
 /** @param {import('./ideas.jsx').IdeasProps} props */
 export function CategoryBoard({ item, tally, visible }) {
-  const { i18n, perform } = useDesk(),
+  const { t, i18n, perform } = useDesk(),
     categories = categoriesOf(item);
   /** @param {Topic} topic @param {string} category */
   const move = ({ ideas }, category) =>
@@ -34,13 +34,13 @@ export function CategoryBoard({ item, tally, visible }) {
       commands
       value=""
       data-field="category"
-      aria-label={i18n.t('category_move', { text: topic.text })}
-      title={i18n.t('category_move', { text: topic.text })}
+      aria-label={t('category_move', { text: topic.text })}
+      title={t('category_move', { text: topic.text })}
       options={categories.map(({ id, name }) => [id, i18n.pick(name).text])}
       onChange={(category) => move(topic, category)}
     >
       <option value="" disabled>
-        {i18n.t('category_move_to')}
+        {t('category_move_to')}
       </option>
     </Select>
   );

@@ -28,7 +28,7 @@ export async function hideText(desk, item, word) {
 /** A word cloud's words as buttons that hide them, and whatever is hidden. @param {import('./ideas.jsx').IdeasProps} props */
 export function HiddenTexts({ item, tally, visible }) {
   const desk = useDesk(),
-    { t } = desk.i18n;
+    { t } = desk;
   const { spellings = {}, ranking = [] } = /** @type {{spellings?: Record<string, string>, ranking?: string[][]}} */ (
     tally?.result ?? {}
   );

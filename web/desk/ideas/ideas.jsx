@@ -30,7 +30,7 @@ export function IdeaCard({ item, topic, children, ...rest }) {
       <IconButton
         act="cover"
         icon="hidden"
-        label={desk.i18n.t('sort_cover', { text })}
+        label={desk.t('sort_cover', { text })}
         run={() => hideText(desk, item.id, term)}
       />
     </li>

@@ -28,8 +28,7 @@ export function NextBallot() {
 /** @param {{choices: Choices}} props */
 function NextBallotForm({ choices }) {
   const desk = useDesk(),
-    { state, i18n, commands } = desk,
-    { t } = i18n;
+    { t, state, i18n, commands } = desk;
   const source = state.items[choices.item],
     target = state.items[choices.into],
     { left_out = [] } = choices;
@@ -144,8 +143,7 @@ function NextBallotForm({ choices }) {
 
 /** The vote that is made on the spot. @param {{choices: Choices, vote: Item, invalid?: string}} props */
 function NewVoteFields({ choices, vote, invalid }) {
-  const { i18n, commands } = useDesk(),
-    { t } = i18n;
+  const { t, i18n, commands } = useDesk();
   const [seats, setSeats] = useState(/** @type {string | null} */ (null)); // while they are being typed
   const form = kindOf(choices.method);
   const rules = [
@@ -200,8 +198,7 @@ function NewVoteFields({ choices, vote, invalid }) {
  *   `doubles`: it can be given to two working groups
  */
 function OptionRow({ row, number, invalid, doubles, onChange }) {
-  const { i18n, ui } = useDesk(),
-    { t } = i18n;
+  const { t, i18n, ui } = useDesk();
   const [typed, setTyped] = useState(/** @type {string | null} */ (null)); // the row's own text is trimmed
   const text = typed ?? i18n.pick(row.text).text;
   const facts = [

@@ -49,7 +49,7 @@ export function ImagePicker({ use, name, label, onImage }) {
 
 /** @param {Place & {value: ImageDraft, required?: boolean, onChange: (draft: ImageDraft) => void}} props `required`: it can be replaced but not removed */
 export function ImageField({ use, name, value, required, onChange }) {
-  const { i18n, images } = useDesk(),
+  const { t, images } = useDesk(),
     { image, alt } = value,
     is_missing = !!image && images.isMissing({ image });
   return (
@@ -58,10 +58,10 @@ export function ImageField({ use, name, value, required, onChange }) {
         <img class="image-thumbnail" alt="" src={imageUrl(images.code, image.small)} data-backdrop={image.backdrop} />
       )}
       <div class="image-controls">
-        {is_missing && <p class="wrong image-missing">{i18n.t('image_missing')}</p>}
+        {is_missing && <p class="wrong image-missing">{t('image_missing')}</p>}
         {image && (
           <TextField
-            label={i18n.t(use === 'logo' ? 'logo_alt' : 'image_alt')}
+            label={t(use === 'logo' ? 'logo_alt' : 'image_alt')}
             name={`${name}-alt`}
             maxLength={500}
             placeholder=" "
@@ -73,13 +73,13 @@ export function ImageField({ use, name, value, required, onChange }) {
           <ImagePicker
             use={use}
             name={name}
-            label={i18n.t(image ? 'image_replace' : 'image_choose')}
+            label={t(image ? 'image_replace' : 'image_choose')}
             onImage={(chosen) => onChange({ alt, image: chosen })}
           />
           {image && !required && (
             <Button
               act={`${name}-remove`}
-              label={i18n.t('image_remove')}
+              label={t('image_remove')}
               tone="quiet"
               run={() => onChange({ image: null, alt: '' })}
             />

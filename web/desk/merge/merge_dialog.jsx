@@ -49,7 +49,7 @@ export function createMerging(desk) {
 /** @param {{item: string, session: Session}} props */
 function MergeDialog({ item, session }) {
   const desk = useDesk(),
-    { t } = desk.i18n,
+    { t } = desk,
     close = useClose(),
     redraw = useRedraw();
   const list = useRef(/** @type {HTMLUListElement | null} */ (null)),
@@ -239,11 +239,11 @@ function CurrentTopic({ item, session, now: { stack: topic, held }, perform, dra
 
 /** @param {PartProps & {id: string, row: import('../ideas/sorting.js').Row}} props */
 function OtherIdea({ id, row, session, now, perform, drag }) {
-  const { i18n } = useDesk(),
+  const { t, i18n } = useDesk(),
     { term, stack: topic, is } = row;
   const details = {
     held: () => [],
-    elsewhere: () => [i18n.t('sort_elsewhere', { text: topic.text })],
+    elsewhere: () => [t('sort_elsewhere', { text: topic.text })],
     free: () => [i18n.pick(categoryLabel(session.categoriesAt(term))).text, contentsOf(i18n, topic, term)],
   }[is]();
   return (

@@ -34,7 +34,7 @@ function problemOf({ title, kind, options }) {
 /** @param {{after: string | null}} props */
 function PasteAgenda({ after }) {
   const desk = useDesk(),
-    { i18n, state } = desk;
+    { t, state } = desk;
   const [text, setText] = useState('');
   const [choices, setChoices] = useState(/** @type {Record<string, Treatment>} */ ({}));
   // The same ids for every attempt, so that a retry adds only what is missing.
@@ -65,26 +65,26 @@ function PasteAgenda({ after }) {
   return (
     <ConfirmDialog
       name="paste-agenda"
-      title={i18n.t('add_pasted')}
+      title={t('add_pasted')}
       wide
-      label={i18n.t('paste_add', { n: missing.length })}
+      label={t('paste_add', { n: missing.length })}
       off={missing.length === 0 || is_too_much || wanted.some(problemOf)}
       run={add}
     >
       <div class="paste-agenda">
         <TextField
-          label={i18n.t('paste_field')}
+          label={t('paste_field')}
           name="agenda"
-          hint={i18n.t('paste_hint')}
-          error={is_too_much && i18n.t('agenda_full', { most: ITEMS_MAX })}
-          placeholder={i18n.t('paste_example').split('|').join('\n')}
+          hint={t('paste_hint')}
+          error={is_too_much && t('agenda_full', { most: ITEMS_MAX })}
+          placeholder={t('paste_example').split('|').join('\n')}
           rows={13}
           autofocus
           value={text}
           onChange={setText}
         />
-        <section class="field" aria-label={i18n.t('paste_understood')}>
-          <b>{i18n.t('paste_understood')}</b>
+        <section class="field" aria-label={t('paste_understood')}>
+          <b>{t('paste_understood')}</b>
           <ol class="paste-items">
             {rows.map(({ item, key, choice }) => (
               <Understood
@@ -95,7 +95,7 @@ function PasteAgenda({ after }) {
             ))}
           </ol>
           {skipped.length > 0 && (
-            <Note data-fact="skipped" text={i18n.t('paste_skipped', { texts: joinFacts(...new Set(skipped)) })} />
+            <Note data-fact="skipped" text={t('paste_skipped', { texts: joinFacts(...new Set(skipped)) })} />
           )}
         </section>
       </div>
@@ -105,7 +105,7 @@ function PasteAgenda({ after }) {
 
 /** @param {{item: PastedItem, choice: Treatment, onChange: (choice: Treatment) => void}} props */
 function Understood({ item, choice, onChange }) {
-  const { i18n } = useDesk(),
+  const { t } = useDesk(),
     problem = choice !== 'skip' && problemOf({ ...item, kind: choice });
   const kinds = [...(item.options.length > 1 ? ['plurality', 'approval'] : []), 'words', 'slide', 'skip'];
   return (
@@ -116,9 +116,9 @@ function Understood({ item, choice, onChange }) {
       <Select
         class="input"
         data-act="pasted-kind"
-        aria-label={i18n.t('paste_kind', { title: item.title })}
+        aria-label={t('paste_kind', { title: item.title })}
         value={choice}
-        options={kinds.map((kind) => [kind, i18n.t(`paste_as_${kind}`)])}
+        options={kinds.map((kind) => [kind, t(`paste_as_${kind}`)])}
         onChange={(kind) => onChange(/** @type {Treatment} */ (kind))}
       />
       {item.options.length > 0 && (
@@ -130,7 +130,7 @@ function Understood({ item, choice, onChange }) {
           ))}
         </ul>
       )}
-      {problem && <p class="wrong">{i18n.t(problem)}</p>}
+      {problem && <p class="wrong">{t(problem)}</p>}
     </li>
   );
 }

@@ -24,14 +24,14 @@ import { ChartField, VoteFields } from './vote_fields.jsx';
 
 /** Deletes at once, because it can be undone, unless other items depend on this one. @param {Desk} desk @param {string} id */
 export function deleteItem(desk, id) {
-  const { i18n, state } = desk,
+  const { t, i18n, state } = desk,
     item = state.items[id],
     dependents = item ? dependentsOf(state, item) : [];
   if (dependents.length === 0) return void removeItem(desk, id);
   const run = () => void removeItem(desk, id);
   return void showDialog(desk, () => (
-    <ConfirmDialog name="remove" title={i18n.t('remove_title')} label={i18n.t('remove_sure')} tone="danger" run={run}>
-      <p>{i18n.t('remove_dependents', { title: i18n.pick(item.title).text })}</p>
+    <ConfirmDialog name="remove" title={t('remove_title')} label={t('remove_sure')} tone="danger" run={run}>
+      <p>{t('remove_dependents', { title: i18n.pick(item.title).text })}</p>
       <TextList class="edit-list" texts={dependents.map(({ title }) => title)} />
     </ConfirmDialog>
   ));
@@ -39,19 +39,19 @@ export function deleteItem(desk, id) {
 
 /** @param {Props} props */
 function SlideFields({ draft }) {
-  const { i18n, set, invalid } = useDraft(draft),
+  const { t, set, invalid } = useDraft(draft),
     { state } = useDesk(),
     { kind, deck, questions, image } = draft.value,
     has_questions = questions !== undefined;
   return (
     <>
-      <ItemText draft={draft} member="title" name="title" label={i18n.t('slide_title')} />
-      {!deck && <ItemText draft={draft} member="note" name="note" label={i18n.t('slide_note')} rows={4} />}
+      <ItemText draft={draft} member="title" name="title" label={t('slide_title')} />
+      {!deck && <ItemText draft={draft} member="note" name="note" label={t('slide_note')} rows={4} />}
       {kind === 'swot' &&
-        Object.keys(QUARTERS).map((list) => <Rows key={list} draft={draft} list={list} label={i18n.t(list)} />)}
+        Object.keys(QUARTERS).map((list) => <Rows key={list} draft={draft} list={list} label={t(list)} />)}
       {kind === 'slide' && (image || !has_questions) && (
         <fieldset class="field plain">
-          <legend>{i18n.t('image')}</legend>
+          <legend>{t('image')}</legend>
           <DraftImage
             draft={draft}
             use="slide"
@@ -63,7 +63,7 @@ function SlideFields({ draft }) {
       )}
       {kind === 'slide' && !deck && (has_questions || !isSurvey(state)) && (
         <Checkbox
-          label={i18n.t('qa_slide')}
+          label={t('qa_slide')}
           act="toggle-questions"
           checked={has_questions}
           onChange={(on) => set({ questions: on ? QUESTIONS.first : undefined })}
@@ -72,13 +72,13 @@ function SlideFields({ draft }) {
       {has_questions && (
         <>
           <NumberField
-            label={i18n.t('qa_slide_count')}
+            label={t('qa_slide_count')}
             name="questions"
             aria-invalid={invalid('questions')}
             value={questions}
             onChange={(count) => set({ questions: count || 0 }, 'questions')}
           />
-          <p class="small soft">{i18n.t('qa_slide_about')}</p>
+          <p class="small soft">{t('qa_slide_about')}</p>
         </>
       )}
     </>
@@ -88,13 +88,13 @@ function SlideFields({ draft }) {
 /** A vote that is open or has ballots. @param {{item: Item}} props */
 function LockedFields({ item }) {
   const desk = useDesk(),
-    { i18n } = desk;
+    { t } = desk;
   return (
     <>
       <UserText as="h3" text={item.title} />
       <TextList class="edit-list" texts={item.options?.map(({ text }) => text)} />
-      <p class="soft small">{i18n.t(hasBallots(desk.state, item) ? 'amend_locked' : 'amend_open')}</p>
-      <Button act="amend" label={i18n.t('amend_title')} icon="pencil" run={() => openAmendForm(desk, item)} />
+      <p class="soft small">{t(hasBallots(desk.state, item) ? 'amend_locked' : 'amend_open')}</p>
+      <Button act="amend" label={t('amend_title')} icon="pencil" run={() => openAmendForm(desk, item)} />
       <ChartField
         method={item.method ?? ''}
         chart={item.chart}
@@ -106,19 +106,19 @@ function LockedFields({ item }) {
 
 /** Why the draft is not saved. @param {Props} props */
 function DraftNotice({ draft }) {
-  const { i18n, editor } = useDesk(),
+  const { t, i18n, editor } = useDesk(),
     { id, conflicts, refusal, opened } = draft,
     [mistake] = build(draft).wrong;
   if (conflicts) return <Conflicts conflicts={conflicts} onAnswer={(winner) => editor.resolve(id, winner)} />;
   return (
     <div class="draft-notice" data-part="draft">
       <p dir="auto">
-        <b>{i18n.t('badge_draft')}</b> · {mistake ? wrongWords(i18n, draft.method, mistake) : refusal}
+        <b>{t('badge_draft')}</b> · {mistake ? wrongWords(i18n, draft.method, mistake) : refusal}
       </p>
       {!mistake && (
-        <Button act="retry" label={i18n.t('draft_retry')} tone="quiet" run={() => editor.edit(id, (now) => now)} />
+        <Button act="retry" label={t('draft_retry')} tone="quiet" run={() => editor.edit(id, (now) => now)} />
       )}
-      {opened && <Button act="discard" label={i18n.t('discard')} tone="quiet" run={() => editor.discard(id)} />}
+      {opened && <Button act="discard" label={t('discard')} tone="quiet" run={() => editor.discard(id)} />}
     </div>
   );
 }
@@ -126,7 +126,7 @@ function DraftNotice({ draft }) {
 /** Mount it with the item's id as its key. @param {Props} props */
 export function ItemPanel({ draft }) {
   const desk = useDesk(),
-    { i18n, editor, state } = desk,
+    { t, i18n, editor, state } = desk,
     { id } = draft,
     item = state.items[id],
     is_locked = isLocked(state, item),
@@ -152,17 +152,12 @@ export function ItemPanel({ draft }) {
       <div class="item-head">
         <KindIcon type={typeOf(shown)} />
         <h2 id="item-kind">{kindName(i18n, shown)}</h2>
-        <IconButton act="move-up" label={i18n.t('move_up')} icon="up" off={is_first} run={move(-1)} />
-        <IconButton act="move-down" label={i18n.t('move_down')} icon="down" off={is_last} run={move(1)} />
-        <IconButton
-          act="duplicate-item"
-          label={i18n.t('duplicate_item')}
-          icon="copy"
-          run={() => duplicateItem(desk, id)}
-        />
+        <IconButton act="move-up" label={t('move_up')} icon="up" off={is_first} run={move(-1)} />
+        <IconButton act="move-down" label={t('move_down')} icon="down" off={is_last} run={move(1)} />
+        <IconButton act="duplicate-item" label={t('duplicate_item')} icon="copy" run={() => duplicateItem(desk, id)} />
         <IconButton
           act="remove"
-          label={i18n.t('remove_sure')}
+          label={t('remove_sure')}
           icon="trash"
           off={is_locked}
           run={() => deleteItem(desk, id)}

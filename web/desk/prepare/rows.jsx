@@ -47,7 +47,7 @@ export function DraftImage({ draft: { languages }, image, onChange, ...rest }) {
 
 /** @param {{draft: Draft, row: Definition, change: (changes: Definition, field?: string) => void}} props */
 function OptionDetails({ draft, row, change }) {
-  const { i18n, state } = useDesk(),
+  const { t, state } = useDesk(),
     answers = /** @type {string[]} */ (row.answers ?? []);
   const lines = itemsInOrder(state).flatMap((item) =>
     /** @type {(keyof typeof QUARTERS)[]} */ (Object.keys(QUARTERS)).flatMap((quarter) =>
@@ -57,7 +57,7 @@ function OptionDetails({ draft, row, change }) {
   return (
     <div class="row-details">
       <TextField
-        label={i18n.t('about_detail')}
+        label={t('about_detail')}
         name="detail"
         {...textAttributes(draft, row.detail)}
         onChange={(typed) => change({ detail: withText(row.detail, typed, draft.languages) }, 'detail')}
@@ -65,13 +65,13 @@ function OptionDetails({ draft, row, change }) {
       <DraftImage draft={draft} use="option" image={row.image} onChange={(image, field) => change({ image }, field)} />
       {lines.length > 0 && (
         <fieldset class="field plain">
-          <legend>{i18n.t('about_answers')}</legend>
+          <legend>{t('about_answers')}</legend>
           {lines.map(({ id, text, quarter }, at) => (
             <Checkbox
               key={at}
               label={
                 <>
-                  {i18n.t(quarter)} · <UserText text={text} />
+                  {t(quarter)} · <UserText text={text} />
                 </>
               }
               data-answers={id}
@@ -87,24 +87,24 @@ function OptionDetails({ draft, row, change }) {
 
 /** What was done to a pasted list, and the other ways to read it. @param {{draft: Draft, paste: import('./paste_options.js').Paste}} props */
 function PasteNotes({ draft, paste }) {
-  const { i18n, edit } = useDraft(draft),
+  const { t, edit } = useDraft(draft),
     { ambiguous = '', skipped = [] } = paste,
     sign = ambiguous.includes(',') ? ',' : '.';
   const read = (/** @type {Partial<typeof paste>} */ how) => edit((now) => pasteOptions(now, { ...paste, ...how }));
   /** @type {Record<string, import('../paste/costs.js').Point>} */
   const points = { thousands: sign === ',' ? '.' : ',', fraction: sign },
     chosen = Object.keys(points).find((name) => points[name] === paste.point);
-  const question = i18n.t('which_point', { amount: ambiguous });
+  const question = t('which_point', { amount: ambiguous });
   return (
     <div class="small" data-part="paste-notes">
       {skipped.map(({ text, left, sameAs }, at) => (
         <p key={at} class="soft">
-          <bdi>{text}</bdi>: {i18n.t(`left_${left}`, { n: (sameAs ?? 0) + 1 })}
+          <bdi>{text}</bdi>: {t(`left_${left}`, { n: (sameAs ?? 0) + 1 })}
         </p>
       ))}
       {paste.is_changed && (
         <Checkbox
-          label={i18n.t('list_plain')}
+          label={t('list_plain')}
           act="toggle-plain"
           checked={!!paste.plain}
           onChange={(plain) => read({ plain })}
@@ -127,7 +127,7 @@ function PasteNotes({ draft, paste }) {
 
 /** @param {{draft: Draft, list: string, label: string}} props `list` is "options" or a quarter of a SWOT board */
 export function Rows({ draft, list, label }) {
-  const { i18n, edit, invalid } = useDraft(draft),
+  const { t, i18n, edit, invalid } = useDraft(draft),
     is_options = !(list in QUARTERS),
     has_costs = is_options && hasCosts(kindOfDraft(draft));
   const [expanded, setExpanded] = useState('');
@@ -172,7 +172,7 @@ export function Rows({ draft, list, label }) {
 
   /** @param {Definition} row @param {number} at */
   function renderRow(row, at) {
-    const name = i18n.t(is_options ? 'option_number' : 'line_number', { number: at + 1 });
+    const name = t(is_options ? 'option_number' : 'line_number', { number: at + 1 });
     /** @param {Definition} changes @param {string} [field] */
     const change = (changes, field) =>
       editRows(
@@ -211,8 +211,8 @@ export function Rows({ draft, list, label }) {
             type="button"
             class="grip"
             data-handle=""
-            aria-label={i18n.t('row_move', { name })}
-            title={i18n.t('row_move', { name })}
+            aria-label={t('row_move', { name })}
+            title={t('row_move', { name })}
           />
           <textarea
             dir="auto"
@@ -230,18 +230,18 @@ export function Rows({ draft, list, label }) {
               class="icon-button row-more"
               data-act="option-details"
               data-filled={tidy(row.detail) || row.image || row.answers?.length ? '' : undefined}
-              aria-label={i18n.t('row_details', { name })}
-              title={i18n.t('row_details', { name })}
+              aria-label={t('row_details', { name })}
+              title={t('row_details', { name })}
               aria-expanded={expanded === row.id}
               onClick={() => setExpanded((open) => (open === row.id ? '' : row.id))}
             />
           )}
-          <IconButton act="remove-row" label={i18n.t('row_remove', { name })} icon="cross" run={() => remove(at)} />
+          <IconButton act="remove-row" label={t('row_remove', { name })} icon="cross" run={() => remove(at)} />
         </div>
         {has_costs && (
           <div class="inline-field">
             <TextField
-              label={i18n.t('option_cost')}
+              label={t('option_cost')}
               name="cost"
               inputmode="decimal"
               dir="ltr"
@@ -279,7 +279,7 @@ export function Rows({ draft, list, label }) {
       {is_options && draft.paste && <PasteNotes draft={draft} paste={draft.paste} />}
       <Button
         act={`add-row-${list}`}
-        label={i18n.t(is_options ? 'option_add' : 'line_add')}
+        label={t(is_options ? 'option_add' : 'line_add')}
         icon="plus"
         tone="quiet"
         run={() => insert(rows.length)}

@@ -40,7 +40,7 @@ export function summaryOf(i18n, draft, fields) {
 
 /** None, the SWOT preset, or two to six with names of one's own. @param {Props} props */
 function Categories({ draft, value, set }) {
-  const { i18n } = useDraft(draft),
+  const { t } = useDraft(draft),
     rows = /** @type {import('../editor/draft_rule.js').CategoryRow[]} */ (value),
     blank = { id: '', name: '' },
     preset = rows.length === 0 ? 'none' : isSwot(rows) ? 'swot' : 'custom';
@@ -53,9 +53,9 @@ function Categories({ draft, value, set }) {
   Object.assign(typed, { none: [], [preset]: rows });
   return (
     <fieldset class="field plain category-fields">
-      <legend>{i18n.t('field_categories')}</legend>
+      <legend>{t('field_categories')}</legend>
       <Choice
-        label={i18n.t('field_categories')}
+        label={t('field_categories')}
         act="categories-"
         values={PRESETS}
         value={preset}
@@ -67,14 +67,14 @@ function Categories({ draft, value, set }) {
             dir="auto"
             maxLength={60}
             data-field="categories"
-            aria-label={i18n.t('category_number', { number: at + 1 })}
-            placeholder={i18n.t('category_number', { number: at + 1 })}
+            aria-label={t('category_number', { number: at + 1 })}
+            placeholder={t('category_number', { number: at + 1 })}
             value={row.name}
             onInput={({ currentTarget: { value: name } }) => set(withChange(rows, at, { name }), `category/${at}`)}
           />
           <IconButton
             act="category-remove"
-            label={i18n.t('category_remove', { number: at + 1 })}
+            label={t('category_remove', { number: at + 1 })}
             icon="cross"
             off={rows.length <= CATEGORIES.least}
             run={() => set(rows.filter((_, index) => index !== at))}
@@ -84,7 +84,7 @@ function Categories({ draft, value, set }) {
       {rows.length > 0 && (
         <Button
           act="category-add"
-          label={i18n.t('category_add')}
+          label={t('category_add')}
           icon="plus"
           tone="quiet"
           off={rows.length >= CATEGORIES.most}
@@ -97,7 +97,7 @@ function Categories({ draft, value, set }) {
 
 /** @param {Props} props */
 function Axes({ draft, value, set }) {
-  const { i18n, invalid } = useDraft(draft),
+  const { t, invalid } = useDraft(draft),
     words = /** @type {import('../editor/draft_rule.js').AxisWords[]} */ (value.words);
   return (
     <>
@@ -106,7 +106,7 @@ function Axes({ draft, value, set }) {
           {AXIS_PARTS.map((part) => (
             <TextField
               key={part}
-              label={i18n.t(`axis_field_${part}`)}
+              label={t(`axis_field_${part}`)}
               name={part === 'name' ? 'axes' : `axis-${part}`}
               value={axis[part]}
               onChange={(typed) =>
@@ -117,7 +117,7 @@ function Axes({ draft, value, set }) {
         </div>
       ))}
       <NumberField
-        label={i18n.t('axis_steps')}
+        label={t('axis_steps')}
         name="steps"
         aria-invalid={invalid('steps')}
         value={value.steps}
@@ -129,7 +129,7 @@ function Axes({ draft, value, set }) {
 
 /** @param {{draft: Draft, field: Field}} props */
 export function RuleField({ draft, field }) {
-  const { i18n, edit, invalid } = useDraft(draft),
+  const { t, i18n, edit, invalid } = useDraft(draft),
     { name, type, values = [] } = field,
     value = valueOf(draft, field);
   /** @param {unknown} next @param {string} [typing] */
@@ -143,7 +143,7 @@ export function RuleField({ draft, field }) {
     );
   if (type === 'categories') return <Categories {...{ draft, value, set }} />;
   if (type === 'axes') return <Axes {...{ draft, value, set }} />;
-  const label = i18n.t(fieldKey(kindOfDraft(draft).ballot, name)),
+  const label = t(fieldKey(kindOfDraft(draft).ballot, name)),
     own = { label, name, 'aria-invalid': invalid(name), onChange: (/** @type {unknown} */ next) => set(next, name) };
   if (type === 'number') return <NumberField {...own} value={value} />;
   if (type === 'check') return <Checkbox label={label} data-field={name} checked={value} onChange={set} />;

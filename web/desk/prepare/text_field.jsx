@@ -11,11 +11,12 @@ import { ownText, withText } from './texts.js';
 
 /** The ways to change a draft. `field` names what is being typed in. @param {Draft} draft */
 export function useDraft(draft) {
-  const { editor, i18n } = useDesk();
+  const { editor, i18n, t } = useDesk();
   /** @param {(draft: Draft) => Draft} change @param {string} [field] */
   const edit = (change, field) => editor.edit(draft.id, change, field);
   return {
     i18n,
+    t,
     edit,
     /** @param {Definition} changes @param {string} [field] */
     set: (changes, field) => edit((now) => withValue(now, changes), field),

@@ -29,7 +29,7 @@ const isFolded = ({ name, more, first }) => more || name === 'majority' || (name
 
 /** @param {Props} props */
 function MethodField({ draft }) {
-  const { i18n, edit } = useDraft(draft),
+  const { t, i18n, edit } = useDraft(draft),
     { state } = useDesk();
   /** @param {string} method @returns {[string, string]} */
   const option = (method) => [method, kindName(i18n, { kind: 'vote', method })];
@@ -38,14 +38,14 @@ function MethodField({ draft }) {
   const first = [...COMMON_METHODS, ...(METHODS.includes(draft.method) ? [] : [draft.method])].map(option);
   /** @type {import('../components/fields.jsx').SelectOption[]} */
   const families = FAMILIES.map(({ family, kinds }) => [
-    i18n.t(`family_${family}`),
+    t(`family_${family}`),
     kinds.filter(is_listed).map(({ method }) => option(method)),
   ]);
   return (
     <SelectField
-      label={i18n.t('families')}
+      label={t('families')}
       name="method"
-      hint={!COMMON_METHODS.includes(draft.method) && i18n.t(`when_${draft.method}`, {}, '')}
+      hint={!COMMON_METHODS.includes(draft.method) && t(`when_${draft.method}`, {}, '')}
       value={draft.method}
       options={[...first, ...families]}
       onChange={(method) => edit((now) => withMethod(now, method), 'method')}
@@ -55,14 +55,14 @@ function MethodField({ draft }) {
 
 /** @param {{method: string, chart?: string, onChange: (chart: string | undefined) => void}} props */
 export function ChartField({ method, chart, onChange }) {
-  const { i18n } = useDesk(),
+  const { t } = useDesk(),
     charts = chartsFor(method);
   if (charts.length === 0) return null;
   return (
     <div class="field">
-      <b>{i18n.t('chart_type')}</b>
+      <b>{t('chart_type')}</b>
       <Choice
-        label={i18n.t('chart_type')}
+        label={t('chart_type')}
         act="set-chart-"
         words="chart_"
         values={['automatic', ...charts]}
@@ -75,7 +75,7 @@ export function ChartField({ method, chart, onChange }) {
 
 /** @param {Props & {is_weighted: boolean}} props */
 function ResultsSetting({ draft, is_weighted }) {
-  const { i18n, set, invalid } = useDraft(draft),
+  const { t, set, invalid } = useDraft(draft),
     limit = useDesk().state.workshop?.group_limit ?? 1,
     { results, batch, secrecy } = draft.value,
     is_secret = secrecy === 'secret';
@@ -88,25 +88,25 @@ function ResultsSetting({ draft, is_weighted }) {
   const waits = is_weighted && chosen !== 'hidden' && batch === undefined,
     hint = is_secret ? 'display_secret' : waits ? 'results_at_close' : `display_${chosen}_hint`;
   return (
-    <Disclosure label={i18n.t('setting_results')} value={i18n.t(`display_${chosen}`)} act="setting-results">
-      <div class="choices" role="radiogroup" aria-label={i18n.t('display_title')}>
+    <Disclosure label={t('setting_results')} value={t(`display_${chosen}`)} act="setting-results">
+      <div class="choices" role="radiogroup" aria-label={t('display_title')}>
         {Object.entries(choices).map(([name, changes]) => (
           <Checkbox
             key={name}
             type="radio"
             name="results"
             act={`results-${name}`}
-            label={i18n.t(`display_${name}`)}
+            label={t(`display_${name}`)}
             checked={name === chosen}
             disabled={is_secret && name !== 'hidden'}
             onChange={() => set(changes)}
           />
         ))}
       </div>
-      <Note data-part="display-hint" text={i18n.t(hint)} />
+      <Note data-part="display-hint" text={t(hint)} />
       {chosen === 'batches' && (
         <NumberField
-          label={i18n.t('field_batch')}
+          label={t('field_batch')}
           name="batch"
           aria-invalid={invalid('batch')}
           value={batch ?? limit}
@@ -119,7 +119,7 @@ function ResultsSetting({ draft, is_weighted }) {
 
 /** @param {Props & {is_weighted: boolean}} props */
 function SecrecySetting({ draft, is_weighted }) {
-  const { i18n, set } = useDraft(draft),
+  const { t, set } = useDraft(draft),
     is_locked = isSecrecyLocked(useDesk().state.items[draft.id] ?? null),
     chosen = draft.value.secrecy ?? 'pseudonymous';
   /** @param {string} secrecy */
@@ -127,8 +127,8 @@ function SecrecySetting({ draft, is_weighted }) {
     const is_barred = secrecy === 'secret' && is_weighted;
     const label = (
       <>
-        {i18n.t(`secrecy_${secrecy}`)}
-        <span class="small soft">{i18n.t(is_barred ? 'secret_no_weights' : `secrecy_${secrecy}_is`)}</span>
+        {t(`secrecy_${secrecy}`)}
+        <span class="small soft">{t(is_barred ? 'secret_no_weights' : `secrecy_${secrecy}_is`)}</span>
       </>
     );
     return (
@@ -145,26 +145,26 @@ function SecrecySetting({ draft, is_weighted }) {
     );
   }
   return (
-    <Disclosure label={i18n.t('secrecy')} value={i18n.t(`secrecy_${chosen}`)} act="setting-secrecy">
-      <div class="choices" role="radiogroup" aria-label={i18n.t('secrecy')}>
+    <Disclosure label={t('secrecy')} value={t(`secrecy_${chosen}`)} act="setting-secrecy">
+      <div class="choices" role="radiogroup" aria-label={t('secrecy')}>
         {(is_locked ? [chosen] : SECRECIES).map(choice)}
       </div>
-      <p class="small soft">{i18n.t(is_locked ? 'secrecy_locked' : 'secrecy_note')}</p>
+      <p class="small soft">{t(is_locked ? 'secrecy_locked' : 'secrecy_note')}</p>
     </Disclosure>
   );
 }
 
 /** @param {Props} props */
 function TimerSetting({ draft }) {
-  const { i18n, set } = useDraft(draft),
+  const { t, i18n, set } = useDraft(draft),
     { seconds = 0, then } = draft.value;
-  const name = (/** @type {number} */ length) => (length ? i18n.clock(length * 1000) : i18n.t('setting_none'));
+  const name = (/** @type {number} */ length) => (length ? i18n.clock(length * 1000) : t('setting_none'));
   /** @type {[string, string][]} */
   const options = [...new Set([...TIMER_SECONDS, seconds])].map((length) => [String(length), name(length)]);
   return (
-    <Disclosure label={i18n.t('act_countdown')} value={name(seconds)} act="setting-timer">
+    <Disclosure label={t('act_countdown')} value={name(seconds)} act="setting-timer">
       <SelectField
-        label={i18n.t('timer_length')}
+        label={t('timer_length')}
         name="seconds"
         value={String(seconds)}
         options={options}
@@ -172,7 +172,7 @@ function TimerSetting({ draft }) {
       />
       {seconds > 0 && (
         <Checkbox
-          label={`${i18n.t('at_zero')}: ${i18n.t('then_close')}`}
+          label={`${t('at_zero')}: ${t('then_close')}`}
           act="toggle-closes"
           checked={then === 'close'}
           onChange={(on) => set({ then: on ? 'close' : 'warn' })}
@@ -184,56 +184,48 @@ function TimerSetting({ draft }) {
 
 /** @param {Props & {fields: import('../editor/catalogue.js').Field[]}} props */
 function DecisionSetting({ draft, fields }) {
-  const { i18n, set } = useDraft(draft),
+  const { t, i18n, set } = useDraft(draft),
     usual = !kindOfDraft(draft).asks,
     purpose = (draft.value.decides ?? usual) ? 'decides' : 'asks';
   const choose = (/** @type {string} */ chosen) =>
     set({ decides: (chosen === 'decides') === usual ? undefined : !usual });
   return (
-    <Disclosure
-      label={i18n.t('setting_rules')}
-      value={summaryOf(i18n, draft, fields) || i18n.t(purpose)}
-      act="setting-rules"
-    >
-      <Choice label={i18n.t('decides_is')} act="" values={['decides', 'asks']} value={purpose} onChange={choose} />
+    <Disclosure label={t('setting_rules')} value={summaryOf(i18n, draft, fields) || t(purpose)} act="setting-rules">
+      <Choice label={t('decides_is')} act="" values={['decides', 'asks']} value={purpose} onChange={choose} />
       {fields.map((field) => (
         <RuleField key={`${draft.method}/${field.name}`} draft={draft} field={field} />
       ))}
-      {draft.cards && <p class="small soft">{i18n.t('eligible_cards')}</p>}
+      {draft.cards && <p class="small soft">{t('eligible_cards')}</p>}
     </Disclosure>
   );
 }
 
 /** @param {Props} props */
 function OptionsSetting({ draft }) {
-  const { i18n, set } = useDraft(draft),
+  const { t, set } = useDraft(draft),
     { state } = useDesk(),
     { carries = '', shuffle = false } = draft.value,
     titleOf = (/** @type {string} */ id) => pickIn(draft.languages)(state.items[id]?.title);
   const sources = isSurvey(state) ? [] : state.order.filter((id) => id !== draft.id && state.items[id].kind === 'vote');
-  const source = titleOf(carries) || i18n.t('carries_none');
+  const source = titleOf(carries) || t('carries_none');
   /** @type {[string, string][]} */
   const options = sources.map((id) => [id, titleOf(id)]);
   return (
     <>
       {sources.length > 0 && (
-        <Disclosure label={i18n.t('carries_is')} value={source} act="setting-source">
+        <Disclosure label={t('carries_is')} value={source} act="setting-source">
           <SelectField
-            label={i18n.t('carries_is')}
+            label={t('carries_is')}
             name="carries"
             value={carries}
-            options={[['', i18n.t('carries_none')], ...options]}
+            options={[['', t('carries_none')], ...options]}
             onChange={(id) => set({ carries: id })}
           />
         </Disclosure>
       )}
-      <Disclosure
-        label={i18n.t('setting_order')}
-        value={i18n.t(shuffle ? 'order_shuffled' : 'order_fixed')}
-        act="setting-order"
-      >
+      <Disclosure label={t('setting_order')} value={t(shuffle ? 'order_shuffled' : 'order_fixed')} act="setting-order">
         <Checkbox
-          label={i18n.t('field_shuffle')}
+          label={t('field_shuffle')}
           act="toggle-shuffle"
           checked={shuffle}
           onChange={(on) => set({ shuffle: on })}
@@ -245,7 +237,7 @@ function OptionsSetting({ draft }) {
 
 /** Everything below the options. @param {Props} props */
 function Settings({ draft }) {
-  const { i18n, set } = useDraft(draft),
+  const { t, set } = useDraft(draft),
     { state } = useDesk(),
     { value, method } = draft,
     kind = kindOfDraft(draft),
@@ -261,7 +253,7 @@ function Settings({ draft }) {
       )}
       {!has_options && !rulesOf(draft).categories?.length && (
         <Choice
-          label={i18n.t('as_is')}
+          label={t('as_is')}
           act="as-"
           values={['cloud', 'cards']}
           value={value.as ?? 'cloud'}
@@ -276,11 +268,11 @@ function Settings({ draft }) {
         <DecisionSetting draft={draft} fields={[...folded, ...ELECTORATE]} />
         {has_options && <OptionsSetting draft={draft} />}
         <Disclosure
-          label={i18n.t('setting_note')}
-          value={pickIn(draft.languages)(value.note) || i18n.t('setting_none')}
+          label={t('setting_note')}
+          value={pickIn(draft.languages)(value.note) || t('setting_none')}
           act="setting-note"
         >
-          <ItemText draft={draft} member="note" name="note" label={i18n.t('about_note')} />
+          <ItemText draft={draft} member="note" name="note" label={t('about_note')} />
         </Disclosure>
       </div>
     </>
@@ -289,7 +281,7 @@ function Settings({ draft }) {
 
 /** @param {Props} props */
 export function VoteFields({ draft }) {
-  const { i18n, edit } = useDraft(draft),
+  const { t, edit } = useDraft(draft),
     { items, workshop } = useDesk().state,
     { value, method, rules, electorate, languages } = draft,
     has_options = hasOptions(kindOfDraft(draft));
@@ -309,11 +301,11 @@ export function VoteFields({ draft }) {
         draft={draft}
         member="title"
         name="question"
-        label={i18n.t('question')}
-        placeholder={i18n.t('question_hint')}
+        label={t('question')}
+        placeholder={t('question_hint')}
         onPaste={onPaste}
       />
-      {has_options && <Rows draft={draft} list="options" label={i18n.t('conflict_options')} />}
+      {has_options && <Rows draft={draft} list="options" label={t('conflict_options')} />}
       <Cached by={[settings, method, rules, electorate, languages, items, workshop]}>
         {() => <Settings draft={draft} />}
       </Cached>

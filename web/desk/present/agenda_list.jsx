@@ -19,7 +19,7 @@ import { QuickQuestion } from './quick_question.jsx';
 /** @param {{current: Item | null | undefined, only?: (item: Item) => boolean}} props */
 export function AgendaList({ current, only }) {
   const desk = useDesk(),
-    { i18n, state, ui } = desk,
+    { t, state, ui } = desk,
     items = itemsInOrder(state),
     rows = agendaRows(items, ({ deck }) => deck);
   const list = useRef(/** @type {HTMLOListElement | null} */ (null));
@@ -32,7 +32,7 @@ export function AgendaList({ current, only }) {
   }, [current?.id, ui.pane]);
   const ask = () => showDialog(desk, () => <QuickQuestion />);
   return (
-    <nav class="agenda" aria-label={i18n.t('agenda_title')} data-pane="agenda">
+    <nav class="agenda" aria-label={t('agenda_title')} data-pane="agenda">
       <ol class="agenda-list" ref={list}>
         {rows.map(
           (row, at) =>
@@ -44,7 +44,7 @@ export function AgendaList({ current, only }) {
       <Buttons
         list={[
           ...trackButtons(desk),
-          !only && { act: 'quick-question', label: i18n.t('quick_question'), icon: 'plus', run: ask },
+          !only && { act: 'quick-question', label: t('quick_question'), icon: 'plus', run: ask },
         ]}
       />
     </nav>
@@ -54,7 +54,7 @@ export function AgendaList({ current, only }) {
 /** @param {{row: Item[], number: number, items: Item[], current?: Item | null}} props */
 function Row({ row, number, items, current }) {
   const desk = useDesk(),
-    { i18n, state } = desk,
+    { t, i18n, state } = desk,
     [item] = row;
   const is_missing = row.filter(desk.images.isMissing).length > 0,
     is_current = row.some((each) => each === current),
@@ -62,7 +62,7 @@ function Row({ row, number, items, current }) {
     title = item.deck ? deckName(pages, (text) => i18n.pick(text).text) : item.title;
   const [first, last] = item.deck ? [item, row[row.length - 1]].map((page) => pageNumber(pages, page)) : [0, 0];
   const facts = item.deck
-    ? [row.length === 1 ? i18n.t('deck_page', { page: first }) : i18n.t('deck_range', { first, last })]
+    ? [row.length === 1 ? t('deck_page', { page: first }) : t('deck_range', { first, last })]
     : factsOf(desk, item);
   return (
     <li>
@@ -83,10 +83,10 @@ function Row({ row, number, items, current }) {
         </span>
         <span>
           <UserText class="agenda-title" text={title} />
-          <span class="agenda-facts">{joinFacts(is_missing && i18n.t('image_missing'), ...facts)}</span>
+          <span class="agenda-facts">{joinFacts(is_missing && t('image_missing'), ...facts)}</span>
         </span>
         {row.some((each) => isShown(each, state.stage)) && (
-          <span class="agenda-wall" role="img" aria-label={i18n.t('on_stage')}>
+          <span class="agenda-wall" role="img" aria-label={t('on_stage')}>
             <Icon name="wall" />
           </span>
         )}

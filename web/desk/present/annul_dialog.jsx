@@ -10,11 +10,11 @@ import { roundOf, viewedRound } from '../state/ui.js';
 /** @param {{item: Item}} props */
 export function AnnulDialog({ item }) {
   const desk = useDesk(),
-    { i18n } = desk;
+    { t, i18n } = desk;
   const [round] = useState(viewedRound(item, desk.ui)),
     record = roundOf(item, round);
   const targets = [
-    { option: undefined, name: i18n.t('void_whole', { n: round }), reason: record?.void },
+    { option: undefined, name: t('void_whole', { n: round }), reason: record?.void },
     ...(record?.status === 'closed' ? (item.options ?? []) : []).map(({ id, text }, at) => ({
       option: id,
       name: `${i18n.number(at + 1)} ${i18n.pick(text).text}`,
@@ -25,26 +25,26 @@ export function AnnulDialog({ item }) {
     [text, setText] = useState(i18n.pick(reason).text);
   const command = { item: item.id, round, option };
   async function annul() {
-    if (text.trim() === '') throw new Error(i18n.t('void_no_reason'));
+    if (text.trim() === '') throw new Error(t('void_no_reason'));
     await askOrThrow(desk, { do: 'void', ...command, text: text.trim() });
   }
   return (
     <Dialog
       name="void"
-      title={i18n.t('void_title')}
+      title={t('void_title')}
       actions={[
-        { act: 'cancel', label: i18n.t('void_leave') },
+        { act: 'cancel', label: t('void_leave') },
         reason !== undefined && {
           act: 'void-restore',
-          label: i18n.t('void_restore'),
+          label: t('void_restore'),
           run: () => askOrThrow(desk, { do: 'restore', ...command }),
         },
-        { act: 'void-sure', label: i18n.t('void_sure'), tone: 'danger', run: annul },
+        { act: 'void-sure', label: t('void_sure'), tone: 'danger', run: annul },
       ]}
     >
-      <p class="soft">{i18n.t('void_text')}</p>
+      <p class="soft">{t('void_text')}</p>
       <fieldset class="plain field">
-        <legend>{i18n.t('void_what')}</legend>
+        <legend>{t('void_what')}</legend>
         {targets.map((target) => (
           <Checkbox
             key={target.name}
@@ -55,7 +55,7 @@ export function AnnulDialog({ item }) {
             onChange={() => [setTarget(target), setText(i18n.pick(target.reason).text)]}
             label={
               <>
-                <bdi>{target.name}</bdi> {target.reason !== undefined && <span class="chip">{i18n.t('void_is')}</span>}
+                <bdi>{target.name}</bdi> {target.reason !== undefined && <span class="chip">{t('void_is')}</span>}
               </>
             }
           />
@@ -63,8 +63,8 @@ export function AnnulDialog({ item }) {
       </fieldset>
       <TextField
         name="why"
-        label={i18n.t('void_why')}
-        hint={i18n.t(option === undefined ? 'void_round_is' : 'void_option_is')}
+        label={t('void_why')}
+        hint={t(option === undefined ? 'void_round_is' : 'void_option_is')}
         maxlength={300}
         autofocus
         value={text}

@@ -15,7 +15,7 @@ const BESIDE_MAX = 2;
 /** @param {{item: Item}} props */
 export function Controls({ item }) {
   const desk = useDesk(),
-    { i18n, state, ui } = desk,
+    { t, i18n, state, ui } = desk,
     round = viewedRound(item, ui);
   const steps = others(desk, item),
     [back, forward] = pageButtons(desk),
@@ -26,7 +26,7 @@ export function Controls({ item }) {
       <p class="turnout-mini num">
         {has_begun
           ? turnoutWords(i18n, item, turnoutOf(state, item, round))
-          : i18n.t('people_connected', { n: state.room.connected })}
+          : t('people_connected', { n: state.room.connected })}
       </p>
       <div class="acts-main">
         <IconButton {...back} icon="back" />
@@ -38,7 +38,7 @@ export function Controls({ item }) {
         <Menu
           act="more-steps"
           tone="plain"
-          label={i18n.t('more_steps')}
+          label={t('more_steps')}
           list={[...steps.slice(BESIDE_MAX), ...roundActs(desk, item, round)]}
         />
       </div>

@@ -20,7 +20,7 @@ function secondsOf(typed) {
 
 /** @param {{item: Item}} props */
 export function Countdown({ item }) {
-  const { i18n, clock, perform, change } = useDesk();
+  const { t, i18n, clock, perform, change } = useDesk();
   const [then, setThen] = useState(item.then ?? 'warn'),
     [minutes, setMinutes] = useState(''),
     [is_wrong, setWrong] = useState(false);
@@ -37,19 +37,19 @@ export function Countdown({ item }) {
     else setWrong(true);
   }
   const labelOf = (/** @type {number} */ n) =>
-    n < 60 ? i18n.t('seconds', { n }) : n % 60 ? i18n.clock(n * 1000) : i18n.t('minutes', { n: n / 60 });
+    n < 60 ? t('seconds', { n }) : n % 60 ? i18n.clock(n * 1000) : t('minutes', { n: n / 60 });
   return (
-    <section class="panel countdown" aria-label={i18n.t('act_countdown')}>
+    <section class="panel countdown" aria-label={t('act_countdown')}>
       {left !== null && (
         <div class="row">
-          <b class="countdown-left num">{i18n.t('countdown_runs', { left: i18n.clock(left) })}</b>
+          <b class="countdown-left num">{t('countdown_runs', { left: i18n.clock(left) })}</b>
           <Button
             act="countdown-more"
-            label={i18n.t('countdown_more', { n: more })}
+            label={t('countdown_more', { n: more })}
             icon="plus"
             run={() => start(Math.ceil(left / 1000) + more * 60)}
           />
-          <Button act="countdown-stop" label={i18n.t('countdown_stop')} icon="cross" run={() => start(0)} />
+          <Button act="countdown-stop" label={t('countdown_stop')} icon="cross" run={() => start(0)} />
         </div>
       )}
       <div class="row">
@@ -68,25 +68,25 @@ export function Countdown({ item }) {
             inputmode="decimal"
             autocomplete="off"
             dir="ltr"
-            aria-label={i18n.t('countdown_own')}
+            aria-label={t('countdown_own')}
             value={minutes}
             onInput={({ currentTarget }) => setMinutes(currentTarget.value)}
             onKeyDown={({ key }) => key === 'Enter' && startTyped()}
           />
-          {i18n.t('countdown_minutes')}
+          {t('countdown_minutes')}
         </label>
-        <Button act="countdown-start" label={i18n.t('countdown_start')} run={startTyped} />
+        <Button act="countdown-start" label={t('countdown_start')} run={startTyped} />
       </div>
-      <ErrorText>{is_wrong && i18n.t('countdown_wrong')}</ErrorText>
-      <div class="row" role="radiogroup" aria-label={i18n.t('at_zero')}>
-        <span class="small soft">{i18n.t('at_zero')}</span>
+      <ErrorText>{is_wrong && t('countdown_wrong')}</ErrorText>
+      <div class="row" role="radiogroup" aria-label={t('at_zero')}>
+        <span class="small soft">{t('at_zero')}</span>
         {AT_ZERO.map((value) => (
           <Checkbox
             key={value}
             type="radio"
             name="countdown-then"
             act={`then-${value}`}
-            label={i18n.t(`then_${value}`)}
+            label={t(`then_${value}`)}
             checked={then === value}
             onChange={() => setThen(value)}
           />

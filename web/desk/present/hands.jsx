@@ -12,7 +12,7 @@ const countOf = (typed) =>
 
 /** @param {{item: Item}} props */
 export function Hands({ item }) {
-  const { i18n, perform, commands } = useDesk(),
+  const { t, i18n, perform, commands } = useDesk(),
     saved = roundOf(item, item.round)?.hands ?? {};
   // By option: what is being typed, was not understood or did not arrive.
   const [typed, setTyped] = useState(/** @type {Record<string, string | undefined>} */ ({}));
@@ -39,8 +39,8 @@ export function Hands({ item }) {
   }
 
   return (
-    <section class="panel hands" aria-label={i18n.t('act_hands')}>
-      <p class="small soft">{i18n.t('hands_is')}</p>
+    <section class="panel hands" aria-label={t('act_hands')}>
+      <p class="small soft">{t('hands_is')}</p>
       <ol class="hands-list" ref={list}>
         {item.options?.map(({ id, text }, at) => (
           <li key={id} data-option={id}>
@@ -61,12 +61,12 @@ export function Hands({ item }) {
               />
             </label>
             <span class="small hands-kept" role="status">
-              {saved[id] > 0 && typed[id] === undefined && `✓ ${i18n.t('hands_kept')}`}
+              {saved[id] > 0 && typed[id] === undefined && `✓ ${t('hands_kept')}`}
             </span>
           </li>
         ))}
       </ol>
-      <ErrorText>{Object.keys(typed).some(isWrong) && i18n.t('hands_wrong')}</ErrorText>
+      <ErrorText>{Object.keys(typed).some(isWrong) && t('hands_wrong')}</ErrorText>
     </section>
   );
 }

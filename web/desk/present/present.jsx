@@ -38,12 +38,12 @@ function needsCentre({ state, ui }, item) {
 
 export function Present() {
   const desk = useDesk(),
-    { i18n, state, ui } = desk,
+    { t, state, ui } = desk,
     item = currentItem(state, ui);
   return (
     <main class="present" data-centre={!item || needsCentre(desk, item) ? 'item' : 'projector'} data-side={ui.side}>
       <AgendaList current={item} />
-      <section class="now" data-pane="now" data-item-now={item?.id} aria-label={i18n.t('pane_now')}>
+      <section class="now" data-pane="now" data-item-now={item?.id} aria-label={t('pane_now')}>
         <ProjectorTools item={item} />
         <div class="now-main" tabindex={0}>
           <LiveProjector />
@@ -61,7 +61,7 @@ export function Present() {
 /** @param {{item: Item}} props */
 function CurrentItem({ item }) {
   const desk = useDesk(),
-    { i18n, state, ui } = desk,
+    { t, i18n, state, ui } = desk,
     projected = state.items[state.stage.item ?? ''];
   const is_ahead =
     projected && projected !== item && !surveyStep(desk) && ['item', 'groups', 'questions'].includes(state.stage.view);
@@ -71,8 +71,8 @@ function CurrentItem({ item }) {
       {is_ahead && (
         <Banner
           data-part="away"
-          text={i18n.t('looking_ahead', { title: i18n.pick(projected.title).text })}
-          list={[{ act: 'return', label: i18n.t('act_return'), tone: 'quiet', run: goBack }]}
+          text={t('looking_ahead', { title: i18n.pick(projected.title).text })}
+          list={[{ act: 'return', label: t('act_return'), tone: 'quiet', run: goBack }]}
         />
       )}
       {isSurvey(state) && <SurveyPanel />}
@@ -90,12 +90,12 @@ function CurrentItem({ item }) {
 
 /** @param {{item: Item}} props */
 function Board({ item }) {
-  const { i18n } = useDesk();
+  const { t } = useDesk();
   return (
     <div class="board">
       {FIELDS.map((field) => (
         <section key={field} class="board-field" data-field={field}>
-          <h3>{i18n.t(field)}</h3>
+          <h3>{t(field)}</h3>
           <TextList texts={item.lines?.[field]?.map(({ text }) => text)} />
         </section>
       ))}
@@ -104,13 +104,13 @@ function Board({ item }) {
 }
 
 function EmptyAgenda() {
-  const { i18n, change } = useDesk();
+  const { t, change } = useDesk();
   return (
     <div class="blank">
-      <h2 class="question">{i18n.t('empty_title')}</h2>
+      <h2 class="question">{t('empty_title')}</h2>
       <Button
         act="to-prepare"
-        label={i18n.t('mode_prepare')}
+        label={t('mode_prepare')}
         icon="pencil"
         tone="act"
         run={() => change({ mode: 'prepare' })}
@@ -121,20 +121,20 @@ function EmptyAgenda() {
 
 /** What only the presenter sees. @param {{item: Item}} props */
 function Notes({ item }) {
-  const { i18n, state, code, images } = useDesk(),
+  const { t, i18n, state, code, images } = useDesk(),
     items = itemsInOrder(state),
     at = items.indexOf(item) + 1,
     next = items[at];
   return (
     <div class="notes">
-      <section tabindex={0} aria-label={i18n.t('speaker_note')}>
-        <h3>{i18n.t('speaker_note')}</h3>
+      <section tabindex={0} aria-label={t('speaker_note')}>
+        <h3>{t('speaker_note')}</h3>
         {item.speaker_note && <UserText as="p" data-part="speaker-note" text={item.speaker_note} />}
       </section>
       <section data-part="slide-next">
-        <h3>{i18n.t('presenter_next')}</h3>
+        <h3>{t('presenter_next')}</h3>
         <p>
-          {next ? `${i18n.number(at + 1)} · ` : i18n.t('agenda_done')}
+          {next ? `${i18n.number(at + 1)} · ` : t('agenda_done')}
           {next && <UserText text={next.title} />}
         </p>
         {next?.image && !images.isMissing(next) && (
@@ -152,7 +152,7 @@ function Notes({ item }) {
 /** On a phone, one column shows at a time. */
 function PhoneTabs() {
   const desk = useDesk(),
-    { i18n, ui } = desk,
+    { t, ui } = desk,
     shown = ui.pane === 'room' && ui.side === 'questions' ? 'questions' : ui.pane;
   /** @param {string} name @param {string} label @param {import('../../shared/icons.js').Icon} icon @param {Partial<Desk['ui']>} part */
   const tab = (name, label, icon, part) => (
@@ -166,11 +166,11 @@ function PhoneTabs() {
     />
   );
   return (
-    <nav class="panes" aria-label={i18n.t('panes')}>
-      {tab('agenda', i18n.t('agenda_title'), 'list', { pane: 'agenda' })}
-      {tab('now', i18n.t('pane_now'), 'vote', { pane: 'now' })}
+    <nav class="panes" aria-label={t('panes')}>
+      {tab('agenda', t('agenda_title'), 'list', { pane: 'agenda' })}
+      {tab('now', t('pane_now'), 'vote', { pane: 'now' })}
       {tab('questions', labelWithPending(desk, 'qa_short'), 'hand', QUESTIONS_PANE)}
-      {tab('room', i18n.t('room'), 'people', { pane: 'room', side: 'turnout' })}
+      {tab('room', t('room'), 'people', { pane: 'room', side: 'turnout' })}
     </nav>
   );
 }

@@ -15,7 +15,7 @@ const METHODS = ['plurality', 'approval', 'words'];
 
 export function QuickQuestion() {
   const desk = useDesk(),
-    { i18n } = desk;
+    { t } = desk;
   const [id] = useState(`vote-${randomId().slice(0, 8)}`),
     [method, setMethod] = useState(METHODS[0]),
     [text, setText] = useState('');
@@ -24,12 +24,12 @@ export function QuickQuestion() {
   /** @param {boolean} opens */
   async function add(opens) {
     // Without options, the question is one of yes or no.
-    const lines = options.some((line) => line.trim()) ? options : [i18n.t('quick_yes'), i18n.t('quick_no')];
+    const lines = options.some((line) => line.trim()) ? options : [t('quick_yes'), t('quick_no')];
     const { usual, all } = desk.editor.languages(),
       before = { ...newVote(method), id, title: question },
       draft = createDraft(before, { languages: { lang: usual, usual, all }, suffix: '', cards: false }),
       { what, wrong } = build(pasteOptions(draft, { text: lines.join('\n'), at: 0, before }));
-    if (wrong.length > 0) throw new Error(i18n.t(wrong[0].key ?? `wrong_${wrong[0].at}`, wrong[0].args));
+    if (wrong.length > 0) throw new Error(t(wrong[0].key ?? `wrong_${wrong[0].at}`, wrong[0].args));
     await applyOrThrow(desk, [{ do: 'add', what, after: currentItem(desk.state, desk.ui)?.id }]);
     if (opens) void desk.commands.open(desk.state.items[id]);
     desk.change({ pane: 'now' });
@@ -38,14 +38,14 @@ export function QuickQuestion() {
   return (
     <Dialog
       name="quick-question"
-      title={i18n.t('quick_question')}
+      title={t('quick_question')}
       actions={[
-        { act: 'save', label: i18n.t('quick_add'), run: () => add(false) },
-        { act: 'save-open', label: i18n.t('save_open'), tone: 'act', run: () => add(true) },
+        { act: 'save', label: t('quick_add'), run: () => add(false) },
+        { act: 'save-open', label: t('save_open'), tone: 'act', run: () => add(true) },
       ]}
     >
       <Choice
-        label={i18n.t('quick_type')}
+        label={t('quick_type')}
         act="method-"
         words="kind_"
         values={METHODS}
@@ -54,8 +54,8 @@ export function QuickQuestion() {
       />
       <TextField
         name="question"
-        label={i18n.t(method === 'words' ? 'question' : 'quick_text')}
-        hint={method !== 'words' && i18n.t('quick_hint')}
+        label={t(method === 'words' ? 'question' : 'quick_text')}
+        hint={method !== 'words' && t('quick_hint')}
         rows={6}
         autofocus
         value={text}

@@ -13,32 +13,27 @@ const SLOW_MS = 800;
 /** @param {{item: Item | null}} props */
 export function SidePanel({ item }) {
   const desk = useDesk(),
-    { i18n, state, ui, dialogs, wakeLock } = desk,
+    { t, state, ui, dialogs, wakeLock } = desk,
     { room } = state,
     vote = item?.kind === 'vote' ? item : null;
   /** @param {typeof ui.side} side @param {string} act @param {string} label */
   const tab = (side, act, label) => ({ act, label, on: ui.side === side, run: () => desk.change({ side }) });
   return (
-    <section
-      class="room"
-      data-pane="room"
-      aria-label={i18n.t('room')}
-      data-pending={state.questions?.pending || undefined}
-    >
+    <section class="room" data-pane="room" aria-label={t('room')} data-pending={state.questions?.pending || undefined}>
       <Segmented
-        label={i18n.t('panes')}
+        label={t('panes')}
         list={[
-          tab('turnout', 'side-agenda', i18n.t('tab_turnout')),
+          tab('turnout', 'side-agenda', t('tab_turnout')),
           tab('questions', 'side-questions', labelWithPending(desk, 'qa_short')),
-          tab('people', 'side-people', i18n.t('tab_people')),
+          tab('people', 'side-people', t('tab_people')),
         ]}
       />
       <div class="room-tab" data-tab="side-agenda" hidden={ui.side !== 'turnout'} tabindex={0}>
         <Turnout vote={vote} />
         {state.stage.view === 'join' && wakeLock.needsHint() && (
           <div data-part="wake-hint">
-            <p class="small soft">{i18n.t('wake_hint')}</p>
-            <Button act="dismiss-wake" label={i18n.t('wake_dismiss')} tone="quiet" run={wakeLock.dismissHint} />
+            <p class="small soft">{t('wake_hint')}</p>
+            <Button act="dismiss-wake" label={t('wake_dismiss')} tone="quiet" run={wakeLock.dismissHint} />
           </div>
         )}
       </div>
@@ -47,12 +42,10 @@ export function SidePanel({ item }) {
         {ui.side === 'people' && <Turnout vote={null} />}
         {/* Otherwise a banner has this button. */}
         {!room.locked && !room.rush && !room.full && canLock(state) && <Button {...lockButton(desk)} />}
-        <Button act="cards" label={i18n.t('voting_cards')} icon="qr" run={dialogs.cards} />
-        {state.pages?.tablet && (
-          <Button act="tablet" label={i18n.t('tablet_title')} icon="tablet" run={dialogs.tablet} />
-        )}
+        <Button act="cards" label={t('voting_cards')} icon="qr" run={dialogs.cards} />
+        {state.pages?.tablet && <Button act="tablet" label={t('tablet_title')} icon="tablet" run={dialogs.tablet} />}
       </div>
-      {state.join?.alone && <Note class="small late" role="alert" data-part="alone" text={i18n.t('alone')} />}
+      {state.join?.alone && <Note class="small late" role="alert" data-part="alone" text={t('alone')} />}
       <Health />
     </section>
   );
@@ -60,21 +53,21 @@ export function SidePanel({ item }) {
 
 /** The connection is mentioned only when it is in trouble. */
 function Health() {
-  const { i18n, state, ui, latency } = useDesk(),
+  const { t, i18n, state, ui, latency } = useDesk(),
     { connected, behind = 0, saving } = state.room,
     delay = latency() ?? 0;
   const facts = [
     ['connected', 'connected', i18n.number(connected)],
     behind * 20 > connected && ['behind', 'behind', i18n.number(behind), 'wait'],
-    ['saving', 'log', i18n.t(saving ? 'saved' : 'unsaved'), saving ? 'good' : 'bad'],
-    ui.link.phase !== 'open' && ['link', 'link', i18n.t('unlinked'), 'wait'],
-    delay > SLOW_MS && ['latency', 'latency', i18n.t('ms', { n: delay }), 'wait'],
+    ['saving', 'log', t(saving ? 'saved' : 'unsaved'), saving ? 'good' : 'bad'],
+    ui.link.phase !== 'open' && ['link', 'link', t('unlinked'), 'wait'],
+    delay > SLOW_MS && ['latency', 'latency', t('ms', { n: delay }), 'wait'],
   ].filter((fact) => fact !== false);
   return (
     <dl class="facts">
       {facts.map(([id, term, value, tone]) => (
         <div key={id} data-fact={id} data-tone={tone}>
-          <dt>{i18n.t(term)}</dt>
+          <dt>{t(term)}</dt>
           <dd class="num">{value}</dd>
         </div>
       ))}

@@ -15,7 +15,7 @@ import { verbOf } from '../state/verbs.js';
 
 /** @param {Props} props */
 export function Turnout({ vote }) {
-  const { i18n, state, ui } = useDesk(),
+  const { t, i18n, state, ui } = useDesk(),
     { room, stage } = state;
   const turnout = vote && turnoutOf(state, vote, viewedRound(vote, ui)),
     is_secret = secrecyOf(vote) === 'secret',
@@ -24,22 +24,22 @@ export function Turnout({ vote }) {
   return (
     <>
       <div class="room-part" data-part="turnout">
-        <h2 class="side-title">{i18n.t(vote ? verbOf(vote, 'have_voted') : 'connected')}</h2>
+        <h2 class="side-title">{t(vote ? verbOf(vote, 'have_voted') : 'connected')}</h2>
         <p class="big">
           <b class="big-number num">{i18n.number(turnout?.voted ?? room.connected)}</b>{' '}
-          {turnout && i18n.t(turnout.here ? 'of_here' : 'of_voters', { n: turnout.of })}
+          {turnout && t(turnout.here ? 'of_here' : 'of_voters', { n: turnout.of })}
         </p>
         {turnout && <Meter value={turnout.voted} max={turnout.of} />}
         {turnout?.channels && <Note class="small" data-part="channels" text={channelWords(i18n, turnout.channels)} />}
         {turnout && vote.status === 'open' && <p class="soft small">{missingWords(i18n, vote, turnout)}</p>}
         {is_frozen && (
           <p class="small late" data-since={since}>
-            {i18n.t('frozen_now')} · {since > 0 ? i18n.t('since', { n: since }) : i18n.t('since_none')}
+            {t('frozen_now')} · {since > 0 ? t('since', { n: since }) : t('since_none')}
           </p>
         )}
-        {room.cards && <Note class="small" data-part="cards" text={i18n.t('cards_in_use', room.cards)} />}
+        {room.cards && <Note class="small" data-part="cards" text={t('cards_in_use', room.cards)} />}
       </div>
-      {is_secret && <Note data-part="unrecorded" text={i18n.t('secret_groups')} />}
+      {is_secret && <Note data-part="unrecorded" text={t('secret_groups')} />}
       <Groups vote={is_secret || isByTables(vote) || vote?.status === 'waiting' ? null : vote} />
     </>
   );
@@ -48,7 +48,7 @@ export function Turnout({ vote }) {
 /** @param {Props} props */
 function Groups({ vote }) {
   const desk = useDesk(),
-    { i18n } = desk;
+    { t, i18n } = desk;
   return (
     <ul class="group-list">
       {groupsOf(desk, vote).map(({ id, name, voted, of }) => (
@@ -59,7 +59,7 @@ function Groups({ vote }) {
           data-all={(vote?.status === 'open' && of > 0 && voted >= of) || undefined}
         >
           <UserText class="group-name" text={name} />
-          <span class="group-count num">{vote ? i18n.t('n_of_m', { a: voted, b: of }) : i18n.number(of)}</span>
+          <span class="group-count num">{vote ? t('n_of_m', { a: voted, b: of }) : i18n.number(of)}</span>
           {vote && <Meter value={voted} max={of} />}
         </li>
       ))}

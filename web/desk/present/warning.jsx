@@ -23,7 +23,7 @@ const keyOf = ({ kind, item }) => `${kind}/${item.id}/${item.round}`;
 
 export function Warning() {
   const desk = useDesk(),
-    { i18n, state, ui } = desk,
+    { t, i18n, state, ui } = desk,
     current = currentItem(state, ui);
   const [dismissed, setDismissed] = useState(/** @type {string[]} */ ([])),
     [busy, setBusy] = useState(false);
@@ -32,12 +32,12 @@ export function Warning() {
     .map((item) => warningFor(state, item, isArmed(ui, item, desk.clock())))
     .find((each) => each && !dismissed.includes(keyOf(each)));
   const missing = current && desk.images.isMissing(current) && (
-    <Banner data-part="image-missing" text={i18n.t(current.deck ? 'image_missing_deck' : 'image_missing_item')} />
+    <Banner data-part="image-missing" text={t(current.deck ? 'image_missing_deck' : 'image_missing_item')} />
   );
   if (!warning) return missing;
   const { kind, item } = warning,
     withdrawn = withdrawnOptions(state, item);
-  const text = i18n.t(`warning_${kind}`, {
+  const text = t(`warning_${kind}`, {
     needed: state.workshop?.group_limit ?? 1,
     joined: state.room.voters,
     received: tallyOf(state, item.id)?.ballots ?? 0,
@@ -50,7 +50,7 @@ export function Warning() {
     await Promise.resolve(action()).finally(() => setBusy(false));
   }
   const offered = alternatives(desk, warning, () => setDismissed([...dismissed, keyOf(warning)])),
-    list = offered.map(([act, key, action]) => ({ act, label: i18n.t(key), off: busy, run: () => perform(action) }));
+    list = offered.map(([act, key, action]) => ({ act, label: t(key), off: busy, run: () => perform(action) }));
   return (
     <>
       {missing}

@@ -30,8 +30,7 @@ const dayIn = (deadline) => (deadline.length > 7 ? deadline : '');
 /** @param {{place: import('./model.js').Place, name: string, title: string}} props `name`: of the answer */
 export function AnswerDialog({ place, name, title }) {
   const desk = useDesk(),
-    { i18n } = desk,
-    { t } = i18n,
+    { t, i18n } = desk,
     send = useSend();
   const item = desk.state.items[place.item],
     project = () => projectAt(desk.state, place),

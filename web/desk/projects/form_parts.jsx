@@ -15,7 +15,7 @@ export function LimitedText(props) {
       rows={2}
       enterkeyhint="done"
       placeholder=" "
-      hint={useDesk().i18n.t('project_length', { used, most: LENGTH_MAX })}
+      hint={useDesk().t('project_length', { used, most: LENGTH_MAX })}
       aria-invalid={used > LENGTH_MAX}
       {...props}
     />
@@ -61,7 +61,7 @@ export function useSend() {
   return async (command) => {
     const reply = await desk.ask(command);
     if (reply.done) return true;
-    const reason = reply.text ?? desk.i18n.t('no_answer');
+    const reason = reply.text ?? desk.t('no_answer');
     if (!is_open.current) desk.notices.refuse(reason);
     if (reply.reason === 'overtaken') return false;
     throw new Error(reason);

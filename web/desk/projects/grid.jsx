@@ -21,20 +21,15 @@ import { ProgressRow } from './progress_view.jsx';
 
 /** @param {{item: Item, round: number}} props */
 export function ProjectGrid({ item, round }) {
-  const { i18n, state } = useDesk(),
+  const { t, state } = useDesk(),
     { all, incomplete } = progressOf(state, item, round);
   return (
     <div class="project-grid">
       <p class="small">
-        <b data-part="progress">{i18n.t('project_progress', { done: all - incomplete, all })}</b>{' '}
-        <span class="soft">{i18n.t('project_hint')}</span>{' '}
+        <b data-part="progress">{t('project_progress', { done: all - incomplete, all })}</b>{' '}
+        <span class="soft">{t('project_hint')}</span>{' '}
         {state.stage.plan && state.join?.plan && (
-          <ExternalLink
-            class="head-link"
-            act="open-plan"
-            label={i18n.t('track_open')}
-            href={nearby(state.join.plan.url)}
-          />
+          <ExternalLink class="head-link" act="open-plan" label={t('track_open')} href={nearby(state.join.plan.url)} />
         )}
       </p>
       <ol class="project-tables">
@@ -85,8 +80,7 @@ function WorkingGroup({ item, round, group: { id, theme, annulled, projects, nex
 
 /** @param {{place: Place, project: import('./model.js').Project, tracks: boolean, onEdit: (answer: string) => void}} props `tracks`: progress can be recorded */
 function ProjectCard({ place, project, tracks, onEdit }) {
-  const { i18n, state, perform } = useDesk(),
-    { t } = i18n;
+  const { t, state, perform } = useDesk();
   const { id, number, base, hidden, gaps, answers } = project;
   const [is_saving, setSaving] = useState(false);
   async function toggleHidden() {
@@ -131,11 +125,11 @@ function ProjectCard({ place, project, tracks, onEdit }) {
 
 /** @param {{item: Item, answer: import('./model.js').Answer, onClick: () => void}} props */
 function AnswerCell({ item, answer: { name, text, written, corrected, translations, hidden }, onClick }) {
-  const { i18n } = useDesk();
+  const { t, i18n } = useDesk();
   const marks = [
     answerLabel(i18n, name),
-    hidden && i18n.t('project_hidden'),
-    corrected && i18n.t('project_edited'),
+    hidden && t('project_hidden'),
+    corrected && t('project_edited'),
     ...Object.keys(translations).map((lang) => LANGUAGES[lang]?.name ?? lang),
   ];
   return (
@@ -149,10 +143,10 @@ function AnswerCell({ item, answer: { name, text, written, corrected, translatio
       onClick={onClick}
     >
       <span class="small soft">{joinFacts(...marks)}</span>
-      <bdi class="project-text">{text ? answerText(i18n, item, name, text) : i18n.t('project_missing')}</bdi>
+      <bdi class="project-text">{text ? answerText(i18n, item, name, text) : t('project_missing')}</bdi>
       {written !== '' && written !== text && (
         <span class="small soft project-was">
-          {i18n.t('project_original')} <bdi>{answerText(i18n, item, name, written)}</bdi>
+          {t('project_original')} <bdi>{answerText(i18n, item, name, written)}</bdi>
         </span>
       )}
     </button>

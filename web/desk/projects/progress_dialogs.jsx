@@ -39,8 +39,7 @@ export const newsText = (i18n, { news = '', translations = {} }) => translations
  */
 function UpdateDialog({ place, name, title, changes, withdraws, children }) {
   const desk = useDesk(),
-    { i18n } = desk,
-    { t } = i18n,
+    { t, i18n } = desk,
     send = useSend();
   const { base, timeline, answers } = projectAt(desk.state, place),
     is_archived = desk.state.workshop?.archived;
@@ -106,7 +105,7 @@ function UpdateDialog({ place, name, title, changes, withdraws, children }) {
 
 /** @param {{place: Place}} props */
 export function ProgressDialog({ place }) {
-  const { i18n, state } = useDesk(),
+  const { t, i18n, state } = useDesk(),
     project = projectAt(state, place);
   // An untouched status is not sent, so that it cannot undo somebody else's.
   const [chosen, setChosen] = useState('');
@@ -114,8 +113,8 @@ export function ProgressDialog({ place }) {
   const status = chosen || (project.timeline.length === 0 && STATUSES[0]);
   const changes = { ...(status && { status }), ...(oneLine(news) && { news: oneLine(news) }) };
   return (
-    <UpdateDialog place={place} name="progress" title={i18n.t('track_update')} changes={changes}>
-      <div class="row check-row" role="radiogroup" aria-label={i18n.t('track_state')}>
+    <UpdateDialog place={place} name="progress" title={t('track_update')} changes={changes}>
+      <div class="row check-row" role="radiogroup" aria-label={t('track_state')}>
         {STATUSES.map((each) => (
           <Checkbox
             key={each}
@@ -128,7 +127,7 @@ export function ProgressDialog({ place }) {
           />
         ))}
       </div>
-      <LimitedText name="project-news" label={i18n.t('track_news')} value={news} onChange={setNews} />
+      <LimitedText name="project-news" label={t('track_news')} value={news} onChange={setNews} />
     </UpdateDialog>
   );
 }
@@ -136,7 +135,7 @@ export function ProgressDialog({ place }) {
 /** @param {{place: Place}} props */
 export function NewsDialog({ place }) {
   const desk = useDesk(),
-    { t } = desk.i18n;
+    { t } = desk;
   const { news = '', translations = {} } = useRef(latestNews(projectAt(desk.state, place))).current ?? {};
   const [typed, setTyped] = useState(translations);
   const changed = Object.entries(typed)

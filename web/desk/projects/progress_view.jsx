@@ -27,7 +27,7 @@ export function trackButtons({ i18n, state, change, perform }) {
 /** @param {{place: import('./model.js').Place, project: import('./model.js').Project}} props */
 export function ProgressRow({ place, project }) {
   const desk = useDesk(),
-    { i18n } = desk;
+    { t, i18n } = desk;
   const is_tracked = isTracked(desk.state),
     latest = latestNews(project);
   const open = (/** @type {typeof NewsDialog} */ Content) => () => showDialog(desk, () => <Content place={place} />);
@@ -35,17 +35,11 @@ export function ProgressRow({ place, project }) {
     <div class="row project-progress">
       {is_tracked && <Chip data-progress={statusOf(project)} text={statusText(i18n, statusOf(project))} />}
       {is_tracked && isOverdue(project, localDay(desk.clock())) && (
-        <Chip data-progress="overdue" text={i18n.t('track_overdue')} />
+        <Chip data-progress="overdue" text={t('track_overdue')} />
       )}
       <bdi class="small project-text project-news">{latest && newsText(i18n, latest)}</bdi>
-      {latest && <Button act="project-news" label={i18n.t('track_latest')} tone="quiet" run={open(NewsDialog)} />}
-      <Button
-        act="project-progress"
-        label={i18n.t('track_update')}
-        icon="pencil"
-        tone="quiet"
-        run={open(ProgressDialog)}
-      />
+      {latest && <Button act="project-news" label={t('track_latest')} tone="quiet" run={open(NewsDialog)} />}
+      <Button act="project-progress" label={t('track_update')} icon="pencil" tone="quiet" run={open(ProgressDialog)} />
     </div>
   );
 }

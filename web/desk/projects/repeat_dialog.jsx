@@ -12,20 +12,20 @@ import { createAdminApi, openWorkshop } from '../start/admin_api.js';
  * @param {() => void} proceed repeats the vote in this workshop anyway
  */
 export function openRepeatDialog(desk, key, proceed) {
-  const { i18n, code } = desk;
+  const { t, i18n, code } = desk;
   const api = createAdminApi(i18n, savedAdminKey()),
     id = randomId();
   const copy = async () => openWorkshop(await api.copy({ copy: code, id, as: 'repeat' }));
   const download = () => api.download({ code, keys: { facilitator: key } }, 'agenda.json?as=repeat', '-agenda.json');
   confirmDialog(desk, {
     name: 'repeat',
-    title: i18n.t('repeat_title'),
-    text: i18n.t('repeat_about'),
+    title: t('repeat_title'),
+    text: t('repeat_about'),
     actions: [
-      { act: 'repeat-here', label: i18n.t('repeat_here'), tone: 'danger', run: () => void setTimeout(proceed) },
+      { act: 'repeat-here', label: t('repeat_here'), tone: 'danger', run: () => void setTimeout(proceed) },
       savedAdminKey()
-        ? { act: 'repeat-copy', label: i18n.t('repeat_copy'), tone: 'act', run: copy }
-        : { act: 'repeat-download', label: i18n.t('agenda_download'), tone: 'act', run: download },
+        ? { act: 'repeat-copy', label: t('repeat_copy'), tone: 'act', run: copy }
+        : { act: 'repeat-download', label: t('agenda_download'), tone: 'act', run: download },
     ],
   });
 }

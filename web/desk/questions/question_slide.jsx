@@ -11,7 +11,7 @@ export function QuestionSlide({ item }) {
     taken = isShown(item, stage) ? (stage.questions_taken ?? 0) : 0;
   return (
     <div class="row qa-slide">
-      <p class="soft">{desk.i18n.t('qa_slide_progress', { taken, most: item.questions ?? 0 })}</p>
+      <p class="soft">{desk.t('qa_slide_progress', { taken, most: item.questions ?? 0 })}</p>
       <Button
         act="qa-manage"
         label={labelWithPending(desk, 'qa_manage')}

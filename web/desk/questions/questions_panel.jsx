@@ -19,27 +19,27 @@ export function labelWithPending({ i18n, state }, key) {
 }
 
 export function QuestionsPanel() {
-  const { i18n, state, perform } = useDesk();
+  const { t, state, perform } = useDesk();
   const enable = (/** @type {string} */ mode) => () => perform({ do: 'questions', mode });
   return (
-    <section class="qa" aria-label={i18n.t('qa_title')}>
+    <section class="qa" aria-label={t('qa_title')}>
       {state.stage.questions ? (
         <Moderation />
       ) : (
         <div class="qa-intro">
-          <p>{i18n.t('qa_intro')}</p>
-          <Button act="qa-enable" label={i18n.t('qa_enable')} tone="act" run={enable('moderated')} />
-          <Button act="qa-enable-open" label={i18n.t('qa_enable_open')} run={enable('open')} />
+          <p>{t('qa_intro')}</p>
+          <Button act="qa-enable" label={t('qa_enable')} tone="act" run={enable('moderated')} />
+          <Button act="qa-enable-open" label={t('qa_enable_open')} run={enable('open')} />
         </div>
       )}
-      <p class="soft qa-log">{i18n.t('qa_log')}</p>
+      <p class="soft qa-log">{t('qa_log')}</p>
     </section>
   );
 }
 
 function Moderation() {
   const desk = useDesk(),
-    { i18n, state, perform } = desk,
+    { t, i18n, state, perform } = desk,
     { stage } = state,
     { questions } = desk.questions;
   const [filter, setFilter] = useState(
@@ -71,12 +71,12 @@ function Moderation() {
   }
   return (
     <>
-      <Choice label={i18n.t('qa_mode')} act="qa-mode-" values={MODES} value={stage.questions} onChange={setMode} />
+      <Choice label={t('qa_mode')} act="qa-mode-" values={MODES} value={stage.questions} onChange={setMode} />
       <Segmented
-        label={i18n.t('qa_filter')}
+        label={t('qa_filter')}
         list={STATES.map((each) => ({
           act: `qa-filter-${each}`,
-          label: i18n.t(`qa_state_${each}`),
+          label: t(`qa_state_${each}`),
           detail: i18n.number(questions.filter((question) => question.state === each).length),
           on: filter === each,
           run: () => reorder(each),
@@ -85,28 +85,22 @@ function Moderation() {
       <div class="qa-tools">
         <Button
           act={is_projected ? 'qa-leave' : 'qa-project'}
-          label={i18n.t(is_projected ? 'qa_leave' : 'qa_project')}
+          label={t(is_projected ? 'qa_leave' : 'qa_project')}
           icon="wall"
           tone="quiet"
           run={() => perform({ do: 'show', view: !is_projected ? 'questions' : stage.item ? 'item' : 'join' })}
         />
         <Button
           act="qa-reorder"
-          label={i18n.t('qa_reorder')}
+          label={t('qa_reorder')}
           icon="round"
           tone="quiet"
           off={order.current.join() === ranked.join()}
           run={() => reorder(filter)}
         />
       </div>
-      {rows.length === 0 && <p class="soft small qa-empty">{i18n.t('qa_none')}</p>}
-      <ol
-        ref={list}
-        class="qa-list"
-        tabindex={0}
-        aria-label={i18n.t('qa_title')}
-        onPointerLeave={() => desk.change({})}
-      >
+      {rows.length === 0 && <p class="soft small qa-empty">{t('qa_none')}</p>}
+      <ol ref={list} class="qa-list" tabindex={0} aria-label={t('qa_title')} onPointerLeave={() => desk.change({})}>
         {rows.map((row) => (
           <Question key={row.question} {...row} has_left={row.state !== filter} />
         ))}
@@ -119,7 +113,7 @@ function Moderation() {
 /** A row has the same four buttons in every state, so that its height never changes. @param {import('../../shared/wire.js').Question & {has_left: boolean}} props */
 function Question({ question, text, votes, state, has_left }) {
   const desk = useDesk(),
-    { i18n, perform } = desk,
+    { t, perform } = desk,
     { stage } = desk.state;
   const is_projected = stage.view === 'questions' && stage.question === question;
   const moderate = (/** @type {QuestionState} */ to) => perform({ do: 'moderate', question, state: to });
@@ -139,23 +133,18 @@ function Question({ question, text, votes, state, has_left }) {
         {text}
       </p>
       <p class="qa-facts small soft">
-        {i18n.t(is_projected ? 'on_stage' : `qa_state_${state}`)} · {i18n.t('qa_votes', { votes })}
+        {t(is_projected ? 'on_stage' : `qa_state_${state}`)} · {t('qa_votes', { votes })}
       </p>
       <div class="qa-actions" role="group" aria-labelledby={`question-${question}`}>
-        <Button
-          act="qa-approve"
-          label={i18n.t('qa_approve')}
-          off={state === 'approved'}
-          run={() => moderate('approved')}
-        />
-        <Button act="qa-show" label={i18n.t('qa_show')} on={is_projected} off={state === 'hidden'} run={show} />
+        <Button act="qa-approve" label={t('qa_approve')} off={state === 'approved'} run={() => moderate('approved')} />
+        <Button act="qa-show" label={t('qa_show')} on={is_projected} off={state === 'hidden'} run={show} />
         <Button
           act="qa-answered"
-          label={i18n.t('qa_answered')}
+          label={t('qa_answered')}
           off={state !== 'approved'}
           run={() => moderate('answered')}
         />
-        <Button act="qa-hide" label={i18n.t('qa_hide')} off={state === 'hidden'} run={() => moderate('hidden')} />
+        <Button act="qa-hide" label={t('qa_hide')} off={state === 'hidden'} run={() => moderate('hidden')} />
       </div>
     </li>
   );

@@ -10,7 +10,7 @@ import { endButtons } from './dialogs.jsx';
 import { SIMULATED_MAX } from './simulation.js';
 
 export function RehearsalBar() {
-  const { i18n, code, simulation, notices, change } = useDesk(),
+  const { t, i18n, code, simulation, notices, change } = useDesk(),
     { count } = simulation;
   const [amount, setAmount] = useState('40');
   const api = savedAdminKey() !== '' && createAdminApi(i18n, savedAdminKey());
@@ -18,15 +18,15 @@ export function RehearsalBar() {
   function add() {
     const more = Number(westernDigits(amount.trim()));
     if (Number.isInteger(more) && more >= 1 && count + more <= SIMULATED_MAX) setCount(count + more);
-    else notices.refuse(i18n.t('simulated_wrong', { most: SIMULATED_MAX }));
+    else notices.refuse(t('simulated_wrong', { most: SIMULATED_MAX }));
   }
   return (
     <Banner
       data-fact="simulated"
-      text={count > 0 ? i18n.t('simulated_count', { count }) : i18n.t('rehearsal_about')}
+      text={count > 0 ? t('simulated_count', { count }) : t('rehearsal_about')}
       list={[
-        { act: 'add-simulated', label: i18n.t('simulated_add'), run: add },
-        count > 0 && { act: 'stop-simulated', label: i18n.t('simulated_stop'), run: () => setCount(0) },
+        { act: 'add-simulated', label: t('simulated_add'), run: add },
+        count > 0 && { act: 'stop-simulated', label: t('simulated_stop'), run: () => setCount(0) },
         ...(api ? endButtons(i18n, api, code, () => location.assign('/desk')) : []),
       ]}
     >
@@ -34,7 +34,7 @@ export function RehearsalBar() {
         class="input input-short num"
         inputmode="numeric"
         autocomplete="off"
-        aria-label={i18n.t('simulated_amount')}
+        aria-label={t('simulated_amount')}
         data-field="simulated"
         value={amount}
         onInput={({ currentTarget }) => setAmount(currentTarget.value)}

@@ -5,19 +5,19 @@ import { useDesk } from '../components/context.js';
 
 /** Saves or copies a result's chart as an image. @param {{item: Item, round: number, by_group: boolean}} props */
 export function ChartButtons(props) {
-  const { i18n, state, notices } = useDesk();
+  const { t, i18n, state, notices } = useDesk();
   /** @param {(typeof IMAGE_ACTIONS)[number]} action */
   async function save(action) {
-    const name = fileNameOf(i18n.pick(props.item.title).text, props.by_group && i18n.t('by_group'), i18n.lang),
+    const name = fileNameOf(i18n.pick(props.item.title).text, props.by_group && t('by_group'), i18n.lang),
       message = await exportChart(action, drawChart({ ...props, state, lang: i18n.lang }), name);
     if (message === 'chart_copied') notices.say(message);
-    else if (message) notices.refuse(i18n.t(message));
+    else if (message) notices.refuse(t(message));
   }
   return (
     <ButtonRow
       list={IMAGE_ACTIONS.map((action) => ({
         act: `chart-${action}`,
-        label: i18n.t(`chart_save_${action}`),
+        label: t(`chart_save_${action}`),
         icon: action === 'copy' ? 'copy' : 'save',
         tone: 'quiet',
         run: () => save(action),

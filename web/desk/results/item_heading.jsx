@@ -14,7 +14,7 @@ import { isSurvey } from '../survey/survey.js';
 
 /** @param {{item: Item, round: number}} props */
 export function ItemHeading({ item, round }) {
-  const { i18n, state, clock } = useDesk();
+  const { t, i18n, state, clock } = useDesk();
   const title = <UserText as="h2" class="question" text={item.title} />;
   if (item.kind !== 'vote') return <div class="now-head">{title}</div>;
   const left = item.status === 'open' && item.ends !== undefined && !isSurvey(state) ? item.ends - clock() : null,
@@ -26,20 +26,20 @@ export function ItemHeading({ item, round }) {
     <div class="now-head">
       {title}
       <p class="chips">
-        <Chip class="chip-status" data-status={item.status} text={i18n.t(`status_${item.status}`)} />
+        <Chip class="chip-status" data-status={item.status} text={t(`status_${item.status}`)} />
         <Chip class="chip-secrecy" data-secrecy={secrecyOf(item)} text={badgeText(i18n, item)} />
         {left !== null && (
           <Chip
             class="chip-time num"
             data-near={left <= 10000 || undefined}
-            text={left > 0 ? i18n.clock(left) : i18n.t('time_over')}
+            text={left > 0 ? i18n.clock(left) : t('time_over')}
           />
         )}
-        {(item.round > 1 || round > 1) && <Chip text={i18n.t('round', { n: round })} />}
-        {item.status !== 'waiting' && <Chip data-seen={item.revealed || undefined} text={i18n.t(seen)} />}
+        {(item.round > 1 || round > 1) && <Chip text={t('round', { n: round })} />}
+        {item.status !== 'waiting' && <Chip data-seen={item.revealed || undefined} text={t(seen)} />}
         <span class="rule soft small">{joinFacts(...ruleParts(i18n, item), waitsWords(i18n, state, item))}</span>
       </p>
-      {groups && <Note class="sealed" data-part="weights" text={i18n.t('rare_weights', { groups })} />}
+      {groups && <Note class="sealed" data-part="weights" text={t('rare_weights', { groups })} />}
     </div>
   );
 }

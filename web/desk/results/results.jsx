@@ -21,7 +21,7 @@ const FORMATS = /** @type {const} */ (['plan', 'slides', 'pdf', 'xlsx']);
 const hasResult = ({ kind, status, round }) => kind === 'vote' && (status !== 'waiting' || round > 1);
 
 export function Results() {
-  const { i18n, state, ui } = useDesk(),
+  const { t, state, ui } = useDesk(),
     current = currentItem(state, ui),
     item = current && hasResult(current) ? current : itemsInOrder(state).find(hasResult);
   const round = item ? viewedRound(item, ui) : 1,
@@ -30,7 +30,7 @@ export function Results() {
   return (
     <main class="results">
       <AgendaList only={hasResult} current={item} />
-      <section class="results-main now-body" aria-label={i18n.t('mode_results')} data-item-now={item?.id} tabindex={0}>
+      <section class="results-main now-body" aria-label={t('mode_results')} data-item-now={item?.id} tabindex={0}>
         {item ? (
           <>
             <ItemHeading item={item} round={round} />
@@ -39,7 +39,7 @@ export function Results() {
             <VoteResult key={item.id} item={item} />
           </>
         ) : (
-          <p class="blank soft">{i18n.t('results_none')}</p>
+          <p class="blank soft">{t('results_none')}</p>
         )}
       </section>
       <Downloads />
@@ -49,7 +49,7 @@ export function Results() {
 
 function Downloads() {
   const desk = useDesk(),
-    { i18n, state } = desk;
+    { t, state } = desk;
   const [busy, setBusy] = useState('');
   /** @param {import('../../records/downloads.js').Format} format */
   async function save(format) {
@@ -61,25 +61,20 @@ function Downloads() {
   return (
     <section class="downloads" aria-labelledby="downloads">
       <h2 id="downloads" class="side-title">
-        {i18n.t('take_home')}
+        {t('take_home')}
       </h2>
       {FORMATS.map((format) => (
         <Button
           key={format}
           act={`download-${format}`}
-          label={i18n.t(`file_${format}`)}
-          detail={i18n.t(busy === format ? 'download_preparing' : `file_${format}_is`)}
+          label={t(`file_${format}`)}
+          detail={t(busy === format ? 'download_preparing' : `file_${format}_is`)}
           icon="save"
           off={busy !== ''}
           run={() => save(format)}
         />
       ))}
-      <ExternalLink
-        act="all-results"
-        class="head-link"
-        label={i18n.t('page_records')}
-        href={nearby(state.pages?.records)}
-      />
+      <ExternalLink act="all-results" class="head-link" label={t('page_records')} href={nearby(state.pages?.records)} />
     </section>
   );
 }

@@ -108,13 +108,13 @@ export function ResultTables({ item, tally: { sheet, result }, final }) {
 
 /** @param {{item: Item, groups: import('../../shared/wire.js').GroupTally[], shown: boolean}} props */
 export function GroupTable({ item, groups, shown }) {
-  const { i18n, state } = useDesk(),
+  const { t, i18n, state } = useDesk(),
     columns = groups.map((group) => ({ ...group, ...groupName(i18n, group, state.workshop?.groups ?? []) })),
     names = columns.find(({ merged }) => merged)?.merged;
   const headings = columns.map(({ name, ballots, voters }) => (
     <>
       <bdi>{name}</bdi>
-      <span class="group-ballots num">{i18n.t('n_of_m', { a: ballots, b: voters })}</span>
+      <span class="group-ballots num">{t('n_of_m', { a: ballots, b: voters })}</span>
     </>
   ));
   return (
@@ -123,7 +123,7 @@ export function GroupTable({ item, groups, shown }) {
         class="group-frame"
         tabindex={0}
         role="region"
-        aria-label={`${i18n.pick(item.title).text}: ${i18n.t('by_group')}`}
+        aria-label={`${i18n.pick(item.title).text}: ${t('by_group')}`}
       >
         <table class="group-table">
           <TableHead headings={[null, ...headings]} />
@@ -146,7 +146,7 @@ export function GroupTable({ item, groups, shown }) {
         </table>
       </div>
       <p class="small soft">
-        {joinFacts(names && i18n.t('groups_small', { names }), arePlaces(item) && i18n.t('groups_places'))}
+        {joinFacts(names && t('groups_small', { names }), arePlaces(item) && t('groups_places'))}
       </p>
     </div>
   );

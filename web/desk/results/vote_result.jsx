@@ -27,7 +27,7 @@ const EXPLAINED = /** @type {const} */ (['decided', 'margin', 'tie', 'robust', '
 
 /** @param {{item: Item}} props */
 export function VoteResult({ item: planned }) {
-  const { i18n, state, ui } = useDesk();
+  const { t, i18n, state, ui } = useDesk();
   const round = viewedRound(planned, ui),
     item = asItStands(planned, round),
     tally = tallyOf(state, item.id, round),
@@ -53,9 +53,9 @@ export function VoteResult({ item: planned }) {
   const is_cut = (shown && !!result?.untold) || (status !== 'waiting' && !by_tables && tally?.short),
     why_cut = final && tally?.short ? 'whole_coming' : result?.untold ? 'untold' : 'short_tally';
   return (
-    <section class="live" aria-label={i18n.t('result')} data-waiting={status === 'waiting' || undefined}>
+    <section class="live" aria-label={t('result')} data-waiting={status === 'waiting' || undefined}>
       <header class="live-head">
-        {(has_options || is_counted) && <h3 class="side-title">{i18n.t(heading)}</h3>}
+        {(has_options || is_counted) && <h3 class="side-title">{t(heading)}</h3>}
         <ViewSwitches item={item} round={round} has_groups={has_groups} can_sort={shown && !by_group && isBars(item)} />
       </header>
       <ul class="annulled">
@@ -65,11 +65,9 @@ export function VoteResult({ item: planned }) {
           </li>
         ))}
       </ul>
-      {isSealed(item) && round === item.round && (
-        <Note class="sealed" data-part="sealed" text={i18n.t('secret_waits')} />
-      )}
+      {isSealed(item) && round === item.round && <Note class="sealed" data-part="sealed" text={t('secret_waits')} />}
       {ui.hidden && (is_counted || has_grid) && (
-        <p class="soft small">{i18n.t(by_tables ? 'hidden_here_tables' : 'hidden_here')}</p>
+        <p class="soft small">{t(by_tables ? 'hidden_here_tables' : 'hidden_here')}</p>
       )}
       {verdict && (
         <Note class="decision" data-decision={result.decision?.is} data-tone={toneOf(result.decision)} text={verdict} />
@@ -81,7 +79,7 @@ export function VoteResult({ item: planned }) {
           ))}
         </div>
       )}
-      {is_cut && <Note class="sealed" data-part="untold" text={i18n.t(why_cut, { more: result?.untold ?? 0 })} />}
+      {is_cut && <Note class="sealed" data-part="untold" text={t(why_cut, { more: result?.untold ?? 0 })} />}
       {has_options && !has_grid && !by_group && !as_tables && (
         <Bars {...barsOf(i18n, item, tally, { final, sorted: ui.sorted && shown, shown: shown && isBars(item) })} />
       )}
@@ -99,7 +97,7 @@ export function VoteResult({ item: planned }) {
           ))}
         {check !== undefined && (
           <p class="check-code">
-            {i18n.t('check')} <bdi class="code">{check}</bdi>
+            {t('check')} <bdi class="code">{check}</bdi>
           </p>
         )}
         {shown && !by_group && tally?.explained && <Explanation explained={tally.explained} />}
@@ -110,35 +108,28 @@ export function VoteResult({ item: planned }) {
 
 /** Which round is shown, and how. @param {{item: Item, round: number, has_groups: boolean, can_sort: boolean}} props */
 function ViewSwitches({ item, round, has_groups, can_sort }) {
-  const { i18n, ui, change } = useDesk();
+  const { t, ui, change } = useDesk();
   const rounds = (item.rounds ?? []).map(({ round: n }) => ({
     act: `round-${n}`,
-    label: i18n.t(n === item.stands ? 'round_stands' : 'round', { n }),
+    label: t(n === item.stands ? 'round_stands' : 'round', { n }),
     on: n === round,
     run: () => change({ round: n }),
   }));
   /** @param {typeof ui.cut} cut @param {string} key */
   const cutBy = (cut, key) => ({
     act: `cut-${cut}`,
-    label: i18n.t(key),
+    label: t(key),
     on: ui.cut === cut,
     run: () => change({ cut }),
   });
   /** @param {string} act @param {string} key @param {'sorted' | 'hidden'} name @param {ButtonProps['icon']} icon */
   const toggle = (act, key, name, icon) => (
-    <Button
-      act={act}
-      label={i18n.t(key)}
-      icon={icon}
-      tone="quiet"
-      on={ui[name]}
-      run={() => change({ [name]: !ui[name] })}
-    />
+    <Button act={act} label={t(key)} icon={icon} tone="quiet" on={ui[name]} run={() => change({ [name]: !ui[name] })} />
   );
   return (
     <>
-      {rounds.length > 1 && <Segmented label={i18n.t('rounds')} list={rounds} />}
-      {has_groups && <Segmented label={i18n.t('cut')} list={[cutBy('all', 'cut_all'), cutBy('groups', 'by_group')]} />}
+      {rounds.length > 1 && <Segmented label={t('rounds')} list={rounds} />}
+      {has_groups && <Segmented label={t('cut')} list={[cutBy('all', 'cut_all'), cutBy('groups', 'by_group')]} />}
       <div class="row">
         {can_sort && toggle('sort', 'sorted', 'sorted', 'list')}
         {item.status !== 'waiting' && toggle('privacy', 'privacy', 'hidden', ui.hidden ? 'hidden' : 'eye')}
@@ -149,14 +140,14 @@ function ViewSwitches({ item, round, has_groups, can_sort }) {
 
 /** @param {{explained: import('../../shared/wire.js').Explained}} props */
 function Explanation({ explained }) {
-  const { i18n } = useDesk();
+  const { t } = useDesk();
   return (
     <details class="rule-more">
-      <summary>{i18n.t('how_counted')}</summary>
+      <summary>{t('how_counted')}</summary>
       <dl class="why">
         {EXPLAINED.filter((part) => explained[part] !== undefined).map((part) => (
           <div key={part} class="why-part" data-part={part}>
-            <dt>{i18n.t(`why_${part}`)}</dt>
+            <dt>{t(`why_${part}`)}</dt>
             <dd>
               <UserText text={explained[part]} />
             </dd>

@@ -27,8 +27,7 @@ async function readSource(source, format) {
 
 /** @param {{list: CardList}} props */
 function ImportDialog({ list }) {
-  const { i18n, state } = useDesk(),
-    { t } = i18n;
+  const { t, i18n, state } = useDesk();
   const [source, setSource] = useState(/** @type {File | string} */ (''));
   const [reading, setReading] = useState(/** @type {Reading | null} */ (null));
   const [problem, setProblem] = useState('');

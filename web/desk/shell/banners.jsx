@@ -11,14 +11,14 @@ import { canLock, isArmed, leftOpen } from '../state/ui.js';
 
 export function Banners() {
   const desk = useDesk(),
-    { i18n, state } = desk;
-  const unarchive = { act: 'unarchive', label: i18n.t('unarchive'), run: () => desk.perform({ do: 'unarchive' }) };
+    { t, state } = desk;
+  const unarchive = { act: 'unarchive', label: t('unarchive'), run: () => desk.perform({ do: 'unarchive' }) };
   return (
-    <section class="banners" aria-label={i18n.t('warnings')}>
+    <section class="banners" aria-label={t('warnings')}>
       {state.workshop?.rehearsal && <RehearsalBar />}
       <div role="status">
         {state.workshop?.archived && (
-          <Banner data-part="archived" text={i18n.t('archived_about')} list={[...trackButtons(desk), unarchive]} />
+          <Banner data-part="archived" text={t('archived_about')} list={[...trackButtons(desk), unarchive]} />
         )}
         <Joining />
         <CutOff />
@@ -34,19 +34,19 @@ export function Banners() {
 /** Joining is locked, suspiciously fast, or impossible because the server is full. */
 function Joining() {
   const desk = useDesk(),
-    { i18n, state } = desk,
+    { t, state } = desk,
     { locked, rush, full } = state.room;
   const list = [canLock(state) && lockButton(desk)];
   const limits = full && { all: full.connected, most: full.largest, from: full.from };
-  if (limits) return <Banner data-door="full" list={list} text={i18n.t('door_full', limits)} />;
-  if (locked) return <Banner data-door="locked" list={list} text={i18n.t('door_locked')} />;
+  if (limits) return <Banner data-door="full" list={list} text={t('door_full', limits)} />;
+  if (locked) return <Banner data-door="locked" list={list} text={t('door_locked')} />;
   if (!rush || !canLock(state)) return null;
-  return <Banner data-door="rush" list={list} text={i18n.t('door_rush', { n: rush.voters, seconds: rush.seconds })} />;
+  return <Banner data-door="rush" list={list} text={t('door_rush', { n: rush.voters, seconds: rush.seconds })} />;
 }
 
 /** Online access is down, or online participants cannot vote. Their phones keep their ballots and send them on return. */
 function CutOff() {
-  const { i18n, state } = useDesk(),
+  const { t, i18n, state } = useDesk(),
     is_down = state.join?.online?.down,
     by_group = Object.entries(state.room.cut_off ?? {}),
     count = by_group.reduce((sum, [, people]) => sum + people, 0);
@@ -57,32 +57,32 @@ function CutOff() {
     return group ? `${i18n.pick(group.name).text}: ${i18n.number(people)}` : [];
   });
   const sentences = [
-    is_down && i18n.t('online_is_down'),
-    count > 0 && i18n.t('online_cut_off', { count }),
+    is_down && t('online_is_down'),
+    count > 0 && t('online_cut_off', { count }),
     groups.length > 0 && `(${groups.join(' · ')})`,
-    is_voting && i18n.t('online_keep_open'),
+    is_voting && t('online_keep_open'),
   ];
   return <Banner data-cut-off={count} text={sentences.filter(Boolean).join(' ')} />;
 }
 
 /** A vote that is open while the projector shows something else. @param {{item: Item}} props */
 function StillOpen({ item }) {
-  const { i18n, state, ui, commands, clock, pending } = useDesk(),
+  const { t, i18n, state, ui, commands, clock, pending } = useDesk(),
     sure = isArmed(ui, item, clock());
   return (
     <Banner
       data-still-open={item.id}
-      text={i18n.t('still_open', { title: i18n.pick(item.title).text })}
+      text={t('still_open', { title: i18n.pick(item.title).text })}
       list={[
         {
           act: 'close-left',
-          label: i18n.t(sure ? 'act_close_sure' : 'close_it'),
+          label: t(sure ? 'act_close_sure' : 'close_it'),
           detail: sure ? missingWords(i18n, item, turnoutOf(state, item)) : undefined,
           tone: sure ? 'warn' : 'act',
           busy: pending('close', item.id),
           run: () => commands.close(item),
         },
-        { act: 'show-left', label: i18n.t('act_return'), run: () => commands.show(item) },
+        { act: 'show-left', label: t('act_return'), run: () => commands.show(item) },
       ]}
     />
   );

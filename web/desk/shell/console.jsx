@@ -15,12 +15,12 @@ const VIEWS = { prepare: Prepare, present: Present, results: Results };
 
 /** @param {{view: 'connecting' | 'cockpit' | 'ended'}} props */
 export function Console({ view }) {
-  const { i18n, ui } = useDesk(),
+  const { t, i18n, ui } = useDesk(),
     { lost_ms } = ui.link,
     Mode = VIEWS[ui.mode];
   if (view === 'ended') return <Disconnected />;
   if (view === 'connecting')
-    return <Status class="waiting" text={lost_ms > 400 && i18n.t(lost_ms > 3000 ? 'reconnecting' : 'connecting')} />;
+    return <Status class="waiting" text={lost_ms > 400 && t(lost_ms > 3000 ? 'reconnecting' : 'connecting')} />;
   return (
     <div class="desk">
       <Header />
@@ -33,20 +33,20 @@ export function Console({ view }) {
 
 /** The server has ended the connection for good. */
 function Disconnected() {
-  const { i18n, ui } = useDesk(),
+  const { t, ui } = useDesk(),
     { reason = '', text } = ui.link;
   const known = ['wrong-key', 'unknown-workshop'].includes(reason) && reason.replace('-', '_');
   return (
     <main class="ended" data-reason={reason}>
-      <h1>{i18n.t(known ? `ended_${known}` : 'ended')}</h1>
+      <h1>{t(known ? `ended_${known}` : 'ended')}</h1>
       <p class="soft" dir="auto">
-        {known ? i18n.t(`ended_${known}_text`) : text}
+        {known ? t(`ended_${known}_text`) : text}
       </p>
       <div class="row">
-        <Button act="again" label={i18n.t('try_again')} tone="act" run={() => location.reload()} />
+        <Button act="again" label={t('try_again')} tone="act" run={() => location.reload()} />
         {savedAdminKey() !== '' && (
           <a class="button" href="/desk" data-act="all-workshops">
-            {i18n.t('all_workshops')}
+            {t('all_workshops')}
           </a>
         )}
         <LanguageSelect />

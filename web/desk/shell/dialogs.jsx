@@ -19,7 +19,7 @@ import { ShortcutsDialog } from './shortcuts_dialog.jsx';
 
 /** @param {Desk} desk @returns {import('../state/context.js').Dialogs} */
 export function createDialogs(desk) {
-  const { i18n } = desk;
+  const { t } = desk;
   const opening = (/** @type {import('preact').FunctionComponent} */ Content) => () =>
     void showDialog(desk, () => <Content />);
   /** Warns first if another result would separate tracked projects from the plan. @param {(item: Item) => unknown} repeat */
@@ -40,7 +40,7 @@ export function createDialogs(desk) {
     cards: () =>
       void import('../cards/cards.jsx').then(
         ({ openCards }) => openCards(desk, desk.key),
-        () => desk.notices.refuse(i18n.t('no_answer')),
+        () => desk.notices.refuse(t('no_answer')),
       ),
     newVote: () => addVote(desk),
     importDeck: () => openImportDialog(desk),
@@ -53,35 +53,35 @@ export function createDialogs(desk) {
     reopen: keepingPlan((item) =>
       confirmDialog(desk, {
         name: 'reopen',
-        title: i18n.t('reopen_title'),
-        text: i18n.t('reopen_text'),
+        title: t('reopen_title'),
+        text: t('reopen_text'),
         actions: [
           {
             act: 'reopen-sure',
-            label: i18n.t('reopen_sure'),
+            label: t('reopen_sure'),
             tone: 'danger',
             run: () => void desk.commands.reopen(item),
           },
-          { act: 'round-sure', label: i18n.t('act_round'), tone: 'act', run: () => newRound(item) },
+          { act: 'round-sure', label: t('act_round'), tone: 'act', run: () => newRound(item) },
         ],
       }),
     ),
     round: keepingPlan((item) =>
       confirmDialog(desk, {
         name: 'round',
-        title: i18n.t('round_title', { n: item.round + 1 }),
-        text: i18n.t(isWritten(item) ? 'round_text_written' : 'round_text', { n: item.round }),
+        title: t('round_title', { n: item.round + 1 }),
+        text: t(isWritten(item) ? 'round_text_written' : 'round_text', { n: item.round }),
         actions: [
           {
             act: 'round-sure',
-            label: i18n.t('round_sure'),
+            label: t('round_sure'),
             tone: isWritten(item) ? 'plain' : 'act',
             run: () => newRound(item),
           },
           isWritten(item) &&
             canReopen(item) && {
               act: 'reopen-sure',
-              label: i18n.t(verbOf(item, 'open_again')),
+              label: t(verbOf(item, 'open_again')),
               tone: 'act',
               run: () => void reopen(desk, item),
             },

@@ -19,7 +19,7 @@ const LOST_MS = 3000;
 
 export function Header() {
   const desk = useDesk(),
-    { i18n, ui, theme, dialogs } = desk,
+    { t, i18n, ui, theme, dialogs } = desk,
     { workshop, pages } = desk.state;
   const is_preparing = ui.mode === 'prepare',
     has_admin_key = savedAdminKey() !== '';
@@ -38,8 +38,8 @@ export function Header() {
             class="icon-button"
             href="/desk"
             data-act="all-workshops"
-            aria-label={i18n.t('all_workshops')}
-            title={i18n.t('all_workshops')}
+            aria-label={t('all_workshops')}
+            title={t('all_workshops')}
           >
             <Icon name="back" />
           </a>
@@ -47,14 +47,14 @@ export function Header() {
         <h1 class="head-title">
           <UserText text={workshop?.title} />
         </h1>
-        {workshop?.sample && <Chip class="chip-sample" text={i18n.t(workshop.rehearsal ? 'rehearsal' : 'sample')} />}
+        {workshop?.sample && <Chip class="chip-sample" text={t(workshop.rehearsal ? 'rehearsal' : 'sample')} />}
         <span class="chip chip-kept" role="status">
-          {ui.link.phase !== 'open' && ui.link.lost_ms >= LOST_MS ? i18n.t('reconnecting') : null}
+          {ui.link.phase !== 'open' && ui.link.lost_ms >= LOST_MS ? t('reconnecting') : null}
         </span>
         {is_preparing && <SaveStatus />}
       </div>
       <Choice
-        label={i18n.t('modes')}
+        label={t('modes')}
         act="mode-"
         values={MODES}
         value={ui.mode}
@@ -65,7 +65,7 @@ export function Header() {
           <>
             <UndoButtons />
             <ChecklistButton />
-            <Button act="workshop" label={i18n.t('settings')} run={dialogs.workshop} />
+            <Button act="workshop" label={t('settings')} run={dialogs.workshop} />
           </>
         ) : (
           <>
@@ -73,45 +73,45 @@ export function Header() {
               type="button"
               class="button"
               data-act="addresses"
-              title={i18n.t('addresses')}
+              title={t('addresses')}
               aria-haspopup="dialog"
               onClick={dialogs.addresses}
             >
-              <span class="join-label soft">{i18n.t('join_code')}</span>
+              <span class="join-label soft">{t('join_code')}</span>
               <bdi class="code join-code">{joinCode(desk)}</bdi>
             </button>
-            <ExternalLink act="open-stage" label={i18n.t('page_stage')} href={nearby(pages?.stage)} />
+            <ExternalLink act="open-stage" label={t('page_stage')} href={nearby(pages?.stage)} />
           </>
         )}
         <Menu
           act="console-menu"
-          label={i18n.t('console_menu')}
+          label={t('console_menu')}
           list={[
-            !is_preparing && { act: 'workshop', label: i18n.t('workshop_form'), icon: 'pencil', run: dialogs.workshop },
+            !is_preparing && { act: 'workshop', label: t('workshop_form'), icon: 'pencil', run: dialogs.workshop },
             (workshop?.languages.length ?? 0) > 1 && {
               act: 'translations',
-              label: i18n.t('translations'),
+              label: t('translations'),
               icon: 'list',
               run: () => openTranslations(desk),
             },
-            is_preparing && { act: 'cards', label: i18n.t('voting_cards'), icon: 'qr', run: dialogs.cards },
+            is_preparing && { act: 'cards', label: t('voting_cards'), icon: 'qr', run: dialogs.cards },
             has_admin_key &&
-              !workshop?.rehearsal && { act: 'rehearse', label: i18n.t('rehearse'), icon: 'play', run: rehearse },
-            { act: 'links', label: i18n.t('addresses'), icon: 'link', run: dialogs.addresses },
+              !workshop?.rehearsal && { act: 'rehearse', label: t('rehearse'), icon: 'play', run: rehearse },
+            { act: 'links', label: t('addresses'), icon: 'link', run: dialogs.addresses },
             {
               act: 'theme',
-              label: i18n.t(theme.current === 'dark' ? 'theme_light' : 'theme_dark'),
+              label: t(theme.current === 'dark' ? 'theme_light' : 'theme_dark'),
               icon: theme.current === 'dark' ? 'sun' : 'moon',
               run: () => [theme.toggle(), desk.change({})],
             },
-            { act: 'full', label: i18n.t('key_full'), icon: 'full', run: () => desk.commands.run('full') },
-            { act: 'keys', label: i18n.t('keys_title'), icon: 'keys', run: dialogs.keys },
+            { act: 'full', label: t('key_full'), icon: 'full', run: () => desk.commands.run('full') },
+            { act: 'keys', label: t('keys_title'), icon: 'keys', run: dialogs.keys },
           ]}
         >
           <ExternalLink
             act="open-records"
             class="button button-quiet"
-            label={i18n.t('page_records')}
+            label={t('page_records')}
             href={nearby(pages?.records)}
           />
           <LanguageSelect />

@@ -38,21 +38,19 @@ export function createNotices(i18n, onChange) {
 }
 
 export function Notices() {
-  const { i18n, notices } = useDesk();
+  const { t, i18n, notices } = useDesk();
   /** @param {Notice} notice */
   const render = (notice, { tone, text, until, offer } = notice) => (
     <div key={text()} class={`notice notice-${tone}`}>
       <Icon name={tone === 'refused' ? 'warn' : 'check'} />
       <p dir="auto">{text()}</p>
-      {offer && (
-        <Button act={offer.act} label={i18n.t(offer.label)} run={() => [notices.dismiss(notice), offer.run()]} />
-      )}
+      {offer && <Button act={offer.act} label={t(offer.label)} run={() => [notices.dismiss(notice), offer.run()]} />}
       {offer && (
         <span class="soft num" aria-hidden="true">
           {i18n.clock(Math.max(1000, until - Date.now()))}
         </span>
       )}
-      <IconButton act="dismiss" label={i18n.t('dismiss')} icon="cross" run={() => notices.dismiss(notice)} />
+      <IconButton act="dismiss" label={t('dismiss')} icon="cross" run={() => notices.dismiss(notice)} />
     </div>
   );
   return (

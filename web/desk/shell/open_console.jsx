@@ -72,6 +72,7 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
     code,
     key,
     i18n,
+    t: i18n.t,
     theme,
     notices: createNotices(i18n, store.schedule),
     images: createImageStore(i18n, { code, key }, store.schedule),

@@ -3,7 +3,7 @@ import { Dialog } from '../components/dialog.jsx';
 import { Checkbox } from '../components/fields.jsx';
 
 export function ShortcutsDialog() {
-  const { i18n, ui, change } = useDesk();
+  const { t, i18n, ui, change } = useDesk();
   const [onward, back] = i18n.dir === 'rtl' ? '←→' : '→←';
   const shortcuts = {
     key_step: `Space ${onward} ↓ PgDn`,
@@ -20,7 +20,7 @@ export function ShortcutsDialog() {
     key_keys: '?',
   };
   return (
-    <Dialog name="keys" title={i18n.t('keys_title')}>
+    <Dialog name="keys" title={t('keys_title')}>
       <table class="keys">
         <tbody>
           {Object.entries(shortcuts).map(([label, keys]) => (
@@ -32,18 +32,18 @@ export function ShortcutsDialog() {
                   </kbd>
                 ))}
               </td>
-              <th scope="row">{i18n.t(label)}</th>
+              <th scope="row">{t(label)}</th>
             </tr>
           ))}
         </tbody>
       </table>
       <Checkbox
         act="toggle-singles"
-        label={i18n.t('letters_on')}
+        label={t('letters_on')}
         checked={ui.singles}
         onChange={(singles) => change({ singles })}
       />
-      <p class="soft small">{i18n.t('keys_note')}</p>
+      <p class="soft small">{t('keys_note')}</p>
     </Dialog>
   );
 }

@@ -31,7 +31,7 @@ export const openCompareDialog = (page, workshops) =>
   showDialog(page, () => <CompareDialog {...{ page, workshops }} />);
 
 /** @param {{page: StartPage, workshops: Listed[]}} props */
-function CompareDialog({ page: { i18n, api }, workshops }) {
+function CompareDialog({ page: { t, i18n, api }, workshops }) {
   const [ticked, setTicked] = useState(/** @type {Record<string, boolean>} */ ({}));
 
   /** The results come before the log, which then has all the entries that they count. @param {Listed} workshop @param {boolean} has_library */
@@ -43,14 +43,13 @@ function CompareDialog({ page: { i18n, api }, workshops }) {
 
   async function run() {
     const chosen = workshops.filter(({ code }) => ticked[code]).reverse();
-    if (chosen.length < COMPARED.least || chosen.length > COMPARED.most)
-      throw new Error(i18n.t('compare_choose', COMPARED));
+    if (chosen.length < COMPARED.least || chosen.length > COMPARED.most) throw new Error(t('compare_choose', COMPARED));
     // Opened before any request, while the browser still counts it as the user's click.
     const page = window.open('/check#compare');
-    if (!page) throw new Error(i18n.t('compare_blocked'));
+    if (!page) throw new Error(t('compare_blocked'));
     try {
       const ready = await whenReady(page);
-      if (!ready) throw new Error(i18n.t('compare_blocked'));
+      if (!ready) throw new Error(t('compare_blocked'));
       const logs = await Promise.all(chosen.map((workshop) => load(workshop, ready.has_library)));
       page.postMessage({ type: 'sawt-compare', logs }, location.origin);
     } catch (error) {
@@ -60,8 +59,8 @@ function CompareDialog({ page: { i18n, api }, workshops }) {
   }
 
   return (
-    <ConfirmDialog name="compare" title={i18n.t('compare_workshops')} label={i18n.t('compare_open')} run={run}>
-      <p>{i18n.t('compare_about', COMPARED)}</p>
+    <ConfirmDialog name="compare" title={t('compare_workshops')} label={t('compare_open')} run={run}>
+      <p>{t('compare_about', COMPARED)}</p>
       <div class="field">
         {workshops.map(({ title, code, created, held }) => (
           <Checkbox

@@ -35,19 +35,19 @@ function ConnectionResult({ address, untested }) {
 
 /** @param {{page: StartPage, status: Connection}} props */
 export function ConnectionBar({ page, status }) {
-  const { i18n } = page,
+  const { t } = page,
     address = status.addresses.find(({ reached }) => reached) ?? status.addresses[0];
   const open = () =>
     showDialog(page, () => <ConnectionDialog status={page.state.connection ?? status} is_gone={page.state.is_gone} />);
   return (
-    <section class="connection-bar" aria-label={i18n.t('conn_title')}>
+    <section class="connection-bar" aria-label={t('conn_title')}>
       <ConnectionResult address={address} untested="conn_untested" />
       {!problemOf(address) && (
         <>
           <bdi class="soft" dir="ltr">
             {new URL(address.url).host}
           </bdi>
-          <Button act="test-connection" label={i18n.t('conn_open')} icon="qr" tone="quiet" run={open} />
+          <Button act="test-connection" label={t('conn_open')} icon="qr" tone="quiet" run={open} />
         </>
       )}
     </section>
@@ -56,7 +56,7 @@ export function ConnectionBar({ page, status }) {
 
 /** @param {{status: Connection, is_gone: boolean}} props */
 function ConnectionDialog({ status: { addresses, system }, is_gone }) {
-  const i18n = useI18n(),
+  const { t } = useI18n(),
     close = useClose(),
     side = useRef(/** @type {HTMLDivElement | null} */ (null));
   const [url, setUrl] = useState(addresses.find(({ reached }) => reached)?.url);
@@ -74,21 +74,21 @@ function ConnectionDialog({ status: { addresses, system }, is_gone }) {
   // The focused button may have gone.
   useLayoutEffect(() => void (document.activeElement === document.body && side.current?.focus()), [help, can_test]);
   return (
-    <Dialog name="connection" title={i18n.t('conn_title')}>
+    <Dialog name="connection" title={t('conn_title')}>
       <div class="connection-check">
         {can_test && (
           <div class="connection-code">
-            <QrCode qr={address.qr} label={i18n.t('conn_qr')} />
+            <QrCode qr={address.qr} label={t('conn_qr')} />
             <bdi dir="ltr">{address.url}</bdi>
             {addresses.length > 1 && (
               <SelectField
-                label={i18n.t('conn_address')}
+                label={t('conn_address')}
                 data-act="test-address"
                 value={address.url}
                 onChange={setUrl}
                 options={addresses.map((one) => [
                   one.url,
-                  `${i18n.t(`by_${one.by}`)} · ${new URL(one.url).hostname} · ${one.adapter}`,
+                  `${t(`by_${one.by}`)} · ${new URL(one.url).hostname} · ${one.adapter}`,
                 ])}
               />
             )}
@@ -96,15 +96,15 @@ function ConnectionDialog({ status: { addresses, system }, is_gone }) {
         )}
         <div class="connection-side" tabIndex={-1} ref={side}>
           <ConnectionResult address={address} untested="conn_waiting" />
-          {can_test && !help && <p>{i18n.t(is_reached ? 'conn_ready' : 'conn_scan')}</p>}
-          {can_test && is_reached && address !== addresses[0] && <p class="start-warning">{i18n.t('conn_other')}</p>}
+          {can_test && !help && <p>{t(is_reached ? 'conn_ready' : 'conn_scan')}</p>}
+          {can_test && is_reached && address !== addresses[0] && <p class="start-warning">{t('conn_other')}</p>}
           {can_test && help && <ConnectionHelp system={system} url={address.url} takes_focus={help === 'asked'} />}
           {can_test && !help && (
             <div class="row">
-              {is_reached && <Button act="ok" label={i18n.t('app_ok')} tone="act" run={close} />}
+              {is_reached && <Button act="ok" label={t('app_ok')} tone="act" run={close} />}
               <Button
                 act="connection-help"
-                label={i18n.t(is_reached ? 'conn_help_other' : 'conn_help')}
+                label={t(is_reached ? 'conn_help_other' : 'conn_help')}
                 run={() => setHelp('asked')}
               />
             </div>

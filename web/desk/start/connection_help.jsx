@@ -6,21 +6,21 @@ import { useI18n } from '../components/context.js';
 
 /** @param {{system: import('./admin_api.js').Connection['system'], url: string, takes_focus: boolean}} props */
 export function ConnectionHelp({ system, url, takes_focus }) {
-  const i18n = useI18n(),
+  const { t } = useI18n(),
     heading = useRef(/** @type {HTMLHeadingElement | null} */ (null));
   const [step, setStep] = useState(0);
   useLayoutEffect(() => void ((takes_focus || step > 0) && heading.current?.focus()), [takes_focus, step]);
   const causes = ['wifi', 'firewall', ...(system === 'windows' ? ['public'] : []), 'isolation', 'vpn', 'other'],
     cause = causes[step],
     port = new URL(url).port || (url.startsWith('https:') ? '443' : '80');
-  const advice = i18n.t(cause === 'firewall' ? `advice_firewall_${system}` : `advice_${cause}`, { port });
+  const advice = t(cause === 'firewall' ? `advice_firewall_${system}` : `advice_${cause}`, { port });
   const commands = [`sudo ufw allow ${port}/tcp`, `sudo firewall-cmd --add-port=${port}/tcp`];
   /** @param {number} by */
   const move = (by) => () => (heading.current?.focus(), setStep(step + by));
   return (
     <section class="connection-help" data-cause={cause}>
       <h3 tabIndex={-1} ref={heading}>
-        {i18n.t('conn_step', { step: step + 1, steps: causes.length, title: i18n.t(`cause_${cause}`) })}
+        {t('conn_step', { step: step + 1, steps: causes.length, title: t(`cause_${cause}`) })}
       </h3>
       <ul class="edit-list">
         {advice.split('|').map((line) => (
@@ -34,10 +34,10 @@ export function ConnectionHelp({ system, url, takes_focus }) {
             {command}
           </code>
         ))}
-      <p class="soft">{i18n.t('conn_retry')}</p>
+      <p class="soft">{t('conn_retry')}</p>
       <div class="row">
-        {step < causes.length - 1 && <Button act="next-cause" label={i18n.t('conn_next')} run={move(1)} />}
-        {step > 0 && <Button act="previous-cause" label={i18n.t('conn_previous')} tone="quiet" run={move(-1)} />}
+        {step < causes.length - 1 && <Button act="next-cause" label={t('conn_next')} run={move(1)} />}
+        {step > 0 && <Button act="previous-cause" label={t('conn_previous')} tone="quiet" run={move(-1)} />}
       </div>
     </section>
   );

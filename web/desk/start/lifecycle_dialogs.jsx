@@ -30,7 +30,7 @@ const CopyChoice = ({ as, onChange }) => (
 );
 
 /** @param {Props} props */
-function DuplicateDialog({ page: { i18n, api }, workshop: { code, title } }) {
+function DuplicateDialog({ page: { t, i18n, api }, workshop: { code, title } }) {
   const own = i18n.pick(title).lang;
   const [id] = useState(randomId);
   const [as, setAs] = useState(/** @type {CopyAs} */ ('template'));
@@ -49,16 +49,16 @@ function DuplicateDialog({ page: { i18n, api }, workshop: { code, title } }) {
   }
   const run = () => api.copy({ copy: code, id, as, title: typedTitle() }).then(prepareWorkshop);
   return (
-    <ConfirmDialog name="duplicate" title={i18n.t('duplicate')} run={run} submits>
-      <p>{i18n.t('duplicate_about')}</p>
+    <ConfirmDialog name="duplicate" title={t('duplicate')} run={run} submits>
+      <p>{t('duplicate_about')}</p>
       <div class="start-list" ref={fields}>
         {langs.map((lang, at) => (
           <TextField
             key={lang}
             label={
               langs.length > 1 && lang in LANGUAGES
-                ? i18n.t('duplicate_name_in', { language: LANGUAGES[lang].name })
-                : i18n.t('start_name')
+                ? t('duplicate_name_in', { language: LANGUAGES[lang].name })
+                : t('start_name')
             }
             name={at > 0 ? `title-${lang}` : 'title'}
             autofocus={at === 0}
@@ -73,19 +73,19 @@ function DuplicateDialog({ page: { i18n, api }, workshop: { code, title } }) {
 }
 
 /** @param {Props} props */
-function AgendaDialog({ page: { i18n, api }, workshop }) {
+function AgendaDialog({ page: { t, api }, workshop }) {
   const [as, setAs] = useState(/** @type {CopyAs} */ ('template'));
   const run = () => api.download(workshop, `agenda.json?as=${as}`, '-agenda.json');
   return (
-    <ConfirmDialog name="agenda-download" title={i18n.t('agenda_download')} act="download-agenda-sure" run={run}>
-      <p>{i18n.t('agenda_download_about')}</p>
+    <ConfirmDialog name="agenda-download" title={t('agenda_download')} act="download-agenda-sure" run={run}>
+      <p>{t('agenda_download_about')}</p>
       <CopyChoice as={as} onChange={setAs} />
     </ConfirmDialog>
   );
 }
 
 /** @param {Props} props */
-function DeleteDialog({ page: { i18n, api, load }, workshop }) {
+function DeleteDialog({ page: { t, i18n, api, load }, workshop }) {
   const { code } = workshop;
   const [again, setAgain] = useState('');
   const download = () => api.download(workshop, 'hand-over.zip', '.zip').then(() => false);
@@ -93,16 +93,16 @@ function DeleteDialog({ page: { i18n, api, load }, workshop }) {
   return (
     <ConfirmDialog
       name="delete"
-      title={i18n.t('delete_title', { title: i18n.pick(workshop.title).text })}
-      actions={[{ act: 'download-archive', label: i18n.t('delete_download'), run: download }]}
-      label={i18n.t('delete')}
+      title={t('delete_title', { title: i18n.pick(workshop.title).text })}
+      actions={[{ act: 'download-archive', label: t('delete_download'), run: download }]}
+      label={t('delete')}
       tone="danger"
       run={remove}
       submits
     >
-      <p>{i18n.t('delete_about')}</p>
+      <p>{t('delete_about')}</p>
       <TextField
-        label={i18n.t('delete_confirm', { code })}
+        label={t('delete_confirm', { code })}
         name="again"
         inputMode="numeric"
         autofocus

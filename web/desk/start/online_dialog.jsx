@@ -19,16 +19,14 @@ export const openOnlineDialog = (page, { code }) =>
 
 /** @param {{online: Online | null, code: string}} props */
 export function OnlineChip({ online, code }) {
-  const i18n = useI18n();
+  const { t } = useI18n();
   if (!online?.workshops.includes(code)) return null;
-  return (
-    <Chip class={STATE_CLASS[online.state]} data-online={online.state} text={i18n.t(`online_state_${online.state}`)} />
-  );
+  return <Chip class={STATE_CLASS[online.state]} data-online={online.state} text={t(`online_state_${online.state}`)} />;
 }
 
 /** @param {{page: StartPage, code: string, online: Online}} props */
 function OnlineDialog({ page, code, online }) {
-  const { i18n, api } = page,
+  const { t, api } = page,
     is_on = online.workshops.includes(code),
     others = online.workshops.filter(
       (other) => other !== code && page.state.workshops?.some((one) => one.code === other),
@@ -44,7 +42,7 @@ function OnlineDialog({ page, code, online }) {
   const field = (name, placeholder, hint) => (
     <TextField
       {...{ name, placeholder, hint }}
-      label={i18n.t(`online_field_${name}`)}
+      label={t(`online_field_${name}`)}
       dir="ltr"
       spellcheck={false}
       value={draft[name]}
@@ -63,15 +61,15 @@ function OnlineDialog({ page, code, online }) {
     return apply({ workshops: [...others, code], url, ...(online.can_choose_program && program) });
   }
   const action = is_on
-    ? { act: 'online-off', label: i18n.t('online_turn_off'), run: () => apply({ workshops: others }) }
-    : { act: 'online-on', label: i18n.t('online_turn_on'), tone: /** @type {const} */ ('act'), run: turnOn };
+    ? { act: 'online-off', label: t('online_turn_off'), run: () => apply({ workshops: others }) }
+    : { act: 'online-on', label: t('online_turn_on'), tone: /** @type {const} */ ('act'), run: turnOn };
   return (
     <Dialog
       name="online"
-      title={i18n.t('online_access')}
+      title={t('online_access')}
       submit="online-on"
       actions={[
-        { act: 'cancel', label: i18n.t('shut') },
+        { act: 'cancel', label: t('shut') },
         { id: 'switch', ...action },
       ]}
     >
@@ -79,15 +77,15 @@ function OnlineDialog({ page, code, online }) {
         <OnlineState online={online} code={code} />
       ) : (
         <>
-          <p>{i18n.t('online_about')}</p>
-          <p class="start-warning">{i18n.t('online_operator')}</p>
+          <p>{t('online_about')}</p>
+          <p class="start-warning">{t('online_operator')}</p>
           {online.can_choose_program && (
             <>
               <SelectField
-                label={i18n.t('online_program')}
+                label={t('online_program')}
                 name="program"
                 value={draft.kind}
-                options={['ssh', 'command'].map((kind) => [kind, i18n.t(`online_program_${kind}`)])}
+                options={['ssh', 'command'].map((kind) => [kind, t(`online_program_${kind}`)])}
                 onChange={(kind) => setDraft({ ...draft, kind })}
               />
               {draft.kind === 'ssh' ? (
@@ -100,8 +98,8 @@ function OnlineDialog({ page, code, online }) {
               )}
             </>
           )}
-          {!online.can_choose_program && !online.has_program && <p class="soft small">{i18n.t('online_no_program')}</p>}
-          {field('url', 'https://vote.example.org', i18n.t('online_url_about'))}
+          {!online.can_choose_program && !online.has_program && <p class="soft small">{t('online_no_program')}</p>}
+          {field('url', 'https://vote.example.org', t('online_url_about'))}
         </>
       )}
     </Dialog>
@@ -110,7 +108,7 @@ function OnlineDialog({ page, code, online }) {
 
 /** @param {{online: Online, code: string}} props */
 function OnlineState({ online, code }) {
-  const i18n = useI18n(),
+  const { t } = useI18n(),
     { address, message, port, reached, state, test } = online;
   return (
     <>
@@ -119,22 +117,22 @@ function OnlineState({ online, code }) {
         <bdi dir="ltr">{address}</bdi>
       </p>
       <Note class="start-path" lang="en" dir="ltr" data-part="tunnel-message" text={message} />
-      {state === 'down' && <p>{i18n.t('online_retrying')}</p>}
+      {state === 'down' && <p>{t('online_retrying')}</p>}
       {!online.has_program && port && (
         <p>
-          {i18n.t('online_own_tunnel')} <bdi dir="ltr">127.0.0.1:{port}</bdi>
+          {t('online_own_tunnel')} <bdi dir="ltr">127.0.0.1:{port}</bdi>
         </p>
       )}
-      {!online.url && <p class="start-warning">{i18n.t('online_address_changes')}</p>}
+      {!online.url && <p class="start-warning">{t('online_address_changes')}</p>}
       {test && state === 'connected' && (
         <div class="online-test">
-          <QrCode qr={test.qr} label={i18n.t('conn_qr')} />
+          <QrCode qr={test.qr} label={t('conn_qr')} />
           <div class="start-list">
             <p class="connection-result" role="status" data-connection={reached ? 'reached' : 'untested'}>
-              {i18n.t(reached ? 'online_reached' : 'online_test')}
+              {t(reached ? 'online_reached' : 'online_test')}
             </p>
-            <ExternalLink act="test-online" label={i18n.t('online_test_here')} href={test.url} />
-            <p class="soft small">{i18n.t('online_link_where')}</p>
+            <ExternalLink act="test-online" label={t('online_test_here')} href={test.url} />
+            <p class="soft small">{t('online_link_where')}</p>
           </div>
         </div>
       )}

@@ -34,7 +34,7 @@ export function OpenFileButton({ page }) {
   return (
     <FileButton
       act="open-file"
-      label={page.i18n.t('file_open')}
+      label={page.t('file_open')}
       tone="quiet"
       name="workshop-file"
       accept=".sawt"
@@ -45,7 +45,7 @@ export function OpenFileButton({ page }) {
 
 /** @param {{page: StartPage, file: File}} props */
 function ImportDialog({ page, file }) {
-  const { i18n, api } = page,
+  const { t, api } = page,
     job = useMemo(() => createImport(api, file), [api, file]);
   const [passphrase, setPassphrase] = useState('');
   const [wanted, setWanted] = useState({ passphrase, copy: false });
@@ -70,31 +70,29 @@ function ImportDialog({ page, file }) {
   return (
     <Dialog
       name="open-file"
-      title={i18n.t('file_open')}
+      title={t('file_open')}
       submit="unlock-file"
       actions={[
-        { act: 'cancel', label: i18n.t(imported ? 'shut' : 'cancel') },
-        needs_passphrase && { act: 'unlock-file', label: i18n.t('file_unlock'), tone: 'act', run: retry(false) },
-        can_copy && { act: 'import-copy', label: i18n.t('file_copy'), tone: 'act', run: retry(true) },
+        { act: 'cancel', label: t(imported ? 'shut' : 'cancel') },
+        needs_passphrase && { act: 'unlock-file', label: t('file_unlock'), tone: 'act', run: retry(false) },
+        can_copy && { act: 'import-copy', label: t('file_copy'), tone: 'act', run: retry(true) },
         workshop && {
           act: 'enter-imported',
-          label: i18n.t(workshop.archived ? 'file_unarchive' : 'file_enter'),
+          label: t(workshop.archived ? 'file_unarchive' : 'file_enter'),
           tone: 'act',
           run: () => enter(workshop),
         },
       ]}
     >
       <p class="start-file">{workshop ? <UserText text={workshop.title} /> : <bdi>{file.name}</bdi>}</p>
-      {progress !== undefined && <Progress label={i18n.t('file_reading')} share={progress} />}
+      {progress !== undefined && <Progress label={t('file_reading')} share={progress} />}
       <p role="status" data-outcome={imported?.outcome}>
-        {imported && i18n.t(`file_outcome_${imported.outcome}`)}
+        {imported && t(`file_outcome_${imported.outcome}`)}
         {error?.reason === 'passphrase-needed' && error.message}
       </p>
       <ErrorText>{error?.reason !== 'passphrase-needed' && error?.message}</ErrorText>
-      {can_copy && <p>{i18n.t('file_copy_about')}</p>}
-      {needs_passphrase && (
-        <PassphraseField label={i18n.t('file_passphrase')} value={passphrase} onChange={setPassphrase} />
-      )}
+      {can_copy && <p>{t('file_copy_about')}</p>}
+      {needs_passphrase && <PassphraseField label={t('file_passphrase')} value={passphrase} onChange={setPassphrase} />}
     </Dialog>
   );
 }

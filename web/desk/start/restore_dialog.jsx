@@ -17,7 +17,7 @@ export const openRestoreDialog = (page) => showDialog(page, () => <ChooseBackup 
 
 /** @param {{page: StartPage}} props */
 function ChooseBackup({ page }) {
-  const { i18n, api } = page,
+  const { t, api } = page,
     close = useClose();
   // Null once the dialog has closed.
   const input = useRef(/** @type {HTMLInputElement | null} */ (null));
@@ -26,7 +26,7 @@ function ChooseBackup({ page }) {
 
   /** @param {File} file @returns {Promise<Backup | null>} null if the dialog was closed meanwhile */
   async function upload(file) {
-    if ((await file.slice(0, 2).text()) !== 'PK') throw new Error(i18n.t('restore_not_zip'));
+    if ((await file.slice(0, 2).text()) !== 'PK') throw new Error(t('restore_not_zip'));
     for (let offset = 0; offset < file.size && input.current; offset += PIECE_BYTES) {
       setProgress(offset / file.size);
       await api.app.upload(offset, new Uint8Array(await file.slice(offset, offset + PIECE_BYTES).arrayBuffer()));
@@ -59,15 +59,15 @@ function ChooseBackup({ page }) {
   return (
     <ConfirmDialog
       name="restore"
-      title={i18n.t('restore_title')}
+      title={t('restore_title')}
       act="restore-choose"
-      label={i18n.t('restore_choose')}
+      label={t('restore_choose')}
       off={progress !== null}
       run={choose}
     >
-      <p>{i18n.t('restore_about')}</p>
+      <p>{t('restore_about')}</p>
       <input ref={input} type="file" accept=".zip,application/zip" hidden data-field="backup" onChange={read} />
-      {progress !== null && <Progress label={i18n.t('restore_reading')} share={progress} />}
+      {progress !== null && <Progress label={t('restore_reading')} share={progress} />}
       <ErrorText>{problem}</ErrorText>
     </ConfirmDialog>
   );
@@ -75,7 +75,7 @@ function ChooseBackup({ page }) {
 
 /** @param {{page: StartPage, backup: Backup}} props */
 function Confirmation({ page, backup: { name, workshops, entries, connected } }) {
-  const { i18n, api } = page,
+  const { t, api } = page,
     is_restoring = useRef(false);
   useLayoutEffect(() => () => void (is_restoring.current || api.app.cancelRestore()), [api]);
   async function run() {
@@ -88,18 +88,18 @@ function Confirmation({ page, backup: { name, workshops, entries, connected } })
   return (
     <ConfirmDialog
       name="restore-confirm"
-      title={i18n.t('restore_title')}
+      title={t('restore_title')}
       act="restore-sure"
-      label={i18n.t('restore_sure')}
+      label={t('restore_sure')}
       tone="danger"
       run={run}
     >
       <p class="start-file">
         <bdi>{name}</bdi>
       </p>
-      <p>{i18n.t('restore_holds', { workshops, entries })}</p>
-      <p>{i18n.t('restore_replaces')}</p>
-      {connected > 0 && <p class="start-warning">{i18n.t('app_connected', { count: connected })}</p>}
+      <p>{t('restore_holds', { workshops, entries })}</p>
+      <p>{t('restore_replaces')}</p>
+      {connected > 0 && <p class="start-warning">{t('app_connected', { count: connected })}</p>}
     </ConfirmDialog>
   );
 }
@@ -117,8 +117,8 @@ async function waitForRestart({ api }, restores_before) {
 /** @param {StartPage} page @param {number} restores_before */
 async function showRestart(page, restores_before) {
   const close = showDialog(page, () => (
-    <Dialog name="restore-waiting" title={page.i18n.t('restore_title')}>
-      <Progress label={page.i18n.t('restore_waiting')} />
+    <Dialog name="restore-waiting" title={page.t('restore_title')}>
+      <Progress label={page.t('restore_waiting')} />
     </Dialog>
   ));
   const status = await waitForRestart(page, restores_before);
@@ -128,15 +128,15 @@ async function showRestart(page, restores_before) {
 }
 
 /** @param {{page: StartPage, status: AppStatus | null}} props */
-function Outcome({ page: { i18n }, status }) {
+function Outcome({ page: { t }, status }) {
   const [name, title, text] = !status
     ? ['restore-unknown', 'restore_title', 'restore_no_answer']
     : status.replaced_data
       ? ['restore-done', 'restore_done', 'restore_kept']
       : ['restore-failed', 'restore_failed', 'restore_unchanged'];
   return (
-    <Dialog name={name} title={i18n.t(title)} actions={[{ act: 'ok', label: i18n.t('app_ok'), tone: 'act' }]}>
-      <p>{i18n.t(text)}</p>
+    <Dialog name={name} title={t(title)} actions={[{ act: 'ok', label: t('app_ok'), tone: 'act' }]}>
+      <p>{t(text)}</p>
       {status?.replaced_data && <FolderPath name="replaced-data" path={status.replaced_data} />}
       {!status?.replaced_data && <Note class="wrong start-file" lang="en" dir="ltr" text={status?.restore_problem} />}
     </Dialog>

@@ -11,20 +11,20 @@ export const openSaveDialog = (page, workshop) => void showDialog(page, () => <S
 export const openTemplateDialog = (page, { code }) =>
   void confirmDialog(page, {
     name: 'share-template',
-    title: page.i18n.t('file_template'),
-    text: page.i18n.t('file_template_about'),
-    label: page.i18n.t('file_save'),
+    title: page.t('file_template'),
+    text: page.t('file_template_about'),
+    label: page.t('file_save'),
     run: () => page.api.saveToFile(code, { template: true }),
   });
 
 /** @param {{page: StartPage, workshop: Listed}} props */
-function SaveDialog({ page: { i18n, api, load }, workshop }) {
+function SaveDialog({ page: { t, api, load }, workshop }) {
   const [passphrase, setPassphrase] = useState('');
   const [again, setAgain] = useState('');
   const [archives, setArchives] = useState(false);
   const [is_archived, setArchived] = useState(workshop.archived);
   async function run() {
-    if (passphrase !== again) throw new Error(i18n.t('file_passphrase_differs'));
+    if (passphrase !== again) throw new Error(t('file_passphrase_differs'));
     // Archiving is an entry in the log. After saving, it would keep the file from coming back.
     if (archives && !is_archived) {
       await api.setArchived(workshop, true);
@@ -35,19 +35,19 @@ function SaveDialog({ page: { i18n, api, load }, workshop }) {
   }
   const secret = { type: 'password', autocomplete: 'new-password' };
   return (
-    <ConfirmDialog name="save-file" title={i18n.t('file_save')} run={run} submits>
-      <p>{i18n.t('file_save_about')}</p>
+    <ConfirmDialog name="save-file" title={t('file_save')} run={run} submits>
+      <p>{t('file_save_about')}</p>
       <TextField
         {...secret}
-        label={i18n.t('file_passphrase')}
-        hint={i18n.t('file_passphrase_about')}
+        label={t('file_passphrase')}
+        hint={t('file_passphrase_about')}
         name="passphrase"
         value={passphrase}
         onChange={setPassphrase}
       />
-      <TextField {...secret} label={i18n.t('file_passphrase_again')} name="again" value={again} onChange={setAgain} />
+      <TextField {...secret} label={t('file_passphrase_again')} name="again" value={again} onChange={setAgain} />
       {!is_archived && (
-        <Checkbox act="archive-source" label={i18n.t('file_archive')} checked={archives} onChange={setArchives} />
+        <Checkbox act="archive-source" label={t('file_archive')} checked={archives} onChange={setArchives} />
       )}
     </ConfirmDialog>
   );

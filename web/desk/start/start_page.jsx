@@ -42,7 +42,7 @@ export function openStartPage({ root, key, i18n, theme }) {
 
 /** @param {{page: StartPage, theme: Theme}} props */
 function Page({ page, theme }) {
-  const { i18n } = page,
+  const { t } = page,
     { workshops, app, connection, problem, is_gone } = page.state,
     is_dark = theme.current === 'dark';
   function toggleTheme() {
@@ -53,13 +53,13 @@ function Page({ page, theme }) {
     <div class="start">
       <header class="start-head">
         <Mark />
-        <h1>{i18n.t('lobby')}</h1>
+        <h1>{t('lobby')}</h1>
         {workshops && <OpenFileButton page={page} />}
         {app && <AppButtons page={page} />}
         <LanguageSelect />
         <IconButton
           act="theme"
-          label={i18n.t(is_dark ? 'theme_light' : 'theme_dark')}
+          label={t(is_dark ? 'theme_light' : 'theme_dark')}
           icon={is_dark ? 'sun' : 'moon'}
           run={toggleTheme}
         />
@@ -67,11 +67,11 @@ function Page({ page, theme }) {
       <main class="start-main">
         <ErrorText>{problem}</ErrorText>
         <p class="wrong" role="alert" data-part="server-gone">
-          {is_gone && i18n.t('server_gone')}
+          {is_gone && t('server_gone')}
         </p>
         {connection && !is_gone && <ConnectionBar page={page} status={connection} />}
         {app?.keeps_awake === false && (
-          <Note class="start-warning small" data-part="may-sleep" text={i18n.t('app_may_sleep')} />
+          <Note class="start-warning small" data-part="may-sleep" text={t('app_may_sleep')} />
         )}
         {!workshops && <KeyForm />}
         {!!workshops?.length && <WorkshopList page={page} workshops={workshops} />}
@@ -84,7 +84,7 @@ function Page({ page, theme }) {
 
 /** Without the right key in the address, it can be typed, or the whole link pasted. */
 function KeyForm() {
-  const i18n = useI18n();
+  const { t } = useI18n();
   const [key, setKey] = useState('');
   /** @param {Event} event */
   function submit(event) {
@@ -94,12 +94,12 @@ function KeyForm() {
   return (
     <form class="start-form card" onSubmit={submit}>
       <div class="start-create">
-        <TextField label={i18n.t('admin_key')} name="key" dir="ltr" spellcheck={false} value={key} onChange={setKey} />
+        <TextField label={t('admin_key')} name="key" dir="ltr" spellcheck={false} value={key} onChange={setKey} />
         <button class="button button-act" type="submit" data-act="unlock">
-          {i18n.t('unlock')}
+          {t('unlock')}
         </button>
       </div>
-      {location.hostname === '127.0.0.1' && <p>{i18n.t('unlock_desktop')}</p>}
+      {location.hostname === '127.0.0.1' && <p>{t('unlock_desktop')}</p>}
     </form>
   );
 }

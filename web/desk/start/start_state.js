@@ -71,7 +71,7 @@ export function createStartPage(i18n, key) {
   }
 
   return {
-    ...{ i18n, api, state, change, load },
+    ...{ i18n, t: i18n.t, api, state, change, load },
     /** @param {() => void} listener */
     subscribe(listener) {
       listeners.add(listener);

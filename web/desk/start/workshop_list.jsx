@@ -21,7 +21,7 @@ const PAGES = /** @type {const} */ (['stage', 'records']);
 
 /** @param {{page: StartPage, workshops: Listed[]}} props */
 export function WorkshopList({ page, workshops }) {
-  const { i18n } = page;
+  const { t } = page;
   const [query, setQuery] = useState('');
   const found = searchWorkshops(workshops, query),
     archived = found.filter((one) => one.archived),
@@ -37,27 +37,27 @@ export function WorkshopList({ page, workshops }) {
   return (
     <section class="start-list">
       <div class="row start-list-head">
-        <h2>{i18n.t('lobby_list')}</h2>
+        <h2>{t('lobby_list')}</h2>
         <input
           type="search"
           class="input"
           dir="auto"
           data-field="search"
-          aria-label={i18n.t('start_search')}
-          placeholder={i18n.t('start_search')}
+          aria-label={t('start_search')}
+          placeholder={t('start_search')}
           value={query}
           onInput={({ currentTarget }) => setQuery(currentTarget.value)}
         />
         {comparable.length >= COMPARED.least && (
-          <Button act="compare" label={i18n.t('compare_workshops')} run={() => openCompareDialog(page, comparable)} />
+          <Button act="compare" label={t('compare_workshops')} run={() => openCompareDialog(page, comparable)} />
         )}
       </div>
-      <Status class="soft start-none" text={found.length === 0 && i18n.t('start_no_match')} />
+      <Status class="soft start-none" text={found.length === 0 && t('start_no_match')} />
       {found.length > archived.length && list(found.filter((one) => !one.archived))}
       {archived.length > 0 && (
         <Disclosure
           act="show-archived"
-          label={i18n.t('archived_list', { count: archived.length })}
+          label={t('archived_list', { count: archived.length })}
           open={query.trim() !== ''}
         >
           {list(archived)}
@@ -69,28 +69,28 @@ export function WorkshopList({ page, workshops }) {
 
 /** @param {StartPage} page @param {Listed} workshop @param {string} id of the rehearsal that would be created @returns {Action[]} */
 function actionsFor(page, workshop, id) {
-  const { i18n, api, load } = page,
+  const { t, i18n, api, load } = page,
     { code, archived, sample } = workshop;
   if (workshop.rehearsal_of) return endButtons(i18n, api, code, load).map(({ act, label, run }) => [act, label, run]);
   /** @type {Action[]} */
   const actions = [
-    ['rehearse', i18n.t('rehearse'), () => api.copy({ copy: code, id, rehearsal: true }).then(openWorkshop)],
-    ['duplicate', i18n.t('duplicate'), () => openDuplicateDialog(page, workshop)],
-    ['download-agenda', i18n.t('agenda_download'), () => openAgendaDialog(page, workshop)],
-    ['save-file', i18n.t('file_save'), () => openSaveDialog(page, workshop)],
-    ['share-template', i18n.t('file_template'), () => openTemplateDialog(page, workshop)],
+    ['rehearse', t('rehearse'), () => api.copy({ copy: code, id, rehearsal: true }).then(openWorkshop)],
+    ['duplicate', t('duplicate'), () => openDuplicateDialog(page, workshop)],
+    ['download-agenda', t('agenda_download'), () => openAgendaDialog(page, workshop)],
+    ['save-file', t('file_save'), () => openSaveDialog(page, workshop)],
+    ['share-template', t('file_template'), () => openTemplateDialog(page, workshop)],
     archived
-      ? ['unarchive', i18n.t('unarchive'), () => api.setArchived(workshop, false).then(load)]
-      : ['archive', i18n.t('archive'), () => api.setArchived(workshop, true).then(load)],
+      ? ['unarchive', t('unarchive'), () => api.setArchived(workshop, false).then(load)]
+      : ['archive', t('archive'), () => api.setArchived(workshop, true).then(load)],
   ];
-  if (page.state.online) actions.push(['online', i18n.t('online_access'), () => openOnlineDialog(page, workshop)]);
-  if (archived || sample) actions.push(['delete', i18n.t('delete'), () => openDeleteDialog(page, workshop)]);
+  if (page.state.online) actions.push(['online', t('online_access'), () => openOnlineDialog(page, workshop)]);
+  if (archived || sample) actions.push(['delete', t('delete'), () => openDeleteDialog(page, workshop)]);
   return actions;
 }
 
 /** @param {{page: StartPage, workshop: Listed}} props */
 function WorkshopRow({ page, workshop }) {
-  const { i18n } = page,
+  const { t, i18n } = page,
     { code, state, held, participants } = workshop;
   const [problem, setProblem] = useState('');
   // One for each version of the list, so that a double click creates one rehearsal.
@@ -111,16 +111,16 @@ function WorkshopRow({ page, workshop }) {
             <UserText text={workshop.title} />
           </a>
         </h3>
-        <Chip class={STATE_CLASS[state]} text={i18n.t(`start_state_${state}`)} />
-        {workshop.sample && <Chip class="chip-sample" text={i18n.t(workshop.rehearsal_of ? 'rehearsal' : 'sample')} />}
+        <Chip class={STATE_CLASS[state]} text={t(`start_state_${state}`)} />
+        {workshop.sample && <Chip class="chip-sample" text={t(workshop.rehearsal_of ? 'rehearsal' : 'sample')} />}
         <OnlineChip online={page.state.online} code={code} />
         <span class="start-code">
           <bdi class="code">{joinCode({ code, i18n })}</bdi>
         </span>
       </div>
       <p class="small soft" data-fact="summary">
-        {held ? date : i18n.t('start_created', { date })}
-        {participants > 0 && ` · ${i18n.t('start_participants', { n: participants })}`}
+        {held ? date : t('start_created', { date })}
+        {participants > 0 && ` · ${t('start_participants', { n: participants })}`}
       </p>
       <div class="row start-actions">
         <Buttons list={actionsFor(page, workshop, id).map(button)} />
@@ -129,7 +129,7 @@ function WorkshopRow({ page, workshop }) {
             key={name}
             class="button button-quiet"
             act={`open-${name}`}
-            label={i18n.t(`page_${name}`)}
+            label={t(`page_${name}`)}
             href={pageAddress(name, workshop)}
           />
         ))}

@@ -5,6 +5,7 @@
 /**
  * @typedef {object} Desk
  * @property {I18n} i18n
+ * @property {I18n['t']} t that of `i18n`
  * @property {ReturnType<typeof import('../../shared/theme.js').createTheme>} theme
  * @property {State} state
  * @property {Ui} ui

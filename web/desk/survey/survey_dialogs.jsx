@@ -21,7 +21,7 @@ export const openableQuestions = ({ state }) =>
 
 export function StartDialog() {
   const desk = useDesk(),
-    { i18n, clock } = desk;
+    { t, clock } = desk;
   const [{ current, is_running, now }] = useState({
     current: deadlineOf(desk.state),
     is_running: surveyPhase(desk.state) === 'running',
@@ -32,7 +32,7 @@ export function StartDialog() {
     const { value, defaultValue, validity } = /** @type {HTMLInputElement} */ (input.current);
     const deadline = value === defaultValue ? current : value === '' ? null : new Date(value).getTime();
     if (validity.badInput || (deadline !== null && !(deadline > clock() && deadline <= clock() + LONGEST_MS)))
-      throw new Error(i18n.t('survey_wrong_deadline', { days: DAYS_MAX }));
+      throw new Error(t('survey_wrong_deadline', { days: DAYS_MAX }));
     for (const { item, open, countdown } of startSteps(openableQuestions(desk), deadline)) {
       if (open) await askOrThrow(desk, { do: 'open', item }, 'survey_interrupted');
       const seconds = deadline === null ? 0 : Math.max(1, Math.ceil((deadline - clock()) / 1000));
@@ -42,17 +42,13 @@ export function StartDialog() {
   return (
     <ConfirmDialog
       name="survey-start"
-      title={i18n.t(is_running ? 'survey_change_deadline' : 'survey_start')}
-      label={i18n.t(is_running ? 'save' : 'survey_start')}
+      title={t(is_running ? 'survey_change_deadline' : 'survey_start')}
+      label={t(is_running ? 'save' : 'survey_start')}
       run={run}
       submits
     >
-      {!is_running && <p>{i18n.t('survey_start_about')}</p>}
-      <Field
-        name="deadline"
-        label={i18n.t('survey_deadline_field')}
-        hint={i18n.t('survey_deadline_about', { days: DAYS_MAX })}
-      >
+      {!is_running && <p>{t('survey_start_about')}</p>}
+      <Field name="deadline" label={t('survey_deadline_field')} hint={t('survey_deadline_about', { days: DAYS_MAX })}>
         {(own) => (
           <input
             {...own}
@@ -72,7 +68,7 @@ export function StartDialog() {
 
 export function EndDialog() {
   const desk = useDesk(),
-    { i18n, state } = desk,
+    { t, i18n, state } = desk,
     questions = surveyQuestions(state);
   async function run() {
     for (const { id } of questions)
@@ -81,12 +77,12 @@ export function EndDialog() {
     desk.change({ selected: questions[0]?.id ?? null, round: null });
   }
   return (
-    <ConfirmDialog name="survey-end" title={i18n.t('survey_end')} tone="danger" run={run}>
-      <p>{i18n.t('survey_end_about')}</p>
+    <ConfirmDialog name="survey-end" title={t('survey_end')} tone="danger" run={run}>
+      <p>{t('survey_end_about')}</p>
       {questions
         .filter((item) => item.status === 'open' && hasTooFewToClose(state, item))
         .map(({ id, title }) => (
-          <Note key={id} class="warning" text={i18n.t('survey_too_few', { title: i18n.pick(title).text })} />
+          <Note key={id} class="warning" text={t('survey_too_few', { title: i18n.pick(title).text })} />
         ))}
     </ConfirmDialog>
   );

@@ -13,19 +13,19 @@ const COLUMNS = /** @type {const} */ (['answered', 'skipped', 'not_reached']);
 
 export function SurveyPanel() {
   const desk = useDesk(),
-    { i18n, state, dialogs } = desk;
+    { t, i18n, state, dialogs } = desk;
   const phase = surveyPhase(state) ?? 'draft',
     deadline = deadlineOf(state),
     url = state.join?.online?.url ?? state.pages?.phone ?? state.join?.url ?? '',
     can_open = openableQuestions(desk).some(({ status }) => status !== 'open');
   const date = deadline !== null && formatDate(i18n, deadline, { dateStyle: 'full', timeStyle: 'short' });
   /** @param {string} act @param {string} key @param {() => void} run */
-  const button = (act, key, run) => <Button key={act} act={act} label={i18n.t(key)} run={run} />;
+  const button = (act, key, run) => <Button key={act} act={act} label={t(key)} run={run} />;
   return (
-    <section class="panel survey" aria-label={i18n.t('survey')} data-phase={phase}>
+    <section class="panel survey" aria-label={t('survey')} data-phase={phase}>
       <div class="row">
         <p role="status" class="survey-status">
-          {i18n.t(`survey_phase_${phase}`)} {date && i18n.t('survey_closes', { date })}
+          {t(`survey_phase_${phase}`)} {date && t('survey_closes', { date })}
         </p>
         {phase === 'starting' && button('survey-end', 'survey_end', dialogs.endSurvey)}
         {phase === 'running' && button('survey-deadline', 'survey_change_deadline', dialogs.startSurvey)}
@@ -37,7 +37,7 @@ export function SurveyPanel() {
         <div class="row survey-link">
           <bdi dir="ltr">{url}</bdi>
           <CopyButton name="survey" text={url} />
-          {!state.join?.online && <p class="small soft">{i18n.t('survey_remote')}</p>}
+          {!state.join?.online && <p class="small soft">{t('survey_remote')}</p>}
         </div>
       )}
       {phase !== 'draft' && <Progress />}
@@ -46,12 +46,12 @@ export function SurveyPanel() {
 }
 
 function Progress() {
-  const { i18n, state, ui, change } = useDesk(),
+  const { t, i18n, state, ui, change } = useDesk(),
     current = currentItem(state, ui);
   return (
     <div class="survey-scroll">
       <table class="survey-progress">
-        <TableHead headings={[i18n.t('question'), ...COLUMNS.map((name) => i18n.t(`survey_${name}`))]} />
+        <TableHead headings={[t('question'), ...COLUMNS.map((name) => t(`survey_${name}`))]} />
         <tbody>
           {surveyQuestions(state).map((item) => (
             <tr key={item.id} data-progress-of={item.id}>

@@ -22,13 +22,13 @@ export function openUseDialog(desk) {
   const { state } = desk,
     sources = surveySources(state);
   if (surveyQuestions(state).some((item) => isCut(state, { item: item.id, round: standingRound(item) })))
-    desk.notices.refuse(desk.i18n.t('whole_coming'));
+    desk.notices.refuse(desk.t('whole_coming'));
   else showDialog(desk, () => <UseDialog sources={sources} />);
 }
 
 /** @param {{sources: Source[]}} props */
 function UseDialog({ sources }) {
-  const { i18n, state, code } = useDesk();
+  const { t, i18n, state, code } = useDesk();
   const [title, setTitle] = useState(i18n.pick(state.workshop?.title).text);
   // All of a question's options are proposed, and the most frequent ideas.
   /** @type {object[]} */
@@ -49,10 +49,10 @@ function UseDialog({ sources }) {
     const chosen = sources
       .filter(({ item }) => ticked.has(item))
       .map(({ item, outcomes }) => ({ item, outcomes: outcomes.filter((outcome) => ticked.has(outcome)) }));
-    if (title.trim() === '') throw new Error(i18n.t('wrong_title'));
+    if (title.trim() === '') throw new Error(t('wrong_title'));
     if (chosen.length === 0 || chosen.some(({ outcomes }) => outcomes.length < 2))
-      throw new Error(i18n.t('survey_use_too_few'));
-    if (chosen.some(({ outcomes }) => outcomes.length > OPTIONS_MAX)) throw new Error(i18n.t('wrong_too_many_options'));
+      throw new Error(t('survey_use_too_few'));
+    if (chosen.some(({ outcomes }) => outcomes.length > OPTIONS_MAX)) throw new Error(t('wrong_too_many_options'));
     return workshopAgenda(state.workshop, title.trim(), chosen);
   }
   const download = async () =>
@@ -67,14 +67,14 @@ function UseDialog({ sources }) {
   return (
     <ConfirmDialog
       name="survey-use"
-      title={i18n.t('survey_use')}
-      actions={[{ act: 'survey-download', label: i18n.t('agenda_download'), run: download }]}
+      title={t('survey_use')}
+      actions={[{ act: 'survey-download', label: t('agenda_download'), run: download }]}
       act="survey-create"
-      label={i18n.t('new_workshop_make')}
+      label={t('new_workshop_make')}
       run={savedAdminKey() ? create : undefined}
     >
-      <TextField name="title" label={i18n.t('workshop_title')} autofocus value={title} onChange={setTitle} />
-      <p class="soft">{i18n.t(sources.length > 0 ? 'survey_use_about' : 'survey_use_nothing')}</p>
+      <TextField name="title" label={t('workshop_title')} autofocus value={title} onChange={setTitle} />
+      <p class="soft">{t(sources.length > 0 ? 'survey_use_about' : 'survey_use_nothing')}</p>
       {sources.map(({ item, outcomes }) => (
         <div key={item.id}>
           <Checkbox
@@ -96,7 +96,7 @@ function UseDialog({ sources }) {
                   <>
                     <UserText text={outcome.option.text} />{' '}
                     <span class="small soft">
-                      {outcome.count !== undefined && i18n.t('responses', { n: outcome.count })}
+                      {outcome.count !== undefined && t('responses', { n: outcome.count })}
                     </span>
                   </>
                 }

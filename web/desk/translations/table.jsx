@@ -51,7 +51,7 @@ function ownerOf({ workshop, items }, id) {
 /** @param {{only_outdated?: boolean, item?: string}} props */
 function TranslationTable({ only_outdated = false, item: wanted }) {
   const desk = useDesk(),
-    { i18n, state } = desk,
+    { t, i18n, state } = desk,
     languages = state.workshop?.languages ?? [];
   const [is_filtered, setFiltered] = useState(only_outdated);
   // Rows stay while they are worked on, and correcting a translation made here does not outdate its original.
@@ -74,13 +74,13 @@ function TranslationTable({ only_outdated = false, item: wanted }) {
       const owner = ownerOf(desk.state, id),
         edited =
           owner && withCell(owner, { path, lang, words, is_translation: visited.translations.has(cell) }, languages);
-      if (!edited) problem = i18n.t('texts_one_needed');
+      if (!edited) problem = t('texts_one_needed');
       // After a change to the original, this cell is the original.
       if (edited && !visited.translations.has(cell))
         for (const other of languages) visited.translations.delete(`${id}/${path}/${other}`);
       return edited ? [commandFor(edited, path, isLocked(desk.state, desk.state.items[id]))] : [];
     });
-    problem ||= answer.done ? '' : (answer.text ?? i18n.t('no_answer'));
+    problem ||= answer.done ? '' : (answer.text ?? t('no_answer'));
     if (problem && !table.current) desk.notices.refuse(problem); // the dialog has closed
     return problem;
   }
@@ -96,19 +96,14 @@ function TranslationTable({ only_outdated = false, item: wanted }) {
   return (
     <Dialog
       name="translations"
-      title={i18n.t('translations')}
+      title={t('translations')}
       wide
       footer={
-        <Checkbox
-          act="only-outdated"
-          label={i18n.t('texts_only_outdated')}
-          checked={is_filtered}
-          onChange={setFiltered}
-        />
+        <Checkbox act="only-outdated" label={t('texts_only_outdated')} checked={is_filtered} onChange={setFiltered} />
       }
-      actions={[{ act: 'done', label: i18n.t('app_ok'), tone: 'act' }]}
+      actions={[{ act: 'done', label: t('app_ok'), tone: 'act' }]}
     >
-      <p class="soft">{i18n.t(sections.some(({ rows }) => rows.length > 0) ? 'texts_about' : 'texts_all_current')}</p>
+      <p class="soft">{t(sections.some(({ rows }) => rows.length > 0) ? 'texts_about' : 'texts_all_current')}</p>
       <table class="texts" ref={table}>
         <TableHead headings={[null, ...languages.map((lang) => <span lang={lang}>{LANGUAGES[lang].name}</span>)]} />
         {sections.map(
@@ -118,13 +113,13 @@ function TranslationTable({ only_outdated = false, item: wanted }) {
                 <tr>
                   <th scope="rowgroup" colSpan={languages.length + 1}>
                     {item ? `${i18n.number(at)}. ` : ''}
-                    <UserText text={item?.title ?? i18n.t('texts_workshop')} />
-                    {is_locked && <p class="small soft">{i18n.t('texts_locked')}</p>}
+                    <UserText text={item?.title ?? t('texts_workshop')} />
+                    {is_locked && <p class="small soft">{t('texts_locked')}</p>}
                   </th>
                 </tr>
                 {rows.map((row) => (
                   <tr key={row.path} data-path={row.path}>
-                    <th scope="row">{i18n.t(labelOf(row.path))}</th>
+                    <th scope="row">{t(labelOf(row.path))}</th>
                     {languages.map((lang) => (
                       <Cell
                         key={lang}
@@ -145,7 +140,7 @@ function TranslationTable({ only_outdated = false, item: wanted }) {
 
 /** @param {{row: Row, lang: string, is_fixed: boolean, save: (words: string) => Promise<string>}} props */
 function Cell({ row, lang, is_fixed, save }) {
-  const { i18n } = useDesk(),
+  const { t } = useDesk(),
     field = useRef(/** @type {HTMLTextAreaElement | null} */ (null));
   const [typed, setTyped] = useState(/** @type {string | null} */ (null));
   const [problem, setProblem] = useState('');
@@ -174,7 +169,7 @@ function Cell({ row, lang, is_fixed, save }) {
         lang={lang}
         dir={/** @type {'auto'} */ (direction(lang))}
         readOnly={is_fixed}
-        aria-label={joinFacts(i18n.t(labelOf(row.path)), name, is_outdated && i18n.t('texts_outdated'))}
+        aria-label={joinFacts(t(labelOf(row.path)), name, is_outdated && t('texts_outdated'))}
         aria-invalid={problem ? 'true' : undefined}
         value={typed ?? saved}
         onInput={({ currentTarget }) => setTyped(currentTarget.value)}
@@ -182,9 +177,9 @@ function Cell({ row, lang, is_fixed, save }) {
       />
       {is_outdated && (
         <div class="row small">
-          <b>{i18n.t('texts_outdated')}</b>
+          <b>{t('texts_outdated')}</b>
           {!is_fixed && typed === null && (
-            <Button act="confirm-translation" label={i18n.t('texts_confirm')} icon="check" tone="quiet" run={confirm} />
+            <Button act="confirm-translation" label={t('texts_confirm')} icon="check" tone="quiet" run={confirm} />
           )}
         </div>
       )}
