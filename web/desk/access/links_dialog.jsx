@@ -29,8 +29,14 @@ export function LinksDialog() {
   }
   function askToChange() {
     close();
-    const [title, text, label] = ['title', 'text', 'sure'].map((part) => t(`new_keys_${part}`));
-    confirmDialog(desk, { name: 'new-keys', title, text, label, tone: 'danger', run: change });
+    confirmDialog(desk, {
+      name: 'new-keys',
+      title: t('new_keys_title'),
+      text: t('new_keys_text'),
+      label: t('new_keys_sure'),
+      tone: 'danger',
+      run: change,
+    });
   }
   const footer = (
     <Menu
@@ -41,7 +47,7 @@ export function LinksDialog() {
   return (
     <Dialog name="addresses" title={t('addresses')} wide footer={footer}>
       <div class="addresses">
-        <div class="address-qr">
+        <div class="address-qr stack gap-1">
           <QrCode qr={join.qr} label={t('qr_join')} />
           <bdi class="code">{joinCode(desk)}</bdi>
           <bdi class="join-host" dir="ltr">
@@ -59,7 +65,7 @@ export function LinksDialog() {
         </div>
         <ul>
           {Object.entries(links).map(([name, url]) => (
-            <li key={name} class="address">
+            <li key={name} class="address row">
               <p>
                 <b>{t(`page_${name}`)}</b> <span class="small soft">{t(`page_${name}_is`)}</span>
                 <bdi class="address-url" dir="ltr">

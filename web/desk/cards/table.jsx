@@ -5,7 +5,7 @@ import { TableHead } from '../components/table.jsx';
 export function Table({ headings, children }) {
   const { t } = useI18n();
   return (
-    <table class="cards-table">
+    <table class="cards-table table">
       <TableHead headings={headings.map((key) => t(key))} />
       <tbody>{children}</tbody>
     </table>

@@ -62,7 +62,7 @@ function Checklist() {
             remedy = remedyFor(desk, finding);
           const names = languages.map((lang) => LANGUAGES[lang].name).join(' · ');
           return (
-            <li key={`${kind}/${item}`} data-finding={kind}>
+            <li key={`${kind}/${item}`} class="row" data-finding={kind}>
               <Icon name="warn" />
               <p>
                 {item && (

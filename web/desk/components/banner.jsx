@@ -5,7 +5,7 @@ import { Buttons } from './button.jsx';
  * @param {{text: string, list?: import('./button.jsx').ButtonList, children?: Children} & Record<string, any>} props
  */
 export const Banner = ({ text, list = [], children, ...rest }) => (
-  <div class="banner" {...rest}>
+  <div class="banner row" {...rest}>
     <p dir="auto">{text}</p>
     <div class="row">
       {children}

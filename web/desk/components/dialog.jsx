@@ -120,7 +120,7 @@ export function Dialog({ name, title, wide, actions = [], submit, footer, childr
         {children}
       </div>
       {(footer || actions.length > 0) && (
-        <footer class="dialog-foot">
+        <footer class="dialog-foot row">
           <ErrorText>{error}</ErrorText>
           {footer}
           <Buttons

@@ -94,9 +94,9 @@ export const Disclosure = ({ label, value, act, open, children }) => (
   <details class="disclosure" open={open}>
     <summary data-act={act}>
       <b>{label}</b>
-      <span class="soft">{value}</span>
+      <span class="soft ellipsis">{value}</span>
       <Icon name="down" />
     </summary>
-    <div class="disclosure-body">{children}</div>
+    <div class="disclosure-body stack">{children}</div>
   </details>
 );

@@ -11,7 +11,7 @@ import { IdeaCard, topicsOf } from './ideas.jsx';
 /** @typedef {import('./ideas.jsx').Topic} Topic */
 
 /** @param {import('./ideas.jsx').IdeasProps} props */
-export function CategoryBoard({ item, tally, visible }) {
+export function CategoryBoard({ item, tally }) {
   const { t, i18n, perform } = useDesk(),
     categories = categoriesOf(item);
   /** @param {Topic} topic @param {string} category */
@@ -26,7 +26,6 @@ export function CategoryBoard({ item, tally, visible }) {
   const drag = useDrag(
     (/** @type {{topic: Topic, from: string}} */ { topic, from }, to) => from !== to && move(topic, to),
   );
-  if (!visible || categories.length === 0) return null;
 
   /** @param {Topic} topic */
   const categoryList = (topic) => (
@@ -47,9 +46,9 @@ export function CategoryBoard({ item, tally, visible }) {
   return (
     <div class="category-board">
       {byCategory(categories, topicsOf(item, tally), tally?.result?.categories).map(({ id, name, stacks }) => (
-        <section key={id} class="category-column" data-category={id} {...drag.target(id)}>
+        <section key={id} class="category-column stack gap-2" data-category={id} {...drag.target(id)}>
           <UserText as="h3" text={name} />
-          <ul>
+          <ul class="stack gap-2">
             {stacks.map((topic) => (
               <IdeaCard key={topic.term} item={item} topic={topic} {...drag.source({ topic, from: id })}>
                 <span class="icon-button category-move">

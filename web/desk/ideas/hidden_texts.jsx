@@ -26,7 +26,7 @@ export async function hideText(desk, item, word) {
 }
 
 /** A word cloud's words as buttons that hide them, and whatever is hidden. @param {import('./ideas.jsx').IdeasProps} props */
-export function HiddenTexts({ item, tally, visible }) {
+export function HiddenTexts({ item, tally }) {
   const desk = useDesk(),
     { t } = desk;
   const { spellings = {}, ranking = [] } = /** @type {{spellings?: Record<string, string>, ranking?: string[][]}} */ (
@@ -34,9 +34,9 @@ export function HiddenTexts({ item, tally, visible }) {
   );
   const words = isCards(item) ? [] : ranking.flat().slice(0, WORDS_MAX),
     hidden = item.covered ?? [];
-  if (!visible || item.form?.ballot !== 'texts' || words.length + hidden.length === 0) return null;
+  if (item.form?.ballot !== 'texts' || words.length + hidden.length === 0) return null;
   return (
-    <section class="hidden-texts">
+    <section class="hidden-texts stack gap-2">
       {words.length > 0 && <h3 class="side-title">{t('cover_title')}</h3>}
       <div class="row">
         {words.map((word) => (

@@ -6,7 +6,7 @@ import { useDesk } from '../components/context.js';
 import { hideText } from './hidden_texts.jsx';
 
 /** @typedef {import('../../shared/stacks.js').Stack} Topic */
-/** @typedef {{item: Item, tally: import('../../shared/wire.js').Tally | null, visible: boolean}} IdeasProps */
+/** @typedef {{item: Item, tally: import('../../shared/wire.js').Tally | null}} IdeasProps */
 
 /** What a topic has besides the text that names it. @param {I18n} i18n @param {Topic} topic @param {string} [term] */
 export const contentsOf = (i18n, topic, term = topic.term) =>
@@ -21,9 +21,9 @@ export function IdeaCard({ item, topic, children, ...rest }) {
   const desk = useDesk(),
     { term, text, count } = topic;
   return (
-    <li class="idea-card" data-option={term} data-count={count} {...rest}>
+    <li class="idea-card box" data-option={term} data-count={count} {...rest}>
       <p>
-        <bdi>{text}</bdi>
+        <bdi class="strong">{text}</bdi>
         <span class="small soft">{contentsOf(desk.i18n, topic)}</span>
       </p>
       {children}
@@ -38,8 +38,7 @@ export function IdeaCard({ item, topic, children, ...rest }) {
 }
 
 /** @param {IdeasProps} props */
-export const Ideas = ({ item, tally, visible }) =>
-  visible &&
+export const Ideas = ({ item, tally }) =>
   isCards(item) && (
     <ol class="ideas">
       {topicsOf(item, tally).map((topic) => (

@@ -76,7 +76,7 @@ function NextBallotForm({ choices }) {
       <h3 id="next-ballot-title" tabindex={-1} ref={heading}>
         {t(isByTables(target) ? 'carry_title_tables' : 'carry_title')}
       </h3>
-      <div class="next-ballot-target">
+      <div class="next-ballot-target row">
         <SelectField
           name="carry-into"
           label={t('carry_into')}

@@ -53,11 +53,11 @@ export function ImageField({ use, name, value, required, onChange }) {
     { image, alt } = value,
     is_missing = !!image && images.isMissing({ image });
   return (
-    <div class="image-field">
+    <div class="image-field row">
       {image && !is_missing && (
         <img class="image-thumbnail" alt="" src={imageUrl(images.code, image.small)} data-backdrop={image.backdrop} />
       )}
-      <div class="image-controls">
+      <div class="image-controls stack gap-1">
         {is_missing && <p class="wrong image-missing">{t('image_missing')}</p>}
         {image && (
           <TextField

@@ -172,7 +172,7 @@ function MergeDialog({ item, session }) {
             {query !== '' && rows.length === 0 && <Status class="soft" text={t('sort_unmatched')} />}
             <ul
               ref={list}
-              class="merge-list"
+              class="merge-list box"
               id="merge-list"
               role="listbox"
               tabindex={0}
@@ -196,10 +196,10 @@ function MergeDialog({ item, session }) {
 function CurrentTopic({ item, session, now: { stack: topic, held }, perform, drag }) {
   const desk = useDesk(),
     { t, pick } = desk.i18n;
-  if (!topic) return <p class="merge-current">{t('sort_none')}</p>;
+  if (!topic) return <p class="merge-current box">{t('sort_none')}</p>;
   const category = pick(categoryLabel(session.categoriesAt(topic.term))).text;
   return (
-    <div class="merge-current">
+    <div class="merge-current box">
       <h3 class="side-title">
         {joinFacts(t('sort_hand'), topic.count > 1 && t('responses', { n: topic.count }), category)}
       </h3>

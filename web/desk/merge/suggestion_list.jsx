@@ -19,7 +19,7 @@ export function Suggestions({ session, now: { suggested }, perform }) {
           run={() => perform(() => session.accept())}
         />
       </header>
-      <ul class="merge-suggestions">
+      <ul class="merge-suggestions box">
         {suggested.map(({ id, ideas }) => (
           <li key={id}>
             <div>

@@ -85,7 +85,7 @@ function PasteAgenda({ after }) {
         />
         <section class="field" aria-label={t('paste_understood')}>
           <b>{t('paste_understood')}</b>
-          <ol class="paste-items">
+          <ol class="paste-items stack gap-2">
             {rows.map(({ item, key, choice }) => (
               <Understood
                 key={key}

@@ -163,7 +163,7 @@ export function ItemPanel({ draft }) {
           run={() => deleteItem(desk, id)}
         />
       </div>
-      <div class="item-fields scroller" ref={fields} onKeyDown={onKeyDown}>
+      <div class="item-fields scroller stack" ref={fields} onKeyDown={onKeyDown}>
         {is_locked ? (
           <LockedFields item={item} />
         ) : draft.value.kind === 'vote' ? (

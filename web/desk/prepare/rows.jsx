@@ -55,7 +55,7 @@ function OptionDetails({ draft, row, change }) {
     ),
   );
   return (
-    <div class="row-details">
+    <div class="row-details stack">
       <TextField
         label={t('about_detail')}
         name="detail"
@@ -273,7 +273,7 @@ export function Rows({ draft, list, label }) {
   return (
     <fieldset class="field plain">
       <legend>{label}</legend>
-      <ol class="rows" data-list={list} {...reorder}>
+      <ol class="rows stack" data-list={list} {...reorder}>
         {nodes}
       </ol>
       {is_options && draft.paste && <PasteNotes draft={draft} paste={draft.paste} />}

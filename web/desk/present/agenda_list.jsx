@@ -78,12 +78,12 @@ function Row({ row, number, items, current }) {
         title={i18n.pick(title).text}
         onClick={() => desk.change(selecting(state, row.find(({ id }) => id === state.stage.item) ?? item))}
       >
-        <span class="agenda-sign num">
+        <span class="agenda-sign num soft">
           {is_missing ? <Icon name="warn" /> : item.status === 'closed' ? <Icon name="check" /> : i18n.number(number)}
         </span>
         <span>
-          <UserText class="agenda-title" text={title} />
-          <span class="agenda-facts">{joinFacts(is_missing && t('image_missing'), ...facts)}</span>
+          <UserText class="agenda-title ellipsis" text={title} />
+          <span class="agenda-facts ellipsis">{joinFacts(is_missing && t('image_missing'), ...facts)}</span>
         </span>
         {row.some((each) => isShown(each, state.stage)) && (
           <span class="agenda-wall" role="img" aria-label={t('on_stage')}>

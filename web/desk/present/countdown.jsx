@@ -39,7 +39,7 @@ export function Countdown({ item }) {
   const labelOf = (/** @type {number} */ n) =>
     n < 60 ? t('seconds', { n }) : n % 60 ? i18n.clock(n * 1000) : t('minutes', { n: n / 60 });
   return (
-    <section class="panel countdown" aria-label={t('act_countdown')}>
+    <section class="panel countdown stack card gap-2" aria-label={t('act_countdown')}>
       {left !== null && (
         <div class="row">
           <b class="countdown-left num">{t('countdown_runs', { left: i18n.clock(left) })}</b>

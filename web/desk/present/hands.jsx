@@ -39,14 +39,14 @@ export function Hands({ item }) {
   }
 
   return (
-    <section class="panel hands" aria-label={t('act_hands')}>
+    <section class="panel hands stack card" aria-label={t('act_hands')}>
       <p class="small soft">{t('hands_is')}</p>
       <ol class="hands-list" ref={list}>
         {item.options?.map(({ id, text }, at) => (
           <li key={id} data-option={id}>
             <label>
               <span class="bar-number num">{i18n.number(at + 1)}</span>
-              <UserText class="hands-words" text={text} />
+              <UserText class="hands-words strong" text={text} />
               <input
                 class="input input-short num"
                 inputmode="numeric"

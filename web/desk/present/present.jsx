@@ -67,7 +67,7 @@ function CurrentItem({ item }) {
     projected && projected !== item && !surveyStep(desk) && ['item', 'groups', 'questions'].includes(state.stage.view);
   const goBack = () => desk.change({ selected: null, round: null, armed: null });
   return (
-    <div class="now-body" data-carrying={isCarrying(state, ui) || undefined}>
+    <div class="now-body stack gap-2" data-carrying={isCarrying(state, ui) || undefined}>
       {is_ahead && (
         <Banner
           data-part="away"
@@ -94,7 +94,7 @@ function Board({ item }) {
   return (
     <div class="board">
       {FIELDS.map((field) => (
-        <section key={field} class="board-field" data-field={field}>
+        <section key={field} class="board-field card" data-field={field}>
           <h3>{t(field)}</h3>
           <TextList texts={item.lines?.[field]?.map(({ text }) => text)} />
         </section>
@@ -128,11 +128,11 @@ function Notes({ item }) {
   return (
     <div class="notes">
       <section tabindex={0} aria-label={t('speaker_note')}>
-        <h3>{t('speaker_note')}</h3>
+        <h3 class="small soft">{t('speaker_note')}</h3>
         {item.speaker_note && <UserText as="p" data-part="speaker-note" text={item.speaker_note} />}
       </section>
       <section data-part="slide-next">
-        <h3>{t('presenter_next')}</h3>
+        <h3 class="small soft">{t('presenter_next')}</h3>
         <p>
           {next ? `${i18n.number(at + 1)} · ` : t('agenda_done')}
           {next && <UserText text={next.title} />}

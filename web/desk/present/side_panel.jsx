@@ -28,7 +28,7 @@ export function SidePanel({ item }) {
           tab('people', 'side-people', t('tab_people')),
         ]}
       />
-      <div class="room-tab" data-tab="side-agenda" hidden={ui.side !== 'turnout'} tabindex={0}>
+      <div class="room-tab stack" data-tab="side-agenda" hidden={ui.side !== 'turnout'} tabindex={0}>
         <Turnout vote={vote} />
         {state.stage.view === 'join' && wakeLock.needsHint() && (
           <div data-part="wake-hint">
@@ -38,7 +38,7 @@ export function SidePanel({ item }) {
         )}
       </div>
       {ui.side === 'questions' && <QuestionsPanel />}
-      <div class="room-tab" data-tab="side-people" hidden={ui.side !== 'people'}>
+      <div class="room-tab stack" data-tab="side-people" hidden={ui.side !== 'people'}>
         {ui.side === 'people' && <Turnout vote={null} />}
         {/* Otherwise a banner has this button. */}
         {!room.locked && !room.rush && !room.full && canLock(state) && <Button {...lockButton(desk)} />}
@@ -67,7 +67,7 @@ function Health() {
     <dl class="facts">
       {facts.map(([id, term, value, tone]) => (
         <div key={id} data-fact={id} data-tone={tone}>
-          <dt>{t(term)}</dt>
+          <dt class="soft">{t(term)}</dt>
           <dd class="num">{value}</dd>
         </div>
       ))}

@@ -23,9 +23,9 @@ export function Turnout({ vote }) {
     since = (vote && tallyOf(state, vote.id)?.since) ?? 0;
   return (
     <>
-      <div class="room-part" data-part="turnout">
+      <div class="room-part stack gap-1" data-part="turnout">
         <h2 class="side-title">{t(vote ? verbOf(vote, 'have_voted') : 'connected')}</h2>
-        <p class="big">
+        <p class="big soft">
           <b class="big-number num">{i18n.number(turnout?.voted ?? room.connected)}</b>{' '}
           {turnout && t(turnout.here ? 'of_here' : 'of_voters', { n: turnout.of })}
         </p>
@@ -50,7 +50,7 @@ function Groups({ vote }) {
   const desk = useDesk(),
     { t, i18n } = desk;
   return (
-    <ul class="group-list">
+    <ul class="group-list stack gap-1">
       {groupsOf(desk, vote).map(({ id, name, voted, of }) => (
         <li
           key={id}
@@ -59,7 +59,7 @@ function Groups({ vote }) {
           data-all={(vote?.status === 'open' && of > 0 && voted >= of) || undefined}
         >
           <UserText class="group-name" text={name} />
-          <span class="group-count num">{vote ? t('n_of_m', { a: voted, b: of }) : i18n.number(of)}</span>
+          <span class="group-count num soft">{vote ? t('n_of_m', { a: voted, b: of }) : i18n.number(of)}</span>
           {vote && <Meter value={voted} max={of} />}
         </li>
       ))}

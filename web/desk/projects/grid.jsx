@@ -24,7 +24,7 @@ export function ProjectGrid({ item, round }) {
   const { t, state } = useDesk(),
     { all, incomplete } = progressOf(state, item, round);
   return (
-    <div class="project-grid">
+    <div class="project-grid stack gap-2">
       <p class="small">
         <b data-part="progress">{t('project_progress', { done: all - incomplete, all })}</b>{' '}
         <span class="soft">{t('project_hint')}</span>{' '}
@@ -32,7 +32,7 @@ export function ProjectGrid({ item, round }) {
           <ExternalLink class="head-link" act="open-plan" label={t('track_open')} href={nearby(state.join.plan.url)} />
         )}
       </p>
-      <ol class="project-tables">
+      <ol class="project-tables stack gap-2">
         {tablesOf(state, item, round).map((group) => (
           <WorkingGroup key={`${item.id}/${round}/${group.id}`} item={item} round={round} group={group} />
         ))}
@@ -55,7 +55,7 @@ function WorkingGroup({ item, round, group: { id, theme, annulled, projects, nex
       showDialog(desk, () => <AnswerDialog place={placeOf(project)} name={name} title={title} />);
   }
   return (
-    <li class="project-table card" data-table={id}>
+    <li class="project-table card stack gap-2" data-table={id}>
       <header class="row">
         <h3>
           <span class="soft">{group_name}</span> <UserText text={theme} />

@@ -26,7 +26,7 @@ export function QuestionsPanel() {
       {state.stage.questions ? (
         <Moderation />
       ) : (
-        <div class="qa-intro">
+        <div class="qa-intro stack gap-2">
           <p>{t('qa_intro')}</p>
           <Button act="qa-enable" label={t('qa_enable')} tone="act" run={enable('moderated')} />
           <Button act="qa-enable-open" label={t('qa_enable_open')} run={enable('open')} />
@@ -100,7 +100,13 @@ function Moderation() {
         />
       </div>
       {rows.length === 0 && <p class="soft small qa-empty">{t('qa_none')}</p>}
-      <ol ref={list} class="qa-list" tabindex={0} aria-label={t('qa_title')} onPointerLeave={() => desk.change({})}>
+      <ol
+        ref={list}
+        class="qa-list stack gap-2"
+        tabindex={0}
+        aria-label={t('qa_title')}
+        onPointerLeave={() => desk.change({})}
+      >
         {rows.map((row) => (
           <Question key={row.question} {...row} has_left={row.state !== filter} />
         ))}
@@ -123,7 +129,7 @@ function Question({ question, text, votes, state, has_left }) {
   }
   return (
     <li
-      class="qa-row"
+      class="qa-row box"
       data-question={question}
       data-state={state}
       data-left={has_left || undefined}

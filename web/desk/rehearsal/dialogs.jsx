@@ -114,7 +114,7 @@ function KeepEditsDialog({ i18n, api, code }) {
       run={updateOriginal}
     >
       <p>{i18n.t('keep_about')}</p>
-      <div class="start-list" aria-live="polite">
+      <div class="start-list stack" aria-live="polite">
         {shown && <Notes i18n={i18n} edits={shown} />}
       </div>
     </ConfirmDialog>

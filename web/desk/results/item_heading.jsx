@@ -16,16 +16,16 @@ import { isSurvey } from '../survey/survey.js';
 export function ItemHeading({ item, round }) {
   const { t, i18n, state, clock } = useDesk();
   const title = <UserText as="h2" class="question" text={item.title} />;
-  if (item.kind !== 'vote') return <div class="now-head">{title}</div>;
+  if (item.kind !== 'vote') return <div class="now-head stack gap-1">{title}</div>;
   const left = item.status === 'open' && item.ends !== undefined && !isSurvey(state) ? item.ends - clock() : null,
     seen = verbOf(item, item.revealed ? 'results_seen' : 'results_unseen');
   const is_public = item.secrecy === 'named' || isByTables(item) || (item.status === 'closed' && item.revealed),
     rare = is_public || warningFor(state, item, false)?.kind === 'live_weight' ? [] : rareWeights(state, item),
     groups = joinFacts(...rare.map(({ name }) => i18n.pick(name).text));
   return (
-    <div class="now-head">
+    <div class="now-head stack gap-1">
       {title}
-      <p class="chips">
+      <p class="chips row">
         <Chip class="chip-status" data-status={item.status} text={t(`status_${item.status}`)} />
         <Chip class="chip-secrecy" data-secrecy={secrecyOf(item)} text={badgeText(i18n, item)} />
         {left !== null && (

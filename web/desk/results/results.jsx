@@ -30,7 +30,12 @@ export function Results() {
   return (
     <main class="results">
       <AgendaList only={hasResult} current={item} />
-      <section class="results-main now-body" aria-label={t('mode_results')} data-item-now={item?.id} tabindex={0}>
+      <section
+        class="results-main now-body stack gap-2"
+        aria-label={t('mode_results')}
+        data-item-now={item?.id}
+        tabindex={0}
+      >
         {item ? (
           <>
             <ItemHeading item={item} round={round} />

@@ -53,8 +53,8 @@ export function VoteResult({ item: planned }) {
   const is_cut = (shown && !!result?.untold) || (status !== 'waiting' && !by_tables && tally?.short),
     why_cut = final && tally?.short ? 'whole_coming' : result?.untold ? 'untold' : 'short_tally';
   return (
-    <section class="live" aria-label={t('result')} data-waiting={status === 'waiting' || undefined}>
-      <header class="live-head">
+    <section class="live stack gap-2" aria-label={t('result')} data-waiting={status === 'waiting' || undefined}>
+      <header class="live-head row">
         {(has_options || is_counted) && <h3 class="side-title">{t(heading)}</h3>}
         <ViewSwitches item={item} round={round} has_groups={has_groups} can_sort={shown && !by_group && isBars(item)} />
       </header>
@@ -84,19 +84,19 @@ export function VoteResult({ item: planned }) {
         <Bars {...barsOf(i18n, item, tally, { final, sorted: ui.sorted && shown, shown: shown && isBars(item) })} />
       )}
       {has_grid && !ui.hidden && <ProjectGrid item={item} round={round} />}
-      <Ideas item={item} tally={tally} visible={!ui.hidden && !has_categories} />
-      <CategoryBoard item={item} tally={tally} visible={!ui.hidden} />
-      <HiddenTexts item={item} tally={tally} visible={!ui.hidden} />
+      {!ui.hidden &&
+        (has_categories ? <CategoryBoard item={item} tally={tally} /> : <Ideas item={item} tally={tally} />)}
+      {!ui.hidden && <HiddenTexts item={item} tally={tally} />}
       {as_tables && tally && <ResultTables item={item} tally={tally} final={final} />}
       {by_group && <GroupTable item={item} groups={tally?.groups ?? []} shown={shown} />}
-      <footer class="live-foot">
+      <footer class="live-foot row">
         {shown &&
           result &&
           remarksOf(i18n, item, result).map(({ key, tone, text }) => (
-            <Note key={key} class="remark" data-tone={tone} text={text} />
+            <Note key={key} class="remark soft" data-tone={tone} text={text} />
           ))}
         {check !== undefined && (
-          <p class="check-code">
+          <p class="check-code soft">
             {t('check')} <bdi class="code">{check}</bdi>
           </p>
         )}

@@ -54,7 +54,7 @@ export function BrandingFields({ draft, onChange, invalid, code }) {
         {THEMES.map((theme) => (
           <div
             key={theme}
-            class="brand-preview"
+            class="brand-preview stack gap-2"
             data-preview={theme}
             style={accent ? accentPalette(accent, theme) : undefined}
           >
@@ -87,7 +87,7 @@ function LogoFields({ draft: { logos, logo }, onChange }) {
       <p class="small soft">{t('logos_about')}</p>
       {/* A logo inside the letterhead, as earlier releases and agenda files have it. It can only be removed. */}
       {logo && (
-        <div class="image-field">
+        <div class="image-field row">
           <img class="image-thumbnail" src={logo} alt={t('logo')} />
           <div>
             <p class="small soft">{t('logo_documents_only')}</p>

@@ -31,20 +31,22 @@ export function WorkshopFields(props) {
     'aria-invalid': invalid === name,
     onChange: (/** @type {string} */ typed) => onChange({ [name]: typed }),
   });
+  /** @param {'weigh' | 'required'} name */
+  const check = (name) => (
+    <Checkbox
+      data-field={name}
+      label={t(`groups_${name}`)}
+      checked={draft[name]}
+      onChange={(on) => onChange({ [name]: on })}
+    />
+  );
   return (
     <div class="workshop-fields field-stack">
       <fieldset class="field plain">
         <legend>{t('groups_field')}</legend>
         <p class="small soft">{t('groups_field_is')}</p>
         <GroupRows {...props} />
-        {has_groups && (
-          <Checkbox
-            data-field="weigh"
-            label={t('groups_weigh')}
-            checked={draft.weigh}
-            onChange={(weigh) => onChange({ weigh })}
-          />
-        )}
+        {has_groups && check('weigh')}
       </fieldset>
       <fieldset class="field plain">
         <legend>{t('languages_field')}</legend>
@@ -78,17 +80,8 @@ export function WorkshopFields(props) {
           <TextField {...text('signs')} label={t('letterhead_signs')} rows={3} />
         </Disclosure>
         <Disclosure act="advanced-settings" label={t('more_settings')} value={t(`digits_${draft.digits}`)}>
-          {has_groups && (
-            <>
-              <Checkbox
-                data-field="required"
-                label={t('groups_required')}
-                checked={draft.required}
-                onChange={(required) => onChange({ required })}
-              />
-              <TextField {...text('limit')} label={t('groups_limit')} inputmode="numeric" dir="ltr" />
-            </>
-          )}
+          {has_groups && check('required')}
+          {has_groups && <TextField {...text('limit')} label={t('groups_limit')} inputmode="numeric" dir="ltr" />}
           <SelectField
             name="digits"
             label={t('digits_field')}

@@ -20,7 +20,7 @@ export function Console({ view }) {
     Mode = VIEWS[ui.mode];
   if (view === 'ended') return <Disconnected />;
   if (view === 'connecting')
-    return <Status class="waiting" text={lost_ms > 400 && t(lost_ms > 3000 ? 'reconnecting' : 'connecting')} />;
+    return <Status class="waiting soft" text={lost_ms > 400 && t(lost_ms > 3000 ? 'reconnecting' : 'connecting')} />;
   return (
     <div class="desk">
       <Header />

@@ -31,7 +31,7 @@ export function Header() {
       .then(openWorkshop, ({ message }) => desk.notices.refuse(message));
   }
   return (
-    <header class="head">
+    <header class="head row">
       <div class="head-start">
         {has_admin_key && (
           <a
@@ -44,7 +44,7 @@ export function Header() {
             <Icon name="back" />
           </a>
         )}
-        <h1 class="head-title">
+        <h1 class="head-title ellipsis">
           <UserText text={workshop?.title} />
         </h1>
         {workshop?.sample && <Chip class="chip-sample" text={t(workshop.rehearsal ? 'rehearsal' : 'sample')} />}

@@ -21,7 +21,7 @@ export function ShortcutsDialog() {
   };
   return (
     <Dialog name="keys" title={t('keys_title')}>
-      <table class="keys">
+      <table class="keys table">
         <tbody>
           {Object.entries(shortcuts).map(([label, keys]) => (
             <tr key={label}>

@@ -40,7 +40,7 @@ export function ConnectionBar({ page, status }) {
   const open = () =>
     showDialog(page, () => <ConnectionDialog status={page.state.connection ?? status} is_gone={page.state.is_gone} />);
   return (
-    <section class="connection-bar" aria-label={t('conn_title')}>
+    <section class="connection-bar row small" aria-label={t('conn_title')}>
       <ConnectionResult address={address} untested="conn_untested" />
       {!problemOf(address) && (
         <>
@@ -77,7 +77,7 @@ function ConnectionDialog({ status: { addresses, system }, is_gone }) {
     <Dialog name="connection" title={t('conn_title')}>
       <div class="connection-check">
         {can_test && (
-          <div class="connection-code">
+          <div class="connection-code stack gap-1">
             <QrCode qr={address.qr} label={t('conn_qr')} />
             <bdi dir="ltr">{address.url}</bdi>
             {addresses.length > 1 && (
@@ -94,7 +94,7 @@ function ConnectionDialog({ status: { addresses, system }, is_gone }) {
             )}
           </div>
         )}
-        <div class="connection-side" tabIndex={-1} ref={side}>
+        <div class="connection-side stack" tabIndex={-1} ref={side}>
           <ConnectionResult address={address} untested="conn_waiting" />
           {can_test && !help && <p>{t(is_reached ? 'conn_ready' : 'conn_scan')}</p>}
           {can_test && is_reached && address !== addresses[0] && <p class="start-warning">{t('conn_other')}</p>}

@@ -18,7 +18,7 @@ export function ConnectionHelp({ system, url, takes_focus }) {
   /** @param {number} by */
   const move = (by) => () => (heading.current?.focus(), setStep(step + by));
   return (
-    <section class="connection-help" data-cause={cause}>
+    <section class="connection-help stack" data-cause={cause}>
       <h3 tabIndex={-1} ref={heading}>
         {t('conn_step', { step: step + 1, steps: causes.length, title: t(`cause_${cause}`) })}
       </h3>

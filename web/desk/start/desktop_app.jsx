@@ -46,7 +46,7 @@ async function openQuitDialog(page) {
 export function AppFooter({ app }) {
   const { t } = useI18n();
   return (
-    <footer class="start-list small">
+    <footer class="start-list small stack">
       <p>{t('app_keeps_running')}</p>
       <p>{t('app_data')}</p>
       <FolderPath name="data-folder" path={app.data_folder} />

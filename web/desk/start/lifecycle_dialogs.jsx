@@ -51,7 +51,7 @@ function DuplicateDialog({ page: { t, i18n, api }, workshop: { code, title } }) 
   return (
     <ConfirmDialog name="duplicate" title={t('duplicate')} run={run} submits>
       <p>{t('duplicate_about')}</p>
-      <div class="start-list" ref={fields}>
+      <div class="start-list stack" ref={fields}>
         {langs.map((lang, at) => (
           <TextField
             key={lang}

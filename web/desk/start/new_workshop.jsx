@@ -106,7 +106,7 @@ export function NewWorkshop({ api, is_first }) {
   }
 
   return (
-    <form class="start-form card" id="new-workshop" noValidate onSubmit={submit}>
+    <form class="start-form card stack" id="new-workshop" noValidate onSubmit={submit}>
       <fieldset class="plain">
         <legend>
           <h2>{i18n.t('new_workshop')}</h2>
@@ -134,7 +134,7 @@ export function NewWorkshop({ api, is_first }) {
         </div>
       </fieldset>
       {template.fields.length > 0 && <TemplateFields template={template} draft={draft} onChange={change} />}
-      <div class="start-create">
+      <div class="start-create row">
         <TextField
           label={i18n.t('start_name')}
           name="title"

@@ -127,7 +127,7 @@ function OnlineState({ online, code }) {
       {test && state === 'connected' && (
         <div class="online-test">
           <QrCode qr={test.qr} label={t('conn_qr')} />
-          <div class="start-list">
+          <div class="start-list stack">
             <p class="connection-result" role="status" data-connection={reached ? 'reached' : 'untested'}>
               {t(reached ? 'online_reached' : 'online_test')}
             </p>

@@ -84,7 +84,7 @@ function ImportDialog({ page, file }) {
         },
       ]}
     >
-      <p class="start-file">{workshop ? <UserText text={workshop.title} /> : <bdi>{file.name}</bdi>}</p>
+      <p class="start-file strong">{workshop ? <UserText text={workshop.title} /> : <bdi>{file.name}</bdi>}</p>
       {progress !== undefined && <Progress label={t('file_reading')} share={progress} />}
       <p role="status" data-outcome={imported?.outcome}>
         {imported && t(`file_outcome_${imported.outcome}`)}

@@ -94,7 +94,7 @@ function Confirmation({ page, backup: { name, workshops, entries, connected } })
       tone="danger"
       run={run}
     >
-      <p class="start-file">
+      <p class="start-file strong">
         <bdi>{name}</bdi>
       </p>
       <p>{t('restore_holds', { workshops, entries })}</p>
@@ -138,7 +138,9 @@ function Outcome({ page: { t }, status }) {
     <Dialog name={name} title={t(title)} actions={[{ act: 'ok', label: t('app_ok'), tone: 'act' }]}>
       <p>{t(text)}</p>
       {status?.replaced_data && <FolderPath name="replaced-data" path={status.replaced_data} />}
-      {!status?.replaced_data && <Note class="wrong start-file" lang="en" dir="ltr" text={status?.restore_problem} />}
+      {!status?.replaced_data && (
+        <Note class="wrong start-file strong" lang="en" dir="ltr" text={status?.restore_problem} />
+      )}
     </Dialog>
   );
 }

@@ -50,8 +50,8 @@ function Page({ page, theme }) {
     page.change({});
   }
   return (
-    <div class="start">
-      <header class="start-head">
+    <div class="start stack">
+      <header class="start-head row">
         <Mark />
         <h1>{t('lobby')}</h1>
         {workshops && <OpenFileButton page={page} />}
@@ -64,7 +64,7 @@ function Page({ page, theme }) {
           run={toggleTheme}
         />
       </header>
-      <main class="start-main">
+      <main class="start-main stack">
         <ErrorText>{problem}</ErrorText>
         <p class="wrong" role="alert" data-part="server-gone">
           {is_gone && t('server_gone')}
@@ -92,8 +92,8 @@ function KeyForm() {
     location.hash = `key=${cleanPasted(key).replace(/^.*#key=/u, '')}`;
   }
   return (
-    <form class="start-form card" onSubmit={submit}>
-      <div class="start-create">
+    <form class="start-form card stack" onSubmit={submit}>
+      <div class="start-create row">
         <TextField label={t('admin_key')} name="key" dir="ltr" spellcheck={false} value={key} onChange={setKey} />
         <button class="button button-act" type="submit" data-act="unlock">
           {t('unlock')}

@@ -28,14 +28,14 @@ export function WorkshopList({ page, workshops }) {
     comparable = workshops.filter((one) => !one.rehearsal_of);
   /** @param {Listed[]} some */
   const list = (some) => (
-    <ul class="start-list">
+    <ul class="start-list stack">
       {some.map((one) => (
         <WorkshopRow key={one.code} page={page} workshop={one} />
       ))}
     </ul>
   );
   return (
-    <section class="start-list">
+    <section class="start-list stack">
       <div class="row start-list-head">
         <h2>{t('lobby_list')}</h2>
         <input

@@ -22,9 +22,9 @@ export function SurveyPanel() {
   /** @param {string} act @param {string} key @param {() => void} run */
   const button = (act, key, run) => <Button key={act} act={act} label={t(key)} run={run} />;
   return (
-    <section class="panel survey" aria-label={t('survey')} data-phase={phase}>
+    <section class="panel survey stack card gap-2" aria-label={t('survey')} data-phase={phase}>
       <div class="row">
-        <p role="status" class="survey-status">
+        <p role="status" class="survey-status strong">
           {t(`survey_phase_${phase}`)} {date && t('survey_closes', { date })}
         </p>
         {phase === 'starting' && button('survey-end', 'survey_end', dialogs.endSurvey)}
@@ -35,7 +35,9 @@ export function SurveyPanel() {
       </div>
       {phase !== 'ended' && (
         <div class="row survey-link">
-          <bdi dir="ltr">{url}</bdi>
+          <bdi class="small ellipsis" dir="ltr">
+            {url}
+          </bdi>
           <CopyButton name="survey" text={url} />
           {!state.join?.online && <p class="small soft">{t('survey_remote')}</p>}
         </div>
@@ -50,7 +52,7 @@ function Progress() {
     current = currentItem(state, ui);
   return (
     <div class="survey-scroll">
-      <table class="survey-progress">
+      <table class="survey-progress table small">
         <TableHead headings={[t('question'), ...COLUMNS.map((name) => t(`survey_${name}`))]} />
         <tbody>
           {surveyQuestions(state).map((item) => (

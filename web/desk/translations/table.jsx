@@ -104,7 +104,7 @@ function TranslationTable({ only_outdated = false, item: wanted }) {
       actions={[{ act: 'done', label: t('app_ok'), tone: 'act' }]}
     >
       <p class="soft">{t(sections.some(({ rows }) => rows.length > 0) ? 'texts_about' : 'texts_all_current')}</p>
-      <table class="texts" ref={table}>
+      <table class="texts table" ref={table}>
         <TableHead headings={[null, ...languages.map((lang) => <span lang={lang}>{LANGUAGES[lang].name}</span>)]} />
         {sections.map(
           ({ id, at, item, rows, is_locked }) =>
