@@ -91,15 +91,14 @@ export const Segmented = ({ label, list }) =>
   );
 
 /**
- * The same for a list of values. A button's `data-act` is `act` and its value, and its label's key is `words` and its value.
+ * The same for a list of values. A button's `data-act` is `act` followed by its value.
  * @template {string} Value
- * @param {{label: string, act: string, words?: string, values: readonly Value[], value?: string, onChange: (value: Value) => unknown}} props
+ * @param {{label: string, act: string, labelOf: (value: Value) => string, values: readonly Value[], value?: string, onChange: (value: Value) => unknown}} props
  */
-export function Choice({ label, act, words = act.replace(/-/g, '_'), values, value, onChange }) {
-  const { t } = useI18n();
+export function Choice({ label, act, labelOf, values, value, onChange }) {
   const list = values.map((each) => ({
     act: act + each,
-    label: t(words + each),
+    label: labelOf(each),
     on: each === value,
     run: () => onChange(each),
   }));

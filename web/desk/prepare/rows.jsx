@@ -115,7 +115,7 @@ function PasteNotes({ draft, paste }) {
         <Choice
           label={question}
           act=""
-          words="point_"
+          labelOf={(name) => t(`point_${name}`)}
           values={Object.keys(points)}
           value={chosen}
           onChange={(name) => read({ point: points[name] })}

@@ -57,6 +57,7 @@ function Categories({ draft, value, set }) {
       <Choice
         label={t('field_categories')}
         act="categories-"
+        labelOf={(name) => t(`categories_${name}`)}
         values={PRESETS}
         value={preset}
         onChange={(name) => set(typed[name])}

@@ -64,7 +64,7 @@ export function ChartField({ method, chart, onChange }) {
       <Choice
         label={t('chart_type')}
         act="set-chart-"
-        words="chart_"
+        labelOf={(name) => t(`chart_${name}`)}
         values={['automatic', ...charts]}
         value={charts.find((known) => known === chart) ?? 'automatic'}
         onChange={(chosen) => onChange(chosen === 'automatic' ? undefined : chosen)}
@@ -191,7 +191,14 @@ function DecisionSetting({ draft, fields }) {
     set({ decides: (chosen === 'decides') === usual ? undefined : !usual });
   return (
     <Disclosure label={t('setting_rules')} value={summaryOf(i18n, draft, fields) || t(purpose)} act="setting-rules">
-      <Choice label={t('decides_is')} act="" values={['decides', 'asks']} value={purpose} onChange={choose} />
+      <Choice
+        label={t('decides_is')}
+        act=""
+        labelOf={t}
+        values={['decides', 'asks']}
+        value={purpose}
+        onChange={choose}
+      />
       {fields.map((field) => (
         <RuleField key={`${draft.method}/${field.name}`} draft={draft} field={field} />
       ))}
@@ -255,6 +262,7 @@ function Settings({ draft }) {
         <Choice
           label={t('as_is')}
           act="as-"
+          labelOf={(name) => t(`as_${name}`)}
           values={['cloud', 'cards']}
           value={value.as ?? 'cloud'}
           onChange={setLook}

@@ -47,7 +47,7 @@ export function QuickQuestion() {
       <Choice
         label={t('quick_type')}
         act="method-"
-        words="kind_"
+        labelOf={(name) => t(`kind_${name}`)}
         values={METHODS}
         value={method}
         onChange={setMethod}

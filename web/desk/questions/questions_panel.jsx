@@ -71,7 +71,14 @@ function Moderation() {
   }
   return (
     <>
-      <Choice label={t('qa_mode')} act="qa-mode-" values={MODES} value={stage.questions} onChange={setMode} />
+      <Choice
+        label={t('qa_mode')}
+        act="qa-mode-"
+        labelOf={(name) => t(`qa_mode_${name}`)}
+        values={MODES}
+        value={stage.questions}
+        onChange={setMode}
+      />
       <Segmented
         label={t('qa_filter')}
         list={STATES.map((each) => ({

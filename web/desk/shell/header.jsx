@@ -56,6 +56,7 @@ export function Header() {
       <Choice
         label={t('modes')}
         act="mode-"
+        labelOf={(name) => t(`mode_${name}`)}
         values={MODES}
         value={ui.mode}
         onChange={(mode) => switchMode(desk, mode)}

@@ -150,8 +150,8 @@ const sectionsFor = (entry) =>
 
 /** The keys that code says: whole ones, and the beginnings of those that are put together. @param {string} code */
 function* keysIn(code) {
-  for (const { index } of code.matchAll(/\bi18n\.t\(/g)) {
-    const at = index + 'i18n.t('.length;
+  for (const { index } of code.matchAll(/\bt\(/g)) {
+    const at = index + 't('.length;
     let depth = 0,
       end = at;
     for (; depth > 0 || !/[,)]/.test(code[end]); end++)
