@@ -122,6 +122,12 @@ inEachEngine(
       );
       const [download] = await Promise.all([desk.page.raw.waitForEvent('download'), presses('[data-act="chart-svg"]')]);
       assert.match(readFileSync(await download.path(), 'utf8'), /What comes first\?/);
+      await desk.page.viewport(1366, 400);
+      const overlap = await desk.page.eval(() => {
+        const boxOf = (selector) => document.querySelector(selector).getBoundingClientRect();
+        return boxOf('.results .projector-frame').bottom - boxOf('.results .live').top;
+      });
+      assert.ok(overlap <= 0, 'in a low window, the chart does not lie over the numbers');
       await presses('[data-act="privacy"]');
       await desk.sees('no number is left', () => !document.querySelector('.results :is(iframe, [data-count])'));
     });
