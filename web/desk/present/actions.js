@@ -20,7 +20,7 @@ import { upcomingStep } from './next_step.js';
 /** The natural step. @param {Desk} desk @param {Item | null} item @returns {ButtonProps | null} */
 export function primary(desk, item) {
   const { state, ui, commands } = desk;
-const of_survey = surveyStep(desk);
+  const of_survey = surveyStep(desk);
   if (of_survey) return of_survey;
   if (ui.carry?.meant && isCarrying(state, ui)) return { ...taking(desk, ui.carry), id: 'primary', cap: 'Space' };
   const next = upcomingStep(state, ui, item);
