@@ -13,7 +13,7 @@ set(CMAKE_FIND_LIBRARY_SUFFIXES .a)
 set(OPENSSL_USE_STATIC_LIBS ON)
 set(ZLIB_USE_STATIC_LIBS ON)
 if(APPLE)
-  add_link_options(LINKER:-dead_strip)  # macOS has no static C library
+  add_link_options(LINKER:-dead_strip LINKER:-x)  # macOS has no static C library; -x drops local symbols
 else()
   add_link_options(-static LINKER:--gc-sections)
 endif()
