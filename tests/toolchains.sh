@@ -11,8 +11,8 @@ check_toolchain() {
     grep 'define BOOST_LIB_VERSION' "$conda/include/boost/version.hpp"
     cmake -S . -B "$folder" -G Ninja --log-level=WARNING -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG=-D_GLIBCXX_ASSERTIONS \
         -DSAWT_BATCH_SIZE=100 -DCMAKE_CXX_COMPILER="$conda/bin/$1" -DCMAKE_PREFIX_PATH="$conda;$PWD/build/dependencies/toolchains" \
-        -DPKG_CONFIG_EXECUTABLE="$conda/bin/pkg-config" &&
-        SAWT_FAST_PACK=1 cmake --build "$folder" --target sawt tests/unit/all tests/net/all &&
+        -DPKG_CONFIG_EXECUTABLE="$conda/bin/pkg-config" -DBoost_USE_STATIC_LIBS=OFF &&
+        SAWT_FAST_PACK=1 cmake --build "$folder" --target sawt tests/unit/all tests/net/all -- -k 0 &&
         run_ctest "toolchains/$1" --label-regex '^(unit|net)$' &&
         node tests/kill/kill_run.mjs 10
 }
