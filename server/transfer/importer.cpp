@@ -75,7 +75,7 @@ std::vector<act> card_commands(const workshop& source) {
 import_answer create_workshop(log::event_log& into, const checked_file& file,
     const std::vector<log::workshop_record>& records, const import_options& with) {
     const auto json = file.is_template() ? parse_json(file.agenda, {.bytes_max = agenda_bytes_max, .depth_max = 16})
-                                         : agenda_json(file.replayed->state(), agenda_copy::as_repeat);
+                                         : std::optional(agenda_json(file.replayed->state(), agenda_copy::as_repeat));
     if (!json) return damaged_file("its agenda cannot be read");
     const auto read = read_agenda(*json);
     if (const auto* why = std::get_if<agenda_problem>(&read))
