@@ -28,7 +28,7 @@ std::variant<std::string, sawt::text_problem> decode_vector(const nlohmann::json
 TEST_CASE("UTF-8 and UTF-16 files with any line ends give the same text") {
     for (const auto& vector : text_vectors("decoded")) {
         INFO(vector.at("name"));
-        CHECK(std::get<std::string>(decode_vector(vector)) == vector.at("text"));
+        CHECK(std::get<std::string>(decode_vector(vector)) == vector.at("text").get<std::string>());
     }
 }
 
@@ -42,7 +42,8 @@ TEST_CASE("Other encodings are refused with the line and character column") {
 }
 
 TEST_CASE("Pasted values lose surrounding spaces and invisible characters") {
-    for (const auto& pair : text_vectors("pasted")) CHECK(sawt::clean_pasted(pair[0].get<std::string>()) == pair[1]);
+    for (const auto& pair : text_vectors("pasted"))
+        CHECK(sawt::clean_pasted(pair[0].get<std::string>()) == pair[1].get<std::string>());
 }
 
 TEST_CASE("Invisible characters are ignored between JSON values and kept inside texts") {
