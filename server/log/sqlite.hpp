@@ -58,7 +58,7 @@ public:
 
     template <class... Values> execution with(const Values&... values) {
         int result = made_ ? SQLITE_OK : SQLITE_MISUSE;
-        int index = 0;
+        [[maybe_unused]] int index = 0;
         ((result = result == SQLITE_OK ? bind(++index, values) : result), ...);
         return {made_.get(), result};
     }
