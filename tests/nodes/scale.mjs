@@ -8,6 +8,7 @@ import { readFileSync } from 'node:fs';
 
 import { until } from '../browser/engines/until.mjs';
 import { loadProgram } from '../load/compare/contenders.mjs';
+import { kept } from '../load/compare/servers.mjs';
 import { short } from '../load/compare/tables.mjs';
 import { Databases } from './databases.mjs';
 import { guest, startNodes, stopNodes } from './nodes.mjs';
@@ -51,7 +52,7 @@ function vote(phones, nodes, databases) {
     ...pids.flatMap((pid) => ['--server-pid', pid]),
   ];
   return new Promise((resolve, reject) =>
-    execFile(loadProgram, args.map(String), (error, out) => (out ? resolve(JSON.parse(out)) : reject(error))),
+    kept(execFile(loadProgram, args.map(String), (error, out) => (out ? resolve(JSON.parse(out)) : reject(error)))),
   );
 }
 
