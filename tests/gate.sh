@@ -36,9 +36,9 @@ lint() {
     local failed_checks=() bin=node_modules/.bin
     check "layers" node tests/lint/layers.mjs
     check "types" env -C web $bin/tsc --project .
-    check "JavaScript formatting" web/$bin/prettier --log-level warn --check 'web/**/*.{js,jsx,mjs}' 'tests/**/*.mjs'
+    check "JavaScript formatting" web/$bin/prettier --log-level warn --check 'web/**/*.{js,jsx,mjs}' '{packaging,tests}/**/*.mjs'
     check "C++ formatting" cpp_look
-    check "scripts" node web/$bin/eslint --config web/eslint.config.js --max-warnings 0 web tests
+    check "scripts" node web/$bin/eslint --config web/eslint.config.js --max-warnings 0 web tests packaging
     check "style sheets" env -C web $bin/stylelint --max-warnings 0 '{phone,stage,desk,records,check,shared}/**/*.css'
     check "pages" env -C web $bin/html-validate '{phone,stage,desk,records,check}/**/*.html'
     check "shell" shellcheck dev tests/*.sh tests/install/*.sh tests/package/*.sh .ci/run packaging/*.sh tests/windows/under_wine \

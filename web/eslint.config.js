@@ -1,5 +1,5 @@
 // Rules for all our JavaScript. Run from the top of the tree, since tests/ is checked too:
-//   web/node_modules/.bin/eslint --config web/eslint.config.js web tests
+//   web/node_modules/.bin/eslint --config web/eslint.config.js web tests packaging
 
 import js from '@eslint/js';
 import hooks from 'eslint-plugin-react-hooks';
@@ -78,12 +78,15 @@ export default [
     rules: { 'hooks/rules-of-hooks': 'error', 'hooks/exhaustive-deps': 'error', 'jsx/uses-variables': 'error' },
   },
   {
-    files: ['web/*.{js,mjs}', 'web/{build,test,words}/**/*.{js,mjs}', 'tests/**/*.{js,mjs}'],
+    files: ['web/*.{js,mjs}', 'web/{build,test,words}/**/*.{js,mjs}', '{packaging,tests}/**/*.{js,mjs}'],
     languageOptions: { globals: globals.node },
   },
   {
     // Functions here are also sent to run inside a page.
-    files: ['tests/{browser,gallery}/**/*.mjs', 'tests/load/compare/{projector_drawing,console_editing}.mjs'],
+    files: [
+      'tests/{browser,gallery}/**/*.mjs',
+      'tests/load/compare/{projector_drawing,console_editing,bare_chromium}.mjs',
+    ],
     languageOptions: { globals: { ...globals.node, ...globals.browser } },
   },
 ];

@@ -102,7 +102,8 @@ export class Season {
     const how = await life.end(stopSignal);
     this.people.forEach((one) => one.leave());
     await gone;
-    if (how.code !== 0 && stopSignal !== 'SIGKILL') fail(`told to stop, it ended with ${how.code ?? how.signal}:\n${life.said}`);
+    if (how.code !== 0 && stopSignal !== 'SIGKILL')
+      fail(`told to stop, it ended with ${how.code ?? how.signal}:\n${life.said}`);
     const missed = missedDamage(await this.auditFolder(), this.ledger);
     if (missed.length > 0) fail(`this test would not notice: ${missed.join(', ')}`);
   }
