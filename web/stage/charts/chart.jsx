@@ -25,11 +25,16 @@ export function ChartArea({ children }) {
   const area = useRef(/** @type {HTMLDivElement | null} */ (null));
   const [box, setBox] = useState(/** @type {Box | null} */ (null));
   useLayoutEffect(() => {
-    const observer = new ResizeObserver(([{ contentRect }]) => {
-      const [width, height] = [contentRect.width, contentRect.height].map((px) => Math.round((px / unit()) * UNITS));
-      if (width > 0 && height > 0) setBox({ width, height });
-    });
-    if (area.current) observer.observe(area.current);
+    const node = /** @type {HTMLDivElement} */ (area.current);
+    function measure() {
+      const style = getComputedStyle(node),
+        [width, height] = [style.width, style.height].map((px) => Math.round((parseFloat(px) / unit()) * UNITS));
+      if (width > 0 && height > 0)
+        setBox((old) => (old?.width === width && old.height === height ? old : { width, height }));
+    }
+    measure(); // now, so that a view is never without its chart
+    const observer = new ResizeObserver(measure);
+    observer.observe(node);
     return () => observer.disconnect();
   }, []);
   return (
