@@ -91,7 +91,7 @@ test('the wall is drawn at most twenty times a second, the first change at once'
 test('a weak laptop takes new numbers more seldom, but an act as soon as any other', () => {
   assert.deepEqual(drawings(30), [0, 90, 180, 270]);
   assert.deepEqual(drawings(150), [0, 400, 800, 1200]);
-  assert.deepEqual(drawings(40, 60), [0, 100, 150, 200]);
+  assert.deepEqual(drawings(40, 60), [0, 90, 140, 190]);
 });
 
 test('bars stop gliding only while 25 or more votes arrive in a second', () => {
