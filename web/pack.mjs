@@ -5,7 +5,7 @@
 // (build/phone.mjs), as do the console's on-demand bundles (build/desk.mjs).
 // The page that recounts a log is a file of its own, with font and library inside. OUT_DIR gets the
 // packed files, pages.S (which takes their bytes into the program),
-// pages.cpp (which is server/assets/pages.hpp) and pages.d (what all this was made of, for the build). The same sources
+// pages.cpp (which is server/assets/packed_pages.hpp) and pages.d (what all this was made of, for the build). The same sources
 // give the same files, and a file whose content is as before is not touched.
 //
 // With SAWT_FAST_PACK=1, for test builds, zlib compresses everything but the phone's page, whose size is tested.

@@ -15,5 +15,8 @@ add_custom_command(
   DEPENDS ${web_sources} ${library_wasm} ${PROJECT_SOURCE_DIR}/web/package-lock.json ${PROJECT_SOURCE_DIR}/server/record/counting-rules.txt
   COMMENT "Packing the pages"
   VERBATIM)
-add_library(sawt_pages OBJECT ${packed}/pages.cpp ${packed}/pages.S)
+find_package(ZLIB REQUIRED)
+add_library(sawt_pages OBJECT find_page.cpp ${packed}/pages.cpp ${packed}/pages.S)
+set_target_properties(sawt_pages PROPERTIES UNITY_BUILD OFF)
+target_link_libraries(sawt_pages PUBLIC ZLIB::ZLIB PRIVATE sawt_options)
 target_include_directories(sawt_pages PRIVATE ${PROJECT_SOURCE_DIR})

@@ -34,3 +34,6 @@ set_tests_properties(desktop PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:s
 
 add_test(NAME connection_check COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/connection_test.mjs)
 set_tests_properties(connection_check PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)
+
+add_test(NAME built_in_pages COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/pages_test.mjs)
+set_tests_properties(built_in_pages PROPERTIES ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)

@@ -12,6 +12,17 @@ export function writeIfChanged(path, content) {
 
 const symbol = (file, form) => `sawt_pack_${(file.sameAs ?? file.name).replace(/[^A-Za-z0-9]/g, '_')}_${form}`;
 
+const PLAIN_BYTES_MAX = 200_000;
+
+/**
+ * The forms of a file that go into the program. A large file is stored only as gzip; server/assets/find_page.cpp decompresses it.
+ * @param {{plain: Buffer, gzip: Buffer}} file
+ */
+function storedForms({ plain, gzip }) {
+  if (gzip.length === 0) return ['plain'];
+  return plain.length > PLAIN_BYTES_MAX ? ['gzip'] : ['plain', 'gzip'];
+}
+
 const quoted = (text) => `"${text.replace(/["\\]/g, '\\$&')}"`;
 
 /** How each object format names read-only data and C symbols. */
@@ -37,21 +48,17 @@ export function assembly(files) {
   };
   for (const file of files.filter((f) => !f.sameAs)) {
     lines.push('', `/* ${file.name} ${file.etag} */`);
-    take(file, 'plain', file.path);
-    if (file.gzip.length > 0) take(file, 'gzip', `${file.path}.gz`);
+    for (const form of storedForms(file)) take(file, form, form === 'gzip' ? `${file.path}.gz` : file.path);
   }
   lines.push('', '#ifdef __ELF__', '    .section .note.GNU-stack,"",%progbits', '#endif', '');
   return lines.join('\n');
 }
 
-/** pages.cpp, the other half of server/assets/pages.hpp. */
+/** pages.cpp, which implements server/assets/packed_pages.hpp. */
 export function table(files) {
-  const bytes = (file, form) => (file[form].length > 0 ? `{${symbol(file, form)}, ${file[form].length}}` : '{}');
-  const declared = new Set();
-  for (const file of files) {
-    declared.add(symbol(file, 'plain'));
-    if (file.gzip.length > 0) declared.add(symbol(file, 'gzip'));
-  }
+  const bytes = (file, form) =>
+    storedForms(file).includes(form) ? `{${symbol(file, form)}, ${file[form].length}}` : '{}';
+  const declared = new Set(files.flatMap((file) => storedForms(file).map((form) => symbol(file, form))));
   const rows = files.map((file) =>
     [
       `    {${quoted(file.name)}, ${quoted(file.type)},`,
@@ -60,9 +67,8 @@ export function table(files) {
     ].join('\n'),
   );
   return `// Made by web/pack.mjs.
-#include "server/assets/pages.hpp"
+#include "server/assets/packed_pages.hpp"
 
-#include <algorithm>
 #include <array>
 
 extern "C" {
@@ -78,11 +84,7 @@ ${rows.join('\n')}
 
 }  // namespace
 
-const page* find_page(std::string_view name)
-{
-    const auto found = std::find_if(packed.begin(), packed.end(), [name](const page& p) { return p.name == name; });
-    return found == packed.end() ? nullptr : &*found;
-}
+std::span<const page> packed_pages() { return packed; }
 
 }  // namespace sawt::net
 `;
