@@ -15,9 +15,9 @@ start_wine() {
     trap 'wineserver --kill' EXIT
 }
 
-# check_under_wine PRESET: with the programs that are there; PRESET has the Linux ones.
+# With the programs that are there. The Linux ones are those of the release build.
 check_under_wine() {
-    local failed_checks=() linux=$PWD/build/$1 tests=$PWD/build/windows/tests/windows
+    local failed_checks=() linux=$PWD/build/release tests=$PWD/build/windows/tests/windows
     start_wine
     export SAWT_PROGRAM=$PWD/tests/windows/under_wine SAWT_EXE=$PWD/build/windows/sawt.exe
     export SAWT_LINUX_PROGRAM=$linux/sawt SAWT_LOAD=$linux/sawt-load SAWT_PROCESS_PROBE=$tests/process_probe.exe
@@ -37,6 +37,6 @@ test_windows() {
     install_missing "${test_packages[@]}" wine wine64
     build_single_file windows
     compile windows tests/windows/all
-    compile quick sawt sawt-load conformance_tests
-    check_under_wine quick
+    compile release sawt sawt-load conformance_tests
+    check_under_wine
 }
