@@ -6,7 +6,6 @@ import { BOUNCE_MS } from '../../../web/desk/state/keys.js';
 import { until } from '../engines/until.mjs';
 import { entersMode, removesItem } from '../room/editor.mjs';
 import { savesDialog } from '../room/presenting.mjs';
-import { yesOrNo } from './agenda.mjs';
 import { readConsole } from './page_probes.mjs';
 import { keepsSettings } from './settings.mjs';
 import { askQuestions, hideStrayIdea, joinWithPhone, voteOnPhone, voteOnProtocol } from './voting.mjs';
@@ -81,13 +80,18 @@ async function deleteItems({ desk, screens, scenario }) {
   await remove('dependent');
 }
 
-/** Opens another vote without closing this one, and comes back. @param {Workshop} workshop */
+/** Asks a quick question without closing this vote, and comes back. @param {Workshop} workshop */
 async function openSecondVote(workshop, first) {
   const { remote, desk, screens } = workshop;
-  await remote.act('add', { what: yesOrNo('break', 'هل نأخذ استراحة الآن قبل أن نكمل التصويت؟') });
-  await remote.act('move', { item: 'break' });
-  await desk.opens('break');
-  await voteOnProtocol(workshop, await workshop.item('break'));
+  await desk.click('[data-act="quick-question"]');
+  await desk.page.raw.fill('dialog textarea', 'هل نأخذ استراحة الآن قبل أن نكمل التصويت؟');
+  await screens.look('quick question');
+  await savesDialog(desk, 'save-open');
+  const second = await until('the quick question is open', async () =>
+    (await workshop.state()).items.find(({ id, status }) => status === 'open' && id !== first.id),
+  );
+  await remote.act('move', { item: second.id }); // out of the way of Space
+  await voteOnProtocol(workshop, second);
   await screens.look('two open votes', { console: 0.5, phone: 0.2 });
   await desk.closes();
   await desk.click('[data-act="show-left"]');

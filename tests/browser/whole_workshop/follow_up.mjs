@@ -5,6 +5,7 @@ import { join } from 'node:path';
 
 import { paragraphsOf, slidesOf, unzipped } from '../../plan/word_file.mjs';
 import { lanName } from '../engines/packages.mjs';
+import { entersMode } from '../room/editor.mjs';
 import { Records } from '../room/people.mjs';
 import { savesDialog } from '../room/presenting.mjs';
 import { commandOutput, runCommand } from '../room/program.mjs';
@@ -44,6 +45,28 @@ async function moveByFile(workshop) {
     rmSync(data, { recursive: true });
     commandOutput(['import', file, '--data', data]);
   });
+}
+
+/** Runs in the console's Results mode. */
+function readResult() {
+  const bars = [...document.querySelectorAll('.results-main .bar[data-count]')];
+  return {
+    check: document.querySelector('.results-main .check-code .code')?.textContent,
+    counts: Object.fromEntries(bars.map(({ dataset }) => [dataset.option, dataset.count])),
+  };
+}
+
+/** Results shows what the room saw. @param {Workshop} workshop */
+async function reviewResults({ desk, screens, faults, model }) {
+  await entersMode(desk, 'results');
+  for (const [id, shown] of model.shown) {
+    await desk.selects(id);
+    await screens.look(`${id} in Results`);
+    const { check, counts } = await desk.page.eval(readResult),
+      compare = (what, ...values) => faults.compare('verification', `Results: ${what} of ${id}`, ...values);
+    if (shown.check) compare('check code', check, shown.check.slice(-9));
+    for (const [option, count] of Object.entries(shown.counts ?? {})) compare(option, counts[option], count);
+  }
 }
 
 /** The scores of a vote that only adds up, from the ballots that the test cast. */
@@ -158,6 +181,7 @@ export async function followUp(workshop, context) {
   if (workshop.seed % 2) await keepsSettings(workshop, 'a workshop file', () => moveByFile(workshop));
   else await keepsSettings(workshop, 'a restore', () => restoreBackup(workshop));
   await workshop.screens.look('restored', { projector: 0.15, console: 0.1, phone: 0.15 });
+  await reviewResults(workshop);
 
   const text = await workshop.get('log.jsonl'),
     log = join(workshop.running.folder, 'log.jsonl'),

@@ -56,5 +56,6 @@ export const canTie = ({ method, options, params }) =>
 /** @param {{index: number, group: string | null, is_paired: boolean}} who @param {boolean} tie */
 export function answerOf({ index, group, is_paired }, item, seed, tie) {
   if (tie && canTie(item)) return tyingBallot(item, index, is_paired);
-  return ballotOf(`${seed}/${index}`, group, item, item.as === 'cards' ? IDEAS : WORDS);
+  const id = item.id.replace(/^vote-\w{8}$/, 'quick'); // a quick question's random id must not change the ballots
+  return ballotOf(`${seed}/${index}`, group, { ...item, id }, item.as === 'cards' ? IDEAS : WORDS);
 }
