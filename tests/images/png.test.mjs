@@ -7,12 +7,8 @@ import { unzipped } from '../plan/word_file.mjs';
 import { agendaOf, serve, vote } from '../releases/client.mjs';
 import { assertLacks, assertServes, call, download, firstOf, outcome, post, upload } from './client.mjs';
 import { hashOf, imageOf, jpeg } from './jpeg.mjs';
+import { png } from './png.mjs';
 
-/** One half-transparent pixel. The header chunk ends at byte 33, and the end chunk is the last 12. */
-const png = Buffer.from(
-  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
-  'base64',
-);
 const opaque = jpeg(1);
 
 /** @param {number} at @param {number} value of the four bytes there */

@@ -18,6 +18,7 @@ import { until } from '../browser/engines/until.mjs';
 import { entriesOf } from '../kill/ledger.mjs';
 import { get, Life, ran, scratchFolder, writeAgenda } from '../kill/program.mjs';
 import { assertFeatures } from '../releases/features.mjs';
+import { assertTiedDay } from '../releases/features_0_4.mjs';
 import { Databases, freePort, tool } from './databases.mjs';
 import { deskAt, Node, publicUrl, startNodes, stopNodes, voterAt } from './nodes.mjs';
 import { checkCodesAt, recordedKeysIn } from './recorded.mjs';
@@ -154,7 +155,7 @@ describe('an operator', () => {
         { address } = await database(),
         kept = (ending) => readFileSync(inTree(`tests/nodes/earlier/${name.replace('.sql.gz', ending)}`)),
         entries = String(gunzipSync(kept('.sql.jsonl.gz'))),
-        { checkCodes, logKey, keys, features } = JSON.parse(kept('.sql.json'));
+        { checkCodes, logKey, keys, features, tiedDay } = JSON.parse(kept('.sql.json'));
       chmodSync(path, 0o755);
       writeFileSync(join(path, 'dump.sql'), gunzipSync(kept('.sql.gz')));
       await tool('psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', join(path, 'dump.sql'), address);
@@ -164,6 +165,7 @@ describe('an operator', () => {
       assert.equal(entriesOf((await node.read('log.jsonl')).text), entries);
       assert.deepEqual(await checkCodesAt(node), checkCodes);
       if (features) await assertFeatures(node.ready, features);
+      if (tiedDay) await assertTiedDay(node.ready, tiedDay);
 
       const desk = await deskAt(t, node);
       for (const item of ['open', 'open-secret']) {

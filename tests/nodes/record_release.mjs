@@ -12,6 +12,7 @@ import { until } from '../browser/engines/until.mjs';
 import { entriesOf } from '../kill/ledger.mjs';
 import { agenda, ran, scratchFolder } from '../kill/program.mjs';
 import { recordFeatures } from '../releases/features.mjs';
+import { recordTiedDay } from '../releases/features_0_4.mjs';
 import { Databases, tool } from './databases.mjs';
 import { deskAt, Node, voterAt } from './nodes.mjs';
 import { checkCodesAt, recordedKeysIn } from './recorded.mjs';
@@ -52,6 +53,7 @@ await until('the closed votes have check codes', async () => Object.keys(await c
 const entries = entriesOf((await node.read('log.jsonl')).text);
 const expected = { logKey: node.workshop.log_key, keys: node.workshop.keys, checkCodes: await checkCodesAt(node) };
 expected.features = await recordFeatures(node.ready);
+expected.tiedDay = await recordTiedDay(node.ready);
 await node.end('SIGTERM');
 const dump = await tool('pg_dump', '--no-owner', databases.address());
 await databases.stop();

@@ -48,6 +48,7 @@ export async function connect(url, hello) {
   return {
     welcome: await next(({ type }) => type === 'welcome'),
     next,
+    ask,
     cast: (item, ballot) => ask({ type: 'cast', item, round: 1, ballot }),
     async act(command, item, more) {
       const answer = await ask({ type: 'act', do: command, item, ...more });

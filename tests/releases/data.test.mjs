@@ -1,4 +1,5 @@
-// A data folder that a release wrote opens whole, and its open votes can be finished. See record_data.mjs.
+// The data folder and workshop files that a release wrote open whole, and their open votes can be finished.
+// See record_data.mjs.
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -8,22 +9,34 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
 import { program, scratchFolder } from '../kill/program.mjs';
+import { admin, emptyServer, open, workshopAt } from '../transfer/workshops.mjs';
 import { closedRounds, serve } from './client.mjs';
-import { assertFeatures } from './features.mjs';
+import { assertFeatures, read } from './features.mjs';
+import { assertTiedDay } from './features_0_4.mjs';
 
 const recorded = fileURLToPath(new URL('data', import.meta.url));
 
-for (const name of readdirSync(recorded).filter((file) => file.endsWith('.json')))
-  test(`the data folder of ${name.replace('.json', '')}`, async (t) => {
-    const expected = JSON.parse(readFileSync(join(recorded, name))),
-      { path } = scratchFolder();
-    execFileSync('tar', ['-xzf', join(recorded, name.replace('.json', '.tar.gz')), '--no-same-owner', '-C', path]);
-    const server = await serve(null, join(path, 'data'), expected.workshop.code);
+const releases = readdirSync(recorded)
+  .filter((file) => file.endsWith('.json'))
+  .map((file) => ({ version: file.replace('.json', ''), expected: JSON.parse(readFileSync(join(recorded, file))) }));
+
+function unpacked(version) {
+  const { path } = scratchFolder();
+  execFileSync('tar', ['-xzf', join(recorded, `${version}.tar.gz`), '--no-same-owner', '-C', path]);
+  return path;
+}
+
+for (const { version, expected } of releases)
+  test(`the data folder of ${version}`, async (t) => {
+    const server = await serve(null, join(unpacked(version), 'data'), expected.workshop.code);
     t.after(() => server.end());
     assert.equal(server.ready.admin_key, expected.admin_key);
     assert.deepEqual(server.workshop, expected.workshop);
-    assert.equal(server.ready.workshops.length, expected.features ? 3 : 1);
+    assert.equal(server.ready.workshops.length, 1 + (expected.features ? 2 : 0) + (expected.tied_day ? 1 : 0));
     if (expected.features) await assertFeatures(server.ready, expected.features);
+    if (expected.tied_day) await assertTiedDay(server.ready, expected.tied_day);
+    if (expected.online_url)
+      assert.equal((await (await admin(server.ready, 'online')).json()).url, expected.online_url);
     assert.equal(await server.get('checkpoint'), expected.checkpoint);
     assert.deepEqual(closedRounds(await server.get('results')), expected.rounds);
 
@@ -44,4 +57,21 @@ for (const name of readdirSync(recorded).filter((file) => file.endsWith('.json')
     );
     const anchors = ['--key', expected.workshop.log_key, '--checkpoint', expected.checkpoint];
     execFileSync(program, ['verify', '-', ...anchors], { input: await server.get('log.jsonl') });
+  });
+
+for (const { version, expected } of releases.filter((one) => one.expected.tied_day))
+  test(`the workshop files of ${version}`, async (t) => {
+    const path = unpacked(version),
+      [first, second] = await Promise.all([emptyServer(t), emptyServer(t)]),
+      opened = ({ ready }, name, options) => open(ready, readFileSync(join(path, `${name}.sawt`)), options);
+    for (const name of ['whole', 'cards', 'survey']) assert.equal((await opened(first, name)).outcome, 'added');
+    await assertTiedDay(first.ready, expected.tied_day);
+    await assertFeatures(first.ready, expected.features, { imported: true });
+
+    assert.equal((await opened(second, 'encrypted', { passphrase: expected.passphrase })).outcome, 'added');
+    await assertTiedDay(second.ready, expected.tied_day);
+
+    const { code } = await opened(second, 'template'),
+      { items, branding } = await read(await workshopAt(second.ready, code), 'agenda.json');
+    assert.deepEqual([items.length, items[1].chart, branding.logos[0].backdrop], [3, 'donut', 'dark']);
   });

@@ -98,10 +98,14 @@ export async function recordFeatures(ready) {
   return { day: kept(day), survey: kept(survey), content: await contentOf(day.workshop) };
 }
 
-/** Everything is still there, the unclaimed card works, and the survey can be continued. */
-export async function assertFeatures({ listen }, recorded) {
+const unsigned = (content) => ({ ...content, checkpoint: content.checkpoint.split('\n\n')[0] });
+
+/** Everything is still there, the unclaimed card works, and the survey can be continued. An imported log has another signature. */
+export async function assertFeatures({ listen }, recorded, { imported = false } = {}) {
   const [day, survey] = [recorded.day, recorded.survey].map((workshop) => ({ listen, ...workshop }));
-  assert.deepEqual(await contentOf(day), recorded.content);
+  assert.deepEqual(
+    ...[await contentOf(day), recorded.content].map((content) => (imported ? unsigned(content) : content)),
+  );
   assert.deepEqual((await read(day, 'roster')).rows, names);
   await assertServes(day, picture);
   await join(day, { card: recorded.content.cards[1][0] });

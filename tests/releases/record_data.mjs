@@ -1,13 +1,15 @@
-// Records a release's data folder for data.test.mjs: SAWT_PROGRAM=THAT-RELEASE node record_data.mjs VERSION
+// Records a release's data folder and workshop files for data.test.mjs: SAWT_PROGRAM=THAT-RELEASE node record_data.mjs VERSION
 
 import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { scratchFolder } from '../kill/program.mjs';
+import { admin, save } from '../transfer/workshops.mjs';
 import { agendaOf, closedRounds, serve, vote } from './client.mjs';
 import { recordFeatures } from './features.mjs';
+import { recordTiedDay } from './features_0_4.mjs';
 
 const beside = (ending) => fileURLToPath(new URL(`data/${process.argv[2]}${ending}`, import.meta.url));
 const pick = (index) => 'aabac'[index % 5];
@@ -52,7 +54,17 @@ const expected = {
   rounds: closedRounds(await server.get('results')),
   last_voter: { token: voters[9].welcome.you.token, receipt: receipts.open },
   features: await recordFeatures(server.ready),
+  tied_day: await recordTiedDay(server.ready),
+  passphrase: 'عبارة تجريبية',
+  online_url: 'https://vote.example.org',
 };
+await admin(server.ready, 'online', { url: expected.online_url });
+const files = { whole: {}, encrypted: { passphrase: expected.passphrase }, template: { template: true } };
+for (const [name, options] of Object.entries(files))
+  writeFileSync(join(path, `${name}.sawt`), await save(server.ready, expected.tied_day.code, options));
+writeFileSync(join(path, 'cards.sawt'), await save(server.ready, expected.features.day.code));
+writeFileSync(join(path, 'survey.sawt'), await save(server.ready, expected.features.survey.code));
 await server.end('SIGTERM');
 writeFileSync(beside('.json'), `${JSON.stringify(expected, null, 2)}\n`);
-execFileSync('tar', ['-czf', beside('.tar.gz'), '--owner=0', '--group=0', '--numeric-owner', '-C', path, 'data']);
+const members = ['data', ...readdirSync(path).filter((name) => name.endsWith('.sawt'))];
+execFileSync('tar', ['-czf', beside('.tar.gz'), '--owner=0', '--group=0', '--numeric-owner', '-C', path, ...members]);
