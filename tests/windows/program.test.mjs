@@ -60,7 +60,9 @@ test('the executable is small, and needs only DLLs of Windows', () => {
   assert.ok(statSync(exe).size <= 25e6);
   const headers = execFileSync('x86_64-w64-mingw32-objdump', ['-p', exe], { encoding: 'utf8', maxBuffer: 2 ** 28 });
   const needed = [...headers.matchAll(/DLL Name: (\S+)\.dll/gi)].map(([, name]) => name.toLowerCase());
-  const system = 'advapi32 bcrypt crypt32 iphlpapi kernel32 msvcrt mswsock ole32 shell32 user32 ws2_32'.split(' ');
+  const system = 'advapi32 bcrypt crypt32 iphlpapi kernel32 msvcrt mswsock ole32 powrprof shell32 user32 ws2_32'.split(
+    ' ',
+  );
   assert.ok(needed.includes('kernel32'));
   assert.deepEqual(
     needed.filter((name) => !system.includes(name)),
