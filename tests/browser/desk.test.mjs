@@ -74,7 +74,8 @@ inEachEngine('the desk', (place) => {
     await desk.page.type('[data-field="question"]', 'What is r?');
     await pastes(desk, '[data-field="options"]', '1. brick b\n2. cork c.\n3. قماش');
     await unfolds(desk, 'rules');
-    await desk.page.type('[data-field="seats"]', '2');
+    await desk.click('[data-field="seats"]'); // WebKit's driver would type without a click
+    await desk.page.press('2');
     const seats = await desk.page.eval(() => document.querySelector('[data-field="seats"]').value);
     assert.equal(seats, '2', 'a number that is typed takes the place of the old one');
     await saves(desk);

@@ -31,6 +31,8 @@ inEachEngine('the desk', (place) => {
       'the desk says that one ballot came since',
       () => document.querySelector('[data-since]')?.dataset.since === '1',
     );
+    // These appear once the projector preview has loaded, and move the freeze button.
+    await desk.sees('the buttons for results', () => !!document.querySelector('[data-act="wall-sorted"]'));
     await desk.presses('freeze');
     await stage.showsCounts({ lab: 1, design: 0, training: 0, export: 1 });
   });

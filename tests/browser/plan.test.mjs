@@ -25,7 +25,9 @@ const outside = (page) =>
       .filter((each) => !each.closest('.visually-hidden, [hidden]'))
       .filter((each) => {
         const { left, right, width } = each.getBoundingClientRect();
-        return width > 0 && (left < -1 || right > innerWidth + 1 || each.scrollWidth > each.clientWidth + 2);
+        // An inline element has no client width, but Firefox gives it a scroll width.
+        const room = getComputedStyle(each).display === 'inline' ? each.parentElement.clientWidth : each.clientWidth;
+        return width > 0 && (left < -1 || right > innerWidth + 1 || each.scrollWidth > room + 2);
       })
       .map((each) => `${each.className || each.tagName}: ${each.textContent.slice(0, 40)}`),
   );

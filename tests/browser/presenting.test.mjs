@@ -90,7 +90,8 @@ inEachEngine(
       const desk = await Desk.open(await place.context(t), running);
       await desk.setsLanguage('ar');
       const { pages, logos, qa, swot, next } = await prepare(desk, running);
-      const stage = await Stage.open(await place.context(t), running);
+      // With motion, options fade in, and their first frames would count as blank.
+      const stage = await Stage.open(await place.context(t, { still: true }), running);
       const phone = await Phone.open(await place.context(t, { touch: true }), running, { lang: 'ar' });
       const [voter, other] = await voters(t, running, [null, null]);
       const colleague = await facilitator(t, running);

@@ -55,7 +55,16 @@ async function groupWork(t, place, ...sheets) {
     );
   const fills = async (where, text) => {
     await desk.sees(`${where} is there`, (at) => !!document.querySelector(at), where);
-    await desk.page.raw.fill(where, text);
+    await desk.page.eval(
+      (at, value) => {
+        const field = document.querySelector(at);
+        field.focus();
+        field.value = value;
+        field.dispatchEvent(new Event('input', { bubbles: true }));
+      },
+      where,
+      text,
+    );
   };
   const saves = async (act = 'project-save') => {
     await desk.click(`[data-act="${act}"]`);

@@ -23,7 +23,7 @@ const { commitCount, isFull } = await import('./room/sampling.mjs');
 
 const folder = join(top, 'tests/browser');
 const logs = join(top, 'build/browser');
-const limit_ms = (isFull ? 60 : 15) * 60_000;
+const limit_ms = (isFull ? 120 : 15) * 60_000;
 const SAMPLE_PARTS = 4;
 
 // A test spends part of its time waiting, so one file per core would leave the cores idle.

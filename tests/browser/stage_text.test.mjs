@@ -100,7 +100,11 @@ inEachEngine('text on the projector', (place) => {
     }
     await desk.act('merge', { item: 'ideas', options: words.slice(4).map((word) => word.toLowerCase()) });
     for (const stage of stages) await seesElement(stage, '.card[data-count="8"]');
-    assert.deepEqual(await Promise.all(stages.map(({ page }) => page.eval(() => !!window.has_moved))), [true, false]);
+    const [moved, moved_when_reduced] = await Promise.all(
+      stages.map(({ page }) => page.eval(() => !!window.has_moved)),
+    );
+    assert.ok(moved);
+    if (place.engine === 'chromium') assert.ok(!moved_when_reduced); // only its driver can ask for reduced motion
     const fresh = await open(true);
     await stages[0].page.viewport(1280, 720);
     await fresh.page.viewport(1280, 720);

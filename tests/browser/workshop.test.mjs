@@ -57,6 +57,7 @@ inEachEngine('a whole workshop', (place) => {
   test('opens, votes, changes, reveals, closes, and its downloads add up', async (t) => {
     const running = await server(t, agenda());
     const desk = await Desk.open(await place.context(t, { still: false }), running);
+    await desk.page.viewport(1280, 800); // in Firefox's small window, the notice after closing covers the next item
     const stage = await Stage.open(await place.context(t, { still: false }), running);
     await stage.shows({ view: 'join' });
     const phones = [

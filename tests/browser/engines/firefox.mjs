@@ -24,6 +24,7 @@ async function clickable(selector) {
   // What lies under a foot that sticks is first scrolled from under it, as far as that goes.
   const seen = document.elementFromPoint(...middle);
   if (!seen || element.contains(seen)) return middle;
+  if (seen.closest('.notice')) return null; // it goes away by itself
   element.scrollIntoView({ block: 'center', inline: 'nearest', behavior: 'instant' });
   return box().top === now.top ? middle : null;
 }
