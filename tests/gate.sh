@@ -126,7 +126,7 @@ preset_of() {
     case $1 in
     unit) say release ;;
     asan | tsan) say "$1" ;;
-    browser | everywhere) say asan ;; # a second build would take longer than the slower program does, and its faults show here too
+    browser | everywhere) say "${browser_preset:-asan}" ;; # a second build would take longer than the slower program does
     esac
 }
 
@@ -178,6 +178,8 @@ test_tiers() {
     rm -rf $gate_dir
     mkdir -p $gate_dir
     export SAWT_SKIP_LOG=$PWD/$gate_dir/skips
+    # Recording a long stack trace for every allocation is slow. A test that is run by itself has the defaults.
+    export ASAN_OPTIONS=malloc_context_size=4:quarantine_size_mb=32:${ASAN_OPTIONS:-}
 
     if prepare "$first_preset"; then
         background=''
@@ -260,7 +262,7 @@ test_quick() {
 run_tests() {
     case "$*" in
     "") sample=yes test_tiers static asan browser ;;
-    full) SAWT_FULL=1 test_tiers static asan browser unit tsan ;;
+    full) SAWT_FULL=1 browser_preset=release test_tiers static asan browser unit tsan ;;
     windows) test_windows ;;
     macos | "macos "*) test_macos ;;
     toolchains | "toolchains "*) test_toolchains "${@:2}" ;;

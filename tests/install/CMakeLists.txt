@@ -13,7 +13,12 @@ add_test(NAME install COMMAND ${CMAKE_COMMAND}
 add_library(consumer_sources OBJECT EXCLUDE_FROM_ALL consumer/release_0_1.cpp)
 target_link_libraries(consumer_sources PRIVATE sawt::sawt)
 
-add_test(NAME plain_cmake COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/plain_cmake.sh ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/plain {0/1})
+# This build takes minutes and uses none of our flags, so a full run does it only once.
+set(build_subproject {0/1})
+if(SAWT_SANITIZE)
+  set(build_subproject 0)
+endif()
+add_test(NAME plain_cmake COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/plain_cmake.sh ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/plain ${build_subproject})
 set_tests_properties(plain_cmake PROPERTIES TIMEOUT 1200)
 
 # Each public header compiles alone. It takes over a minute and runs no code, so the sanitizer builds leave it out.

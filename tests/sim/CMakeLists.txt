@@ -1,3 +1,7 @@
+if(SAWT_SANITIZE MATCHES thread)
+  return()  # the simulations run on one thread
+endif()
+
 # Several real rooms on one log, with a clock of their own. `sim 1000000` is the long run; `sim 1 SEED` plays one again.
 add_executable(sim sim.cpp)
 target_link_libraries(sim PRIVATE sawt_room sawt_log sawt_options)
