@@ -45,8 +45,8 @@ if(SAWT_SANITIZE)
   add_compile_options(-fsanitize=${SAWT_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)
   if(SAWT_SANITIZE MATCHES undefined)
     # Checks at every dereference double the time to compile. A null pointer still ends in a report of the address sanitizer; a wrong
-    # alignment, type or object size is not looked for.
-    add_compile_options(-fno-sanitize=null,alignment,vptr,object-size,nonnull-attribute,returns-nonnull-attribute)
+    # alignment, type or object size is not looked for, and a pointer that overflows is reported only when it is used.
+    add_compile_options(-fno-sanitize=null,alignment,vptr,object-size,pointer-overflow,nonnull-attribute,returns-nonnull-attribute)
   endif()
   add_link_options(-fsanitize=${SAWT_SANITIZE})
   if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)

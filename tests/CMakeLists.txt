@@ -1,5 +1,10 @@
 if(CMAKE_BUILD_TYPE STREQUAL Debug)
   add_compile_options(-O0)  # a test's own code is compiled more often than it runs
+  if(LINUX)
+    # The linker keeps the first copy of a template. With the library first, that is its optimised JSON and arithmetic code.
+    target_link_options(sawt_record INTERFACE
+      "$<BUILD_INTERFACE:LINKER:--whole-archive,$<TARGET_FILE:sawt_record>,--no-whole-archive>")
+  endif()
 endif()
 
 # Every test runs through run_test.sh, which fails it on a sanitizer report or an unexpected skip, and fills in the
