@@ -318,6 +318,8 @@ void member_registry::mark_voted(const core::pseudonym& participant) {
 // nobody is connected, as right after a start, or where other nodes have not said it: then nobody can tell who is in
 // the hall.
 std::optional<attendance> member_registry::heads_in(const item_state& it) {
+    // In group work a ballot belongs to a table, so adding those who have not written would not count people.
+    if (is_by_tables(it.plan)) return std::nullopt;
     const vote_round& round = it.now();
     const core::round_id closing{it.plan.id, round.number};
     if ((here_.connected == 0 && !others_.have_voters()) || !others_.watch(closing)) return std::nullopt;
