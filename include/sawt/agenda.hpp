@@ -97,6 +97,11 @@ struct item {
     std::uint32_t questions = 0;         // of a slide: how many audience questions the clicker steps through
     std::string chart{};                 // of a vote: "columns", "bars" or "donut"; "" for automatic
     outdated_texts outdated{};
+
+    // See purpose.hpp.
+    std::string in_favour{};           // of a motion: the id of the option that approves it; "" for other votes
+    bool is_implied_motion = false;    // the agenda only offers Yes and No, so the decision is that of a single choice
+    std::optional<bool> priorities{};  // whether the adopted options are a strategy's objectives
 };
 
 struct stakeholder_group {

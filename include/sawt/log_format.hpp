@@ -9,6 +9,7 @@
 //      and the progress of projects
 //   5  the entries `tiebreak`, `chart` and `reset`; `show` with the face `adopted` or the theme `contrast`; a quorum
 //      without `eligible` in an agenda with cards; `chart` in votes; `backdrop` in logos; `outdated` translations
+//   6  `in_favour` and `priorities` in votes; `money` in budgets
 #pragma once
 
 #include <sawt/entry.hpp>
@@ -19,7 +20,7 @@
 namespace sawt {
 
 // The newest version that this library reads and writes.
-inline constexpr std::uint32_t log_format_max = 5;
+inline constexpr std::uint32_t log_format_max = 6;
 
 // The oldest version whose readers replay this event correctly.
 std::uint32_t log_format_for(const event& what);

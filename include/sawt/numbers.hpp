@@ -27,6 +27,12 @@ struct decimal {
 
 decimal to_decimal(const rational& value);
 
+// Rounded to at most `places` decimals.
+decimal to_decimal(const rational& value, unsigned places);
+
+// The fewest decimals, from 2 to 6, that tell these values apart from each other and from 0 as well as 6 do.
+unsigned decimals_to_distinguish(std::vector<rational> values);
+
 // A share of 1 in per cent, without decimals where that does not mislead: what is not exactly nothing, half or all
 // never looks as if it were.
 decimal to_percent(const rational& share);

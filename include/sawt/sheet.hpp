@@ -44,7 +44,7 @@ using sheet_cell = std::variant<std::monostate, rational, sheet_share, sheet_spa
 struct sheet_line {
     std::string id;                  // of the option, or the term that voters wrote
     std::uint32_t place = 0;         // from 1; equal ones share it; 0 where the result has no order
-    sheet_cell value;                // the one figure that says most
+    sheet_cell value;                // the figure that its chart shows; all lines have one unit
     std::vector<sheet_words> notes;  // what belongs beside it: "beats 3 of 4", "tied with …"
 };
 
@@ -65,8 +65,13 @@ struct sheet_table {
 struct sheet {
     std::vector<sheet_words> says;  // the verdict in a sentence, or in two
     std::vector<sheet_line> lines;
-    std::vector<sheet_table> tables;  // the first has a row for each option; some forms have a second one
+    std::vector<sheet_table> tables;   // the first has a row for each option; some forms have a second one
+    unsigned decimals = 2;             // at most so many, for the lines' values wherever they are printed
+    std::vector<sheet_words> notes{};  // of a closed round: why its order is not that of the values
 };
+
+// A vote with more options has no head-to-head counts in its messages and documents.
+inline constexpr std::size_t head_to_head_options_max = 30;
 
 // The verdict of a closed round as people read it on the wall and on the first page of the report. Of more adopted
 // options than `named_max` it tells the number.

@@ -4,6 +4,8 @@
 #include "server/core/views.hpp"
 #include "server/export/sheet_text.hpp"
 
+#include <sawt/purpose.hpp>
+
 #include <nlohmann/json.hpp>
 
 namespace sawt::cli {
@@ -96,7 +98,7 @@ void print_round(std::ostream& to, const workshop& state, const item_state& it, 
     }
     const auto tell = [&](const std::string& id, std::string_view name) {
         const auto score = result["scores"].find(id);
-        to << "    " << (closed && decided.adopts(id) ? "* " : "  ")
+        to << "    " << (closed && is_shown_as_adopted(it.plan, decided, id) ? "* " : "  ")
            << (score == result["scores"].end() || score->is_null() ? std::string("-") : score_text(*score)) << "  "
            << name << "\n";
     };

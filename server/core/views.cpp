@@ -65,8 +65,10 @@ void add_vote_settings(const disclosure::vote_settings& vote, json& view) {
     view["method"] = vote.method;
     if (const method_traits* traits = traits_of(vote.method))
         view["form"] = {{"ballot", to_text(traits->ballot)}, {"result", to_text(traits->result)},
-            {"unit", traits->unit}, {"shares", traits->has_shares}};
+            {"unit", traits->unit}, {"shares", traits->has_shares}, {"chart", to_json(vote.layout)}};
     view["decides"] = vote.decides;
+    if (!vote.in_favour.empty()) view["in_favour"] = vote.in_favour;
+    if (vote.priorities) view["priorities"] = *vote.priorities;
     view["params"] = json::parse(vote.params);
     view["secrecy"] = to_text(vote.ballots);
     if (vote.settled) view["settled"] = true;

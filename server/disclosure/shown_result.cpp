@@ -17,8 +17,6 @@ namespace {
 
 using nlohmann::json;
 
-constexpr std::size_t matrix_options_max = 30;
-
 // What grows with the square of the options is too much for a message many times a second.
 json without_matrices(json result) {
     for (const char* matrix : {"pairwise", "paths", "locked"}) result.erase(matrix);
@@ -162,6 +160,7 @@ json group_view(const workshop& of, const item_state& it, const attendance& coul
         without_matrices(leading_terms_json(group.result, group.cast, {}, it.plan.option_ids, words.terms + 1));
     if (!group.result.terms.empty()) result = with_best_terms(std::move(result), words);
     tell_only(result, {});
+    result.erase("approvals");
     json view{{"id", name}, {"ballots", group.cast.ballots}, {"voters", voters}, {"result", std::move(result)}};
     if (merged) view["merged"] = group.groups;
     if (group.result.terms.empty())
@@ -195,7 +194,7 @@ shown_result show(
     // The explanation names no term far beyond the last place, so it need not parse every spelling again.
     if (result.contains("untold") && json::parse(it.plan.params).value("seats", std::size_t{1}) < on_wall.terms / 2)
         counted.total.more = json{{"spellings", result["spellings"]}}.dump();
-    if (it.plan.option_ids.size() > matrix_options_max) result = without_matrices(std::move(result));
+    if (it.plan.option_ids.size() > head_to_head_options_max) result = without_matrices(std::move(result));
     const bool is_written = !counted.total.terms.empty();
     const bool is_live = round.status == item_status::open;
     if (is_written && to == extent::message)
@@ -217,6 +216,7 @@ shown_result show(
     shown.sheet = told.dump();
     json lines = to_json(drawn, it.plan, false);
     if (!lines.empty()) shown.lines = lines.dump();
+    if (to == extent::message) result.erase("approvals");  // the lines have them
     shown.result = result.dump();
     if (shown.result.size() + shown.lines.size() > on_phones.bytes)
         make_brief(shown,

@@ -66,6 +66,9 @@ vote_settings visible_item::settings() const {
     vote_settings vote{plan.method, plan.params, plan.ballots, plan.as_cards, decides(plan), item_->settled,
         plan.shuffle, plan.live_results, plan.batch, plan.seconds, item_->ends,
         item_->ends ? item_->close_at_zero : plan.close_at_zero, plan.chart};
+    vote.in_favour = plan.in_favour;
+    vote.priorities = plan.priorities;
+    vote.layout = chart_layout_of(plan);
     if (is_staff(who_)) {
         vote.carries = plan.carries;
         vote.covered = &plan.covered;

@@ -3,6 +3,8 @@
 
 #include "server/disclosure/visible_round.hpp"
 
+#include <sawt/chart_model.hpp>
+
 namespace sawt::disclosure {
 
 struct item_content {
@@ -34,6 +36,9 @@ struct vote_settings {
     std::string_view chart{};
     std::string_view carries{};                                               // staff only
     const std::map<std::string, local_text, std::less<>>* covered = nullptr;  // staff only
+    std::string_view in_favour{};
+    std::optional<bool> priorities{};
+    chart_layout layout{};
 };
 
 struct visible_option {

@@ -1,5 +1,9 @@
 #include <sawt/numbers.hpp>
 
+#include <algorithm>
+#include <set>
+#include <tuple>
+
 namespace sawt {
 
 namespace {
@@ -32,6 +36,26 @@ decimal to_decimal(const rational& value) {
     if (value != 0)
         for (rational grown = abs(value) * 100; grown < 1 && places < places_max; grown *= 10) ++places;
     return rounded(value, places > 2 ? places + 1 : places);
+}
+
+decimal to_decimal(const rational& value, unsigned places) { return rounded(value, places); }
+
+unsigned decimals_to_distinguish(std::vector<rational> values) {
+    constexpr unsigned fewest = 2, most = 6;
+    if (std::ranges::all_of(values, [](const rational& value) { return denominator(value) == 1; })) return fewest;
+    values.emplace_back(0);
+    const auto labels_with = [&](unsigned places) {
+        std::set<std::tuple<bool, std::string, std::string>> labels;
+        for (const rational& value : values) {
+            const decimal shown = rounded(value, places);
+            labels.emplace(shown.negative, shown.whole, shown.part);
+        }
+        return labels.size();
+    };
+    const std::size_t wanted = labels_with(most);
+    unsigned places = fewest;
+    while (places < most && labels_with(places) < wanted) ++places;
+    return places;
 }
 
 decimal to_percent(const rational& share) {

@@ -1,6 +1,6 @@
 // The log versions that the recount in JavaScript can replay; see include/sawt/log_format.hpp.
 
-const LOG_FORMAT_MAX = 5;
+const LOG_FORMAT_MAX = 6;
 
 const ENTRY_TYPES = new Set(
   [

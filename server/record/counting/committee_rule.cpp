@@ -1,6 +1,7 @@
 #include "committee_rule.hpp"
 
 #include "approval_ballot.hpp"
+#include "exact_json.hpp"
 
 #include <algorithm>
 #include <map>
@@ -36,6 +37,10 @@ outcome committee_rule::count(std::span<const weighted_tally> parts) const {
     for (std::uint32_t option = 0; option < paper_.size(); ++option)
         if (!result.scores[option]) rest.push_back(option);
     if (!rest.empty()) result.ranking.push_back(std::move(rest));
+    nlohmann::json approvals = nlohmann::json::object();
+    for (std::uint32_t option = 0; option < paper_.size(); ++option)
+        approvals[paper_.id(option)] = exact_json(ballots.votes_of(option));
+    result.more = nlohmann::json{{"approvals", std::move(approvals)}}.dump();
     return result;
 }
 

@@ -110,6 +110,13 @@ std::optional<rational> params::share(std::string_view name) const {
         name, bounds::from_zero_to_one, "must be a share from 0 to 1, written as a text such as \"1/2\" or \"0.5\"");
 }
 
+void params::check_currency(std::string_view name, std::size_t bytes_max) const {
+    const json* value = find(name);
+    if (value == nullptr) return;
+    if (!value->is_string() || value->get_ref<const std::string&>().size() > bytes_max)
+        refuse(name, "must be a currency in a few letters, such as \"EUR\"");
+}
+
 bool params::yes_or_no(std::string_view name, bool fallback) const {
     const json* value = find(name);
     if (!value) return fallback;

@@ -47,6 +47,7 @@ public:
     std::optional<rational> exact(std::string_view name, bounds within, std::string_view right) const;
     std::optional<rational> share(std::string_view name) const;  // from 0 to 1
     bool yes_or_no(std::string_view name, bool fallback) const;
+    void check_currency(std::string_view name, std::size_t bytes_max) const;  // absent, or a few letters
     std::string_view one_of(
         std::string_view name, std::initializer_list<std::string_view> words) const;  // the first word is the default
 

@@ -20,6 +20,7 @@ rational read_amount(const json* value, const std::string& name, std::string_vie
 
 project_budget::project_budget(const params& rules, const ballot_paper& paper)
     : limit(read_amount(rules.find("budget"), "budget", "the amount to spend")) {
+    rules.check_currency("money", 32);  // room for a name in Arabic
     const json* by_id = rules.find("costs");
     if (!by_id && paper.size() == 0) return;  // the projects are still to come
     if (!by_id) params::refuse("costs", "is missing: what each project costs, such as {\"A\": 1200}");

@@ -71,9 +71,7 @@ public:
     explicit sheets(const rule_spec& spec) : paper_(spec.options) {
         const params given(spec.params);
         each_ = given.whole("each", 1, each_max).value_or(each_max);
-        if (const json* money = given.find("money");
-            money && (!money->is_string() || money->get<std::string>().size() > 8))
-            params::refuse("money", "must be a currency in a few letters, such as \"EUR\"");
+        given.check_currency("money", 8);
         const json* costs = given.find("costs");
         if (costs == nullptr) return;
         if (!costs->is_array() || costs->empty() || costs->size() >= bands_max)

@@ -4,7 +4,7 @@
 #include "server/record/results/plan_projects.hpp"
 
 #include <sawt/explain.hpp>
-#include <sawt/verdict.hpp>
+#include <sawt/purpose.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -29,25 +29,49 @@ bool is_on_projects(const workshop& of, const item& vote, int votes_between = 4)
     });
 }
 
-// The priorities are what tables work on. Without tables they are the vote that adopted most, of equal ones the first.
+// The priorities are what working groups work on. Without those, they are the vote on priorities that adopted most:
+// one that says it is such a vote before one that only looks like it, and of equal ones the first.
 const item_state* priorities_of(const workshop& of, const round_filter& admits) {
     for (const auto& it : of.items()) {
         if (!is_by_tables(it->plan)) continue;
         for (const option& table : it->plan.options)
             for (const option_source& from : table.from)
-                if (const item_state* source = of.find(from.item); source != nullptr) return source;
+                if (const item_state* source = of.find(from.item); source != nullptr && source->plan.in_favour.empty())
+                    return source;
     }
     const item_state* most = nullptr;
-    std::size_t adopted = 0;
+    std::pair<bool, std::size_t> best;
     for (const auto& it : of.items()) {
-        const bool is_candidate =
-            !it->rounds.empty() && decides(it->plan) && !is_by_tables(it->plan) && !is_on_projects(of, it->plan);
+        const bool is_candidate = !it->rounds.empty() && sets_priorities(it->plan) && !is_by_tables(it->plan) &&
+            !is_on_projects(of, it->plan);
         const auto vote = is_candidate ? held(of, *it, admits) : std::nullopt;
-        if (!vote || vote->decided.options.size() <= adopted) continue;
+        if (!vote || vote->decided.options.empty()) continue;
+        const std::pair claim(it->plan.priorities.has_value(), vote->decided.options.size());
+        if (claim <= best) continue;
         most = it.get();
-        adopted = vote->decided.options.size();
+        best = claim;
     }
     return most;
+}
+
+// A poll adopts nothing, so its objectives are the options that the facilitator gave to working groups, best first.
+std::vector<std::string> carried_from_poll(const workshop& of, const held_vote& poll) {
+    const item& vote = poll.it->plan;
+    const auto is_worked_on = [&](const std::string& id) {
+        return std::ranges::any_of(of.items(), [&](const auto& it) {
+            return is_by_tables(it->plan) && std::ranges::any_of(it->plan.options, [&](const option& theme) {
+                return grew_from(of, theme, vote.id, id);
+            });
+        });
+    };
+    std::vector<std::string> ids;
+    if (vote.options.empty()) return ids;
+    for (const auto& tier : poll.counted.total.ranking)
+        for (const std::uint32_t position : tier)
+            if (const std::string& id = vote.option_ids[position];
+                is_worked_on(id) && !poll.round->annulled_options.contains(id))
+                ids.push_back(id);
+    return ids;
 }
 
 std::vector<local_text> answered_lines(const workshop& of, const option& one) {
@@ -100,7 +124,7 @@ public:
         add_loose_projects();
         if (vote) {
             for (const option& one : priorities->plan.options) add_if_tied(*vote, one);
-            add_contradictions(*vote);
+            if (decides(priorities->plan)) add_contradictions(*vote);
         }
         for (const auto& it : of_.items())
             if (has_no_voter(*it)) leave(plan_loose_end::kind::no_ballots, it->plan.title);
@@ -116,7 +140,8 @@ private:
         plan_.ballots = vote.counted.cast.ballots;
         plan_.voters = of_.could_vote(*vote.it, *vote.round).all;
         plan_.equal = explain(of_.plan(), vote.it->plan, vote.counted).equal;
-        for (const std::string& id : vote.decided.options) add_objective(vote, id);
+        for (const std::string& id : decides(vote.it->plan) ? vote.decided.options : carried_from_poll(of_, vote))
+            add_objective(vote, id);
     }
 
     void leave(plan_loose_end::kind is, local_text text) { plan_.open.push_back({is, std::move(text)}); }
@@ -146,8 +171,8 @@ private:
         plan_.objectives.push_back(std::move(objective));
     }
 
-    // Tables that were given a theme by hand work on what no vote has adopted, and yet it is what the room works on. A
-    // theme that came from a vote and was not adopted, or no longer is, is no objective, unless it was annulled
+    // A theme that was given by hand or came from a poll was adopted by no vote, and yet the room works on it. A
+    // theme that came from a decision and was not adopted, or no longer is, is no objective, unless it was annulled
     // (then it is shown with the reason) or one of its projects was chosen. Its projects are listed apart.
     void add_themes() {
         for (const working_table& table : tables_) {
@@ -155,7 +180,11 @@ private:
             const local_text annulled = annulment_of(*table.theme);
             const bool has_chosen = std::any_of(
                 table.projects.begin(), table.projects.end(), [](const plan_project& one) { return one.is_chosen; });
-            const bool is_objective = table.theme->from.empty() || !annulled.empty() || has_chosen;
+            const bool needs_adoption = std::ranges::any_of(table.theme->from, [&](const option_source& from) {
+                const item_state* source = of_.find(from.item);
+                return source == nullptr || decides(source->plan);
+            });
+            const bool is_objective = !needs_adoption || !annulled.empty() || has_chosen;
             if (!is_objective && table.projects.empty()) continue;
             if (!is_objective)
                 for (const plan_project& one : table.projects) leave(plan_loose_end::kind::no_objective, name_of(one));

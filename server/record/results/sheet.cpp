@@ -3,6 +3,8 @@
 
 #include "server/record/counting/exact_json.hpp"
 
+#include <sawt/numbers.hpp>
+
 namespace sawt {
 
 using nlohmann::json;
@@ -20,7 +22,7 @@ std::vector<std::string> wins_of(const sheet_reading& in, const std::string& opt
     return beaten;
 }
 
-// Where an option was elected or went out, and the votes of the last round it stood in.
+// Where an option was elected or went out, and its votes in the last round in which it had a rival.
 void tell_rounds(const sheet_reading& in, sheet_line& line) {
     const json* rounds = in.told({"rounds"});
     if (rounds == nullptr || !rounds->is_array()) return;
@@ -29,7 +31,8 @@ void tell_rounds(const sheet_reading& in, sheet_line& line) {
         ++nth;
         const auto votes = shown_number(find(round, {"votes", line.id}));
         if (!votes) break;
-        line.value = *votes;
+        // An option that is left alone has every ballot, which says nothing about its support.
+        if (nth == 1 || round["votes"].size() > 1) line.value = *votes;
         if (lists(find(round, {"elected"}), line.id)) {
             line.notes.push_back(in.elected_in(nth));
             return;
@@ -42,36 +45,57 @@ void tell_rounds(const sheet_reading& in, sheet_line& line) {
     if (in.wins(line.id)) line.notes.push_back(in.elected_in(nth));
 }
 
+// Every option has its points. The two finalists also have their votes in the runoff.
+void tell_runoff(const sheet_reading& in, sheet_line& line) {
+    const json* rounds = in.told({"rounds"});
+    if (rounds == nullptr || !rounds->is_array() || rounds->empty()) return;
+    if (const auto points = shown_number(find(rounds->front(), {"votes", line.id}))) line.value = *points;
+    const json* runoff = rounds->size() > 1 ? find(rounds->back(), {"votes"}) : nullptr;
+    if (runoff == nullptr || !runoff->contains(line.id)) return;
+    rational own, other;
+    for (const auto& [id, votes] : runoff->items()) (id == line.id ? own : other) = shown_number(&votes).value_or(0);
+    line.notes.push_back({"runoff", {{"n", own}, {"of", other}}});
+}
+
+void tell_duels(const sheet_reading& in, sheet_line& line, std::size_t ranked_lower) {
+    const std::size_t options = in.vote().option_ids.size();
+    if (options > head_to_head_options_max) {
+        if (in.is_ranked()) line.value = rational(ranked_lower);
+    } else if (in.told({"pairwise"}) != nullptr) {
+        const rational wins(wins_of(in, line.id).size());
+        line.value = wins;
+        line.notes.push_back({"beats", {{"n", wins}, {"of", rational(options - 1)}}});
+    }
+}
+
 void tell_project(const sheet_reading& in, sheet_line& line) {
     line.value = in.score(line.id).value_or(0);
     line.notes.push_back(in.funded(line.id));
     if (const auto cost = in.parameter({"costs", line.id})) line.notes.push_back({"costs", {{"n", *cost}}});
 }
 
-void tell_line(const sheet_reading& in, sheet_line& line) {
+void tell_line(const sheet_reading& in, sheet_line& line, std::size_t ranked_lower) {
     switch (in.form()) {
         case result_form::sums:
         case result_form::words:
         case result_form::sheets:
             line.value = in.has_shares() ? sheet_cell(in.score(line.id).value_or(0)) : in.score_cell(line.id);
             return;
-        case result_form::duels: {
-            const rational others(in.options().size() - 1);
-            if (in.told({"pairwise"}) != nullptr)
-                line.notes.push_back({"beats", {{"n", rational(wins_of(in, line.id).size())}, {"of", others}}});
-            return;
-        }
-        case result_form::rounds: return tell_rounds(in, line);
+        case result_form::duels: return tell_duels(in, line, ranked_lower);
+        case result_form::rounds: return in.has_runoff() ? tell_runoff(in, line) : tell_rounds(in, line);
         case result_form::budget: return tell_project(in, line);
-        case result_form::committee: line.notes.push_back(in.chosen(line.id)); return;
+        case result_form::committee:
+            line.value = in.cell({"approvals", line.id});
+            line.notes.push_back(in.chosen(line.id));
+            return;
         case result_form::concordance: line.value = in.cell({"measures", "mean_rank", line.id}); return;
         case result_form::grades:
             line.value = in.grade(line.id);
-            if (auto said = in.agreement(line.id)) line.notes.push_back(*std::move(said));
+            if (auto said = rating_direction(in, line.id)) line.notes.push_back(*std::move(said));
             return;
         case result_form::ratings:
             line.value = in.cell({"stats", line.id, "mean"});
-            if (auto said = in.agreement(line.id)) line.notes.push_back(*std::move(said));
+            if (auto said = rating_direction(in, line.id)) line.notes.push_back(*std::move(said));
             return;
         case result_form::estimates: {
             line.value = in.cell({"stats", line.id, "median"});
@@ -174,9 +198,13 @@ std::vector<sheet_words> sentence_of(
     std::vector<sheet_words> says;
     const named_options open{decided.open};
     switch (decided.is) {
-        case verdict::kind::adopted: says.push_back(adopted(in, decided, named_max)); break;
+        case verdict::kind::adopted:
+            says = vote.in_favour.empty() ? std::vector{adopted(in, decided, named_max)} : motion_headline(in, decided);
+            break;
         case verdict::kind::rejected:
-            if (decided.needed)
+            if (!vote.in_favour.empty())
+                says = motion_headline(in, decided);
+            else if (decided.needed)
                 says.push_back(
                     {"rejected", {{"best", *decided.best}, {"of", *decided.of}, {"needed", *decided.needed}}});
             else
@@ -209,11 +237,13 @@ sheet sheet_of(
     sheet made;
     if (is_closed) made.says = sentence_of(vote, result, decided, named_max);
     std::uint32_t place = 1;
+    std::size_t ranked_lower = in.options().size();
     for (const auto& tier : in.tiers()) {
+        ranked_lower -= tier.size();
         for (const std::string& id : tier) {
             if (made.lines.size() == best_terms_max && in.form() == result_form::words) break;
             sheet_line line{id, in.is_ranked() ? place : 0, {}, {}};
-            tell_line(in, line);
+            tell_line(in, line, ranked_lower);
             for (const verdict::parted& tie : decided.ties)
                 if (tie.option == id)
                     line.notes.push_back({tie.by == parted_tie::rule::order ? "tied_order" : "tied_backward",
@@ -223,6 +253,11 @@ sheet sheet_of(
         place += static_cast<std::uint32_t>(tier.size());
     }
     made.tables = tables_of(in);
+    std::vector<rational> values;
+    for (const sheet_line& line : made.lines)
+        if (const auto* value = std::get_if<rational>(&line.value)) values.push_back(*value);
+    made.decimals = decimals_to_distinguish(std::move(values));
+    if (is_closed && in.number({"turnout", "counted"}).value_or(0) > 0) made.notes = order_notes(in, made.lines);
     return made;
 }
 
@@ -233,6 +268,8 @@ json to_json(const sheet& what, const item& vote, bool with_tables) {
     json object = json::object();
     for (const sheet_words& one : what.says) object["says"].push_back(to_json(one));
     if (!lines.empty()) object["lines"] = std::move(lines);
+    if (what.decimals != sheet{}.decimals) object["decimals"] = what.decimals;
+    for (const sheet_words& one : what.notes) object["notes"].push_back(to_json(one));
     if (!with_tables) return object;
     for (const sheet_table& table : what.tables) tables.push_back(table_json(table));
     object["tables"] = std::move(tables);

@@ -104,15 +104,22 @@ sheet_cell sheet_reading::grade(std::string_view option) const {
     return scale_.grades[static_cast<std::size_t>(numerator(*grade))];
 }
 
-// Below zero the ratings stand in two camps; around zero they are spread evenly; 1 is one mind.
-std::optional<sheet_words> sheet_reading::agreement(std::string_view option) const {
-    const json* a = told({"agreement", option});
-    const auto value = shown_number(a != nullptr ? a : told({"measures", option, "van_der_eijk"}));
-    if (!value) return std::nullopt;
-    return sheet_words{*value < 0     ? "agree_split"
-            : *value < rational(1, 5) ? "agree_low"
-            : *value < rational(3, 5) ? "agree_some"
-                                      : "agree_broad"};
+std::map<std::int64_t, rational> sheet_reading::ratings(std::string_view option) const {
+    std::map<std::int64_t, rational> weights;
+    const json* distribution = told({"stats", option, "distribution"});
+    if (distribution == nullptr || !distribution->is_object()) return weights;
+    for (const auto& [value, weight] : distribution->items()) {
+        const auto at = parse_rational(value);
+        const auto given = exact_number(&weight);
+        if (at && given && *given > 0 && *at >= scale_.low && *at <= scale_.high)
+            weights[static_cast<std::int64_t>(numerator(*at))] = *given;
+    }
+    return weights;
+}
+
+bool sheet_reading::rule_is(std::string_view name, std::string_view value) const {
+    const json* given = rule({name});
+    return given != nullptr && given->is_string() && given->get_ref<const std::string&>() == value;
 }
 
 std::vector<sheet_words> sheet_reading::quadrant(std::string_view option) const {

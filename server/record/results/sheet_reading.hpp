@@ -6,6 +6,8 @@
 
 #include <sawt/sheet.hpp>
 
+#include <map>
+
 namespace sawt {
 
 // The values that options are rated with: whole numbers, or the grades of a majority judgment.
@@ -44,6 +46,11 @@ public:
         return shown_number(rule(path));
     }
 
+    bool rule_is(std::string_view name, std::string_view value) const;
+
+    // The first round counts points, and the second is a runoff between two options.
+    bool has_runoff() const { return form_ == result_form::rounds && unit_ == "points"; }
+
     // The turn in which an option was funded or chosen, from 1.
     std::optional<std::size_t> turn_of(std::string_view option) const;
 
@@ -56,8 +63,8 @@ public:
     const rating_scale& scale() const { return scale_; }
     sheet_cell grade(std::string_view option) const;
 
-    // Van der Eijk's A in a word.
-    std::optional<sheet_words> agreement(std::string_view option) const;
+    // The weight of the ballots that gave the option each rating.
+    std::map<std::int64_t, rational> ratings(std::string_view option) const;
 
     // On which side of each axis an option stands: "effort: low", or the name that the axis gives that end.
     std::vector<sheet_words> quadrant(std::string_view option) const;
@@ -79,5 +86,14 @@ private:
 bool lists(const nlohmann::json* ids, std::string_view id);
 
 std::vector<sheet_table> tables_of(const sheet_reading& in);
+
+// Which way an option's ratings lean, such as "Most disagree"; nothing if nobody rated it.
+std::optional<sheet_words> rating_direction(const sheet_reading& in, std::string_view option);
+
+// Why an option with a shorter bar is ahead of another one; empty if none is.
+std::vector<sheet_words> order_notes(const sheet_reading& in, const std::vector<sheet_line>& lines);
+
+// "Approved" or "Rejected", and then the numbers.
+std::vector<sheet_words> motion_headline(const sheet_reading& in, const verdict& decided);
 
 }  // namespace sawt

@@ -59,19 +59,6 @@ sheet_table sums(const sheet_reading& in) {
     return table;
 }
 
-std::map<std::int64_t, rational> ratings_of(const sheet_reading& in, std::string_view option) {
-    std::map<std::int64_t, rational> weights;
-    const json* told = in.told({"stats", option, "distribution"});
-    if (told == nullptr || !told->is_object()) return weights;
-    for (const auto& [value, weight] : told->items()) {
-        const auto at = parse_rational(value);
-        const auto given = exact_number(&weight);
-        if (at && given && *given > 0 && *at >= in.scale().low && *at <= in.scale().high)
-            weights[static_cast<std::int64_t>(numerator(*at))] = *given;
-    }
-    return weights;
-}
-
 weighted_distribution distribution_of(const std::map<std::int64_t, rational>& ratings) {
     big_int unit = 1;
     for (const auto& [value, weight] : ratings) unit = lcm(unit, denominator(weight));
@@ -98,7 +85,7 @@ sheet_table spread(const sheet_reading& in) {
     table.charted = table.heads.size();
     for (sheet_row& row : table.rows) {
         std::vector<rational> sums(table.heads.size());
-        for (const auto& [value, weight] : ratings_of(in, row.id))
+        for (const auto& [value, weight] : in.ratings(row.id))
             sums[static_cast<std::size_t>((value - scale.low) / width)] += weight;
         if (!scale.grades.empty()) std::reverse(sums.begin(), sums.end());
         row.cells.assign(sums.begin(), sums.end());
@@ -113,13 +100,13 @@ std::vector<sheet_table> ratings(const sheet_reading& in) {
     table.heads.emplace_back(word("raters"));
     table.charted = 1;
     for (sheet_row& row : table.rows) {
-        const auto given = distribution_of(ratings_of(in, row.id));
+        const auto given = distribution_of(in.ratings(row.id));
         const auto median = given.quantile(1, 2), variance = given.variance();
         row.cells.push_back(in.cell({"stats", row.id, "mean"}));
         row.cells.push_back(median ? sheet_cell(*median) : sheet_cell());
         // A root is no fraction: for showing only.
         row.cells.push_back(variance ? sheet_cell(rational(std::sqrt(to_double(*variance)))) : sheet_cell());
-        auto said = in.agreement(row.id);
+        auto said = rating_direction(in, row.id);
         row.cells.push_back(said ? sheet_cell(*std::move(said)) : sheet_cell());
         if (measured) {
             row.cells.push_back(in.cell({"measures", row.id, "consensus"}));
@@ -134,7 +121,7 @@ std::vector<sheet_table> grades(const sheet_reading& in) {
     sheet_table table = table_of(in, "result", {word("grade"), word("agreement")});
     for (sheet_row& row : table.rows) {
         row.cells.push_back(in.grade(row.id));
-        auto said = in.agreement(row.id);
+        auto said = rating_direction(in, row.id);
         row.cells.push_back(said ? sheet_cell(*std::move(said)) : sheet_cell());
     }
     return {std::move(table), spread(in)};
@@ -219,7 +206,8 @@ sheet_table transfers(const sheet_reading& in) {
     const json& rounds = found != nullptr && found->is_array() ? *found : none;
     sheet_table table = table_of(in, "rounds_table", {});
     for (std::size_t i = 0; i < rounds.size(); ++i)
-        table.heads.emplace_back(sheet_words{"count_round", {{"n", rational(i + 1)}}});
+        table.heads.emplace_back(in.has_runoff() ? word(i == 0 ? "points" : "runoff_votes")
+                                                 : sheet_words{"count_round", {{"n", rational(i + 1)}}});
     table.heads.emplace_back(word("ending"));
     for (sheet_row& row : table.rows) {
         sheet_cell ending = in.wins(row.id) ? sheet_cell(in.won()) : sheet_cell();
@@ -238,7 +226,7 @@ sheet_table transfers(const sheet_reading& in) {
         const auto weight = shown_number(find(round, {"exhausted"}));
         lapsed.cells.push_back(weight ? sheet_cell(*weight) : sheet_cell());
     }
-    lapsed.cells.emplace_back(word("exhausted"));
+    lapsed.cells.emplace_back(word(in.has_runoff() ? "no_preference" : "exhausted"));
     if (!rounds.empty()) table.rows.push_back(std::move(lapsed));
     if (const auto quota = in.number({"quota"})) table.remarks.push_back({"quota", {{"n", *quota}}});
     return table;
@@ -246,6 +234,8 @@ sheet_table transfers(const sheet_reading& in) {
 
 sheet_table projects(const sheet_reading& in) {
     sheet_table table = table_of(in, "result", {word("cost"), word(in.unit()), word("ending")});
+    if (const json* money = in.rule({"money"}))
+        table.heads.front() = sheet_words{"cost_in", {{"money", text_of(money)}}};
     table.charted_from = 1;
     table.charted = 1;
     for (sheet_row& row : table.rows) {

@@ -50,6 +50,7 @@ public:
         if (cast_.counted() == 0) return as(verdict::kind::empty);
         if (!decides(vote_)) return as(verdict::kind::opinion);
         if (misses_quorum()) return as(verdict::kind::no_quorum);
+        if (!vote_.in_favour.empty() && !vote_.is_implied_motion) return decide_motion();
         take_winners();
         apply_tie_break();
         part_with_void();
@@ -83,6 +84,19 @@ private:
         says_.best = rational(cast_.ballots);
         says_.of = eligible;
         return true;
+    }
+
+    // A motion needs more than its declared majority, or else more than half, so a tie rejects it.
+    verdict decide_motion() {
+        const std::uint32_t in_favour = vote_.option_ids.front() == vote_.in_favour ? 0 : 1;
+        const rational above = total_.above.value_or(total_.base / 2);
+        says_.needed = least_above(above, total_, vote_.weighting);
+        says_.best = total_.scores[in_favour].value_or(0);
+        says_.of = total_.base;
+        if (*says_.best <= above) return as(verdict::kind::rejected);
+        if (is_void(in_favour)) return as(verdict::kind::annulled);
+        says_.options = {vote_.in_favour};
+        return as(verdict::kind::adopted);
     }
 
     // Places must not be filled with what nobody wanted, and a declared majority must be reached.

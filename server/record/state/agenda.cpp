@@ -217,7 +217,8 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
     const std::string kind = from.at("kind").one_of({"slide", "swot", "vote"});
     if (kind == "vote") {
         from.is_object_of({"id", "kind", "title", "note", "options", "method", "params", "secrecy", "results",
-            "decides", "shuffle", "seconds", "then", "as", "carries", "batch", "speaker_note", "chart", "outdated"});
+            "decides", "shuffle", "seconds", "then", "as", "carries", "batch", "speaker_note", "chart", "outdated",
+            "in_favour", "priorities"});
         it.kind = item_kind::vote;
     } else if (kind == "swot") {
         from.is_object_of({"id", "kind", "title", "note", "lines", "speaker_note", "outdated"});
@@ -247,7 +248,7 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
             refuse(batch->path, "is not allowed in a secret vote, which shows nothing until it closes");
         it.batch = static_cast<std::uint32_t>(batch->whole(1, 1000));
     }
-    if (const auto decides = from.maybe("decides")) it.decides = decides->yes_or_no();
+    read_purpose(from, it);
     if (const auto chart = from.maybe("chart")) it.chart = chart->one_of({chart_types.begin(), chart_types.end()});
     if (const auto shuffle = from.maybe("shuffle")) it.shuffle = shuffle->yes_or_no();
     if (const auto seconds = from.maybe("seconds")) it.seconds = static_cast<std::uint32_t>(seconds->whole(1, 86400));

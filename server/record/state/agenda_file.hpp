@@ -96,4 +96,7 @@ host_logo read_logo(const node& from);
 picture_ref read_picture(const node& from);
 branding read_branding(const node& from);
 
+// Sets `decides`, `in_favour` and `priorities` of a vote whose method and options have been read.
+void read_purpose(const node& from, item& vote);
+
 }  // namespace sawt::agenda_file

@@ -103,6 +103,9 @@ json item_json(const workshop& of, const item& one, agenda_copy as) {
     if (one.as_cards) file["as"] = "cards";
     if (one.batch) file["batch"] = *one.batch;
     if (one.decides) file["decides"] = *one.decides;
+    const bool keeps_options = file.contains("options") && file["options"].size() == one.options.size();
+    if (!one.in_favour.empty() && !one.is_implied_motion && keeps_options) file["in_favour"] = one.in_favour;
+    if (one.priorities) file["priorities"] = *one.priorities;
     if (!one.chart.empty()) file["chart"] = one.chart;
     if (one.shuffle) file["shuffle"] = true;
     if (one.seconds) file["seconds"] = *one.seconds;

@@ -41,7 +41,14 @@ bool needs_version_4(const nlohmann::json& item) {
         std::any_of(options->begin(), options->end(), [](const nlohmann::json& one) { return one.contains("image"); });
 }
 
+bool needs_version_6(const nlohmann::json& item) {
+    if (item.contains("in_favour") || item.contains("priorities")) return true;
+    const auto params = item.find("params");
+    return params != item.end() && params->contains("budget") && params->contains("money");
+}
+
 std::uint32_t format_for_item(const nlohmann::json& item) {
+    if (needs_version_6(item)) return 6;
     if (item.contains("chart") || item.contains("outdated")) return 5;
     if (needs_version_4(item)) return 4;
     if (names_long_idea(item, false)) return 3;
@@ -61,6 +68,8 @@ bool agenda_item_needs_version_5(const nlohmann::json& item) {
 }
 
 std::uint32_t format_for_agenda(const nlohmann::json& file) {
+    if (const auto items = file.find("items"); items != file.end())
+        if (std::any_of(items->begin(), items->end(), needs_version_6)) return 6;
     if (has_logo_with_backdrop(file) || file.contains("outdated")) return 5;
     if (const auto items = file.find("items"); items != file.end())
         if (std::any_of(items->begin(), items->end(), agenda_item_needs_version_5)) return 5;
@@ -93,8 +102,8 @@ std::uint32_t log_format_for(const event& what) {
         case deed::cards:
         case deed::reissue:
         case deed::revoke: return 4;
+        case deed::reset: return std::max(5U, format_for_agenda(parse_agenda_part(command->body)));
         case deed::tiebreak:
-        case deed::reset:
         case deed::chart: return 5;
         case deed::amend: return command->body.empty() ? 1 : 5;
         case deed::show:
