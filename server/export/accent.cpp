@@ -58,6 +58,20 @@ std::string tinted(std::string_view colour, double share) {
     return colour_text(mixed(read_colour(colour), share, 255));
 }
 
+std::string blended(std::string_view colour, std::string_view other, double share) {
+    channels_rgb blend = read_colour(colour);
+    const channels_rgb target = read_colour(other);
+    for (std::size_t i = 0; i < blend.size(); ++i) blend[i] = std::round(blend[i] + (target[i] - blend[i]) * share);
+    return colour_text(blend);
+}
+
+std::string opposing_colour(std::string_view accent) {
+    const auto [red, green, blue] = read_colour(accent);
+    return red >= green && red > 1.5 * blue ? "5b5fc7" : "b8650a";
+}
+
+bool is_dark(std::string_view colour) { return luminance(read_colour(colour)) < 0.22; }
+
 std::string document_accent(std::string_view accent) { return accent.empty() ? "0B5D66" : readable_accent(accent); }
 
 }  // namespace sawt::exporting

@@ -18,4 +18,13 @@ std::string document_accent(std::string_view accent);
 // The colour mixed with white; `share` is from 0 (white) to 1.
 std::string tinted(std::string_view colour, double share);
 
+// The colour with a share, from 0 to 1, of the other one.
+std::string blended(std::string_view colour, std::string_view other, double share);
+
+// The colour of votes against and of low ratings: orange, or violet beside a warm accent. As in web/shared/accent.js.
+std::string opposing_colour(std::string_view accent);
+
+// Whether white text is easier to read on the colour than dark text.
+bool is_dark(std::string_view colour);
+
 }  // namespace sawt::exporting

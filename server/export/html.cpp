@@ -95,6 +95,17 @@ std::string without_isolates(std::string text) {
     return without(std::move(text), {"\u2066", "\u2067", "\u2068", "\u2069"});
 }
 
+std::string with_workbook_escapes(std::string text) {
+    constexpr std::string_view escape_end = "x005F_";
+    for (std::size_t at = text.find("_x"); at != std::string::npos; at = text.find("_x", at + 1)) {
+        const std::string_view rest = std::string_view(text).substr(at + 2, 5);
+        if (rest.find_first_not_of("0123456789ABCDEFabcdef") != 4 || rest[4] != '_') continue;
+        text.insert(at + 1, escape_end);
+        at += escape_end.size();
+    }
+    return text;
+}
+
 std::string without_overrides(std::string text) {
     std::erase(text, '\0');
     if (text.find('\xE2') == std::string::npos) return text;

@@ -30,6 +30,9 @@ std::string without_isolates(std::string text);
 // What people wrote, without characters that turn the direction of all that follows.
 std::string without_directions(std::string text);
 
+// For a string in a workbook (ECMA-376, ST_Xstring), where _xHHHH_ stands for a character unless it is escaped.
+std::string with_workbook_escapes(std::string text);
+
 // For a spreadsheet cell: without NUL, and without characters that change the direction of the text after them.
 std::string without_overrides(std::string text);
 

@@ -106,6 +106,7 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
     told.sheet = sheet_of(it.plan,
         round.stacks.all().empty() ? told.result : to_json(merged.total, merged.cast, round.box->entitled(), {}),
         told.decided, round.status, name_all);
+    told.chart = chart_model_of(it.plan, told.result, told.decided, round.status, told.sheet);
     for (const amendment& one : it.amended)
         if (one.round == round.number) told.amended.push_back(one);
     told.groups = cuts_of(it.plan, shown.groups);
@@ -168,6 +169,12 @@ std::uint64_t decision::refused_ballots() const {
     std::uint64_t all = 0;
     for (const auto& [reason, many] : refused) all += many;
     return all;
+}
+
+bool minutes::summarises(const decision& vote) const {
+    return decides(vote.plan) || std::ranges::none_of(decisions, [](const decision& one) {
+        return decides(one.plan) && one.status == item_status::closed;
+    });
 }
 
 const decision* minutes::of(std::string_view item, round_number round) const {

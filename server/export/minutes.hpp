@@ -6,9 +6,10 @@
 #include "server/export/chronicle.hpp"
 #include "server/export/document_images.hpp"
 
+#include <sawt/chart_model.hpp>
 #include <sawt/explain.hpp>
 #include <sawt/plan.hpp>
-#include <sawt/sheet.hpp>
+#include <sawt/purpose.hpp>
 #include <sawt/workshop.hpp>
 
 #include <nlohmann/json.hpp>
@@ -68,7 +69,8 @@ struct decision {
     refusals refused;          // ballots that did not count, by reason (sawt/refusal.hpp)
     nlohmann::json result;     // R of the protocol
     verdict decided;
-    sawt::sheet sheet;               // which says something only of a closed round, and names all that is adopted
+    sawt::sheet sheet;  // which says something only of a closed round, and names all that is adopted
+    chart_model chart;
     std::vector<amendment> amended;  // wordings that changed when there were ballots
     std::vector<group_cut> groups;
     std::vector<named_ballot> by_name;  // by name or code, of those that count; empty unless the vote has them
@@ -80,7 +82,9 @@ struct decision {
     bool is_void() const { return !annulled.empty(); }
     bool is_void(std::string_view option) const { return annulled_options.find(option) != annulled_options.end(); }
     bool has_result() const;
-    bool adopts(std::string_view option) const { return status == item_status::closed && decided.adopts(option); }
+    bool adopts(std::string_view option) const {
+        return status == item_status::closed && is_shown_as_adopted(plan, decided, option);
+    }
     std::uint64_t refused_ballots() const;
 };
 
@@ -127,6 +131,9 @@ struct minutes {
     image_files images;  // minutes_of leaves this empty, because files are not in the log
 
     const decision* of(std::string_view item, round_number round) const;
+
+    // Whether a summary lists the vote. It leaves out the polls of a meeting that has held a vote to decide something.
+    bool summarises(const decision& vote) const;
 };
 
 // Projects are overdue as of `now`, or else as of the last entry.

@@ -38,7 +38,7 @@ std::string read_me(const minutes& of, const time_zone& zone, bool proven, bool 
         all += "\n" + rule(in(contents));
         file("report-" + language + ".html", report_is);
         file("sheets-" + language + ".xlsx", sheets_are);
-        file("plan-" + language + ".docx", words::plan_is);
+        file("plan-" + language + ".docx", of.strategy.plan.objectives.empty() ? words::minutes_is : words::plan_is);
         file("slides-" + language + ".pptx", words::slides_are);
         file("plan-" + language + ".html", plan_page_is);
         file("log.csv", csv_is);

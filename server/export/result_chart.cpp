@@ -1,52 +1,125 @@
 #include "server/export/result_chart.hpp"
 
 #include "server/export/category_board.hpp"
+#include "server/export/chart_text.hpp"
 #include "server/export/html.hpp"
 #include "server/export/sheet_text.hpp"
+#include "server/export/strategy_parts.hpp"
+#include "server/export/text_length.hpp"
 #include "server/export/words.hpp"
 
 #include <algorithm>
-#include <cmath>
+#include <span>
 
 namespace sawt::exporting {
 
 namespace {
 
-std::optional<double> charted_value(const sheet_cell& cell) {
-    if (const auto* number = std::get_if<rational>(&cell)) return std::round(to_double(*number) * 100) / 100;
-    if (const auto* share = std::get_if<sheet_share>(&cell)) return std::round(to_double(share->of_one) * 1e4) / 1e4;
-    return std::nullopt;
+constexpr std::size_t name_length_max = 140;
+// Points have their names beside them if these are few and short, and otherwise only their numbers.
+constexpr std::size_t named_points_max = 8, point_name_length_max = 24;
+
+std::optional<double> charted_value(const sheet_cell& cell, unsigned decimals) {
+    const auto* number = std::get_if<rational>(&cell);
+    if (number == nullptr) return std::nullopt;
+    const decimal shown = to_decimal(*number, decimals);
+    return to_double(parse_rational((shown.negative ? "-" : "") + shown.whole + "." + shown.part + "0").value_or(0));
 }
 
-// Ranked methods and committees name no column to chart. Their bars are those of the projector: the duels that an
-// option won, its votes in its last round, or its score.
-sheet_table charted_table(const sheet& of) {
-    const auto found = std::ranges::find_if(of.tables, [](const sheet_table& table) { return table.charted > 0; });
-    if (found != of.tables.end()) return *found;
-    sheet_table table{"", {sheet_words{"votes"}}, {}, 0, 1};
-    for (const sheet_line& line : of.lines)
-        if (!line.notes.empty() && line.notes.front().key == "beats") {
-            table.heads = {sheet_words{"duels"}};
-            table.rows.push_back({line.id, {std::get<rational>(line.notes.front().with.front().second)}});
-        } else if (charted_value(line.value)) {
-            table.rows.push_back({line.id, {line.value}});
-        }
-    if (!table.rows.empty() || of.tables.front().heads.empty()) return table;
-    table = of.tables.front();
-    table.charted_from = table.heads.size() - 1;
-    table.charted = 1;
-    return table;
+std::string chart_name(const voice& in, const decision& of, const std::string& id) {
+    const std::string name = isolated(shortened(label_of(in, of, id), name_length_max));
+    return of.is_void(id) ? in(words::void_mark, name) : name;
+}
+
+// What the bar, the rank and the star do not say already.
+std::vector<std::string> label_notes(const voice& in, const decision& of, const chart_row& row) {
+    const chart_kind kind = of.chart.layout.kind;
+    std::vector<std::string> notes;
+    if (const std::string value = cell_text(in, of, row.value); value.empty() || kind == chart_kind::diverging)
+        notes.push_back(value.empty() ? "–" : isolated(value));
+    for (std::size_t i = 0; kind == chart_kind::plane && i < row.parts.size(); ++i)
+        notes.push_back(in(words::pair, isolated(in.text(of.chart.plane[i].name)), in.number(row.parts[i])));
+    for (const sheet_words& note : row.notes)
+        if (note.key.starts_with("tied_"))
+            notes.emplace_back(in(note.key == "tied_order" ? words::tie_by_order : words::tie_by_rounds));
+        else if (kind == chart_kind::diverging || note.key == "costs" || note.key == "runoff" ||
+            note.key == "elected_in" || note.key == "out_in")
+            notes.push_back(said(in, of, note));
+    if (row.role == row_role::tied) notes.emplace_back(in(words::is_tied));
+    return notes;
+}
+
+// An adopted option has a star, because colour alone is lost in a black-and-white print.
+std::string row_label(const voice& in, const decision& of, const chart_row& row) {
+    const std::string mark = row_mark(in, of.chart, row), notes = joined(label_notes(in, of, row), " · ");
+    return (mark.empty() ? "" : mark + ". ") + (row.role == row_role::adopted ? "★ " : "") +
+        chart_name(in, of, row.id) + (notes.empty() ? "" : " (" + notes + ")");
 }
 
 // Merged ideas are one bar, as on the projector.
 result_chart ideas_chart(const voice& in, const decision& of, result_chart chart, std::size_t rows_max) {
-    chart.all_series.resize(1);
     for (const idea_stack& stack : stacks_of(of)) {
         if (chart.categories.size() == rows_max) break;
-        chart.categories.push_back({label_of(in, of, stack.texts.front())});
-        chart.all_series.front().values.push_back(charted_value(stack.ideas));
+        chart.categories.push_back({chart_name(in, of, stack.texts.front()), chart.colour});
+        chart.all_series.front().values.push_back(charted_value(stack.ideas, of.chart.decimals));
+        chart.along.to = std::max(chart.along.to, to_double(stack.ideas));
     }
     return chart;
+}
+
+result_chart::axis axis_of(const plane_axis& of) {
+    return {to_double(of.scale.from), to_double(of.scale.to), true, to_double(of.threshold)};
+}
+
+// Everything but the rows.
+result_chart empty_chart(const voice& in, const decision& of, const std::string& accent) {
+    const chart_model& model = of.chart;
+    result_chart chart;
+    chart.title = in.text(of.plan.title);
+    chart.unit = unit_text(in, model);
+    chart.label_length = longest_chart_label(in, of);
+    const bool has_losers =
+        std::ranges::any_of(model.rows, [](const chart_row& row) { return row.role == row_role::not_adopted; });
+    chart.colour =
+        role_colour(has_losers && !of.plan.options.empty() ? row_role::not_adopted : row_role::option, accent);
+    if (model.layout.kind == chart_kind::plane) {
+        chart.is = result_chart::shape::scatter;
+        chart.all_series = {{in.text(model.plane[1].name), {}}, {in.text(model.plane[0].name), {}}};
+        chart.along = axis_of(model.plane[1]);
+        chart.up = axis_of(model.plane[0]);
+    } else if (model.layout.kind == chart_kind::diverging) {
+        chart.is = result_chart::shape::stacked;
+        chart.unit = in(words::pair, in(words::in_brackets), chart.unit) + " · " + in.sheet("people_by_rating");
+        chart.all_series = {{" ", {}}};
+        for (std::size_t i = 0; i < model.classes.size(); ++i)
+            chart.all_series.push_back({class_text(in, of, i), {}, class_colour(i, model.classes.size(), accent)});
+        chart.along.to = model.raters_max > 0 ? 2 * to_double(model.raters_max) : 2;
+    } else {
+        chart.all_series = {{chart.unit, {}}};
+        chart.along = {to_double(model.axis.from), to_double(model.axis.to), model.layout.scale.has_value()};
+    }
+    return chart;
+}
+
+std::vector<sheet_cell> cells_of(const chart_model& model, const chart_row& row) {
+    if (model.layout.kind == chart_kind::plane)
+        return row.parts.empty() ? std::vector<sheet_cell>(2) : std::vector<sheet_cell>{row.parts[1], row.parts[0]};
+    if (model.layout.kind != chart_kind::diverging) return {row.value};
+    std::vector<sheet_cell> cells{rational(model.raters_max - low_side_of(row))};
+    cells.insert(cells.end(), row.parts.begin(), row.parts.end());
+    return cells;
+}
+
+// Points at one place share the label of the first of them.
+void mark_points(const voice& in, const decision& of, std::span<const chart_row> rows, result_chart& chart) {
+    const bool has_names = rows.size() <= named_points_max && std::ranges::all_of(rows, [&](const chart_row& row) {
+        return length_of(label_of(in, of, row.id)) <= point_name_length_max;
+    });
+    for (const chart_row& row : rows) {
+        std::string& mark = chart.categories[std::ranges::find(rows, row.parts, &chart_row::parts) - rows.begin()].mark;
+        mark.append(mark.empty() ? "" : in(words::and_)).append(row_mark(in, of.chart, row));
+        if (has_names) mark.append(row.role == row_role::adopted ? ". ★ " : ". ").append(chart_name(in, of, row.id));
+    }
 }
 
 }  // namespace
@@ -65,27 +138,33 @@ bool has_final_result(const decision& of) {
     return of.speaks && of.status == item_status::closed && !of.is_void() && !is_by_tables(of.plan);
 }
 
-std::vector<result_chart> result_charts(const voice& in, const decision& of, std::size_t rows_max) {
-    if (!of.has_result() || of.sheet.tables.empty()) return {};
-    const sheet_table table = charted_table(of.sheet);
-    if (table.rows.empty()) return {};
-    result_chart empty{in.text(of.plan.title), {}, {}, false, stacks_best_first(table)};
-    for (std::size_t i = 0; i < table.charted; ++i)
-        empty.all_series.push_back({without_isolates(cell_text(in, of, table.heads[table.charted_from + i])), {}});
-    if (of.plan.options.empty()) return {ideas_chart(in, of, std::move(empty), rows_max)};
+std::size_t longest_chart_label(const voice& in, const decision& of) {
+    std::size_t longest = 0;
+    for (const chart_row& row : of.chart.rows)
+        longest = std::max(longest, length_of(without_isolates(row_label(in, of, row))));
+    return longest;
+}
 
-    const std::size_t count = (table.rows.size() + rows_max - 1) / rows_max;
-    std::vector<result_chart> charts(count, empty);
-    for (std::size_t row = 0; row < table.rows.size(); ++row) {
-        result_chart& chart = charts[row * count / table.rows.size()];
-        const auto& [id, cells] = table.rows[row];
-        const std::string label = id.empty() ? cell_text(in, of, cells.front()) : label_of(in, of, id);
-        chart.categories.push_back({of.is_void(id) ? in(words::void_mark, label) : label, of.adopts(id)});
-        for (std::size_t i = 0; i < table.charted; ++i) {
-            const sheet_cell& cell = cells[table.charted_from + i];
-            chart.all_series[i].values.push_back(charted_value(cell));
-            chart.are_shares = chart.are_shares || std::holds_alternative<sheet_share>(cell);
+std::vector<result_chart> result_charts(
+    const voice& in, const decision& of, const std::string& accent, std::size_t rows_max) {
+    const chart_model& model = of.chart;
+    if (!of.has_result() || model.layout.kind == chart_kind::none || model.rows.empty()) return {};
+    const result_chart empty = empty_chart(in, of, accent);
+    if (model.layout.kind == chart_kind::terms) return {ideas_chart(in, of, empty, rows_max)};
+
+    std::vector<result_chart> charts;
+    for (std::span<const chart_row> left(model.rows); !left.empty();) {
+        const std::size_t pages = (left.size() + rows_max - 1) / rows_max;
+        const auto rows = left.first((left.size() + pages - 1) / pages);
+        result_chart& chart = charts.emplace_back(empty);
+        for (const chart_row& row : rows) {
+            chart.categories.push_back({row_label(in, of, row), role_colour(row.role, accent)});
+            const std::vector<sheet_cell> cells = cells_of(model, row);
+            for (std::size_t i = 0; i < cells.size(); ++i)
+                chart.all_series[i].values.push_back(charted_value(cells[i], model.decimals));
         }
+        if (chart.is == result_chart::shape::scatter) mark_points(in, of, rows, chart);
+        left = left.subspan(rows.size());
     }
     return charts;
 }

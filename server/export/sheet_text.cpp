@@ -19,6 +19,21 @@ std::string percent(const voice& in, const rational& share) {
     return in.percent(to_percents(alone, 1).front());
 }
 
+bool has_amounts(std::string_view key) { return key == "costs" || key == "spent_of" || key == "money_left"; }
+
+std::string amount_text(const voice& in, const item& vote, const rational& amount) {
+    const std::string money = nlohmann::json::parse(vote.params).value("money", std::string());
+    return in.number(amount) + (money.empty() ? "" : "\u00a0" + isolated(money));
+}
+
+// "Kiln (12)", or with the direction of its ratings
+std::string with_value(const voice& in, const decision& of, const sheet_line& line) {
+    std::string value = of.plan.options.empty() ? "" : cell_text(in, of, line.value);
+    if (of.chart.layout.kind == chart_kind::diverging && !line.notes.empty())
+        value += " · " + said(in, of, line.notes.front());
+    return isolated(label_of(in, of, line.id)) + (value.empty() ? "" : " (" + value + ")");
+}
+
 }  // namespace
 
 std::size_t number_of(const decision& of, std::string_view option) {
@@ -46,7 +61,7 @@ std::string said(const voice& in, const decision& of, const sheet_words& what) {
     for (const auto& [name, place] : what.with) {
         if (const auto* number = std::get_if<rational>(&place)) {
             if (name == "n") count = *number;
-            with.emplace_back(name, in.number(*number));
+            with.emplace_back(name, has_amounts(what.key) ? amount_text(in, of.plan, *number) : in.number(*number));
         } else if (const auto* text = std::get_if<local_text>(&place)) {
             with.emplace_back(name, isolated(in.text(*text)));
         } else {
@@ -60,6 +75,13 @@ std::string verdict_text(const voice& in, const decision& of) {
     std::string text;
     for (const sheet_words& one : of.sheet.says)
         text.append(text.empty() ? "" : in.sheet("then")).append(said(in, of, one));
+    return text;
+}
+
+std::string headline_text(const voice& in, const decision& of) {
+    std::string text;
+    for (const sheet_words& one : of.sheet.says)
+        if (one.key != "opinion") text.append(text.empty() ? "" : in.sheet("then")).append(said(in, of, one));
     return text;
 }
 
@@ -78,7 +100,9 @@ std::string outcome_text(const voice& in, const decision& of) {
 }
 
 std::string cell_text(const voice& in, const decision& of, const sheet_cell& cell) {
-    if (const auto* number = std::get_if<rational>(&cell)) return in.number(*number);
+    if (const auto* number = std::get_if<rational>(&cell))
+        return of.sheet.decimals > sheet{}.decimals ? written(to_decimal(*number, of.sheet.decimals), in.style())
+                                                    : in.number(*number);
     if (const auto* share = std::get_if<sheet_share>(&cell)) return percent(in, share->of_one);
     if (const auto* words = std::get_if<sheet_words>(&cell)) return said(in, of, *words);
     if (const auto* text = std::get_if<local_text>(&cell)) return in.text(*text);
@@ -98,24 +122,19 @@ std::vector<std::string> column_texts(const voice& in, const decision& of, std::
     return texts;
 }
 
-bool stacks_best_first(const sheet_table& table) {
-    return table.charted_from < table.heads.size() &&
-        std::holds_alternative<local_text>(table.heads[table.charted_from]);
-}
-
 std::string foremost(const voice& in, const decision& of) {
     constexpr std::size_t named_max = 3;
     if (is_by_tables(of.plan)) return in(words::projects_proposed, rational(at(of.result, {"sheets"}).size()));
     const auto& lines = of.sheet.lines;
-    std::vector<std::string> ids;
+    std::string names;
     for (std::size_t from = 0, to = 0; from < lines.size(); from = to) {
         while (to < lines.size() && lines[to].place == lines[from].place) ++to;
         if (from > 0 && to > named_max) break;
-        for (std::size_t i = from; i < std::min(to, from + named_max); ++i) ids.push_back(lines[i].id);
-        if (to - from > named_max)
-            return names_of(in, of, ids) + " " + in(words::and_more, in.number(to - from - named_max));
+        for (std::size_t i = from; i < std::min(to, from + named_max); ++i)
+            names.append(names.empty() ? "" : in(words::and_)).append(with_value(in, of, lines[i]));
+        if (to - from > named_max) return names + " " + in(words::and_more, in.number(to - from - named_max));
     }
-    return names_of(in, of, ids);
+    return names;
 }
 
 std::string refused_text(const voice& in, const decision& of) {

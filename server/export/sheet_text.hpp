@@ -24,7 +24,10 @@ std::string said(const voice& in, const decision& of, const sheet_words& what);
 // The verdict of a closed round; "" of any other.
 std::string verdict_text(const voice& in, const decision& of);
 
-// The same of a vote that is told alone, with all that it adopts.
+// The same above a chart, where a poll has none.
+std::string headline_text(const voice& in, const decision& of);
+
+// The verdict of a vote that is told alone, with all that it adopts.
 std::string verdict_text(const voice& in, const item& vote, const nlohmann::json& result, const verdict& decided);
 
 // The verdict, and of an opinion what is foremost in it.
@@ -33,9 +36,6 @@ std::string outcome_text(const voice& in, const decision& of);
 // Cells that stand one below the other: shares have as many decimals as the column needs. "" where there is nothing.
 std::vector<std::string> column_texts(const voice& in, const decision& of, std::span<const sheet_cell> column);
 std::string cell_text(const voice& in, const decision& of, const sheet_cell& cell);
-
-// Whether the columns that a chart stacks go from the best to the worst: grades do, numbers begin with the lowest.
-bool stacks_best_first(const sheet_table& table);
 
 // The options that are foremost in the result, as far as a line has room: ties are told whole or not at all.
 std::string foremost(const voice& in, const decision& of);

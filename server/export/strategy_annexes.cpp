@@ -76,12 +76,12 @@ std::string came_to(const voice& in, const decision& of) {
 
 }  // namespace
 
-strategy_table votes_table(const voice& in, const minutes& told) {
+strategy_table votes_table(const voice& in, const minutes& told, bool is_summary) {
     strategy_table table{{}, {5, 30, 39, 12, 14}, {}};
     for (const word head : {words::number_sign, words::question, words::result, words::ballots, words::check_code})
         table.heads.emplace_back(in(head));
     for (const decision& one : told.decisions) {
-        if (!one.speaks || is_by_tables(one.plan)) continue;
+        if (!one.speaks || is_by_tables(one.plan) || (is_summary && !told.summarises(one))) continue;
         table.rows.push_back({{in.number(std::uint64_t{table.rows.size() + 1}), ""},
             {in.text(one.plan.title), std::string(method_name(in, one.plan.method))}, {came_to(in, one), ""},
             {ballots_text(in, one), ""}, {one.check, ""}});

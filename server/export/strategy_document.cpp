@@ -1,4 +1,6 @@
 // The chapters of the strategy document, in their order. A chapter for which the log has nothing is left out.
+#include "server/export/accent.hpp"
+#include "server/export/chart_text.hpp"
 #include "server/export/html.hpp"
 #include "server/export/plan_progress.hpp"
 #include "server/export/sheet_text.hpp"
@@ -12,7 +14,7 @@ namespace sawt::exporting {
 
 namespace {
 
-constexpr std::size_t chart_rows_on_page = 20;
+constexpr std::size_t chart_rows_on_page = 20, long_label_rows_on_page = 10, long_label_length = 75;
 constexpr std::size_t groups_in_table = 4;
 
 using document_parts = std::vector<strategy_part>;
@@ -31,7 +33,7 @@ document_parts summary_chapter(
     summary.begins_page = true;
     if (told.strategy.omits_progress) summary.paragraphs.emplace_back(in(words::plan_as_adopted_is));
     if (plan.objectives.empty()) {
-        summary.table = votes_table(in, told);
+        summary.table = votes_table(in, told, true);
         if (summary.table.rows.empty()) summary.paragraphs.emplace_back(in(words::plan_none));
         return parts;
     }
@@ -97,7 +99,7 @@ strategy_table group_figures_table(
     strategy_table table{
         {std::string(in(words::option))}, {100 - width * static_cast<int>(groups.size())}, {}, table_layout::figures};
     std::vector<std::size_t> options;
-    for (const sheet_row& row : of.sheet.tables.front().rows)
+    for (const chart_row& row : of.chart.rows)
         if (const std::size_t number = number_of(of, row.id); number > 0) {
             options.push_back(number - 1);
             table.rows.push_back({{(of.adopts(row.id) ? "★ " : "") + isolated(label_of(in, of, row.id)), "", false,
@@ -139,32 +141,46 @@ document_parts group_sections(const voice& in, const minutes& told, const decisi
     return parts;
 }
 
-strategy_part result_part(const voice& in, const decision& of, std::string title, std::string lead) {
-    strategy_part part{std::move(title), {std::move(lead)}, {}, {}};
+strategy_part result_part(
+    const voice& in, const minutes& told, const decision& of, std::string title, std::string lead) {
+    strategy_part part{std::move(title), {std::move(lead), headline_text(in, of)}, {}, {}};
+    std::ranges::move(chart_remarks(in, of), std::back_inserter(part.paragraphs));
     std::erase(part.paragraphs, "");
-    part.charts = result_charts(in, of, chart_rows_on_page);
+    const bool has_long_labels = longest_chart_label(in, of) > long_label_length;
+    part.charts = result_charts(
+        in, of, document_accent(told.plan.look.accent), has_long_labels ? long_label_rows_on_page : chart_rows_on_page);
     part.notes = {result_facts(in, of)};
     if (!of.why.how.empty()) part.notes.push_back(in.text(of.why.how));
     return part;
 }
 
-// The vote on the priorities. A workshop without projects shows all its votes.
+// The votes that led to a plan with projects are in the plan itself, and its polls are in the annex.
+bool has_own_section(const decision& of, const strategy_plan& plan) {
+    if (!has_final_result(of) || !of.has_result()) return false;
+    if (counted_projects(plan).empty()) return true;
+    const bool is_carried = std::ranges::any_of(of.plan.options, [](const option& one) { return !one.from.empty(); });
+    return decides(of.plan) && !is_carried;
+}
+
+// The vote on the priorities, and then a chapter for each purpose of the other votes.
 document_parts results_chapter(const voice& in, const minutes& told, const strategy_plan& plan) {
     document_parts parts;
     const decision* priorities = told.of(plan.item, plan.round);
     if (priorities != nullptr) {
-        parts.push_back(
-            result_part(in, *priorities, std::string(in(words::document_priorities)), in.text(priorities->plan.title)));
+        parts.push_back(result_part(
+            in, told, *priorities, std::string(in(words::document_priorities)), in.text(priorities->plan.title)));
         append_parts(parts, group_sections(in, told, *priorities));
     }
-    if (!counted_projects(plan).empty()) return parts;
-    document_parts others;
-    for (const decision& one : told.decisions)
-        if (&one != priorities && has_final_result(one) && one.has_result())
-            others.push_back(
-                subsection(result_part(in, one, isolated(in.text(one.plan.title)), verdict_text(in, one))));
-    if (!others.empty()) parts.push_back({std::string(in(words::sheet_results)), {}, {}, {}});
-    append_parts(parts, std::move(others));
+    for (const auto& [purpose, name] :
+        {std::pair{vote_purpose::motion, words::document_resolutions},
+            std::pair{vote_purpose::selection, words::decided}, std::pair{vote_purpose::poll, words::document_polls}}) {
+        document_parts votes;
+        for (const decision& one : told.decisions)
+            if (&one != priorities && purpose_of(one.plan) == purpose && has_own_section(one, plan))
+                votes.push_back(subsection(result_part(in, told, one, isolated(in.text(one.plan.title)), "")));
+        if (!votes.empty()) parts.push_back({std::string(in(name)), {}, {}, {}});
+        append_parts(parts, std::move(votes));
+    }
     return parts;
 }
 
@@ -185,7 +201,7 @@ strategy_part signatures_part(const voice& in, const std::vector<std::string>& n
 strategy strategy_of(const voice& in, const minutes& told) {
     strategy all = strategy_of(in, told.strategy, true);
     const strategy_plan plan = plan_in_language(in, told.strategy);
-    all.kind = in(plan.objectives.empty() ? words::sheet_results : words::document_strategy);
+    all.kind = in(plan.objectives.empty() ? words::document_minutes : words::document_strategy);
     all.logos = logos_of(in, told.plan.look, told.images);
     if (told.ends_early) all.warning = in(words::ends_early, in.number(told.entries));
 

@@ -46,7 +46,7 @@ strategy_part adopted_priorities(const voice& in, const strategy_plan& plan);
 std::vector<strategy_part> project_chapters(const voice& in, const minutes& told, const strategy_plan& plan);
 
 // Each vote with its result and check code.
-strategy_table votes_table(const voice& in, const minutes& told);
+strategy_table votes_table(const voice& in, const minutes& told, bool is_summary = false);
 
 // The votes, the ideas that became no option, and the original wording of corrected answers.
 std::vector<strategy_part> strategy_annexes(const voice& in, const minutes& told, const std::string& proof);

@@ -32,6 +32,11 @@ std::string given_to(const wording& say, const json& vote, const json& value) {
     return html;
 }
 
+std::string with_currency(const wording& say, const json& rule, const json& amount) {
+    const std::string money = text_at(rule, "money");
+    return say.amount(amount) + (money.empty() ? "" : "\u00a0" + element("bdi", {}, escaped(money)));
+}
+
 }  // namespace
 
 std::string rule_of(const wording& say, const json& vote) {
@@ -44,7 +49,7 @@ std::string rule_of(const wording& say, const json& vote) {
     if (form == "approval")
         return with(below("max", all) ? words::rule_approval : words::rule_any, "max") +
             (whole_at(rule, "min") > 1 ? with(words::rule_least, "min") : "");
-    if (form == "budget") return say(words::rule_budget, {{"budget", say.amount(at(rule, "budget"))}});
+    if (form == "budget") return say(words::rule_budget, {{"budget", with_currency(say, rule, at(rule, "budget"))}});
     if (form == "dots")
         return with(words::rule_dots, "dots") +
             (below("cap", whole_at(rule, "dots")) ? with(words::rule_cap, "cap") : "") +
@@ -145,8 +150,9 @@ std::string option_name(const wording& say, const json& vote, const json& option
     const std::string id = text_at(option, "id");
     if (option.contains("detail")) text += element("small", {}, say.text(at(option, "detail")));
     if (form_of(vote) == "budget")
-        text +=
-            element("small", {}, say(words::price, {{"cost", say.amount(at(at(at(vote, "params"), "costs"), id))}}));
+        text += element("small", {},
+            say(words::price,
+                {{"cost", with_currency(say, at(vote, "params"), at(at(at(vote, "params"), "costs"), id))}}));
     const std::int64_t place = &option - &at(vote, "options").front() + 1;
     const std::int64_t number =
         form_of(vote) == "sheets" ? typed_number(id).value_or(place) : place;  // a table's is its id

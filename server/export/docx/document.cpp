@@ -30,16 +30,21 @@ std::string word_cover(const word_blocks& write, const strategy& of) {
     return xml;
 }
 
+// A TOC field, so that the list follows the headings when they are edited.
 std::string word_contents(const voice& in, const word_blocks& write, const strategy& of) {
+    std::vector<std::size_t> chapters;
+    for (std::size_t i = 0; i < of.parts.size(); ++i)
+        if (is_chapter(of.parts[i])) chapters.push_back(i);
     std::string xml = write.paragraph(std::string(in(words::document_contents)), {.style = "TOCHeading"});
-    for (std::size_t i = 0; i < of.parts.size(); ++i) {
-        if (!is_chapter(of.parts[i])) continue;
+    for (const std::size_t i : chapters) {
         const std::string& title = of.parts[i].title;
         xml += write.paragraph(title.find("\u2068") == std::string::npos ? isolated(title) : title,
             {.style = "TOC1",
-                .xml_before = "<w:hyperlink w:anchor=\"" + bookmark_of(i) + "\">",
+                .xml_before = (i == chapters.front() ? field_start(R"(TOC \o "1-1" \h \z)") : "") +
+                    "<w:hyperlink w:anchor=\"" + bookmark_of(i) + "\">",
                 .xml_after = "<w:r><w:tab/></w:r>" + field_start("PAGEREF " + bookmark_of(i) + " \\h") +
-                    "<w:r><w:t>·</w:t></w:r>" + field_mark("end") + "</w:hyperlink>"});
+                    "<w:r><w:t>·</w:t></w:r>" + field_mark("end") + "</w:hyperlink>" +
+                    (i == chapters.back() ? field_mark("end") : "")});
     }
     return xml;
 }
@@ -55,14 +60,14 @@ std::string word_heading(const word_blocks& write, const strategy_part& part, st
 }
 
 // Pictures are numbered across the file, and the logos have the first numbers.
-std::string chart_run(const result_chart& chart, std::size_t number, const std::string& relationship) {
-    const auto height_mm = static_cast<std::int64_t>(16 + 8 * chart.categories.size());
+std::string chart_run(
+    const result_chart& chart, const ooxml::chart_style& style, std::size_t number, const std::string& relationship) {
     return ooxml::filled(
         R"(<w:r><w:drawing><wp:inline distT="0" distB="0" distL="0" distR="0"><wp:extent cx="%width%")"
         R"( cy="%height%"/><wp:docPr id="%id%" name="chart" descr="%title%"/>%graphic%</wp:inline></w:drawing></w:r>)",
-        {{"width", std::to_string(169 * ooxml::emu_per_mm)}, {"height", std::to_string(height_mm * ooxml::emu_per_mm)},
-            {"id", std::to_string(100 + number)}, {"title", escaped(without_directions(chart.title))},
-            {"graphic", ooxml::chart_graphic(relationship)}});
+        {{"width", std::to_string(style.width_mm * ooxml::emu_per_mm)},
+            {"height", std::to_string(style.height_mm * ooxml::emu_per_mm)}, {"id", std::to_string(100 + number)},
+            {"title", escaped(without_directions(chart.title))}, {"graphic", ooxml::chart_graphic(relationship)}});
 }
 
 }  // namespace
@@ -85,11 +90,13 @@ ooxml::package word_document(const voice& in, const strategy& of) {
         for (const status_total& one : part.totals) totals.append(totals.empty() ? "" : " · ").append(one.text);
         if (!totals.empty()) body += write.paragraph(totals, {.strong = true, .stays_with_next = true});
         for (const result_chart& chart : part.charts) {
-            ooxml::add_chart(files, chart, ++charts, {"word", accent, 10, in.is_right_to_left()});
+            ooxml::chart_style style{"word", 10, in.is_right_to_left(), 169};
+            style.height_mm = ooxml::chart_height_mm(chart.is, chart.categories.size(), chart.label_length, style);
+            ooxml::add_chart(files, chart, ++charts, style);
             const std::string relationship = links.add("chart", "charts/chart" + std::to_string(charts) + ".xml");
             // In a right-to-left paragraph, LibreOffice reverses the digits of a chart's numbers.
-            body += R"(<w:p><w:pPr><w:keepNext/><w:bidi w:val="0"/></w:pPr>)" + chart_run(chart, charts, relationship) +
-                "</w:p>";
+            body += R"(<w:p><w:pPr><w:keepNext/><w:bidi w:val="0"/></w:pPr>)" +
+                chart_run(chart, style, charts, relationship) + "</w:p>";
         }
         body += write.table(part.table) + write.board(part.board);
         for (const std::string& point : part.points)

@@ -1,7 +1,6 @@
-// The charts of the report, as inline SVG: one picture fit for each form of a result, drawn from the tables of its
-// sheet. They have no words of their own: labels and figures stand in the table beside them, where they wrap and can be
-// read out, so every picture is hidden from screen readers. Lengths are for the eye and decide nothing. Styles come
-// from the report's style sheet. Right-to-left pictures grow from the right. Pure.
+// The charts of the report: a vote's chart model as inline SVG. They have no words of their own: labels and figures
+// stand in the table beside them, where they wrap and can be read out, so every picture is hidden from screen readers.
+// Right-to-left pictures grow from the right. Pure.
 #pragma once
 
 #include "server/export/minutes.hpp"
@@ -11,28 +10,10 @@
 
 namespace sawt::exporting {
 
-// The pictures in the lines of the sheet's first table; none for a form whose lines have none.
-class line_pictures {
-public:
-    line_pictures(const voice& in, const decision& of);
-
-    bool any() const { return kind_ != kind::none; }
-    std::string of(std::size_t row) const;
-
-private:
-    enum class kind : std::uint8_t { none, bars, stacks, boxes, places };
-
-    const voice& in_;
-    const decision& of_;
-    kind kind_ = kind::none;
-    const sheet_table* table_ = nullptr;  // with a row for each of the first one's
-    double low_ = 0, high_ = 1;           // what the length of a line stands for
-};
+// The bar in an option's line of the table; "" if it has none.
+std::string row_picture(const voice& in, const chart_model& chart, const chart_row& row, const std::string& accent);
 
 // A picture of all options together: the plane of a matrix, the money of a budget. "" for forms that have none.
-std::string whole_picture(const voice& in, const decision& of);
-
-// How a scale is tinted, from "t0" (worst) to "t10" (best), as classes of the style sheet.
-std::string tint_of(std::size_t value, std::size_t of);
+std::string whole_picture(const voice& in, const decision& of, const std::string& accent);
 
 }  // namespace sawt::exporting

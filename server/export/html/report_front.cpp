@@ -66,9 +66,13 @@ std::string part(const voice& in, word name, const std::string& lines) {
 }
 
 std::string outcomes(const voice& in, const minutes& told) {
-    std::string adopted, open, opinions;
+    std::string resolutions, adopted, open, opinions;
     for (const decision& one : told.decisions) {
-        if (!one.speaks) continue;
+        if (!one.speaks || !told.summarises(one)) continue;
+        if (!one.sheet.says.empty() && one.sheet.says.front().key.starts_with("motion_")) {
+            resolutions += line(in, one, prose(verdict_text(in, one)));
+            continue;
+        }
         const bool is_opinion = one.status == item_status::closed && one.decided.is == verdict::kind::opinion;
         if (is_opinion) {
             opinions += line(in, one, prose(foremost(in, one)));
@@ -82,7 +86,8 @@ std::string outcomes(const voice& in, const minutes& told) {
         "<table class=\"outcomes\"><thead><tr><th scope=\"col\">" + escaped(in(words::number_sign)) + "</th>";
     for (const word head : {words::question, words::result, words::ballots, words::check_code})
         html += "<th scope=\"col\">" + escaped(in(head)) + "</th>";
-    return html + "</tr></thead>" + part(in, words::decided, adopted) + part(in, words::part_open, open) +
+    return html + "</tr></thead>" + part(in, words::document_resolutions, resolutions) +
+        part(in, words::decided, adopted) + part(in, words::part_open, open) +
         part(in, words::part_opinions, opinions) + "</table>";
 }
 

@@ -29,8 +29,7 @@ std::string stack_html(const voice& in, const decision& of, const idea_stack& on
 }
 
 std::string option_html(const voice& in, const item& vote, std::size_t place) {
-    return "<b><span class=\"n\">" + in.number(std::uint64_t{place + 1}) + "</span> " +
-        bdi(in.text(vote.options[place].text)) + "</b>";
+    return "<b>" + bdi(in.text(vote.options[place].text)) + "</b>";
 }
 
 std::string line(const std::string& where, const std::string& head, const std::string& list) {

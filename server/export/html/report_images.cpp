@@ -40,9 +40,7 @@ std::string logos_html(const std::vector<document_image>& logos, std::string_vie
 
 std::string option_gallery(const voice& in, const minutes& told, const decision& of) {
     std::string html;
-    std::uint64_t number = 0;
     for (const option& one : of.plan.options) {
-        ++number;
         if (!one.image) continue;
         document_image image = document_image_of(in, *one.image, told.images);
         if (image.file.empty() && image.alt.empty()) continue;
@@ -50,8 +48,8 @@ std::string option_gallery(const voice& in, const minutes& told, const decision&
         if (image.alt.empty()) image.alt = in.text(one.text);
         html += "<figure data-picture=\"" + escaped(one.id) + "\">";
         if (!image.file.empty()) html += image_element(image, image_data_url(image.file), "option", 150, 112);
-        html += "<figcaption><span class=\"n\">" + in.number(number) + "</span> ";
-        html += struck_if(of.is_void(one.id), bdi(in.text(one.text))) + stand_in + "</figcaption></figure>";
+        html += "<figcaption>" + struck_if(of.is_void(one.id), bdi(in.text(one.text))) + stand_in +
+            "</figcaption></figure>";
     }
     return html.empty() ? html : "<div class=\"gallery\">" + html + "</div>";
 }
@@ -61,8 +59,7 @@ std::string accent_style(std::string_view accent) {
     if (accent.empty()) return {};
     const std::string colour = readable_accent(accent);
     std::string rules = ":root{--act:#" + colour + ";--act-soft:#" + tinted(colour, accent_background_share) +
-        ";--bar:#6f767d}.fill.other{fill:#7f868d}.box{fill:#" + tinted(colour, 0.35) + "}.won{background:#" +
-        tinted(colour, 0.2) + "}";
+        "}.won{background:#" + tinted(colour, 0.2) + "}";
     for (int tone = 1; tone <= 8; ++tone)
         rules += ".tone" + std::to_string(tone) + "{background:#" + tinted(colour, 0.05 * tone) + "}";
     return rules;

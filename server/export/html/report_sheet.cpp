@@ -71,7 +71,7 @@ std::string notes(const voice& in, const minutes& told, const decision& of) {
 }
 
 std::string verdict_html(const voice& in, const decision& of) {
-    const std::string text = verdict_text(in, of);
+    const std::string text = headline_text(in, of);
     if (text.empty()) return {};
     return "<p class=\"decided\" data-decided=\"" + std::string(to_text(of.decided.is)) + "\">" + prose(text) + "</p>";
 }

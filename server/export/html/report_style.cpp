@@ -100,24 +100,23 @@ html[dir=rtl] .progress{transform:scaleX(-1)}
 .by-name{margin-block-start:4px;font-size:12.5px}
 .result tbody th{min-width:130px}
 .leads>th,.leads>td{font-weight:700}
-.star{color:var(--lead)}
+.star{color:var(--act)}
 .picture{width:20%;min-width:84px}
 .group{text-align:center;font-size:12px;padding-inline:4px}
 thead .group{font-size:11px;line-height:1.25}
 .tone1{background:#f4f9f8}.tone2{background:#e6f2f1}.tone3{background:#d8eae8}.tone4{background:#c9e2e0}.tone5{background:#badbd8}.tone6{background:#abd3d0}.tone7{background:#9ccbc8}.tone8{background:#8dc3bf;font-weight:700}
 .won{background:#cfe6e4;font-weight:700}
 .strip{display:block;width:100%;height:11px}
-.track{fill:var(--track)}.fill{fill:var(--bar)}.fill.leads{fill:var(--act)}.fill.other{fill:#4fa8a6}.axis{fill:var(--ink)}.middle{fill:var(--ink)}.box{fill:#a9d2d0}.median{fill:var(--act)}
+.track{fill:var(--track)}.axis{fill:var(--ink)}.middle{fill:var(--ink)}
 .part{stroke:#fff;stroke-width:.3}
-.t0{fill:#a8431c}.t1{fill:#bd6139}.t2{fill:#cf8159}.t3{fill:#dfa480}.t4{fill:#ecc9ad}.t5{fill:#e4e0d5}.t6{fill:#bcdcd8}.t7{fill:#8ec6c1}.t8{fill:#5dadaa}.t9{fill:#2f8f8f}.t10{fill:#0b5d66}
+.chart-note{margin-block-start:6px;font-size:12.5px}
 .key{margin-block-start:8px;font-size:12px;break-after:avoid}
 .swatch{width:11px;height:11px;margin-inline-start:8px}
 .plane-frame{width:280px;max-width:100%;margin:8px auto 0;break-inside:avoid;font-size:12px;font-weight:700;color:var(--soft)}
 .plane{display:block;width:100%;height:auto}
 .axis-along{text-align:end}
 .ground{fill:var(--ground);stroke:var(--strong);stroke-width:1}.cut{stroke:var(--strong);stroke-width:1;stroke-dasharray:4 4}
-.point{fill:var(--bar)}.point.leads{fill:var(--act);stroke:var(--lead);stroke-width:2}
-.mark{font-size:11px;font-weight:700;fill:#fff;direction:ltr}
+.mark{font-size:11px;font-weight:700;fill:#fff;direction:ltr}.mark.dark{fill:var(--ink)}
 .money{display:block;width:100%;height:auto;margin-block-start:8px}
 .money .mark{font-size:15px}
 .appendix{font-size:12px}

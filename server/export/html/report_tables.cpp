@@ -1,5 +1,7 @@
 // The tables of a result: a line for each option, with its picture, its figures, and those of the stakeholder groups
 // beside them where the page is wide enough, else in a table of their own.
+#include "server/export/accent.hpp"
+#include "server/export/chart_text.hpp"
 #include "server/export/html.hpp"
 #include "server/export/html/pictures.hpp"
 #include "server/export/html/report_parts.hpp"
@@ -7,6 +9,7 @@
 #include "server/export/words.hpp"
 
 #include <algorithm>
+#include <iterator>
 
 namespace sawt::exporting {
 
@@ -34,13 +37,6 @@ const std::string* option_of(const sheet_cell& head) {
     return options == nullptr ? nullptr : &options->ids.front();
 }
 
-// Options as heads of columns leave room for their numbers alone.
-std::string head_html(const voice& in, const decision& of, const sheet_cell& head) {
-    if (const std::string* option = option_of(head))
-        return "<span class=\"n\">" + in.number(number_of(of, *option)) + "</span>";
-    return prose(cell_text(in, of, head));
-}
-
 std::vector<column> columns_of(const voice& in, const decision& of, const sheet_table& table) {
     std::vector<column> columns;
     for (std::size_t i = 0; i < table.heads.size(); ++i) {
@@ -49,7 +45,8 @@ std::vector<column> columns_of(const voice& in, const decision& of, const sheet_
         const bool is_text = std::any_of(cells.begin(), cells.end(), [](const sheet_cell& cell) {
             return std::holds_alternative<sheet_words>(cell) || std::holds_alternative<local_text>(cell);
         });
-        column made{head_html(in, of, table.heads[i]), is_text ? "" : "num", {}, is_text ? 2u : 1u};
+        const bool is_wide = is_text || option_of(table.heads[i]) != nullptr;
+        column made{prose(cell_text(in, of, table.heads[i])), is_text ? "" : "num", {}, is_wide ? 2u : 1u};
         const auto texts = column_texts(in, of, cells);
         for (std::size_t row = 0; row < texts.size(); ++row) {
             made.cells.push_back({prose(texts[row])});
@@ -93,8 +90,9 @@ std::vector<column> group_columns(const voice& in, const minutes& told, const de
 
 std::string row_head(const voice& in, const decision& of, const std::string& option) {
     if (option.empty()) return "<th scope=\"row\"></th>";
-    const std::size_t number = number_of(of, option);
-    return "<th scope=\"row\">" + (number > 0 ? "<span class=\"n\">" + in.number(number) + "</span> " : std::string()) +
+    const chart_row* row = of.chart.find(option);
+    const std::string mark = row == nullptr ? "" : row_mark(in, of.chart, *row);
+    return "<th scope=\"row\">" + (mark.empty() ? "" : "<span class=\"n\">" + mark + "</span> ") +
         struck_if(of.is_void(option), bdi(label_of(in, of, option))) +
         (of.adopts(option) ? " <span class=\"star\">★</span>" : "") + "</th>";
 }
@@ -155,16 +153,39 @@ std::string terms_html(const voice& in, const decision& of, const sheet_table& t
     return html + "</p>";
 }
 
-std::string scale_key(const voice& in, const decision& of, const sheet_table& table) {
-    std::string html = "<p class=\"key\">";
-    const bool best_first = stacks_best_first(table);
-    for (std::size_t i = 0; i < table.charted; ++i) {
-        const std::size_t at = best_first ? i : table.charted - 1 - i;
-        html += R"(<svg class="swatch" viewBox="0 0 10 10" aria-hidden="true" focusable="false"><rect class="part )" +
-            tint_of(table.charted - 1 - i, table.charted) + R"(" width="10" height="10"/></svg> )" +
-            prose(cell_text(in, of, table.heads[table.charted_from + at])) + " ";
+std::string scale_key(const voice& in, const decision& of, const std::string& accent) {
+    const std::size_t count = of.chart.classes.size();
+    std::string html;
+    for (std::size_t i = 0; i < count; ++i)
+        html += R"(<svg class="swatch" viewBox="0 0 10 10" aria-hidden="true" focusable="false"><rect fill="#)" +
+            class_colour(i, count, accent) + R"(" width="10" height="10"/></svg> )" + bdi(class_text(in, of, i)) + " ";
+    return count == 0 ? "" : "<p class=\"key\">" + html + "</p>";
+}
+
+// Rows that are no option stay at the end.
+sheet_table in_chart_order(sheet_table table, const chart_model& chart) {
+    std::ranges::stable_sort(
+        table.rows, {}, [&](const sheet_row& row) { return std::ranges::find(chart.rows, row.id, &chart_row::id); });
+    return table;
+}
+
+// The bars, and their values unless the table has those already.
+std::vector<column> chart_columns(
+    const voice& in, const decision& of, const sheet_table& table, const std::string& accent) {
+    const chart_model& chart = of.chart;
+    if (chart.layout.kind == chart_kind::plane) return {};
+    column bars{"", "picture", {}, 2}, values{escaped(in.sheet(chart.layout.unit)), "num", {}};
+    for (const sheet_row& line : table.rows) {
+        const chart_row* row = chart.find(line.id);
+        bars.cells.push_back({row == nullptr ? "" : row_picture(in, chart, *row, accent)});
+        values.cells.push_back({row == nullptr ? "" : prose(cell_text(in, of, row->value))});
     }
-    return html + escaped(in(words::middle_line)) + "</p>";
+    const bool has_values = std::ranges::any_of(table.heads, [&](const sheet_cell& head) {
+        const auto* words = std::get_if<sheet_words>(&head);
+        return words != nullptr && words->key == chart.layout.unit;
+    });
+    if (has_values) return {std::move(bars)};
+    return {std::move(bars), std::move(values)};
 }
 
 std::string group_notes(const voice& in, const minutes& told, const decision& of) {
@@ -188,18 +209,14 @@ std::string result_tables(const voice& in, const minutes& told, const decision& 
             return category_board_html(board) + went;
         return went.empty() ? terms_html(in, of, tables.front()) : went;
     }
-    const line_pictures pictures(in, of);
-    std::string html = whole_picture(in, of);
-    for (const sheet_table& table : tables)
-        if (table.charted > 1) html += scale_key(in, of, table);  // of the pictures in the first table
-    for (const sheet_table& table : tables) {
-        std::vector<column> columns = columns_of(in, of, table), groups;
-        const bool is_first = &table == &tables.front();
-        if (is_first && pictures.any()) {
-            column drawn{"", "picture", {}, 2};
-            for (std::size_t row = 0; row < table.rows.size(); ++row) drawn.cells.push_back({pictures.of(row)});
-            columns.insert(columns.begin(), std::move(drawn));
-        }
+    const std::string accent = document_accent(told.plan.look.accent);
+    std::string html = whole_picture(in, of, accent) + scale_key(in, of, accent);
+    for (const sheet_table& ranked : tables) {
+        // A head-to-head table has its rows in the order of its columns.
+        const bool is_first = &ranked == &tables.front();
+        const sheet_table table = ranked.caption == "duels_table" ? ranked : in_chart_order(ranked, of.chart);
+        std::vector<column> columns = is_first ? chart_columns(in, of, table, accent) : std::vector<column>{}, groups;
+        std::ranges::move(columns_of(in, of, table), std::back_inserter(columns));
         if (is_first) groups = group_columns(in, told, of, table);
         const bool side_by_side = width_of(columns) + width_of(groups) <= across_max;
         if (side_by_side) columns.insert(columns.end(), groups.begin(), groups.end());
@@ -209,6 +226,8 @@ std::string result_tables(const voice& in, const minutes& told, const decision& 
         for (const sheet_words& remark : table.remarks)
             remarks += (remarks.empty() ? "" : " · ") + prose(said(in, of, remark));
         if (!remarks.empty()) html += "<p class=\"remark\">" + remarks + "</p>";
+        for (const sheet_words& note : of.chart.notes)
+            if (is_first) html += "<p class=\"chart-note\">" + prose(said(in, of, note)) + "</p>";
         if (!side_by_side) html += tables_html(in, of, in(words::by_group), table.rows, groups);
         if (!groups.empty()) html += group_notes(in, told, of);
     }

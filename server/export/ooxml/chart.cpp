@@ -10,11 +10,15 @@ namespace sawt::exporting::ooxml {
 
 namespace {
 
-constexpr double other_bars_tint = 0.4;
+using shape = result_chart::shape;
+
+constexpr double mm_per_point = 25.4 / 72;
+constexpr double label_share_max = 0.48;  // of a chart's width
 
 std::string decimal_text(double value) {
-    const std::int64_t scaled = std::llround(std::clamp(std::abs(value), 0.0, 1e14) * 1e4);
-    std::string text = std::to_string(scaled / 10'000) + "." + std::to_string(10'000 + scaled % 10'000).substr(1);
+    const double size = std::clamp(std::abs(value), 0.0, 1e18), whole = std::floor(size + 5e-7);
+    const std::int64_t millionths = std::max<std::int64_t>(0, std::llround((size - whole) * 1e6));
+    std::string text = std::to_string(std::llround(whole)) + "." + std::to_string(1'000'000 + millionths).substr(1);
     text.erase(text.find_last_not_of('0') + 1);
     if (text.back() == '.') text.pop_back();
     return value < 0 ? "-" + text : text;
@@ -26,12 +30,9 @@ std::string column_name(std::size_t column) {
     return column < 26 ? last : static_cast<char>('A' + column / 26 - 1) + last;
 }
 
-// An adopted option has a sign too, because colour alone is lost in a black-and-white print.
-std::string category_text(const result_chart::category& of, bool right_to_left) {
-    const std::string mark = right_to_left ? "\u200f" : "\u200e";
-    // Programs disagree on the direction of a chart's labels, so each label states it.
-    const std::string text = mark + (of.is_adopted ? "★ " : "") + embedded_text(of.label, right_to_left);
-    return (right_to_left ? "\u202b" : "\u202a") + text + "\u202c";
+// For a cell, and for the chart's copy of it.
+std::string cell_xml(const std::string& text, bool right_to_left) {
+    return escaped(with_workbook_escapes(label_text(text, right_to_left)));
 }
 
 // Texts are inline strings, which no spreadsheet program reads as formulas.
@@ -41,11 +42,11 @@ named_texts data_workbook(const result_chart& chart, bool right_to_left) {
     };
     std::string rows = R"(<row r="1">)";
     for (std::size_t i = 0; i < chart.all_series.size(); ++i)
-        rows += text_cell(column_name(i + 1) + "1", embedded_text(chart.all_series[i].name, right_to_left));
+        rows += text_cell(column_name(i + 1) + "1", cell_xml(chart.all_series[i].name, right_to_left));
     for (std::size_t row = 0; row < chart.categories.size(); ++row) {
         const std::string number = std::to_string(row + 2);
         rows += "</row><row r=\"" + number + "\">";
-        rows += text_cell("A" + number, category_text(chart.categories[row], right_to_left));
+        rows += text_cell("A" + number, cell_xml(chart.categories[row].label, right_to_left));
         for (std::size_t i = 0; i < chart.all_series.size(); ++i)
             if (const auto value = chart.all_series[i].values[row])
                 rows += filled(R"(<c r="%place%"><v>%value%</v></c>)",
@@ -65,97 +66,232 @@ named_texts data_workbook(const result_chart& chart, bool right_to_left) {
     return std::move(book).finish("xl/workbook.xml", chart.title, "und").parts;
 }
 
-std::string solid_fill(const std::string& colour) {
-    return "<c:spPr><a:solidFill><a:srgbClr val=\"" + colour + "\"/></a:solidFill></c:spPr>";
+std::string colour_xml(const std::string& colour) {
+    return "<a:solidFill><a:srgbClr val=\"" + colour + "\"/></a:solidFill>";
 }
+
+std::string solid_fill(const std::string& colour) {
+    return "<c:spPr>" + (colour.empty() ? "<a:noFill/>" : colour_xml(colour)) + "</c:spPr>";
+}
+
+std::string line_xml(const std::string& colour) { return "<c:spPr><a:ln>" + colour_xml(colour) + "</a:ln></c:spPr>"; }
 
 std::string cached_point(std::size_t index, const std::string& xml) {
     return "<c:pt idx=\"" + std::to_string(index) + "\"><c:v>" + xml + "</c:v></c:pt>";
 }
 
-// A scale runs from orange for the worst to the accent for the best. All are light enough for dark labels.
-std::string stack_colour(const result_chart& chart, std::size_t series, const std::string& accent) {
-    const double place = static_cast<double>(series) / static_cast<double>(chart.all_series.size() - 1);
-    const double good = 2 * (chart.is_best_first ? 1 - place : place) - 1;
-    if (std::abs(good) < 0.01) return "DDD8CC";
-    return tinted(good > 0 ? accent : "D9661F", 0.12 + 0.43 * std::abs(good));
+// A range of the chart's workbook, with a copy of its cells. Rows count from 1.
+std::string reference(
+    bool is_text, std::size_t column, std::size_t first, std::size_t count, const std::string& points) {
+    const std::string letter = "$" + column_name(column) + "$";
+    return filled(R"(<c:%type%Ref><c:f>Sheet1!%range%</c:f><c:%type%Cache>%format%<c:ptCount val="%count%"/>%points%)"
+                  "</c:%type%Cache></c:%type%Ref>",
+        {{"type", is_text ? "str" : "num"}, {"format", is_text ? "" : "<c:formatCode>General</c:formatCode>"},
+            {"range",
+                letter + std::to_string(first) + (count > 1 ? ":" + letter + std::to_string(first + count - 1) : "")},
+            {"count", std::to_string(count)}, {"points", points}});
 }
 
-std::string series_xml(const result_chart& chart, std::size_t index, const chart_style& style) {
-    const result_chart::series& series = chart.all_series[index];
-    const bool is_stacked = chart.all_series.size() > 1;
-    const bool marks_adopted =
-        !is_stacked && std::ranges::any_of(chart.categories, &result_chart::category::is_adopted);
-    std::string categories, values, adopted;
-    bool are_whole = true;
-    for (std::size_t row = 0; row < chart.categories.size(); ++row) {
-        categories += cached_point(row, category_text(chart.categories[row], style.is_right_to_left));
-        if (const auto value = series.values[row]) {
-            values += cached_point(row, decimal_text(*value));
-            are_whole = are_whole && *value == std::floor(*value);
-        }
-        if (marks_adopted && chart.categories[row].is_adopted)
-            adopted += filled(R"(<c:dPt><c:idx val="%row%"/><c:invertIfNegative val="0"/>%fill%</c:dPt>)",
-                {{"row", std::to_string(row)}, {"fill", solid_fill(style.accent)}});
-    }
-    const std::string plain = marks_adopted ? tinted(style.accent, other_bars_tint) : style.accent;
-    const std::string number = are_whole ? "#,##0" : "#,##0.00";
-    const std::string format = chart.are_shares ? "0%" : number;
+std::string series_start(std::size_t index, const std::string& name) {
+    return filled(R"(<c:ser><c:idx val="%index%"/><c:order val="%index%"/><c:tx>%name%</c:tx>)",
+        {{"index", std::to_string(index)}, {"name", name}});
+}
+
+std::string label_place(const std::string& place, bool shows_value) {
     return filled(
-        R"(<c:ser><c:idx val="%index%"/><c:order val="%index%"/><c:tx><c:strRef><c:f>Sheet1!$%column%$1</c:f>)"
-        R"(<c:strCache><c:ptCount val="1"/>%name%</c:strCache></c:strRef></c:tx>%fill%<c:invertIfNegative val="0"/>%adopted%)"
-        R"(<c:dLbls><c:numFmt formatCode="%format%" sourceLinked="0"/><c:spPr><a:noFill/></c:spPr><c:dLblPos val="%place%"/>)"
-        R"(<c:showLegendKey val="0"/><c:showVal val="1"/><c:showCatName val="0"/><c:showSerName val="0"/>)"
-        R"(<c:showPercent val="0"/><c:showBubbleSize val="0"/></c:dLbls>)"
-        R"(<c:cat><c:strRef><c:f>Sheet1!$A$2:$A$%last%</c:f><c:strCache><c:ptCount val="%count%"/>%categories%</c:strCache>)"
-        R"(</c:strRef></c:cat><c:val><c:numRef><c:f>Sheet1!$%column%$2:$%column%$%last%</c:f><c:numCache>)"
-        R"(<c:formatCode>General</c:formatCode><c:ptCount val="%count%"/>%values%</c:numCache></c:numRef></c:val></c:ser>)",
-        {{"index", std::to_string(index)}, {"column", column_name(index + 1)},
-            {"name", cached_point(0, embedded_text(series.name, style.is_right_to_left))},
-            {"fill", solid_fill(is_stacked ? stack_colour(chart, index, style.accent) : plain)}, {"adopted", adopted},
-            {"format", is_stacked ? format + ";;" : format},  // an empty segment has no label
-            {"place", is_stacked ? "ctr" : "outEnd"}, {"last", std::to_string(chart.categories.size() + 1)},
-            {"count", std::to_string(chart.categories.size())}, {"categories", categories}, {"values", values}});
+        R"(<c:dLblPos val="%place%"/><c:showLegendKey val="0"/><c:showVal val="%shown%"/><c:showCatName val="0"/>)"
+        R"(<c:showSerName val="0"/><c:showPercent val="0"/><c:showBubbleSize val="0"/>)",
+        {{"place", place}, {"shown", shows_value ? "1" : "0"}});
 }
 
-// Bars start at zero unless one is negative. Otherwise the program may cut the axis, and exaggerate differences.
-std::string axis_start(const result_chart& chart) {
-    for (const result_chart::series& series : chart.all_series)
-        if (std::ranges::any_of(series.values, [](const auto& value) { return value.value_or(0) < 0; })) return "";
-    return R"(<c:min val="0"/>)";
+std::string rich_text(const std::string& text, const std::string& colour, const chart_style& style) {
+    return filled(
+        R"(<c:tx><c:rich><a:bodyPr/><a:p><a:r><a:rPr sz="%size%" b="0">%colour%</a:rPr><a:t>%text%</a:t></a:r>)"
+        "</a:p></c:rich></c:tx>",
+        {{"size", std::to_string(style.points * 90)}, {"colour", colour_xml(colour)},
+            {"text", escaped(label_text(text, style.is_right_to_left))}});
+}
+
+std::string title_xml(const std::string& text, const chart_style& style) {
+    return "<c:title>" + rich_text(text, "55606B", style) + R"(<c:overlay val="0"/></c:title>)";
+}
+
+std::string value_labels(const result_chart& chart, const std::string& colour) {
+    const bool is_stacked = chart.is == shape::stacked;
+    return filled(
+        R"(<c:dLbls><c:numFmt formatCode="%format%" sourceLinked="0"/><c:spPr><a:noFill/></c:spPr><c:txPr><a:bodyPr/>)"
+        R"(<a:p><a:pPr><a:defRPr b="1">%ink%</a:defRPr></a:pPr></a:p></c:txPr>%place%</c:dLbls>)",
+        {{"format", is_stacked ? "General;;" : "General"},  // an empty segment has no label
+            {"ink", colour_xml(is_stacked && is_dark(colour) ? "FFFFFF" : "17212B")},
+            {"place", label_place(is_stacked ? "ctr" : "outEnd", true)}});
+}
+
+std::string bar_series(const result_chart& chart, std::size_t index, const chart_style& style) {
+    const result_chart::series& series = chart.all_series[index];
+    const bool is_stacked = chart.is == shape::stacked, rtl = style.is_right_to_left;
+    const std::size_t count = chart.categories.size();
+    std::string categories, values, fills;
+    for (std::size_t row = 0; row < count; ++row) {
+        categories += cached_point(row, cell_xml(chart.categories[row].label, rtl));
+        if (const auto value = series.values[row]) values += cached_point(row, decimal_text(*value));
+        if (!is_stacked && chart.categories[row].colour != chart.colour)
+            fills += filled(R"(<c:dPt><c:idx val="%row%"/><c:invertIfNegative val="0"/>%fill%</c:dPt>)",
+                {{"row", std::to_string(row)}, {"fill", solid_fill(chart.categories[row].colour)}});
+    }
+    const std::string& colour = is_stacked ? series.colour : chart.colour;
+    return series_start(index, reference(true, index + 1, 1, 1, cached_point(0, cell_xml(series.name, rtl)))) +
+        solid_fill(colour) + R"(<c:invertIfNegative val="0"/>)" + fills +
+        (colour.empty() ? "" : value_labels(chart, colour)) + "<c:cat>" + reference(true, 0, 2, count, categories) +
+        "</c:cat><c:val>" + reference(false, index + 1, 2, count, values) + "</c:val></c:ser>";
+}
+
+std::string point_series(const result_chart& chart, std::size_t row, const chart_style& style) {
+    const result_chart::category& point = chart.categories[row];
+    const auto coordinate = [&](std::size_t series) {
+        const auto value = chart.all_series[series].values[row];
+        return reference(false, series + 1, row + 2, 1, value ? cached_point(0, decimal_text(*value)) : "");
+    };
+    const std::string label = point.mark.empty()
+        ? ""
+        : R"(<c:dLbls><c:dLbl><c:idx val="0"/>)" + rich_text(point.mark, "17212B", style) + label_place("t", true) +
+            "</c:dLbl>" + label_place("t", false) + "</c:dLbls>";
+    const std::string name = cached_point(0, cell_xml(point.label, style.is_right_to_left));
+    return series_start(row, reference(true, 0, row + 2, 1, name)) +
+        filled(
+            R"(<c:spPr>%colour%<a:ln><a:noFill/></a:ln></c:spPr><c:marker><c:symbol val="circle"/><c:size val="%size%"/>)"
+            "%fill%</c:marker>%label%<c:xVal>%x%</c:xVal><c:yVal>%y%</c:yVal></c:ser>",
+            {{"colour", colour_xml(point.colour)}, {"size", std::to_string(style.points)},
+                {"fill", solid_fill(point.colour)}, {"label", label}, {"x", coordinate(0)}, {"y", coordinate(1)}});
+}
+
+// Both ends are given. Otherwise a program may cut the axis, or give each page of a chart its own scale.
+std::string scaling_xml(const result_chart::axis& of, bool is_mirrored) {
+    return filled(
+        R"(<c:scaling><c:orientation val="%direction%"/><c:max val="%max%"/><c:min val="%min%"/></c:scaling>)",
+        {{"direction", (of.from > of.to) != is_mirrored ? "maxMin" : "minMax"},
+            {"max", decimal_text(std::max(of.from, of.to))}, {"min", decimal_text(std::min(of.from, of.to))}});
+}
+
+// A short scale has a mark at each step.
+std::string step_xml(const result_chart::axis& of) {
+    return of.is_scale && std::abs(of.to - of.from) <= 12 ? R"(<c:majorUnit val="1"/>)" : "";
+}
+
+double label_width_mm(std::size_t length, const chart_style& style) {
+    return static_cast<double>(length + 3) * 0.54 * style.points * mm_per_point;
+}
+
+// In lines of text: above the bars for the unit, and below them for a scale or a legend.
+constexpr double lines_above = 2.4;
+double lines_below(shape of) { return of == shape::stacked ? 3.6 : 2; }
+
+// Programs give labels little room by themselves, and then leave some of them out.
+std::string bars_layout(const result_chart& chart, const chart_style& style) {
+    const double line = style.points * mm_per_point / static_cast<double>(style.height_mm);
+    const double labels = std::clamp(
+        label_width_mm(chart.label_length, style) / static_cast<double>(style.width_mm), 0.12, label_share_max);
+    const double margin = 0.05, top = lines_above * line;
+    return filled(
+        R"(<c:layout><c:manualLayout><c:layoutTarget val="inner"/><c:xMode val="edge"/><c:yMode val="edge"/>)"
+        R"(<c:x val="%x%"/><c:y val="%y%"/><c:w val="%width%"/><c:h val="%height%"/></c:manualLayout></c:layout>)",
+        {{"x", decimal_text(style.is_right_to_left ? margin : labels)}, {"y", decimal_text(top)},
+            {"width", decimal_text(1 - labels - margin)},
+            {"height", decimal_text(1 - top - lines_below(chart.is) * line)}});
+}
+
+std::string bars_plot(const result_chart& chart, const chart_style& style) {
+    const bool is_stacked = chart.is == shape::stacked, rtl = style.is_right_to_left;
+    const result_chart::axis along = with_room_for_values(chart);
+    std::string series;
+    for (std::size_t i = 0; i < chart.all_series.size(); ++i) series += bar_series(chart, i, style);
+    const std::string grid = "<c:majorGridlines>" + line_xml(is_stacked ? "857F70" : "E4E0D5") + "</c:majorGridlines>";
+    return bars_layout(chart, style) +
+        filled(
+            R"(<c:barChart><c:barDir val="bar"/><c:grouping val="%grouping%"/><c:varyColors val="0"/>%series%)"
+            R"(<c:gapWidth val="45"/>%overlap%<c:axId val="1"/><c:axId val="2"/></c:barChart>)"
+            R"(<c:catAx><c:axId val="1"/><c:scaling><c:orientation val="maxMin"/></c:scaling><c:delete val="0"/>)"
+            R"(<c:axPos val="%side%"/><c:majorTickMark val="none"/><c:minorTickMark val="none"/><c:tickLblPos val="%labels%"/>)"
+            R"(<c:spPr><a:ln><a:noFill/></a:ln></c:spPr><c:txPr><a:bodyPr rot="0" vert="horz"/><a:p><a:pPr><a:defRPr/></a:pPr></a:p>)"
+            R"(</c:txPr><c:crossAx val="2"/><c:crossesAt val="%start%"/><c:tickLblSkip val="1"/></c:catAx>)"
+            R"(<c:valAx><c:axId val="2"/>%scaling%<c:delete val="%hidden%"/><c:axPos val="b"/>%grid%)"
+            R"(<c:majorTickMark val="none"/><c:minorTickMark val="none"/><c:tickLblPos val="nextTo"/>)"
+            R"(<c:spPr><a:ln><a:noFill/></a:ln></c:spPr><c:crossAx val="1"/><c:crosses val="max"/>)"
+            R"(<c:crossBetween val="between"/>%step%</c:valAx>)",
+            {{"grouping", is_stacked ? "stacked" : "clustered"}, {"series", series},
+                {"overlap", is_stacked ? R"(<c:overlap val="100"/>)" : ""}, {"side", rtl ? "r" : "l"},
+                {"labels", along.from > along.to ? "nextTo" : "low"},
+                {"start", decimal_text(along.is_scale ? along.from : 0)}, {"scaling", scaling_xml(along, rtl)},
+                {"hidden", along.is_scale ? "0" : "1"}, {"grid", is_stacked || along.is_scale ? grid : ""},
+                {"step", is_stacked ? "<c:majorUnit val=\"" + decimal_text(along.to / 2) + "\"/>" : step_xml(along)}});
+}
+
+// The axes cross at their thresholds, which divides the plane into its four quarters.
+std::string plane_axis_xml(const result_chart& chart, bool is_vertical, const chart_style& style) {
+    const result_chart::axis &own = is_vertical ? chart.up : chart.along, &other = is_vertical ? chart.along : chart.up;
+    return filled(
+        R"(<c:valAx><c:axId val="%id%"/>%scaling%<c:delete val="0"/><c:axPos val="%side%"/>%title%)"
+        R"(<c:majorTickMark val="none"/><c:minorTickMark val="none"/><c:tickLblPos val="low"/>%line%)"
+        R"(<c:crossAx val="%other%"/><c:crossesAt val="%cut%"/><c:crossBetween val="midCat"/>%step%</c:valAx>)",
+        {{"id", is_vertical ? "2" : "1"}, {"other", is_vertical ? "1" : "2"}, {"side", is_vertical ? "l" : "b"},
+            {"scaling", scaling_xml(own, !is_vertical && style.is_right_to_left)},
+            {"title", title_xml(chart.all_series[is_vertical ? 1 : 0].name, style)}, {"line", line_xml("857F70")},
+            {"cut", decimal_text(other.threshold)}, {"step", step_xml(own)}});
+}
+
+std::string plane_plot(const result_chart& chart, const chart_style& style) {
+    std::string series;
+    for (std::size_t row = 0; row < chart.categories.size(); ++row) series += point_series(chart, row, style);
+    return R"(<c:layout/><c:scatterChart><c:scatterStyle val="lineMarker"/><c:varyColors val="0"/>)" + series +
+        R"(<c:axId val="1"/><c:axId val="2"/></c:scatterChart>)" + plane_axis_xml(chart, false, style) +
+        plane_axis_xml(chart, true, style) + solid_fill("F6F3EC");
+}
+
+std::string legend_xml(const result_chart& chart, const chart_style& style) {
+    if (chart.is == shape::bars) return {};
+    const bool is_stacked = chart.is == shape::stacked;
+    return filled(R"(<c:legend><c:legendPos val="%side%"/>%spacer%<c:overlay val="0"/><c:txPr><a:bodyPr/><a:p><a:pPr>)"
+                  R"(<a:defRPr sz="%size%"/></a:pPr></a:p></c:txPr></c:legend>)",
+        {{"side", is_stacked ? "b" : (style.is_right_to_left ? "l" : "r")}, {"size", std::to_string(style.points * 90)},
+            {"spacer", is_stacked ? R"(<c:legendEntry><c:idx val="0"/><c:delete val="1"/></c:legendEntry>)" : ""}});
 }
 
 std::string chart_xml(const result_chart& chart, const chart_style& style) {
-    const bool is_stacked = chart.all_series.size() > 1, rtl = style.is_right_to_left;
-    std::string series;
-    for (std::size_t i = 0; i < chart.all_series.size(); ++i) series += series_xml(chart, i, style);
-    const std::string unit = filled(
-        R"(<c:title><c:tx><c:rich><a:bodyPr/><a:p><a:r><a:rPr sz="%size%" b="0"><a:solidFill><a:srgbClr val="55606B"/>)"
-        R"(</a:solidFill></a:rPr><a:t>%name%</a:t></a:r></a:p></c:rich></c:tx><c:overlay val="0"/></c:title>)",
-        {{"size", std::to_string(style.points * 90)}, {"name", embedded_text(chart.all_series.front().name, rtl)}});
+    const bool is_plane = chart.is == shape::scatter;
     return filled(
         R"(<c:chartSpace xmlns:c="http://schemas.openxmlformats.org/drawingml/2006/chart"%spaces%><c:roundedCorners val="0"/>)"
-        R"(<c:chart>%unit%<c:autoTitleDeleted val="%untitled%"/><c:plotArea><c:layout/><c:barChart><c:barDir val="bar"/>)"
-        R"(<c:grouping val="%grouping%"/><c:varyColors val="0"/>%series%<c:gapWidth val="45"/>%overlap%)"
-        R"(<c:axId val="1"/><c:axId val="2"/></c:barChart>)"
-        R"(<c:catAx><c:axId val="1"/><c:scaling><c:orientation val="maxMin"/></c:scaling><c:delete val="0"/>)"
-        R"(<c:axPos val="%side%"/><c:majorTickMark val="none"/><c:minorTickMark val="none"/><c:tickLblPos val="low"/>)"
-        R"(<c:spPr><a:ln><a:noFill/></a:ln></c:spPr><c:crossAx val="2"/><c:crosses val="autoZero"/><c:tickLblSkip val="1"/></c:catAx>)"
-        R"(<c:valAx><c:axId val="2"/><c:scaling><c:orientation val="%direction%"/>%start%</c:scaling><c:delete val="1"/>)"
-        R"(<c:axPos val="t"/><c:crossAx val="1"/><c:crosses val="autoZero"/><c:crossBetween val="between"/></c:valAx>)"
-        R"(</c:plotArea>%legend%<c:plotVisOnly val="1"/></c:chart><c:spPr><a:noFill/><a:ln><a:noFill/></a:ln></c:spPr>)"
+        R"(<c:chart>%unit%<c:autoTitleDeleted val="%untitled%"/><c:plotArea>%plot%)"
+        R"(</c:plotArea>%legend%<c:plotVisOnly val="1"/><c:dispBlanksAs val="gap"/></c:chart><c:spPr><a:noFill/><a:ln><a:noFill/></a:ln></c:spPr>)"
         R"(<c:txPr><a:bodyPr/><a:p><a:pPr><a:defRPr sz="%size%"><a:solidFill><a:srgbClr val="17212B"/></a:solidFill>)"
         R"(<a:latin typeface="Calibri"/><a:cs typeface="Arial"/></a:defRPr></a:pPr></a:p></c:txPr>)"
         R"(<c:externalData r:id="rId1"><c:autoUpdate val="0"/></c:externalData></c:chartSpace>)",
-        {{"spaces", std::string(drawing_namespaces)}, {"unit", is_stacked ? "" : unit},
-            {"untitled", is_stacked ? "1" : "0"}, {"grouping", is_stacked ? "stacked" : "clustered"},
-            {"series", series}, {"overlap", is_stacked ? R"(<c:overlap val="100"/>)" : ""}, {"side", rtl ? "r" : "l"},
-            {"direction", rtl ? "maxMin" : "minMax"}, {"start", axis_start(chart)},
-            {"legend", is_stacked ? R"(<c:legend><c:legendPos val="b"/><c:overlay val="0"/></c:legend>)" : ""},
-            {"size", std::to_string(style.points * 100)}});
+        {{"spaces", std::string(drawing_namespaces)}, {"unit", is_plane ? "" : title_xml(chart.unit, style)},
+            {"untitled", is_plane ? "1" : "0"}, {"plot", is_plane ? plane_plot(chart, style) : bars_plot(chart, style)},
+            {"legend", legend_xml(chart, style)}, {"size", std::to_string(style.points * 100)}});
 }
 
 }  // namespace
+
+std::int64_t chart_height_mm(shape of, std::size_t rows, std::size_t length, const chart_style& style) {
+    const double lines =
+        std::ceil(label_width_mm(length, style) / (label_share_max * static_cast<double>(style.width_mm)));
+    const double row = std::max(2.0, 1.25 * lines + 0.6),
+                 all = lines_above + lines_below(of) + row * static_cast<double>(rows);
+    return std::llround((of == shape::scatter ? std::max(all, 26.0) : all) * style.points * mm_per_point);
+}
+
+result_chart::axis with_room_for_values(const result_chart& chart) {
+    result_chart::axis axis = chart.along;
+    if (axis.is_scale || chart.is != shape::bars) return axis;
+    const double room = 0.1 * (axis.to - axis.from);
+    axis.to += room;
+    if (axis.from < 0) axis.from -= room;
+    return axis;
+}
+
+std::string label_text(const std::string& label, bool right_to_left) {
+    const std::string text = fit_for_xml(with_embedded_names(label, right_to_left));
+    return (right_to_left ? "\u202b\u200f" : "\u202a\u200e") + text + "\u202c";
+}
 
 void add_chart(package_writer& to, const result_chart& chart, std::size_t number, const chart_style& style) {
     const std::string name = "chart" + std::to_string(number);

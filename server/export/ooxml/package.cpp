@@ -80,12 +80,16 @@ package package_writer::finish(std::string_view main_part, std::string_view titl
     return std::move(made_);
 }
 
-std::string embedded_text(std::string_view text, bool right_to_left) {
+std::string with_embedded_names(std::string_view text, bool right_to_left) {
     std::string all;
     const bool is_sentence = text.find("\u2068") != std::string_view::npos;
     for (const text_piece& piece : text_pieces(is_sentence ? std::string(text) : isolated(std::string(text))))
         all += piece.is_name ? embedded(piece.text, right_to_left) : piece.text;
-    return escaped(all);
+    return all;
+}
+
+std::string embedded_text(std::string_view text, bool right_to_left) {
+    return escaped(with_embedded_names(text, right_to_left));
 }
 
 std::string picture_shape(

@@ -61,6 +61,9 @@ std::string filled(std::string_view pattern, const std::vector<std::pair<std::st
 // embedded in its own direction. Escaped.
 std::string embedded_text(std::string_view text, bool right_to_left);
 
+// The same without escaping.
+std::string with_embedded_names(std::string_view text, bool right_to_left);
+
 // The properties of a picture's shape, with a dark plate if it needs one. Lengths are in EMU.
 std::string picture_shape(
     const document_image& image, std::int64_t x, std::int64_t y, std::int64_t width, std::int64_t height);

@@ -1,12 +1,14 @@
 #include "server/export/pptx/presentation.hpp"
 
 #include "server/export/accent.hpp"
+#include "server/export/chart_text.hpp"
 #include "server/export/html.hpp"
 #include "server/export/image_type.hpp"
 #include "server/export/ooxml/chart.hpp"
 #include "server/export/pptx/slide_master.hpp"
 #include "server/export/sheet_text.hpp"
 #include "server/export/strategy_parts.hpp"
+#include "server/export/text_length.hpp"
 #include "server/export/words.hpp"
 
 #include <algorithm>
@@ -19,7 +21,8 @@ using ooxml::filled;
 
 constexpr std::size_t bars_on_slide = 12;
 constexpr std::size_t table_rows_on_slide = 6;
-constexpr pptx::box slide_content{pptx::margin_mm, 49, pptx::content_width_mm, 126};
+constexpr std::size_t title_length_max = 900;  // what its box holds in the smallest font
+constexpr pptx::box slide_content{pptx::margin_mm, 54, pptx::content_width_mm, 122};
 constexpr pptx::box slide_note{pptx::margin_mm, 176, pptx::content_width_mm, 9};
 
 class slide_writer {
@@ -30,27 +33,31 @@ public:
     void add_title() {
         ooxml::relationships links;
         links.add("slideLayout", pptx::title_layout);
-        std::string lines;
-        for (const std::string& line : {about_.host, about_.held, about_.people, about_.sample, about_.warning})
-            if (!line.empty()) lines += paragraph(line, R"( sz="2000")");
-        const std::string shapes = pptx::placeholder(2, "ctrTitle", paragraph(about_.title, R"( sz="4400")")) +
-            pptx::placeholder(3, "subTitle", lines) + logos(links);
+        const std::vector lines{about_.host, about_.held, about_.people, about_.sample, about_.warning};
+        const std::string shapes = pptx::placeholder(2, "ctrTitle", fitted({about_.title}, pptx::cover_title_box, 44)) +
+            pptx::placeholder(3, "subTitle", fitted(lines, pptx::cover_text_box, 20)) + logos(links);
         add(shapes, links);
     }
 
     void add_vote(const decision& of) {
-        const std::string title = in_.text(of.plan.title), verdict = verdict_text(in_, of),
-                          facts = result_facts(in_, of);
-        const std::vector<result_chart> charts = result_charts(in_, of, bars_on_slide);
-        if (charts.empty()) add(texts(title, outcome_text(in_, of), facts), content_links());
+        const std::string title = in_.text(of.plan.title), facts = result_facts(in_, of);
+        const std::vector<result_chart> charts = result_charts(in_, of, accent_, rows_on_slide(of));
+        if (charts.empty()) return add(texts(title, {outcome_text(in_, of)}, facts), content_links());
+        const std::vector lead{headline_text(in_, of), joined(chart_remarks(in_, of), ". ")};
+        const result_chart& first = charts.front();
+        ooxml::chart_style style = chart_style(16);
+        if (ooxml::chart_height_mm(first.is, first.categories.size(), first.label_length, style) > slide_content.height)
+            style = chart_style(13);
+        const auto roomy = static_cast<std::int64_t>(30 + 20 * first.categories.size());
+        const std::int64_t needed =
+            ooxml::chart_height_mm(first.is, first.categories.size(), first.label_length, style);
+        style.height_mm = std::min(slide_content.height, std::max(roomy, needed));
         for (const result_chart& chart : charts) {
-            const int points = chart.categories.size() > 8 ? 13 : 16;
-            const auto height =
-                std::min(slide_content.height, static_cast<std::int64_t>(24 + 20 * chart.categories.size()));
-            ooxml::add_chart(files_, chart, ++charts_, {"ppt", accent_, points, is_rtl_});
+            ooxml::add_chart(files_, chart, ++charts_, style);
             ooxml::relationships links = content_links();
             const std::string link = links.add("chart", "../charts/chart" + std::to_string(charts_) + ".xml");
-            add(texts(title, verdict, facts) + frame(title, ooxml::chart_graphic(link), height), links);
+            add(texts(title, lead, facts, is_decided(of)) + frame(title, ooxml::chart_graphic(link), style.height_mm),
+                links);
         }
     }
 
@@ -61,7 +68,7 @@ public:
         for (std::size_t slide = 0; slide < slides; ++slide) {
             const std::size_t first = (slide * rows.size() + slides - 1) / slides,
                               end = ((slide + 1) * rows.size() + slides - 1) / slides;
-            add(texts(part.title, joined(part.paragraphs, " "), "") +
+            add(texts(part.title, {joined(part.paragraphs, " ")}, "") +
                     frame(part.title, table(part.table, std::span(rows).subspan(first, end - first))),
                 content_links());
         }
@@ -73,6 +80,21 @@ public:
     }
 
 private:
+    static bool is_decided(const decision& of) { return of.decided.is != verdict::kind::opinion; }
+
+    ooxml::chart_style chart_style(int points) const { return {"ppt", points, is_rtl_, slide_content.width}; }
+
+    // Fewer where the labels are long.
+    std::size_t rows_on_slide(const decision& of) const {
+        if (of.chart.layout.kind == chart_kind::plane) return bars_on_slide;
+        const bool is_stacked = of.chart.layout.kind == chart_kind::diverging;
+        const auto shape = is_stacked ? result_chart::shape::stacked : result_chart::shape::bars;
+        const std::size_t length = longest_chart_label(in_, of);
+        std::size_t rows = bars_on_slide;
+        while (rows > 1 && ooxml::chart_height_mm(shape, rows, length, chart_style(13)) > slide_content.height) --rows;
+        return rows;
+    }
+
     static ooxml::relationships content_links() {
         ooxml::relationships links;
         links.add("slideLayout", pptx::content_layout);
@@ -92,12 +114,22 @@ private:
                 {"text", ooxml::embedded_text(text, is_rtl_)}});
     }
 
-    std::string texts(const std::string& title, const std::string& lead, const std::string& note) const {
-        const auto size = [](const std::string& text, std::size_t bytes_max, const char* smaller) {
-            return text.size() > bytes_max ? " sz=\"" + std::string(smaller) + "\"" : "";
-        };
-        std::string xml = pptx::placeholder(2, "title", paragraph(title, size(title, 160, "2000")));
-        if (!lead.empty()) xml += pptx::placeholder(3, "body", paragraph(lead, size(lead, 260, "1200")));
+    // Empty paragraphs are left out.
+    std::string fitted(
+        const std::vector<std::string>& all, const pptx::box& in, int points_max, bool is_first_bold = false) const {
+        const std::string size = " sz=\"" + std::to_string(100 * pptx::fitting_points(all, in, points_max)) + "\"";
+        std::string xml;
+        for (const std::string& text : all)
+            if (!text.empty()) xml += paragraph(text, size + (is_first_bold && xml.empty() ? R"( b="1")" : ""));
+        return xml;
+    }
+
+    std::string texts(const std::string& title, const std::vector<std::string>& lead, const std::string& note,
+        bool has_headline = false) const {
+        std::string xml =
+            pptx::placeholder(2, "title", fitted({shortened(title, title_length_max)}, pptx::title_box, 28));
+        if (const std::string body = fitted(lead, pptx::body_box, has_headline ? 22 : 16, has_headline); !body.empty())
+            xml += pptx::placeholder(3, "body", body);
         if (note.empty()) return xml;
         return xml +
             filled(

@@ -1,6 +1,9 @@
 #include "server/export/pptx/slide_master.hpp"
 
 #include "server/export/accent.hpp"
+#include "server/export/text_length.hpp"
+
+#include <cmath>
 
 namespace sawt::exporting::pptx {
 
@@ -8,9 +11,7 @@ namespace {
 
 using ooxml::filled;
 
-constexpr box title_box{margin_mm, 8, content_width_mm, 24}, body_box{margin_mm, 32, content_width_mm, 16};
-constexpr box cover_title_box{margin_mm, 50, content_width_mm, 50},
-    cover_text_box{margin_mm, 104, content_width_mm, 50};
+constexpr int points_min = 8;
 constexpr std::string_view no_text = "<a:p/>";
 
 std::string namespaces() {
@@ -70,6 +71,19 @@ std::string placed(const box& at) {
         {{"x", emu(at.x)}, {"y", emu(at.y)}, {"width", emu(at.width)}, {"height", emu(at.height)}});
 }
 
+int fitting_points(const std::vector<std::string>& paragraphs, const box& in, int points_max) {
+    constexpr double mm_per_point = 25.4 / 72, character_width = 0.56, line_height = 1.2;  // the last two in ems
+    const auto width = static_cast<double>(in.width - 6), height = static_cast<double>(in.height) - 2.6;
+    for (int points = points_max; points > points_min; --points) {
+        const double em = points * mm_per_point;
+        double lines = 0;
+        for (const std::string& text : paragraphs)
+            lines += std::ceil(static_cast<double>(length_of(text)) * character_width * em / width);
+        if (lines * line_height * em <= height) return points;
+    }
+    return points_min;
+}
+
 std::string placeholder(int id, const std::string& type, const std::string& paragraphs, const box* at) {
     const bool is_title = type == "title" || type == "ctrTitle";
     return filled(R"(<p:sp><p:nvSpPr><p:cNvPr id="%id%" name="%type%"/><p:cNvSpPr><a:spLocks noGrp="1"/></p:cNvSpPr>)"
@@ -115,6 +129,8 @@ void add_presentation(ooxml::package_writer& files, std::size_t slides, const st
         of_layout);
     links.add("slideMaster", "slideMasters/slideMaster1.xml");
     links.add("theme", "theme/theme1.xml");
+    links.add("presProps", "presProps.xml");
+    files.add("ppt/presProps.xml", "presentationml.presProps", "<p:presentationPr" + namespaces() + "/>");
     std::string list;
     for (std::size_t number = 1; number <= slides; ++number)
         list += filled(R"(<p:sldId id="%id%" r:id="%link%"/>)",

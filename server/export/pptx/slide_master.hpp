@@ -4,6 +4,7 @@
 #include "server/export/ooxml/package.hpp"
 
 #include <string>
+#include <vector>
 
 namespace sawt::exporting::pptx {
 
@@ -12,12 +13,18 @@ struct box {
     std::int64_t x, y, width, height;
 };
 inline constexpr std::int64_t slide_width_mm = 338, margin_mm = 16, content_width_mm = slide_width_mm - 2 * margin_mm;
+inline constexpr box title_box{margin_mm, 8, content_width_mm, 24}, body_box{margin_mm, 32, content_width_mm, 22};
+inline constexpr box cover_title_box{margin_mm, 50, content_width_mm, 50},
+    cover_text_box{margin_mm, 104, content_width_mm, 50};
 
 inline constexpr std::string_view title_layout = "../slideLayouts/slideLayout1.xml";    // "ctrTitle" and "subTitle"
 inline constexpr std::string_view content_layout = "../slideLayouts/slideLayout2.xml";  // "title" and "body"
 
 // The position and size, as the content of an <a:xfrm> or <p:xfrm>.
 std::string placed(const box& at);
+
+// The largest font size at which the text should fit. PowerPoint shrinks a text only after it has been edited.
+int fitting_points(const std::vector<std::string>& paragraphs, const box& in, int points_max);
 
 // A placeholder of a layout. Without `at`, it has the layout's position.
 std::string placeholder(int id, const std::string& type, const std::string& paragraphs, const box* at = nullptr);

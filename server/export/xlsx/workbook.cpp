@@ -27,18 +27,7 @@ std::string title_text(std::string_view text) {
     return exporting::fit_for_xml(exporting::without_overrides(std::string(text.substr(0, size))));
 }
 
-// ECMA-376, ST_Xstring: _xHHHH_ stands for a character, unless its first underscore is itself escaped.
-std::string cell_text(std::string_view text) {
-    constexpr std::string_view escape_end = "x005F_";
-    std::string safe = title_text(text);
-    for (std::size_t at = safe.find("_x"); at != std::string::npos; at = safe.find("_x", at + 1)) {
-        const std::string_view rest = std::string_view(safe).substr(at + 2, 5);
-        if (rest.find_first_not_of("0123456789ABCDEFabcdef") != 4 || rest[4] != '_') continue;
-        safe.insert(at + 1, escape_end);
-        at += escape_end.size();
-    }
-    return safe;
-}
+std::string cell_text(std::string_view text) { return with_workbook_escapes(title_text(text)); }
 
 bool workbook::inside::open() {
     folder = platform::make_scratch_folder();
@@ -161,6 +150,7 @@ boost::system::result<workbook_frame> workbook::finish(std::span<const std::uint
     }
     inside_->write_questions();
     inside_->write_timeline();
+    inside_->write_chart_data();
     const lxw_error failed = workbook_close(std::exchange(inside_->book, nullptr));
     if (failed != LXW_NO_ERROR) return make_error_code(boost::system::errc::io_error);
     auto file = platform::file::adopt(inside_->path);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "server/export/html/report.hpp"
+#include "server/export/result_chart.hpp"
 #include "server/export/xlsx/workbook.hpp"
 
 #include <xlsxwriter.h>
@@ -24,6 +25,7 @@ struct workbook::inside {
     std::string path;
     lxw_workbook* book = nullptr;
     int sheets = 0;
+    std::vector<std::pair<lxw_row_t, exporting::result_chart>> charts;  // each with the first row of its data
 
     lxw_format *head = nullptr, *title = nullptr, *plain = nullptr, *wrapped = nullptr, *strong = nullptr,
                *wrapped_strong = nullptr, *struck = nullptr, *struck_title = nullptr, *number = nullptr,
@@ -60,8 +62,9 @@ struct workbook::inside {
     void write_decisions();
     void write_results();
     lxw_row_t write_block(lxw_worksheet* on, lxw_row_t row, const exporting::decision& one, const sheet_table& block);
-    void chart(lxw_worksheet* on, const std::string& name, const exporting::decision& one, const sheet_table& block,
-        lxw_row_t first, lxw_row_t last);
+    // Returns how many rows the chart covers. Its values go to the last sheet, which write_chart_data adds.
+    lxw_row_t add_chart(lxw_worksheet* on, lxw_row_t row, lxw_col_t column, const exporting::decision& one);
+    void write_chart_data();
     void write_plan();
     void write_turnout();
     void write_agenda();

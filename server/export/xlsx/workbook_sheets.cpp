@@ -4,6 +4,7 @@
 #include "server/export/plan_progress.hpp"
 #include "server/export/sheet_text.hpp"
 #include "server/export/strategy.hpp"
+#include "server/export/text_length.hpp"
 #include "server/export/words.hpp"
 #include "server/export/xlsx/workbook_inside.hpp"
 
@@ -17,28 +18,13 @@ using namespace exporting;
 
 constexpr double line_height = 15;     // points
 constexpr std::size_t lines_max = 20;  // of one row
-constexpr lxw_row_t chart_rows = 18;   // that a chart covers at the usual height
-constexpr lxw_color_t colour_of_bars = 0x0B5D66;
-
-// From worst to best, as in the report.
-constexpr lxw_color_t tints[] = {
-    0xA8431C, 0xBD6139, 0xCF8159, 0xDFA480, 0xECC9AD, 0xE4E0D5, 0xBCDCD8, 0x8EC6C1, 0x5DADAA, 0x2F8F8F, 0x0B5D66};
 
 // How many lines a wrapped text takes. Nobody measures it for us: programs that open a sheet keep rows at one line
 // unless told.
 std::size_t lines_of(std::string_view text, std::size_t width) {
-    const auto characters = static_cast<std::size_t>(
-        std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xC0) != 0x80; }));
+    const std::size_t characters = length_of(text);
     return std::max<std::size_t>(
         1, (characters + characters / 8 + width - 1) / width);  // an eighth more, for words that go over
-}
-
-bool has_negative_bar(const sheet_table& block) {
-    return std::ranges::any_of(block.rows, [&](const sheet_row& row) {
-        if (block.charted_from >= row.cells.size()) return false;
-        const auto* value = std::get_if<rational>(&row.cells[block.charted_from]);
-        return value != nullptr && to_double(*value) < 0;
-    });
 }
 
 // A column of the decisions: its head, its width in characters, and whether its texts may take several lines. Only what
@@ -173,7 +159,7 @@ void workbook::inside::write_plan() {
     worksheet_autofilter(on, 0, 0, row, static_cast<lxw_col_t>(names.size() - 1));
 }
 
-// Each decision as a block: its question, its tables, and a chart beside the first that has one.
+// Each decision as a block: its question, its tables, and its chart beside them.
 void workbook::inside::write_results() {
     const std::string name(in(words::sheet_results));
     lxw_worksheet* on = sheet(name);
@@ -192,15 +178,22 @@ void workbook::inside::write_results() {
         text(on, row++, 0, method_name(in, one.plan.method));
         if (const std::string outcome = outcome_text(in, one); !outcome.empty())
             text(on, row++, 0, without_isolates(outcome), strong);
-        if (one.has_result())
-            for (const sheet_table& block : one.sheet.tables) row = write_block(on, row, one, block);
+        if (one.has_result()) {
+            const lxw_row_t first = row;
+            std::size_t columns = 0;
+            for (const sheet_table& block : one.sheet.tables) {
+                row = write_block(on, row, one, block);
+                columns = std::max(columns, block.heads.size());
+            }
+            for (const sheet_words& note : one.chart.notes) text(on, row++, 1, said(in, one, note));
+            row = std::max(row, first + add_chart(on, first, static_cast<lxw_col_t>(columns + 4), one));
+        }
         ++row;
     }
 }
 
 lxw_row_t workbook::inside::write_block(
     lxw_worksheet* on, lxw_row_t row, const decision& one, const sheet_table& block) {
-    const lxw_row_t first = row;
     std::vector<std::string> names{std::string(in(words::number_sign)), std::string(in(words::option))};
     for (const sheet_cell& each : block.heads) names.push_back(without_isolates(cell_text(in, one, each)));
     const auto chosen = static_cast<lxw_col_t>(names.size());
@@ -228,47 +221,7 @@ lxw_row_t workbook::inside::write_block(
         ++row;
     }
     for (const sheet_words& remark : block.remarks) text(on, row++, 1, without_isolates(said(in, one, remark)));
-    if (block.charted == 0 || block.rows.empty()) return row;
-    chart(on, std::string(in(words::sheet_results)), one, block, first,
-        first + static_cast<lxw_row_t>(block.rows.size()));
-    return std::max(row, first + chart_rows);
-}
-
-void workbook::inside::chart(lxw_worksheet* on, const std::string& name, const decision& one, const sheet_table& block,
-    lxw_row_t first, lxw_row_t last) {
-    const bool stacked = block.charted > 1;
-    lxw_chart* made = workbook_add_chart(book, stacked ? LXW_CHART_BAR_STACKED_PERCENT : LXW_CHART_BAR);
-    const auto shown = static_cast<lxw_row_t>(std::min<std::size_t>(last - first, 20));  // of words, the most frequent
-    for (std::size_t i = 0; i < block.charted; ++i) {
-        const auto column = static_cast<lxw_col_t>(2 + block.charted_from + i);
-        lxw_chart_series* series = chart_add_series(made, nullptr, nullptr);
-        chart_series_set_categories(series, name.c_str(), first + 1, 1, first + shown, 1);
-        chart_series_set_values(series, name.c_str(), first + 1, column, first + shown, column);
-        chart_series_set_name_range(series, name.c_str(), first, column);
-        const std::size_t place = stacks_best_first(block) ? block.charted - 1 - i : i;
-        lxw_chart_fill fill{};
-        fill.color = stacked ? tints[place * 10 / std::max<std::size_t>(1, block.charted - 1)] : colour_of_bars;
-        chart_series_set_fill(series, &fill);
-    }
-    if (stacked)
-        chart_legend_set_position(made, LXW_CHART_LEGEND_BOTTOM);
-    else
-        chart_legend_set_position(made, LXW_CHART_LEGEND_NONE);
-    const std::string asked = title_text(in.text(one.plan.title));
-    chart_title_set_name(made, (asked.starts_with('=') ? " " + asked : asked).c_str());  // else it would be a formula
-    lxw_chart_font small{};
-    small.size = 11;
-    chart_title_set_name_font(made, &small);
-    // The library's y axis of bars that lie is the one with their names: the first on top. Bars begin where lines of
-    // text begin.
-    chart_axis_set_reverse(made->y_axis);
-    if (in.is_right_to_left()) chart_axis_set_reverse(made->x_axis);
-    // An automatic axis may start near the smallest value, which makes a close result look like a landslide.
-    if (!stacked && !has_negative_bar(block)) chart_axis_set_min(made->x_axis, 0);
-    lxw_chart_options options{};
-    options.x_scale = 1.2;
-    options.object_position = LXW_OBJECT_MOVE_DONT_SIZE;
-    worksheet_insert_chart_opt(on, first, static_cast<lxw_col_t>(block.heads.size() + 4), made, &options);
+    return row;
 }
 
 void workbook::inside::write_turnout() {

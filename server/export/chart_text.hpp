@@ -1,0 +1,29 @@
+// The words and colours with which every document draws a chart model. Colours are six hexadecimal digits. Pure.
+#pragma once
+
+#include "server/export/minutes.hpp"
+#include "server/export/voice.hpp"
+
+#include <string>
+#include <vector>
+
+namespace sawt::exporting {
+
+// "Votes", or with its scale: "Mean (1 to 5)".
+std::string unit_text(const voice& in, const chart_model& chart);
+
+// "1 Strongly disagree", "10–19" or a grade.
+std::string class_text(const voice& in, const decision& of, std::size_t index);
+
+// What identifies a row: its rank, or on a plane its position. "" if it needs neither.
+std::string row_mark(const voice& in, const chart_model& chart, const chart_row& row);
+
+// The sentences beside a chart: how much of a budget is allocated, and why the order is not that of the bars.
+std::vector<std::string> chart_remarks(const voice& in, const decision& of);
+
+std::string role_colour(row_role role, const std::string& accent);
+
+// Of a class of ratings, from the opposing colour for the lowest through grey to the accent for the highest.
+std::string class_colour(std::size_t index, std::size_t classes, const std::string& accent);
+
+}  // namespace sawt::exporting
