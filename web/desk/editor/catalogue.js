@@ -11,7 +11,7 @@ import { LANGS } from '../../shared/i18n.js';
  * @property {any} first what a new vote begins with; null is an empty field
  * @property {any} [plain] what the server does when nothing is said; such a value is not sent
  * @property {number} [least]
- * @property {number} [most]
+ * @property {number} [most] of a word: in bytes
  * @property {boolean} [optional] may be empty
  * @property {string[]} [values] of a choice; '' says nothing to the server
  * @property {boolean} [more] stands behind "More rules"
@@ -55,6 +55,8 @@ const unranked = choice('unranked', ['last', 'ignore']);
 const strength = choice('strength', ['winning', 'margins']);
 /** @type {Field} */
 const budget = { name: 'budget', type: 'money', first: null };
+/** @type {Field} */
+const currency = { name: 'money', type: 'word', first: '', most: 32 };
 
 /** @type {Family[]} */
 export const FAMILIES = [
@@ -184,6 +186,7 @@ export const FAMILIES = [
         ballot: 'budget',
         fields: [
           budget,
+          currency,
           choice('completion', ['add1_greedy', 'add1', 'greedy', 'none'], { plain: 'none' }),
           choice('utility', ['cost', 'cardinality']),
         ],
@@ -191,7 +194,7 @@ export const FAMILIES = [
       {
         method: 'pb_greedy',
         ballot: 'budget',
-        fields: [budget, choice('by', ['votes', 'votes_per_cost']), check('skip', true, true, true)],
+        fields: [budget, currency, choice('by', ['votes', 'votes_per_cost']), check('skip', true, true, true)],
       },
       { method: 'seq_phragmen', ballot: 'approval', fields: [places] },
       { method: 'seq_pav', ballot: 'approval', fields: [places] },
@@ -215,7 +218,7 @@ export const FAMILIES = [
         asks: true,
         fields: [
           number('each', 3, { plain: 3, most: 3 }),
-          { name: 'money', type: 'word', first: 'EUR' },
+          { name: 'money', type: 'word', first: 'EUR', most: 8 },
           { name: 'costs', type: 'bands', first: '10000\n50000\n250000' },
         ],
       },
@@ -267,6 +270,9 @@ const inAll = (key) => Object.fromEntries(LANGS.map((lang) => [lang, words[lang]
 
 /** What a vote on the room's own options asks unless somebody writes another question. */
 export const FIRST_QUESTION = inAll('what_first');
+
+/** The options of a new motion. */
+export const YES_AND_NO = ['motion_yes', 'motion_no'].map(inAll);
 
 /** Impact and feasibility: both are good when they are high, so their sum says what to do first. */
 export const FIRST_AXES = ['impact', 'feasibility'].map((id) => ({

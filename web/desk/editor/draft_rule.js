@@ -126,6 +126,7 @@ function valueOf(field, value, wrong, { item, pick, point, reviser = createRevis
         wrong.push({ at: name, key: 'wrong_number', args: { least, most } });
       return value;
     case 'word':
+      if (new TextEncoder().encode(value.trim()).length > most) wrong.push({ at: name });
       return value.trim();
     case 'bands': {
       const bands = linesIn(value).map((line) => Number(readAmount(line, point)));

@@ -123,6 +123,7 @@ export function ballotsFor(state, item) {
       other.kind === 'vote' &&
       other.status === 'waiting' &&
       other.form?.ballot !== 'texts' &&
+      !other.in_favour &&
       other !== item &&
       !hasBallots(state, other),
   );

@@ -51,5 +51,5 @@ export function definitionOfPasted({ title, kind, options }, id, is_survey) {
   if (kind === 'slide') return { id, kind, title, ...note };
   const vote = { id, kind: 'vote', title, method: kind, ...(!is_survey && { results: 'live', batch: 1 }) };
   if (kind === 'words') return { ...vote, ...note, params: { max_words: 3 } };
-  return { ...vote, options: options.map((text, at) => ({ id: String(at + 1), text })) };
+  return { ...vote, decides: false, options: options.map((text, at) => ({ id: String(at + 1), text })) };
 }

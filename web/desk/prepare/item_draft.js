@@ -8,6 +8,7 @@ import { BATCH_SIZES, OPTIONS_MAX } from '../editor/draft.js';
 import { firstValues, paramsOf, valuesOf } from '../editor/draft_rule.js';
 import { withSafeIds } from '../editor/ids.js';
 import { isEqual } from '../editor/merge_edit.js';
+import { purposeIn } from '../editor/purpose.js';
 import { createReviser } from '../editor/revision.js';
 import { isOpen, readAmount, wireCost } from '../paste/costs.js';
 import { markOutdated } from '../translations/outdated.js';
@@ -98,16 +99,19 @@ export function withNewIds(what, saved, earlier = []) {
   const renamed = new Map();
   for (const [at, { id }] of (what.options ?? []).entries())
     if (id !== safe.options[at].id) renamed.set(id, safe.options[at].id);
-  return { what: { ...safe, ...outdatedWith(safe, renamed) }, renamed };
+  return { what: { ...safe, ...referencesWith(safe, renamed) }, renamed };
 }
 
-/** @param {Definition} what @param {Map<string, string>} renamed */
-function outdatedWith({ outdated }, renamed) {
+/** The members that name options. @param {Definition} what @param {Map<string, string>} renamed */
+function referencesWith({ outdated, in_favour }, renamed) {
   const pathOf = (/** @type {string} */ path) =>
     path.replace(/^options\/([^/]+)/, (_, id) => `options/${renamed.get(id) ?? id}`);
-  return (
-    outdated && { outdated: Object.fromEntries(Object.entries(outdated).map(([path, old]) => [pathOf(path), old])) }
-  );
+  return {
+    ...(outdated && {
+      outdated: Object.fromEntries(Object.entries(outdated).map(([path, old]) => [pathOf(path), old])),
+    }),
+    ...(in_favour && { in_favour: renamed.get(in_favour) ?? in_favour }),
+  };
 }
 
 /** Follows a save that gave some options new ids. @param {Draft} draft @param {Map<string, string>} renamed @returns {Draft} */
@@ -117,7 +121,7 @@ export function withOptionIds(draft, renamed) {
   /** @param {Definition} value */
   const rename = (value) => ({
     ...value,
-    ...outdatedWith(value, renamed),
+    ...referencesWith(value, renamed),
     options: value.options?.map((/** @type {Definition} */ option) => ({ ...option, id: idOf(option.id) })),
   });
   return {
@@ -213,6 +217,9 @@ function voteFields(draft, wrong) {
   if (options && options.length < least && !carries) wrong.push({ at: 'options', key: 'wrong_two_options' });
   if (options && options.length > OPTIONS_MAX) wrong.push({ at: 'options', key: 'wrong_too_many_options' });
   if (options && value.options?.some(lacksText)) wrong.push({ at: 'options', key: 'wrong_option_text' });
+  const purpose = purposeIn(method, value),
+    for_motion = purpose === 'motion' ? (options?.find(({ id }) => id === value.in_favour) ?? options?.[0]) : undefined;
+  if (purpose === 'motion' && options?.length !== 2) wrong.push({ at: 'options', key: 'wrong_motion' });
   const costs = hasCosts(kind) ? options?.map((option) => [option.id, costOf(draft, option, wrong)]) : undefined;
   const item = /** @type {any} */ (value),
     many = carries ? Infinity : (options?.length ?? 0),
@@ -233,6 +240,8 @@ function voteFields(draft, wrong) {
     params,
     options,
     carries,
+    in_favour: for_motion?.id,
+    priorities: purpose === 'selection' ? value.priorities : undefined,
     batch,
     results: is_secret ? 'hidden' : value.results,
     shuffle: options && value.shuffle,

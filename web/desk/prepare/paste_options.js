@@ -2,6 +2,7 @@
 
 import { hasCosts } from '../editor/catalogue.js';
 import { withIds } from '../editor/ids.js';
+import { firstPurpose, purposeAfterChange, purposeFields } from '../editor/purpose.js';
 import { splitCosts } from '../paste/costs.js';
 import { isChanged, readList } from '../paste/paste.js';
 import { kindOfDraft, withValue } from './item_draft.js';
@@ -32,6 +33,7 @@ export const newVote = (method) => ({
   secrecy: 'pseudonymous',
   results: 'live',
   batch: 1,
+  ...(purposeFields(method, firstPurpose(method)).decides === false && { decides: false }),
 });
 
 /**
@@ -76,8 +78,8 @@ export function pasteOptions(draft, paste) {
 }
 
 /** When a vote becomes a budget, options such as "Laboratory; 120000" give up their costs. @param {Draft} draft @param {string} method @returns {Draft} */
-export function withMethod(draft, method) {
-  const next = { ...draft, method },
+export function withMethod(draft, method, is_survey = false) {
+  const next = { ...withValue(draft, purposeAfterChange(draft.value, draft.method, method, is_survey)), method },
     { languages } = draft;
   /** @type {Definition[]} */
   const options = draft.value.options ?? [];

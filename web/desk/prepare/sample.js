@@ -4,6 +4,7 @@ import { words } from '#words/samples';
 import { isSwot } from '../../shared/categories.js';
 import { toNumber } from '../../shared/numbers.js';
 import { firstValues, paramsOf } from '../editor/draft_rule.js';
+import { purposeIn } from '../editor/purpose.js';
 import { build, kindOfDraft, pickIn } from './item_draft.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
@@ -38,6 +39,30 @@ export function formOf(method) {
   return { result: 'sums', unit: 'votes', shares: false };
 }
 
+/** The chart's layout, as the server would report it. @param {string} method @param {import('../../shared/wire.js').Params} params @param {number} options @returns {import('../../shared/wire.js').ChartLayout} */
+export function chartLayoutOf(
+  method,
+  { grades, axes = [], model, min = 0, max = grades ? grades.length - 1 : 10 },
+  options,
+) {
+  const { result, unit } = formOf(method);
+  /** @type {Record<string, Partial<import('../../shared/wire.js').ChartLayout>>} */
+  const layouts = {
+    sums: unit !== 'wins' ? {} : model === 'bradley_terry' ? { unit: 'ability' } : { scale: [0, 100] },
+    ratings: { kind: 'diverging', unit: 'mean', scale: [min, max] },
+    grades: { kind: 'diverging', unit: 'grade', scale: [min, max] },
+    estimates: { kind: 'range', unit: 'median', scale: [min, max] },
+    matrix: axes.length > 1 ? { kind: 'plane' } : {},
+    duels: { unit: 'duel_wins' },
+    rounds: unit === 'votes' ? { unit: 'last_votes' } : {},
+    committee: { unit: 'votes' },
+    concordance: { unit: 'mean_rank', scale: [Math.max(2, options), 1] },
+    words: { kind: 'terms' },
+    sheets: { kind: 'none' },
+  };
+  return { kind: 'bars', unit, ranked: false, ...layouts[result] };
+}
+
 /** @param {Lang} lang @param {string} key @returns {string[]} */
 const samples = (lang, key) => words[lang][key].split('|');
 
@@ -52,13 +77,17 @@ export function previewItem(draft) {
   const defaults = () =>
     paramsOf(kind, firstValues(kind, pick), { item: null, many: Infinity, pick, point: '' }).params;
   const blanks = samples(lang, 'sample_options').map((text, at) => ({ id: `${at + 1}`, text }));
-  return {
-    ...item,
-    form: { ballot: kind.ballot ?? 'choice', ...formOf(draft.method) },
-    params: wrong.some(({ at }) => UNDRAWABLE.includes(at))
+  const params = wrong.some(({ at }) => UNDRAWABLE.includes(at))
       ? { ...item.params, ...defaults(), quorum: undefined }
       : item.params,
-    options: item.options?.length === 0 ? blanks : item.options,
+    options = item.options?.length === 0 ? blanks : item.options,
+    chart = chartLayoutOf(draft.method, params ?? {}, options?.length ?? 0);
+  return {
+    ...item,
+    form: { ballot: kind.ballot ?? 'choice', ...formOf(draft.method), chart },
+    decides: purposeIn(draft.method, draft.value) !== 'poll',
+    params,
+    options,
   };
 }
 
@@ -76,7 +105,7 @@ function wordResult({ as, params: { categories = [] } = {} }, lang) {
 }
 
 /** An option's figure and statistics, for layouts that have them. @param {Item} item @param {number} at @param {number} rank */
-function figuresOf({ form, params = {} }, at, rank) {
+function figuresOf({ form, params = {}, options = [] }, at, rank) {
   const { grades, axes = [], min = 0, max = grades ? grades.length - 1 : 10 } = params;
   const liking = (/** @type {number} */ shift) => 0.2 + 0.065 * VOTES[(at + shift) % VOTES.length],
     onScale = (/** @type {number} */ share) => Math.round(min + (max - min) * Math.min(1, Math.max(0, share)));
@@ -92,7 +121,8 @@ function figuresOf({ form, params = {} }, at, rank) {
     ratings: { value: `${marks.reduce((sum, mark) => sum + mark)}/${marks.length}`, stats: { distribution } },
     grades: { value: { text: grades?.[median] ?? '' }, stats: { distribution } },
     estimates: { value: median, stats: { q1, median, q3 } },
-    matrix: { stats: Object.fromEntries(means) },
+    matrix: { value: means[0]?.[1], stats: Object.fromEntries(means) },
+    duels: { value: options.length - rank },
     concordance: { value: rank },
   };
   return layouts[form?.result ?? ''] ?? {};
@@ -125,7 +155,11 @@ export function sampleTally(item, lang) {
     stats: Object.fromEntries(ids.map((option, at) => [option, figures[at].stats])),
     ...(form?.result === 'words' && wordResult(item, lang)),
   };
-  const lines = ids.map((option, at) => ({ id: option, place: ranking.indexOf(option) + 1, value: figures[at].value }));
+  const lines = ids.map((option, at) => ({
+    id: option,
+    place: ranking.indexOf(option) + 1,
+    value: figures[at].value ?? scores[option],
+  }));
   return {
     item: id,
     round: 1,

@@ -9,11 +9,13 @@ import { Note } from '../components/text.jsx';
 import { ELECTORATE, FAMILIES, METHODS, hasOptions } from '../editor/catalogue.js';
 import { chartsFor } from '../editor/chart_types.js';
 import { BATCH_SIZES, isSecrecyLocked } from '../editor/draft.js';
+import { purposeIn } from '../editor/purpose.js';
 import { isSurvey } from '../survey/survey.js';
 import { Cached } from './cached.jsx';
 import { build, kindOfDraft, pickIn, rulesOf } from './item_draft.js';
 import { COMMON_METHODS, kindName } from './kinds.jsx';
 import { pasteOptions, withMethod } from './paste_options.js';
+import { PurposeField } from './purpose_field.jsx';
 import { Rows, pastedList } from './rows.jsx';
 import { RuleField, summaryOf } from './rule_fields.jsx';
 import { ItemText, NumberField, useDraft } from './text_field.jsx';
@@ -48,7 +50,7 @@ function MethodField({ draft }) {
       hint={!COMMON_METHODS.includes(draft.method) && t(`when_${draft.method}`, {}, '')}
       value={draft.method}
       options={[...first, ...families]}
-      onChange={(method) => edit((now) => withMethod(now, method), 'method')}
+      onChange={(method) => edit((now) => withMethod(now, method, isSurvey(state)), 'method')}
     />
   );
 }
@@ -184,21 +186,13 @@ function TimerSetting({ draft }) {
 
 /** @param {Props & {fields: import('../editor/catalogue.js').Field[]}} props */
 function DecisionSetting({ draft, fields }) {
-  const { t, i18n, set } = useDraft(draft),
-    usual = !kindOfDraft(draft).asks,
-    purpose = (draft.value.decides ?? usual) ? 'decides' : 'asks';
-  const choose = (/** @type {string} */ chosen) =>
-    set({ decides: (chosen === 'decides') === usual ? undefined : !usual });
+  const { t, i18n } = useDraft(draft);
   return (
-    <Disclosure label={t('setting_rules')} value={summaryOf(i18n, draft, fields) || t(purpose)} act="setting-rules">
-      <Choice
-        label={t('decides_is')}
-        act=""
-        labelOf={t}
-        values={['decides', 'asks']}
-        value={purpose}
-        onChange={choose}
-      />
+    <Disclosure
+      label={t('setting_rules')}
+      value={summaryOf(i18n, draft, fields) || t('rules_usual')}
+      act="setting-rules"
+    >
       {fields.map((field) => (
         <RuleField key={`${draft.method}/${field.name}`} draft={draft} field={field} />
       ))}
@@ -251,7 +245,9 @@ function Settings({ draft }) {
     has_options = hasOptions(kind),
     is_live = !isSurvey(state),
     is_weighted = isWeighted(value, state.workshop?.groups ?? []);
-  const folded = kind.fields.filter(isFolded);
+  const folded = kind.fields.filter(isFolded),
+    // A motion has one outcome, and a tie rejects it.
+    rules = purposeIn(method, value) === 'motion' ? folded.filter(({ name }) => name === 'majority') : folded;
   const setLook = (/** @type {string} */ look) => set({ as: look === 'cards' ? look : undefined });
   return (
     <>
@@ -273,7 +269,7 @@ function Settings({ draft }) {
         {is_live && <ResultsSetting draft={draft} is_weighted={is_weighted} />}
         <SecrecySetting draft={draft} is_weighted={is_weighted} />
         {is_live && <TimerSetting draft={draft} />}
-        <DecisionSetting draft={draft} fields={[...folded, ...ELECTORATE]} />
+        <DecisionSetting draft={draft} fields={[...rules, ...ELECTORATE]} />
         {has_options && <OptionsSetting draft={draft} />}
         <Disclosure
           label={t('setting_note')}
@@ -314,6 +310,7 @@ export function VoteFields({ draft }) {
         onPaste={onPaste}
       />
       {has_options && <Rows draft={draft} list="options" label={t('conflict_options')} />}
+      {((has_options && method !== 'sheets') || value.decides) && <PurposeField draft={draft} />}
       <Cached by={[settings, method, rules, electorate, languages, items, workshop]}>
         {() => <Settings draft={draft} />}
       </Cached>

@@ -1,0 +1,72 @@
+// Asks what a vote is for: a poll, a motion or a selection.
+
+import { setsPriorities } from '../../shared/purpose.js';
+import { Choice } from '../components/button.jsx';
+import { useDesk } from '../components/context.js';
+import { Checkbox, SelectField } from '../components/fields.jsx';
+import { Note } from '../components/text.jsx';
+import { YES_AND_NO, hasOptions } from '../editor/catalogue.js';
+import { isSecrecyLocked } from '../editor/draft.js';
+import { purposeFields, purposeIn, purposesFor } from '../editor/purpose.js';
+import { build, kindOfDraft, pickIn, withValue } from './item_draft.js';
+import { newRows } from './paste_options.js';
+import { previewItem } from './sample.js';
+import { useDraft } from './text_field.jsx';
+import { tidy } from './texts.js';
+
+/** @typedef {import('./item_draft.js').Draft} Draft */
+
+/** A motion without options gets Yes and No. @param {Draft} draft @param {import('../../shared/purpose.js').Purpose} purpose */
+function withPurpose(draft, purpose) {
+  /** @type {Definition[]} */
+  const rows = draft.value.options ?? [],
+    needs_options = purpose === 'motion' && !rows.some(({ text, image }) => tidy(text) || image);
+  const options = needs_options
+    ? newRows(draft, [], 'o', ['', '']).map((row, at) => ({ ...row, text: YES_AND_NO[at] }))
+    : rows;
+  return withValue(draft, {
+    ...(needs_options && { options }),
+    ...purposeFields(draft.method, purpose, options[0]?.id),
+  });
+}
+
+/** @param {{draft: Draft}} props */
+export function PurposeField({ draft }) {
+  const { t, edit, set } = useDraft(draft),
+    is_locked = isSecrecyLocked(useDesk().state.items[draft.id] ?? null),
+    purpose = purposeIn(draft.method, draft.value),
+    { in_favour, options = [] } = build(draft).what;
+  return (
+    <div class="field" data-part="purpose">
+      <b>{t('purpose_is')}</b>
+      <Choice
+        label={t('purpose_is')}
+        act="purpose-"
+        labelOf={(name) => t(`purpose_${name}`)}
+        values={is_locked ? [purpose] : purposesFor(draft.method)}
+        value={purpose}
+        onChange={(chosen) => chosen !== purpose && edit((now) => withPurpose(now, chosen))}
+      />
+      <Note text={t(is_locked ? 'purpose_locked' : `purpose_${purpose}_is`)} />
+      {in_favour && (
+        <SelectField
+          label={t('field_in_favour')}
+          name="in_favour"
+          disabled={is_locked}
+          value={in_favour}
+          options={options.map((/** @type {Definition} */ { id, text }) => [id, pickIn(draft.languages)(text)])}
+          onChange={(id) => set({ in_favour: id })}
+        />
+      )}
+      {purpose === 'selection' && hasOptions(kindOfDraft(draft)) && (
+        <Checkbox
+          label={t('field_priorities')}
+          act="toggle-priorities"
+          checked={setsPriorities(previewItem(draft))}
+          disabled={is_locked}
+          onChange={(priorities) => set({ priorities })}
+        />
+      )}
+    </div>
+  );
+}
