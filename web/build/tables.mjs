@@ -8,7 +8,7 @@ import { LANGS, books, wordsOf } from '../words/books.js';
 import { writeIfChanged } from './embed.mjs';
 
 const CATEGORIES = ['zero', 'one', 'two', 'few', 'many', 'other']; // as `sawt::plural` counts them
-const REPORT = 'core+result+swot+pages+methods+pictures+loose_ends+report'; // a word that pages and report share stands in their sections
+const REPORT = 'phone/scores+core+result+swot+pages+methods+pictures+loose_ends+report'; // a word that pages and report share stands in their sections
 
 /** All six: `zero` is for none at all, and that of the number 0 where a text says nothing special of it. @param {any} text @param {string} lang */
 const formsOf = (text, lang) => {

@@ -38,7 +38,7 @@
 //   [data-idea]   a text in the hand of who sorts ideas; [data-term] a row beside it, with data-is (free, held, elsewhere), data-chosen
 //   [data-option], [data-group], [data-fact] (connected, behind, saving, link, latency), [data-dialog]
 
-import { words } from '#words/costs+plan+core+result+sheet+swot+pages+wall+verbs+desk+start+samples+downloads';
+import { words } from '#words/phone/scores+costs+plan+core+result+sheet+swot+pages+wall+verbs+desk+start+samples+downloads';
 import { createI18n, nearestLang } from '../shared/i18n.js';
 import { keyOfPage } from '../shared/page_keys.js';
 import { openStorage } from '../shared/storage.js';

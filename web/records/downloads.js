@@ -2,6 +2,7 @@
 // a file, byte for byte. While a round is open the file says so in its name.
 
 import { fileNameOf } from '../shared/file_name.js';
+import { fileKeyOf } from '../shared/purpose.js';
 import { saveFile } from '../shared/save_file.js';
 import { fetchWith } from '../shared/shown_key.js';
 import { itemsInOrder } from '../shared/store.js';
@@ -64,7 +65,7 @@ export function createDownloads({ code, key, i18n }) {
       if (typeof got === 'string') return got;
       const name = fileNameOf(
         i18n.pick(state.workshop?.title).text,
-        i18n.t(`file_${format}`).replace(/\s*\(.*/, ''),
+        i18n.t(fileKeyOf(format, state)).replace(/\s*\(.*/, ''),
         omits_progress && i18n.t('file_name_adopted'),
         itemsInOrder(state).some(({ status }) => status === 'open') && i18n.t('file_name_open'),
         new URLSearchParams(addressIn(i18n.lang).split('?')[1]).has('lang') && languageOf(state, i18n.lang),

@@ -46,12 +46,15 @@ export function fileButton(i18n, format, save) {
     'button',
     { type: 'button', class: 'button take-file', 'data-act': `download-${format}`, onclick },
     icon('save'),
-    el(
-      'span',
-      null,
-      el('b', null, i18n.t(`file_${format}`)),
-      el('span', { class: 'small soft' }, i18n.t(`file_${format}_is`)),
-    ),
+    el('span', null, el('b'), el('span', { class: 'small soft' })),
   );
+  nameFileButton(i18n, button, `file_${format}`);
   return el('div', { class: 'take-choice' }, button, status);
+}
+
+/** @param {import('../shared/i18n.js').I18n} i18n @param {Element} button or an element around it @param {string} key of the file's name */
+export function nameFileButton(i18n, button, key) {
+  const name = /** @type {Element} */ (button.querySelector('b'));
+  setText(name, i18n.t(key));
+  setText(/** @type {Element} */ (name.nextElementSibling), i18n.t(`${key}_is`));
 }

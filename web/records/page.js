@@ -8,10 +8,11 @@ import { inDigits } from '../shared/numbers.js';
 import { isSealed } from '../shared/secrecy.js';
 import { itemsInOrder } from '../shared/store.js';
 import { nameTab } from '../shared/tab.js';
+import { fileKeyOf } from '../shared/purpose.js';
 import { showSampleLabel } from '../shared/sample_label.js';
 import { createBallotFiles } from './ballot_files.js';
 import { createChartFigure } from './chart_figure.js';
-import { fileButton } from './file_button.js';
+import { fileButton, nameFileButton } from './file_button.js';
 import { createRoundCard } from './round_card.js';
 import { createVerdict } from './verdict.js';
 
@@ -32,6 +33,7 @@ const LOST_MS = 3000;
 export function createPage({ i18n, theme, downloads, checker }) {
   /** @type {State | null} */
   let last = null;
+  const word_file = file('plan');
   const title = el('bdi'),
     sample = el('span', { class: 'chip chip-sample' });
   const lost = el('span', { class: 'chip chip-kept', role: 'status' }, i18n.t('reconnecting')),
@@ -84,7 +86,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
         'section',
         { class: 'card take screen-only', 'aria-label': i18n.t('take_home') },
         el('h2', null, i18n.t('take_home')),
-        el('div', { class: 'take-files take-first' }, file('plan'), file('slides'), file('pdf')),
+        el('div', { class: 'take-files take-first' }, word_file, file('slides'), file('pdf')),
         adopted_choice,
         open_note,
         failed,
@@ -145,6 +147,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
     /** @param {State} state @param {Link} link */
     update(state, link) {
       last = state;
+      nameFileButton(i18n, word_file, fileKeyOf('plan', state));
       const { workshop, room } = state;
       setWords(title, i18n.pick(workshop?.title));
       showSampleLabel(sample, i18n, workshop);

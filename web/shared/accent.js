@@ -71,6 +71,17 @@ export function accentPalette(accent, theme) {
   };
 }
 
+/**
+ * Votes against and low ratings are orange, but violet beside a warm accent. As in server/export/accent.cpp.
+ * @param {string} accent #rrggbb @param {Theme} theme @returns {string | null} null for the theme's own colour
+ */
+export function opposingColour(accent, theme) {
+  const [red, green, blue] = channelsOf(accent),
+    is_warm = red >= green && red > 1.5 * blue;
+  if (theme === 'contrast') return is_warm ? null : '#ff7a3d';
+  return is_warm ? { light: '#5b5fc7', dark: '#8c8cf5' }[theme] : null;
+}
+
 /** @type {WeakMap<HTMLElement, string>} */
 const applied = new WeakMap();
 
@@ -86,4 +97,5 @@ export function applyAccent(node, accent, theme) {
   applied.set(node, key);
   const palette = accent && /^#[0-9a-f]{6}$/i.test(accent) ? accentPalette(accent, theme) : null;
   for (const token of TOKENS) node.style.setProperty(token, palette?.[token] ?? null);
+  node.style.setProperty('--against', accent && palette ? opposingColour(accent, theme) : null);
 }

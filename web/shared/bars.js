@@ -1,19 +1,22 @@
-// The one bar list of the product: stage, desk and phone show results with it. Each row has the option's number, its text,
-// a bar, and count and share in cells of their own; what is adopted carries a sign and not only a colour. A table with the
-// same numbers stands beside it for those who listen. Updates are drawn at most once a frame and touch only what changed.
+// The phone's bar list, and the model that it shares with the console's. Each row has the option's rank, its text, a bar, and count
+// and share in cells of their own; what is adopted carries a sign and not only a colour. A table with the same numbers stands beside
+// it for those who listen. Updates are drawn at most once a frame and touch only what changed.
 
-import { el, keyed, setAttr, setShown, setText, setVar, setWords, svg } from './dom.js';
-import { compare, shares, toNumber } from './numbers.js';
+import { el, keyed, setAttr, setShown, setText, setVar, setWords } from './dom.js';
 
 /** @typedef {import('./dom.js').Words} Words */
-/** @typedef {import('./wire.js').Wire} Wire */
+/** @typedef {{side: 'low' | 'high', strength: number}} Shade of a class of ratings; `strength` in per cent */
 /**
  * @typedef {object} Row
  * @property {string} id
- * @property {number} number as on the ballot paper
+ * @property {string} mark its rank or number; '' for none
  * @property {Words} label
- * @property {Words} [second] the same in another language
- * @property {Wire} score
+ * @property {string} [count] the exact value, for `data-count`
+ * @property {string} figure the value as it is printed
+ * @property {string} share
+ * @property {number} length as a share of the track; negative below zero
+ * @property {import('./chart_model.js').Colour} colour
+ * @property {(Shade & {text: string, from: number, to: number})[]} parts of a diverging bar
  * @property {boolean} [lead] is adopted
  * @property {boolean} [mine] I voted for it
  * @property {string} [note] stands under the label, e.g. "my vote"
@@ -22,24 +25,50 @@ import { compare, shares, toNumber } from './numbers.js';
 /**
  * @typedef {object} Model
  * @property {Row[]} rows in the order they are shown
- * @property {Wire} base what a share is a share of
+ * @property {import('./wire.js').ChartLayout['kind']} kind
+ * @property {boolean} has_scale the track is a whole scale
+ * @property {number} zero where bars start, as a share of the track
  * @property {string} caption what the table says, e.g. question and base
  * @property {string} unit heading of the scores, e.g. "Points"
+ * @property {(Shade & {text: string})[]} legend the classes of a diverging chart
+ * @property {string[]} remarks
  * @property {boolean} shown false keeps the bars at zero and the numbers away
- * @property {string[]|null} [shares] percentages where the rows are one page of more, so that all pages round alike; null where scores are no shares
- * @property {Wire} [scale] the score that fills a bar; the largest of these rows if absent
- * @property {Wire} [low] the score at the start of the scale, where some are below zero
  */
 
-/** @param {import('./i18n.js').I18n} i18n @param {boolean} [with_table] false where the page has a table of its own */
-export function createBars(i18n, with_table = true) {
+/** The custom properties of a list. All rows have equally wide figures, so that their bars have one scale. @param {Model} model */
+export function listStyle({ rows, zero }) {
+  const widest = (/** @type {'figure' | 'share'} */ cell) => Math.max(0, ...rows.map((row) => row[cell].length));
+  return {
+    '--zero': zero.toFixed(4),
+    '--count-width': Math.max(2, widest('figure')),
+    '--share-width': widest('share') && widest('share') + 0.5,
+  };
+}
+
+/** The custom properties of a part of a diverging bar. @param {Row['parts'][0]} part */
+export const partStyle = ({ from, to, strength }) => ({
+  '--from': from.toFixed(4),
+  '--wide': (to - from).toFixed(4),
+  '--mix': `${strength}%`,
+});
+
+/** Whether a part has room for its number. @param {Row['parts'][0]} part */
+export const fitsText = ({ from, to, text }) => to - from > 0.035 * text.length + 0.01;
+
+/** @param {Element} node @param {Record<string, string | number>} style */
+function setVars(node, style) {
+  for (const [name, value] of Object.entries(style)) setVar(/** @type {HTMLElement} */ (node), name, value);
+}
+
+/** @param {import('./i18n.js').I18n} i18n */
+export function createBars(i18n) {
   const list = el('ol', { class: 'bars', 'aria-hidden': 'true' });
   const caption = el('caption'),
     head = el('tr'),
     body = el('tbody');
   const table = el('table', null, caption, el('thead', null, head), body);
   // A table cannot be made smaller than its content, so a box around it does the hiding.
-  const root = el('div', { class: 'bars-figure' }, list, with_table && el('div', { class: 'visually-hidden' }, table));
+  const root = el('div', { class: 'bars-figure' }, list, el('div', { class: 'visually-hidden' }, table));
   let model = /** @type {Model|null} */ (null),
     due = false,
     was_shown = false,
@@ -48,58 +77,56 @@ export function createBars(i18n, with_table = true) {
   function draw() {
     due = false;
     if (!model) return;
-    const { rows, shown, base } = model;
-    const percents =
-      model.shares === null
-        ? null
-        : (model.shares ??
-          shares(
-            rows.map((row) => row.score),
-            base,
-          ));
-    const largest = rows.reduce((/** @type {Wire} */ top, { score }) => (compare(score, top) > 0 ? score : top), 0);
-    const low = toNumber(model.low ?? 0),
-      span = toNumber(model.scale ?? largest) - low || 1;
-    const widest = (/** @type {string[]} */ texts) => Math.max(2, ...texts.map(({ length }) => length));
+    const { rows, shown, kind, has_scale, zero } = model;
     setAttr(list, 'data-shown', shown);
-    setVar(list, '--count-width', widest(rows.map((row) => i18n.number(row.score))));
-    setVar(list, '--share-width', percents ? widest(percents.map(i18n.percent)) + 0.5 : 0);
-    setVar(list, '--zero', (-low / span).toFixed(4));
-    setAttr(list, 'data-below', low < 0);
-    setAttr(list, 'data-bare', percents === null);
+    setAttr(list, 'data-kind', kind);
+    setAttr(list, 'data-scale', has_scale);
+    setAttr(list, 'data-below', zero > 0);
+    setVars(list, listStyle(model));
     keyed(
       list,
       rows,
       (row) => row.id,
       createRow,
-      (node, row, i) => {
+      (node, row) => {
         const cell = parts(node);
         setAttr(node, 'data-lead', shown && !!row.lead);
         setAttr(node, 'data-mine', !!row.mine);
-        setAttr(node, 'data-count', shown ? String(row.score) : null);
-        setText(cell.number, i18n.number(row.number));
+        setAttr(node, 'data-count', shown ? row.count : null);
+        setAttr(node, 'data-colour', row.colour);
+        setText(cell.number, row.mark);
         setWords(cell.label, row.label);
-        setWords(cell.second, row.second);
-        setShown(cell.second, !!row.second?.text);
         setText(cell.note, row.note ?? '');
         setShown(cell.note, !!row.note);
         setText(cell.why, row.why ?? '');
         setShown(cell.why, !!row.why);
-        setText(cell.count, shown ? i18n.number(row.score) : '');
-        setText(cell.share, shown && percents ? i18n.percent(percents[i]) : '');
+        setText(cell.count, shown ? row.figure : '');
+        setText(cell.share, shown ? row.share : '');
         // A bar below zero is the same bar turned about the zero of the scale.
-        setVar(cell.fill, '--v', shown ? Math.min(1, toNumber(row.score) / span).toFixed(4) : '0');
-        setAttr(node, 'data-below', shown && compare(row.score, 0) < 0);
+        setVar(cell.fill, '--v', shown ? row.length.toFixed(4) : '0');
+        setAttr(node, 'data-below', shown && row.length < 0);
+        keyed(
+          cell.segments,
+          shown ? row.parts : [],
+          ({ side, strength }) => side + strength,
+          () => el('span', { class: 'bar-part num' }),
+          (segment, part) => {
+            setAttr(segment, 'data-side', part.side);
+            setAttr(segment, 'data-dark', part.strength > 80);
+            setVars(segment, partStyle(part));
+            setText(segment, fitsText(part) ? part.text : '');
+          },
+        );
       },
     );
-    if (with_table) drawTable(percents);
+    drawTable();
     was_shown = shown;
   }
 
-  /** @param {string[]|null} percents */
-  function drawTable(percents) {
+  function drawTable() {
     if (!model) return;
-    const { rows, shown, unit } = model;
+    const { rows, shown, unit } = model,
+      percents = rows.some(({ share }) => share);
     setShown(table, shown);
     setText(caption, model.caption);
     keyed(
@@ -112,23 +139,17 @@ export function createBars(i18n, with_table = true) {
       body,
       rows,
       (row) => row.id,
-      () =>
-        el(
-          'tr',
-          null,
-          el('th', { scope: 'row' }, el('span'), ' ', el('bdi'), ' ', el('span')),
-          el('td'),
-          el('td', percents ? null : { hidden: true }),
-        ),
-      (node, row, i) => {
+      () => el('tr', null, el('th', { scope: 'row' }, el('span'), ' ', el('bdi'), ' ', el('span')), el('td'), el('td')),
+      (node, row) => {
         const [name, count, share] = node.children,
           [number, text, sign] = name.children;
-        setText(number, i18n.number(row.number));
+        setText(number, row.mark);
         setWords(text, row.label);
         const signs = [row.lead ? i18n.t('is_adopted') : '', row.note, row.why].filter(Boolean).join(' · ');
         setText(sign, signs && `(${signs})`);
-        setText(count, shown ? i18n.number(row.score) : '');
-        setText(share, shown && percents ? i18n.percent(percents[i]) : '');
+        setText(count, shown ? row.figure : '');
+        setText(share, shown ? row.share : '');
+        setShown(share, percents);
       },
     );
   }
@@ -173,7 +194,7 @@ export function createBars(i18n, with_table = true) {
   }
 }
 
-/** @typedef {{number:Element, label:Element, second:Element, note:Element, why:Element, count:Element, share:Element, fill:HTMLElement}} Parts */
+/** @typedef {{number:Element, label:Element, segments:Element, note:Element, why:Element, count:Element, share:Element, fill:HTMLElement}} Parts */
 /** @type {WeakMap<Element, Parts>} */
 const made = new WeakMap();
 
@@ -187,25 +208,19 @@ function createRow(row) {
   const cell = {
     number: el('span', { class: 'bar-number num' }),
     label: el('bdi', { class: 'bar-label' }),
-    second: el('bdi', { class: 'bar-second' }),
+    segments: el('span'),
     note: el('span', { class: 'bar-note' }),
     why: el('span', { class: 'bar-why' }),
     fill: el('span', { class: 'bar-fill' }),
     count: el('span', { class: 'bar-count num' }),
     share: el('span', { class: 'bar-share num' }),
   };
-  const sign = svg(
-    'svg',
-    { class: 'bar-sign', viewBox: '0 0 16 16' },
-    svg('path', { d: 'M8 1.2l2 4.3 4.7.6-3.4 3.2.9 4.7L8 11.7 3.8 14l.9-4.7L1.3 6.1 6 5.5z', fill: 'currentColor' }),
-  );
   const node = el(
     'li',
     { class: 'bar', 'data-option': row.id },
     cell.number,
-    el('span', { class: 'bar-text' }, cell.label, cell.second, cell.note, cell.why),
-    sign,
-    el('span', { class: 'bar-track' }, cell.fill),
+    el('span', { class: 'bar-text' }, cell.label, el('span', { class: 'bar-sign' }, ' ★'), cell.note, cell.why),
+    el('span', { class: 'bar-track' }, cell.fill, cell.segments),
     cell.count,
     cell.share,
   );

@@ -17,7 +17,7 @@ export function createDecision(i18n) {
       const decision = tally?.result?.decision;
       setText(root, decision ? verdictText(i18n, item, tally?.sheet) : '');
       setAttr(root, 'data-decision', decision?.is);
-      setAttr(root, 'data-tone', toneOf(decision));
+      setAttr(root, 'data-tone', toneOf(decision, item));
       setShown(root, root.textContent !== '');
     },
   };

@@ -47,11 +47,10 @@ export function createGroupTable(i18n) {
       body,
       item.options ?? [],
       (option) => option.id,
-      () => el('tr', null, el('th', { scope: 'row' }, el('span', { class: 'bar-number num' }), el('bdi'))),
+      () => el('tr', null, el('th', { scope: 'row' }, el('bdi'))),
       (node, { text }, index) => {
         const name = node.children[0];
-        setText(name.children[0], i18n.number(index + 1));
-        setWords(name.children[1], i18n.pick(text));
+        setWords(name.children[0], i18n.pick(text));
         drawCells(
           node,
           name,

@@ -1,55 +1,59 @@
-// A result in the reader's words, as the rows that bars are drawn from. The phone's, the facilitator's and the organisers' pages share it.
+// A result's chart model in the reader's words, as the rows of a bar list. The phone, the console and the results page share it.
 
-import { compare } from './numbers.js';
-import { isBars, isShare } from './outcome.js';
-import { orderOf, scoresOf } from './result.js';
-import { adoptedBy, saidText } from './sheet.js';
+import { chartOf, isNumber, markOf } from './chart_model.js';
+import { classTexts, noteTexts, remarkTexts, shareTexts, unitText, valueText } from './chart_text.js';
+import { leanOf, strengthOf } from './rating_classes.js';
 
 /** @typedef {import('./i18n.js').I18n} I18n */
 /** @typedef {import('./wire.js').Item} Item */
 /** @typedef {import('./wire.js').Tally} Tally */
-/** @typedef {import('./wire.js').Wire} Wire */
 
-/** What the scores count. @param {I18n} i18n @param {Item} item */
-export const unitOf = (i18n, { form }) => i18n.t(form?.unit ?? 'votes');
-
-/** What belongs beside an option, in words. @param {I18n} i18n @param {Item} item @param {import('./wire.js').SheetLine|undefined} line */
-export const notesOf = (i18n, item, line) => (line?.notes ?? []).map((note) => saidText(i18n, item, note)).join(' · ');
+/** @param {number} lean @returns {import('./bars.js').Shade} */
+const shadeOf = (lean) => ({ side: lean < 0 ? 'low' : 'high', strength: strengthOf(lean) });
 
 /**
  * What bars.js draws.
  * @param {I18n} i18n @param {Item} item @param {Tally|null|undefined} tally without one the options stand there alone
- * @param {{final: boolean, sorted?: boolean, shown?: boolean, marks?: Map<string, string>}} how final: the round is closed; marks stand beside my own choices
+ * @param {{final: boolean, ranked?: boolean, shown?: boolean, numbered?: boolean, marks?: Map<string, string>}} how final: the round is closed; numbered: as on the ballot, until then; marks stand beside my own choices
  * @returns {import('./bars.js').Model}
  */
-export function barsOf(i18n, item, tally, { final, sorted = final, shown = true, marks = new Map() }) {
-  const result = tally?.result,
-    options = item.options ?? [],
-    scores = scoresOf(item, result),
-    adopted = adoptedBy(result, final);
+export function barsOf(i18n, item, tally, { final, ranked, shown = true, numbered = false, marks = new Map() }) {
+  const chart = chartOf(item, shown ? tally : null, { final, ranked }),
+    shares = shareTexts(i18n, chart),
+    is_diverging = chart.kind === 'diverging',
+    is_plane = chart.kind === 'plane',
+    options = item.options ?? [];
   return {
-    rows: orderOf(item, result, sorted).map((i) => {
-      const { id, text } = options[i];
+    rows: chart.rows.map((row, at) => {
+      const mark = numbered && !(final && shown) ? row.number : markOf(chart, row),
+        notes = noteTexts(i18n, item, row.notes);
       return {
-        id,
-        number: i + 1,
-        label: i18n.pick(text),
-        score: scores[i],
-        lead: adopted.has(id),
-        mine: marks.has(id),
-        note: marks.get(id),
-        why: notesOf(
-          i18n,
-          item,
-          tally?.sheet?.lines?.find((line) => line.id === id),
-        ),
+        id: row.id,
+        mark: mark ? i18n.number(mark) : '',
+        label: i18n.pick(options[row.number - 1].text),
+        count: isNumber(row.value) ? String(row.value) : undefined,
+        figure: shown ? valueText(i18n, item, chart, row) : '',
+        share: shares[at] ?? '',
+        length: is_diverging || is_plane ? 0 : row.length,
+        colour: row.colour,
+        parts: row.parts
+          .filter(({ people }) => people > 0)
+          .map(({ people, from, to, lean }) => ({ text: i18n.number(people), from, to, ...shadeOf(lean) })),
+        lead: row.role === 'adopted',
+        mine: marks.has(row.id),
+        note: marks.get(row.id),
+        why: [...notes, ...(row.role === 'tied' ? [i18n.t('is_tied')] : [])].join(' · '),
       };
     }),
-    base: result?.base.value ?? 0,
-    shares: isShare(item) ? undefined : null,
-    low: scores.reduce((/** @type {Wire} */ low, score) => (compare(score, low) < 0 ? score : low), 0),
+    kind: chart.kind,
+    has_scale: !!chart.scale,
+    zero: chart.zero,
     shown,
-    unit: isBars(item) ? unitOf(i18n, item) : '',
+    unit: unitText(i18n, chart),
+    legend: shown
+      ? classTexts(i18n, item, chart).map((text, at, all) => ({ text, ...shadeOf(leanOf(at, all.length)) }))
+      : [],
+    remarks: shown ? remarkTexts(i18n, item, tally?.result, chart) : [],
     caption: i18n.pick(item.title).text,
   };
 }

@@ -55,9 +55,9 @@ export function fixed({ n, d }, places) {
   return (n < 0n && scaled > 0n ? '-' : '') + whole + (places ? `.${part}` : '');
 }
 
-/** At most two decimals, none for a whole number. @param {Wire} wire */
-export function decimal(wire) {
-  return fixed(rational(wire), 2).replace(/\.?0+$/, '');
+/** At most so many decimals, none for a whole number. @param {Wire} wire */
+export function decimal(wire, places = 2) {
+  return fixed(rational(wire), places).replace(/\.?0+$/, '');
 }
 
 /**

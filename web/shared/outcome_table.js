@@ -1,13 +1,11 @@
-// The tables behind a result, as the server's sheet has them, for the pages of facilitator and organisers; beside what adds up stands a bar.
+// The tables behind a result, as the server's sheet has them, for the pages of facilitator and organisers; the first has the chart's bars.
 
+import { chartOf } from './chart_model.js';
 import { el, keyed, setAttr, setShown, setText, setVar, setWords } from './dom.js';
-import { compare, toNumber } from './numbers.js';
-import { isBars } from './outcome.js';
-import { adoptedBy, saidText, tablesOf } from './sheet.js';
+import { saidText, tablesOf } from './sheet.js';
 
 /** @typedef {import('./i18n.js').I18n} I18n */
 /** @typedef {import('./sheet.js').Table} Table */
-/** @typedef {import('./wire.js').Wire} Wire */
 
 /** @param {I18n} i18n */
 export function createOutcomeTables(i18n) {
@@ -18,7 +16,9 @@ export function createOutcomeTables(i18n) {
     root,
     /** @param {import('./wire.js').Item} item @param {import('./wire.js').Tally|null} tally @param {boolean} final the round is closed */
     update(item, tally, final) {
-      const tables = tablesOf(i18n, item, tally?.sheet, adoptedBy(tally?.result, final), tally?.result?.spellings);
+      const tables = tablesOf(i18n, item, tally, { final }),
+        chart = chartOf(item, tally, { final }),
+        notes = chart.notes.map((note) => saidText(i18n, item, note)).join(' ');
       keyed(
         root,
         tables.map((table, at) => ({ table, at })),
@@ -34,7 +34,8 @@ export function createOutcomeTables(i18n) {
             ?.update(
               table,
               at === 0 ? tiesOf(i18n, item, tally) : null,
-              at === 0 && isBars(item) ? (tally?.result?.scores ?? null) : null,
+              at === 0 && ['bars', 'range'].includes(chart.kind) ? chart : null,
+              at === 0 ? notes : '',
             ),
       );
     },
@@ -55,23 +56,28 @@ function createTable(i18n) {
     caption = el('caption', { class: 'visually-hidden' }),
     head = el('tr'),
     body = el('tbody'),
-    remarks = el('p', { class: 'outcome-says' });
+    remarks = el('p', { class: 'outcome-says' }),
+    note = el('p', { class: 'chart-note' });
   const frame = el(
     'div',
     { class: 'outcome-frame', tabindex: 0, role: 'region' },
     el('table', { class: 'outcome-table' }, caption, el('thead', null, head), body),
   );
   return {
-    root: el('section', null, name, frame, remarks),
-    /** @param {Table} table @param {Map<string, string>|null} ties of the first table, whose name stands above all of them already @param {Record<string, Wire>|null} scores for bars */
-    update(table, ties, scores) {
+    root: el('section', null, name, frame, remarks, note),
+    /** @param {Table} table @param {Map<string, string>|null} ties of the first table, whose name stands above all of them already @param {import('./chart_model.js').ChartModel|null} chart for bars @param {string} notes */
+    update(table, ties, chart, notes) {
+      setText(note, notes);
+      setShown(note, notes !== '');
       setText(name, table.name);
       setShown(name, !ties);
       setText(caption, table.caption);
       setAttr(frame, 'aria-label', table.caption);
       setText(remarks, table.remarks);
       setShown(remarks, table.remarks !== '');
-      setAttr(frame, 'data-bars', !!scores);
+      setAttr(frame, 'data-bars', !!chart);
+      setAttr(frame, 'data-scale', !!chart?.scale);
+      setVar(frame, '--zero', (chart?.zero ?? 0).toFixed(4));
       const [what, ...heads] = table.head;
       keyed(
         head,
@@ -79,10 +85,6 @@ function createTable(i18n) {
         ({ at }) => String(at),
         ({ text }) => (text === null ? el('td', { class: 'outcome-bar' }) : el('th', { scope: 'col' })),
         (node, { text }) => setText(node, text ?? ''),
-      );
-      const most = Object.values(scores ?? {}).reduce(
-        (/** @type {Wire} */ top, score) => (compare(score ?? 0, top) > 0 ? score : top),
-        0,
       );
       keyed(
         body,
@@ -116,8 +118,9 @@ function createTable(i18n) {
           setText(star, lead ? '★' : '');
           setAttr(star, 'role', lead ? 'img' : null);
           setAttr(star, 'aria-label', lead ? i18n.t('is_adopted') : null);
-          const share = toNumber(scores?.[id] ?? 0) / (toNumber(most) || 1);
-          setVar(/** @type {HTMLElement} */ (bar.children[0].children[0]), '--v', Math.max(0, share).toFixed(4));
+          const charted = chart?.rows.find((one) => one.id === id);
+          setAttr(row, 'data-colour', charted?.colour);
+          setVar(/** @type {HTMLElement} */ (bar.children[0].children[0]), '--v', (charted?.length ?? 0).toFixed(4));
           figures.forEach((cell, index) => setText(cell.children[0], cells[index + 1] ?? ''));
         },
       );

@@ -1,7 +1,6 @@
 // The sentences under a result: what the shares are shares of, who abstained. Facilitator's and organisers' pages share them.
 
 import { compare, toNumber } from './numbers.js';
-import { isShare } from './outcome.js';
 
 /** @typedef {import('./i18n.js').I18n} I18n */
 /** @typedef {import('./wire.js').Item} Item */
@@ -19,7 +18,8 @@ export function remarksOf(i18n, item, result) {
   const { turnout } = result;
   /** @type {{key: string, text: string, tone: 'plain'|'warn'}[]} */
   const remarks = [];
-  if (turnout.counted > 0 && isShare(item)) remarks.push({ key: 'base', text: baseOf(i18n, result), tone: 'plain' });
+  if (turnout.counted > 0 && item.form?.shares)
+    remarks.push({ key: 'base', text: baseOf(i18n, result), tone: 'plain' });
   if (turnout.empty > 0)
     remarks.push({ key: 'abstained', text: i18n.t('abstained', { n: turnout.empty }), tone: 'plain' });
   if (turnout.invalid > 0)

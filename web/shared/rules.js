@@ -2,6 +2,7 @@
 // its ballot and its parameters. How it is counted is said by name where the ballot alone does not tell.
 
 import { words } from '#words/methods';
+import { withCurrency } from './money.js';
 
 /** @typedef {import('./i18n.js').I18n} I18n */
 /** @typedef {import('./wire.js').Params} Params */
@@ -48,7 +49,9 @@ const BALLOTS = {
     }),
   ],
   pairs: (i18n) => [i18n.t('rule_pairs')],
-  budget: (i18n, { budget }) => [budget && i18n.t('rule_budget', { budget: amount(i18n, budget) })],
+  budget: (i18n, { budget, money }) => [
+    budget && i18n.t('rule_budget', { budget: withCurrency(amount(i18n, budget), { money }) }),
+  ],
   texts: (i18n, { max_words }) => [max_words && i18n.t('rule_words', { n: max_words })],
 };
 

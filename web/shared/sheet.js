@@ -1,14 +1,18 @@
 // Draws what the server's sheet of a result says: cells and sentences become text in the reader's language. Nothing is worked
 // out here, and no method is known. A page that uses this has the words `sheet` and `result`.
 
-import { decimal, shares, toNumber } from './numbers.js';
+import { chartOf, markOf } from './chart_model.js';
+import { withCurrency } from './money.js';
+import { decimal, shares, toNumber, written } from './numbers.js';
 
 /** @typedef {import('./i18n.js').I18n} I18n */
 /** @typedef {import('./wire.js').Item} Item */
 /** @typedef {import('./wire.js').Cell} Cell */
 /** @typedef {import('./wire.js').Said} Said */
-/** @typedef {import('./wire.js').Result} Result */
 /** @typedef {import('./wire.js').Decision} Decision */
+
+/** The messages whose numbers are amounts of money. */
+const AMOUNTS = ['costs', 'spent_of', 'money_left'];
 
 /** Options by their names, joined. @param {I18n} i18n @param {Item} item @param {readonly string[]} ids */
 export function namesOf(i18n, item, ids) {
@@ -23,6 +27,7 @@ export function saidText(i18n, item, { say, ...places }) {
   for (const [name, value] of Object.entries(places)) {
     if (value?.options) args[name] = namesOf(i18n, item, value.options);
     else if (value?.text) args[name] = i18n.pick(value.text).text;
+    else if (AMOUNTS.includes(say)) args[name] = withCurrency(i18n.number(value), item.params);
     else args[name] = toNumber(value);
   }
   return i18n.t(say, args);
@@ -32,9 +37,9 @@ export function saidText(i18n, item, { say, ...places }) {
 const shareText = (i18n, value) => i18n.percent(shares([value], 1)[0]);
 
 /** @param {I18n} i18n @param {Item} item @param {Cell|undefined} cell @returns {string} an en dash where there is nothing */
-export function cellText(i18n, item, cell) {
+export function cellText(i18n, item, cell, decimals = 2) {
   if (cell === null || cell === undefined) return '–';
-  if (typeof cell !== 'object') return i18n.number(decimal(cell));
+  if (typeof cell !== 'object') return written(decimal(cell, decimals), i18n.lang, i18n.digits);
   if ('say' in cell) return saidText(i18n, item, cell);
   if ('text' in cell) return i18n.pick(cell.text).text;
   if ('from' in cell) {
@@ -48,20 +53,13 @@ export function cellText(i18n, item, cell) {
 /** The verdict of a closed round in a sentence. @param {I18n} i18n @param {Item} item @param {import('./wire.js').Sheet|undefined} sheet */
 export const verdictText = (i18n, item, sheet) => verdictParts(i18n, item, sheet).join(i18n.t('then'));
 
-/** The same, sentence by sentence. @param {I18n} i18n @param {Item} item @param {import('./wire.js').Sheet|undefined} sheet */
-export const verdictParts = (i18n, item, sheet) => (sheet?.says ?? []).map((said) => saidText(i18n, item, said));
+/** The same, sentence by sentence. A poll has no headline. @param {I18n} i18n @param {Item} item @param {import('./wire.js').Sheet|undefined} sheet */
+export const verdictParts = (i18n, item, sheet) =>
+  (sheet?.says ?? []).filter(({ say }) => say !== 'opinion').map((said) => saidText(i18n, item, said));
 
-/**
- * What is adopted: gold is for these alone, and only once the round is closed.
- * @param {Result|null|undefined} result @param {boolean} final @returns {Set<string>}
- */
-export function adoptedBy(result, final) {
-  return new Set(final ? (result?.decision?.options ?? []) : []);
-}
-
-/** How a page colours the verdict; `part`: some options are adopted, and places are left. @param {Decision|undefined} decision @returns {'good'|'part'|'open'|'plain'} */
-export function toneOf(decision) {
-  if (decision?.is === 'adopted') return 'good';
+/** How a page colours the verdict; `part`: some options are adopted, and places are left. @param {Decision|undefined} decision @param {Item} item @returns {'good'|'part'|'open'|'plain'} */
+export function toneOf(decision, { in_favour }) {
+  if (decision?.is === 'adopted') return !in_favour || decision.options?.includes(in_favour) ? 'good' : 'open';
   if (decision?.is === 'tied' && decision.options?.length) return 'part';
   return decision === undefined || decision.is === 'opinion' ? 'plain' : 'open';
 }
@@ -70,30 +68,60 @@ export function toneOf(decision) {
 /** @typedef {{name: string, caption: string, head: string[], lines: Line[], remarks: string}} Table `caption`: the name with the question before it */
 
 /**
- * The tables of a result, ready to be drawn.
- * @param {I18n} i18n @param {Item} item @param {import('./wire.js').Sheet|undefined} sheet @param {Set<string>} adopted
- * @param {Record<string, string>} [spellings] of what voters wrote, which is counted without its capitals and marks
+ * The tables of a result, ready to be drawn, with the order and the ranks of its chart.
+ * @param {I18n} i18n @param {Item} item @param {import('./wire.js').Tally|null|undefined} tally @param {{final: boolean, ranked?: boolean}} how
  * @returns {Table[]}
  */
-export function tablesOf(i18n, item, sheet, adopted, spellings = {}) {
-  const spelt = new Map(Object.entries(spellings));
-  const options = item.options ?? [];
-  return (sheet?.tables ?? []).map(({ caption, heads, rows, remarks = [] }) => ({
-    name: i18n.t(caption),
-    caption: `${i18n.pick(item.title).text}. ${i18n.t(caption)}`,
-    head: [i18n.t('option'), ...heads.map((head) => cellText(i18n, item, head))],
-    lines: rows.map(([id, ...values]) => {
-      const index = options.findIndex((option) => option.id === id),
-        number = index < 0 ? '' : i18n.number(index + 1),
-        cells = values.map((cell) => cellText(i18n, item, cell));
-      // A row of something else than an option comes with its name at the end, where the others say how it went for them.
-      const words =
-        id === ''
-          ? { text: cells.pop() ?? '', lang: '', dir: 'auto' }
-          : i18n.pick(options[index]?.text ?? spelt.get(id) ?? id);
-      if (id === '') cells.push('');
-      return { id, cells: [`${number} ${words.text}`.trim(), ...cells], lead: adopted.has(id), number, words };
-    }),
-    remarks: remarks.map((remark) => saidText(i18n, item, remark)).join(i18n.t('and')),
-  }));
+export function tablesOf(i18n, item, tally, how) {
+  // What voters wrote is counted without its capitals and marks.
+  const spelt = new Map(Object.entries(tally?.result?.spellings ?? {})),
+    chart = chartOf(item, tally, how),
+    charted = new Map(chart.rows.map((row, at) => [row.id, { row, at }])),
+    placeOf = (/** @type {string} */ id) => charted.get(id)?.at ?? charted.size,
+    options = item.options ?? [];
+  return (tally?.sheet?.tables ?? [])
+    .map((table, at) => (at === 0 ? withValues(table, chart) : table))
+    .map(({ caption, heads, rows, remarks = [] }) => ({
+      name: i18n.t(caption),
+      caption: `${i18n.pick(item.title).text}. ${i18n.t(caption)}`,
+      head: [i18n.t('option'), ...heads.map((head) => cellText(i18n, item, head))],
+      // A head-to-head table has its rows in the order of its columns.
+      lines: (caption === 'duels_table' ? rows : [...rows].sort(([a], [b]) => placeOf(a) - placeOf(b))).map(
+        ([id, ...values]) => {
+          const row = charted.get(id)?.row,
+            index = (row?.number ?? 0) - 1,
+            mark = row && markOf(chart, row),
+            number = mark ? i18n.number(mark) : '',
+            cells = values.map((cell) => cellText(i18n, item, cell, chart.decimals));
+          // A row of something else than an option comes with its name at the end, where the others say how it went for them.
+          const words =
+            id === ''
+              ? { text: cells.pop() ?? '', lang: '', dir: 'auto' }
+              : i18n.pick(options[index]?.text ?? spelt.get(id) ?? id);
+          if (id === '') cells.push('');
+          return {
+            id,
+            cells: [`${number} ${words.text}`.trim(), ...cells],
+            lead: row?.role === 'adopted',
+            number,
+            words,
+          };
+        },
+      ),
+      remarks: remarks.map((remark) => saidText(i18n, item, remark)).join(i18n.t('and')),
+    }));
+}
+
+/**
+ * The table with a column for the chart's values, unless it has one.
+ * @param {import('./wire.js').SheetTable} table @param {import('./chart_model.js').ChartModel} chart @returns {import('./wire.js').SheetTable}
+ */
+function withValues(table, { unit, rows }) {
+  if (rows.length === 0 || table.heads.some((head) => Object(head).say === unit)) return table;
+  const values = new Map(rows.map(({ id, value }) => [id, value]));
+  return {
+    ...table,
+    heads: [{ say: unit }, ...table.heads],
+    rows: table.rows.map(([id, ...cells]) => [id, values.get(id) ?? null, ...cells]),
+  };
 }

@@ -59,7 +59,8 @@ export const BYE = 'bye';
 /** @typedef {'secret'|'pseudonymous'|'named'} Secrecy who may know of a ballot whose it is */
 /** @typedef {'choice'|'approval'|'dots'|'points'|'ranking'|'scores'|'matrix'|'pairs'|'budget'|'texts'|'sheets'} BallotForm */
 /** @typedef {'sums'|'ratings'|'grades'|'estimates'|'matrix'|'duels'|'rounds'|'budget'|'committee'|'concordance'|'words'|'sheets'} ResultForm */
-/** @typedef {{ballot:BallotForm, result:ResultForm, unit:string, shares:boolean}} Form `unit` is a key of the words `sheet`; with `shares` a score is a share of the base */
+/** @typedef {{ballot:BallotForm, result:ResultForm, unit:string, shares:boolean, chart?:ChartLayout}} Form `unit` is a key of the words `sheet`; with `shares` a score is a share of the base */
+/** @typedef {{kind:'bars'|'diverging'|'range'|'plane'|'terms'|'none', unit:string, ranked:boolean, scale?:[Wire, Wire]}} ChartLayout `ranked`: once it is closed; `scale`: the values at the start and the end of a track */
 /** @typedef {{phone?:number, hands?:number, tablet?:number}} Channels how the ballots came; absent where all came by phone */
 /** @typedef {{round:number, status:Status, ballots:number, check?:string, seen?:boolean, void?:T, void_options?:Record<string, T>, excluded?:number, opened?:true, stacks?:string[][], hands?:Record<string, number>, channels?:Channels}} Round `seen`: the room knows its result; `stacks`: texts that mean the same, the speaker first; `hands`: raised ones by option */
 /**
@@ -117,6 +118,8 @@ export const BYE = 'bye';
  * @property {'cards'} [as] how the texts of a vote are shown; a cloud if absent
  * @property {string} [carries] the vote whose outcome its options come from; for those who plan
  * @property {boolean} [decides] whether it adopts anything once it is closed
+ * @property {string} [in_favour] of a motion: the option that approves it
+ * @property {boolean} [priorities] whether the adopted options are the strategy's objectives, if the item says so
  * @property {number} [stands] the round whose result is that of the item
  * @property {{word:string, text:T}[]} [covered] words that were taken down, for those who may show them again
  * @property {boolean} [shuffle]
@@ -198,7 +201,7 @@ export const BYE = 'bye';
 /** @typedef {null|Wire|{share:Wire}|{from:Wire, to:Wire, share?:boolean}|{text:T}|Said} Cell nothing is no number, which is not 0 */
 /** @typedef {{id:string, place?:number, value?:Cell, notes?:Said[]}} SheetLine what an option came to */
 /** @typedef {{caption:string, heads:Cell[], rows:[string, ...Cell[]][], remarks?:Said[]}} SheetTable a row begins with its option's id, or "" */
-/** @typedef {{says?:Said[], lines?:SheetLine[], tables?:SheetTable[], figures?:GroupFigure[]}} Sheet `lines` in the order of the result, absent where scores say it all; `figures` of the whole room beside those of its groups */
+/** @typedef {{says?:Said[], lines?:SheetLine[], tables?:SheetTable[], figures?:GroupFigure[], decimals?:number, notes?:Said[]}} Sheet `lines` in the order of the result, absent where scores say it all; `figures` of the whole room beside those of its groups */
 /**
  * @typedef {object} Result
  * @property {Decision} [decision] not in the results of single groups

@@ -1,12 +1,13 @@
 // The ways in which a result can be shown: its chart, its table, its breakdown and its explanation. Pure.
 
+import { isRanked } from '../shared/chart_model.js';
 import { isCards } from '../shared/stacks.js';
 
 /** @typedef {import('../shared/wire.js').Stage} Stage */
 /** @typedef {import('./scene.js').Scene} Scene */
 
-/** Options keep the ballot's order until the close, unless the facilitator says otherwise. @param {Stage} stage @param {Scene} scene */
-export const isSorted = ({ order }, { status }) => (order === undefined ? status === 'closed' : order === 'ranked');
+/** @param {Stage} stage @param {Scene} scene */
+export const isSorted = ({ order }, { item, status }) => isRanked(item, status === 'closed', order);
 
 /** @param {import('../shared/wire.js').Item | null | undefined} item */
 export const hasBreakdown = (item) => item?.form?.result === 'rounds' || item?.form?.result === 'matrix';

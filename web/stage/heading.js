@@ -25,8 +25,8 @@ export function statusOf(i18n, { item, status, view, stands, earlier, round, tal
 /** What a closed round decided. @param {I18n} i18n @param {Scene} scene @returns {{text: string, tone: string} | null} */
 export function verdictOf(i18n, { item, view, status, tally }) {
   if (!item || !hasVerdict(item, tally) || isByTables(item) || view === 'hidden' || status !== 'closed') return null;
-  if (!tally?.result || !tally.sheet?.says?.length) return null;
-  return { text: verdictText(i18n, item, tally.sheet), tone: toneOf(tally.result.decision) };
+  const text = verdictText(i18n, item, tally?.sheet);
+  return tally?.result && text ? { text, tone: toneOf(tally.result.decision, item) } : null;
 }
 
 /** @param {Said} said @param {number} decided how many options the whole verdict names @returns {Said} */
@@ -37,12 +37,19 @@ function withoutNames(said, decided) {
   return said.say.startsWith('adopted') && n > 0 && decided > 1 ? { say: 'adopted_many', n } : said;
 }
 
-/** The verdict without lists of names: the chart marks those options. @param {I18n} i18n @param {Scene} scene */
+/**
+ * The verdict without lists of names: the chart marks those options. A motion's numbers are a line of their own.
+ * @param {I18n} i18n @param {Scene} scene @returns {{text: string, tone: string, detail?: string} | null}
+ */
 export function shortVerdictOf(i18n, scene) {
   const { tally } = scene,
-    { options = [], open = [] } = tally?.result?.decision ?? {};
-  const says = tally?.sheet?.says?.map((said) => withoutNames(said, options.length + open.length));
-  return tally && verdictOf(i18n, { ...scene, tally: { ...tally, sheet: { says } } });
+    { options = [], open = [] } = tally?.result?.decision ?? {},
+    all = (tally?.sheet?.says ?? []).map((said) => withoutNames(said, options.length + open.length));
+  const verdictFrom = (/** @type {Said[]} */ says) =>
+    tally ? verdictOf(i18n, { ...scene, tally: { ...tally, sheet: { says } } }) : null;
+  if (!all[0]?.say.startsWith('motion_')) return verdictFrom(all);
+  const headline = verdictFrom(all.slice(0, 1));
+  return headline && { ...headline, detail: verdictFrom(all.slice(1))?.text };
 }
 
 /** Which round stands, where the last one came to nothing. @param {I18n} i18n @param {Scene} scene */

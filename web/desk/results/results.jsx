@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { createDownloads } from '../../records/downloads.js';
 import { nearby } from '../../shared/page_keys.js';
 import { isByTables } from '../../shared/projects.js';
+import { fileKeyOf } from '../../shared/purpose.js';
 import { isCards } from '../../shared/stacks.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { Button, ExternalLink } from '../components/button.jsx';
@@ -72,8 +73,8 @@ function Downloads() {
         <Button
           key={format}
           act={`download-${format}`}
-          label={t(`file_${format}`)}
-          detail={t(busy === format ? 'download_preparing' : `file_${format}_is`)}
+          label={t(fileKeyOf(format, state))}
+          detail={t(busy === format ? 'download_preparing' : `${fileKeyOf(format, state)}_is`)}
           icon="save"
           off={busy !== ''}
           run={() => save(format)}

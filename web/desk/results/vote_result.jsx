@@ -4,6 +4,7 @@
 import { asItStands } from '../../shared/annulled.js';
 import { annulmentsOf } from '../../shared/annulments.js';
 import { categoriesOf } from '../../shared/categories.js';
+import { isRanked } from '../../shared/chart_model.js';
 import { hasVerdict } from '../../shared/decision.js';
 import { barsOf } from '../../shared/in_words.js';
 import { isBars } from '../../shared/outcome.js';
@@ -43,6 +44,7 @@ export function VoteResult({ item: planned }) {
     has_groups = !by_tables && has_options && (tally?.groups?.length ?? 0) > 0,
     has_categories = categoriesOf(item).length > 0;
   const shown = is_counted && !ui.hidden && !by_tables,
+    ranked = isRanked(item, final, ui.order),
     by_group = has_groups && ui.cut === 'groups',
     as_tables = shown && !by_group && !has_categories && !isBars(item) && !(tally?.short && !tally.sheet?.tables);
   const verdict =
@@ -56,7 +58,12 @@ export function VoteResult({ item: planned }) {
     <section class="live stack gap-2" aria-label={t('result')} data-waiting={status === 'waiting' || undefined}>
       <header class="live-head row">
         {(has_options || is_counted) && <h3 class="side-title">{t(heading)}</h3>}
-        <ViewSwitches item={item} round={round} has_groups={has_groups} can_sort={shown && !by_group && isBars(item)} />
+        <ViewSwitches
+          item={item}
+          round={round}
+          has_groups={has_groups}
+          ranked={shown && has_options && !by_group ? ranked : undefined}
+        />
       </header>
       <ul class="annulled">
         {annulmentsOf(i18n, item, round).map(({ id, text }) => (
@@ -70,7 +77,12 @@ export function VoteResult({ item: planned }) {
         <p class="soft small">{t(by_tables ? 'hidden_here_tables' : 'hidden_here')}</p>
       )}
       {verdict && (
-        <Note class="decision" data-decision={result.decision?.is} data-tone={toneOf(result.decision)} text={verdict} />
+        <Note
+          class="decision"
+          data-decision={result.decision?.is}
+          data-tone={toneOf(result.decision, item)}
+          text={verdict}
+        />
       )}
       {findings.length > 0 && (
         <div class="sealed common-ground" data-part="common-ground">
@@ -80,14 +92,14 @@ export function VoteResult({ item: planned }) {
         </div>
       )}
       {is_cut && <Note class="sealed" data-part="untold" text={t(why_cut, { more: result?.untold ?? 0 })} />}
-      {has_options && !has_grid && !by_group && !as_tables && (
-        <Bars {...barsOf(i18n, item, tally, { final, sorted: ui.sorted && shown, shown: shown && isBars(item) })} />
+      {has_options && !has_grid && !by_group && (
+        <Bars {...barsOf(i18n, item, tally, { final, ranked, shown, numbered: true })} />
       )}
       {has_grid && !ui.hidden && <ProjectGrid item={item} round={round} />}
       {!ui.hidden &&
         (has_categories ? <CategoryBoard item={item} tally={tally} /> : <Ideas item={item} tally={tally} />)}
       {!ui.hidden && <HiddenTexts item={item} tally={tally} />}
-      {as_tables && tally && <ResultTables item={item} tally={tally} final={final} />}
+      {as_tables && tally && <ResultTables item={item} tally={tally} final={final} ranked={ranked} />}
       {by_group && <GroupTable item={item} groups={tally?.groups ?? []} shown={shown} />}
       <footer class="live-foot row">
         {shown &&
@@ -106,8 +118,8 @@ export function VoteResult({ item: planned }) {
   );
 }
 
-/** Which round is shown, and how. @param {{item: Item, round: number, has_groups: boolean, can_sort: boolean}} props */
-function ViewSwitches({ item, round, has_groups, can_sort }) {
+/** Which round is shown, and how. @param {{item: Item, round: number, has_groups: boolean, ranked?: boolean}} props `ranked`: absent if it cannot be sorted */
+function ViewSwitches({ item, round, has_groups, ranked }) {
   const { t, ui, change } = useDesk();
   const rounds = (item.rounds ?? []).map(({ round: n }) => ({
     act: `round-${n}`,
@@ -122,17 +134,31 @@ function ViewSwitches({ item, round, has_groups, can_sort }) {
     on: ui.cut === cut,
     run: () => change({ cut }),
   });
-  /** @param {string} act @param {string} key @param {'sorted' | 'hidden'} name @param {ButtonProps['icon']} icon */
-  const toggle = (act, key, name, icon) => (
-    <Button act={act} label={t(key)} icon={icon} tone="quiet" on={ui[name]} run={() => change({ [name]: !ui[name] })} />
-  );
   return (
     <>
       {rounds.length > 1 && <Segmented label={t('rounds')} list={rounds} />}
       {has_groups && <Segmented label={t('cut')} list={[cutBy('all', 'cut_all'), cutBy('groups', 'by_group')]} />}
       <div class="row">
-        {can_sort && toggle('sort', 'sorted', 'sorted', 'list')}
-        {item.status !== 'waiting' && toggle('privacy', 'privacy', 'hidden', ui.hidden ? 'hidden' : 'eye')}
+        {ranked !== undefined && (
+          <Button
+            act="sort"
+            label={t('sorted')}
+            icon="list"
+            tone="quiet"
+            on={ranked}
+            run={() => change({ order: ranked ? 'paper' : 'ranked' })}
+          />
+        )}
+        {item.status !== 'waiting' && (
+          <Button
+            act="privacy"
+            label={t('privacy')}
+            icon={ui.hidden ? 'hidden' : 'eye'}
+            tone="quiet"
+            on={ui.hidden}
+            run={() => change({ hidden: !ui.hidden })}
+          />
+        )}
       </div>
     </>
   );

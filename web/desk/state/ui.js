@@ -16,7 +16,7 @@ import { itemsInOrder, tallyOf } from '../../shared/store.js';
  * @property {number | null} round that is looked at; null: the one that stands, or the current one while it goes on
  * @property {'all'|'groups'} cut of the result
  * @property {boolean} hidden results stay off this screen (the laptop may be mirrored to the wall)
- * @property {boolean} sorted bars by result and not by ballot paper
+ * @property {'ranked' | 'paper'} [order] of the bars, if the facilitator chose one
  * @property {boolean} singles single-character keys act
  * @property {boolean} timing the countdown panel is open
  * @property {boolean} counting the fields for raised hands are open
@@ -43,7 +43,6 @@ export function firstUi(storage) {
     sent: null,
     round: null,
     cut: 'all',
-    sorted: false,
     timing: false,
     counting: false,
     armed: null,

@@ -1,19 +1,39 @@
-// Bars for what adds up: votes, points, wins. While people vote the options stand as on the ballot paper, at the end the best first.
+// A result as a list of bars, with its unit, its legend and the remarks that it needs.
 
 import { createBars } from '../../shared/bars.js';
-import { el, setShown, setText } from '../../shared/dom.js';
+import { el, keyed, setAttr, setShown, setText, setVar } from '../../shared/dom.js';
 import { barsOf } from '../../shared/in_words.js';
 
 /** @param {import('../../shared/i18n.js').I18n} i18n @returns {import('./figures.js').Figure} */
 export function createBarFigure(i18n) {
   const bars = createBars(i18n),
+    remarks = el('div'),
+    legend = el('p', { class: 'bar-legend', 'aria-hidden': 'true' }),
     unit = el('p', { class: 'unit small soft' });
   return {
-    root: el('div', { class: 'stack' }, unit, bars.root),
-    update(item, { tally, final, marks }) {
-      const model = barsOf(i18n, item, tally, { final, marks });
+    root: el('div', { class: 'stack' }, remarks, legend, unit, bars.root),
+    update(item, { tally, final, ranked, marks }) {
+      const model = barsOf(i18n, item, tally, { final, ranked, marks });
       setText(unit, model.unit);
-      setShown(unit, item.form?.unit !== 'votes'); // votes need no word, other figures do
+      setShown(unit, !item.form?.shares || item.form.unit !== 'votes'); // votes with their shares need no word
+      setShown(remarks, model.remarks.length > 0);
+      keyed(
+        remarks,
+        model.remarks,
+        (text) => text,
+        (text) => el('p', { class: 'chart-note' }, text),
+      );
+      setShown(legend, model.legend.length > 0);
+      keyed(
+        legend,
+        model.legend,
+        ({ text, side, strength }) => text + side + strength,
+        ({ text }) => el('span', null, el('i', { class: 'bar-swatch' }), el('bdi', null, text)),
+        (node, { side, strength }) => {
+          setAttr(node, 'data-side', side);
+          setVar(/** @type {HTMLElement} */ (node), '--mix', `${strength}%`);
+        },
+      );
       bars.update(model);
     },
   };

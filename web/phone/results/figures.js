@@ -7,7 +7,6 @@ import { createCloud } from './cloud.js';
 import { createIdeas, createIdeasByCategory } from './ideas.js';
 import { createPlane } from './plane.js';
 import { createProjects } from './projects.js';
-import { createRowFigure } from './rows.js';
 
 /** @typedef {import('../../shared/i18n.js').I18n} I18n */
 /** @typedef {import('../../shared/wire.js').Item} Item */
@@ -15,17 +14,18 @@ import { createRowFigure } from './rows.js';
  * @typedef {object} Told
  * @property {import('../../shared/wire.js').Tally} tally with a result
  * @property {boolean} final the round is closed
+ * @property {boolean} ranked
  * @property {Map<string, string>} marks what stands beside my own choices
  */
 /** @typedef {{root: Element, update: (item: Item, told: Told) => void}} Figure */
 
 /** @type {Record<string, (i18n: I18n) => Figure>} */
-const FIGURES = { sums: createBarFigure, matrix: createPlane, words: createCloud, sheets: createProjects };
+const FIGURES = { matrix: createPlane, words: createCloud, sheets: createProjects };
 
-/** Whatever has no picture of its own is told in rows. @param {Item} item */
+/** Whatever has no picture of its own has bars. @param {Item} item */
 export const figureFor = (item) =>
   categoriesOf(item).length > 0
     ? createIdeasByCategory
     : isCards(item)
       ? createIdeas
-      : (FIGURES[item.form?.result ?? ''] ?? createRowFigure);
+      : (FIGURES[item.form?.result ?? ''] ?? createBarFigure);

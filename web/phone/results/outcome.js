@@ -2,6 +2,7 @@
 // codes by which the round and my ballot can be found in the log.
 
 import { asItStands, createAnnulledNote } from '../../shared/annulled.js';
+import { isRanked } from '../../shared/chart_model.js';
 import { createDecision, hasVerdict } from '../../shared/decision.js';
 import { el, setShown, setText } from '../../shared/dom.js';
 import { toNumber } from '../../shared/numbers.js';
@@ -54,7 +55,8 @@ export function createResults(context) {
         }
         const marks = marksOf(i18n, item, mine, kindOf);
         late.get('thread')?.note(marks, context, item);
-        figure.update(item, { tally, final, marks });
+        const order = state.stage.item === item.id ? state.stage.order : undefined;
+        figure.update(item, { tally, final, ranked: isRanked(item, final, order), marks });
       }
       setShown(codes, final);
       receipt.update(i18n, mine?.code);

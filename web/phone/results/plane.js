@@ -1,11 +1,11 @@
 // Two ratings of each option as a point on a plane, and the options in rows beside it. The first axis goes up, the second along the
 // line of reading, as on the wall.
 
+import { chartOf, markOf } from '../../shared/chart_model.js';
 import { el, keyed, setAttr, setShown, setText, svg } from '../../shared/dom.js';
 import { toNumber } from '../../shared/numbers.js';
 import { apartOnSquare } from '../../shared/scatter.js';
-import { adoptedBy } from '../../shared/sheet.js';
-import { createRowFigure } from './rows.js';
+import { createBarFigure } from './bar_figure.js';
 
 /** @typedef {import('../../shared/wire.js').Axis} Axis */
 
@@ -15,7 +15,7 @@ export function createPlane(i18n) {
     dots = svg('g'),
     up = el('p', { class: 'small soft' }),
     along = el('p', { class: 'small soft plane-along' }),
-    rows = createRowFigure(i18n);
+    rows = createBarFigure(i18n);
   const picture = svg(
     'svg',
     { class: 'plane', viewBox: '-6 -6 112 112', 'aria-hidden': 'true' },
@@ -29,7 +29,7 @@ export function createPlane(i18n) {
     update(item, told) {
       const [y, x] = item.params?.axes ?? [],
         { stats = {} } = /** @type {any} */ (told.tally.result),
-        adopted = adoptedBy(told.tally.result, told.final);
+        chart = chartOf(item, told.tally, told);
       rows.update(item, told);
       setShown(frame, !!x && !!y);
       if (!x || !y) return;
@@ -40,8 +40,8 @@ export function createPlane(i18n) {
       setAttr(cut, 'd', `M${across(middle(x))} 0v100M0 ${100 - middle(y)}h100`);
       setText(up, `↑ ${i18n.pick(y.name ?? y.id).text}`);
       setText(along, `${i18n.pick(x.name ?? x.id).text} ${i18n.dir === 'rtl' ? '←' : '→'}`);
-      const placed = (item.options ?? [])
-        .map(({ id }, i) => ({ id, number: i + 1, at: stats[id] ?? {} }))
+      const placed = chart.rows
+        .map((row) => ({ ...row, mark: markOf(chart, row) ?? 0, at: stats[row.id] ?? {} }))
         .filter(({ at }) => [x, y].every((axis) => (at[axis.id] ?? null) !== null));
       const places = apartOnSquare(
         placed.map(({ at }) => ({ x: across(share(x, at[x.id])), y: 100 - share(y, at[y.id]) })),
@@ -52,10 +52,11 @@ export function createPlane(i18n) {
         placed,
         ({ id }) => id,
         () => svg('g', null, svg('circle', { r: 5.5 }), svg('text', { dy: '0.36em' })),
-        (node, { id, number }, index) => {
+        (node, { role, colour, mark }, index) => {
           setAttr(node, 'transform', places[index]);
-          setAttr(node, 'data-lead', adopted.has(id));
-          setText(/** @type {Element} */ (node.lastElementChild), i18n.number(number));
+          setAttr(node, 'data-lead', role === 'adopted');
+          setAttr(node, 'data-colour', colour);
+          setText(/** @type {Element} */ (node.lastElementChild), i18n.number(mark));
         },
       );
     },

@@ -5,4 +5,4 @@ export { createClosedView } from './closed.js';
 export { showBetween } from './between.js';
 export { createSoonView } from './soon.js';
 export { createResultsView } from './view.js';
-export { words } from '#words/result+sheet+phone/results';
+export { words } from '#words/phone/scores+result+sheet+phone/results';

@@ -1,13 +1,12 @@
 // Horizontal bars on a common axis, each with its value at its end.
 
+import { noteTexts, remarkTexts, unitText } from '../../shared/chart_text.js';
 import { toNumber } from '../../shared/numbers.js';
-import { saidText } from '../../shared/sheet.js';
 import { useProjector } from '../context.js';
 import { memo } from '../memo.js';
-import { percentOf } from '../pictures/told.js';
 import { Chart, Glide, Grow, Invitation, Text } from './chart.jsx';
 import { Legend, layoutLegend } from './legend.jsx';
-import { fillOf, lengthOf, majorityOf, rankOf, valueOf } from './options.js';
+import { fillOf, lengthOf, majorityOf } from './options.js';
 import { PagedRows, rowsOf } from './rows.jsx';
 import { WEIGHT } from './text_layout.js';
 import { ValueLabel, layoutParts, noteParts, outcomeParts, scoreParts } from './value_label.jsx';
@@ -15,7 +14,6 @@ import { ValueLabel, layoutParts, noteParts, outcomeParts, scoreParts } from './
 /** @typedef {import('./chart.jsx').ChartProps} ChartProps */
 /** @typedef {import('../pictures/told.js').Told} Told */
 /** @typedef {import('./value_label.jsx').Part} Part */
-/** @typedef {{length: (told: Told, id: string) => number, parts: (told: Told, id: string) => Part[], unit?: string | null}} Values `unit`: of the legend; null for none */
 
 export const LABEL_GAP = 18;
 export const THRESHOLD_HEIGHT = 42;
@@ -68,70 +66,37 @@ export const clearOf = (end, width, threshold) =>
 /** That an option is not selected goes without saying. @param {Told} told @param {string} id */
 function notesOf(told, id) {
   const notes = told.counted > 0 ? told.notes(id).filter(({ say }) => !say.includes('not_')) : [];
-  return noteParts(notes.map((said) => saidText(told.i18n, told.item, said)));
+  return noteParts(noteTexts(told.i18n, told.item, notes));
 }
-
-/** @param {Told} told @param {string} id */
-const scoreAndNotes = (told, id) => [...scoreParts(told, id), ...notesOf(told, id)];
-
-/** A very long ballot has no head-to-head counts, so the options ranked lower are counted instead. @param {Told} told @param {string} id */
-const winsOf = (told, id) =>
-  toNumber(
-    told.notes(id).find(({ say }) => say === 'beats')?.n ??
-      told.options.length - (rankOf(told, id) ?? told.options.length),
-  );
-
-/** @param {Told} told @param {string} id */
-function winsOrRank(told, id) {
-  const wins = notesOf(told, id),
-    rank = rankOf(told, id);
-  return wins.length > 0 || rank === undefined ? wins : noteParts([told.i18n.t('place_n', { n: rank })]);
-}
-
-/** What the bars mean, by the layout of the result. @type {Record<string, Values>} */
-const VALUES = {
-  sums: { length: lengthOf, parts: scoreParts },
-  rounds: { length: lengthOf, parts: scoreAndNotes },
-  budget: { length: lengthOf, parts: scoreAndNotes, unit: 'votes' },
-  committee: { length: lengthOf, parts: (told, id) => (lengthOf(told, id) === 0 ? notesOf : scoreAndNotes)(told, id) },
-  duels: { length: winsOf, parts: winsOrRank, unit: null },
-};
 
 /** @param {Told} before @param {string} id @returns {Part} */
-function previousPart(before, id) {
-  const { i18n, item, result } = before;
-  const figure = item.form?.shares
-    ? percentOf(i18n, result.scores[id] ?? 0, result.base.value)
-    : item.form?.result === 'duels'
-      ? i18n.t('place_n', { n: rankOf(before, id) ?? before.options.length })
-      : before.short(valueOf(before, id));
-  return { kind: 'before', text: `(${figure})` };
-}
+const previousPart = (before, id) => ({ kind: 'before', text: `(${before.share(id) ?? before.figure(id)})` });
 
-/**
- * @param {ChartProps & {remarks?: string[], top?: {height: number, content: import('./chart.jsx').Children}}} props
- *   `remarks` go into the legend; `top` is drawn under it
- */
-export function BarChart({ told, before, box, numbered, remarks = [], top }) {
+/** @param {ChartProps & {top?: {height: number, content: import('./chart.jsx').Children}}} props `top` is drawn under the legend */
+export function BarChart({ told, before, box, numbered, top }) {
   const { i18n, measure, code } = useProjector();
-  const { form } = told.item,
-    values = VALUES[form?.result ?? 'sums'] ?? VALUES.sums,
-    { unit = form?.shares ? null : form?.unit } = values,
+  const { chart } = told,
+    remarks = remarkTexts(i18n, told.item, told.result, chart),
     majority = majorityOf(told);
   const bars = new Map(
     told.order.map((id) => [
       id,
       {
-        length: told.counted > 0 ? values.length(told, id) : 0,
-        previous: before ? values.length(before, id) : 0,
-        parts: [...values.parts(told, id), ...(before ? [previousPart(before, id)] : []), ...outcomeParts(told, id)],
+        length: told.counted > 0 ? lengthOf(told, id) : 0,
+        previous: before ? lengthOf(before, id) : 0,
+        parts: [
+          ...scoreParts(told, id),
+          ...notesOf(told, id),
+          ...(before ? [previousPart(before, id)] : []),
+          ...outcomeParts(told, id),
+        ],
       },
     ]),
   );
   const all = [...bars.values()],
     low = Math.min(0, ...all.flatMap(({ length, previous }) => [length, previous]));
   const notes = [
-    ...(unit ? [i18n.t('bars_show', { unit: i18n.t(unit) })] : []),
+    ...(chart.base === undefined ? [i18n.t('bars_show', { unit: unitText(i18n, chart) })] : []),
     ...(before ? [i18n.t('bars_before', { n: before.round })] : []),
   ];
   const legend = layoutLegend(
@@ -145,7 +110,7 @@ export function BarChart({ told, before, box, numbered, remarks = [], top }) {
   /** The largest scale at which every bar and its value fit. @param {import('./rows.jsx').Track} track */
   function computeScale({ width, size }) {
     const limits = all.map(({ length, previous, parts }) => {
-      const end = Math.max(length, previous, majority ?? 0, 0);
+      const end = Math.max(length, previous, majority ?? 0, chart.scale ? 1 : 0);
       return Math.max(STUB, width - LABEL_GAP - widthOf(parts, size)) / (end - low || 1e-9);
     });
     const factor = Math.min(...limits, 1e6);

@@ -1,6 +1,5 @@
 // A participatory budget: one bar of all the money with a piece for each funded project, and the projects' votes below it.
 
-import { saidText } from '../../shared/sheet.js';
 import { useProjector } from '../context.js';
 import { BarChart } from './bar_chart.jsx';
 import { Glide, Text } from './chart.jsx';
@@ -14,8 +13,7 @@ const GAP = 4;
 /** @param {import('./chart.jsx').ChartProps} props */
 export function BudgetChart(props) {
   const { i18n } = useProjector();
-  const { told, box } = props,
-    remarks = (told.sheet.tables?.[0]?.remarks ?? []).map((said) => saidText(i18n, told.item, said));
+  const { told, box } = props;
   const fund = (
     <g class="fund">
       <rect class="track" width={box.width} height={HEIGHT} rx="9" />
@@ -40,5 +38,5 @@ export function BudgetChart(props) {
       })}
     </g>
   );
-  return <BarChart {...props} remarks={remarks} top={{ height: HEIGHT + MARGIN, content: fund }} />;
+  return <BarChart {...props} top={{ height: HEIGHT + MARGIN, content: fund }} />;
 }

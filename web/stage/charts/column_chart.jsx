@@ -37,7 +37,8 @@ export function ColumnChart({ told, box, labels }) {
     size = figure ?? FIGURE_SIZES[FIGURE_SIZES.length - 1],
     heightOf = (/** @type {string} */ id) => size + (outcomes(id).length > 0 ? OUTCOME_HEIGHT : 0),
     most = axis - 2 * LABEL_GAP - Math.max(...told.order.map(heightOf)),
-    factor = most / (Math.max(majority ?? 0, ...told.order.map((id) => lengthOf(told, id))) || 1),
+    factor =
+      most / (Math.max(majority ?? 0, told.chart.scale ? 1 : 0, ...told.order.map((id) => lengthOf(told, id))) || 1),
     threshold = majority === null ? null : majority * factor;
 
   return (

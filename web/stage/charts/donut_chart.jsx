@@ -1,9 +1,8 @@
 // A ring with a slice for each option, and a key with their numbers beside it.
 
 import { useProjector } from '../context.js';
-import { percentOf } from '../pictures/told.js';
 import { Chart, Glide, Text } from './chart.jsx';
-import { lengthOf, ownColour } from './options.js';
+import { lengthOf, solidFillOf } from './options.js';
 import { PagedRows, rowsOf } from './rows.jsx';
 import { WEIGHT, wrap } from './text_layout.js';
 import { ValueLabel, layoutParts, outcomeParts, scoreParts } from './value_label.jsx';
@@ -11,6 +10,12 @@ import { ValueLabel, layoutParts, outcomeParts, scoreParts } from './value_label
 const GAP = 80;
 const SLICE_GAP = 6;
 const LABELLED_SHARE_MIN = 0.07;
+
+/** Slices that have no outcome to show need a colour each. @param {import('../pictures/told.js').Told} told @param {string} id */
+const sliceColour = (told, id) =>
+  told.row(id).role === 'option' && !told.item.in_favour
+    ? `var(--series-${told.number(id) - 1})`
+    : solidFillOf(told, id);
 
 /** @param {import('./chart.jsx').ChartProps} props */
 export function DonutChart({ told, box }) {
@@ -33,7 +38,7 @@ export function DonutChart({ told, box }) {
   const partsOf = (/** @type {string} */ id) => [...scoreParts(told, id), ...outcomeParts(told, id)];
   const rows = rowsOf(told, false, code).map((row) => ({
     ...row,
-    badge: { text: '', colour: ownColour(told, row.id) },
+    badge: { text: '', colour: sliceColour(told, row.id) },
   }));
   return (
     <Chart kind="donut" box={box}>
@@ -47,7 +52,7 @@ export function DonutChart({ told, box }) {
             transform="rotate(-90)"
             stroke-width={thickness}
             style={{
-              stroke: ownColour(told, id),
+              stroke: sliceColour(told, id),
               strokeDasharray: `${Math.max(0, share * circumference - (share < 1 ? SLICE_GAP : 0))} ${circumference}`,
               strokeDashoffset: -start * circumference,
             }}
@@ -59,7 +64,7 @@ export function DonutChart({ told, box }) {
             <Glide key={id} x={radius * Math.sin(angle)} y={-radius * Math.cos(angle)}>
               <Text
                 class="inverse"
-                lines={[percentOf(i18n, told.result.scores[id] ?? 0, told.result.base.value)]}
+                lines={[told.share(id) ?? '']}
                 size={thickness * 0.28}
                 weight={WEIGHT.bold}
                 align="middle"

@@ -1,46 +1,11 @@
 // Positions and names that the charts take from a result. Pure; the numbers are for drawing and decide nothing.
 
 import { compare, toNumber } from '../../shared/numbers.js';
-import { classesOf } from '../pictures/spread.js';
 
 /** @typedef {import('../pictures/told.js').Told} Told */
 /** @typedef {import('../pictures/flows.js').Step} Step */
 /** @typedef {import('../../shared/wire.js').Axis} Axis */
 /** @typedef {{from: number, to: number, median: number}} Box shares of the scale */
-
-const STEPS_NAMED = 5; // a scale of agreement with so many values has a word for each
-
-/** The scale, and its grades in words where it has them. @param {Told} told @returns {{min: number, max: number, words: string[]|null}} */
-export function scaleOf({ params, i18n }) {
-  if (!params.grades) return { min: params.min ?? 0, max: params.max ?? 10, words: null };
-  return {
-    min: 0,
-    max: Math.max(0, params.grades.length - 1),
-    words: params.grades.map((grade) => i18n.pick(grade).text),
-  };
-}
-
-/** What the classes of a scale are called, worst first. @param {Told} told @returns {string[]} */
-export function classNames(told) {
-  const { i18n, item } = told,
-    { min, max, words } = scaleOf(told);
-  const classes = classesOf(min, max);
-  const asks_agreement = item.form?.unit === 'agreement';
-  return classes.map((values, index) => {
-    if (words) return words[values[0]] ?? '';
-    const range = [...new Set([values[0], values[values.length - 1]])].map(i18n.number).join('–');
-    const ends = asks_agreement ? ['agree_0', 'agree_4'] : ['score_low', 'score_high'];
-    const name =
-      asks_agreement && classes.length === STEPS_NAMED
-        ? `agree_${index}`
-        : index === 0
-          ? ends[0]
-          : index === classes.length - 1
-            ? ends[1]
-            : null;
-    return name === null ? range : `${range} ${i18n.t(name)}`;
-  });
-}
 
 /** @param {Record<string, any>|undefined} stats of one option @param {number} min @param {number} max @returns {Box|null} */
 export function boxOf(stats, min, max) {

@@ -1,9 +1,9 @@
 // What each group says of each option. Pure.
 
+import { percentOf } from '../../shared/chart_text.js';
 import { compare, toNumber } from '../../shared/numbers.js';
 import { cellText } from '../../shared/sheet.js';
 import { stacksOf } from '../../shared/stacks.js';
-import { percentOf } from '../pictures/told.js';
 
 /** @typedef {import('../../shared/wire.js').Result} Result */
 /** @typedef {import('../../shared/wire.js').Item} Item */

@@ -1,10 +1,11 @@
 // A priority matrix: each option is a numbered point on a plane of four quarters, and a list beside it has the names.
 
+import { markOf } from '../../shared/chart_model.js';
 import { apart } from '../../shared/scatter.js';
 import { useProjector } from '../context.js';
 import { Chart, Glide, Text } from './chart.jsx';
 import { axisName, cutOf, pointsOf, quarterName } from './figures.js';
-import { outcomeOf } from './options.js';
+import { solidFillOf } from './options.js';
 import { PagedRows, rowsOf } from './rows.jsx';
 import { LINE_HEIGHT, WEIGHT, wrap } from './text_layout.js';
 import { ValueLabel, layoutParts, outcomeParts } from './value_label.jsx';
@@ -20,10 +21,7 @@ const AXIS = 46; // for the name of an axis
 const ENDS = /** @type {const} */ (['low', 'high']);
 
 /** @param {Told} told @param {string} id */
-const colourOf = (told, id) =>
-  ({ undecided: 'var(--series-0)', adopted: 'var(--series-0)', tied: 'var(--kept)', other: 'var(--line-strong)' })[
-    outcomeOf(told, id)
-  ];
+const markText = (told, id) => told.i18n.number(markOf(told.chart, told.row(id)) ?? 0);
 
 /** @param {{told: Told, box: Box}} props */
 function Points({ told, box }) {
@@ -42,17 +40,12 @@ function Points({ told, box }) {
         <Glide key={id} {...drawn[at]}>
           <g
             class="badge appear"
-            style={{ '--colour': colourOf(told, id) }}
+            style={{ '--colour': solidFillOf(told, id) }}
             data-point={id}
             data-lead={told.adopted.has(id) ? '' : undefined}
           >
             <circle r={radius} />
-            <Text
-              lines={[told.i18n.number(told.number(id))]}
-              size={radius * 1.15}
-              weight={WEIGHT.bold}
-              align="middle"
-            />
+            <Text lines={[markText(told, id)]} size={radius * 1.15} weight={WEIGHT.bold} align="middle" />
           </g>
         </Glide>
       ))}
@@ -112,7 +105,7 @@ export function MatrixChart({ told, box }) {
     plane = { width: box.width * share, height: box.height };
   const rows = rowsOf(told, false, code).map((row) => ({
     ...row,
-    badge: { text: i18n.number(told.number(row.id)), colour: colourOf(told, row.id) },
+    badge: { text: markText(told, row.id), colour: solidFillOf(told, row.id) },
   }));
   const partsOf = (/** @type {string} */ id) =>
     outcomeParts(told, id).map((part) => (part.kind === 'tag' ? { ...part, text: i18n.t('tie') } : part));

@@ -1,23 +1,23 @@
-// What the charts say about an option: its value, rank, colour and outcome. The server has decided all of it. Pure.
+// How the projector draws a row of the chart model: its length, fill and outcome. Pure.
 
+import { isNumber } from '../../shared/chart_model.js';
 import { compare, toNumber } from '../../shared/numbers.js';
-import { SERIES_COUNT } from '../palette.js';
 
 /** @typedef {import('../pictures/told.js').Told} Told */
 /** @typedef {import('../../shared/wire.js').Wire} Wire */
-/** @typedef {'undecided' | 'adopted' | 'tied' | 'other'} Outcome `undecided`: still open, or an opinion poll */
+/** @typedef {'undecided' | 'adopted' | 'tied' | 'other'} Outcome `undecided`: still open, a poll, or a motion's option that is not adopted */
 
-/** @param {Told} told @param {string} id @returns {Wire} */
-export function valueOf({ item, result, line }, id) {
-  // Where rounds count different things, points first and then votes, only the first has a number for all.
-  if (item.form?.result === 'rounds' && item.form.unit !== 'votes') return result.rounds?.[0]?.votes[id] ?? 0;
-  const value = line(id)?.value;
-  return value === undefined || value === null || typeof value === 'object' ? (result.scores[id] ?? 0) : value;
+/** For `data-count`. @param {Told} told @param {string} id @returns {Wire | undefined} */
+export function valueOf(told, id) {
+  const { value } = told.row(id);
+  return isNumber(value) ? value : undefined;
 }
 
-/** The value as a share of the base where it is one, so that two rounds compare. @param {Told} told @param {string} id */
-export const lengthOf = (told, id) =>
-  toNumber(valueOf(told, id)) / ((told.item.form?.shares && toNumber(told.result.base.value)) || 1);
+/** As a share of the scale or the base where there is one, so that two rounds compare. @param {Told} told @param {string} id */
+export function lengthOf(told, id) {
+  const { scale, base } = told.chart;
+  return scale ? told.row(id).length : toNumber(valueOf(told, id) ?? 0) / (toNumber(base ?? 1) || 1);
+}
 
 /** The required majority as a share of the base; null where there is none. @param {Told} told */
 export function majorityOf({ result: { decision, base } }) {
@@ -26,40 +26,27 @@ export function majorityOf({ result: { decision, base } }) {
   return toNumber(decision.needed) / toNumber(base.value);
 }
 
-/** @param {Told} told @param {string} id @returns {Outcome} */
-export function outcomeOf({ final, adopted, result: { decision } }, id) {
-  if (!final || !decision || decision.is === 'opinion') return 'undecided';
-  if (adopted.has(id)) return 'adopted';
-  return decision.is === 'tied' && decision.open?.includes(id) ? 'tied' : 'other';
-}
+/** @type {Record<import('../../shared/chart_model.js').Role, Outcome>} */
+const OUTCOMES = {
+  option: 'undecided',
+  against: 'undecided',
+  adopted: 'adopted',
+  tied: 'tied',
+  'not-adopted': 'other',
+};
 
-/** Equal options share a rank: 1, 2, 2, 4. @param {Told} told @param {string} id @returns {number | undefined} absent if the method does not rank */
-export function rankOf({ result, line, counted }, id) {
-  if (counted === 0) return undefined;
-  if (line(id)) return line(id)?.place;
-  let rank = 1;
-  for (const tier of result.ranking.map((ids) => [ids].flat())) {
-    if (tier.includes(id)) break;
-    rank += tier.length;
-  }
-  return rank;
-}
+/** @param {Told} told @param {string} id */
+export const outcomeOf = (told, id) => OUTCOMES[told.row(id).role];
 
-/** A few options have a colour each; more share the accent. @param {Told} told @param {string} id @returns {string} a CSS colour */
-export function ownColour({ item, options, number, result }, id) {
-  // A budget or a committee is not decided by the longest bars, so its colour shows the present selection.
-  if (['budget', 'committee'].includes(item.form?.result ?? ''))
-    return result.winners.includes(id) ? 'var(--series-0)' : 'var(--bar-muted)';
-  return `var(--series-${options.length <= SERIES_COUNT ? number(id) - 1 : 0})`;
-}
+const FILLS = { accent: 'var(--series-0)', against: 'var(--against)', tied: 'url(#tied)', muted: 'var(--bar-muted)' };
+/** A point or a slice is too small for stripes, and carries light text. */
+const SOLID_FILLS = { ...FILLS, tied: 'var(--kept)', muted: 'var(--line-strong)' };
 
-const OUTCOME_FILLS = { adopted: 'var(--series-0)', tied: 'url(#tied)', other: 'var(--bar-muted)' };
+/** @param {Told} told @param {string} id */
+export const fillOf = (told, id) => FILLS[told.row(id).colour];
 
-/** Colour means the option until something is decided, and the outcome afterwards. @param {Told} told @param {string} id */
-export function fillOf(told, id) {
-  const outcome = outcomeOf(told, id);
-  return outcome === 'undecided' ? ownColour(told, id) : OUTCOME_FILLS[outcome];
-}
+/** @param {Told} told @param {string} id */
+export const solidFillOf = (told, id) => SOLID_FILLS[told.row(id).colour];
 
 /** @param {Told} told @param {string} id @returns {string | undefined} the key of a text, if the option was in a tie */
 export function tieOf(told, id) {

@@ -31,8 +31,7 @@ const CHARTS = {
   concordance: MeanRankChart,
   budget: BudgetChart,
   words: WordCloud,
-  matrix: (props) =>
-    (props.told.params.axes?.length ?? 0) > 1 ? <MatrixChart {...props} /> : <AxesChart {...props} />,
+  matrix: (props) => (props.told.chart.kind === 'plane' ? <MatrixChart {...props} /> : <AxesChart {...props} />),
 };
 
 /** @type {Charts} */

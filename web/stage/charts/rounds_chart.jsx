@@ -55,13 +55,13 @@ function rowsIn(told, step, most) {
 }
 
 /** @param {Told} told @param {Pick<RoundRow, 'votes' | 'gain' | 'state'>} row @returns {import('./value_label.jsx').Part[]} */
-function partsOf({ i18n, short }, { votes, gain, state }) {
+function partsOf({ i18n }, { votes, gain, state }) {
   const said = ['elected', 'leaving', 'left'].includes(state) ? [i18n.t(`state_${state}`)] : [],
     sign = compare(gain, 0);
   if (state === 'left') return noteParts(said);
   // A sign and its number keep their order in Arabic lines too.
-  const change = sign === 0 ? [] : [`\u2066${sign > 0 ? '+' : '−'}${short(String(gain).replace('-', ''))}\u2069`];
-  return [{ kind: 'figure', text: short(votes), value: toNumber(votes) }, ...noteParts([...change, ...said])];
+  const change = sign === 0 ? [] : [`\u2066${sign > 0 ? '+' : '−'}${i18n.number(String(gain).replace('-', ''))}\u2069`];
+  return [{ kind: 'figure', text: i18n.number(votes), value: toNumber(votes) }, ...noteParts([...change, ...said])];
 }
 
 /** The votes that win, and their name. @param {Told} told @param {Step} step */

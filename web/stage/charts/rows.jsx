@@ -6,7 +6,7 @@ import { usePage, useProjector } from '../context.js';
 import { memo } from '../memo.js';
 import { pagesOf } from '../scale.js';
 import { Glide, Text, useLayout } from './chart.jsx';
-import { outcomeOf, rankOf, revealDelay, valueOf } from './options.js';
+import { outcomeOf, revealDelay, valueOf } from './options.js';
 import { DIVIDER_HEIGHT, fitRows, linesOf, placeRows } from './row_layout.js';
 import { WEIGHT } from './text_layout.js';
 
@@ -46,7 +46,7 @@ export function rowsOf(told, numbered, code) {
       label: told.label(id),
       outcome: outcomeOf(told, id),
       count: valueOf(told, id),
-      rank: told.final ? rankOf(told, id) : undefined,
+      rank: told.row(id).rank,
       badge: numbered && !told.final ? { text: told.i18n.number(told.number(id)) } : undefined,
       picture: image && imageUrl(code, image.small),
     };

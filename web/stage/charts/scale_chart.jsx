@@ -1,16 +1,17 @@
 // Results on a scale: the distribution of ratings or grades, the middle half of estimates, mean ranks, and the two means of a matrix.
 
+import { classTexts, noteTexts, remarkTexts, unitText } from '../../shared/chart_text.js';
 import { toNumber } from '../../shared/numbers.js';
-import { cellText } from '../../shared/sheet.js';
+import { leanOf, strengthOf } from '../../shared/rating_classes.js';
 import { useProjector } from '../context.js';
-import { partsOf } from '../pictures/spread.js';
 import { Bar, LABEL_GAP } from './bar_chart.jsx';
 import { Chart, Glide, Invitation, Text } from './chart.jsx';
-import { axisName, boxOf, classNames, concordOf, scaleOf } from './figures.js';
+import { axisName, boxOf, concordOf } from './figures.js';
 import { Legend, layoutLegend } from './legend.jsx';
+import { fillOf, solidFillOf } from './options.js';
 import { PagedRows, rowsOf } from './rows.jsx';
 import { WEIGHT, wrap } from './text_layout.js';
-import { ValueLabel, layoutParts, noteParts, outcomeParts } from './value_label.jsx';
+import { ValueLabel, layoutParts, outcomeParts } from './value_label.jsx';
 
 /** @typedef {import('./chart.jsx').ChartProps} ChartProps */
 /** @typedef {import('../pictures/told.js').Told} Told */
@@ -20,39 +21,31 @@ import { ValueLabel, layoutParts, noteParts, outcomeParts } from './value_label.
 const SMALL = 27;
 const AXIS_HEIGHT = 40;
 
-/** @param {Told} told @param {string} id @returns {string} */
-function figureOf(told, id) {
-  const cell = told.line(id)?.value;
-  return typeof cell === 'object' || cell === undefined ? cellText(told.i18n, told.item, cell) : told.short(cell);
-}
-
 /**
  * Rows whose scales have one length, with the figures in a column after them.
  * @param {ChartProps & {
  *   kind: string,
  *   legend: import('./legend.jsx').Entry[],
  *   column?: string,
- *   notes?: (id: string) => string[],
  *   ticks?: (width: number) => {x: number, text: string, align?: 'start' | 'end', line?: boolean}[],
  *   children: (mark: Mark) => import('./chart.jsx').Children,
  * }} props `column`: the heading of the figures, which are left out without it
  */
-function ScaleRows({ told, before, box, numbered, kind, legend: entries, column, notes, ticks, children }) {
+function ScaleRows({ told, before, box, numbered, kind, legend: entries, column, ticks, children }) {
   const { i18n, measure, code } = useProjector();
   const compared = before && column ? [{ text: i18n.t('bars_before', { n: before.round }) }] : [],
-    legend = layoutLegend([...entries, ...compared], box.width, measure),
+    remarks = remarkTexts(i18n, told.item, told.result, told.chart).map((text) => ({ text, strong: true })),
+    legend = layoutLegend([...remarks, ...entries, ...compared], box.width, measure),
     y = legend.height + AXIS_HEIGHT;
   /** @param {string} id @returns {Part[]} */
   const partsFor = (id) => {
     if (told.counted === 0) return [];
     /** @type {Part[]} */
-    const figures = column ? [{ kind: 'figure', text: figureOf(told, id) }] : [];
-    if (column && before) figures.push({ kind: 'before', text: `(${figureOf(before, id)})` });
-    return [
-      ...figures,
-      ...noteParts(told.final && told.counted > 1 && !before ? (notes?.(id) ?? []) : []),
-      ...outcomeParts(told, id),
-    ];
+    const figures = column ? [{ kind: 'figure', text: told.figure(id) }] : [];
+    if (column && before) figures.push({ kind: 'before', text: `(${before.figure(id)})` });
+    if (kind === 'distribution' && told.final && !before)
+      figures.push({ kind: 'direction', text: noteTexts(i18n, told.item, told.notes(id)).join(' · ') });
+    return [...figures, ...outcomeParts(told, id)];
   };
   const parts = new Map(told.order.map((id) => [id, partsFor(id)]));
   /** In steps, so that the scales keep their length while votes arrive. @param {number} size */
@@ -81,7 +74,9 @@ function ScaleRows({ told, before, box, numbered, kind, legend: entries, column,
               <>
                 {ticks?.(widthOf(track)).map(({ x, text, align, line = true }, at) => (
                   <g key={at}>
-                    {line && <line class="grid" x1={x} x2={x} y1={track.top} y2={track.bottom} />}
+                    {line && (
+                      <line class={text ? 'grid' : 'centre-line'} x1={x} x2={x} y1={track.top} y2={track.bottom} />
+                    )}
                     <Text lines={[text]} x={x} align={align ?? 'middle'} {...head} />
                   </g>
                 ))}
@@ -106,9 +101,9 @@ function ScaleRows({ told, before, box, numbered, kind, legend: entries, column,
   );
 }
 
-/** Two ramps that meet in a neutral middle. @param {number} at from 0, the worst, to 1 */
-const tint = (at) =>
-  `color-mix(in oklab, var(--series-${at < 0.5 ? 1 : 0}) ${Math.round(Math.abs(at - 0.5) * 200)}%, var(--scale-middle))`;
+/** Two ramps that meet in a neutral middle. @param {number} lean from -1, the lowest class, to 1 */
+const tint = (lean) =>
+  `color-mix(in srgb, var(${lean < 0 ? '--against' : '--series-0'}) ${strengthOf(lean)}%, var(--scale-middle))`;
 
 /** A rectangle that moves and stretches without layout. @param {{from: number, to: number, y: number, height: number, fill: string}} props */
 function Span({ from, to, y, height, fill }) {
@@ -116,61 +111,51 @@ function Span({ from, to, y, height, fill }) {
   return <rect class="glide part" y={y} width="100" height={height} style={{ transform, fill }} />;
 }
 
-/** @param {ChartProps} props */
+/** How many people gave each rating: low ones before the centre line, and high ones after it. @param {ChartProps} props */
 export function DistributionChart(props) {
-  const { i18n } = useProjector();
+  const { i18n, measure } = useProjector();
   const { told, before } = props,
-    { min, max, words } = scaleOf(told),
-    names = classNames(told),
-    legend = names.map((text, at) => ({ text, colour: tint(names.length > 1 ? at / (names.length - 1) : 1) }));
-  const partsIn = (/** @type {Told} */ round, /** @type {string} */ id) =>
-    partsOf(round.result.stats?.[id]?.distribution, min, max);
-  // In majority judgement the grade in the middle of the bar is the result.
-  const middle = (/** @type {number} */ width) => (words ? [{ x: width / 2, text: i18n.percent('50') }] : []);
+    names = classTexts(i18n, told.item, told.chart),
+    legend = names.map((text, at) => ({ text, colour: tint(leanOf(at, names.length)) }));
   return (
     <ScaleRows
       {...props}
       kind="distribution"
-      legend={legend.reverse()}
-      column={i18n.t(words ? 'grade' : 'mean')}
-      notes={told.noted}
-      ticks={middle}
+      legend={[...legend, { text: i18n.t('people_by_rating') }]}
+      column={unitText(i18n, told.chart)}
+      ticks={(width) => [{ x: width / 2, text: '' }]}
     >
       {({ id, width, thickness }) => {
         const height = before ? thickness * 0.74 : thickness,
           y = -thickness / 2;
         return (
           <>
-            {partsIn(told, id).map(({ from, to, at }) => (
-              <g key={at}>
-                <Span from={from * width} to={to * width - 2} y={y} height={height} fill={tint(at)} />
-                {(to - from) * width > 3 * SMALL &&
-                  height > SMALL + 4 &&
-                  !(words && Math.abs(from + to - 1) * width < 3 * SMALL) && (
-                    <Text
-                      class={Math.abs(at - 0.5) > 0.35 ? 'inverse' : undefined}
-                      lines={[i18n.percent(String(Math.round((to - from) * 100)))]}
-                      x={((from + to) / 2) * width}
-                      y={y + height / 2}
-                      size={SMALL}
-                      weight={WEIGHT.medium}
-                      align="middle"
-                    />
-                  )}
+            {told.row(id).parts.map(({ people, from, to, lean }) => (
+              <g key={lean}>
+                <Span from={from * width} to={to * width - 2} y={y} height={height} fill={tint(lean)} />
+                {(to - from) * width > measure(i18n.number(people), SMALL, WEIGHT.medium) + 8 && height > SMALL + 4 && (
+                  <Text
+                    class={strengthOf(lean) > 80 ? 'inverse' : undefined}
+                    lines={[i18n.number(people)]}
+                    x={((from + to) / 2) * width}
+                    y={y + height / 2}
+                    size={SMALL}
+                    weight={WEIGHT.medium}
+                    align="middle"
+                  />
+                )}
               </g>
             ))}
-            {words && <path class="median-mark" d={`M${width / 2} ${y - 3}v9M${width / 2} ${y + height + 3}v-9`} />}
-            {before &&
-              partsIn(before, id).map(({ from, to, at }) => (
-                <Span
-                  key={at}
-                  from={from * width}
-                  to={to * width - 2}
-                  y={thickness * 0.32}
-                  height={thickness * 0.18}
-                  fill={tint(at)}
-                />
-              ))}
+            {before?.row(id).parts.map(({ from, to, lean }) => (
+              <Span
+                key={lean}
+                from={from * width}
+                to={to * width - 2}
+                y={thickness * 0.32}
+                height={thickness * 0.18}
+                fill={tint(lean)}
+              />
+            ))}
           </>
         );
       }}
@@ -178,24 +163,26 @@ export function DistributionChart(props) {
   );
 }
 
-/** Round values of a scale, as many as have room. @param {import('../../shared/i18n.js').I18n} i18n @param {number} min @param {number} max @param {number} width */
-function ticksOf(i18n, min, max, width) {
+/** Round values of the chart's scale, as many as have room. @param {Told} told @param {number} width */
+function ticksOf({ i18n, chart }, width) {
+  const [from, to] = (chart.scale ?? [0, 1]).map(toNumber),
+    [min, max] = [Math.min(from, to), Math.max(from, to)];
   const room = Math.max(80, (i18n.number(max).length + 2) * SMALL * 0.6),
     least = Math.max(1, (max - min) / Math.max(1, Math.floor(width / room))),
     power = 10 ** Math.floor(Math.log10(least)),
     step = power * ([1, 2, 5].find((factor) => factor * power >= least) ?? 10),
     first = Math.ceil(min / step) * step;
   return Array.from({ length: Math.floor((max - first) / step) + 1 }, (_, at) => first + at * step).map((value) => ({
-    x: ((value - min) / (max - min || 1)) * width,
+    x: ((value - from) / (to - from || 1)) * width,
     text: i18n.number(value),
-    align: value === max ? /** @type {const} */ ('end') : undefined,
+    align: value === to ? /** @type {const} */ ('end') : undefined,
   }));
 }
 
-/** @param {{x: number, radius: number}} props */
-const Dot = ({ x, radius }) => (
+/** @param {{x: number, radius: number, fill: string}} props */
+const Dot = ({ x, radius, fill }) => (
   <Glide x={x}>
-    <circle class="dot" r={radius} />
+    <circle class="dot" r={radius} style={{ fill }} />
   </Glide>
 );
 
@@ -203,14 +190,14 @@ const Dot = ({ x, radius }) => (
 export function EstimateChart(props) {
   const { i18n } = useProjector();
   const { told, before } = props,
-    { min, max } = scaleOf(told);
+    [min, max] = (told.chart.scale ?? [0, 1]).map(toNumber);
   return (
     <ScaleRows
       {...props}
       kind="estimates"
       legend={[{ text: i18n.t('ranges') }]}
       column={i18n.t('median')}
-      ticks={(width) => ticksOf(i18n, min, max, width)}
+      ticks={(width) => ticksOf(told, width)}
     >
       {({ id, width, thickness }) => {
         const now = boxOf(told.result.stats?.[id], min, max),
@@ -223,7 +210,7 @@ export function EstimateChart(props) {
                 to={now.to * width}
                 y={-thickness * 0.3}
                 height={thickness * 0.6}
-                fill={tint(0.75)}
+                fill={`color-mix(in srgb, ${solidFillOf(told, id)} 45%, var(--ground))`}
               />
             )}
             {was && (
@@ -235,7 +222,7 @@ export function EstimateChart(props) {
                 fill="var(--line-strong)"
               />
             )}
-            {now && <Dot x={now.median * width} radius={thickness * 0.4} />}
+            {now && <Dot x={now.median * width} radius={thickness * 0.4} fill={solidFillOf(told, id)} />}
           </>
         );
       }}
@@ -247,7 +234,6 @@ export function EstimateChart(props) {
 export function MeanRankChart(props) {
   const { i18n } = useProjector();
   const { told } = props,
-    count = told.options.length,
     agreement = told.result.measures?.kendall_w ?? null,
     legend = agreement === null ? [] : [{ text: i18n.t(`concord_${concordOf(agreement)}`), strong: true }];
   return (
@@ -255,19 +241,12 @@ export function MeanRankChart(props) {
       {...props}
       kind="mean-ranks"
       legend={legend}
-      column={i18n.t('mean_rank')}
-      ticks={(width) => ticksOf(i18n, 1, count, width)}
+      column={unitText(i18n, told.chart)}
+      ticks={(width) => ticksOf(told, width)}
     >
-      {({ id, width, thickness }) => {
-        const rank = told.line(id)?.value;
-        if (rank === undefined || typeof rank === 'object') return null;
-        return (
-          <>
-            <line class="grid" x2={width} />
-            <Dot x={((toNumber(rank) - 1) / Math.max(1, count - 1)) * width} radius={thickness * 0.4} />
-          </>
-        );
-      }}
+      {({ id, width, thickness }) => (
+        <Bar length={told.row(id).length * width} most={width} thickness={thickness} fill={fillOf(told, id)} />
+      )}
     </ScaleRows>
   );
 }
@@ -294,9 +273,9 @@ export function AxesChart(props) {
             length = mean === null ? 0 : ((toNumber(mean) - min) / (max - min || 1)) * most;
           return (
             <g key={axis} transform={`translate(${(at * width) / axes.length} 0)`}>
-              <Bar length={length} most={most} thickness={thickness} fill={`var(--series-${at % 2})`} />
+              <Bar length={length} most={most} thickness={thickness} fill={fillOf(told, id)} />
               <Glide x={length + LABEL_GAP}>
-                <Text lines={[mean === null ? '–' : told.short(mean)]} size={32} weight={WEIGHT.bold} />
+                <Text lines={[mean === null ? '–' : i18n.number(mean)]} size={32} weight={WEIGHT.bold} />
               </Glide>
             </g>
           );

@@ -5,13 +5,12 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { toNumber } from '../../shared/numbers.js';
 import { useProjector } from '../context.js';
 import { memo } from '../memo.js';
-import { percentOf } from '../pictures/told.js';
 import { Text } from './chart.jsx';
 import { outcomeOf, tieOf, valueOf } from './options.js';
 import { WEIGHT } from './text_layout.js';
 
 /** @typedef {import('../pictures/told.js').Told} Told */
-/** @typedef {{kind: 'figure' | 'note' | 'before' | 'tag' | 'tick', text: string, value?: number}} Part a whole `value` counts up */
+/** @typedef {{kind: 'figure' | 'direction' | 'note' | 'before' | 'tag' | 'tick', text: string, value?: number}} Part a whole `value` counts up */
 
 const NOTE_SIZE_MIN = 27;
 const COUNT_STEPS = 10;
@@ -20,12 +19,9 @@ const COUNT_STEP_MS = 55;
 /** The number and, where it is a share, its percentage. @param {Told} told @param {string} id @returns {Part[]} */
 export function scoreParts(told, id) {
   if (told.counted === 0) return [];
-  const value = valueOf(told, id),
-    share =
-      told.item.form?.shares &&
-      toNumber(value) !== 0 &&
-      percentOf(told.i18n, told.result.scores[id] ?? 0, told.result.base.value);
-  return [{ kind: 'figure', text: told.short(value), value: toNumber(value) }, ...noteParts(share ? [share] : [])];
+  const value = toNumber(valueOf(told, id) ?? 0),
+    share = value !== 0 && told.share(id);
+  return [{ kind: 'figure', text: told.figure(id), value: value || undefined }, ...noteParts(share ? [share] : [])];
 }
 
 /** @param {string[]} notes @returns {Part[]} */
@@ -44,8 +40,9 @@ export function layoutParts(parts, size, measure) {
     gap = small * 0.5;
   let end = 0;
   const placed = parts.map((part) => {
-    const own = part.kind === 'figure' ? size : small,
-      weight = part.kind === 'figure' || part.kind === 'tag' ? WEIGHT.bold : WEIGHT.regular,
+    const own =
+        part.kind === 'figure' ? size : part.kind === 'direction' ? Math.max(small, Math.round(size * 0.75)) : small,
+      weight = ['figure', 'direction', 'tag'].includes(part.kind) ? WEIGHT.bold : WEIGHT.regular,
       width = measure(part.text, own, weight) + (part.kind === 'tag' ? own : part.kind === 'tick' ? own * 1.3 : 0);
     end += width + gap;
     return { ...part, size: own, weight, width, x: end - width - gap };
@@ -110,6 +107,8 @@ export const ValueLabel = memo(
           const { kind, text, size: own, weight } = part;
           if (kind === 'figure') return <Figure key={kind} part={part} delay_ms={delay_ms} />;
           if (kind === 'tick') return <Tick key={kind} x={part.x} size={part.width} />;
+          if (kind === 'direction')
+            return <Text key={kind} class={kind} lines={[text]} x={part.x} size={own} weight={weight} />;
           if (kind !== 'tag') return <Text key={kind} class={`${kind} soft`} lines={[text]} x={part.x} size={own} />;
           return (
             <g key={kind} class="tie-tag">

@@ -28,10 +28,11 @@ export function Heading({ scene, state, title = scene.item?.title, brief = false
         <UserText words={words} />
       </h1>
       {verdict && (
-        <p class="verdict" data-tone={verdict.tone}>
+        <p class="verdict" data-tone={verdict.tone} data-motion={verdict.detail ? '' : undefined}>
           {verdict.text}
         </p>
       )}
+      {verdict?.detail && <p class="verdict-detail">{verdict.detail}</p>}
       {second && (
         <p class="second">
           <UserText words={second} />

@@ -31,12 +31,12 @@ export function stepText(told, { rows, source, elected, leaving, last, standing,
 }
 
 /** @param {Told} told @param {Step['rows']} rows @param {Step['source']} source @param {Step['lapsed']} lapsed */
-function moved({ i18n, names, short }, rows, source, lapsed) {
+function moved({ i18n, names }, rows, source, lapsed) {
   const giver = rows.find(({ id }) => id === source?.id);
   if (!source || !giver) return i18n.t('round_moved');
   const gone = i18n.t(source.kind === 'out' ? 'round_from_out' : 'round_from_surplus', {
     option: names([source.id]),
-    votes: short(String(giver.gain).replace('-', '')),
+    votes: i18n.number(String(giver.gain).replace('-', '')),
   });
-  return compare(lapsed, 0) > 0 ? `${gone} ${i18n.t('round_lapsed', { votes: short(lapsed) })}` : gone;
+  return compare(lapsed, 0) > 0 ? `${gone} ${i18n.t('round_lapsed', { votes: i18n.number(lapsed) })}` : gone;
 }

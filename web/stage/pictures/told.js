@@ -1,13 +1,12 @@
 // What a picture is given: an item and its result as they came from the server, and short ways to names and numbers. Pure but for the
 // words. What an option came to, and what is adopted, the server says; nothing here works it out.
 
-import { compare, fixed, rational } from '../../shared/numbers.js';
-import { adoptedBy, saidText } from '../../shared/sheet.js';
+import { adoptedBy, chartOf } from '../../shared/chart_model.js';
+import { shareTexts, valueText } from '../../shared/chart_text.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../../shared/wire.js').Wire} Wire */
 /** @typedef {import('../../shared/wire.js').Tally} Tally */
-/** @typedef {import('../../shared/wire.js').SheetLine} SheetLine */
 /** @typedef {import('../../shared/i18n.js').I18n} I18n */
 /**
  * @typedef {object} More what single forms tell beside the common members
@@ -24,23 +23,22 @@ import { adoptedBy, saidText } from '../../shared/sheet.js';
 
 /**
  * @param {{item: Item, tally: Tally, final: boolean}} what `final`: the round is closed
- * @param {I18n} i18n @param {boolean} [sorted] best first, instead of as on the ballot paper
+ * @param {I18n} i18n @param {boolean} [sorted] best first, instead of as on the ballot paper; by the vote's purpose if absent
  */
-export function tell({ item, tally, final }, i18n, sorted = true) {
+export function tell({ item, tally, final }, i18n, sorted) {
   const result = /** @type {Result} */ (tally.result),
-    sheet = tally.sheet ?? {};
-  const options = item.options ?? [];
-  const places = new Map(options.map(({ id }, index) => [id, index]));
-  const lines = new Map((sheet.lines ?? []).map((line) => [line.id, line]));
-  const label = (/** @type {string} */ id) => i18n.pick(options[places.get(id) ?? -1]?.text ?? id);
-  const notes = (/** @type {string} */ id) =>
-    (lines.get(id)?.notes ?? []).filter(({ say }) => !say.startsWith('tied_'));
-  const best = lines.size >= options.length ? [...lines.keys()] : result.ranking.flat();
-  const paper = options.map(({ id }) => id);
+    options = item.options ?? [],
+    chart = chartOf(item, tally, { final, ranked: sorted }),
+    places = new Map(options.map(({ id }, index) => [id, index])),
+    positions = new Map(chart.rows.map(({ id }, at) => [id, at])),
+    shares = shareTexts(i18n, chart);
+  const label = (/** @type {string} */ id) => i18n.pick(options[places.get(id) ?? -1]?.text ?? id),
+    row = (/** @type {string} */ id) => chart.rows[positions.get(id) ?? 0];
   return {
     item,
     result,
-    sheet,
+    chart,
+    row,
     options,
     label,
     i18n,
@@ -49,38 +47,21 @@ export function tell({ item, tally, final }, i18n, sorted = true) {
     params: item.params ?? {},
     /** What a listing is of, so that another round starts at its first page. */
     key: `${item.id}/${tally.round}`,
-    /** Gold is for these. */
-    adopted: adoptedBy(result, final),
+    adopted: adoptedBy(item, result, final),
     counted: result.turnout.counted,
     /** Ids in the order of the list. */
-    order: sorted ? [...new Set([...best.filter((id) => places.has(id)), ...paper])] : paper,
+    order: [...positions.keys()],
     /** On the ballot paper, from 1. @param {string} id */
     number: (id) => (places.get(id) ?? 0) + 1,
-    /** @param {string} id @returns {SheetLine|undefined} */
-    line: (id) => lines.get(id),
+    /** An option's value as it is printed. @param {string} id */
+    figure: (id) => valueText(i18n, item, chart, row(id)),
+    /** Its percentage, if the values are shares. @param {string} id @returns {string | undefined} */
+    share: (id) => shares[positions.get(id) ?? -1],
     /** What belongs beside an option, without its ties. @param {string} id */
-    notes,
-    /** @param {string} id */
-    noted: (id) => notes(id).map((said) => saidText(i18n, item, said)),
+    notes: (id) => row(id).notes.filter(({ say }) => !say.startsWith('tied_')),
     /** @param {string[]} ids */
     names: (ids) => ids.map((id) => `\u2068${label(id).text}\u2069`).join(i18n.t('and')),
-    /** With one decimal, or none where it is whole. @param {Wire} value */
-    short: (value) => i18n.number(fixed(rational(value), 1)),
   };
-}
-
-/**
- * A share in whole percent: one form for a round, whatever comes in. What is not nothing is never 0 %, and what is not all never 100 %.
- * @param {I18n} i18n @param {Wire} part @param {Wire} whole
- */
-export function percentOf(i18n, part, whole) {
-  if (compare(whole, 0) <= 0) return i18n.percent('0');
-  const a = rational(part),
-    b = rational(whole);
-  const rounded = fixed({ n: 100n * a.n * b.d, d: a.d * b.n }, 0);
-  if (rounded === '0' && a.n !== 0n) return `<${i18n.percent('1')}`;
-  if (rounded === '100' && compare(part, whole) !== 0) return `>${i18n.percent('99')}`;
-  return i18n.percent(rounded);
 }
 
 /** One or several, as a list. @param {string|string[]|undefined} ids */

@@ -4,7 +4,7 @@ import { costText, dateText } from '../../shared/answers.js';
 import { isOverdue, latestNews } from '../../shared/project_progress.js';
 import { UserText } from '../components/user_text.jsx';
 import { useProjector } from '../context.js';
-import { percentOf } from '../pictures/told.js';
+import { percentOf } from '../../shared/chart_text.js';
 import { Answers } from './answers.jsx';
 import { translated } from './plan_summary.js';
 

@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 
-import { adoptedBy, tablesOf } from '../../shared/sheet.js';
+import { tablesOf } from '../../shared/sheet.js';
 import { WEIGHT } from '../charts/text_layout.js';
 import { UserText } from '../components/user_text.jsx';
 import { usePage, useProjector } from '../context.js';
@@ -11,7 +11,7 @@ import { OFF_PAGE, pageClass, useFit } from '../use_fit.js';
 import { columnGroups } from './table_columns.js';
 
 /** @typedef {import('../../shared/i18n.js').I18n} I18n */
-/** @typedef {{item: import('../../shared/wire.js').Item, tally: import('../../shared/wire.js').Tally, is_final: boolean}} Props */
+/** @typedef {{item: import('../../shared/wire.js').Item, tally: import('../../shared/wire.js').Tally, is_final: boolean, ranked: boolean}} Props */
 
 const UNSEEN_MS = 2000; // about as long as one row takes to be read out
 const LIVE_ROWS_MAX = 40; // until the close; the visible table has all
@@ -20,8 +20,7 @@ const ROWS_SEEN_WHOLE = 12;
 const WRAPS_FROM = 24; // characters; shorter cells are numbers or ranges
 
 /** @param {I18n} i18n @param {Props} props */
-const tablesFor = (i18n, { item, tally: { sheet, result }, is_final }) =>
-  tablesOf(i18n, item, sheet, adoptedBy(result, is_final), result?.spellings);
+const tablesFor = (i18n, { item, tally, is_final, ranked }) => tablesOf(i18n, item, tally, { final: is_final, ranked });
 
 /**
  * It takes `i18n` as a prop, because a reader of the context would render again with every vote.

@@ -22,7 +22,8 @@ export function ResultsView({ scene, state, since }) {
   const { i18n } = useProjector();
   const { item, tally, status } = scene;
   if (!item || !tally?.result) return null;
-  const told = tell({ item, tally, final: status === 'closed' }, i18n, isSorted(state.stage, scene)),
+  const ranked = isSorted(state.stage, scene),
+    told = tell({ item, tally, final: status === 'closed' }, i18n, ranked),
     before = scene.before && tell({ item, tally: scene.before, final: true }, i18n),
     face = faceOf(state.stage, scene),
     pending = isWithheld(tally) ? i18n.t('stays_hidden') : pendingText(i18n, state, item, tally);
@@ -46,7 +47,7 @@ export function ResultsView({ scene, state, since }) {
         <ResultChart told={told} before={before} breakdown={face === 'working'} numbered={!!tally.channels?.hands} />
       )}
       {face === 'explained' && <PagedExplanation explained={tally.explained} parts={EXPLAINED} />}
-      {!isCards(item) && <Tables item={item} tally={tally} is_final={status === 'closed'} />}
+      {!isCards(item) && <Tables item={item} tally={tally} is_final={status === 'closed'} ranked={ranked} />}
     </Screen>
   );
 }

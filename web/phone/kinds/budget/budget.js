@@ -2,7 +2,8 @@
 // tells and does not forbid: a ballot may hold more than the money pays for, and the count decides what is funded.
 
 import { el, setText } from '../../../shared/dom.js';
-import { fixed, rational, sum, toNumber } from '../../../shared/numbers.js';
+import { withCurrency } from '../../../shared/money.js';
+import { rational, sum, toNumber } from '../../../shared/numbers.js';
 import { linesOf } from '../../paper.js';
 import { choice, choicePaper } from '../../choice.js';
 
@@ -28,16 +29,16 @@ export function isOver({ params }, ballot, of = spent(/** @type {Item} */ ({ par
   return a.n * b.d > b.n * a.d;
 }
 
-/** @param {import('../../kinds.js').I18n} i18n @param {Wire} value */
-const money = (i18n, value) => i18n.number(fixed(rational(value), 2).replace(/\.?0+$/, ''));
+/** @param {import('../../kinds.js').I18n} i18n @param {Item} item @param {Wire} value */
+const money = (i18n, { params }, value) => withCurrency(i18n.number(value), params);
 
 /** @type {import('../../kinds.js').Kind} */
 const budget = {
   ...choice,
-  rule: (i18n, item) => i18n.t('rule_budget', { budget: money(i18n, item.params?.budget ?? 0) }),
+  rule: (i18n, item) => i18n.t('rule_budget', { budget: money(i18n, item, item.params?.budget ?? 0) }),
   left(i18n, item, ballot) {
     const total = spent(item, ballot),
-      numbers = { spent: money(i18n, total), budget: money(i18n, item.params?.budget ?? 0) };
+      numbers = { spent: money(i18n, item, total), budget: money(i18n, item, item.params?.budget ?? 0) };
     return {
       text: i18n.t(isOver(item, ballot) ? 'budget_over' : 'budget_spent', numbers),
       given: toNumber(total),
@@ -46,12 +47,12 @@ const budget = {
     };
   },
   lines: (i18n, item, ballot) =>
-    linesOf(i18n, item, (id) => (ballot.approve ?? []).includes(id) && money(i18n, costOf(item, id))),
+    linesOf(i18n, item, (id) => (ballot.approve ?? []).includes(id) && money(i18n, item, costOf(item, id))),
   createPaper: (i18n, item, hand) =>
     choicePaper(i18n, item, hand, (node, { option }, now) => {
       const text = /** @type {Element} */ (node.querySelector('.option-text'));
       const cost = text.querySelector('.cost') ?? text.appendChild(el('span', { class: 'cost num' }));
-      setText(cost, i18n.t('price', { cost: money(i18n, costOf(now, option.id)) }));
+      setText(cost, i18n.t('price', { cost: money(i18n, now, costOf(now, option.id)) }));
     }),
 };
 
