@@ -1,6 +1,7 @@
 // A closed round's chart on the results page, with buttons that save it as an image.
 
-import { IMAGE_ACTIONS, drawChart, exportChart, imageUrlOf } from '../shared/chart_images.js';
+import { IMAGE_ACTIONS, NOT_DRAWN, drawChart, exportChart } from '../shared/chart_images.js';
+import { imageUrlOf } from '../shared/chart_png.js';
 import { el, setAttr, setShown, setText } from '../shared/dom.js';
 import { fileNameOf } from '../shared/file_name.js';
 import { tallyOf } from '../shared/store.js';
@@ -16,6 +17,7 @@ export function createChartFigure(i18n) {
 
   /** @param {(typeof IMAGE_ACTIONS)[number]} action */
   async function save(action) {
+    void draw(); // again, if the last attempt failed
     const name = fileNameOf(i18n.pick(subject?.item.title).text, by_group.checked && i18n.t('by_group'), i18n.lang),
       message = await exportChart(action, drawn, name);
     setText(status, message && i18n.t(message));
@@ -54,10 +56,15 @@ export function createChartFigure(i18n) {
     if (key === drawn_key) return;
     if (!is_near) return setShown(root, true);
     drawn_key = key;
-    const chart = await (drawn = drawChart({ ...subject, by_group: by_group.checked }));
-    if (key !== drawn_key) return;
-    setAttr(image, 'src', chart && imageUrlOf(chart));
+    setText(status, '');
+    const attempt = (drawn = drawChart({ ...subject, by_group: by_group.checked })),
+      chart = await attempt.catch(() => undefined);
+    if (attempt !== drawn || key !== drawn_key) return;
+    setAttr(image, 'src', chart ? imageUrlOf(chart) : null);
     setShown(root, chart !== null || by_group.checked);
+    if (chart !== undefined) return;
+    drawn_key = '';
+    setText(status, i18n.t(NOT_DRAWN));
   }
 
   return {

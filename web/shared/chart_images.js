@@ -1,9 +1,11 @@
 // A result's chart as an image file. The projector's page draws it, in a hidden frame.
 
+import { pngOf } from './chart_png.js';
 import { saveFile } from './save_file.js';
 import { tallyOf } from './store.js';
 
 /** @typedef {{svg: string, width: number, height: number}} ChartImage */
+/** @typedef {ChartImage | null | 'failed'} Reply of the frame; null if the result has no chart */
 /** @typedef {{state: import('./store.js').State, item: import('./wire.js').Item, round: number, lang: string, by_group?: boolean}} Subject */
 
 /** The message that makes the projector's preview show a result, whether or not the room has seen it. @param {Subject} subject */
@@ -14,13 +16,34 @@ export function resultWelcome({ state, item, round, lang, by_group }) {
   return { type: 'welcome', entry: 0, workshop, tallies: tally ? [tally] : [] };
 }
 
-/** @type {Promise<Window> | undefined} */
+/** The message for a chart that could not be drawn. */
+export const NOT_DRAWN = 'download_failed';
+
+const TIMEOUT_SECONDS = 20; // for the frame to load, and again for it to answer
+
+/** @type {HTMLIFrameElement | undefined} */
 let projector;
 /** @type {Promise<unknown>} */
 let queue = Promise.resolve();
 
-/** Browsers do not draw a frame that is hidden or off the screen, so it is transparent. @param {string} code @returns {Promise<Window>} */
-function openProjector(code) {
+/**
+ * Rejects if `promise` takes too long. Time in a hidden tab does not count, because the frame cannot draw there.
+ * @template T @param {Promise<T>} promise @returns {Promise<T>}
+ */
+function withTimeout(promise) {
+  return new Promise((resolve, reject) => {
+    let seconds = 0;
+    const timer = setInterval(() => {
+      if (document.hidden || ++seconds < TIMEOUT_SECONDS) return;
+      clearInterval(timer);
+      reject(new Error('the projector frame timed out'));
+    }, 1000);
+    void promise.then(resolve, reject).finally(() => clearInterval(timer));
+  });
+}
+
+/** Browsers do not draw a frame that is hidden or off the screen, so it is transparent. @param {string} code */
+function addFrame(code) {
   const frame = Object.assign(document.createElement('iframe'), {
     src: `/stage/${code}?preview`,
     inert: true,
@@ -38,34 +61,36 @@ function openProjector(code) {
     transform: 'scale(0.1)',
     transformOrigin: '0 0',
   });
-  document.body.append(frame);
-  return new Promise((resolve) => (frame.onload = () => resolve(/** @type {Window} */ (frame.contentWindow))));
+  return document.body.appendChild(frame);
 }
 
-/** One is drawn at a time. @param {Subject} subject @returns {Promise<ChartImage | null>} null if the result has no chart */
+/** @param {Subject} subject @returns {Promise<ChartImage | null>} */
+async function askProjector(subject) {
+  if (!projector) {
+    const frame = (projector = addFrame(subject.state.workshop?.code ?? ''));
+    await withTimeout(new Promise((resolve) => (frame.onload = resolve)));
+  }
+  // An error page fires `load` too.
+  if (!projector.contentDocument?.getElementById('root')) throw new Error('the projector frame did not load');
+  const { port1, port2 } = new MessageChannel();
+  projector.contentWindow?.postMessage(resultWelcome(subject), location.origin, [port2]);
+  /** @type {Reply} */
+  const reply = await withTimeout(new Promise((resolve) => (port1.onmessage = ({ data }) => resolve(data))));
+  if (reply === 'failed') throw new Error('the projector frame could not draw the chart');
+  return reply;
+}
+
+/**
+ * One is drawn at a time. After a failure, the next gets a new frame.
+ * @param {Subject} subject @returns {Promise<ChartImage | null>} null if the result has no chart; rejects if it could not be drawn
+ */
 export function drawChart(subject) {
-  const drawn = queue.then(async () => {
-    const page = await (projector ??= openProjector(subject.state.workshop?.code ?? '')),
-      { port1, port2 } = new MessageChannel();
-    page.postMessage(resultWelcome(subject), location.origin, [port2]);
-    return new Promise((resolve) => (port1.onmessage = ({ data }) => resolve(data)));
+  const drawn = queue.then(() => askProjector(subject));
+  queue = drawn.catch(() => {
+    projector?.remove();
+    projector = undefined;
   });
-  queue = drawn;
   return drawn;
-}
-
-/** @param {ChartImage} image */
-export const imageUrlOf = ({ svg }) => `data:image/svg+xml,${encodeURIComponent(svg)}`;
-
-/** @param {ChartImage} image @returns {Promise<Blob>} */
-async function pngOf(image) {
-  const picture = Object.assign(new Image(), { src: imageUrlOf(image) }),
-    canvas = Object.assign(document.createElement('canvas'), { width: image.width, height: image.height });
-  await picture.decode();
-  canvas.getContext('2d')?.drawImage(picture, 0, 0);
-  return new Promise((resolve, reject) =>
-    canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error('no PNG')))),
-  );
 }
 
 /** Browsers copy images only over HTTPS and on localhost. */
@@ -87,6 +112,9 @@ export async function exportChart(action, drawn, name) {
     else saveFile(new Blob([/** @type {ChartImage} */ (await drawn).svg], { type: 'image/svg+xml' }), `${name}.svg`);
     return action === 'copy' ? 'chart_copied' : '';
   } catch {
-    return (await drawn) ? 'chart_failed' : 'chart_none';
+    return drawn.then(
+      (image) => (image ? 'chart_failed' : 'chart_none'),
+      () => NOT_DRAWN,
+    );
   }
 }
