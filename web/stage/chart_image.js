@@ -1,61 +1,40 @@
 // The chart on the screen as an SVG file that needs nothing else: with its question, its styles, its font and its pictures.
 
+import { EMBEDDED_FONTS } from '../shared/chart_png.js';
 import { LINE_HEIGHT, WEIGHT, wrap } from './charts/text_layout.js';
+import { FONT_SCALE } from './portable_svg.js';
+import { element, paintAttributes, styledCopy, textElement } from './svg_copy.js';
 
-const SVG = 'http://www.w3.org/2000/svg';
 const MARGIN = 56;
-const INHERITED = [
-  'fill',
-  'stroke',
-  'stroke-width',
-  'stroke-dasharray',
-  'stroke-linecap',
-  'stroke-linejoin',
-  'fill-opacity',
-  'font-size',
-  'font-weight',
-  'paint-order',
-];
-const FONTS = ['/fonts/cairo-latin.woff2', '/fonts/cairo-arabic.woff2'];
+const LEFT_TO_RIGHT_MARK = '\u200e';
+const FALLBACK_FONTS = 'Arial, sans-serif';
 
-/** @param {string} url @returns {Promise<string>} */
+/** @param {string} url @returns {Promise<string>} '' if the server has no such file; rejects on any other failure */
 async function dataUrlOf(url) {
-  const reader = new FileReader();
-  reader.readAsDataURL(await (await fetch(url)).blob());
+  const response = await fetch(url),
+    reader = new FileReader();
+  if (response.status === 404) return '';
+  if (!response.ok) throw new Error(`status ${response.status} for ${url}`);
+  reader.readAsDataURL(await response.blob());
   return new Promise((resolve) => (reader.onloadend = () => resolve(String(reader.result))));
 }
 
-/** @param {string} tag @param {Record<string, string | number>} attributes @param {...(Node | string)} children */
-function element(tag, attributes, ...children) {
-  const node = document.createElementNS(SVG, tag);
-  for (const [name, value] of Object.entries(attributes)) node.setAttribute(name, String(value));
-  node.append(...children);
-  return node;
+/** Office programs try only the first font of a list. They skip an attribute selector, and so get the fallback. */
+async function fontStyles() {
+  const faces = EMBEDDED_FONTS.map(async ({ family, url }) => {
+    const source = await dataUrlOf(url);
+    return `@font-face{font-family:${family};font-weight:200 1000;size-adjust:${(100 / FONT_SCALE).toFixed(2)}%;src:url(${source})}`;
+  });
+  const families = [...EMBEDDED_FONTS.map(({ family }) => family), FALLBACK_FONTS].join(', ');
+  return `${(await Promise.all(faces)).join('')}[data-embedded-fonts]{font-family:${families}}`;
 }
 
-/** Office and most editors know neither style sheets nor colour functions, so styles become plain attributes. @param {string} value */
-const portable = (value) =>
-  value
-    .replace(/url\("?.*#(\w+)"?\)/, 'url(#$1)')
-    .replace(
-      /color\(srgb ([\d. e-]+)\)/,
-      (_, parts) => `rgb(${parts.split(' ').map((/** @type {string} */ part) => Math.round(255 * Number(part)))})`,
-    );
-
-/** @param {Element} node @param {CSSStyleDeclaration} [around] the parent's style @returns {Element} */
-function styledCopy(node, around) {
-  const style = getComputedStyle(node),
-    own = [...node.attributes].filter(({ name }) => !/^(class|style|role|aria-.*)$/.test(name));
-  const copy = element(node.tagName, Object.fromEntries(own.map(({ name, value }) => [name, value])));
-  for (const name of INHERITED)
-    if (style.getPropertyValue(name) !== around?.getPropertyValue(name))
-      copy.setAttribute(name, portable(style.getPropertyValue(name)));
-  if (style.opacity !== '1') copy.setAttribute('opacity', style.opacity);
-  if (style.textDecorationLine !== 'none') copy.setAttribute('text-decoration', style.textDecorationLine);
-  if (/** @type {SVGElement} */ (node).style.transform) copy.setAttribute('transform', style.transform);
-  for (const child of node.childNodes)
-    copy.append(child instanceof Element ? styledCopy(child, style) : child.cloneNode());
-  return copy;
+/** @param {Element} node @param {string} between replaces its line breaks */
+function textOf(node, between) {
+  const text = /** @type {HTMLElement} */ (node).innerText.trim().replace(/\s*\n\s*/g, between),
+    code = node.querySelector('bdi.code')?.textContent;
+  // After Arabic letters, the halves of a code that begins with digits would change places.
+  return code ? text.replace(code, `${LEFT_TO_RIGHT_MARK}$&`) : text;
 }
 
 /** A copy of the chart once it has stopped changing: fonts load, and a word cloud is laid out in steps. */
@@ -76,7 +55,7 @@ async function settledChart() {
  * @param {import('./context.js').Projector} projector @param {(page: number) => void} turnTo from 1
  * @returns {Promise<import('../shared/chart_images.js').ChartImage | null>} null if the view has no chart
  */
-export async function chartImage({ i18n, pager, measure }, turnTo) {
+async function compose({ i18n, pager, measure }, turnTo) {
   const pages = [];
   for (let page = 1; page === 1 || page <= pager.pages; page++) {
     turnTo(page);
@@ -94,42 +73,38 @@ export async function chartImage({ i18n, pager, measure }, turnTo) {
     for (const node of document.querySelectorAll(selector)) {
       const { color, direction } = getComputedStyle(node.querySelector(':scope > [dir]') ?? node),
         look = {
-          direction,
-          fill: portable(color),
-          'font-size': size,
+          ...paintAttributes('fill', color),
           'font-weight': weight,
-          'text-anchor': direction === i18n.dir ? 'start' : 'end',
-        };
-      for (const line of wrap(
-        /** @type {HTMLElement} */ (node).innerText.replace(/\s*\n\s*/g, between),
-        width,
-        (text) => measure(text, size, weight),
-      )) {
-        parts.push(element('text', { ...look, x: MARGIN + (i18n.dir === 'rtl' ? width : 0), y: y + size }, line));
+        },
+        anchor = direction === i18n.dir ? 'start' : 'end',
+        x = MARGIN + (i18n.dir === 'rtl' ? width : 0);
+      for (const line of wrap(textOf(node, between), width, (text) => measure(text, size, weight))) {
+        parts.push(textElement(line, { size, direction, anchor }, { ...look, x, y: y + size }));
         y += size * LINE_HEIGHT * 1.1;
       }
     }
   }
   addTexts('#scene .question', 56, WEIGHT.bold);
-  addTexts('#scene .heading :is(.verdict, .annulled li)', 36, WEIGHT.medium);
+  addTexts('#scene .heading :is(.verdict, .verdict-detail, .annulled li)', 36, WEIGHT.medium);
   for (const chart of pages) {
     const [, height] = sizeOf(chart);
     for (const [name, value] of Object.entries({ x: MARGIN, y: y + 24, width, height, overflow: 'visible' }))
       chart.setAttribute(name, String(value));
-    for (const image of chart.querySelectorAll('image'))
-      image.setAttribute('href', await dataUrlOf(image.getAttribute('href') ?? ''));
+    for (const image of chart.querySelectorAll('image')) {
+      const url = await dataUrlOf(image.getAttribute('href') ?? '');
+      if (url) image.setAttribute('href', url);
+      else image.remove();
+    }
     parts.push(chart);
     y += height + 40;
   }
   addTexts('#scene .status-line', 26, WEIGHT.regular, ' · ');
 
-  const size = { width: width + 2 * MARGIN, height: Math.round(y + MARGIN / 2) },
-    fonts = await Promise.all(FONTS.map(dataUrlOf)),
-    faces = fonts.map((url, at) => `@font-face{font-family:Cairo${at};font-weight:200 1000;src:url(${url})}`);
+  const size = { width: width + 2 * MARGIN, height: Math.round(y + MARGIN / 2) };
   const root = element(
     'svg',
-    { ...size, viewBox: `0 0 ${size.width} ${size.height}`, 'font-family': 'Cairo0, Cairo1, Cairo, Arial, sans-serif' },
-    element('font-faces', {}, ...faces),
+    { ...size, viewBox: `0 0 ${size.width} ${size.height}`, 'font-family': FALLBACK_FONTS, 'data-embedded-fonts': '' },
+    element('font-faces', {}, await fontStyles()),
     element('rect', { ...size, fill: '#fff' }),
     ...parts,
   );
@@ -138,4 +113,14 @@ export async function chartImage({ i18n, pager, measure }, turnTo) {
     ...size,
     svg: new XMLSerializer().serializeToString(root).replace(/(<\/?)font-faces>/g, '$1style>'),
   };
+}
+
+/**
+ * @param {import('./context.js').Projector} projector @param {(page: number) => void} turnTo from 1
+ * @returns {Promise<import('../shared/chart_images.js').Reply>}
+ */
+export function chartImage(projector, turnTo) {
+  // The image has a white ground, whatever colours the system forces on pages.
+  document.documentElement.style.setProperty('forced-color-adjust', 'none');
+  return compose(projector, turnTo).catch(() => 'failed');
 }
