@@ -13,11 +13,15 @@ export class Workshop {
   /** @type {Line[]} */
   #people = [];
 
-  /** @param {{long?: boolean, logos?: import('./logos.mjs').Logo[]}} look `long` also adds Wi-Fi, an accent colour and the logos */
-  static async start({ long = false, logos = [] }) {
+  /**
+   * @param {{long?: boolean, logos?: import('./logos.mjs').Logo[], groups?: typeof GROUPS}} settings `long` also adds Wi-Fi, an accent
+   *   colour and the logos
+   */
+  static async start({ long = false, logos = [], groups = GROUPS }) {
     const workshop = new Workshop();
+    workshop.groups = groups;
     const agenda = {
-      ...{ sawt: 1, title: titleOf('workshop', long), languages: ['ar', 'en'], sample: true, groups: GROUPS },
+      ...{ sawt: 1, title: titleOf('workshop', long), languages: ['ar', 'en'], sample: true, groups },
       ...(long && { branding: { accent: '#7a1f3d', logos: logos.map(({ image }) => image) } }),
       items: [{ id: 'welcome', kind: 'slide', title: titleOf('slide', false) }],
     };
@@ -32,7 +36,7 @@ export class Workshop {
   }
 
   /** @param {number} voter */
-  groupOf = (voter) => GROUPS[voter % GROUPS.length].id;
+  groupOf = (voter) => this.groups[voter % this.groups.length]?.id;
 
   /** @param {number} count of participants */
   async admit(count) {
