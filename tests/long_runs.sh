@@ -89,9 +89,15 @@ install_chromium() {
 }
 
 gallery() {
+    local script=run
     install_chromium
+    if [ "${1:-}" = meaning ]; then
+        script=meaning
+        shift
+        install_missing libreoffice-impress poppler-utils
+    fi
     SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
-    exec node tests/gallery/run.mjs "$@"
+    exec node "tests/gallery/$script.mjs" "$@"
 }
 
 bench() {
