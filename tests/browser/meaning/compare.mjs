@@ -44,7 +44,6 @@ const LENGTH_TOLERANCE = 0.03;
 const POINT_TOLERANCE = 0.1;
 const DIRECTION =
   /(?:All|Most) (?:agree|disagree|rated it \w+)|Mostly (?:neutral|middle ratings)|Divided|Mixed views|\w+ agreement/;
-const EXPLANATION = /runoff|proportional|already|order/i;
 
 const quoted = (text) => JSON.stringify(plain(text).replace(/\s+/g, ' ').trim());
 const percent = (share) => `${Math.round(100 * share)}%`;
@@ -65,7 +64,7 @@ function checkVerdict({ expected: { verdict, rows }, reading, output }) {
   const names_leaders =
     (leaders.every(is_named) || (output === 'projector' && leaders.length > 1 && said.includes(leaders.length))) &&
     !withRole('not adopted').some((row) => is_named(row) && !/\btie/i.test(said));
-  const lead = /(?:by|lead of) ([\d,.]*\d)/.exec(said),
+  const lead = /(?:by|lead of) [\d,.]*\d/.exec(said.replace(/\bone\b/, '1')),
     has_true_lead = () => !lead || lead[0] === `lead of ${printed(rows[0].value - rows[1].value, 2)}`;
   const is_right = {
     none: () => said === '',
@@ -210,13 +209,23 @@ const checkUnit = ({ expected: { unit }, reading }) =>
   !unit || unit.test(reading.text) ? [] : [`does not call its values ${quoted(unit.source)}`];
 
 /** @param {Subject} subject */
-function checkNote({ expected: { purpose, chart, rows }, reading }) {
+function checkNote({ expected: { purpose, chart, rows, note }, reading }) {
   const is_upset = rows.some((row, at) => at > 0 && supportOf(row) > supportOf(rows[at - 1]));
   if (purpose !== 'selection' || chart !== 'bars' || !is_upset) return [];
-  return EXPLANATION.test(reading.note) ? [] : ['does not say why a longer bar comes after a shorter one'];
+  return note.test(reading.note) ? [] : ['does not say why a longer bar comes after a shorter one'];
+}
+
+/** A method may settle a tie for the only seat by a rule, but must not hide it. @param {Subject} subject */
+function checkSettledTie({ expected: { verdict, rows }, reading, pairs }) {
+  const [first, second] = rows;
+  if (verdict !== 'adopted' || second.role === 'adopted' || first.value !== second.value) return [];
+  if (first.word || first.support !== undefined) return [];
+  const texts = [reading.verdict, ...pairs.slice(0, 2).map(({ drawn }) => drawn.text)];
+  return /\btied?\b/i.test(texts.join(' ')) ? [] : [`does not say that ${first.name} and ${second.name} tied`];
 }
 
 const CHART_CHECKS = {
+  tie: checkSettledTie,
   ranks: checkRanks,
   values: checkValues,
   lengths: checkLengths,

@@ -19,6 +19,7 @@
  * @property {'bars' | 'scale' | 'diverging' | 'plane'} [chart] bars by default; on a scale, `support` is a share of the axis
  * @property {string[]} [winners] if not the one option with the most merit
  * @property {RegExp} [unit] what the chart must call its values
+ * @property {RegExp} [note] what the chart must say if a longer bar comes after a shorter one
  * @property {boolean} [unranked]
  */
 
@@ -129,7 +130,10 @@ export function star({ ids, ballots }) {
     [first, second] = [...ids].sort((a, b) => stars(b) - stars(a)),
     lead = sum(ballots.map(({ scores }) => Math.sign(scores[first] - scores[second]))),
     finalists = lead >= 0 ? [second, first] : [first, second];
-  return { entries: ids.map((id) => ({ value: stars(id), merit: [finalists.indexOf(id), stars(id)] })) };
+  return {
+    note: /went to a runoff/,
+    entries: ids.map((id) => ({ value: stars(id), merit: [finalists.indexOf(id), stars(id)] })),
+  };
 }
 
 /** No room has a cycle, so the three Condorcet methods agree. */
@@ -148,14 +152,16 @@ export function meanRanks({ ids, ballots }) {
   return { chart: 'scale', entries };
 }
 
-/** For one seat. Of those with the fewest votes, the last on the ballot goes out. */
+/** For one seat. Of those with the fewest votes, the last on the ballot goes out. A round with one option is no contest. */
 export function runoff({ ids, ballots }) {
   const entries = new Map();
   for (let left = ids, round = 1; ; round++) {
     const votes = left.map(
       (id) => ballots.filter(({ ranking }) => ranking.find((each) => left.includes(each)) === id).length,
     );
-    left.forEach((id, at) => entries.set(id, { value: votes[at], merit: [round, votes[at]] }));
+    left.forEach((id, at) =>
+      entries.set(id, { value: left.length > 1 ? votes[at] : entries.get(id).value, merit: [round, votes[at]] }),
+    );
     if (2 * Math.max(...votes) > ballots.length) return { entries: ids.map((id) => entries.get(id)) };
     left = left.filter((_, at) => at !== votes.lastIndexOf(Math.min(...votes)));
   }
@@ -172,11 +178,16 @@ export function committee(cast) {
     const value = approvalsOf(cast.ballots, id);
     return { value, merit: winners.includes(id) ? [1, -winners.indexOf(id)] : [0, 0], among_equals: value };
   });
-  return { winners, entries };
+  return { winners, entries, note: /shared proportionally/ };
 }
 
 export function budget(cast) {
   const { winners, entries } = committee({ ...cast, params: { seats: 2 } }),
     costs = cast.ids.map((id) => cast.params.costs[id]);
-  return { winners, unranked: true, entries: entries.map((entry, at) => ({ ...entry, cost: costs[at] })) };
+  return {
+    winners,
+    note: /while enough money is left|can still pay/,
+    unranked: true,
+    entries: entries.map((entry, at) => ({ ...entry, cost: costs[at] })),
+  };
 }

@@ -15,6 +15,7 @@ import { labelsOf } from '../../gallery/texts.mjs';
  * @property {Bloc[]} blocs
  * @property {number} [seats] of a committee, if not 2
  * @property {string[]} [chosen] the committee or the funded projects, if they are not those with the most approvals
+ * @property {import('./counts.mjs').Count} [count] the result, if counts.mjs cannot work it out
  * @property {Record<string, object>} [params] further parameters, by method
  */
 
@@ -99,11 +100,23 @@ export const RUNOFF_UPSET = {
   blocs: [bloc(11, 'kiln fair lab shop'), bloc(9, 'fair lab kiln shop', [5, 2, 1, 1])],
 };
 
-/** Lab has 11 approvals, but all from people who get Kiln, so the second seat goes to the 8 who want Fair. @type {Room} */
+/**
+ * Lab has 11 approvals, but all from people who get Kiln, so the second seat goes to the 8 who want Fair. In a budget, there is
+ * no money left for Lab.
+ * @type {Room}
+ */
 export const MINORITY_SEAT = {
   options: FOUR,
   blocs: [bloc(11, 'kiln lab'), bloc(1, 'kiln', undefined, 1), bloc(8, 'fair', undefined, 1)],
   chosen: ['kiln', 'fair'],
+  params: { pb_greedy: { budget: 7000 } },
+};
+
+/** The quota is 7. Kiln is elected with 12 votes, and its surplus of 5 elects Fair. @type {Room} */
+export const TWO_SEATS = {
+  ...ROOMS.favourite,
+  params: { stv: { seats: 2 } },
+  count: { winners: ['kiln', 'fair'], entries: [{ value: 3 }, { value: 12 }, { value: 0 }, { value: 10 }] },
 };
 
 export const YES_NO = [

@@ -10,6 +10,7 @@ import {
   REJECTIONS,
   ROOMS,
   RUNOFF_UPSET,
+  TWO_SEATS,
   YES_NO,
 } from './rooms.mjs';
 
@@ -24,6 +25,7 @@ import {
  * @property {'bars' | 'scale' | 'diverging' | 'plane' | 'none'} chart
  * @property {Row[]} rows in the order shown
  * @property {RegExp} [unit]
+ * @property {RegExp} [note]
  */
 /**
  * @typedef {object} Vote
@@ -46,8 +48,8 @@ function byMerit(a, b) {
   return theirs.map((number, at) => number - mine[at]).find((gap) => Math.abs(gap) > 1e-9) ?? 0;
 }
 
-/** @param {any} item @param {object[]} ballots @param {string[]} [chosen] @returns {Expected} */
-function expectedOf({ method, options, params, decides }, ballots, chosen) {
+/** @param {any} item @param {object[]} ballots @param {import('./rooms.mjs').Room} room @returns {Expected} */
+function expectedOf({ method, options, params, decides }, ballots, { chosen, count }) {
   const purpose = decides ? 'selection' : 'poll',
     counted = ballots.filter((ballot) => Object.keys(ballot).length > 0);
   if (counted.length === 0) return { purpose, verdict: 'nothing adopted', chart: 'none', rows: [] };
@@ -57,9 +59,10 @@ function expectedOf({ method, options, params, decides }, ballots, chosen) {
       entries,
       chart = 'bars',
       unit,
+      note,
       winners,
       unranked,
-    } = METHODS[method].count({ ids, ballots: counted, params, chosen }),
+    } = count ?? METHODS[method].count({ ids, ballots: counted, params, chosen }),
     listed = entries.map((entry, at) => ({ ...entry, id: ids[at], name: options[at].text.en, role: 'option' })),
     sorted = [...listed].sort((a, b) => byMerit(a, b) || (b.among_equals ?? 0) - (a.among_equals ?? 0));
   if (!decides) return { purpose, verdict: 'none', chart, unit, rows: method === 'qa_upvotes' ? sorted : listed };
@@ -72,7 +75,7 @@ function expectedOf({ method, options, params, decides }, ballots, chosen) {
     rank: unranked ? undefined : rankOf(row),
     role: leaders.includes(row.id) ? role : 'not adopted',
   }));
-  return { purpose, verdict: leaders.length > 0 ? role : 'nothing adopted', chart, unit, rows };
+  return { purpose, verdict: leaders.length > 0 ? role : 'nothing adopted', chart, unit, note, rows };
 }
 
 /** @param {string} method @param {string} name @param {import('./rooms.mjs').Room} room @returns {Vote} */
@@ -83,7 +86,7 @@ function voteOf(method, name, room, { decides = true, is_key = false, money } = 
     params: { ...params?.(room), ...room.params?.[method], ...(money && { money }) },
   };
   const ballots = room.blocs.flatMap((bloc) => Array(bloc.size).fill(bloc.order.length > 0 ? ballot(bloc) : {}));
-  return { name: `${method}/${name}`, item, ballots, expected: expectedOf(item, ballots, room.chosen), is_key };
+  return { name: `${method}/${name}`, item, ballots, expected: expectedOf(item, ballots, room), is_key };
 }
 
 /** @param {string} name @param {typeof MOTIONS.approved} motion @param {object} fields of the item @returns {Vote} */
@@ -138,10 +141,15 @@ const VOTES = {
     ),
     voteOf('star', 'runoff upset', RUNOFF_UPSET, { is_key: true }),
   ],
-  rankings: selections('condorcet', 'schulze', 'ranked_pairs', 'concordance', 'irv', 'stv'),
+  rankings: [
+    ...selections('condorcet', 'schulze', 'ranked_pairs', 'concordance', 'irv', 'stv'),
+    voteOf('stv', 'two seats', TWO_SEATS),
+  ],
   'committees and budgets': [
     ...selections('seq_pav', 'seq_phragmen', 'pb_greedy', 'pb_mes'),
-    ...['seq_pav', 'seq_phragmen'].map((method) => voteOf(method, 'minority seat', MINORITY_SEAT, { is_key: true })),
+    ...['seq_pav', 'seq_phragmen', 'pb_greedy', 'pb_mes'].map((method) =>
+      voteOf(method, 'minority seat', MINORITY_SEAT, { is_key: true }),
+    ),
   ],
   polls: [
     ...Object.keys(METHODS).map((method) =>
