@@ -34,6 +34,7 @@ test('a pasted list becomes an item of the agenda', () => {
     results: 'live',
     batch: 1,
     secrecy: 'pseudonymous',
+    decides: false,
     options: [
       { id: 'o1', text: 'One' },
       { id: 'o2', text: 'Two' },

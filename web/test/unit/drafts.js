@@ -2,7 +2,7 @@
 
 import { definitionOf } from '../../desk/editor/item_definition.js';
 import { build, createDraft, rulesOf, withValue } from '../../desk/prepare/item_draft.js';
-import { newVote, pasteOptions } from '../../desk/prepare/paste_options.js';
+import { newVote, pasteOptions, withMethod } from '../../desk/prepare/paste_options.js';
 import { withText } from '../../desk/prepare/texts.js';
 
 const languages = { lang: 'en', usual: 'en', all: ['ar', 'en'] };
@@ -16,7 +16,7 @@ export function edited(item, { question, list, method, rules, electorate, cards 
   const value = item ? definitionOf(item) : { id: 'v', ...newVote('plurality') };
   let draft = withValue(createDraft(value, { languages, suffix: item ? '_x' : '', cards }), fields);
   if (question !== undefined) draft = withValue(draft, { title: withText(value.title, question, languages) });
-  if (method) draft = { ...draft, method };
+  if (method) draft = withMethod(draft, method);
   if (list) draft = pasteOptions(draft, { text: list, at: Infinity, before: draft.value });
   return build({
     ...draft,

@@ -4,12 +4,13 @@ import { test } from 'node:test';
 
 import { words } from '#words/core+result+sheet+swot+pages+wall+desk';
 import { channelWords } from '../../shared/channels.js';
+import { adoptedBy } from '../../shared/chart_model.js';
 import { missingWords, turnoutOf, turnoutWords } from '../../desk/state/turnout.js';
 import { createI18n } from '../../shared/i18n.js';
 import { barsOf } from '../../shared/in_words.js';
 import { standingRound } from '../../shared/result.js';
 import { ruleParts } from '../../shared/rules.js';
-import { adoptedBy, tablesOf, toneOf, verdictText } from '../../shared/sheet.js';
+import { tablesOf, toneOf, verdictText } from '../../shared/sheet.js';
 import { forms } from './forms.js';
 
 globalThis.document = /** @type {any} */ ({ documentElement: {} });
@@ -79,9 +80,11 @@ test('only what is adopted is marked, whoever leads, and not before the end', ()
   const rejected = tally({ is: 'rejected', needed: '41', best: '35' }),
     adopted = tally({ is: 'adopted', options: ['a'] });
   assert.deepEqual([leads(rejected, true), leads(adopted, true), leads(adopted, false)], [[], ['a'], []]);
-  assert.deepEqual([...adoptedBy(rejected.result, true)], []);
+  assert.deepEqual([...adoptedBy(vote(), rejected.result, true)], []);
   assert.deepEqual(
-    [adopted, rejected, tally({ is: 'opinion' }), tally(undefined)].map(({ result }) => toneOf(result.decision)),
+    [adopted, rejected, tally({ is: 'opinion' }), tally(undefined)].map(({ result }) =>
+      toneOf(result.decision, vote()),
+    ),
     ['good', 'open', 'plain', 'plain'],
   );
   const says = [{ say: 'rejected', needed: '41', best: '35', of: '80' }];
@@ -108,7 +111,7 @@ test('who lost to an equal is told beside the option, and tables have a line for
       ['c', 'tied with B; decided by option order'],
     ],
   );
-  const [table] = tablesOf(i18n, vote(), told.sheet, new Set(['a']));
+  const [table] = tablesOf(i18n, vote(), tally({ is: 'adopted', options: ['a'] }, told.sheet), { final: true });
   assert.deepEqual(
     [table.head, table.lines[0].cells, table.lines[0].lead],
     [['Option', 'Votes', 'Share'], ['1 A', '35', '44%'], true],
@@ -168,7 +171,8 @@ test('how the votes came is said where not all came by phone', () => {
 
 test('a table has words as people spelt them, and not as they are counted', () => {
   const sheet = { tables: [{ caption: 'result', heads: [], rows: [['الات'], ['constructor']] }] };
-  const [{ lines }] = tablesOf(i18n, vote({ options: [] }), sheet, new Set(), { الات: 'آلات' });
+  const result = { ...tally().result, spellings: { الات: 'آلات' } };
+  const [{ lines }] = tablesOf(i18n, vote({ options: [] }), { sheet, result }, { final: true });
   assert.deepEqual(
     lines.map(({ words }) => words.text),
     ['آلات', 'constructor'],

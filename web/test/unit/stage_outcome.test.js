@@ -3,15 +3,16 @@ import { words } from '#words/core+result+swot+pages+phone/scores+sheet+pictures
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { classTexts, noteTexts, percentOf } from '../../shared/chart_text.js';
 import { createI18n } from '../../shared/i18n.js';
 import { chartTypeOf } from '../../stage/charts/chart_type.js';
-import { classNames } from '../../stage/charts/figures.js';
 import { cellOf } from '../../stage/charts/group_cells.js';
-import { fillOf, majorityOf, outcomeOf, rankOf, revealDelay, tieOf } from '../../stage/charts/options.js';
+import { fillOf, majorityOf, outcomeOf, revealDelay, tieOf } from '../../stage/charts/options.js';
 import { baseText, factsOf, showsJoinDetails } from '../../stage/facts.js';
 import { shortVerdictOf, standingOf, statusOf, verdictOf } from '../../stage/heading.js';
-import { percentOf, tell } from '../../stage/pictures/told.js';
+import { tell } from '../../stage/pictures/told.js';
 import { sentenceOf } from '../../stage/speech.js';
+import { closedVote, forms } from './forms.js';
 
 globalThis.document = /** @type {any} */ ({ documentElement: {} });
 const i18n = createI18n(words);
@@ -24,7 +25,7 @@ const item = (more = {}) =>
     kind: 'vote',
     title: 'Which?',
     options: ['Lab', 'School', 'Mill'].map((text) => ({ id: text[0], text })),
-    form: { ballot: 'choice', result: 'sums', unit: 'votes', shares: true },
+    form: forms.plurality,
     status: 'closed',
     round: 1,
     stands: 1,
@@ -134,7 +135,10 @@ test('who lost to an equal by the rule is marked with that rule', () => {
     i18n,
   );
   assert.equal(tieOf(told, 'S'), 'tie_by_order');
-  assert.deepEqual([tieOf(told, 'L'), told.noted('S').map(bare)], [undefined, ['eliminated in round 1']]);
+  assert.deepEqual(
+    [tieOf(told, 'L'), noteTexts(i18n, told.item, told.notes('S')).map(bare)],
+    [undefined, ['eliminated in round 1']],
+  );
 });
 
 test('the order is that of the result, or of the ballot paper', () => {
@@ -150,17 +154,19 @@ test('the order is that of the result, or of the ballot paper', () => {
 });
 
 test('the ends of a scale say what they mean', () => {
-  const names = (/** @type {any} */ params, unit = 'ratings') =>
-    classNames(tell({ item: item({ params, form: { result: 'ratings', unit } }), tally: tally(), final: true }, i18n));
-  assert.deepEqual(names({ min: 1, max: 5 }, 'agreement'), [
+  const names = (method, params) => {
+    const told = tell({ item: closedVote(method, { params }), tally: tally(), final: true }, i18n);
+    return classTexts(i18n, told.item, told.chart);
+  };
+  assert.deepEqual(names('agreement', { min: 1, max: 5 }), [
     '1 Strongly disagree',
     '2 Disagree',
     '3 Neutral',
     '4 Agree',
     '5 Strongly agree',
   ]);
-  assert.deepEqual(names({ min: 0, max: 2 }), ['0 Lowest', '1', '2 Highest']);
-  assert.deepEqual(names({ grades: ['Bad', 'Good'] }), ['Bad', 'Good']);
+  assert.deepEqual(names('score', { min: 0, max: 2 }), ['0 Lowest', '1', '2 Highest']);
+  assert.deepEqual(names('majority_judgment', { grades: ['Bad', 'Good'] }), ['Bad', 'Good']);
 });
 
 test('in a table by group a count is a percentage, and nothing is a dash', () => {
@@ -202,13 +208,17 @@ test('the verdict names a single winner, and counts the options where there are 
   assert.match(bare(sentenceOf(scene({ tally: tied }), {}, i18n)), /School, Mill/, 'a screen reader gets the names');
 });
 
-test('colour means the option while voting is open, and the outcome after the close', () => {
+test('all options have one colour while voting is open, and colour means the outcome after the close', () => {
   const each = (final, read) => ['L', 'S', 'M'].map((id) => read(tell({ item: item(), tally: tied, final }, i18n), id));
-  assert.deepEqual(each(false, fillOf), ['var(--series-0)', 'var(--series-1)', 'var(--series-2)']);
+  assert.deepEqual(each(false, fillOf), ['var(--series-0)', 'var(--series-0)', 'var(--series-0)']);
+  assert.deepEqual(each(true, fillOf), ['var(--series-0)', 'url(#tied)', 'url(#tied)']);
   assert.deepEqual(each(false, tieOf), [undefined, undefined, undefined]);
   assert.deepEqual(each(true, outcomeOf), ['adopted', 'tied', 'tied']);
   assert.deepEqual(each(true, tieOf), [undefined, 'tie', 'tie']);
-  assert.deepEqual(each(true, rankOf), [1, 2, 2]);
+  assert.deepEqual(
+    each(true, (told, id) => told.row(id).rank),
+    [1, 2, 2],
+  );
 });
 
 test('a final result builds from last to first, and a live one appears at once', () => {

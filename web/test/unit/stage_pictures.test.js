@@ -1,4 +1,4 @@
-// What the pictures draw, worked out without a page: parts of bars, points that do not hide each other, votes that move, budgets
+// What the pictures draw, worked out without a page: points that do not hide each other, votes that move, budgets
 // that fill, words by size.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -9,43 +9,8 @@ import { stacksOf } from '../../shared/stacks.js';
 import { wordsOf } from '../../stage/charts/cloud_layout.js';
 import { boxOf, concordOf, cutOf, folded, piecesOf, pointsOf } from '../../stage/charts/figures.js';
 import { minus, orderOfRounds, stepsOf } from '../../stage/pictures/flows.js';
-import { classesOf, partsOf } from '../../stage/pictures/spread.js';
 
 const options = ['A', 'B', 'C', 'D'].map((id) => ({ id, text: id }));
-
-test('the parts of a stacked bar stand best first, without a gap, and fill it', () => {
-  const parts = partsOf({ 1: 2, 2: 0, 3: '1/2', 4: '3/2', 5: 1 }, 1, 5);
-  assert.deepEqual(
-    parts.map(({ values }) => values[0]),
-    [5, 4, 3, 2, 1],
-  );
-  parts.forEach((part, index) => assert.equal(part.from, index === 0 ? 0 : parts[index - 1].to));
-  assert.equal(parts[4].to, 1);
-  assert.equal(parts[0].to, 0.2);
-  assert.deepEqual([parts[0].at, parts[4].at], [1, 0]);
-});
-
-test('nobody rated: no part has a width', () => {
-  assert.ok(partsOf({}, 1, 5).every(({ from, to }) => from === 0 && to === 0));
-});
-
-test('a long scale is told in at most eleven classes, each value in one of them', () => {
-  for (const [min, max] of [
-    [0, 10],
-    [1, 5],
-    [0, 100],
-    [1, 9],
-    [-5, 5],
-    [0, 1],
-  ]) {
-    const classes = classesOf(min, max);
-    assert.ok(classes.length <= 11, `${min} to ${max}`);
-    assert.deepEqual(
-      classes.flat(),
-      Array.from({ length: max - min + 1 }, (_, index) => min + index),
-    );
-  }
-});
 
 test('points that do not meet keep their places; those that would hide each other do not', () => {
   const box = { width: 600, height: 400 },

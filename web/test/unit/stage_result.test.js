@@ -1,6 +1,6 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { orderOf } from '../../shared/result.js';
+import { chartOf } from '../../shared/chart_model.js';
 import { pagesOf } from '../../stage/scale.js';
 import { heldTogether, secondOf, nextLang } from '../../stage/texts.js';
 
@@ -26,9 +26,11 @@ const result = (scores, more = {}) => ({
 });
 
 test('the order is that of the ballot paper unless sorted on purpose, and equal scores keep it', () => {
-  const scores = result({ A: 1, B: '9/2', C: '9/2' });
-  assert.deepEqual(orderOf(item(), scores, false), [0, 1, 2]);
-  assert.deepEqual(orderOf(item(), scores, true), [1, 2, 0]);
+  const tally = { result: result({ A: 1, B: '9/2', C: '9/2' }, { ranking: [['B', 'C'], 'A'] }) };
+  const order = (ranked) => chartOf(item(), tally, { final: false, ranked }).rows.map(({ id }) => id);
+  assert.deepEqual(order(undefined), ['A', 'B', 'C']);
+  assert.deepEqual(order(false), ['A', 'B', 'C']);
+  assert.deepEqual(order(true), ['B', 'C', 'A']);
 });
 
 test('pages are of nearly equal length', () => {
