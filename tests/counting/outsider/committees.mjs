@@ -118,12 +118,13 @@ export function pb_mes(vote) {
 }
 
 /** Winners with the scores they had at election, null for those without one. */
-function elected({ options }, winners) {
+function elected(vote, winners) {
+  const { options } = vote;
   const scores = new Map(options.map((option) => [option, winners.get(option) ?? null]));
   const withScore = [...winners].filter(([, score]) => score !== null).map(([option]) => option);
   const rest = options.filter((option) => !withScore.includes(option));
   const ranking = [...withScore.map((option) => [option]), ...(rest.length > 0 ? [rest] : [])];
-  return { scores, winners: [...winners.keys()], ranking, tie: null };
+  return { scores, winners: [...winners.keys()], ranking, tie: null, approvals: approved(vote) };
 }
 
 export function seq_pav(vote) {

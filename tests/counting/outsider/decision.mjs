@@ -12,8 +12,27 @@ function leastAbove(limit, numbers) {
   return new Fraction(limit.times(whole(parts)).floor() + 1n, parts);
 }
 
+/** The least number of votes that is more than `limit` in a plurality vote. */
+function neededAbove(limit, params, { scores, turnout }) {
+  const weights = params.group_mode === 'share' ? [] : Object.values(params.group_weights ?? {});
+  return String(leastAbove(limit, [turnout.weight, ...Object.values(scores), ...weights].map(read)));
+}
+
+/** A motion needs more than its majority, or else more than half, so a tie rejects it. */
+function motionDecision(inFavour, params, result, voidOptions) {
+  const { scores, turnout } = result;
+  const limit = read(params.majority ?? '1/2').times(read(turnout.weight));
+  const numbers = { needed: neededAbove(limit, params, result), best: scores[inFavour], of: turnout.weight };
+  if (read(scores[inFavour]).compare(limit) <= 0) return { is: 'rejected', ...numbers };
+  return voidOptions.has(inFavour) ? { is: 'void', ...numbers } : { is: 'adopted', options: [inFavour], ...numbers };
+}
+
 /** `isVoid` says whether the round is, `voidOptions` has the ids of single ones. Parameters are those in force. */
-export function decisionOf({ method, decides, params }, result, { isVoid, voidOptions, withheld }) {
+export function decisionOf(
+  { method, decides, in_favour: inFavour, params },
+  result,
+  { isVoid, voidOptions, withheld },
+) {
   const { turnout } = result;
   if (isVoid) return { is: 'void' };
   if (withheld) return { is: 'withheld', best: withheld[0], needed: withheld[1] };
@@ -24,6 +43,7 @@ export function decisionOf({ method, decides, params }, result, { isVoid, voidOp
     const needed = zero.minus(whole(zero.minus(least).floor()));
     return { is: 'no-quorum', needed: String(needed), best: turnout.ballots, of: params.eligible };
   }
+  if (inFavour) return motionDecision(inFavour, params, result, voidOptions);
 
   const told = {};
   const scoreOf = (option) => result.scores[option] ?? null;
@@ -32,8 +52,7 @@ export function decisionOf({ method, decides, params }, result, { isVoid, voidOp
   const limit = method === 'plurality' && params.majority != null ? read(params.majority).times(weight) : null;
   if (limit) {
     const scores = Object.values(result.scores).map(read);
-    const weights = params.group_mode === 'share' ? [] : Object.values(params.group_weights ?? {}).map(read);
-    told.needed = String(leastAbove(limit, [weight, ...scores, ...weights]));
+    told.needed = neededAbove(limit, params, result);
     told.best = String(scores.reduce((a, b) => (a.compare(b) >= 0 ? a : b), zero));
     told.of = turnout.weight;
   }

@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 
 import { difference } from './comparison.mjs';
 import { count, methods } from './count.mjs';
+import { decisionOf } from './decision.mjs';
 import { termOf } from './words.mjs';
 
 const folders = [fileURLToPath(new URL('../cases', import.meta.url)), process.env.SAWT_COUNTING_CASES].filter(Boolean);
@@ -126,13 +127,13 @@ const examples = [
     'seq_pav',
     'Elected: A, C, B',
     { params: { seats: 3 }, ballots: ballots('5 A + B, 3 C, 1 D') },
-    { winners: ['A', 'C', 'B'] },
+    { winners: ['A', 'C', 'B'], approvals: { A: 5, B: 5, C: 3, D: 1 } },
   ],
   [
     'seq_phragmen',
     'Elected: A, C, B',
     { params: { seats: 3 }, ballots: ballots('5 A + B, 3 C, 1 D') },
-    { winners: ['A', 'C', 'B'], scores: { A: '1/5', B: '2/5', C: '1/3' } },
+    { winners: ['A', 'C', 'B'], scores: { A: '1/5', B: '2/5', C: '1/3' }, approvals: { A: 5, B: 5, C: 3, D: 1 } },
   ],
   [
     'stv',
@@ -160,4 +161,25 @@ test('the examples in the text are right', () => {
   const shared = count({ method: 'plurality', options: ['A', 'B'], params, ballots: staff });
   assert.deepEqual(shared.scores, { A: '50', B: '50' });
   for (const word of ['Trust', ' TRUST!', '«trust»']) assert.equal(termOf(word), 'trust');
+});
+
+test('the currency of a budget changes nothing in the count', () => {
+  const params = { budget: 100, costs: { A: 50, B: 60 } };
+  for (const method of ['pb_greedy', 'pb_mes']) {
+    const file = { method, options: ['A', 'B'], ballots: ballots('4 A, 3 B') };
+    assert.deepEqual(count({ ...file, params: { ...params, money: 'EUR' } }), count({ ...file, params }));
+  }
+});
+
+test('a motion is adopted only with more than its majority, and the option against it never is', () => {
+  const decide = (cast, params = {}, voidOptions = new Set()) => {
+    const vote = { method: 'plurality', in_favour: 'yes', params };
+    return decisionOf(vote, count({ ...vote, options: ['no', 'yes'], ballots: ballots(cast) }), { voidOptions });
+  };
+  assert.deepEqual(decide('6 yes, 4 no'), { is: 'adopted', options: ['yes'], needed: '6', best: '6', of: '10' });
+  assert.deepEqual(decide('5 yes, 5 no', { tie_break: 'order' }), { is: 'rejected', needed: '6', best: '5', of: '10' });
+  assert.deepEqual(decide('9 no'), { is: 'rejected', needed: '5', best: '0', of: '9' });
+  assert.deepEqual(decide('6 yes, 3 no', { majority: '2/3' }), { is: 'rejected', needed: '7', best: '6', of: '9' });
+  assert.equal(decide('6 yes, 4 no', {}, new Set(['yes'])).is, 'void');
+  assert.equal(decide('6 yes, 4 no', { eligible: 30, quorum: '1/2' }).is, 'no-quorum');
 });
