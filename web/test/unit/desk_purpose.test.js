@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { purposeFields, purposeIn, purposesFor } from '../../desk/editor/purpose.js';
 import { definitionOfPasted, readAgenda } from '../../desk/paste/agenda.js';
 import { build, createDraft, withOptionIds, withValue } from '../../desk/prepare/item_draft.js';
-import { newVote, withMethod } from '../../desk/prepare/paste_options.js';
+import { newVote, pasteOptions, withMethod } from '../../desk/prepare/paste_options.js';
 
 const languages = { lang: 'en', usual: 'en', all: ['en'] };
 const rows = (...ids) => ids.map((id) => ({ id, text: id }));
@@ -31,6 +31,13 @@ test('a new plain choice or rating is a poll, and a new vote with points or rank
 test('a pasted choice is a poll, even with Yes and No', () => {
   const [pasted] = readAgenda('Shall we?\nYes\nNo').items;
   assert.equal(purposeIn('plurality', definitionOfPasted(pasted, 'v', false)), 'poll');
+});
+
+test('a quick question is a poll, even with Yes and No', () => {
+  for (const method of ['plurality', 'approval']) {
+    const draft = draftOf(method, []);
+    assert.deepEqual(saved(pasteOptions(draft, { text: 'Yes\nNo', at: 0, before: draft.value })), { decides: false });
+  }
 });
 
 test('only a single choice can be a motion', () => {
