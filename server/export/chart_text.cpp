@@ -35,6 +35,14 @@ std::string row_mark(const voice& in, const chart_model& chart, const chart_row&
     return in.number(static_cast<std::uint64_t>(&row - chart.rows.data()) + 1);
 }
 
+std::string tie_text(const voice& in, const chart_row& row) {
+    if (row.role == row_role::tied) return std::string(in(words::is_tied));
+    for (const sheet_words& note : row.notes)
+        if (note.key.starts_with("tied_"))
+            return std::string(in(note.key == "tied_order" ? words::tie_by_order : words::tie_by_rounds));
+    return {};
+}
+
 std::vector<std::string> chart_remarks(const voice& in, const decision& of) {
     std::vector<std::string> texts;
     if (traits_of(of.plan.method)->result == result_form::budget && !of.sheet.tables.empty()) {

@@ -18,6 +18,9 @@ std::string class_text(const voice& in, const decision& of, std::size_t index);
 // What identifies a row: its rank, or on a plane its position. "" if it needs neither.
 std::string row_mark(const voice& in, const chart_model& chart, const chart_row& row);
 
+// That an option is tied, or which rule settled its tie. "" if it had none.
+std::string tie_text(const voice& in, const chart_row& row);
+
 // The sentences beside a chart: how much of a budget is allocated, and why the order is not that of the bars.
 std::vector<std::string> chart_remarks(const voice& in, const decision& of);
 

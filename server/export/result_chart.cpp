@@ -40,12 +40,10 @@ std::vector<std::string> label_notes(const voice& in, const decision& of, const 
     for (std::size_t i = 0; kind == chart_kind::plane && i < row.parts.size(); ++i)
         notes.push_back(in(words::pair, isolated(in.text(of.chart.plane[i].name)), in.number(row.parts[i])));
     for (const sheet_words& note : row.notes)
-        if (note.key.starts_with("tied_"))
-            notes.emplace_back(in(note.key == "tied_order" ? words::tie_by_order : words::tie_by_rounds));
-        else if (kind == chart_kind::diverging || note.key == "costs" || note.key == "runoff" ||
-            note.key == "elected_in" || note.key == "out_in")
+        if (kind == chart_kind::diverging || note.key == "costs" || note.key == "runoff" || note.key == "elected_in" ||
+            note.key == "out_in")
             notes.push_back(said(in, of, note));
-    if (row.role == row_role::tied) notes.emplace_back(in(words::is_tied));
+    if (std::string tie = tie_text(in, row); !tie.empty()) notes.push_back(std::move(tie));
     return notes;
 }
 

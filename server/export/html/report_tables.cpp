@@ -37,6 +37,12 @@ const std::string* option_of(const sheet_cell& head) {
     return options == nullptr ? nullptr : &options->ids.front();
 }
 
+// Whether this column has the values that the chart draws.
+bool is_charted(const sheet_cell& head, const chart_model& chart) {
+    const auto* words = std::get_if<sheet_words>(&head);
+    return words != nullptr && words->key == chart.layout.unit;
+}
+
 std::vector<column> columns_of(const voice& in, const decision& of, const sheet_table& table) {
     std::vector<column> columns;
     for (std::size_t i = 0; i < table.heads.size(); ++i) {
@@ -49,7 +55,8 @@ std::vector<column> columns_of(const voice& in, const decision& of, const sheet_
         column made{prose(cell_text(in, of, table.heads[i])), is_text ? "" : "num", {}, is_wide ? 2u : 1u};
         const auto texts = column_texts(in, of, cells);
         for (std::size_t row = 0; row < texts.size(); ++row) {
-            made.cells.push_back({prose(texts[row])});
+            made.cells.push_back(
+                {texts[row].empty() && is_charted(table.heads[i], of.chart) ? "–" : prose(texts[row])});
             const auto* votes = std::get_if<rational>(&cells[row]);
             const auto* other = option_of(table.heads[i]) ? std::get_if<rational>(&table.rows[i].cells[row]) : nullptr;
             if (votes != nullptr && other != nullptr && *votes > *other) made.cells.back().looks = "won";
@@ -92,9 +99,11 @@ std::string row_head(const voice& in, const decision& of, const std::string& opt
     if (option.empty()) return "<th scope=\"row\"></th>";
     const chart_row* row = of.chart.find(option);
     const std::string mark = row == nullptr ? "" : row_mark(in, of.chart, *row);
+    const std::string tie = row == nullptr ? "" : tie_text(in, *row);
     return "<th scope=\"row\">" + (mark.empty() ? "" : "<span class=\"n\">" + mark + "</span> ") +
         struck_if(of.is_void(option), bdi(label_of(in, of, option))) +
-        (of.adopts(option) ? " <span class=\"star\">★</span>" : "") + "</th>";
+        (of.adopts(option) ? " <span class=\"star\">★</span>" : "") +
+        (tie.empty() ? "" : " <small>(" + escaped(tie) + ")</small>") + "</th>";
 }
 
 std::string attribute(std::string_view name, std::string_view value) {
@@ -180,10 +189,8 @@ std::vector<column> chart_columns(
         bars.cells.push_back({row == nullptr ? "" : row_picture(in, chart, *row, accent)});
         values.cells.push_back({row == nullptr ? "" : prose(cell_text(in, of, row->value))});
     }
-    const bool has_values = std::ranges::any_of(table.heads, [&](const sheet_cell& head) {
-        const auto* words = std::get_if<sheet_words>(&head);
-        return words != nullptr && words->key == chart.layout.unit;
-    });
+    const bool has_values =
+        std::ranges::any_of(table.heads, [&](const sheet_cell& head) { return is_charted(head, chart); });
     if (has_values) return {std::move(bars)};
     return {std::move(bars), std::move(values)};
 }

@@ -219,7 +219,7 @@ std::string bars_plot(const result_chart& chart, const chart_style& style) {
             R"(<c:crossBetween val="between"/>%step%</c:valAx>)",
             {{"grouping", is_stacked ? "stacked" : "clustered"}, {"series", series},
                 {"overlap", is_stacked ? R"(<c:overlap val="100"/>)" : ""}, {"side", rtl ? "r" : "l"},
-                {"labels", along.from > along.to ? "nextTo" : "low"},
+                {"labels", along.from > along.to ? "high" : "low"},
                 {"start", decimal_text(along.is_scale ? along.from : 0)}, {"scaling", scaling_xml(along, rtl)},
                 {"hidden", along.is_scale ? "0" : "1"}, {"grid", is_stacked || along.is_scale ? grid : ""},
                 {"step", is_stacked ? "<c:majorUnit val=\"" + decimal_text(along.to / 2) + "\"/>" : step_xml(along)}});
@@ -246,13 +246,14 @@ std::string plane_plot(const result_chart& chart, const chart_style& style) {
         plane_axis_xml(chart, true, style) + solid_fill("F6F3EC");
 }
 
+// A stacked chart's invisible first series keeps its blank entry: viewers disagree on which entry has the index 0.
 std::string legend_xml(const result_chart& chart, const chart_style& style) {
     if (chart.is == shape::bars) return {};
     const bool is_stacked = chart.is == shape::stacked;
-    return filled(R"(<c:legend><c:legendPos val="%side%"/>%spacer%<c:overlay val="0"/><c:txPr><a:bodyPr/><a:p><a:pPr>)"
+    return filled(R"(<c:legend><c:legendPos val="%side%"/><c:overlay val="0"/><c:txPr><a:bodyPr/><a:p><a:pPr>)"
                   R"(<a:defRPr sz="%size%"/></a:pPr></a:p></c:txPr></c:legend>)",
-        {{"side", is_stacked ? "b" : (style.is_right_to_left ? "l" : "r")}, {"size", std::to_string(style.points * 90)},
-            {"spacer", is_stacked ? R"(<c:legendEntry><c:idx val="0"/><c:delete val="1"/></c:legendEntry>)" : ""}});
+        {{"side", is_stacked ? "b" : (style.is_right_to_left ? "l" : "r")},
+            {"size", std::to_string(style.points * 90)}});
 }
 
 std::string chart_xml(const result_chart& chart, const chart_style& style) {

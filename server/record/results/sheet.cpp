@@ -5,6 +5,8 @@
 
 #include <sawt/numbers.hpp>
 
+#include <algorithm>
+
 namespace sawt {
 
 using nlohmann::json;
@@ -252,6 +254,11 @@ sheet sheet_of(
         }
         place += static_cast<std::uint32_t>(tier.size());
     }
+    // A committee does not rank those who were not elected, so they follow in the order of their approvals.
+    if (in.form() == result_form::committee)
+        std::ranges::stable_sort(made.lines, {}, [&](const sheet_line& line) {
+            return std::pair(line.place, rational(-in.number({"approvals", line.id}).value_or(0)));
+        });
     made.tables = tables_of(in);
     std::vector<rational> values;
     for (const sheet_line& line : made.lines)

@@ -48,7 +48,8 @@ const DIRECTION =
 const quoted = (text) => JSON.stringify(plain(text).replace(/\s+/g, ' ').trim());
 const percent = (share) => `${Math.round(100 * share)}%`;
 const supportOf = ({ support, value }) => support ?? value ?? 0;
-const printed = (value, decimals) => value.toLocaleString('en', { maximumFractionDigits: decimals });
+const printed = (value, decimals) =>
+  value.toLocaleString('en', { maximumFractionDigits: decimals, useGrouping: 'min2' });
 /** @param {Pair[]} pairs @param {(pair: Pair) => string | false | undefined} faultOf */
 const each = (pairs, faultOf) => pairs.flatMap((pair) => (faultOf(pair) ? `${pair.name} ${faultOf(pair)}` : []));
 

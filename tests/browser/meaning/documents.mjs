@@ -10,7 +10,7 @@ import { readHtmlResult } from './page_probes.mjs';
 /** @typedef {import('./compare.mjs').Reading} Reading */
 /** @typedef {(item: any) => Reading | Promise<Reading>} Reader */
 
-const VERDICT = /^(Adopted|Approved|Rejected|Undecided|Quorum not reached|Funded|Nothing|No )/;
+const VERDICT = /^(Adopted|Approved|Rejected|Undecided|Quorum not reached|Funded|Nothing|No (?!\())/;
 const QUESTION = /^Question \d+: /;
 
 /** The XML of the charts that this piece of a part refers to. @param {Map<string, Buffer>} files */

@@ -136,7 +136,9 @@ export function readHtmlResult(selector) {
   return {
     rows: list ? all(list, '[data-option]').map(readRow) : [],
     verdict: textIn(root, '.decision, .decided') ?? '',
-    note: textIn(root, '.chart-note') ?? '',
+    note: all(root, '.chart-note')
+      .map(({ textContent }) => textContent)
+      .join(' '),
     text: root.innerText,
   };
 }

@@ -65,10 +65,12 @@ function expectedOf({ method, options, params, decides }, ballots, { chosen, cou
     } = count ?? METHODS[method].count({ ids, ballots: counted, params, chosen }),
     listed = entries.map((entry, at) => ({ ...entry, id: ids[at], name: options[at].text.en, role: 'option' })),
     sorted = [...listed].sort((a, b) => byMerit(a, b) || (b.among_equals ?? 0) - (a.among_equals ?? 0));
-  if (!decides) return { purpose, verdict: 'none', chart, unit, rows: method === 'qa_upvotes' ? sorted : listed };
+  const rankOf = (row) => 1 + sorted.filter((other) => byMerit(row, other) > 0).length;
+  // Questions are upvoted in order to rank them.
+  const poll_rows = method === 'qa_upvotes' ? sorted.map((row) => ({ ...row, rank: rankOf(row) })) : listed;
+  if (!decides) return { purpose, verdict: 'none', chart, unit, rows: poll_rows };
 
-  const rankOf = (row) => 1 + sorted.filter((other) => byMerit(row, other) > 0).length,
-    leaders = winners ?? sorted.filter((row) => rankOf(row) === 1).map(({ id }) => id),
+  const leaders = winners ?? sorted.filter((row) => rankOf(row) === 1).map(({ id }) => id),
     role = !winners && leaders.length > 1 ? 'tied' : 'adopted';
   const rows = sorted.map((row) => ({
     ...row,
@@ -161,8 +163,13 @@ const VOTES = {
   ],
   'motions worded as Yes and No': [
     ...Object.entries(MOTIONS).map(([name, motion]) =>
-      motionOf(`motion ${name}`, motion, { options: YES_NO, decides: true }),
+      motionOf(`motion ${name}`, { params: { majority: '1/2' }, ...motion }, { options: YES_NO, decides: true }),
     ),
+    // Without `in_favour` or a majority, the logged decision is a tie that the chair can still settle.
+    voteOf('plurality', 'undeclared motion tied', {
+      options: YES_NO,
+      blocs: ['yes', 'no'].map((id) => ({ size: 10, order: [id], ratings: [5], approves: 1 })),
+    }),
     motionOf('formal decision', MOTIONS.rejected, FORMAL_DECISION),
   ],
   'motions that name the option in favour': Object.entries(MOTIONS).map(([name, motion]) => ({
