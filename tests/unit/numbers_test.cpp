@@ -40,3 +40,10 @@ TEST_CASE("shares of nothing, and of what has no score, are 0") {
     CHECK(shown({2, std::nullopt}, 2) == texts{"100", "0"});
     CHECK(shown({-1, 3}, 4) == texts{"\u2066\u221225\u2069", "75"});
 }
+
+TEST_CASE("values get as many decimals as tell them apart from each other and from 0") {
+    CHECK(decimals_to_distinguish({rational(79, 20), 4, 4}) == 2);
+    CHECK(decimals_to_distinguish({rational(3951, 1000), rational(3952, 1000)}) == 3);
+    CHECK(decimals_to_distinguish({rational(1, 10000), 1}) == 4);
+    CHECK(decimals_to_distinguish({}) == 2);
+}
