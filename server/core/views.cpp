@@ -68,6 +68,7 @@ void add_vote_settings(const disclosure::vote_settings& vote, json& view) {
             {"unit", traits->unit}, {"shares", traits->has_shares}, {"chart", to_json(vote.layout)}};
     view["decides"] = vote.decides;
     if (!vote.in_favour.empty()) view["in_favour"] = vote.in_favour;
+    if (vote.is_implied_motion) view["implied_motion"] = true;
     if (vote.priorities) view["priorities"] = *vote.priorities;
     view["params"] = json::parse(vote.params);
     view["secrecy"] = to_text(vote.ballots);

@@ -67,6 +67,7 @@ vote_settings visible_item::settings() const {
         plan.shuffle, plan.live_results, plan.batch, plan.seconds, item_->ends,
         item_->ends ? item_->close_at_zero : plan.close_at_zero, plan.chart};
     vote.in_favour = plan.in_favour;
+    vote.is_implied_motion = plan.is_implied_motion;
     vote.priorities = plan.priorities;
     vote.layout = chart_layout_of(plan);
     if (is_staff(who_)) {

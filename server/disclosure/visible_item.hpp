@@ -37,6 +37,7 @@ struct vote_settings {
     std::string_view carries{};                                               // staff only
     const std::map<std::string, local_text, std::less<>>* covered = nullptr;  // staff only
     std::string_view in_favour{};
+    bool is_implied_motion = false;
     std::optional<bool> priorities{};
     chart_layout layout{};
 };

@@ -42,7 +42,8 @@ decimal to_decimal(const rational& value, unsigned places) { return rounded(valu
 
 unsigned decimals_to_distinguish(std::vector<rational> values) {
     constexpr unsigned fewest = 2, most = 6;
-    if (std::ranges::all_of(values, [](const rational& value) { return denominator(value) == 1; })) return fewest;
+    if (std::all_of(values.begin(), values.end(), [](const rational& value) { return denominator(value) == 1; }))
+        return fewest;
     values.emplace_back(0);
     const auto labels_with = [&](unsigned places) {
         std::set<std::tuple<bool, std::string, std::string>> labels;

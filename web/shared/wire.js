@@ -119,6 +119,7 @@ export const BYE = 'bye';
  * @property {string} [carries] the vote whose outcome its options come from; for those who plan
  * @property {boolean} [decides] whether it adopts anything once it is closed
  * @property {string} [in_favour] of a motion: the option that approves it
+ * @property {boolean} [implied_motion] `in_favour` follows from the options Yes and No, and is not in the agenda
  * @property {boolean} [priorities] whether the adopted options are the strategy's objectives, if the item says so
  * @property {number} [stands] the round whose result is that of the item
  * @property {{word:string, text:T}[]} [covered] words that were taken down, for those who may show them again

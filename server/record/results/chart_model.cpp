@@ -78,19 +78,22 @@ row_role role_in(const item& vote, const verdict& decided, bool is_closed, const
     const vote_purpose purpose = purpose_of(vote);
     if (purpose == vote_purpose::motion && id != vote.in_favour) return row_role::against;
     if (purpose != vote_purpose::selection || !is_closed) return row_role::option;
-    const bool is_tied = decided.is == verdict::kind::tied && std::ranges::find(decided.open, id) != decided.open.end();
+    const bool is_tied = decided.is == verdict::kind::tied &&
+        std::find(decided.open.begin(), decided.open.end(), id) != decided.open.end();
     return is_tied ? row_role::tied : row_role::not_adopted;
 }
 
 void order_rows(std::vector<chart_row>& rows, const item& vote, bool is_ranked) {
     if (is_ranked) {
         // Of equal options, the one that a tie-break adopted comes first.
-        std::ranges::stable_sort(
-            rows, {}, [](const chart_row& row) { return std::pair(row.rank, row.role != row_role::adopted); });
+        const auto key = [](const chart_row& row) { return std::pair(row.rank, row.role != row_role::adopted); };
+        std::stable_sort(rows.begin(), rows.end(), [&](const auto& a, const auto& b) { return key(a) < key(b); });
         return;
     }
-    std::ranges::stable_sort(
-        rows, {}, [&](const chart_row& row) { return std::ranges::find(vote.option_ids, row.id); });
+    const auto place = [&](const chart_row& row) {
+        return std::find(vote.option_ids.begin(), vote.option_ids.end(), row.id);
+    };
+    std::stable_sort(rows.begin(), rows.end(), [&](const auto& a, const auto& b) { return place(a) < place(b); });
     for (chart_row& row : rows) row.rank = 0;
 }
 
@@ -151,7 +154,7 @@ nlohmann::json to_json(const chart_layout& layout) {
 }
 
 const chart_row* chart_model::find(std::string_view id) const {
-    const auto found = std::ranges::find(rows, id, &chart_row::id);
+    const auto found = std::find_if(rows.begin(), rows.end(), [&](const chart_row& row) { return row.id == id; });
     return found == rows.end() ? nullptr : &*found;
 }
 

@@ -58,10 +58,10 @@ const item_state* priorities_of(const workshop& of, const round_filter& admits) 
 std::vector<std::string> carried_from_poll(const workshop& of, const held_vote& poll) {
     const item& vote = poll.it->plan;
     const auto is_worked_on = [&](const std::string& id) {
-        return std::ranges::any_of(of.items(), [&](const auto& it) {
-            return is_by_tables(it->plan) && std::ranges::any_of(it->plan.options, [&](const option& theme) {
-                return grew_from(of, theme, vote.id, id);
-            });
+        return std::any_of(of.items().begin(), of.items().end(), [&](const auto& it) {
+            return is_by_tables(it->plan) &&
+                std::any_of(it->plan.options.begin(), it->plan.options.end(),
+                    [&](const option& theme) { return grew_from(of, theme, vote.id, id); });
         });
     };
     std::vector<std::string> ids;
@@ -180,10 +180,11 @@ private:
             const local_text annulled = annulment_of(*table.theme);
             const bool has_chosen = std::any_of(
                 table.projects.begin(), table.projects.end(), [](const plan_project& one) { return one.is_chosen; });
-            const bool needs_adoption = std::ranges::any_of(table.theme->from, [&](const option_source& from) {
-                const item_state* source = of_.find(from.item);
-                return source == nullptr || decides(source->plan);
-            });
+            const bool needs_adoption =
+                std::any_of(table.theme->from.begin(), table.theme->from.end(), [&](const option_source& from) {
+                    const item_state* source = of_.find(from.item);
+                    return source == nullptr || decides(source->plan);
+                });
             const bool is_objective = !needs_adoption || !annulled.empty() || has_chosen;
             if (!is_objective && table.projects.empty()) continue;
             if (!is_objective)

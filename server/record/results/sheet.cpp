@@ -255,10 +255,13 @@ sheet sheet_of(
         place += static_cast<std::uint32_t>(tier.size());
     }
     // A committee does not rank those who were not elected, so they follow in the order of their approvals.
-    if (in.form() == result_form::committee)
-        std::ranges::stable_sort(made.lines, {}, [&](const sheet_line& line) {
+    if (in.form() == result_form::committee) {
+        const auto key = [&](const sheet_line& line) {
             return std::pair(line.place, rational(-in.number({"approvals", line.id}).value_or(0)));
-        });
+        };
+        std::stable_sort(
+            made.lines.begin(), made.lines.end(), [&](const auto& a, const auto& b) { return key(a) < key(b); });
+    }
     made.tables = tables_of(in);
     std::vector<rational> values;
     for (const sheet_line& line : made.lines)

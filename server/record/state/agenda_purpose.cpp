@@ -11,16 +11,17 @@ namespace {
 
 // These lists are fixed instead of taken from the catalogues, so that a log is always worded the same.
 bool reads_as(const option& one, std::initializer_list<std::string_view> spellings) {
-    return std::ranges::any_of(one.text.by_language,
-        [&](const auto& text) { return std::ranges::find(spellings, text.second) != spellings.end(); });
+    return std::any_of(one.text.by_language.begin(), one.text.by_language.end(), [&](const auto& text) {
+        return std::find(spellings.begin(), spellings.end(), text.second) != spellings.end();
+    });
 }
 
 bool reads_as_yes(const option& one) { return reads_as(one, {"Yes", "yes", "نعم", "Oui", "oui", "Sí", "sí"}); }
 bool reads_as_no(const option& one) { return reads_as(one, {"No", "no", "لا", "Non", "non"}); }
 
 void imply_motion(item& vote) {
-    const auto yes = std::ranges::find_if(vote.options, reads_as_yes);
-    const auto no = std::ranges::find_if(vote.options, reads_as_no);
+    const auto yes = std::find_if(vote.options.begin(), vote.options.end(), reads_as_yes);
+    const auto no = std::find_if(vote.options.begin(), vote.options.end(), reads_as_no);
     if (yes == vote.options.end() || no == vote.options.end() || yes == no) return;
     vote.in_favour = yes->id;
     vote.is_implied_motion = true;
@@ -35,7 +36,7 @@ void read_purpose(const node& from, item& vote) {
         vote.in_favour = given->id();
         if (!is_two_way)
             refuse(given->path, R"(makes this vote a motion, which needs the method "plurality" and two options)");
-        if (std::ranges::find(vote.option_ids, vote.in_favour) == vote.option_ids.end())
+        if (std::find(vote.option_ids.begin(), vote.option_ids.end(), vote.in_favour) == vote.option_ids.end())
             refuse(given->path, "must be the id of one of the vote's options");
         if (!decides(vote)) refuse(given->path, R"(makes this vote a motion, which cannot have "decides": false)");
     }

@@ -13,8 +13,9 @@ const MEMBERS = new Set([
 export function definitionOf(item, changes) {
   // The server always reports `decides`. It is a rule of this vote only where it differs from the method's default.
   const decides = item.decides === !kindOf(item.method ?? '', item).asks ? undefined : item.decides;
+  const in_favour = item.implied_motion ? undefined : item.in_favour;
   return Object.fromEntries(
-    Object.entries({ ...item, decides, ...changes }).filter(
+    Object.entries({ ...item, decides, in_favour, ...changes }).filter(
       ([name, value]) => MEMBERS.has(name) && value !== undefined,
     ),
   );

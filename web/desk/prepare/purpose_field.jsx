@@ -33,9 +33,13 @@ function withPurpose(draft, purpose) {
 /** @param {{draft: Draft}} props */
 export function PurposeField({ draft }) {
   const { t, edit, set } = useDraft(draft),
-    is_locked = isSecrecyLocked(useDesk().state.items[draft.id] ?? null),
-    purpose = purposeIn(draft.method, draft.value),
-    { in_favour, options = [] } = build(draft).what;
+    saved = useDesk().state.items[draft.id] ?? null,
+    is_locked = isSecrecyLocked(saved),
+    stated = purposeIn(draft.method, draft.value),
+    { in_favour, priorities, options = [] } = build(draft).what;
+  // A Yes/No vote from an older agenda is worded as a motion. It gets a motion's rule only if that is chosen here.
+  const is_implied = Boolean(saved?.implied_motion) && stated === 'selection' && priorities === undefined,
+    purpose = is_implied ? 'motion' : stated;
   return (
     <div class="field" data-part="purpose">
       <b>{t('purpose_is')}</b>
@@ -45,9 +49,9 @@ export function PurposeField({ draft }) {
         labelOf={(name) => t(`purpose_${name}`)}
         values={is_locked ? [purpose] : purposesFor(draft.method)}
         value={purpose}
-        onChange={(chosen) => chosen !== purpose && edit((now) => withPurpose(now, chosen))}
+        onChange={(chosen) => (is_implied ? !is_locked : chosen !== purpose) && edit((now) => withPurpose(now, chosen))}
       />
-      <Note text={t(is_locked ? 'purpose_locked' : `purpose_${purpose}_is`)} />
+      {(is_locked || !is_implied) && <Note text={t(is_locked ? 'purpose_locked' : `purpose_${purpose}_is`)} />}
       {in_favour && (
         <SelectField
           label={t('field_in_favour')}
@@ -64,7 +68,7 @@ export function PurposeField({ draft }) {
           act="toggle-priorities"
           checked={setsPriorities(previewItem(draft))}
           disabled={is_locked}
-          onChange={(priorities) => set({ priorities })}
+          onChange={(checked) => set({ priorities: checked })}
         />
       )}
     </div>

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { definitionOf } from '../../desk/editor/item_definition.js';
 import { purposeFields, purposeIn, purposesFor } from '../../desk/editor/purpose.js';
 import { definitionOfPasted, readAgenda } from '../../desk/paste/agenda.js';
 import { build, createDraft, withOptionIds, withValue } from '../../desk/prepare/item_draft.js';
@@ -73,4 +74,10 @@ test('another method keeps a purpose that was chosen, and otherwise brings its o
   assert.deepEqual(saved(withMethod(choose(poll, 'motion'), 'approval')), { decides: false });
   const priorities = withValue(choose(poll, 'selection'), { priorities: true });
   assert.deepEqual(saved(withMethod(priorities, 'dots')), { priorities: true });
+});
+
+test('editing a vote that is only worded as a motion does not change its rule', () => {
+  const item = { id: 'v', kind: 'vote', method: 'plurality', decides: true, in_favour: 'yes' };
+  assert.equal(definitionOf(item).in_favour, 'yes');
+  assert.deepEqual(definitionOf({ ...item, implied_motion: true }), { id: 'v', kind: 'vote', method: 'plurality' });
 });
