@@ -42,6 +42,7 @@ export function shareTexts(i18n, { rows, base, final }) {
 
 /** "Votes", or with its scale: "Mean (1 to 5)". @param {I18n} i18n @param {ChartModel} chart */
 export function unitText(i18n, { unit: key, scale }) {
+  if (!key) return ''; // group work has no chart
   const unit = i18n.t(key);
   if (!scale || key === 'grade' || key === 'wins') return unit;
   const [from, to] = scale.map(toNumber);
