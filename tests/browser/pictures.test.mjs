@@ -331,6 +331,7 @@ inEachEngine(
             ...item,
             id: `${item.id}-${i}`,
             title: { es: '¿Por dónde empezamos en el sector?' },
+            decides: true,
             options: item.options.map((option) => ({ ...option, text: inSpanish(option.text) })),
             params: { ...item.params, eligible: 60, quorum },
           })),

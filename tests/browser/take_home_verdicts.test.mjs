@@ -42,7 +42,7 @@ const verdicts = [
     id: 'again',
     ballots: ['a', 'a', 'a', 'a', 'b', 'b'],
     then: [['round'], ['open'], ['close']],
-    says: 'Adopted: A, by 2 votes',
+    says: 'Adopted: A, with a lead of 2 votes',
   },
   {
     id: 'cloud',
@@ -101,7 +101,8 @@ test('what was decided is the same in report, sheets and READ-ME, and the table 
 
     const lines = [...front.matchAll(new RegExp(`<tr data-vote="${id}">.*?</tr>`, 'g'))].map(([line]) => plain(line));
     const told = says.replace(/ \(.*/, '').split('. ');
-    const wanted = id === 'withdrawn' ? [told.join('. ')] : told;
+    // The page that is signed lists decisions, and no polls.
+    const wanted = { withdrawn: [told.join('. ')], cloud: [] }[id] ?? told;
     assert.equal(lines.length, wanted.length, `${id} on the first page`);
     wanted.forEach((part, i) => assert.ok(lines[i].includes(part), `${id}: “${part}” in “${lines[i]}”`));
     assert.ok(lines.every((line) => line.includes(row[6])));

@@ -19,6 +19,11 @@ const options = ['Yes', 'No', 'Laboratory', 'Brand', 'Export', 'Training'].map((
   id: text.toLowerCase(),
   text,
 }));
+/** A choice between these is a selection. One between Yes and No is a motion. */
+const places = [
+  { id: 'yes', text: 'Hall' },
+  { id: 'no', text: 'Garden' },
+];
 const choose = (...ids) => ids.map((choice) => ({ choice }));
 
 /** Each vote, what three people say, what happens after the close, and what was decided then. */
@@ -32,12 +37,21 @@ const votes = [
     says: 'No decision: 3 required, the top option received 2',
   },
   {
+    id: 'motion',
+    method: 'plurality',
+    is_motion: true,
+    params: { majority: '2/3' },
+    ballots: choose('yes', 'yes', 'no'),
+    is: 'rejected',
+    says: '2 in favour, 1 against. It needed 3 in favour',
+  },
+  {
     id: 'one-above',
     method: 'plurality',
     params: { majority: '2/3' },
     ballots: choose('yes', 'yes', 'yes'),
     is: 'adopted',
-    says: 'Adopted: Yes',
+    says: 'Adopted: Hall',
   },
   {
     id: 'quorum',
@@ -65,7 +79,7 @@ const votes = [
     ballots: choose('yes', 'yes', 'no'),
     after: [['void', { option: 'yes', text: 'It is against the law' }]],
     is: 'void',
-    says: 'next in line: No',
+    says: 'next in line: Garden',
   },
   {
     id: 'empty-round',
@@ -73,7 +87,7 @@ const votes = [
     ballots: choose('yes', 'yes', 'no'),
     after: [['round'], ['open'], ['close']],
     is: 'adopted',
-    says: 'Adopted: Yes, by one vote',
+    says: 'Adopted: Hall, with a lead of one vote',
   },
   {
     id: 'cloud',
@@ -89,13 +103,13 @@ const agenda = {
   title: 'Sample: every verdict',
   sample: true,
   languages: ['en'],
-  items: votes.map(({ id, title, method, params = {} }) => ({
+  items: votes.map(({ id, title, method, params = {}, is_motion }) => ({
     id,
     kind: 'vote',
     title,
     method,
     params,
-    ...(method === 'words' ? {} : { options: method === 'dots' ? options : options.slice(0, 2) }),
+    ...(method === 'words' ? {} : { options: method === 'dots' ? options : is_motion ? options.slice(0, 2) : places }),
   })),
 };
 
@@ -144,9 +158,13 @@ inEachEngine(
           async () => plain(await page.eval(() => document.body.innerText)).includes(wanted),
           { tell: () => page.eval(() => document.body.innerText.slice(0, 900)) },
         );
-      for (const { id, says: wanted } of votes) {
+      for (const { id, title, is, says: wanted } of votes) {
         await desk.act('show', { item: id });
-        for (const [where, page] of Object.entries(pages)) await says(page, `the ${where} (${id})`, wanted);
+        for (const [where, page] of Object.entries(pages)) {
+          await says(page, `the ${where} (${id})`, is === 'opinion' ? title : wanted);
+          // A poll has no headline.
+          if (is === 'opinion') assert.ok(!(await page.eval(() => document.body.innerText)).includes(wanted), where);
+        }
       }
 
       const folder = mkdtempSync(join(tmpdir(), 'sawt-verdicts-'));
@@ -179,7 +197,11 @@ inEachEngine(
       await checking.upload('input[type=file]', [log]);
 
       for (const { id, title, is, says: wanted } of votes) {
-        assert.ok(report.includes(wanted), `the report (${id}) says: ${wanted}\n${report.slice(0, 3000)}`);
+        assert.equal(
+          report.includes(wanted),
+          is !== 'opinion',
+          `the report (${id}) says: ${wanted}\n${report.slice(0, 3000)}`,
+        );
         assert.ok(
           decisions.some((row) => row.includes(title) && row.some((cell) => plain(String(cell)).includes(wanted))),
           `the workbook (${id}) says: ${wanted}`,

@@ -108,7 +108,7 @@ TEST_CASE("a round that is still open is told as such, and an empty one after it
     w.acts(deed::open, "priorities");
     w.acts(deed::close, "priorities");
     const std::string html = report_on(w, "en").html;
-    CHECK(html.find("<th scope=\"row\">Adopted: <bdi>=أ</bdi>, by 3 points</th>") != std::string::npos);
+    CHECK(html.find("<th scope=\"row\">Adopted: <bdi>=أ</bdi>, with a lead of 3 points</th>") != std::string::npos);
     CHECK(html.find("Round 1 of 2") != std::string::npos);
     CHECK(html.find("data-round=\"2\"><h3>Round 2 of 2</h3><p class=\"facts\">No votes counted") != std::string::npos);
     CHECK(is_balanced(html));

@@ -56,7 +56,8 @@ public:
             ooxml::add_chart(files_, chart, ++charts_, style);
             ooxml::relationships links = content_links();
             const std::string link = links.add("chart", "../charts/chart" + std::to_string(charts_) + ".xml");
-            add(texts(title, lead, facts, is_decided(of)) + frame(title, ooxml::chart_graphic(link), style.height_mm),
+            add(texts(title, lead, facts, headline_colour(of)) +
+                    frame(title, ooxml::chart_graphic(link), style.height_mm),
                 links);
         }
     }
@@ -80,7 +81,13 @@ public:
     }
 
 private:
-    static bool is_decided(const decision& of) { return of.decided.is != verdict::kind::opinion; }
+    // A vote that adopted nothing must not look like a success, whatever its longest bar. A poll has no headline.
+    std::string headline_colour(const decision& of) const {
+        if (of.decided.is == verdict::kind::opinion) return {};
+        const bool has_adopted =
+            std::ranges::find(of.chart.rows, row_role::adopted, &chart_row::role) != of.chart.rows.end();
+        return has_adopted ? accent_ : "A32018";
+    }
 
     ooxml::chart_style chart_style(int points) const { return {"ppt", points, is_rtl_, slide_content.width}; }
 
@@ -106,29 +113,35 @@ private:
             pptx::slide_part("sld", shapes), links);
     }
 
-    std::string paragraph(const std::string& text, const std::string& attributes = "") const {
+    std::string paragraph(
+        const std::string& text, const std::string& attributes = "", const std::string& colour = "") const {
+        const std::string fill = "<a:solidFill><a:srgbClr val=\"" + colour + "\"/></a:solidFill>";
         return filled(
-            R"(<a:p><a:pPr %direction%/><a:r><a:rPr lang="%language%"%attributes%/><a:t>%text%</a:t></a:r></a:p>)",
+            R"(<a:p><a:pPr %direction%/><a:r><a:rPr lang="%language%"%attributes%>%fill%</a:rPr><a:t>%text%</a:t></a:r></a:p>)",
             {{"direction", is_rtl_ ? R"(algn="r" rtl="1")" : R"(algn="l" rtl="0")"},
-                {"language", escaped(in_.language())}, {"attributes", attributes},
+                {"language", escaped(in_.language())}, {"attributes", attributes}, {"fill", colour.empty() ? "" : fill},
                 {"text", ooxml::embedded_text(text, is_rtl_)}});
     }
 
-    // Empty paragraphs are left out.
-    std::string fitted(
-        const std::vector<std::string>& all, const pptx::box& in, int points_max, bool is_first_bold = false) const {
+    // Empty paragraphs are left out. With a colour, the first paragraph is a headline.
+    std::string fitted(const std::vector<std::string>& all, const pptx::box& in, int points_max,
+        const std::string& headline_colour = "") const {
         const std::string size = " sz=\"" + std::to_string(100 * pptx::fitting_points(all, in, points_max)) + "\"";
         std::string xml;
-        for (const std::string& text : all)
-            if (!text.empty()) xml += paragraph(text, size + (is_first_bold && xml.empty() ? R"( b="1")" : ""));
+        for (const std::string& text : all) {
+            if (text.empty()) continue;
+            const bool is_headline = xml.empty() && !headline_colour.empty();
+            xml += is_headline ? paragraph(text, size + R"( b="1")", headline_colour) : paragraph(text, size);
+        }
         return xml;
     }
 
     std::string texts(const std::string& title, const std::vector<std::string>& lead, const std::string& note,
-        bool has_headline = false) const {
+        const std::string& headline_colour = "") const {
         std::string xml =
             pptx::placeholder(2, "title", fitted({shortened(title, title_length_max)}, pptx::title_box, 28));
-        if (const std::string body = fitted(lead, pptx::body_box, has_headline ? 22 : 16, has_headline); !body.empty())
+        if (const std::string body = fitted(lead, pptx::body_box, headline_colour.empty() ? 16 : 26, headline_colour);
+            !body.empty())
             xml += pptx::placeholder(3, "body", body);
         if (note.empty()) return xml;
         return xml +

@@ -7,22 +7,25 @@ import { compare, toNumber } from '../../shared/numbers.js';
 /** @typedef {import('../../shared/wire.js').Wire} Wire */
 /** @typedef {'undecided' | 'adopted' | 'tied' | 'other'} Outcome `undecided`: still open, a poll, or a motion's option that is not adopted */
 
-/** For `data-count`. @param {Told} told @param {string} id @returns {Wire | undefined} */
+/** For `data-count`, which is always a number. @param {Told} told @param {string} id @returns {Wire} */
 export function valueOf(told, id) {
   const { value } = told.row(id);
-  return isNumber(value) ? value : undefined;
+  return isNumber(value) ? value : (told.result.scores[id] ?? 0);
 }
 
 /** As a share of the scale or the base where there is one, so that two rounds compare. @param {Told} told @param {string} id */
 export function lengthOf(told, id) {
   const { scale, base } = told.chart;
-  return scale ? told.row(id).length : toNumber(valueOf(told, id) ?? 0) / (toNumber(base ?? 1) || 1);
+  return scale ? told.row(id).length : toNumber(valueOf(told, id)) / (toNumber(base ?? 1) || 1);
 }
 
 /** The required majority as a share of the base; null where there is none. @param {Told} told */
-export function majorityOf({ result: { decision, base } }) {
+export function majorityOf({ item, result: { decision, base, scores } }) {
   // What a quorum needs is ballots and not votes for an option.
   if (!decision?.needed || decision.is === 'no-quorum' || compare(base.value, 0) <= 0) return null;
+  // The line is for the votes in favour. If those against reach it, they would seem to have passed.
+  const against = item.in_favour && item.options?.find(({ id }) => id !== item.in_favour);
+  if (against && compare(scores[against.id] ?? 0, decision.needed) >= 0) return null;
   return toNumber(decision.needed) / toNumber(base.value);
 }
 

@@ -20,6 +20,7 @@ export function Heading({ scene, state, title = scene.item?.title, brief = false
   const words = i18n.pick(title),
     verdict = brief ? null : shortVerdictOf(i18n, scene),
     second = brief || verdict ? null : secondOf(title, words.lang, state.workshop?.languages ?? []),
+    lacks_quorum = scene.item?.in_favour && scene.tally?.result?.decision?.is === 'no-quorum',
     official = standingOf(i18n, scene),
     annulments = annulmentsOf(i18n, scene.item, scene.round);
   return (
@@ -28,7 +29,11 @@ export function Heading({ scene, state, title = scene.item?.title, brief = false
         <UserText words={words} />
       </h1>
       {verdict && (
-        <p class="verdict" data-tone={verdict.tone} data-motion={verdict.detail ? '' : undefined}>
+        <p
+          class="verdict"
+          data-tone={verdict.tone}
+          data-motion={verdict.detail ? 'short' : lacks_quorum ? 'long' : undefined}
+        >
           {verdict.text}
         </p>
       )}
