@@ -5,6 +5,7 @@
 #include "server/export/html.hpp"
 #include "server/export/sheet_text.hpp"
 #include "server/export/strategy_parts.hpp"
+#include "server/export/text_direction.hpp"
 #include "server/export/text_length.hpp"
 #include "server/export/words.hpp"
 
@@ -31,6 +32,13 @@ std::string chart_name(const voice& in, const decision& of, const std::string& i
     return of.is_void(id) ? in(words::void_mark, name) : name;
 }
 
+// LibreOffice scrambles a left-to-right label that has a right-to-left word. The line above the chart has the currency.
+std::string cost_label(const voice& in, const decision& of, const sheet_words& cost) {
+    const std::string money = nlohmann::json::parse(of.plan.params).value("money", std::string());
+    if (in.is_right_to_left() || !runs_right_to_left(money)) return said(in, of, cost);
+    return in.sheet(cost.key, {{"n", in.number(std::get<rational>(cost.with.front().second))}});
+}
+
 // What the bar, the rank and the star do not say already.
 std::vector<std::string> label_notes(const voice& in, const decision& of, const chart_row& row) {
     const chart_kind kind = of.chart.layout.kind;
@@ -40,7 +48,9 @@ std::vector<std::string> label_notes(const voice& in, const decision& of, const 
     for (std::size_t i = 0; kind == chart_kind::plane && i < row.parts.size(); ++i)
         notes.push_back(in(words::pair, isolated(in.text(of.chart.plane[i].name)), in.number(row.parts[i])));
     for (const sheet_words& note : row.notes)
-        if (kind == chart_kind::diverging || note.key == "costs" || note.key == "runoff" || note.key == "elected_in" ||
+        if (note.key == "costs")
+            notes.push_back(cost_label(in, of, note));
+        else if (kind == chart_kind::diverging || note.key == "runoff" || note.key == "elected_in" ||
             note.key == "out_in")
             notes.push_back(said(in, of, note));
     if (std::string tie = tie_text(in, row); !tie.empty()) notes.push_back(std::move(tie));
@@ -127,9 +137,13 @@ std::string ballots_text(const voice& in, const decision& of) {
 }
 
 std::string result_facts(const voice& in, const decision& of) {
-    return std::string(method_name(in, of.plan.method)) + " · " +
-        in(words::pair, in(words::ballots), ballots_text(in, of)) + " · " +
-        in(words::pair, in(words::check_code), isolated(of.check));
+    std::vector<std::string> facts{
+        std::string(method_name(in, of.plan.method)), in(words::pair, in(words::ballots), ballots_text(in, of))};
+    if (const auto blank = number_in(at(of.result, {"turnout", "empty"})); blank && *blank > 0 && decides(of.plan))
+        facts.push_back(in(words::pair, in(words::abstentions), in.number(*blank)));
+    if (of.plan.ballots == secrecy::secret) facts.emplace_back(secrecy_name(in, of.plan.ballots));
+    facts.push_back(in(words::pair, in(words::check_code), isolated(of.check)));
+    return joined(facts, " · ");
 }
 
 bool has_final_result(const decision& of) {

@@ -69,8 +69,10 @@ std::string came_to(const voice& in, const decision& of) {
     // Each option has a line: names of the other direction are hard to read in a running list.
     std::string text = outcome_text(in, of);
     const std::string between = "\u2069" + std::string(in(words::and_)) + "\u2068";
-    for (std::size_t at = text.find(between); at != std::string::npos; at = text.find(between, at))
-        text.replace(at, between.size(), "\u2069\n\u2068");
+    // A tie is a sentence that goes on after its names.
+    if (of.decided.is != verdict::kind::tied)
+        for (std::size_t at = text.find(between); at != std::string::npos; at = text.find(between, at))
+            text.replace(at, between.size(), "\u2069\n\u2068");
     return of.is_void() ? in(words::pair, text, isolated(in.text(of.annulled))) : text;
 }
 

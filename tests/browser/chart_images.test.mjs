@@ -131,7 +131,11 @@ inEachEngine(
     });
 
     test('each slice of a donut lies under its percentage, without a dash offset', async (t) => {
-      const desk = await openResults(t, await closedVote(t, { ...CHOICE, chart: 'donut' }, CHOICES), 'en'),
+      const desk = await openResults(
+          t,
+          await closedVote(t, { ...CHOICE, chart: 'donut', decides: false }, CHOICES),
+          'en',
+        ),
         page = await view(t, String(await saves(desk, 'svg')).replace(/ stroke-dashoffset="[^"]*"/g, ''));
       await page.viewport(1920, 1200);
       const colours = await page.eval(() =>

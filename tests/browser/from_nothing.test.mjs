@@ -48,7 +48,7 @@ const opensList = (desk, list) => opensNewVote(desk, { list, results: 'hidden' }
 
 inEachEngine('from an empty page', (place) => {
   for (const [lang, hall] of sampled(Object.entries(halls), [['ar', halls.ar]]))
-    test(`comes a decided vote and one that is named as still open, without a file (${lang})`, async (t) => {
+    test(`comes a closed poll and one that is named as still open, without a file (${lang})`, async (t) => {
       const running = await server(t, null);
       const desk = new Desk(await (await place.context(t)).page());
       await desk.page.open(running.lobby());
@@ -101,7 +101,8 @@ inEachEngine('from an empty page', (place) => {
       const items = await running
         .results()
         .then(({ items: all }) => Object.fromEntries(all.map((one) => [one.id, one])));
-      assert.deepEqual(items[first].rounds[0].result.decision.options, ['o2']);
+      const { decision, winners } = items[first].rounds[0].result;
+      assert.deepEqual([decision.is, winners], ['opinion', ['o2']], 'a pasted question is a poll');
       assert.equal(items[second].rounds[0].status, 'open');
 
       const projects = Array.from({ length: 26 }, (_, i) => `${i + 1}. ${hall.project} ${String.fromCharCode(65 + i)}`);

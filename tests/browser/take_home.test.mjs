@@ -32,6 +32,7 @@ async function votedOn(t) {
       item.options = item.options.map((option, i) =>
         i === 3 ? { ...option, text: { ...option.text, en: '=HYPERLINK("x")' } } : option,
       );
+  plan.items.find(({ id }) => id === 'dots').priorities = true;
   const running = await server(t, plan);
   const byWire = await facilitator(t, running);
   const crowd = await voters(t, running, groups);
@@ -152,7 +153,7 @@ test('each language has its own sheets and report, and sawt export writes the sa
   assert.match(report.name, /sawt-\d{6}\.html/);
   assert.deepEqual(
     (await readSheets(arabic.body)).map(({ sheet }) => sheet),
-    ['القرارات', 'النتائج', 'الخطة', 'المشاركة حسب الفئة', 'جدول الأعمال', 'أوراق الاقتراع'],
+    ['القرارات', 'النتائج', 'الخطة', 'المشاركة حسب الفئة', 'جدول الأعمال', 'أوراق الاقتراع', 'بيانات الرسوم'],
   );
   assert.match(report.body.toString(), /<html lang="ar" dir="rtl">/);
   assert.ok(report.body.includes('data:font/woff2;base64,'), 'the font is inside');
@@ -339,6 +340,7 @@ test('markup in an option stays text in the sheets, the ballot rows and the valu
     item = plan.items.find(({ id }) => id === 'plurality');
   plan.items = [item];
   item.options[0].text = text;
+  item.decides = false; // so that the chart's label is the text alone
   const running = await server(t, plan);
   const desk = await facilitator(t, running);
   const [voter] = await voters(t, running, ['tanneries']);
@@ -349,7 +351,9 @@ test('markup in an option stays text in the sheets, the ballot rows and the valu
   const sheets = await sheetsOf(running);
   for (const name of ['Results', 'Agenda', 'Ballots']) assert.ok(sheets.get(name).flat().includes(text), name);
   const chart = unzipSync((await bytes(running, 'log.xlsx?lang=en')).body)['xl/charts/chart1.xml'];
-  assert.ok(Buffer.from(chart).includes('<c:v>&lt;r&gt;&lt;t&gt;a &amp; b&lt;/t&gt;&lt;/r&gt;</c:v>'));
+  const withoutMarks = (label) => String(label).replace(/[\u200e\u202a-\u202c]/g, '');
+  assert.ok(sheets.get('Chart data').flat().map(withoutMarks).includes(text));
+  assert.ok(withoutMarks(Buffer.from(chart)).includes('<c:v>&lt;r&gt;&lt;t&gt;a &amp; b&lt;/t&gt;&lt;/r&gt;</c:v>'));
 });
 
 test('a pasted character that XML cannot hold leaves every sheet readable, and its place marked', async (t) => {

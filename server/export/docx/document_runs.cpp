@@ -1,7 +1,6 @@
 #include "server/export/docx/document_runs.hpp"
 
 #include "server/export/html.hpp"
-#include "server/record/utf8.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -9,20 +8,6 @@
 namespace sawt::exporting {
 
 namespace {
-
-// A byte that begins no character is taken alone.
-std::string_view character_at(std::string_view text, std::size_t at) {
-    return text.substr(at, std::max<std::size_t>(first_character(text.substr(at)).bytes, 1));
-}
-
-// Whether a letter is written from right to left; nothing for digits, spaces and signs.
-std::optional<bool> letter_direction(std::string_view character) {
-    const char32_t c = first_character(character).value;
-    if ((c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= 0xC0 && c <= 0x57F)) return false;
-    const bool is_presentation_form = (c >= 0xFB1D && c <= 0xFDFF) || (c >= 0xFE70 && c <= 0xFEFC);
-    if ((c >= 0x580 && c <= 0x7FF) || is_presentation_form) return true;
-    return std::nullopt;
-}
 
 std::string one_run(std::string_view text, bool right_to_left, std::string_view format) {
     if (text.empty()) return {};
@@ -54,12 +39,6 @@ std::string runs_by_direction(std::string_view text, bool right_to_left, std::st
 }
 
 }  // namespace
-
-bool runs_right_to_left(std::string_view text) {
-    for (std::size_t at = 0; at < text.size(); at += character_at(text, at).size())
-        if (const auto direction = letter_direction(character_at(text, at))) return *direction;
-    return false;
-}
 
 bool has_letters(std::string_view text) {
     for (std::size_t at = 0; at < text.size(); at += character_at(text, at).size())

@@ -2,14 +2,13 @@
 // letters of both directions. Pure functions.
 #pragma once
 
+#include "server/export/text_direction.hpp"
+
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace sawt::exporting {
-
-// By the first letter. Text without letters, such as a number, runs from left to right.
-bool runs_right_to_left(std::string_view text);
 
 bool has_letters(std::string_view text);
 

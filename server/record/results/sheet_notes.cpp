@@ -50,6 +50,7 @@ std::string_view budget_note(const sheet_reading& in, const std::vector<sheet_li
             most_unfunded = std::max(most_unfunded, votes);
     }
     if (!least_funded || most_unfunded < *least_funded) return {};
+    if (in.rule_is("completion", "add1") || in.rule_is("completion", "add1_greedy")) return "order_raised_shares";
     if (in.vote().method == "pb_mes") return "order_equal_shares";
     return in.rule_is("by", "votes_per_cost") ? "order_per_cost" : "order_budget";
 }

@@ -9,7 +9,6 @@ import { useDesk } from '../components/context.js';
 import { Checkbox, TextField } from '../components/fields.jsx';
 import { UserText } from '../components/text.jsx';
 import { hasCosts } from '../editor/catalogue.js';
-import { chartsFor } from '../editor/chart_types.js';
 import { ImageField } from '../images/image_field.jsx';
 import { linesIn } from '../paste/cells.js';
 import { kindOfDraft, withValue } from './item_draft.js';
@@ -136,7 +135,7 @@ export function Rows({ draft, list, label }) {
   const rowsIn = ({ value }) => (is_options ? value.options : value.lines[list]) ?? [];
   const rows = rowsIn(draft),
     accent = useDesk().state.workshop?.branding?.accent,
-    is_coloured = is_options && rows.length <= SERIES_COUNT && chartsFor(draft.method).length > 0;
+    is_coloured = is_options && rows.length <= SERIES_COUNT && draft.value.chart === 'donut';
   const colours = useMemo(() => (is_coloured ? seriesOf('light', accent) : []), [is_coloured, accent]);
 
   /** @param {(rows: Definition[], draft: Draft) => void} change edits a copy @param {string} [field] */

@@ -26,8 +26,12 @@ const TIMER_SECONDS = [0, 30, 60, 120, 180, 300];
 /** Offered where the workshop's `group_limit` is too small to be a batch. */
 const FALLBACK_BATCH = 5;
 
-/** Parameters about the outcome are folded, unless the method exists to fill several seats. @param {import('../editor/catalogue.js').Field} field */
-const isFolded = ({ name, more, first }) => more || name === 'majority' || (name === 'seats' && first === 1);
+/**
+ * Parameters about the outcome are folded, except for the number of winners of a selection.
+ * @param {import('../editor/catalogue.js').Field} field @param {import('../../shared/purpose.js').Purpose} purpose
+ */
+const isFolded = ({ name, more, first }, purpose) =>
+  name === 'seats' ? purpose !== 'selection' && (more || first === 1) : more || name === 'majority';
 
 /** @param {Props} props */
 function MethodField({ draft }) {
@@ -245,9 +249,10 @@ function Settings({ draft }) {
     has_options = hasOptions(kind),
     is_live = !isSurvey(state),
     is_weighted = isWeighted(value, state.workshop?.groups ?? []);
-  const folded = kind.fields.filter(isFolded),
+  const purpose = purposeIn(method, value),
+    folded = kind.fields.filter((field) => isFolded(field, purpose)),
     // A motion has one outcome, and a tie rejects it.
-    rules = purposeIn(method, value) === 'motion' ? folded.filter(({ name }) => name === 'majority') : folded;
+    rules = purpose === 'motion' ? folded.filter(({ name }) => name === 'majority') : folded;
   const setLook = (/** @type {string} */ look) => set({ as: look === 'cards' ? look : undefined });
   return (
     <>
