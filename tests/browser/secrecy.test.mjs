@@ -92,7 +92,7 @@ async function ballotsIn(running) {
       })
     ).arrayBuffer(),
   );
-  const [, ...cells] = (await readSheets(body)).at(-1).data; // the columns of the table, under the names of the book
+  const [, ...cells] = (await readSheets(body)).find(({ sheet }) => sheet === 'Ballots').data; // the columns of the table, under the names of the book
   const names = head;
   return {
     'log.jsonl': lines.map(({ item, ...rest }) => ({ item, texts: leavesOf({ ...rest, entry: null, n: null }) })),
