@@ -214,7 +214,7 @@ inEachEngine(
         const standing = item.rounds.find(({ round }) => round === (item.stands ?? item.rounds.length));
         assert.equal(standing.result.decision.is, is, `the results address (${id})`);
         assert.ok(verified.includes(wanted), `sawt verify (${id}) says: ${wanted}\n${verified}`);
-        await says(checking, `the check page (${id})`, wanted);
+        await says(checking, `the check page (${id})`, is === 'opinion' ? title : wanted);
       }
     });
   },

@@ -172,9 +172,11 @@ TEST_CASE("the first page says of each vote what was decided, or what is missing
         R"([{"id":"a","text":"A"},{"id":"b","text":"B"},{"id":"c","text":"C"},{"id":"d","text":"D"},{"id":"e","text":"E"},{"id":"f","text":"F"}])";
     const auto told = GENERATE_COPY(values<one>({
         {"plurality", R"({"majority":"2/3"})", two, {{4, R"({"choice":"a"})"}, {2, R"({"choice":"b"})"}},
-            "No decision: 5 required, the top option received 4 of 6"},
+            "Rejected. 4 in favour, 2 against. It needed 5 in favour"},
         {"plurality", R"({"majority":"2/3"})", two, {{5, R"({"choice":"a"})"}, {1, R"({"choice":"b"})"}},
-            "Adopted: <bdi>Yes</bdi>"},
+            "Approved. 5 in favour, 1 against"},
+        {"plurality", R"({"majority":"2/3"})", six, {{4, R"({"choice":"a"})"}, {2, R"({"choice":"b"})"}},
+            "No decision: 5 required, the top option received 4 of 6"},
         {"plurality", R"({"eligible":13,"quorum":"1/2"})", two, {{6, R"({"choice":"a"})"}},
             "Quorum not reached: 6 of 13 voted, 7 required"},
         {"approval", R"({"seats":5})", six, {{2, R"({"approve":["a","b","c","d"]})"}, {1, R"({"approve":["e","f"]})"}},

@@ -109,7 +109,7 @@ test('approved and answered questions are in the report and the workbook, as tex
     ['approved', markup, '1'],
   ]);
   assert.match(report, /hidden or not approved: 2/);
-  assert.deepEqual(sheets.at(-1).data.slice(1), [
+  assert.deepEqual(sheets.find(({ sheet }) => sheet === 'Audience questions').data.slice(1), [
     [1, asked, 4, '✓'],
     [2, markup, 1, null],
   ]);

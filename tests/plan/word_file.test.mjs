@@ -20,6 +20,8 @@ const known = (...texts) =>
       .map((text) => plain(String(text))),
   );
 
+const DIRECTIONS = ['all_agree', 'most_agree', 'most_neutral', 'most_disagree', 'all_disagree', 'divided', 'mixed'];
+
 const sum = (numbers) => numbers.reduce((a, b) => a + b, 0);
 /** A score is a number or "p/q". */
 const valueOf = (score) =>
@@ -35,6 +37,11 @@ function factsOf(plan, lang) {
   const cost = (band) =>
     band ? [band.above, band.upto].flatMap((n) => n && [number(n), `${number(n)} ${plan.money}`]) : [];
   const total = (name) => sum(plan.projects.map((one) => one.cost?.[name] ?? 0));
+  /** How a poll's summary names an option. The test of meaning checks which direction its ratings have. */
+  const withValue = (name, score) =>
+    ['', ...DIRECTIONS.map((key) => ` · ${language.words[key]}`)].map(
+      (direction) => `${name} (${number(valueOf(score))}${direction})`,
+    );
   const paper = plan.agenda.letterhead ?? {},
     place = [paper.place && pick(paper.place), plan.opened && day(plan.opened)].filter(Boolean).join(' · ');
   return {
@@ -70,6 +77,7 @@ function factsOf(plan, lang) {
       pick(one.title),
       (one.options ?? []).map(({ text }) => pick(text)),
       Object.values(one.result.spellings ?? {}),
+      (one.options ?? []).map(({ id, text }) => withValue(pick(text), one.result.scores[id] ?? 0)),
       number(one.ballots),
       number(one.voters),
       one.check,
@@ -94,7 +102,11 @@ function factsOf(plan, lang) {
 function chartHolds({ drawn, stored }, bars) {
   assert.deepEqual(stored, drawn);
   assert.equal(drawn.length, Math.min(12, bars.size));
-  for (const [label, value] of drawn) assert.equal(value, bars.get(label), label);
+  for (const [label, value] of drawn) {
+    const [, rank, name] = /^(?:(\d+)\. )?(.*?)(?: \((?:tied|تعادل|égalité)\))?$/.exec(label);
+    assert.equal(value, bars.get(name), label);
+    if (rank) assert.equal(Number(rank), 1 + [...bars.values()].filter((other) => other > value).length, label);
+  }
 }
 
 /** Lists, by a key that keeps their order. */
@@ -142,7 +154,9 @@ function documentHolds(files, plan, lang) {
     votes = plan.votes.map((vote, at) => [number(at + 1), log.vote(vote)]);
   const summary = under(words.document_summary);
   saysOnly(proseOf(summary), number(plan.voters), priorities && number(priorities.ballots), log.total);
-  tableHolds(summary, plan.objectives.length > 0 ? [] : votes);
+  // Beside decisions, the summary leaves polls out.
+  const decisions = plan.votes.filter(({ method, decides = method !== 'words' }) => decides);
+  tableHolds(summary, plan.objectives.length > 0 ? [] : decisions.map((vote, at) => [number(at + 1), log.vote(vote)]));
   const objectives = under(words.plan_objectives),
     selected = under(words.plan_selected);
   tableHolds(
@@ -365,10 +379,16 @@ test('rankings, committees and grades have a chart too, with the winner first', 
   const options = ['a', 'b', 'c'].map((id) => ({ id, text: id.toUpperCase() })),
     ranking = { ranking: [['b'], ['a'], ['c']] };
   const votes = [
-    ['schulze', {}, ranking, ['★ B', 2]],
-    ['irv', {}, ranking, ['★ B', 5]],
-    ['seq_pav', { seats: 1 }, { approve: ['b'] }, ['★ B', 5]],
-    ['majority_judgment', { grades: ['Poor', 'Good'] }, { scores: { a: 0, b: 1, c: 0 } }, ['★ B', 5, 0]],
+    ['schulze', {}, ranking, ['1. ★ B', 2]],
+    ['irv', {}, ranking, ['1. ★ B (elected in round 1)', 5]],
+    ['seq_pav', { seats: 1 }, { approve: ['b'] }, ['1. ★ B', 5]],
+    // The first series is the empty space before the centre line.
+    [
+      'majority_judgment',
+      { grades: ['Poor', 'Good'] },
+      { scores: { a: 0, b: 1, c: 0 } },
+      ['1. ★ B (Good · All rated it high)', 5, 0, 5],
+    ],
   ];
   const items = votes.map(([method, params]) => ({ id: method, kind: 'vote', title: method, method, params, options })),
     day = await StrategyDay.open(t, { items });
