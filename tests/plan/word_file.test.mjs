@@ -99,9 +99,23 @@ function factsOf(plan, lang) {
   };
 }
 
-function chartHolds({ drawn, stored }, bars) {
+function chartHolds({ drawn, stored }, bars, { options, method, params }) {
   assert.deepEqual(stored, drawn);
-  assert.equal(drawn.length, Math.min(12, bars.size));
+  // Every option is drawn. Of written responses, long labels leave room for fewer than twelve.
+  const fewest = options ? bars.size : Math.min(10, bars.size);
+  assert.ok(drawn.length >= fewest && drawn.length <= 12, `${drawn.length} bars of ${bars.size}`);
+  if (method === 'agreement') {
+    // After the empty space before the bar comes the number of people for each rating.
+    for (const [label, , ...people] of drawn) {
+      const [, name, printed] = /^(.*) \(([\d.,]+) · /.exec(label),
+        mean = sum(people.map((count, at) => count * (params.min + at))) / sum(people);
+      assert.deepEqual(
+        [Number(printed.replace(',', '.')), Math.round(100 * mean) / 100],
+        [bars.get(name), bars.get(name)],
+      );
+    }
+    return;
+  }
   for (const [label, value] of drawn) {
     const [, rank, name] = /^(?:(\d+)\. )?(.*?)(?: \((?:tied|تعادل|égalité)\))?$/.exec(label);
     assert.equal(value, bars.get(name), label);
@@ -201,7 +215,7 @@ function documentHolds(files, plan, lang) {
     charts = chartsOf(files, 'word');
   assert.equal(charts.length, charted.length);
   charted.forEach((vote, at) => {
-    chartHolds(charts[at], log.bars(vote));
+    chartHolds(charts[at], log.bars(vote), vote);
     const texts = under(vote === priorities ? words.document_priorities : pick(vote.title));
     saysOnly(texts.slice(0, -1), log.vote(vote));
     for (const n of numbersIn(texts.slice(-1)))
@@ -298,7 +312,7 @@ function slidesHold(files, plan, lang) {
     assert.ok(texts.at(-1).includes(vote.check));
     saysOnly(texts, log.vote(vote), vote.ballots === 0 && '0');
     assert.equal(has_chart, vote.ballots > 0);
-    if (has_chart) chartHolds(charts.shift(), log.bars(vote));
+    if (has_chart) chartHolds(charts.shift(), log.bars(vote), vote);
   }
   const facts = [
     ...plan.objectives.map((one, at) => [number(at + 1), log.objective(one)]),
