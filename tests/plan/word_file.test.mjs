@@ -312,7 +312,15 @@ function slidesHold(files, plan, lang) {
     assert.ok(texts.at(-1).includes(vote.check));
     saysOnly(texts, log.vote(vote), vote.ballots === 0 && '0');
     assert.equal(has_chart, vote.ballots > 0);
-    if (has_chart) chartHolds(charts.shift(), log.bars(vote), vote);
+    if (!has_chart) continue;
+    // A chart with long labels continues on further slides, under the same texts.
+    const parts = [charts.shift()];
+    while (slides[0]?.has_chart && slides[0].texts.at(-1).includes(vote.check)) {
+      assert.deepEqual(slides.shift().texts, texts);
+      parts.push(charts.shift());
+    }
+    const whole = { drawn: parts.flatMap(({ drawn }) => drawn), stored: parts.flatMap(({ stored }) => stored) };
+    chartHolds(whole, log.bars(vote), vote);
   }
   const facts = [
     ...plan.objectives.map((one, at) => [number(at + 1), log.objective(one)]),
