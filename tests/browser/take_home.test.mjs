@@ -32,7 +32,6 @@ async function votedOn(t) {
       item.options = item.options.map((option, i) =>
         i === 3 ? { ...option, text: { ...option.text, en: '=HYPERLINK("x")' } } : option,
       );
-  plan.items.find(({ id }) => id === 'dots').priorities = true;
   const running = await server(t, plan);
   const byWire = await facilitator(t, running);
   const crowd = await voters(t, running, groups);

@@ -46,7 +46,13 @@ TEST_CASE("the minutes of every kind of vote have the numbers of the wall") {
             INFO(item["id"] << " " << round["round"]);
             const decision* one = told.of(item["id"].get<std::string>(), round["round"].get<round_number>());
             REQUIRE(one != nullptr);
-            CHECK(one->result == round["result"]);
+            json result = one->result;
+            // Pages get a committee's approvals in the sheet's lines.
+            if (result.contains("approvals"))
+                for (const json& line : round.at("sheet").at("lines"))
+                    CHECK(line["value"] == result["approvals"][line["id"].get<std::string>()]);
+            result.erase("approvals");
+            CHECK(result == round["result"]);
             CHECK(one->ballots == round["ballots"]);
             CHECK(one->voters == round["voters"]);
             CHECK(round["check"] == one->check);

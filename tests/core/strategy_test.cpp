@@ -13,7 +13,7 @@ using namespace sawt::exporting;
 namespace {
 
 constexpr const char* written = R"({"items":[
-  {"id":"priorities","kind":"vote","method":"dots","options":[{"id":"lab","text":"Lab <&>"},{"id":"school","text":"Training"}],"params":{"dots":5},"title":"Priorities"}],
+  {"id":"priorities","kind":"vote","method":"dots","options":[{"id":"lab","text":"Lab <&>"},{"id":"school","text":"Training"}],"params":{"dots":5},"priorities":true,"title":"Priorities"}],
   "languages":["ar","en"],"letterhead":{"host":"A & B","place":{"ar":"الخليل","en":"Hebron"},"signs":["Chair"]},"sawt":1,"title":"A day"})";
 
 strategy told(const char* language, bool with_tables) {

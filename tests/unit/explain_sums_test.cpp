@@ -175,14 +175,18 @@ TEST_CASE("agreement is explained") {
                          .cast(R"({"scores":{"lab":5,"brand":5}})", 2)
                          .explained();
     CHECK(
-        in(why.how, "en").ends_with("Agreement ranges from −1 (evenly split between the extremes) to 1 (unanimous)."));
-    CHECK(in(why.how, "ar").ends_with("يتراوح الاتفاق بين −1 (انقسام متساوٍ بين طرفي المقياس) و1 (إجماع)."));
+        in(why.how, "en")
+            .ends_with(
+                "How alike the answers are ranges from −1 (evenly split between the extremes) to 1 (unanimous, for or against)."));
+    CHECK(in(why.how, "ar")
+              .ends_with(
+                  "يتراوح تقارب الإجابات بين −1 (انقسام متساوٍ بين الطرفين) و1 (إجماع على الموافقة أو على المعارضة)."));
     CHECK(in(why.decided, "en") ==
-        "“Laboratory” comes first with a mean of 5 from 4 ratings. Agreement is highest on “Laboratory” (1) and lowest on “Brand” (−1).");
+        "“Laboratory” comes first with a mean of 5 from 4 ratings. Answers are most alike on “Laboratory” (1) and least alike on “Brand” (−1).");
     CHECK(in(why.decided, "fr") ==
-        "«~Laboratoire~» arrive en tête avec une moyenne de 5 pour 4 notes. L’accord est le plus fort sur «~Laboratoire~» (1) et le plus faible sur «~Marque~» (−1).");
+        "«~Laboratoire~» arrive en tête avec une moyenne de 5 pour 4 notes. Les réponses sont les plus proches sur «~Laboratoire~» (1) et les moins proches sur «~Marque~» (−1).");
     CHECK(in(why.decided, "ar") ==
-        "في المرتبة الأولى «المختبر»: المتوسط 5 من 4 تقييمات. أقوى اتفاق على «المختبر» (1)، وأضعفه على «العلامة» (−1).");
+        "في المرتبة الأولى «المختبر»: المتوسط 5 من 4 تقييمات. الإجابات أكثر تقاربًا بشأن «المختبر» (1) وأقل تقاربًا بشأن «العلامة» (−1).");
 }
 
 TEST_CASE("a Delphi round is explained, and how answers moved since the one before") {

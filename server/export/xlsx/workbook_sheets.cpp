@@ -105,7 +105,10 @@ void workbook::inside::write_decisions() {
 // A row for each project, under its objective: what the ministry sorts and the funder adds up.
 void workbook::inside::write_plan() {
     const strategy_plan plan = translated(in, told.strategy.plan);
-    if (plan.objectives.empty() && plan.not_adopted.empty()) return;
+    // Programs find the later sheets by position, so any adoption brings this sheet, even without objectives.
+    const bool has_adoption = std::ranges::any_of(
+        told.decisions, [](const decision& one) { return one.speaks && !one.decided.options.empty(); });
+    if (plan.objectives.empty() && plan.not_adopted.empty() && !has_adoption) return;
     lxw_worksheet* on = sheet(std::string(in(words::sheet_plan)));
     std::vector<std::pair<word, double>> columns{{words::number_sign, 5}, {words::plan_objective, 36},
         {words::plan_support, 10}, {words::plan_activity, 40}, {words::plan_lead, 24}, {words::plan_with, 24},
