@@ -13,6 +13,7 @@ import { PARTICIPANTS } from './votes.mjs';
  * @property {string} [figure] printed as its value
  * @property {string[]} [cells] one of which is its value
  * @property {string} text everything printed about it
+ * @property {string} [headings] of its table's columns, which name their units
  * @property {number} [length] of its bar, in a unit that all rows share
  * @property {number} [share] that length as a share of the axis
  * @property {string} [colour]
@@ -201,7 +202,7 @@ const checkCosts = ({ item, pairs }) =>
   each(pairs, ({ cost, drawn }) => {
     if (cost === undefined) return false;
     const text = plain(drawn.text),
-      is_shown = text.includes(printed(cost, 0)) && (!item.params.money || /EUR|€/.test(text));
+      is_shown = text.includes(printed(cost, 0)) && (!item.params.money || /EUR|€/.test(drawn.headings ?? text));
     return !is_shown && `lacks its cost of ${printed(cost, 0)} ${item.params.money ?? ''}`.trim();
   });
 

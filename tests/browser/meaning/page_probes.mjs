@@ -29,11 +29,24 @@ export function readSvgChart(selector, names) {
   }
   const isUpright = (bar) => Math.abs(bar.getScreenCTM().b) > 0.01;
 
+  /** A point that was moved aside has a leader line from its true place. */
+  function leaderStartOf(group, centre) {
+    for (const path of all(group, 'path'))
+      for (const [, ...numbers] of path.getAttribute('d').matchAll(/M([\d.]+) ([\d.]+)L([\d.]+) ([\d.]+)/g)) {
+        const [start, end] = [0, 2].map((at) =>
+          new DOMPoint(Number(numbers[at]), Number(numbers[at + 1])).matrixTransform(path.getScreenCTM()),
+        );
+        if (Math.hypot(end.x - centre.x, end.y - centre.y) < 2) return start;
+      }
+    return centre;
+  }
+
   function pointOf(id) {
     const mark = root.querySelector(`[data-point="${id}"] circle`);
     if (!mark) return undefined;
-    const plane = boxOf(mark.closest('[data-point]').parentNode.parentNode.querySelector('rect')),
-      { x, y } = centreOf(mark),
+    const group = mark.closest('[data-point]').parentNode.parentNode,
+      plane = boxOf(group.querySelector('rect')),
+      { x, y } = leaderStartOf(group, centreOf(mark)),
       radius = boxOf(mark).width / 2;
     return {
       x: (x - plane.left - radius) / (plane.width - 2 * radius),
@@ -103,6 +116,11 @@ export function readHtmlResult(selector) {
     const mark = label.previousElementSibling,
       { left, top, width, height } = boxOf(mark),
       plane = boxOf(root.querySelector('svg.plane rect'));
+    // A point that was moved aside has a leader line from its true place, on a square of 100.
+    const index = [...label.parentNode.parentNode.children].indexOf(label.parentNode),
+      leader = root.querySelector('svg.plane .leader')?.getAttribute('d').split('M')[index + 1],
+      [x, y] = leader?.split(/[ L]/) ?? [];
+    if (leader) return { x: x / 100, y: 1 - y / 100, colour: colourOf(mark) };
     return {
       x: (left + width / 2 - plane.left) / plane.width,
       y: (plane.bottom - top - height / 2) / plane.height,
@@ -124,6 +142,7 @@ export function readHtmlResult(selector) {
       figure: textIn(row, '.bar-count, .row-value') ?? '',
       cells: row.cells && [...row.cells].slice(1).map(({ textContent }) => textContent.trim()),
       text: row.innerText,
+      headings: row.closest('table')?.rows[0].innerText,
       length,
       share: length === undefined ? undefined : length / boxOf(track).width,
       colour: point?.colour ?? (bar && colourOf(bar)),

@@ -166,10 +166,7 @@ const VOTES = {
       motionOf(`motion ${name}`, { params: { majority: '1/2' }, ...motion }, { options: YES_NO, decides: true }),
     ),
     // Without `in_favour` or a majority, the logged decision is a tie that the chair can still settle.
-    voteOf('plurality', 'undeclared motion tied', {
-      options: YES_NO,
-      blocs: ['yes', 'no'].map((id) => ({ size: 10, order: [id], ratings: [5], approves: 1 })),
-    }),
+    motionOf('undeclared motion tied', { ...MOTIONS.tied, verdict: 'tied' }, { options: YES_NO, decides: true }),
     motionOf('formal decision', MOTIONS.rejected, FORMAL_DECISION),
   ],
   'motions that name the option in favour': Object.entries(MOTIONS).map(([name, motion]) => ({

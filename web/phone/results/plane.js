@@ -12,6 +12,7 @@ import { createBarFigure } from './bar_figure.js';
 /** @param {import('../../shared/i18n.js').I18n} i18n @returns {import('./figures.js').Figure} */
 export function createPlane(i18n) {
   const cut = svg('path'),
+    leaders = svg('path', { class: 'leader' }),
     dots = svg('g'),
     up = el('p', { class: 'small soft' }),
     along = el('p', { class: 'small soft plane-along' }),
@@ -21,6 +22,7 @@ export function createPlane(i18n) {
     { class: 'plane', viewBox: '-6 -6 112 112', 'aria-hidden': 'true' },
     svg('rect', { width: 100, height: 100, rx: 3 }),
     cut,
+    leaders,
     dots,
   );
   const frame = el('div', null, up, picture, along);
@@ -43,9 +45,13 @@ export function createPlane(i18n) {
       const placed = chart.rows
         .map((row) => ({ ...row, mark: markOf(chart, row) ?? 0, at: stats[row.id] ?? {} }))
         .filter(({ at }) => [x, y].every((axis) => (at[axis.id] ?? null) !== null));
-      const places = apartOnSquare(
-        placed.map(({ at }) => ({ x: across(share(x, at[x.id])), y: 100 - share(y, at[y.id]) })),
-        5.5,
+      const exact = placed.map(({ at }) => ({ x: across(share(x, at[x.id])), y: 100 - share(y, at[y.id]) })),
+        places = apartOnSquare(exact, 5.5);
+      // A point that was moved aside has a line from its true place.
+      setAttr(
+        leaders,
+        'd',
+        exact.map((at, index) => `M${at.x} ${at.y}L${/\((.*)\)/.exec(places[index])?.[1]}`).join(''),
       );
       keyed(
         dots,
