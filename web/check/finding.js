@@ -2,6 +2,7 @@
 
 import { METHODS } from '../records/read.js';
 import { differenceLine } from '../records/verdict.js';
+import { formatDate } from '../shared/dates.js';
 import { el, keyed, setAttr, setShown, setText } from '../shared/dom.js';
 import { methodName } from '../shared/rules.js';
 
@@ -103,10 +104,7 @@ export function createFinding(i18n) {
   /** How far it is proven, in the reader's time. @param {Finding | null} finding */
   const reach = (finding) => ({
     entry: finding?.proven ?? 0,
-    time: new Intl.DateTimeFormat(`${i18n.lang === 'ar' ? 'ar-PS' : i18n.lang}-u-nu-${i18n.digits}`, {
-      dateStyle: 'long',
-      timeStyle: 'short',
-    }).format(1000 * Math.max(0, finding?.until ?? 0)),
+    time: formatDate(i18n, 1000 * Math.max(0, finding?.until ?? 0), { dateStyle: 'long', timeStyle: 'short' }),
   });
 
   /** What the verdict is measured by, so that its reader can tell whether that came from elsewhere. @param {Finding} finding @returns {string[]} */

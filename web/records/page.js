@@ -1,6 +1,7 @@
 // The page of the records: what may be taken home, whether it adds up, then every vote with its rounds.
 
 import { iconButton, languageSelect } from '../shared/controls.js';
+import { formatDate } from '../shared/dates.js';
 import { el, keyed, setAttr, setShown, setText, setWords } from '../shared/dom.js';
 import { icon, setIcon } from '../shared/icons.js';
 import { markElement } from '../shared/mark.js';
@@ -165,10 +166,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
       setText(
         as_of,
         i18n.t('as_of', {
-          time: new Intl.DateTimeFormat(`${i18n.lang}-u-nu-${i18n.digits}`, {
-            dateStyle: 'long',
-            timeStyle: 'long',
-          }).format(Date.now()),
+          time: formatDate(i18n, Date.now(), { dateStyle: 'long', timeStyle: 'long' }),
         }),
       );
       setText(open_note, i18n.t(itemsInOrder(state).some(isSealed) ? 'open_note_secret' : 'open_note'));

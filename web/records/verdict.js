@@ -1,5 +1,6 @@
 // The button that checks, and what it found: one sentence, and below it every difference with both values.
 
+import { formatDate } from '../shared/dates.js';
 import { el, keyed, setAttr, setShown, setText } from '../shared/dom.js';
 import { icon } from '../shared/icons.js';
 import { methodName } from '../shared/rules.js';
@@ -64,7 +65,7 @@ export function createVerdict(i18n, checker) {
         ? [
             i18n.t('checked_lines', { n: book.entries }),
             i18n.t('refusals', { n: book.refusals.length }),
-            new Intl.DateTimeFormat(`${i18n.lang}-u-nu-${i18n.digits}`, { timeStyle: 'long' }).format(check.at),
+            formatDate(i18n, check.at, { timeStyle: 'long' }),
           ].join(' · ')
         : '',
     );
