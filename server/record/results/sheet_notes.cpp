@@ -104,10 +104,11 @@ std::vector<sheet_words> motion_headline(const sheet_reading& in, const verdict&
     const item& vote = in.vote();
     const std::string& against = vote.option_ids[vote.option_ids.front() == vote.in_favour ? 1 : 0];
     const bool is_approved = decided.adopts(vote.in_favour);
-    std::vector<sheet_words> says{{is_approved ? "motion_approved" : "motion_rejected"},
-        {"motion_votes", {{"n", in.score(vote.in_favour).value_or(0)}, {"against", in.score(against).value_or(0)}}}};
-    if (!is_approved && decided.needed) says.push_back({"motion_needed", {{"n", *decided.needed}}});
-    return says;
+    const auto in_favour = in.score(vote.in_favour).value_or(0);
+    const auto opposed = in.score(against).value_or(0);
+    const sheet_words outcome{is_approved ? "motion_approved" : "motion_rejected"};
+    if (is_approved || !decided.needed) return {outcome, {"motion_votes", {{"n", in_favour}, {"against", opposed}}}};
+    return {outcome, {"motion_short", {{"n", in_favour}, {"against", opposed}, {"needed", *decided.needed}}}};
 }
 
 }  // namespace sawt
