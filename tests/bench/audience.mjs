@@ -7,7 +7,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { once } from 'node:events';
 
-import { Life, scratchFolder } from '../kill/program.mjs';
+import { scratchFolder } from '../support/program.mjs';
+import { ServerProcess } from '../support/server.mjs';
 import { ballot, connect, connectMany, paced } from './phones.mjs';
 
 const [rounds = '7', ...wanted] = process.argv.slice(2);
@@ -25,9 +26,9 @@ async function withWorkshop({ results = 'live', admission = 'open', more = [] },
     agenda,
     JSON.stringify({ sawt: 1, title: 'Sample', languages: ['en'], settings: { admission }, items }),
   );
-  const life = new Life([agenda, '--data', join(scratch, `data-${servers}`)]),
+  const life = new ServerProcess([agenda, '--data', join(scratch, `data-${servers}`)]),
     ready = await life.ready;
-  if (!ready) throw new Error(life.said);
+  if (!ready) throw new Error(life.stderr);
   try {
     const { code, keys } = ready.workshops[0],
       url = `ws://${ready.listen}/ws/${code}`,

@@ -4,12 +4,13 @@
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 
-import { Life, program, ran, scratchFolder } from '../kill/program.mjs';
+import { need } from '../support/packages.mjs';
+import { program, runAsync, scratchFolder } from '../support/program.mjs';
+import { ServerProcess } from '../support/server.mjs';
 
-const WebSocket = createRequire(new URL('../../web/package.json', import.meta.url))('ws');
+const WebSocket = need('ws');
 const [rounds_text = '5', ...wanted] = process.argv.slice(2);
 const scratch = scratchFolder().path;
 const CODE = '100001';
@@ -24,17 +25,17 @@ function generate(name, ...size) {
 
 async function timed(...words) {
   const began = performance.now(),
-    { code, said } = await ran(words);
-  if (code !== 0) throw new Error(`sawt ${words.join(' ')} ended with ${code}: ${said}`);
+    { code, stderr } = await runAsync(words);
+  if (code !== 0) throw new Error(`sawt ${words.join(' ')} ended with ${code}: ${stderr}`);
   return { ms: performance.now() - began };
 }
 
 /** Serves a folder, measures the start, and stops after `use`. */
 async function served(folder, use = () => ({})) {
-  const life = new Life(['--data', folder]),
+  const life = new ServerProcess(['--data', folder]),
     ready = await life.ready,
-    ms = performance.now() - life.begun;
-  if (!ready) throw new Error(life.said);
+    ms = performance.now() - life.started_ms;
+  if (!ready) throw new Error(life.stderr);
   const MB = Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${life.child.pid}/status`, 'utf8'))[1]) / 1024,
     more = await use(ready);
   await life.end('SIGTERM');

@@ -1,10 +1,11 @@
 // Minimal WebSocket clients for benchmarks. They parse only the answers to their own messages.
 
 import { once } from 'node:events';
-import { createRequire } from 'node:module';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const WebSocket = createRequire(new URL('../../web/package.json', import.meta.url))('ws');
+import { need } from '../support/packages.mjs';
+
+const WebSocket = need('ws');
 let messages = 0;
 
 export const ballot = (i) => ({ type: 'cast', item: 'v', round: 1, ballot: { choice: 'abcde'[(i * i) % 5] } });

@@ -8,11 +8,11 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { ballotOf } from '../load/ballots.mjs';
+import { Facilitator, Voter } from '../support/client.mjs';
+import { lanName, top } from '../support/packages.mjs';
+import { Server } from '../support/server.mjs';
 import { launch } from './engines/chromium.mjs';
-import { lanName, top } from './engines/packages.mjs';
-import { Facilitator, Voter } from './room/clients.mjs';
 import { Stage } from './room/people.mjs';
-import { Server } from './room/server.mjs';
 import { whenDrawn } from './whole_workshop/page_probes.mjs';
 
 const FILE = 'docs/images/vote.webp';
@@ -65,7 +65,10 @@ async function recordVote(browser, server, voters, folder) {
     witness = await Facilitator.open(server, 'stage');
   /** The page is sent a tally together with the witness. */
   async function whenSent(fits) {
-    const tally = await witness.line.hear('the tally is sent', (message) => message.type === 'tally' && fits(message));
+    const tally = await witness.connection.waitFor(
+      'the tally is sent',
+      (message) => message.type === 'tally' && fits(message),
+    );
     await sleep(50);
     return tally;
   }
@@ -91,7 +94,7 @@ async function recordVote(browser, server, voters, folder) {
     await camera.record(FRAMES_PER_BALLOT);
   }
   await camera.record(25);
-  witness.line.heard.length = 0;
+  witness.connection.messages.length = 0;
   await desk.act('close', { item: id });
   const { result } = await whenSent((tally) => tally.result?.decision);
   if (result.decision.is !== 'adopted') throw new Error(`the sample vote ended as "${result.decision.is}"`);

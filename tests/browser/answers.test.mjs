@@ -7,12 +7,12 @@ import { after, before, describe, test } from 'node:test';
 
 import { verifyConsistency } from '../../web/shared/merkle.js';
 import { readCheckpoint } from '../../web/shared/signed_note.js';
-import { need } from './engines/packages.mjs';
+import { Facilitator, newId } from '../support/client.mjs';
+import { need } from '../support/packages.mjs';
+import { runCommand } from '../support/program.mjs';
+import { Server } from '../support/server.mjs';
 import { agenda } from './room/agenda.mjs';
-import { Facilitator, newId } from './room/clients.mjs';
-import { runCommand } from './room/program.mjs';
 import { leafOf, recount, rootFrom } from './room/recount.mjs';
-import { Server } from './room/server.mjs';
 
 const WebSocket = need('ws');
 
@@ -125,7 +125,7 @@ describe('the documented answers', () => {
     await other.act('open', { item: 'one' });
     other.close();
     const first = await Facilitator.open(server);
-    assert.equal(first.line.heard[0].workshop.items.find(({ id }) => id === 'one').status, 'waiting');
+    assert.equal(first.connection.messages[0].workshop.items.find(({ id }) => id === 'one').status, 'waiting');
     first.close();
     const wrong = agenda();
     wrong.items[3].params.dots = 'five';

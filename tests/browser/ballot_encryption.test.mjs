@@ -5,8 +5,8 @@ import { test } from 'node:test';
 
 import { encryptBallot, fetchProof } from '../../web/phone/encryption/messages.js';
 import { codeOf } from '../../web/phone/receipts/proof.js';
-import { until } from './engines/until.mjs';
-import { Line, newId } from './room/clients.mjs';
+import { Connection, newId } from '../support/client.mjs';
+import { until } from '../support/until.mjs';
 import { Phone } from './room/people.mjs';
 import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
@@ -62,15 +62,15 @@ test('libsodium opens the boxes of the phone, and the phone opens those of libso
     ),
     desk = await facilitator(t, running);
   await desk.act('open', { item: 'ideas' });
-  const line = await Line.open(running.port, running.code, { role: 'voter' });
+  const line = await Connection.open(running, { role: 'voter' });
   atEnd(t, line.close);
-  const { you, ballot_keys } = await line.hear('the welcome', ({ type }) => type === 'welcome'),
+  const { you, ballot_keys } = await line.waitFor('the welcome', ({ type }) => type === 'welcome'),
     [id, secret] = [newId(), newId()],
     ballot = { words: ['مختبر "الجودة"', '🗳'] },
     encrypted = encryptBallot({ ballot, secret }, you.voter, ballot_keys['ideas/1']);
   assert.equal(encrypted.length, 64_064, 'the largest box that there is');
   line.send({ type: 'cast', id, item: 'ideas', round: 1, encrypted });
-  const { entry } = await line.hear('the receipt', (message) => message.id === id && message.type === 'receipt');
+  const { entry } = await line.waitFor('the receipt', (message) => message.id === id && message.type === 'receipt');
   await desk.act('close', { item: 'ideas' });
 
   const post = (body) =>
@@ -155,7 +155,7 @@ inEachEngine(
       const token = await phone.page.eval(() =>
           JSON.parse(Object.entries(localStorage).find(([key]) => key.endsWith('.token'))[1]),
         ),
-        line = await Line.open(running.port, running.code, { role: 'voter', token });
+        line = await Connection.open(running, { role: 'voter', token });
       atEnd(t, line.close);
       line.send({ type: 'cast', id: newId(), item: 'chair', round: 1, ballot: { choice: options[1].id } });
       await phone.sees('the notice', () =>

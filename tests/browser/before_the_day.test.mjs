@@ -104,7 +104,7 @@ inEachEngine(
       const remote = await facilitator(t, running);
       await remote.act('open', { item: 'poll' });
       const phone = await Phone.open(await place.context(t), running, { lang: 'en' });
-      await remote.line.hear('the phone has joined', ({ type, voters }) => type === 'room' && voters === 1);
+      await remote.connection.waitFor('the phone has joined', ({ type, voters }) => type === 'room' && voters === 1);
 
       await opensInPrepare(desk, 'checklist');
       await seesFindings(desk, ['tested', 'outdated', 'options']);

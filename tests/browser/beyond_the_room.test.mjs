@@ -8,13 +8,14 @@ import { test } from 'node:test';
 import { computer } from '../cli/desktop_app.mjs';
 import { upload } from '../images/client.mjs';
 import { imageOf, jpeg } from '../images/jpeg.mjs';
-import { scratchFolder } from '../kill/program.mjs';
 import { agendaOf, vote } from '../releases/client.mjs';
-import { admin, listed, prepare } from '../transfer/workshops.mjs';
-import { top } from './engines/packages.mjs';
-import { until } from './engines/until.mjs';
+import { Connection } from '../support/client.mjs';
+import { admin } from '../support/http.mjs';
+import { top } from '../support/packages.mjs';
+import { scratchFolder } from '../support/program.mjs';
+import { until } from '../support/until.mjs';
+import { listed, prepare } from '../transfer/workshops.mjs';
 import { violations } from './room/axe.mjs';
-import { Line } from './room/clients.mjs';
 import { Desk, Stage } from './room/people.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
 import { readPage, whenDrawn } from './whole_workshop/page_probes.mjs';
@@ -155,7 +156,7 @@ inEachEngine(
         await checkPage(stage, `join-${lang}`, true);
       }
 
-      const { join: ways } = await remote.line.hear('the link', (message) => message.join?.online),
+      const { join: ways } = await remote.connection.waitFor('the link', (message) => message.join?.online),
         { pathname, search } = new URL(ways.online.url),
         phone = new Desk(await (await place.context(t)).page());
       await remote.act('show', { item: 'page', view: 'item' });
@@ -164,12 +165,12 @@ inEachEngine(
       await phone.sees('the slide is there without a tap', () => document.querySelector('.slide-image')?.naturalWidth);
 
       const desk = await Desk.open(context, running),
-        voter = await Line.open(port, running.code + search, { role: 'voter', group: 'makers' });
+        voter = await Connection.open({ port, code: running.code }, { role: 'voter', group: 'makers' }, { search });
       await desk.page.viewport(1366, 768);
       await desk.setsLanguage('en');
       await remote.act('open', { item: 'poll' });
       await until('both have joined', () =>
-        remote.line.heard.some(({ type, voters }) => type === 'room' && voters === 2),
+        remote.connection.messages.some(({ type, voters }) => type === 'room' && voters === 2),
       );
       voter.close();
       await seesText(desk, '[data-cut-off="1"]', 'Makers: 1');

@@ -7,10 +7,10 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { csvOf, encoded, xlsxOf } from '../../web/test/unit/spreadsheets.js';
-import { admin } from '../transfer/workshops.mjs';
+import { Connection } from '../support/client.mjs';
+import { admin } from '../support/http.mjs';
 import { cardCodes, seesElement } from './room/audience.mjs';
 import { settle, violations } from './room/axe.mjs';
-import { Line } from './room/clients.mjs';
 import { Desk, Phone } from './room/people.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
 
@@ -155,8 +155,8 @@ inEachEngine(
 
     test('can be turned on after a test join, by a clean start from their dialog', async (t) => {
       const running = await server(t, { ...meeting({}), groups: [] });
-      const line = await Line.open(running.port, running.code, { role: 'voter' });
-      await line.hear('the test join', ({ type }) => type === 'welcome');
+      const line = await Connection.open(running, { role: 'voter' });
+      await line.waitFor('the test join', ({ type }) => type === 'welcome');
       const desk = await openCards(await place.context(t), running);
       await press(desk, 'cards', 'turn-on');
       await seesElement(desk, '[data-dialog="cards"] .wrong:not(:empty)');
@@ -174,8 +174,8 @@ inEachEngine(
       await console.act('open', { item: console.welcome.workshop.items[0].id });
       const before = await cardCodes(running);
       for (const card of before.slice(0, 2)) {
-        const line = await Line.open(running.port, running.code, { role: 'voter', card });
-        await line.hear('the card is claimed', ({ type }) => type === 'welcome');
+        const line = await Connection.open(running, { role: 'voter', card });
+        await line.waitFor('the card is claimed', ({ type }) => type === 'welcome');
         line.close();
       }
       const desk = await openCards(await place.context(t), running);

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
-import { until } from './engines/until.mjs';
+import { until } from '../support/until.mjs';
 import { Desk, Records } from './room/people.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 

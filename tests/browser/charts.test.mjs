@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { until } from './engines/until.mjs';
+import { until } from '../support/until.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Stage } from './room/people.mjs';
 import { chartRows, outside, press } from './room/pictures.mjs';

@@ -8,12 +8,13 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 
-import { top, until } from './engines/index.mjs';
+import { Facilitator, Voter } from '../support/client.mjs';
+import { top } from '../support/packages.mjs';
+import { Server } from '../support/server.mjs';
+import { until } from '../support/until.mjs';
 import { agenda } from './room/agenda.mjs';
 import { colours, settle, violations } from './room/axe.mjs';
-import { Facilitator, Voter } from './room/clients.mjs';
 import { isFull, rotated } from './room/sampling.mjs';
-import { Server } from './room/server.mjs';
 import { atEnd, inEachEngine } from './room/suite.mjs';
 
 const kept = {};

@@ -7,9 +7,9 @@ import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 
 import { markup, presentedDay } from '../images/presented_day.mjs';
-import { scratchFolder } from '../kill/program.mjs';
 import { unzipped } from '../plan/word_file.mjs';
-import { until } from './engines/index.mjs';
+import { scratchFolder } from '../support/program.mjs';
+import { until } from '../support/until.mjs';
 import { inEachEngine } from './room/suite.mjs';
 
 inEachEngine('the check page of a presented day', (place) => {

@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 
-import { scratchFolder } from '../kill/program.mjs';
 import { create } from '../lifecycle/api.mjs';
 import { trackedDay } from '../plan/tracked_day.mjs';
-import { until } from './engines/index.mjs';
+import { scratchFolder } from '../support/program.mjs';
+import { until } from '../support/until.mjs';
 import { violationsWherePossible } from './room/axe.mjs';
 import { madeLog } from './room/made_logs.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
@@ -206,7 +206,7 @@ inEachEngine('the comparison of workshops', (place) => {
         ]).text,
         key: '',
       }));
-    await page.open(running.lobby());
+    await page.open(running.startPageUrl());
     await page.eval((sent) => {
       window.addEventListener('message', ({ data, source }) => {
         if (data.type === 'sawt-compare-ready')

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { StrategyDay } from '../plan/strategy_day.mjs';
-import { until } from './engines/index.mjs';
+import { until } from '../support/until.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Desk } from './room/people.mjs';
 import { emptyAgenda, savedAgenda, savesDialog } from './room/presenting.mjs';

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { truncateSync } from 'node:fs';
 import { test } from 'node:test';
 
-import { until } from './engines/index.mjs';
+import { until } from '../support/until.mjs';
 import { ideasVote, questionsOf, submits } from './room/audience.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { editsItem, entersMode, saves } from './room/editor.mjs';
@@ -182,7 +182,7 @@ inEachEngine(
       await desk.presses('wall-chart');
       await until('the chart is automatic', async () => (await chart()) === undefined);
       await desk.presses('wall-contrast');
-      await colleague.line.hear('the theme has changed', ({ stage }) => stage?.theme === 'contrast');
+      await colleague.connection.waitFor('the theme has changed', ({ stage }) => stage?.theme === 'contrast');
     });
 
     test('moderates questions while another item runs, and rows stay in place under the pointer', async (t) => {

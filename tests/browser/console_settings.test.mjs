@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { until } from './engines/index.mjs';
+import { until } from '../support/until.mjs';
 import { seesElement } from './room/audience.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { textsOf } from './room/day.mjs';

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 
-import { until } from './engines/index.mjs';
+import { until } from '../support/until.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { addsVote, editsItem, entersMode, saves, unfolds } from './room/editor.mjs';
 import { savedAgenda, savesDialog } from './room/presenting.mjs';

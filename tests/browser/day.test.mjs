@@ -63,7 +63,7 @@ inEachEngine(
       const order = await optionsOn(desk);
       assert.equal(order.length, ideas.length - 1);
       await vote('priorities', (index) => ({ points: { [order[0]]: 3, [order[index % 4 ? 1 : 2]]: 2 } }));
-      const { pages } = await byWire.line.hear('the welcome', ({ type }) => type === 'welcome');
+      const { pages } = await byWire.connection.waitFor('the welcome', ({ type }) => type === 'welcome');
       const tablet = new Phone(await (await place.context(t)).page());
       await tablet.page.open(running.address('phone') + new URL(pages.tablet.url).hash);
       await tablet.seesPaper();

@@ -6,7 +6,9 @@ import { truncateSync } from 'node:fs';
 import { test } from 'node:test';
 
 import { wordsOf } from '../../web/words/books.js';
-import { engines, need, until } from './engines/index.mjs';
+import { need } from '../support/packages.mjs';
+import { until } from '../support/until.mjs';
+import { engines } from './engines/index.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { choosesInAddMenu, entersMode, saves } from './room/editor.mjs';
 import { annotatedPdf, arabicPdf, encryptedPdf, plainPdf, scansAndFontsPdf } from './room/pdf_files.mjs';

@@ -3,19 +3,20 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 
 import { computer, PHONE, visitFrom } from '../cli/desktop_app.mjs';
-import { agendaOf, create, poll } from '../lifecycle/api.mjs';
-import { until } from './engines/until.mjs';
+import { create } from '../lifecycle/api.mjs';
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { need } from '../support/packages.mjs';
+import { until } from '../support/until.mjs';
 import { violations } from './room/axe.mjs';
 import { Desk } from './room/people.mjs';
 import { inEachEngine } from './room/suite.mjs';
 
-const { unzipSync, zipSync } = createRequire(new URL('../../web/package.json', import.meta.url))('fflate');
+const { unzipSync, zipSync } = need('fflate');
 
 const seesText = (desk, selector, text = '') =>
   desk.sees(

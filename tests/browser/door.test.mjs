@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { Voter } from '../support/client.mjs';
 import { agenda, groups } from './room/agenda.mjs';
-import { Voter } from './room/clients.mjs';
 import { Desk, Phone, Records, Stage } from './room/people.mjs';
 import { recount } from './room/recount.mjs';
 import { few } from './room/sampling.mjs';

@@ -9,7 +9,8 @@ import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 
 import { ballotOf } from '../load/ballots.mjs';
-import { top, until } from './engines/index.mjs';
+import { top } from '../support/packages.mjs';
+import { until } from '../support/until.mjs';
 import { ideasVote, submits } from './room/audience.mjs';
 import { kindsAgenda } from './room/kinds.mjs';
 import { Records } from './room/people.mjs';

@@ -12,9 +12,9 @@ import { compareRounds } from '../../web/records/compare.js';
 import { channelsOf } from '../../web/records/count.js';
 import { replay } from '../../web/records/recount.js';
 import { recount } from '../counting/outsider/log.mjs';
+import { Voter } from '../support/client.mjs';
+import { commandOutput } from '../support/program.mjs';
 import { agenda, optionIds } from './room/agenda.mjs';
-import { Voter } from './room/clients.mjs';
-import { commandOutput } from './room/program.mjs';
 import { atEnd, facilitator, server, voters } from './room/suite.mjs';
 import { bytes, named, numberOf, sheetsOf, tableOf } from './room/taken_home.mjs';
 
@@ -35,7 +35,7 @@ const tallied = (rows, channel) => ({
 test('phones, a tablet and corrected hands are one tally, with one split, in every file and count', async (t) => {
   const running = await server(t, agenda());
   const byWire = await facilitator(t, running);
-  const { pages } = await byWire.line.hear('the welcome', ({ type }) => type === 'welcome');
+  const { pages } = await byWire.connection.waitFor('the welcome', ({ type }) => type === 'welcome');
   const key = new URL(pages.tablet.url).hash.slice('#tablet='.length);
   const phones = await voters(t, running, ['tanneries', 'tanneries', 'designers', 'showrooms']);
   const passed = ['tanneries', 'designers', 'designers'].map((group) => new Voter(running, group, key));
@@ -55,7 +55,7 @@ test('phones, a tablet and corrected hands are one tally, with one split, in eve
     split: { phone: 4, hands: 15, tablet: 3 },
     scores: { lab: 15, design: 1, training: 3, export: 3 },
   };
-  const tally = await byWire.line.hear(
+  const tally = await byWire.connection.waitFor(
     "the desk's tally",
     ({ type, item, ballots }) => type === 'tally' && item === 'one' && ballots === 22,
   );

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { until } from './engines/index.mjs';
+import { until } from '../support/until.mjs';
 import { violations } from './room/axe.mjs';
 import { byKeys } from './room/day.mjs';
 import { Phone, Records, Stage } from './room/people.mjs';
@@ -129,7 +129,7 @@ inEachEngine(
         const [{ what }] = Object.values(items.find(({ id }) => id === 'tables').rounds[0].result.sheets);
         assert.ok((await wordFile(context, running, lang)).includes(what));
         assert.doesNotMatch(await running.log('jsonl'), /"type":"refused"/);
-        running.knows(original);
+        running.useWorkshop(original);
         assert.equal(await running.log('jsonl'), log);
       });
     }

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { until } from './engines/index.mjs';
+import { until } from '../support/until.mjs';
 import { violations } from './room/axe.mjs';
 import { addsItem, addsVote, entersMode, opensNewVote, saves, unfolds } from './room/editor.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
@@ -40,7 +40,7 @@ async function makeWorkshop(desk, running, { title, groups }) {
   await desk.click('[data-act="new-workshop"]');
   await desk.sees('the desk is there', () => document.body.dataset.view === 'cockpit');
   const [workshop] = await running.workshops();
-  running.knows(workshop);
+  running.useWorkshop(workshop);
 }
 
 /** A vote of a pasted list, open at once; the id that it got. */
@@ -51,7 +51,7 @@ inEachEngine('from an empty page', (place) => {
     test(`comes a closed poll and one that is named as still open, without a file (${lang})`, async (t) => {
       const running = await server(t, null);
       const desk = new Desk(await (await place.context(t)).page());
-      await desk.page.open(running.lobby());
+      await desk.page.open(running.startPageUrl());
       await desk.sees('a workshop can be made', () => !!document.querySelector('[data-act="new-workshop"]'));
       await desk.setsLanguage(lang);
       await makeWorkshop(desk, running, hall);
@@ -140,12 +140,12 @@ inEachEngine(
         context = await place.context(t),
         desk = new Desk(await context.page());
       const makes = async (title) => {
-        await desk.page.open(running.lobby());
+        await desk.page.open(running.startPageUrl());
         await desk.click('[data-act="blank"]');
         await desk.page.type('[data-field="title"]', title);
         await desk.click('[data-act="new-workshop"]');
         await desk.sees('the desk is there', () => document.body.dataset.view === 'cockpit');
-        running.knows((await running.workshops()).find((one) => JSON.stringify(one.title).includes(title)));
+        running.useWorkshop((await running.workshops()).find((one) => JSON.stringify(one.title).includes(title)));
       };
       await makes('Rehearsal');
       const stage = await Stage.open(context, running);

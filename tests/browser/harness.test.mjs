@@ -26,7 +26,7 @@ function runWith(t, script, body, env = {}) {
   writeFileSync(
     file,
     `import { test } from 'node:test';
-     import { commandOutput, runCommand } from '${urlOf('room/program.mjs')}';
+     import { commandOutput, runCommand } from '${urlOf('../support/program.mjs')}';
      import { atEnd, server } from '${urlOf('room/suite.mjs')}';
      test('the case', async (t) => { ${body} });`,
   );

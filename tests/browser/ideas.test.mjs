@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { FREELY_WORDED } from '../../web/test/unit/sample_ideas.js';
-import { top, until } from './engines/index.mjs';
+import { top } from '../support/packages.mjs';
+import { until } from '../support/until.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { byKeys, optionsOn } from './room/day.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
@@ -234,7 +235,8 @@ inEachEngine(
         }),
       );
       // The server's word is the last one; it tells texts as they are counted, so the sizes are compared.
-      const told = () => byWire.line.heard.findLast(({ type, items }) => type === 'change' && items.length > 0);
+      const told = () =>
+        byWire.connection.messages.findLast(({ type, items }) => type === 'change' && items.length > 0);
       const sizes = (stacks) =>
         stacks
           .map(({ length }) => length)

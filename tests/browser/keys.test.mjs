@@ -4,10 +4,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { need } from '../support/packages.mjs';
 import { agenda } from './room/agenda.mjs';
 import { Listener } from './room/listener.mjs';
 import { Desk, Phone, Records, Stage } from './room/people.mjs';
-import { need } from './engines/packages.mjs';
 import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
 
@@ -18,7 +18,7 @@ async function listened(t) {
   const running = await server(t, agenda()),
     listener = await Listener.open(running.port);
   atEnd(t, () => listener.close());
-  const { pages } = (await facilitator(t, running)).line.heard.find(({ type }) => type === 'welcome');
+  const { pages } = (await facilitator(t, running)).connection.messages.find(({ type }) => type === 'welcome');
   const keys = [
     running.ready.admin_key,
     ...Object.values(running.keys),
@@ -69,7 +69,7 @@ inEachEngine('keys', (place) => {
     await records.click('[data-act="check"]');
     await records.sees('the log came, and was counted', () => !!document.querySelector('[data-check="right"]'));
     const lobby = new Desk(await context.page());
-    await lobby.page.open(running.lobby().replace(`:${running.port}/`, `:${listener.port}/`));
+    await lobby.page.open(running.startPageUrl().replace(`:${running.port}/`, `:${listener.port}/`));
     await lobby.sees('the lobby lists the workshop', () => !!document.querySelector('[data-act="enter"]'));
     await lobby.click('[data-act="enter"]');
     await lobby.sees('and leads to its desk', () => document.body.dataset.view === 'cockpit');

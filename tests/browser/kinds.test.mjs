@@ -6,7 +6,8 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { top, until } from './engines/index.mjs';
+import { top } from '../support/packages.mjs';
+import { until } from '../support/until.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { kinds, kindsAgenda } from './room/kinds.mjs';
 import { Phone } from './room/people.mjs';

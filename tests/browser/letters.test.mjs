@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { ballotOf } from '../load/ballots.mjs';
-import { until } from './engines/index.mjs';
+import { until } from '../support/until.mjs';
 import { agenda, groups } from './room/agenda.mjs';
 import { settle } from './room/axe.mjs';
 import { kindsAgenda } from './room/kinds.mjs';

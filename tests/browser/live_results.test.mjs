@@ -5,8 +5,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { top } from './engines/index.mjs';
-import { until } from './engines/until.mjs';
+import { top } from '../support/packages.mjs';
+import { until } from '../support/until.mjs';
 import { settle } from './room/axe.mjs';
 import { addsVote, entersMode, saves } from './room/editor.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';

@@ -6,7 +6,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { top } from './engines/index.mjs';
+import { top } from '../support/packages.mjs';
 import { agenda, groups } from './room/agenda.mjs';
 import { colours, settle, violations } from './room/axe.mjs';
 import { few, isFull, rotated } from './room/sampling.mjs';

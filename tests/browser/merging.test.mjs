@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { FREELY_WORDED } from '../../web/test/unit/sample_ideas.js';
-import { top } from './engines/index.mjs';
+import { top } from '../support/packages.mjs';
 import { settle, violationsWherePossible } from './room/axe.mjs';
 import { Desk, Records } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
@@ -55,15 +55,15 @@ inEachEngine(
 
       /** Does something, and gives the groups that the server has once they meet a condition. */
       const groupsAfter = async (run, holds) => {
-        const from = byWire.line.heard.length,
+        const from = byWire.connection.messages.length,
           groupsIn = ({ items }) => items[0].rounds[0].stacks ?? [];
         await run();
         const fits = (told) =>
-          byWire.line.heard.indexOf(told) >= from &&
+          byWire.connection.messages.indexOf(told) >= from &&
           told.type === 'change' &&
           told.items.length > 0 &&
           holds(groupsIn(told));
-        return groupsIn(await byWire.line.hear('the groups', fits));
+        return groupsIn(await byWire.connection.waitFor('the groups', fits));
       };
       const together = (one, other) => (groups) => groups.some((group) => group.includes(one) && group.includes(other));
       const undo = () => desk.click('[data-act="sort-undo"]');

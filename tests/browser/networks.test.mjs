@@ -5,8 +5,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import { until } from '../support/until.mjs';
 import { descendants, signal } from './engines/bare.mjs';
-import { until } from './engines/index.mjs';
 import { agenda } from './room/agenda.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
@@ -34,7 +34,10 @@ inEachEngine(
         witness.breakSockets(how);
         const phone = await Phone.open(await place.context(t), running, { port: witness.port, group: 'tanneries' });
         await phone.hearsBy('requests');
-        await desk.line.hear('the desk counts the phone', ({ connected, voters }) => connected === 1 && voters === 1);
+        await desk.connection.waitFor(
+          'the desk counts the phone',
+          ({ connected, voters }) => connected === 1 && voters === 1,
+        );
         await desk.act('show', { item: 'welcome' });
         await phone.seesView('slide');
         const ballots = { one: { choice: 'lab' }, points: { points: { design: 2 } } };
@@ -117,7 +120,7 @@ inEachEngine(
         Object.defineProperty(document, 'visibilityState', { value, configurable: true });
         document.dispatchEvent(new Event('visibilitychange'));
       };
-      const rooms = () => desk.line.heard.filter(({ type }) => type === 'room'),
+      const rooms = () => desk.connection.messages.filter(({ type }) => type === 'room'),
         twoBeats = (from = rooms().length) => until('two signs of life', () => rooms().length >= from + 2);
       await phone.page.eval(becomes, 'hidden');
       await twoBeats();

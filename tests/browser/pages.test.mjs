@@ -5,7 +5,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { lanName, until } from './engines/index.mjs';
+import { lanName } from '../support/packages.mjs';
+import { until } from '../support/until.mjs';
 import { agenda } from './room/agenda.mjs';
 import { Desk, Phone, Records, Stage } from './room/people.mjs';
 import { few } from './room/sampling.mjs';

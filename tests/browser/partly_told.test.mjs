@@ -71,7 +71,7 @@ inEachEngine(
       await byWire.act('show', { view: 'item' });
       await hasAll();
       assert.equal(fetched, 1);
-      assert.ok(byWire.line.heard.every((message) => Buffer.byteLength(JSON.stringify(message)) <= 32 * 1024));
+      assert.ok(byWire.connection.messages.every((message) => Buffer.byteLength(JSON.stringify(message)) <= 32 * 1024));
     });
 
     test('of a live vote is said to lag on wall and phone, until the close', async (t) => {
@@ -86,7 +86,7 @@ inEachEngine(
       for (const ballots of [6, 11]) {
         for (const voter of await voters(t, running, Array(5).fill('tanneries')))
           voter.cast('plurality', { choice: 'lab' });
-        await byWire.line.hear('a step', (message) => message.type === 'tally' && message.ballots === ballots);
+        await byWire.connection.waitFor('a step', (message) => message.type === 'tally' && message.ballots === ballots);
       }
       const pending = said.result.needs_next.few.replace('{n}', '5');
       await reads(stage, pending);

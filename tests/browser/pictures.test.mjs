@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { ballotOf } from '../load/ballots.mjs';
-import { top } from './engines/index.mjs';
+import { top } from '../support/packages.mjs';
 import { groups } from './room/agenda.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { kinds, kindsAgenda, optionIds } from './room/kinds.mjs';

@@ -10,7 +10,7 @@ import { compareRounds } from '../../web/records/compare.js';
 import { replay } from '../../web/records/recount.js';
 import { hostile, StrategyDay, written } from '../plan/strategy_day.mjs';
 import { unzipped } from '../plan/word_file.mjs';
-import { top } from './engines/index.mjs';
+import { top } from '../support/packages.mjs';
 import { settle, violationsWherePossible } from './room/axe.mjs';
 import { Desk, Records, Stage } from './room/people.mjs';
 import { few } from './room/sampling.mjs';

@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { create } from '../lifecycle/api.mjs';
 import { StrategyDay } from '../plan/strategy_day.mjs';
 import { trackedDay } from '../plan/tracked_day.mjs';
-import { until } from './engines/index.mjs';
+import { until } from '../support/until.mjs';
 import { Desk, Records, Stage } from './room/people.mjs';
 import { savesDialog } from './room/presenting.mjs';
 import { openStartPage } from './room/start_page.mjs';

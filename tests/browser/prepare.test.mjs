@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { METHODS } from '../../web/desk/editor/catalogue.js';
-import { until } from './engines/index.mjs';
+import { until } from '../support/until.mjs';
 import { agenda } from './room/agenda.mjs';
 import { violations } from './room/axe.mjs';
 import {

@@ -15,21 +15,21 @@ import { createI18n } from '../../web/shared/i18n.js';
 import { openStorage } from '../../web/shared/storage.js';
 import { empty, itemsInOrder, reduce } from '../../web/shared/store.js';
 import { wordsOf } from '../../web/words/books.js';
-import { until } from './engines/until.mjs';
+import { until } from '../support/until.mjs';
 import { agenda } from './room/agenda.mjs';
 import { atEnd, facilitator, server, voters } from './room/suite.mjs';
 import { randomOf } from './whole_workshop/scenario.mjs';
 
 /** What the editor needs of a console. `refusals` collects what it would show. */
 async function openConsole(t, running, storage = openStorage('', null)) {
-  const { line } = await facilitator(t, running),
+  const { connection: line } = await facilitator(t, running),
     acts = createActs({ send: (message) => line.send(message), now: Date.now });
   let draw;
   const desk = {
     storage,
     refusals: [],
     i18n: createI18n(wordsOf('core+desk')),
-    state: line.heard.reduce(reduce, empty),
+    state: line.messages.reduce(reduce, empty),
     ui: { link: { phase: 'open' }, selected: null, sent: null, mode: 'prepare' },
     notices: { refuse: (text) => desk.refusals.push(text), offer() {} },
     ask: acts.perform,

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { until } from './engines/index.mjs';
+import { Facilitator } from '../support/client.mjs';
+import { until } from '../support/until.mjs';
 import { questionsOf, submits } from './room/audience.mjs';
-import { Facilitator } from './room/clients.mjs';
 import { addsItem, addsVote, editsItem, entersMode, pastes, saves } from './room/editor.mjs';
 import { arabicPdf } from './room/pdf_files.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
@@ -192,9 +192,9 @@ inEachEngine(
         ['واردات رخيصة', 'التهديدات', swot],
       ]);
 
-      assert.ok(JSON.stringify(colleague.line.heard).includes(NOTE));
-      for (const { line } of [projector, voter]) {
-        const heard = JSON.stringify(line.heard);
+      assert.ok(JSON.stringify(colleague.connection.messages).includes(NOTE));
+      for (const { connection } of [projector, voter]) {
+        const heard = JSON.stringify(connection.messages);
         assert.ok(heard.includes(pages[11].id) && heard.includes(logos.id));
         assert.doesNotMatch(heard, new RegExp(`${NOTE}|speaker_note`));
       }

@@ -6,14 +6,13 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { Shim } from '../faults/shim.mjs';
-import { scratchFolder } from '../kill/program.mjs';
-import { until } from './engines/index.mjs';
+import { commandOutput, scratchFolder } from '../support/program.mjs';
+import { until } from '../support/until.mjs';
 import { seesElement } from './room/audience.mjs';
 import { optionsOn } from './room/day.mjs';
 import { addsVote, entersMode } from './room/editor.mjs';
 import { Desk, Phone } from './room/people.mjs';
 import { savesDialog } from './room/presenting.mjs';
-import { commandOutput } from './room/program.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage } from './room/start_page.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 import { wordFile } from './room/word_file.mjs';
@@ -118,7 +117,7 @@ inEachEngine(
         shim.setClock(days * DAY_MS);
         Object.assign(process.env, shim.env);
         await running.restart().finally(() => delete process.env.LD_PRELOAD);
-        running.knows({ code, keys });
+        running.useWorkshop({ code, keys });
         desk = await Desk.open(context, running);
         await desk.click('.agenda [data-act="track-plan"]');
       }
@@ -200,7 +199,7 @@ inEachEngine(
       ]);
 
       const copy_log = await running.log('jsonl');
-      running.knows(workshop);
+      running.useWorkshop(workshop);
       assert.equal(await running.log('jsonl'), workshop_log, 'the repeat vote has left the first plan alone');
       // `verify` exits with 0 only for a log that is sound and proven, and anything else throws.
       for (const input of [survey_log, workshop_log, copy_log])

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { until } from './engines/index.mjs';
+import { until } from '../support/until.mjs';
 import { seesElement } from './room/audience.mjs';
 import { settle, violationsWherePossible } from './room/axe.mjs';
 import { textsOf } from './room/day.mjs';
@@ -202,8 +202,8 @@ inEachEngine(
       assert.deepEqual(await textsOf(desk.page, '.next-ballot-facts'), ['proposed', 'proposed']);
       await desk.presses('carry-take');
       await desk.sees('the ballot is next', () => !!document.querySelector('[data-item-now="first"] .bar'));
-      const { line } = await facilitator(t, running),
-        { workshop } = await line.hear('the welcome', ({ type }) => type === 'welcome'),
+      const { connection: line } = await facilitator(t, running),
+        { workshop } = await line.waitFor('the welcome', ({ type }) => type === 'welcome'),
         { options } = workshop.items[1];
       assert.deepEqual(
         options.map(({ text, detail }) => [text, detail?.en]),

@@ -6,12 +6,12 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { top } from './engines/index.mjs';
-import { until } from './engines/until.mjs';
+import { Voter } from '../support/client.mjs';
+import { top } from '../support/packages.mjs';
+import { until } from '../support/until.mjs';
 import { agenda } from './room/agenda.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Phone } from './room/people.mjs';
-import { Voter } from './room/clients.mjs';
 import { isFull, rotated } from './room/sampling.mjs';
 import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
@@ -162,7 +162,7 @@ inEachEngine('receipts', (place) => {
     atEnd(t, () => thief.stop());
     thief.token = await phone.page.eval((code) => JSON.parse(localStorage[`sawt.${code}.token`]), running.code);
     await thief.start();
-    await until('the thief has a line', () => thief.line);
+    await until('the thief has a line', () => thief.connection);
     thief.cast('one', { choice: 'export' });
     await thief.settled();
     const [, { entry: later }] = await ballots(running);

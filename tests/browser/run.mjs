@@ -12,7 +12,7 @@ import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
 
-import { top } from './engines/packages.mjs';
+import { top } from '../support/packages.mjs';
 
 const { values, positionals } = parseArgs({
   options: { full: { type: 'boolean' }, sample: { type: 'boolean' } },

@@ -4,11 +4,12 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { lanName, launch, top } from './engines/index.mjs';
-import { Voter } from './room/clients.mjs';
+import { Voter } from '../support/client.mjs';
+import { lanName, top } from '../support/packages.mjs';
+import { Server } from '../support/server.mjs';
+import { launch } from './engines/index.mjs';
 import { editsItem, seesInPreview } from './room/editor.mjs';
 import { Desk, Stage } from './room/people.mjs';
-import { Server } from './room/server.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
 
 const readJson = (path) => JSON.parse(readFileSync(join(top, path), 'utf8'));

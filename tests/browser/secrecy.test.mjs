@@ -5,11 +5,11 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { need } from './engines/packages.mjs';
-import { until } from './engines/until.mjs';
-import { commandOutput } from './room/program.mjs';
-import { readCsv } from './room/recount.mjs';
+import { need } from '../support/packages.mjs';
+import { commandOutput } from '../support/program.mjs';
+import { until } from '../support/until.mjs';
 import { Desk, Phone, Records, Stage } from './room/people.mjs';
+import { readCsv } from './room/recount.mjs';
 import { few } from './room/sampling.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
@@ -127,7 +127,7 @@ test('with every download in hand nobody finds two ballots of one voter, but in 
     running,
     Array.from({ length: 14 }, (_, i) => (i < 8 ? 'tanneries' : 'designers')),
   );
-  crowd.forEach((voter, i) => voter.line.send({ type: 'hello', role: 'voter', name: `Sample voter ${i}` }));
+  crowd.forEach((voter, i) => voter.connection.send({ type: 'hello', role: 'voter', name: `Sample voter ${i}` }));
   for (const item of ['p1', 'p2', 's1', 's2', 'n1', 'n2']) {
     await desk.act('open', { item });
     for (const voter of shuffled(crowd)) {
@@ -185,7 +185,7 @@ test('who gives another name after the vote changes nothing of who voted what', 
   const running = await server(t, agenda(vote('n1', 'named')));
   const desk = await facilitator(t, running);
   const [voter] = await voters(t, running, ['tanneries']);
-  voter.line.send({ type: 'hello', role: 'voter', name: 'Sample voter' });
+  voter.connection.send({ type: 'hello', role: 'voter', name: 'Sample voter' });
   await desk.act('open', { item: 'n1' });
   voter.cast('n1', { choice: 'a' });
   await voter.settled();
@@ -194,7 +194,7 @@ test('who gives another name after the vote changes nothing of who voted what', 
   const sheetOf = (report) => report.slice(report.indexOf('data-item="n1"')).split('</section>')[0];
   const before = sheetOf(await reportOf());
   assert.ok(before.includes('Sample voter<'));
-  voter.line.send({ type: 'hello', role: 'voter', name: 'Somebody else' });
+  voter.connection.send({ type: 'hello', role: 'voter', name: 'Somebody else' });
   await until('the other name is in the log', async () => (await running.log('jsonl')).includes('Somebody else'));
   assert.equal(sheetOf(await reportOf()), before);
   assert.ok(!(await running.log('csv')).includes('Somebody else'));

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { until } from './engines/index.mjs';
+import { until } from '../support/until.mjs';
 import { agenda } from './room/agenda.mjs';
 import { isShown, seesElement } from './room/audience.mjs';
 import { violations } from './room/axe.mjs';

@@ -40,7 +40,7 @@ inEachEngine('the projector', (place) => {
     await day.sitsAtTables();
     await day.chooses();
     const update = async (option, set) => {
-      const known = day.desk.line.heard.findLast(({ type }) => type === 'projects').projects[option];
+      const known = day.desk.connection.messages.findLast(({ type }) => type === 'projects').projects[option];
       await day.desk.act('project', { item: 'tables', round: 1, option, base: known.base, set });
     };
     await update('1-1', { by: '2020-01' });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { until } from './engines/index.mjs';
+import { until } from '../support/until.mjs';
 import { agenda } from './room/agenda.mjs';
 import { ideasVote, isShown, seesElement } from './room/audience.mjs';
 import { settle, violationsWherePossible } from './room/axe.mjs';

@@ -5,9 +5,9 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { create } from '../images/client.mjs';
-import { poll } from '../lifecycle/api.mjs';
-import { until } from './engines/index.mjs';
+import { poll } from '../support/agenda.mjs';
+import { create } from '../support/http.mjs';
+import { until } from '../support/until.mjs';
 import { violations } from './room/axe.mjs';
 import { Phone } from './room/people.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
@@ -126,7 +126,7 @@ inEachEngine(
       const running = await server(t, null);
       const made = (title) => create(running.ready, { sawt: 1, title, languages: ['ar'], items: [poll('poll')] });
       const [draft, held] = [await made('Annual meeting'), await made('ورشة أولويات الصناعة')];
-      running.knows(held);
+      running.useWorkshop(held);
       const remote = await facilitator(t, running),
         [voter] = await voters(t, running, [undefined]);
       await remote.act('open', { item: 'poll' });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { scratchFolder } from '../kill/program.mjs';
+import { scratchFolder } from '../support/program.mjs';
 import { launchWithProfile } from './engines/chromium.mjs';
 import { isShown, seesElement } from './room/audience.mjs';
 import { violationsWherePossible } from './room/axe.mjs';

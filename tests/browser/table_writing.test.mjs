@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { until } from './engines/index.mjs';
+import { until } from '../support/until.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';

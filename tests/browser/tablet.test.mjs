@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { until } from './engines/index.mjs';
+import { until } from '../support/until.mjs';
 import { agenda } from './room/agenda.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
@@ -16,7 +16,7 @@ async function hall(t, item = 'one') {
   const running = await server(t, agenda());
   const desk = await facilitator(t, running);
   if (item) await desk.act('open', { item });
-  const { pages } = await desk.line.hear('the welcome', ({ type }) => type === 'welcome');
+  const { pages } = await desk.connection.waitFor('the welcome', ({ type }) => type === 'welcome');
   const { hash } = new URL(pages.tablet.url);
   return { running, desk, hash };
 }

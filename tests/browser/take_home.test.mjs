@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { ballotOf } from '../load/ballots.mjs';
-import { need } from './engines/packages.mjs';
+import { need } from '../support/packages.mjs';
+import { commandOutput, program, runCommand } from '../support/program.mjs';
 import { kindsAgenda, optionIds } from './room/kinds.mjs';
-import { commandOutput, program, runCommand } from './room/program.mjs';
 import { readCsv } from './room/recount.mjs';
 import { facilitator, server, voters } from './room/suite.mjs';
 import { bytes, numberOf, readSheets, sheetsOf } from './room/taken_home.mjs';

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { need } from './engines/packages.mjs';
+import { need } from '../support/packages.mjs';
 import { readCsv } from './room/recount.mjs';
 import { facilitator, server, voters } from './room/suite.mjs';
 import { bytes, readSheets } from './room/taken_home.mjs';

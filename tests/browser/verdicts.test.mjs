@@ -7,10 +7,11 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 
-import { need, until } from './engines/index.mjs';
-import { commandOutput } from './room/program.mjs';
-import { readCsv } from './room/recount.mjs';
+import { need } from '../support/packages.mjs';
+import { commandOutput } from '../support/program.mjs';
+import { until } from '../support/until.mjs';
 import { Desk } from './room/people.mjs';
+import { readCsv } from './room/recount.mjs';
 import { atEnd, facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
 const { default: readSheets } = need('read-excel-file/node');

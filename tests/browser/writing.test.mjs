@@ -132,7 +132,7 @@ inEachEngine('somebody with an idea', (place) => {
     await desk.act('countdown', { item: 'ideas', seconds: 5, then: 'close' });
     await phone.sees('the phone knows the time', () => !document.querySelector('[data-time]').hidden);
     link.stall();
-    await desk.line.hear(
+    await desk.connection.waitFor(
       'the end of the time',
       ({ type, items }) => type === 'change' && items?.some(({ id, status }) => id === 'ideas' && status === 'closed'),
     );

@@ -6,8 +6,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { Life, program, ran, scratchFolder } from '../kill/program.mjs';
-import { agendaOf, download, poll } from '../lifecycle/api.mjs';
+import { download } from '../lifecycle/api.mjs';
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { program, runAsync, scratchFolder } from '../support/program.mjs';
+import { ServerProcess } from '../support/server.mjs';
 
 const agenda = agendaOf([poll('one')], { title: { ar: 'ورشة\u200f تجريبية', en: 'Sample' }, languages: ['ar', 'en'] });
 const clean = JSON.stringify(agenda, null, 2);
@@ -29,7 +31,7 @@ test('all variants of a file are one workshop, and give the same agenda through 
     files = Object.entries(variants).map(
       ([name, content]) => (writeFileSync(join(path, name), content), join(path, name)),
     ),
-    life = new Life([...files, '--data', join(path, 'data')]);
+    life = new ServerProcess([...files, '--data', join(path, 'data')]);
   t.after(() => life.end());
   const ready = await life.ready,
     port = ready.listen.split(':')[1];
@@ -50,9 +52,16 @@ test('all variants of a file are one workshop, and give the same agenda through 
 test('a file in another encoding is refused with its position', async () => {
   const { path } = scratchFolder();
   writeFileSync(join(path, 'agenda.json'), windows1256);
-  const { code, said } = await ran(['serve', join(path, 'agenda.json'), '--listen', '127.0.0.1:0', '--data', path]);
+  const { code, stderr } = await runAsync([
+    'serve',
+    join(path, 'agenda.json'),
+    '--listen',
+    '127.0.0.1:0',
+    '--data',
+    path,
+  ]);
   assert.equal(code, 2);
-  assert.match(said, /line 2, column 11.*save it as UTF-8/);
+  assert.match(stderr, /line 2, column 11.*save it as UTF-8/);
 });
 
 test('a file whose name is not UTF-8 is served', () => {

@@ -2,16 +2,18 @@
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { createRequire } from 'node:module';
 import { test } from 'node:test';
 
-import { get, Life, scratchFolder } from '../kill/program.mjs';
+import { get } from '../support/http.mjs';
+import { need } from '../support/packages.mjs';
+import { scratchFolder } from '../support/program.mjs';
+import { ServerProcess } from '../support/server.mjs';
 import { PHONE, visitFrom } from './desktop_app.mjs';
 
-const WebSocket = createRequire(new URL('../../web/package.json', import.meta.url))('ws');
+const WebSocket = need('ws');
 
 async function serve(t, ...options) {
-  const server = new Life(['--data', scratchFolder().path, ...options]);
+  const server = new ServerProcess(['--data', scratchFolder().path, ...options]);
   t.after(() => server.end());
   const ready = await server.ready,
     read = async (path) => JSON.parse((await get(ready, path, ready.admin_key)).text);

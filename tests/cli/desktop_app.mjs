@@ -7,8 +7,8 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { join } from 'node:path';
 
-import { until } from '../browser/engines/until.mjs';
-import { program, scratchFolder } from '../kill/program.mjs';
+import { program, scratchFolder } from '../support/program.mjs';
+import { until } from '../support/until.mjs';
 
 /** A user's computer. `t` ends every process that was started, and `more_env` is added to their environment. */
 export function computer(t, more_env = {}) {

@@ -4,17 +4,19 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
-import { createRequire } from 'node:module';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { until } from '../browser/engines/until.mjs';
-import { get, Life } from '../kill/program.mjs';
-import { agendaOf, create, poll } from '../lifecycle/api.mjs';
+import { create } from '../lifecycle/api.mjs';
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { get } from '../support/http.mjs';
+import { need } from '../support/packages.mjs';
+import { ServerProcess } from '../support/server.mjs';
+import { until } from '../support/until.mjs';
 import { computer } from './desktop_app.mjs';
 
-const { unzipSync, zipSync } = createRequire(new URL('../../web/package.json', import.meta.url))('fflate');
+const { unzipSync, zipSync } = need('fflate');
 
 const json = async (answer) => (await answer).json();
 const titles = async (app) => (await json(app.call('/api/workshops'))).workshops.map(({ title }) => title);
@@ -108,7 +110,7 @@ test('a backup is restored on another computer, whose own data is kept', async (
   assert.deepEqual([restore_problem, await titles(there)], [undefined, ['Backed up']]);
   assert.equal(await checkpoint(there), await checkpoint(here));
 
-  const old = new Life(['--data', replaced_data]);
+  const old = new ServerProcess(['--data', replaced_data]);
   t.after(() => old.end());
   const ready = await old.ready;
   assert.deepEqual(

@@ -5,13 +5,14 @@
 
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { Life, scratchFolder } from '../kill/program.mjs';
+import { need } from '../support/packages.mjs';
+import { scratchFolder } from '../support/program.mjs';
+import { ServerProcess } from '../support/server.mjs';
 
-const WebSocket = createRequire(new URL('../../web/package.json', import.meta.url))('ws');
+const WebSocket = need('ws');
 
 const slide = (title) => ({ id: 'hello', kind: 'slide', title });
 const agenda = (title, ...items) => JSON.stringify({ sawt: 1, title, languages: ['en'], items });
@@ -24,14 +25,14 @@ function hall(t) {
     /** One start of the server with this text in the file; null where it refuses to. */
     async serve(text, words = [], during = async () => {}) {
       writeFileSync(file, text);
-      const life = new Life([file, '--data', join(folder.path, 'data'), ...words]);
+      const life = new ServerProcess([file, '--data', join(folder.path, 'data'), ...words]);
       const ready = await life.ready;
       if (ready) {
         await during(ready);
         life.child.kill('SIGTERM');
       }
       const { code } = await life.ended;
-      return { workshops: ready?.workshops.map(({ code: six, title }) => [six, title]), code, said: life.said };
+      return { workshops: ready?.workshops.map(({ code: six, title }) => [six, title]), code, stderr: life.stderr };
     },
   };
 }
@@ -64,8 +65,8 @@ test('after somebody has joined, it says what differs and asks which is meant', 
   const { workshops: first } = await serve(agenda('One', slide('Hello')), [], comesIn);
   const refused = await serve(agenda('Two', slide('Hallo')));
   assert.equal(refused.code, 2);
-  assert.match(refused.said, /title, item hello \(changed\)/);
-  assert.match(refused.said, /--edited keep .*--edited new/);
+  assert.match(refused.stderr, /title, item hello \(changed\)/);
+  assert.match(refused.stderr, /--edited keep .*--edited new/);
   assert.deepEqual((await serve(agenda('Two', slide('Hallo')), ['--edited', 'keep'])).workshops, first);
   assert.deepEqual((await serve(agenda('Two', slide('Hallo')))).workshops, first, 'it was answered before');
   const both = await serve(agenda('Three', slide('Hallo')), ['--edited', 'new']);

@@ -13,7 +13,7 @@ import { examine } from '../../web/check/examine.js';
 import { openLibrary } from '../../web/check/library.js';
 import { createTree, leafHash, shortCode } from '../../web/shared/merkle.js';
 import { entries, logKey, seal } from '../../web/test/unit/sealed_log.js';
-import { program, scratchFolder } from '../kill/program.mjs';
+import { program, scratchFolder } from '../support/program.mjs';
 
 // As in web/test/unit/check_library.test.js: who builds without the library says so.
 const library =

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { newKeys } from '../../web/desk/access/new_keys.js';
-import { get } from '../kill/program.mjs';
+import { get } from '../support/http.mjs';
 
 /** One of them asks at each of these servers. Exactly one wins, and only that one's key opens anything, anywhere. */
 export async function raceForKeys(servers, { code, keys }) {

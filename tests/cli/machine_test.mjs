@@ -11,8 +11,9 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
-import { until } from '../browser/engines/until.mjs';
-import { program, ran, scratchFolder, writeAgenda } from '../kill/program.mjs';
+import { writeAgenda } from '../support/agenda.mjs';
+import { program, runAsync, scratchFolder } from '../support/program.mjs';
+import { until } from '../support/until.mjs';
 
 if (process.argv[2] !== 'isolated') {
   if (spawnSync('unshare', ['-nm', 'ip', 'link', 'set', 'lo', 'up']).status !== 0) {
@@ -168,7 +169,7 @@ test('a backup has every file of the data folder', async (t) => {
   const [data, copy] = [join(path, 'data'), join(path, 'copy')];
   await (await serve(t, path)).end('SIGTERM');
   for (const name of ['left-out', 'deleted-codes']) writeFileSync(join(data, name), '482913\n');
-  assert.equal((await ran(['backup', copy, '--data', data])).code, 0);
+  assert.equal((await runAsync(['backup', copy, '--data', data])).code, 0);
   const state = (folder) =>
     readdirSync(folder)
       .filter((name) => !name.startsWith('sawt.'))
@@ -193,6 +194,6 @@ test('an invalid environment variable is refused by name, unless the command lin
     assert.match(output, new RegExp(`${name} is not valid`));
     assert.doesNotMatch(output, /secret/);
   }
-  assert.match((await ran(['keys', '--data', path], { SAWT_LOG: 'sqlit' })).said, /SAWT_LOG is not valid/);
+  assert.match((await runAsync(['keys', '--data', path], { SAWT_LOG: 'sqlit' })).stderr, /SAWT_LOG is not valid/);
   assert.ok((await serve(t, path, { words: ['--threads', '1'], env: { SAWT_THREADS: '0' } })).isReady());
 });

@@ -5,15 +5,16 @@
 
 import assert from 'node:assert/strict';
 import { spawn, spawnSync } from 'node:child_process';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
-import { get, program, scratchFolder } from '../kill/program.mjs';
+import { get } from '../support/http.mjs';
+import { need } from '../support/packages.mjs';
+import { program, scratchFolder } from '../support/program.mjs';
 import { PHONE, visitFrom } from './desktop_app.mjs';
 
-const WebSocket = createRequire(new URL('../../web/package.json', import.meta.url))('ws');
+const WebSocket = need('ws');
 const inside = 'in a network of its own';
 
 if (process.argv[2] === inside) {

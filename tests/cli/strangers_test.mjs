@@ -6,16 +6,16 @@ import { after, before, test } from 'node:test';
 
 import { sealed } from '../../web/phone/sealed.js';
 import { answerTo } from '../../web/shared/shown_key.js';
-import { Facilitator, newId } from '../browser/room/clients.mjs';
-import { Server } from '../browser/room/server.mjs';
 import { bytes } from '../browser/room/taken_home.mjs';
-import { agenda } from '../kill/program.mjs';
 import { unzipped } from '../plan/word_file.mjs';
+import { sampleAgenda } from '../support/agenda.mjs';
+import { Facilitator, newId } from '../support/client.mjs';
+import { Server } from '../support/server.mjs';
 import { raceForKeys } from './key_race.mjs';
 
 let running, desk, at, long;
 before(async () => {
-  running = await Server.start({ ...agenda, settings: { long_code: true } }, [
+  running = await Server.start({ ...sampleAgenda, settings: { long_code: true } }, [
     '--public-url',
     'http://vote.example.org',
   ]);
@@ -43,7 +43,7 @@ const ballot = (choice) => JSON.stringify({ id, item: 'one', round: 1, group: 'm
 
 test('the ticket of a request is good for its own body alone', async () => {
   const { number } = await freshNumber(),
-    body = JSON.stringify(agenda),
+    body = JSON.stringify(sampleAgenda),
     ticket = `${number}.${answerTo(running.ready.admin_key, number, 'POST', '/api/workshops', body)}`;
   for (const other of [body.replace('Makers', 'Takers'), ''])
     assert.equal(await statusOf('/api/workshops', ticket, other), 401);
@@ -104,7 +104,7 @@ test('who guesses behind a proxy is not another one for a line of their own in t
 });
 
 test('a connection has the limit of a socket however many voters it makes up, unless it is that of a proxy', async (t) => {
-  const few = await Server.start(agenda, ['--messages-per-10s', '20', '--public-url', 'http://vote.example.org']);
+  const few = await Server.start(sampleAgenda, ['--messages-per-10s', '20', '--public-url', 'http://vote.example.org']);
   t.after(() => few.stop());
   async function isStopped(path, body, more) {
     const agent = new Agent({ keepAlive: true, maxSockets: 1 });
@@ -146,7 +146,7 @@ test('without the long code or a key nothing is told or taken, whatever the desk
   const { code, keys } = running;
   await running.kill();
   await running.restart();
-  running.knows({ code, keys }); // the server has a second workshop by now, whose code may come first
+  running.useWorkshop({ code, keys }); // the server has a second workshop by now, whose code may come first
   const told = ['results?', 'checkpoint?', 'proof?entry=1&', 'consistency?from=1&'].map((what) => `${at}/${what}`);
   for (const path of [...told, `/plan/${running.code}?lang=en&`]) {
     for (const wrong of ['', 'long=', long.slice(0, -1)]) assert.equal(await statusOf(path + wrong), 403, path + wrong);

@@ -4,18 +4,18 @@ import assert from 'node:assert/strict';
 import { File } from 'node:buffer';
 import { spawnSync } from 'node:child_process';
 import { truncateSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { readDropped } from '../../web/check/dropped_file.js';
 import { examine } from '../../web/check/examine.js';
 import { entries, logKey, seal } from '../../web/test/unit/sealed_log.js';
-import { program, scratchFolder } from '../kill/program.mjs';
-import { agendaOf, poll } from '../lifecycle/api.mjs';
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { need } from '../support/packages.mjs';
+import { program, scratchFolder } from '../support/program.mjs';
 
 globalThis.File ??= File; // Node.js 18
-const { zipSync } = createRequire(new URL('../../web/package.json', import.meta.url))('fflate');
+const { zipSync } = need('fflate');
 const folder = scratchFolder().path;
 
 const key = logKey('482913');

@@ -5,13 +5,14 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { Life, scratchFolder } from '../kill/program.mjs';
+import { need } from '../support/packages.mjs';
+import { scratchFolder } from '../support/program.mjs';
+import { ServerProcess } from '../support/server.mjs';
 
-const WebSocket = createRequire(new URL('../../web/package.json', import.meta.url))('ws');
+const WebSocket = need('ws');
 const password = 'not;for:everybody';
 const agenda = { sawt: 1, title: 'Sample', languages: ['en'], items: [{ id: 'hello', kind: 'slide', title: 'Hello' }] };
 
@@ -37,9 +38,12 @@ for (const [way, words, env] of [
     const file = (name, text) => (writeFileSync(join(folder.path, name), text), join(folder.path, name));
     const given = words.map((word) => (word === 'FILE' ? file('password', `${password}\n`) : word));
     const data = ['--data', join(folder.path, 'data')];
-    const life = new Life([file('agenda.json', JSON.stringify(agenda)), ...data, '--wifi-name', 'Hall', ...given], env);
+    const life = new ServerProcess(
+      [file('agenda.json', JSON.stringify(agenda)), ...data, '--wifi-name', 'Hall', ...given],
+      { env },
+    );
     const ready = await life.ready;
-    assert.ok(ready, life.said);
+    assert.ok(ready, life.stderr);
     assert.ok((await onWall(ready)).includes(password));
     assert.ok(!readFileSync(`/proc/${life.child.pid}/cmdline`, 'latin1').includes(password));
     life.child.kill('SIGTERM');

@@ -5,10 +5,11 @@ import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { after, before, test } from 'node:test';
 
-import { need } from '../browser/engines/packages.mjs';
-import { until } from '../browser/engines/until.mjs';
-import { Facilitator, Voter } from '../browser/room/clients.mjs';
-import { program, Server } from '../browser/room/server.mjs';
+import { Facilitator, Voter } from '../support/client.mjs';
+import { need } from '../support/packages.mjs';
+import { program } from '../support/program.mjs';
+import { Server } from '../support/server.mjs';
+import { until } from '../support/until.mjs';
 import { column, exampleAgendas, jsonExamples, rows, section } from './manual.mjs';
 
 const WebSocket = need('ws');

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 
-import { program } from '../browser/room/server.mjs';
+import { program } from '../support/program.mjs';
 import { captures, filesIn, read } from './manual.mjs';
 
 function find(text, pattern) {

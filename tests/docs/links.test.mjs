@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 
-import { top } from '../browser/engines/packages.mjs';
+import { top } from '../support/packages.mjs';
 import { captures, pages, prose, read } from './manual.mjs';
 
 /** The anchors that GitHub gives to a page's headings. */

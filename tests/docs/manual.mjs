@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { top } from '../browser/engines/packages.mjs';
+import { top } from '../support/packages.mjs';
 
 export const read = (path) => readFileSync(join(top, path), 'utf8');
 

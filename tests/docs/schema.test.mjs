@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { need } from '../browser/engines/packages.mjs';
-import { Server } from '../browser/room/server.mjs';
 import { LANGS } from '../../web/words/books.js';
+import { need } from '../support/packages.mjs';
+import { Server } from '../support/server.mjs';
 import * as sawt from './interfaces.mjs';
 import { agendaOf, exampleAgendas, filesIn, read } from './manual.mjs';
 

@@ -6,12 +6,13 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 
-import { Facilitator, Line, newId } from '../browser/room/clients.mjs';
 import { computer } from '../cli/desktop_app.mjs';
 import { clientMessages, commands, paths, workshopRoutes } from '../docs/interfaces.mjs';
-import { program, scratchFolder } from '../kill/program.mjs';
-import { agendaOf, create, request } from '../lifecycle/api.mjs';
+import { create, request } from '../lifecycle/api.mjs';
 import { Visitor } from '../plain/visitor.mjs';
+import { agendaOf } from '../support/agenda.mjs';
+import { Connection, Facilitator, newId } from '../support/client.mjs';
+import { program, scratchFolder } from '../support/program.mjs';
 
 const MESSAGE = 64_000;
 const ENCRYPTED_BALLOT = 64_064;
@@ -152,7 +153,7 @@ async function openWorkshop(t, app) {
 
 /** Sends one message on a new socket, and resolves with its answer if it has one, once the room has dealt with it. */
 async function exchange(workshop, hello, message) {
-  const line = await Line.open(workshop.port, workshop.code, { lang: 'en', ...hello });
+  const line = await Connection.open(workshop, { lang: 'en', ...hello });
   const next = (fits) =>
     Promise.race([line.closed, new Promise((done) => (line.onMessage = (heard) => fits(heard) && done(heard)))]);
   await next(({ type }) => type === 'welcome');

@@ -1,8 +1,8 @@
 // One who asks one thing at a time and waits for the answer: a voter or the facilitator of a short run in which the disk fails.
 
-import { createRequire } from 'node:module';
+import { need } from '../support/packages.mjs';
 
-const WebSocket = createRequire(new URL('../../web/package.json', import.meta.url))('ws');
+const WebSocket = need('ws');
 
 export class Caller {
   #waiting = new Map();

@@ -5,8 +5,8 @@
 //
 // With a stride only every so many calls are tried, a different set of them at each failure and for each seed.
 
-import { get } from '../kill/program.mjs';
 import { Broken } from '../kill/season.mjs';
+import { get } from '../support/http.mjs';
 import { advice, must, until, Workshop } from './short_run.mjs';
 
 const [stride, mostSeconds, seed] = [process.argv[2] ?? 1, process.argv[3] ?? 3600, process.argv[4] ?? 0].map(Number);
@@ -85,8 +85,8 @@ async function vote(workshop, ready, life, deed) {
     if (reason !== 'not-saving') return [{ type }, refused];
     must(retry, 'what was not saved may not be sent again');
     must(
-      await until(() => advice.test(life.said), 2000),
-      `ballots are refused, and the terminal does not say what to do:\n${life.said}`,
+      await until(() => advice.test(life.stderr), 2000),
+      `ballots are refused, and the terminal does not say what to do:\n${life.stderr}`,
     );
     const [second] = await workshop.askAgain();
     if (deed === 'ENOSPC' && !syncFailed())

@@ -10,8 +10,8 @@
 import { join } from 'node:path';
 
 import { chances } from '../kill/chance.mjs';
-import { exported, program, scratchFolder } from '../kill/program.mjs';
 import { Broken, pause, Season } from '../kill/season.mjs';
+import { exportLog, program, scratchFolder } from '../support/program.mjs';
 import { Disk, stop } from './disk.mjs';
 import { kinds, Shim } from './shim.mjs';
 
@@ -76,7 +76,7 @@ async function runControl() {
   const ready = await workshop.served(first);
   shim.fail('pretend', 1, undefined, kinds.sync);
   await voteAndCut(workshop, disk, first, ready);
-  const { text, code } = await exported(workshop.code, workshop.data);
+  const { stdout: text, code } = await exportLog(workshop.code, workshop.data);
   const receipts = workshop.ledger.receipts;
   done.controls += 1;
   done.controlReceipts += receipts;

@@ -5,15 +5,17 @@
 
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
-import { until } from '../browser/engines/until.mjs';
-import { get, Life, ran, scratchFolder } from '../kill/program.mjs';
+import { get } from '../support/http.mjs';
+import { need } from '../support/packages.mjs';
+import { runAsync, scratchFolder } from '../support/program.mjs';
+import { ServerProcess } from '../support/server.mjs';
+import { until } from '../support/until.mjs';
 
-const WebSocket = createRequire(new URL('../../web/package.json', import.meta.url))('ws');
+const WebSocket = need('ws');
 const LD_PRELOAD =
   process.env.SAWT_FAULTY_WORDS ??
   fileURLToPath(new URL('../../build/release/tests/faults/libfaulty_words.so', import.meta.url));
@@ -82,15 +84,15 @@ function hall(t) {
     folder: folder.path,
     data,
     async starts(...words) {
-      const life = new Life([...files, '--data', data, ...words], env);
+      const life = new ServerProcess([...files, '--data', data, ...words], { env });
       t.after(() => life.end());
       const ready = await life.ready;
-      assert.ok(ready, life.said);
+      assert.ok(ready, life.stderr);
       const named = (title) => ready.workshops.find((one) => JSON.stringify(one.title).includes(title));
       return { life, ready, faulty: named('Faulty'), sound: named('Sound') };
     },
     async stops(life) {
-      assert.deepEqual(await life.end('SIGTERM'), { code: 0, signal: null }, life.said);
+      assert.deepEqual(await life.end('SIGTERM'), { code: 0, signal: null }, life.stderr);
     },
   };
 }
@@ -108,7 +110,7 @@ for (const kind of ['throw', 'memory'])
     assert.equal((await casts(broken.voter, `fault ${kind}`)).close, 4500);
     await broken.desk.hears(isStopped);
     await client(ready, faulty, { role: 'voter' }).hears(isStopped);
-    assert.match(life.said, new RegExp(`workshop ${faulty.code} was stopped after an internal error`));
+    assert.match(life.stderr, new RegExp(`workshop ${faulty.code} was stopped after an internal error`));
     assert.equal((await casts(other.voter, 'leather')).type, 'receipt');
 
     const results = await get(ready, `/api/workshops/${faulty.code}/results`);
@@ -143,12 +145,12 @@ for (const kind of ['crash', 'abort', 'depth', 'endless'])
     await voter.type('welcome');
     assert.equal((await casts(voter, 'wool')).type, 'receipt');
     await client(ready, faulty, { role: 'voter' }).hears(isStopped);
-    assert.match(life.said, new RegExp(`workshop ${faulty.code} is quarantined`));
+    assert.match(life.stderr, new RegExp(`workshop ${faulty.code} is quarantined`));
     assert.equal(life.child.exitCode, null);
     if (kind !== 'crash') return stops(life);
 
     const away = ['take-out', faulty.code, '--data', data, '-o', join(folder, 'taken.jsonl'), '--again', faulty.code];
-    assert.match((await ran(away)).said, /another server is running/);
+    assert.match((await runAsync(away)).stderr, /another server is running/);
     await stops(life);
     const second = await starts();
     assert.equal(second.faulty, undefined, 'it stays out');
@@ -157,16 +159,16 @@ for (const kind of ['crash', 'abort', 'depth', 'endless'])
     assert.equal(third.faulty.code, faulty.code);
     await stops(third.life);
 
-    assert.equal((await ran(away.slice(0, -2))).code, 2, 'it asks, and nobody answers');
+    assert.equal((await runAsync(away.slice(0, -2))).code, 2, 'it asks, and nobody answers');
     assert.ok(!existsSync(join(folder, 'taken.jsonl')));
-    const taken = await ran(away);
-    assert.equal(taken.code, 0, taken.said);
+    const taken = await runAsync(away);
+    assert.equal(taken.code, 0, taken.stderr);
     assert.equal(statSync(join(folder, 'taken.jsonl')).mode & 0o777, 0o600);
-    const verdict = await ran(['verify', join(folder, 'taken.jsonl'), '--key', faulty.log_key]);
-    assert.equal(verdict.code, 0, verdict.text);
-    assert.match((await ran(['export', faulty.code, '--data', data])).said, /there is no workshop/);
+    const verdict = await runAsync(['verify', join(folder, 'taken.jsonl'), '--key', faulty.log_key]);
+    assert.equal(verdict.code, 0, verdict.stdout);
+    assert.match((await runAsync(['export', faulty.code, '--data', data])).stderr, /there is no workshop/);
     assert.ok(!readFileSync(join(data, 'sawt.db')).includes(faulty.keys.facilitator), 'nothing of it is left');
-    assert.equal((await ran(away)).code, 2, 'a file that is there is never written over');
+    assert.equal((await runAsync(away)).code, 2, 'a file that is there is never written over');
   });
 
 test('a log that has a fault in it harms its downloads and its next start, and nothing else', async (t) => {
@@ -176,13 +178,13 @@ test('a log that has a fault in it harms its downloads and its next start, and n
   assert.equal((await casts(voter, 'fault later')).type, 'receipt');
   const log = await get(ready, `/api/workshops/${faulty.code}/log.csv`, faulty.keys.organiser);
   assert.equal(log.status, 500);
-  await until('the terminal says so', () => /a download of workshop \d+ could not be created/.test(life.said));
+  await until('the terminal says so', () => /a download of workshop \d+ could not be created/.test(life.stderr));
   assert.equal((await casts(voter, 'leather')).type, 'receipt', 'the room goes on');
   await stops(life);
 
   const again = await starts();
   assert.equal(again.ready.workshops.length, 1);
-  await until('the terminal says so', () => again.life.said.includes(`workshop ${faulty.code} is quarantined`));
+  await until('the terminal says so', () => again.life.stderr.includes(`workshop ${faulty.code} is quarantined`));
   await client(again.ready, faulty, { role: 'voter' }).hears(isStopped);
   await stops(again.life);
 });

@@ -4,7 +4,7 @@ import { closeSync, existsSync, openSync, readSync, writeSync } from 'node:fs';
 import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 
-import { program } from '../kill/program.mjs';
+import { program } from '../support/program.mjs';
 
 const shim = process.env.SAWT_FAULT_SHIM ?? join(dirname(program), 'tests/faults/libfault_shim.so');
 

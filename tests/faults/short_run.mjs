@@ -5,8 +5,11 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
 import { Auditor, Ledger } from '../kill/ledger.mjs';
-import { exported, get, Life, scratchFolder, writeAgenda } from '../kill/program.mjs';
 import { Broken, pause } from '../kill/season.mjs';
+import { writeAgenda } from '../support/agenda.mjs';
+import { get } from '../support/http.mjs';
+import { exportLog, scratchFolder } from '../support/program.mjs';
+import { ServerProcess } from '../support/server.mjs';
 import { Caller } from './caller.mjs';
 import { Shim } from './shim.mjs';
 
@@ -45,7 +48,7 @@ export class Workshop {
   lives = [];
 
   start(env = this.shim.env) {
-    this.lives.push(new Life(this.words, env));
+    this.lives.push(new ServerProcess(this.words, { env }));
     return this.lives[this.lives.length - 1];
   }
 
@@ -59,10 +62,10 @@ export class Workshop {
   async stopped(life) {
     must(!(await life.ready), 'it serves, where it should have stopped');
     const { code, signal } = await life.ended;
-    must(signal === null && (code === 1 || code === 2), `it ended with ${code ?? signal}:\n${life.said}`);
+    must(signal === null && (code === 1 || code === 2), `it ended with ${code ?? signal}:\n${life.stderr}`);
     must(
-      /^sawt: .{10}/m.test(life.said) && advice.test(life.said),
-      `it stopped and did not say what to do:\n${life.said}`,
+      /^sawt: .{10}/m.test(life.stderr) && advice.test(life.stderr),
+      `it stopped and did not say what to do:\n${life.stderr}`,
     );
   }
 
@@ -121,18 +124,18 @@ export class Workshop {
   }
 
   async auditFolder() {
-    const { text, code, said } = await exported(this.code, this.data);
-    must(code === 0, `sawt export ended with ${code}: ${said}`);
+    const { stdout: text, code, stderr } = await exportLog(this.code, this.data);
+    must(code === 0, `sawt export ended with ${code}: ${stderr}`);
     await this.audit(text);
   }
 
   async end(life, signal = 'SIGTERM') {
     const gone = await Promise.race([life.end(signal), setTimeout(60000, null, { ref: false })]);
-    must(gone, `told to stop, it did not:\n${life.said}`);
+    must(gone, `told to stop, it did not:\n${life.stderr}`);
     this.leave();
     must(
       gone.code === 0 || signal === 'SIGKILL',
-      `told to stop, it ended with ${gone.code ?? gone.signal}:\n${life.said}`,
+      `told to stop, it ended with ${gone.code ?? gone.signal}:\n${life.stderr}`,
     );
   }
 
@@ -141,7 +144,7 @@ export class Workshop {
     this.shim.heal();
     const life = this.start({});
     const ready = await life.ready;
-    must(ready, `on a sound disk it does not start again:\n${life.said}`);
+    must(ready, `on a sound disk it does not start again:\n${life.stderr}`);
     must(ready.workshops.length === 1, `after a restart there are ${ready.workshops.length} workshops`);
     await this.enter(ready);
     await this.auditServed(ready);
@@ -162,7 +165,7 @@ export class Workshop {
 export async function opened(workshop) {
   const life = workshop.start();
   const ready = await life.ready;
-  must(ready, `it does not start:\n${life.said}`);
+  must(ready, `it does not start:\n${life.stderr}`);
   await workshop.enter(ready);
   must((await workshop.act({ do: 'open' })).type === 'receipt', 'the item cannot be opened');
   return { life, ready };
@@ -177,7 +180,7 @@ export async function votes(workshop, many = 5) {
 export async function refusesAll(workshop, life, ready) {
   for (let i = 0; i < 3; i++)
     must((await workshop.cast()).reason === 'not-saving', 'a ballot is not refused as one that cannot be saved');
-  must(await until(() => advice.test(life.said), 2000), `the terminal does not say what to do:\n${life.said}`);
+  must(await until(() => advice.test(life.stderr), 2000), `the terminal does not say what to do:\n${life.stderr}`);
   must(
     await until(async () => (await get(ready, '/readyz')).text === 'ready, not saving\n'),
     '/readyz does not say so',

@@ -8,8 +8,9 @@ import { closeSync, copyFileSync, openSync, readFileSync, rmSync, statSync, trun
 import { join } from 'node:path';
 
 import { entriesOf } from '../kill/ledger.mjs';
-import { exported, get } from '../kill/program.mjs';
 import { Broken, pause } from '../kill/season.mjs';
+import { get } from '../support/http.mjs';
+import { exportLog } from '../support/program.mjs';
 import { kinds } from './shim.mjs';
 import { advice, must, opened, refusesAll, until, votes, Workshop } from './short_run.mjs';
 
@@ -107,7 +108,7 @@ const troubles = {
       workshop.shim.fail('EIO', number, undefined, kinds.read);
       const again = workshop.start();
       if (await again.ready) return workshop.end(again);
-      must(workshop.shim.hits > 0, `it does not start:\n${again.said}`);
+      must(workshop.shim.hits > 0, `it does not start:\n${again.stderr}`);
       await workshop.stopped(again);
       number += 2; // each start reads some twenty times
     }
@@ -122,7 +123,7 @@ const troubles = {
     const before = workshop.ledger.receipts;
     workshop.shim.heal();
     await workshop.end(life, 'SIGKILL');
-    const { text, code } = await exported(workshop.code, workshop.data);
+    const { stdout: text, code } = await exportLog(workshop.code, workshop.data);
     const { lost, wrong } = workshop.auditor.look(text, workshop.ledger);
     must(
       code !== 0 || lost.length + wrong.length > 0,
@@ -156,8 +157,8 @@ const troubles = {
       size = statSync(wal).size;
     for (const part of [0.9, 0.5, 0.1]) {
       truncateSync(wal, Math.floor(size * part));
-      const { text, code, said } = await exported(workshop.code, workshop.data);
-      if (code !== 0) must(advice.test(said), `sawt export did not say what to do: ${said}`);
+      const { stdout: text, code, stderr } = await exportLog(workshop.code, workshop.data);
+      if (code !== 0) must(advice.test(stderr), `sawt export did not say what to do: ${stderr}`);
       entriesOf(text)
         .split('\n')
         .slice(0, -1)
@@ -240,9 +241,9 @@ async function damaged(workshop, all) {
     copyFileSync(sound, file);
     damage();
     const bytes = readFileSync(file);
-    const { text, code, said } = await exported(workshop.code, workshop.data);
+    const { stdout: text, code, stderr } = await exportLog(workshop.code, workshop.data);
     if (code === 0) await workshop.audit(text);
-    else must(advice.test(said), `sawt export did not say what to do: ${said}`);
+    else must(advice.test(stderr), `sawt export did not say what to do: ${stderr}`);
     const again = workshop.start({});
     const ready = await again.ready;
     if (!ready) {

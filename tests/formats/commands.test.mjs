@@ -6,15 +6,15 @@ import { readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
-import { Facilitator, Voter } from '../browser/room/clients.mjs';
-import { commandOutput, program, runCommand } from '../browser/room/program.mjs';
-import { Server } from '../browser/room/server.mjs';
-import { agenda } from '../kill/program.mjs';
+import { sampleAgenda } from '../support/agenda.mjs';
+import { Facilitator, Voter } from '../support/client.mjs';
+import { commandOutput, program, runCommand } from '../support/program.mjs';
+import { Server } from '../support/server.mjs';
 
 /** @type {any} */
 let running;
 before(async () => {
-  running = await Server.start(agenda);
+  running = await Server.start(sampleAgenda);
   const desk = await Facilitator.open(running);
   const voter = new Voter(running, 'makers');
   await Promise.all([voter.start(), desk.act('open', { item: 'one' })]);

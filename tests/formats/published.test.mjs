@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { commandOutput } from '../browser/room/program.mjs';
+import { commandOutput } from '../support/program.mjs';
 
 /** @param {string} name @param {string[]} options */
 const count = (name, ...options) =>

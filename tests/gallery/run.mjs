@@ -10,9 +10,9 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 
 import { launch } from '../browser/engines/chromium.mjs';
-import { top } from '../browser/engines/packages.mjs';
-import { until } from '../browser/engines/until.mjs';
 import { readPage, whenDrawn } from '../browser/whole_workshop/page_probes.mjs';
+import { top } from '../support/packages.mjs';
+import { until } from '../support/until.mjs';
 import { LAYOUTS } from './layouts.mjs';
 import { drawLogos } from './logos.mjs';
 import { allPictures } from './pictures.mjs';

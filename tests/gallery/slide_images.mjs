@@ -12,7 +12,7 @@ import { bytes } from '../browser/room/taken_home.mjs';
 const run = promisify(execFile);
 
 /**
- * @param {import('../browser/room/server.mjs').Server} server whose folder takes the intermediate files @param {string} lang
+ * @param {import('../support/server.mjs').Server} server whose folder takes the intermediate files @param {string} lang
  * @returns {Promise<(title: string, width: number) => Promise<Buffer[]>>} draws the slides with a title, as PNG images
  */
 export async function slideImages(server, lang) {

@@ -1,8 +1,8 @@
 // A sample workshop on its own server, with a facilitator and participants who speak the protocol.
 
-import { Facilitator, Line, newId } from '../browser/room/clients.mjs';
-import { Server } from '../browser/room/server.mjs';
 import { upload } from '../images/client.mjs';
+import { Connection, Facilitator, newId } from '../support/client.mjs';
+import { Server } from '../support/server.mjs';
 import { GROUPS, titleOf } from './texts.mjs';
 
 const SHORT_ADDRESS = '192.168.1.20:8080';
@@ -10,7 +10,7 @@ const LONG_ADDRESS = 'vote.shoe-and-leather-cluster.example.org:8080';
 const WIFI = ['--wifi-name', 'Chamber of Commerce Hall 2', '--wifi-password', 'sample-password-2030'];
 
 export class Workshop {
-  /** @type {Line[]} */
+  /** @type {Connection[]} */
   #people = [];
 
   /**
@@ -29,8 +29,7 @@ export class Workshop {
     workshop.address = long ? LONG_ADDRESS : SHORT_ADDRESS;
     const args = ['--log', 'memory', '--threads', '1', '--messages-per-10s', '5000', ...(long ? WIFI : [])];
     workshop.server = await Server.start(agenda, [...args, '--public-url', `http://${workshop.address}`]);
-    const { port, code, keys } = workshop.server;
-    if (long) await upload({ listen: `127.0.0.1:${port}`, code, keys }, ...logos.map(({ file }) => file));
+    if (long) await upload(workshop.server, ...logos.map(({ file }) => file));
     workshop.desk = await Facilitator.open(workshop.server);
     return workshop;
   }
@@ -40,10 +39,9 @@ export class Workshop {
 
   /** @param {number} count of participants */
   async admit(count) {
-    const { port, code } = this.server;
     const join = async (_, at) => {
-      const line = await Line.open(port, code, { role: 'voter', lang: 'en', group: this.groupOf(at) });
-      await line.hear('the voter is welcome', ({ type }) => type === 'welcome');
+      const line = await Connection.open(this.server, { role: 'voter', lang: 'en', group: this.groupOf(at) });
+      await line.waitFor('the voter is welcome', ({ type }) => type === 'welcome');
       return line;
     };
     this.#people = await Promise.all(Array.from({ length: count }, join));
@@ -57,7 +55,7 @@ export class Workshop {
     const id = newId(),
       line = this.#people[voter];
     line.send({ ...message, id });
-    const answer = await line.hear(`an answer to ${message.type}`, (heard) => heard.id === id);
+    const answer = await line.waitFor(`an answer to ${message.type}`, (heard) => heard.id === id);
     if (answer.type !== 'receipt') throw new Error(`${message.type} was refused: ${JSON.stringify(answer)}`);
     return answer;
   }

@@ -2,26 +2,18 @@
 
 import assert from 'node:assert/strict';
 
-import { Life } from '../kill/program.mjs';
+import { call, outcome } from '../support/http.mjs';
+import { firstWorkshop, ServerProcess } from '../support/server.mjs';
 import { hashOf } from './jpeg.mjs';
-
-export const firstOf = (ready) => ({ listen: ready.listen, ...ready.workshops[0] });
 
 /** Serves until the test ends. */
 export async function start(t, words, env) {
-  const life = new Life(words, env),
+  const life = new ServerProcess(words, { env }),
     ready = await life.ready;
-  assert.ok(ready, life.said);
+  assert.ok(ready, life.stderr);
   t.after(() => life.end());
-  return { life, ready, workshop: firstOf(ready) };
+  return { life, ready, workshop: firstWorkshop(ready) };
 }
-
-/** A body makes it a POST. */
-export const call = ({ listen, code, keys }, route, body, { key = keys.facilitator, language = 'en' } = {}) =>
-  fetch(`http://${listen}/api/workshops/${code}/${route}`, {
-    headers: { authorization: `Bearer ${key}`, 'accept-language': language },
-    ...(body !== undefined && { method: 'POST', body: JSON.stringify(body) }),
-  });
 
 export const post = (workshop, bytes, options) => call(workshop, 'images', { data: bytes.toString('base64') }, options);
 
@@ -39,25 +31,5 @@ export async function assertServes(workshop, ...images) {
   }
 }
 
-export const outcome = async (pending) => {
-  const answer = await pending;
-  return [answer.status, (await answer.json()).error?.reason];
-};
-
 export const assertLacks = async (workshop, bytes) =>
   assert.deepEqual(await outcome(download(workshop, hashOf(bytes))), [404, 'unknown-image']);
-
-/** Posts an agenda or a copy request. */
-export const postWorkshop = (ready, body) =>
-  fetch(`http://${ready.listen}/api/workshops`, {
-    method: 'POST',
-    headers: { authorization: `Bearer ${ready.admin_key}` },
-    body: JSON.stringify(body),
-  });
-
-export async function create(ready, body) {
-  const answer = await postWorkshop(ready, body),
-    made = await answer.json();
-  assert.equal(answer.status, 201, JSON.stringify(made));
-  return { listen: ready.listen, ...made };
-}

@@ -2,22 +2,20 @@
 
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
 import { unzipOne } from '../../web/check/zip.js';
 import { compareRounds } from '../../web/records/compare.js';
 import { replay } from '../../web/records/recount.js';
-import { ran, scratchFolder } from '../kill/program.mjs';
 import { paragraphsOf, unzipped } from '../plan/word_file.mjs';
-import { call, create } from './client.mjs';
+import { call, create } from '../support/http.mjs';
+import { need } from '../support/packages.mjs';
+import { runAsync, scratchFolder } from '../support/program.mjs';
 import { hashOf } from './jpeg.mjs';
 import { logos, markup, pages, pictures, presentedDay, secrets } from './presented_day.mjs';
 
-const { default: readSheets } = createRequire(new URL('../../web/package.json', import.meta.url))(
-  'read-excel-file/node',
-);
+const { default: readSheets } = need('read-excel-file/node');
 
 const entities = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'" };
 const textOf = (html) => html.replace(/<[^>]*>/g, '').replace(/&(amp|lt|gt|quot|#39);/g, (_, name) => entities[name]);
@@ -87,8 +85,8 @@ test('the ZIP has every image that the log refers to, and can be verified and re
     ),
   );
   writeFileSync(path, zip);
-  const verified = await ran(['verify', path, '--key', day.workshop.log_key]);
-  assert.equal(verified.code, 0, verified.said);
+  const verified = await runAsync(['verify', path, '--key', day.workshop.log_key]);
+  assert.equal(verified.code, 0, verified.stderr);
 
   const book = replay(await (await unzipOne(new Blob([zip]), 'log.jsonl')).text()),
     results = JSON.parse(await day.file('results'));

@@ -6,13 +6,16 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { gunzipSync } from 'node:zlib';
 
-import { until } from '../browser/engines/until.mjs';
 import { entriesOf } from '../kill/ledger.mjs';
-import { agenda, ran, scratchFolder } from '../kill/program.mjs';
 import { Databases, tool } from '../nodes/databases.mjs';
 import { deskAt, Node, startNodes, stopNodes } from '../nodes/nodes.mjs';
 import { checkCodesAt, recordedKeysIn } from '../nodes/recorded.mjs';
-import { assertLacks, assertServes, call, create, download, firstOf, outcome, post, start, upload } from './client.mjs';
+import { sampleAgenda } from '../support/agenda.mjs';
+import { call, create, outcome } from '../support/http.mjs';
+import { runAsync, scratchFolder } from '../support/program.mjs';
+import { firstWorkshop } from '../support/server.mjs';
+import { until } from '../support/until.mjs';
+import { assertLacks, assertServes, download, post, start, upload } from './client.mjs';
 import { hashOf, imageOf, jpeg } from './jpeg.mjs';
 
 process.setMaxListeners(0); // each scratch folder has one
@@ -35,8 +38,8 @@ async function nodeOf(t, address, data) {
 const query = async (address, sql) => (await tool('psql', '-XqtA', '-c', sql, address)).trim();
 
 async function succeeds(...words) {
-  const { code, said } = await ran(words);
-  assert.equal(code, 0, said);
+  const { code, stderr } = await runAsync(words);
+  assert.equal(code, 0, stderr);
 }
 
 test('three nodes migrate the database of 0.2.0 at once, and each serves the images of the others', async (t) => {
@@ -48,16 +51,16 @@ test('three nodes migrate the database of 0.2.0 at once, and each serves the ima
   writeFileSync(join(path, 'dump.sql'), gunzipSync(recorded('gz')));
   await tool('psql', '-Xq', '-v', 'ON_ERROR_STOP=1', '-f', join(path, 'dump.sql'), address);
   const nodes = await Promise.all(images.map((_, i) => nodeOf(t, address, recordedKeysIn(join(path, `node${i}`)))));
-  for (const { ready } of nodes) await assertLacks(firstOf(ready), images[0]);
+  for (const { ready } of nodes) await assertLacks(firstWorkshop(ready), images[0]);
   assert.equal(await query(address, 'select format from sawt.log'), '1', 'nodes of 0.2.0 can still serve');
 
-  await Promise.all(nodes.map(({ ready }, i) => upload(firstOf(ready), images[i])));
+  await Promise.all(nodes.map(({ ready }, i) => upload(firstWorkshop(ready), images[i])));
   assert.equal(await query(address, 'select format from sawt.log'), '2');
   await nodes[0].end('SIGKILL');
   await query(address, "select pg_terminate_backend(pid) from pg_stat_activity where application_name like '% blobs'");
   await nodes[0].start();
   for (const node of nodes) {
-    await assertServes(firstOf(node.ready), ...images);
+    await assertServes(firstWorkshop(node.ready), ...images);
     assert.equal(entriesOf((await node.read('log.jsonl')).text), String(gunzipSync(recorded('jsonl.gz'))));
     assert.deepEqual(await checkCodesAt(node), JSON.parse(recorded('json')).checkCodes);
   }
@@ -71,7 +74,7 @@ test('images move from a folder to a database and back, are copied there, and go
     page = jpeg(4);
   writeFileSync(
     file,
-    JSON.stringify({ ...agenda, items: [{ id: 'page', kind: 'slide', title: 'Page', image: imageOf(page) }] }),
+    JSON.stringify({ ...sampleAgenda, items: [{ id: 'page', kind: 'slide', title: 'Page', image: imageOf(page) }] }),
   );
   const { life, workshop } = await start(t, [file, '--data', data]);
   await upload(workshop, page);
@@ -93,7 +96,7 @@ test('images move from a folder to a database and back, are copied there, and go
 test('an upload is confirmed only once a standby has it, and is served after a failover', async (t) => {
   const cluster = await Databases.start(),
     nodes = await startNodes(cluster, 2),
-    [first, second] = nodes.map(({ ready }) => firstOf(ready)),
+    [first, second] = nodes.map(({ ready }) => firstWorkshop(ready)),
     [kept, unconfirmed] = [jpeg(5), jpeg(6)];
   t.after(() => stopNodes(nodes).then(() => cluster.stop()));
   await upload(first, kept);
@@ -113,11 +116,11 @@ test('of two nodes that save one edition of the participant list, one wins, and 
     address = await database('listed'),
     data = recordedKeysIn(join(path, 'data')),
     file = join(path, 'agenda.json');
-  writeFileSync(file, JSON.stringify({ ...agenda, settings: { admission: 'cards' } }));
+  writeFileSync(file, JSON.stringify({ ...sampleAgenda, settings: { admission: 'cards' } }));
   const first = await new Node([file, '--log', address, '--one-copy'], data).start();
   t.after(() => first.end());
   await (await deskAt(t, first)).act('cards', undefined, { count: 2 });
-  const both = [first, await nodeOf(t, address, data)].map(({ ready }) => firstOf(ready)),
+  const both = [first, await nodeOf(t, address, data)].map(({ ready }) => firstWorkshop(ready)),
     rowsOf = (i) => [{ card: 1, name: `Listed-name-${i}` }],
     answers = await Promise.all(both.map((at, i) => call(at, 'roster', { edition: 0, rows: rowsOf(i) }))),
     statuses = answers.map(({ status }) => status);

@@ -5,7 +5,9 @@ import { test } from 'node:test';
 
 import { unzipped } from '../plan/word_file.mjs';
 import { agendaOf, serve, vote } from '../releases/client.mjs';
-import { assertLacks, assertServes, call, download, firstOf, outcome, post, upload } from './client.mjs';
+import { call, outcome } from '../support/http.mjs';
+import { firstWorkshop } from '../support/server.mjs';
+import { assertLacks, assertServes, download, post, upload } from './client.mjs';
 import { hashOf, imageOf, jpeg } from './jpeg.mjs';
 import { png } from './png.mjs';
 
@@ -22,7 +24,7 @@ function changed(at, value) {
 async function served(t) {
   const branding = { logos: [imageOf(png, png, { backdrop: 'dark' }), imageOf(opaque)] };
   const server = await serve(agendaOf([vote('poll')], { branding })),
-    workshop = firstOf(server.ready);
+    workshop = firstWorkshop(server.ready);
   t.after(() => server.end());
   await upload(workshop, png, opaque);
   return { server, workshop };

@@ -4,7 +4,9 @@ import assert from 'node:assert/strict';
 import { randomBytes, randomUUID } from 'node:crypto';
 
 import { serve } from '../releases/client.mjs';
-import { call, firstOf, upload } from './client.mjs';
+import { call } from '../support/http.mjs';
+import { firstWorkshop } from '../support/server.mjs';
+import { upload } from './client.mjs';
 import { imageOf, jpeg } from './jpeg.mjs';
 
 const both = (ar, en) => ({ ar, en });
@@ -101,7 +103,7 @@ async function askQuestions(workshop, desk, voters) {
 /** Runs the whole day. With `with_images` false, no file is uploaded. */
 export async function presentedDay(t, with_images = true) {
   const server = await serve(agenda),
-    workshop = firstOf(server.ready),
+    workshop = firstWorkshop(server.ready),
     desk = await server.facilitator();
   t.after(() => server.end());
   if (with_images) await upload(workshop, unused, ...[...logos, ...pictures, ...pages].map(({ file }) => file));

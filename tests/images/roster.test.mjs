@@ -3,18 +3,18 @@
 import assert from 'node:assert/strict';
 import { createHmac } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { ran, scratchFolder } from '../kill/program.mjs';
 import { unzipped } from '../plan/word_file.mjs';
 import { agendaOf, closedRounds, serve, vote } from '../releases/client.mjs';
-import { call, create, firstOf, outcome, start } from './client.mjs';
+import { call, create, outcome } from '../support/http.mjs';
+import { need } from '../support/packages.mjs';
+import { runAsync, scratchFolder } from '../support/program.mjs';
+import { firstWorkshop } from '../support/server.mjs';
+import { start } from './client.mjs';
 
-const { default: readSheets } = createRequire(new URL('../../web/package.json', import.meta.url))(
-  'read-excel-file/node',
-);
+const { default: readSheets } = need('read-excel-file/node');
 
 const rows = [
   { card: 1, name: 'الاسم الأول', org: '=SUM(A1) & <Co>' },
@@ -32,7 +32,7 @@ async function withCards(t, count = 4) {
     items = [vote('named', 'plurality', { secrecy: 'named' }), vote('secret', 'plurality', { secrecy: 'secret' })],
     groups = [{ id: 'makers', name: 'Makers' }],
     server = await serve(agendaOf(items, { groups, settings: { admission: 'cards' } }), data),
-    workshop = firstOf(server.ready),
+    workshop = firstWorkshop(server.ready),
     desk = await server.facilitator();
   t.after(() => server.end());
   await desk.act('cards', undefined, { count, group: 'makers' });
@@ -53,7 +53,7 @@ test('a list is replaced only from its newest edition, and survives a secret vot
   for (const command of ['open', 'close']) await desk.act(command, 'secret'); // both rewrite the secrets
   assert.deepEqual(await list(await create(server.ready, { copy: workshop.code })), { edition: 0, rows: [] });
   await server.end('SIGKILL');
-  assert.equal((await ran(['backup', `${data}-backup`, '--data', data])).code, 0);
+  assert.equal((await runAsync(['backup', `${data}-backup`, '--data', data])).code, 0);
   for (const folder of [data, `${data}-backup`]) {
     const { listen } = (await start(t, ['--data', folder])).ready;
     assert.deepEqual(await list({ ...workshop, listen }), { edition: 1, rows });
@@ -143,7 +143,7 @@ test('after erasure no name, key or ciphertext is in the folder or in new export
   await save(workshop, 0, rows);
   assert.deepEqual(await namesIn('hand-over.zip'), [names[0]], 'the voter of a named vote, but not the list');
   assert.deepEqual(await namesIn('log.jsonl'), []);
-  assert.match((await ran(['export', workshop.code, '--data', data, '--format', 'csv'])).text, /,الاسم الأول,/);
+  assert.match((await runAsync(['export', workshop.code, '--data', data, '--format', 'csv'])).stdout, /,الاسم الأول,/);
   assert.ok(!names.some((name) => folder().includes(name)), 'the list is stored encrypted');
 
   // In its row, the blob follows the workshop's code and its name.

@@ -9,14 +9,14 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
 import { Shim } from '../faults/shim.mjs';
-import { ran, scratchFolder } from '../kill/program.mjs';
 import { closedRounds } from '../releases/client.mjs';
-import * as http from './client.mjs';
+import { admin, call, create, outcome } from '../support/http.mjs';
+import { runAsync, scratchFolder } from '../support/program.mjs';
+import { assertLacks, assertServes, download, post, start, upload } from './client.mjs';
 import { hashOf, imageOf, jpeg } from './jpeg.mjs';
 
 process.setMaxListeners(0); // each scratch folder has one
 
-const { assertLacks, assertServes, call, create, download, outcome, post, start, upload } = http;
 const [page, thumbnail, picture, logo, unused] = [1, 2, 3, 4, 5].map((seed) => jpeg(seed, { bytes: 30_000 }));
 const used = [page, thumbnail, picture, logo];
 const agenda = {
@@ -129,7 +129,7 @@ test('a full disk is named as the cause, leaves no half of a copy, and passes', 
   await create(ready, { copy: workshop.code });
   const middle = shim.calls >> 1;
   shim.fail('ENOSPC', middle, middle);
-  assert.deepEqual(await outcome(http.postWorkshop(ready, { copy: workshop.code })), [503, 'not-saving']);
+  assert.deepEqual(await outcome(admin(ready, 'workshops', { copy: workshop.code })), [503, 'not-saving']);
   const listed = await fetch(`http://${ready.listen}/api/workshops`, {
     headers: { authorization: `Bearer ${ready.admin_key}` },
   });
@@ -141,8 +141,8 @@ test('images survive kill -9 and are in a backup', async (t) => {
   await upload(workshop, ...used);
   await life.end('SIGKILL');
   await assertServes((await start(t, ['--data', data])).workshop, ...used);
-  const backup = await ran(['backup', join(path, 'backup'), '--data', data]);
-  assert.match(backup.text, /1 entries, 4 images, all verified/, backup.said);
+  const backup = await runAsync(['backup', join(path, 'backup'), '--data', data]);
+  assert.match(backup.stdout, /1 entries, 4 images, all verified/, backup.stderr);
   await assertServes((await start(t, ['--data', join(path, 'backup')])).workshop, ...used);
 });
 
@@ -171,7 +171,7 @@ test('a copy that was killed halfway is completed when its request is repeated',
   shim.count();
   await create(ready, { copy: workshop.code });
   shim.fail('kill before', shim.calls >> 1);
-  await assert.rejects(http.postWorkshop(ready, request));
+  await assert.rejects(admin(ready, 'workshops', request));
   await life.ended;
   const again = (await start(t, ['--data', data])).ready;
   assert.equal(again.workshops.length, 3);
@@ -185,8 +185,17 @@ test('take-out saves the images beside the log, and removes them from the folder
     file = join(path, 'log.jsonl');
   await upload(workshop, page, unused);
   await life.end('SIGTERM');
-  const { code, said } = await ran(['take-out', workshop.code, '--data', data, '-o', file, '--again', workshop.code]);
-  assert.equal(code, 0, said);
+  const { code, stderr } = await runAsync([
+    'take-out',
+    workshop.code,
+    '--data',
+    data,
+    '-o',
+    file,
+    '--again',
+    workshop.code,
+  ]);
+  assert.equal(code, 0, stderr);
   for (const bytes of [page, unused]) assert.deepEqual(readFileSync(`${file}.images/${hashOf(bytes)}.jpg`), bytes);
   assert.ok(!isInFolder(data, 'test image'));
 });

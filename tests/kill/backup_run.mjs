@@ -5,9 +5,11 @@
 
 import { join } from 'node:path';
 
+import { get } from '../support/http.mjs';
+import { runAsync, scratchFolder } from '../support/program.mjs';
+import { ServerProcess } from '../support/server.mjs';
 import { chances } from './chance.mjs';
 import { Auditor, entriesOf, Ledger } from './ledger.mjs';
-import { get, Life, ran, scratchFolder } from './program.mjs';
 import { Broken, pause, Season } from './season.mjs';
 
 const [backups, seed] = [process.argv[2] ?? 5, process.argv[3] ?? Date.now() % 1e6].map(Number);
@@ -24,9 +26,9 @@ function soFar(ledger) {
 }
 
 async function restored(copy, code, known, ledger) {
-  const life = new Life(['--data', copy]);
+  const life = new ServerProcess(['--data', copy]);
   const ready = await life.ready;
-  must(ready, `a server does not start on the copy:\n${life.said}`);
+  must(ready, `a server does not start on the copy:\n${life.stderr}`);
   must(ready.workshops.length === 1 && ready.workshops[0].code === code, 'the copy holds other workshops');
   const asked = (what) => get(ready, `/api/workshops/${code}/${what}`, ready.workshops[0].keys.organiser);
   const { text } = await asked('log.jsonl');
@@ -48,7 +50,7 @@ async function restored(copy, code, known, ledger) {
     );
   }
   const { code: status } = await life.end('SIGTERM');
-  must(status === 0, `the server on the copy ended with ${status}:\n${life.said}`);
+  must(status === 0, `the server on the copy ended with ${status}:\n${life.stderr}`);
   return entriesOf(text).split('\n').length - 1;
 }
 
@@ -66,16 +68,16 @@ async function run() {
     const copy = join(folder.path, `copy-${n}`),
       known = soFar(workshop.ledger);
     receipts += known.receipts;
-    const did = await ran(['backup', copy, '--data', workshop.data]);
-    must(did.code === 0, `sawt backup ended with ${did.code}: ${did.said}`);
+    const did = await runAsync(['backup', copy, '--data', workshop.data]);
+    must(did.code === 0, `sawt backup ended with ${did.code}: ${did.stderr}`);
     await life.end('SIGTERM');
     workshop.people.forEach((one) => one.leave());
     await gone;
     entries += await restored(copy, workshop.code, known, workshop.ledger);
-    const again = await ran(['backup', copy, '--data', workshop.data]);
+    const again = await runAsync(['backup', copy, '--data', workshop.data]);
     must(
-      again.code === 1 && again.said.includes('already exists'),
-      `a second backup into the same folder: ${again.code} ${again.said}`,
+      again.code === 1 && again.stderr.includes('already exists'),
+      `a second backup into the same folder: ${again.code} ${again.stderr}`,
     );
   }
   folder.remove();

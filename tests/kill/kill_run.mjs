@@ -7,9 +7,8 @@
 // It is killed while ballots are written, while it starts and replays, and while it stops. After `season` kills a new workshop begins
 // in a new folder, so that a long run stays as fast as a short one. The seed gives the same choices again, not the same timing.
 
-import { stopSignal } from '../browser/room/program.mjs';
+import { program, scratchFolder, stopSignal } from '../support/program.mjs';
 import { chances } from './chance.mjs';
-import { program, scratchFolder } from './program.mjs';
 import { Broken, pause, Season } from './season.mjs';
 
 const season = 50; // kills

@@ -3,9 +3,11 @@
 
 import { join } from 'node:path';
 
-import { stopSignal } from '../browser/room/program.mjs';
+import { writeAgenda } from '../support/agenda.mjs';
+import { get } from '../support/http.mjs';
+import { exportLog, stopSignal } from '../support/program.mjs';
+import { ServerProcess } from '../support/server.mjs';
 import { Auditor, Ledger, missedDamage } from './ledger.mjs';
-import { exported, get, Life, writeAgenda } from './program.mjs';
 import { Facilitator, PostingVoter, Voter } from './voters.mjs';
 
 const sockets = 9,
@@ -38,18 +40,18 @@ export class Season {
     this.people[0].onSight = (items) => posters.forEach((one) => one.lookAt(items));
   }
 
-  start = (env) => new Life(this.words, env);
+  start = (env) => new ServerProcess(this.words, { env });
 
   /** It was to be killed, and nothing else: a life that ended by itself, or with a sanitizer's report, is a fault. */
   killed({ code, signal }, life) {
-    if (signal !== 'SIGKILL') fail(`the program ended by itself (${code ?? signal}):\n${life.said}`);
+    if (signal !== 'SIGKILL') fail(`the program ended by itself (${code ?? signal}):\n${life.stderr}`);
   }
 
   /** Ready, and before anybody has come the log that it serves and its results are held against the ledger. */
   async served(life) {
     const ready = await life.ready;
     if (!ready) this.killed(await life.ended, life);
-    this.startMs = performance.now() - life.begun;
+    this.startMs = performance.now() - life.started_ms;
     const [workshop, ...others] = ready.workshops;
     if (others.length > 0 || (this.code ?? workshop.code) !== workshop.code)
       fail('the workshop has another code, or company');
@@ -58,7 +60,7 @@ export class Season {
       get(ready, `/api/workshops/${this.code}/${what}`, workshop.keys.organiser).catch(async (error) => {
         const how = await Promise.race([life.ended, pause(2000)]);
         fail(
-          `${what}: ${error.cause ?? error}; the program ${how ? `ended with ${how.code ?? how.signal}` : 'still runs'}:\n${life.said}`,
+          `${what}: ${error.cause ?? error}; the program ${how ? `ended with ${how.code ?? how.signal}` : 'still runs'}:\n${life.stderr}`,
         );
       });
     this.audit((await asked('log.jsonl')).text);
@@ -77,13 +79,14 @@ export class Season {
       until = performance.now() + patienceMs;
     while (this.ledger.receipts < many && life.child.exitCode === null && life.child.signalCode === null) {
       await pause(1);
-      if (performance.now() > until) fail(`nothing was acknowledged for a long time; the program says:\n${life.said}`);
+      if (performance.now() > until)
+        fail(`nothing was acknowledged for a long time; the program says:\n${life.stderr}`);
     }
   }
 
   async auditFolder() {
-    const { text, code, said } = await exported(this.code, this.data);
-    if (code !== 0) fail(`sawt export ended with ${code}: ${said}`);
+    const { stdout: text, code, stderr } = await exportLog(this.code, this.data);
+    if (code !== 0) fail(`sawt export ended with ${code}: ${stderr}`);
     this.audit(text);
     return text;
   }
@@ -103,7 +106,7 @@ export class Season {
     this.people.forEach((one) => one.leave());
     await gone;
     if (how.code !== 0 && stopSignal !== 'SIGKILL')
-      fail(`told to stop, it ended with ${how.code ?? how.signal}:\n${life.said}`);
+      fail(`told to stop, it ended with ${how.code ?? how.signal}:\n${life.stderr}`);
     const missed = missedDamage(await this.auditFolder(), this.ledger);
     if (missed.length > 0) fail(`this test would not notice: ${missed.join(', ')}`);
   }

@@ -6,9 +6,9 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { Facilitator, Voter } from '../browser/room/clients.mjs';
-import { until } from '../browser/engines/until.mjs';
-import { Server } from '../browser/room/server.mjs';
+import { Facilitator, Voter } from '../support/client.mjs';
+import { Server } from '../support/server.mjs';
+import { until } from '../support/until.mjs';
 
 const VOTERS = 12;
 const KILLS = 10;
@@ -49,7 +49,7 @@ test('killed while a secret vote is closed: every ballot is opened once, and the
     assert.notDeepEqual(keepers(running), [], 'a key is on the disk before anybody votes');
     hall.forEach((voter, i) => voter.cast('kept', { choice: i < round ? 'a' : 'b' }, { round }));
     await Promise.all(hall.map((voter) => voter.settled()));
-    desk.line.send({ type: 'act', id: `close-in-round-${round}`, do: 'close', item: 'kept' });
+    desk.connection.send({ type: 'act', id: `close-in-round-${round}`, do: 'close', item: 'kept' });
     await new Promise((done) => setTimeout(done, round - 1)); // a millisecond later each time
     await running.kill();
     await running.restart();

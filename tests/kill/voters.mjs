@@ -3,11 +3,11 @@
 // what they were told stands in the ledger.
 
 import { request, Agent } from 'node:http';
-import { createRequire } from 'node:module';
 
-import { agenda } from './program.mjs';
+import { sampleAgenda } from '../support/agenda.mjs';
+import { need } from '../support/packages.mjs';
 
-const WebSocket = createRequire(new URL('../../web/package.json', import.meta.url))('ws');
+const WebSocket = need('ws');
 
 /** A JSON WebSocket whose end is no error: `closed` comes once, after the last message. */
 function connect(ready, { open, message, closed }) {
@@ -76,8 +76,8 @@ export class Voter extends Person {
       type: 'hello',
       role: 'voter',
       lang: 'en',
-      also: agenda.items.map(({ id }) => id),
-      ...(this.token ? { token: this.token } : { group: this.chance.of(agenda.groups).id }),
+      also: sampleAgenda.items.map(({ id }) => id),
+      ...(this.token ? { token: this.token } : { group: this.chance.of(sampleAgenda.groups).id }),
     };
   }
 

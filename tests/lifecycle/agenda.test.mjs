@@ -6,9 +6,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { program } from '../browser/room/server.mjs';
 import { facilitator, server, voters } from '../browser/room/suite.mjs';
-import { agendaOf, create, download, outcome, poll, request } from './api.mjs';
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { program } from '../support/program.mjs';
+import { create, download, outcome, request } from './api.mjs';
 
 const filesIn = (folder) =>
   readdirSync(new URL(folder, import.meta.url)).map((name) => [
@@ -127,7 +128,7 @@ test('a duplicate has new keys and no ballots, and the same request makes only o
   assert.deepEqual(second, first);
   await running.kill();
   await running.restart();
-  running.knows(original);
+  running.useWorkshop(original);
   assert.deepEqual(await create(running, wanted), first);
   assert.equal((await running.workshops()).length, 2);
   assert.notEqual((await create(running, { ...wanted, id: 'click-2' })).code, first.code);
@@ -157,7 +158,10 @@ test('a whole agenda replaces that of a workshop until somebody joins', async (t
 
   const console = await facilitator(t, running);
   await voters(t, running, [null]);
-  await console.line.hear('the participant has joined', ({ type, voters: joined }) => type === 'room' && joined === 1);
+  await console.connection.waitFor(
+    'the participant has joined',
+    ({ type, voters: joined }) => type === 'room' && joined === 1,
+  );
   assert.deepEqual(outcome(await request(running, path, running.keys.facilitator, agendaOf([]))), [409, 'bad-act']);
   assert.equal((await download(running)).items.length, 30);
 });

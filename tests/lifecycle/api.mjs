@@ -2,17 +2,6 @@
 
 import assert from 'node:assert/strict';
 
-export const poll = (id, more = {}) => ({
-  id,
-  kind: 'vote',
-  title: id,
-  method: 'plurality',
-  options: ['a', 'b'].map((option) => ({ id: option, text: option.toUpperCase() })),
-  ...more,
-});
-
-export const agendaOf = (items, more = {}) => ({ sawt: 1, title: 'Sample', languages: ['en'], items, ...more });
-
 /** A body makes it a POST. */
 export async function request(running, path, key, body) {
   const answer = await fetch(`http://127.0.0.1:${running.port}/api/workshops${path}`, {

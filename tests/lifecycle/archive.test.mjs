@@ -8,10 +8,11 @@ import { test } from 'node:test';
 
 import { compareRounds } from '../../web/records/compare.js';
 import { replay } from '../../web/records/recount.js';
-import { until } from '../browser/engines/until.mjs';
-import { program } from '../browser/room/server.mjs';
 import { facilitator, server, voters } from '../browser/room/suite.mjs';
-import { agendaOf, create, outcome, poll, request } from './api.mjs';
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { program } from '../support/program.mjs';
+import { until } from '../support/until.mjs';
+import { create, outcome, request } from './api.mjs';
 
 const post = (workshop, route, body = {}, key = workshop.keys.facilitator) =>
   request(workshop, `/${workshop.code}/${route}`, key, body);
@@ -30,7 +31,7 @@ test('an archived workshop refuses joins and commands, also after a restart, and
   await console.act('close', { item: 'one' });
   assert.deepEqual(outcome(await post(running, 'archive', {}, running.keys.organiser)), [401, 'wrong-key']);
   assert.equal((await post(running, 'archive')).status, 200);
-  await console.line.hear('the console is told', ({ workshop }) => workshop?.archived);
+  await console.connection.waitFor('the console is told', ({ workshop }) => workshop?.archived);
   await assert.rejects(console.act('open', { item: 'two' }), /refused: archived/);
 
   await running.kill();
@@ -92,7 +93,7 @@ test('deleting a workshop in the middle of a vote erases it and loses no ballot 
     [],
   );
   assert.equal(
-    (await console.line.hear('the console is sent away', ({ type }) => type === 'bye')).reason,
+    (await console.connection.waitFor('the console is sent away', ({ type }) => type === 'bye')).reason,
     'unknown-workshop',
   );
   leaving.forEach((voter) => voter.stop());

@@ -7,7 +7,8 @@ import { test } from 'node:test';
 import { keptAgenda } from '../../web/desk/rehearsal/kept_agenda.js';
 import { facilitator, server } from '../browser/room/suite.mjs';
 import { imageOf, jpeg } from '../images/jpeg.mjs';
-import { create, download, poll, request } from './api.mjs';
+import { poll } from '../support/agenda.mjs';
+import { create, download, request } from './api.mjs';
 
 const schema = JSON.parse(readFileSync(new URL('../../docs/agenda.schema.json', import.meta.url), 'utf8'));
 const text = (en) => ({ en, ar: `نموذج ${en}` });

@@ -5,9 +5,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { Life, scratchFolder } from '../kill/program.mjs';
-import { agendaOf, create, outcome, poll, request } from './api.mjs';
 import { connect } from '../releases/client.mjs';
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { scratchFolder } from '../support/program.mjs';
+import { ServerProcess } from '../support/server.mjs';
+import { create, outcome, request } from './api.mjs';
 
 const { path } = scratchFolder(),
   data = join(path, 'data'),
@@ -18,9 +20,9 @@ const { path } = scratchFolder(),
 let life, running;
 async function restart(signal, ...words) {
   await life?.end(signal);
-  life = new Life([...words, '--data', data]);
+  life = new ServerProcess([...words, '--data', data]);
   const ready = await life.ready;
-  assert.ok(ready, life.said);
+  assert.ok(ready, life.stderr);
   running = { ready, port: ready.listen.split(':')[1] };
 }
 const socket = ({ code }, hello) => connect(`ws://${running.ready.listen}/ws/${code}`, hello);

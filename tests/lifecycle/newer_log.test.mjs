@@ -8,9 +8,10 @@ import { test } from 'node:test';
 import { examine } from '../../web/check/examine.js';
 import { openLibrary } from '../../web/check/library.js';
 import { entries, logKey, seal } from '../../web/test/unit/sealed_log.js';
-import { program } from '../browser/room/server.mjs';
 import { server } from '../browser/room/suite.mjs';
-import { agendaOf, create, poll } from './api.mjs';
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { program } from '../support/program.mjs';
+import { create } from './api.mjs';
 
 const key = logKey('482913');
 const first = { type: 'workshop', code: '482913', agenda: agendaOf([poll('one')]) };

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { replay } from '../../web/records/recount.js';
-import { scratchFolder } from '../kill/program.mjs';
 import { agendaOf, closedRounds, serve, vote } from '../releases/client.mjs';
+import { scratchFolder } from '../support/program.mjs';
 import { request } from './api.mjs';
 
 /** @param {Awaited<ReturnType<typeof serve>>} server @param {string} path @param {string} key */

@@ -3,10 +3,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { until } from '../browser/engines/until.mjs';
-import { Line, newId } from '../browser/room/clients.mjs';
 import { atEnd, facilitator, server } from '../browser/room/suite.mjs';
-import { agendaOf, request } from './api.mjs';
+import { agendaOf } from '../support/agenda.mjs';
+import { Connection, newId } from '../support/client.mjs';
+import { until } from '../support/until.mjs';
+import { request } from './api.mjs';
 
 /** Casts a ballot for each list of words, and closes the vote, and returns its complete tally. */
 async function counted(t, lists) {
@@ -15,11 +16,11 @@ async function counted(t, lists) {
   const desk = await facilitator(t, running);
   await desk.act('open', { item: 'w' });
   for (const words of lists) {
-    const phone = await Line.open(running.port, running.code, { role: 'voter' });
+    const phone = await Connection.open(running, { role: 'voter' });
     atEnd(t, () => phone.close());
     const id = newId();
     phone.send({ type: 'cast', id, item: 'w', round: 1, ballot: { words } });
-    assert.equal((await phone.hear('the answer', (message) => message.id === id)).type, 'receipt');
+    assert.equal((await phone.waitFor('the answer', (message) => message.id === id)).type, 'receipt');
   }
   await desk.act('close', { item: 'w' });
   // A slow count runs on another thread, and the last live tally is served until it ends. That one has no verdict.

@@ -11,7 +11,8 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
-import { Life, scratchFolder } from '../kill/program.mjs';
+import { scratchFolder } from '../support/program.mjs';
+import { ServerProcess } from '../support/server.mjs';
 
 const { SAWT_LOAD: load, RAW_SERVER: raw } = process.env;
 const agenda = (name) => fileURLToPath(new URL(`agendas/${name}.json`, import.meta.url));
@@ -128,17 +129,19 @@ async function aServerThatRelays() {
 const folder = scratchFolder();
 // AddressSanitizer must give freed memory back and keep no stack traces, or its own growth would hide the server's.
 const frugal = 'quarantine_size_mb=0:thread_local_quarantine_size_kb=0:malloc_context_size=0';
-const life = new Life(['--data', join(folder.path, 'data')], {
-  ASAN_OPTIONS: `${process.env.ASAN_OPTIONS ?? ''}:${frugal}`,
+const life = new ServerProcess(['--data', join(folder.path, 'data')], {
+  env: {
+    ASAN_OPTIONS: `${process.env.ASAN_OPTIONS ?? ''}:${frugal}`,
+  },
 });
 const ready = await life.ready;
-assert.ok(ready, life.said);
+assert.ok(ready, life.stderr);
 writeFileSync(join(folder.path, 'ready.json'), JSON.stringify(ready));
 const server = ['--ready', join(folder.path, 'ready.json'), '--server-pid', life.child.pid];
 await aServerThatRelays();
 await votersInAHurry(server);
 await aRoomThatFails(server);
 const { code } = await life.end('SIGTERM');
-assert.equal(code, 0, life.said);
+assert.equal(code, 0, life.stderr);
 folder.remove();
 process.exit(0);

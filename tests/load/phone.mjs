@@ -5,9 +5,10 @@
 
 import { launch } from '../browser/engines/index.mjs';
 import { agenda } from '../browser/room/agenda.mjs';
-import { Facilitator } from '../browser/room/clients.mjs';
 import { Link } from '../browser/room/link.mjs';
-import { Server, program } from '../browser/room/server.mjs';
+import { Facilitator } from '../support/client.mjs';
+import { program } from '../support/program.mjs';
+import { Server } from '../support/server.mjs';
 
 const browser = await launch('chromium');
 

@@ -1,14 +1,14 @@
 // One voter with a phone: comes, chooses a group, thinks, votes, sometimes thinks again, sometimes falls off the network
 // and comes back as the same voter. Knows nothing of the other voters; tells what happens through `tell`.
 
-import { createRequire } from 'node:module';
 import { randomBytes } from 'node:crypto';
 import http from 'node:http';
 import https from 'node:https';
 
+import { need } from '../support/packages.mjs';
 import { ballotOf, fraction, groupOf } from './ballots.mjs';
 
-const WebSocket = createRequire(new URL('../../web/package.json', import.meta.url))('ws');
+const WebSocket = need('ws');
 
 // Times of the contract: a ping after 2 s without a word, the socket is given up after 6 s.
 const quietMs = 2000;

@@ -8,9 +8,10 @@ import { execFile } from 'node:child_process';
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { get, scratchFolder } from '../kill/program.mjs';
 import { pause } from '../kill/season.mjs';
 import { loadProgram } from '../load/compare/contenders.mjs';
+import { get } from '../support/http.mjs';
+import { scratchFolder } from '../support/program.mjs';
 import { Databases, tool } from './databases.mjs';
 import { deskAt, guest, Node, startNodes, stopNodes } from './nodes.mjs';
 

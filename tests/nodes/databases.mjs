@@ -7,9 +7,9 @@ import { createServer } from 'node:net';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 
-import { until } from '../browser/engines/until.mjs';
 import { Link } from '../browser/room/link.mjs';
-import { scratchFolder } from '../kill/program.mjs';
+import { scratchFolder } from '../support/program.mjs';
+import { until } from '../support/until.mjs';
 
 const versions = '/usr/lib/postgresql';
 const programs = process.env.SAWT_POSTGRES ?? join(versions, String(Math.max(...readdirSync(versions))), 'bin');

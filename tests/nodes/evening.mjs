@@ -3,11 +3,11 @@
 
 import { createHash } from 'node:crypto';
 
-import { until } from '../browser/engines/until.mjs';
 import { Auditor, entriesOf, Ledger } from '../kill/ledger.mjs';
-import { get } from '../kill/program.mjs';
 import { Broken, compareTallies, pause } from '../kill/season.mjs';
 import { Facilitator, PostingVoter, Voter } from '../kill/voters.mjs';
+import { get } from '../support/http.mjs';
+import { until } from '../support/until.mjs';
 import { Databases } from './databases.mjs';
 import { startNodes, stopNodes } from './nodes.mjs';
 

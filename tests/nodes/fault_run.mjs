@@ -3,10 +3,10 @@
 //
 //   fault_run.mjs [FAULTS [SEED [VOTERS]]]     without a number each kind once, and no wildcard control
 
-import { until } from '../browser/engines/until.mjs';
 import { chances } from '../kill/chance.mjs';
-import { ran } from '../kill/program.mjs';
 import { Broken, pause } from '../kill/season.mjs';
+import { runAsync } from '../support/program.mjs';
+import { until } from '../support/until.mjs';
 import { standbyNames } from './databases.mjs';
 import { Evening } from './evening.mjs';
 
@@ -94,7 +94,7 @@ const faults = {
     for (const node of nodes) await node.saves(false);
     const { newest } = ledger;
     await databases.primary.set('synchronous_standby_names', '');
-    await until('a node says why it does not save', () => /one disk only.*\n$/.test(nodes[0].life.said));
+    await until('a node says why it does not save', () => /one disk only.*\n$/.test(nodes[0].life.stderr));
     if (ledger.newest !== newest) throw new Broken('a ballot was acknowledged that one disk alone has');
     await databases.primary.set('synchronous_standby_names', standbyNames);
     await Promise.all(databases.standbys.map((one) => one.start()));
@@ -143,8 +143,8 @@ async function isCaught(chance, [spoil, finding]) {
     await endWaitingSessions(evening, databases.primary);
     await evening.empty();
     await databases.failOver();
-    const { text } = await until('the log is exported', async () => {
-      const made = await ran(['export', code, '--data', nodes[0].data, '--log', databases.address()]);
+    const { stdout: text } = await until('the log is exported', async () => {
+      const made = await runAsync(['export', code, '--data', nodes[0].data, '--log', databases.address()]);
       return made.code === 0 && made;
     });
     evening.hold(text);
@@ -176,7 +176,7 @@ for (let done = 0; done < many;) {
   } catch (error) {
     console.error(
       error,
-      ...evening.nodes.map(({ life }) => `\na node said:\n${life.said.slice(-2000)}`),
+      ...evening.nodes.map(({ life }) => `\na node said:\n${life.stderr.slice(-2000)}`),
       ...evening.databases.all.map(({ said }) => `\na server said:\n${said}`),
     );
     process.exit(1);

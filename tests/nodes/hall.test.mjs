@@ -9,12 +9,14 @@ import { after, before, describe, test } from 'node:test';
 import { promisify } from 'node:util';
 
 import { encryptBallot } from '../../web/phone/encryption/messages.js';
-import { until } from '../browser/engines/until.mjs';
 import { raceForKeys } from '../cli/key_race.mjs';
 import { Caller } from '../faults/caller.mjs';
 import { entriesOf, Ledger } from '../kill/ledger.mjs';
-import { agenda, get, ran, scratchFolder } from '../kill/program.mjs';
 import { Visitor } from '../plain/visitor.mjs';
+import { sampleAgenda } from '../support/agenda.mjs';
+import { get } from '../support/http.mjs';
+import { runAsync, scratchFolder } from '../support/program.mjs';
+import { until } from '../support/until.mjs';
 import { Databases, standbyNames, tool } from './databases.mjs';
 import { deskAt, startNodes, stopNodes, voterAt } from './nodes.mjs';
 
@@ -32,7 +34,11 @@ describe('three nodes', () => {
   /** A workshop that is made at the first node; the others have not heard of it yet. */
   async function workshop(vote = {}) {
     const { listen, admin_key } = nodes[0].ready,
-      body = JSON.stringify({ ...agenda, settings: { group_limit: 1 }, items: [{ ...agenda.items[1], ...vote }] }),
+      body = JSON.stringify({
+        ...sampleAgenda,
+        settings: { group_limit: 1 },
+        items: [{ ...sampleAgenda.items[1], ...vote }],
+      }),
       made = await until('a workshop is made', async () => {
         const answer = await fetch(`http://${listen}/api/workshops`, {
           method: 'POST',
@@ -62,7 +68,7 @@ describe('three nodes', () => {
     for (const { ready } of nodes) assert.deepEqual(ready.workshops, [nodes[0].workshop]);
     const dump = await tool('pg_dump', ...databases.primary.words, '-n', 'sawt', 'sawt'),
       has = (text) => dump.includes(text) || dump.includes(Buffer.from(text).toString('hex'));
-    assert.equal(has(agenda.title), true);
+    assert.equal(has(sampleAgenda.title), true);
     assert.deepEqual(Object.values(nodes[0].workshop.keys).filter(has), []);
   });
 
@@ -75,16 +81,16 @@ describe('three nodes', () => {
       ['', { PGHOST: hosts, PGPORT: ports }],
       ['?service=votes', { PGSERVICEFILE: services }],
     ]) {
-      const { code, said } = await ran(
+      const { code, stderr } = await runAsync(
         ['keys', '--data', nodes[0].data, '--log', `postgres://sawt@/sawt${query}`],
         env,
       );
-      assert.equal(code, 0, said);
+      assert.equal(code, 0, stderr);
     }
   });
 
   test('warn when a wildcard replaces the names of the standbys, and go on saving', async () => {
-    const warned = () => /synchronous_standby_names contains \*/.test(nodes[0].life.said);
+    const warned = () => /synchronous_standby_names contains \*/.test(nodes[0].life.stderr);
     assert.equal(warned(), false);
     await databases.primary.set('synchronous_standby_names', 'ANY 1 (*)');
     await until('a node warns', warned);
@@ -99,7 +105,7 @@ describe('three nodes', () => {
     let turn = 0;
     Object.defineProperty(visitor, 'port', { get: () => nodes[++turn % 3].ready.listen.split(':')[1] });
     let paper = await (await visitor.open(`/plain/${nodes[0].workshop.code}`)).send();
-    if (paper.view === 'group') paper = await paper.send({ group: agenda.groups[0].id });
+    if (paper.view === 'group') paper = await paper.send({ group: sampleAgenda.groups[0].id });
     const codes = [];
     for (const choice of 'aabaa')
       codes.push(await until('a receipt', async () => (await paper.send({ choice })).code('receipt')));
@@ -308,7 +314,7 @@ describe('three nodes', () => {
         returning last, convert_to('{"at":"2030-01-01T00:00:00Z","entry":' || last || ',"type":"of-a-newer-version"}', 'UTF8') as line)
       insert into sawt.batch select '${code}', last, sha256('\\x00' || line), line from next`);
     assert.equal((await nodes[1].life.ended).code, 3);
-    assert.match(nodes[1].life.said, /sawt: workshop \d+ needs a newer version of Sawt/);
+    assert.match(nodes[1].life.stderr, /sawt: workshop \d+ needs a newer version of Sawt/);
     await databases.primary.sql('update sawt.log set format = 3');
     await assert.rejects(nodes[1].start(), /a newer version of Sawt \(format 3/);
   });

@@ -4,12 +4,15 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { until } from '../browser/engines/until.mjs';
 import { Link } from '../browser/room/link.mjs';
 import { Caller } from '../faults/caller.mjs';
 import { Ledger } from '../kill/ledger.mjs';
-import { agenda as sample, get, Life, scratchFolder } from '../kill/program.mjs';
 import { pause } from '../kill/season.mjs';
+import { sampleAgenda } from '../support/agenda.mjs';
+import { get } from '../support/http.mjs';
+import { scratchFolder } from '../support/program.mjs';
+import { ServerProcess } from '../support/server.mjs';
+import { until } from '../support/until.mjs';
 
 export const publicUrl = 'https://vote.example.org';
 
@@ -22,9 +25,9 @@ export class Node {
 
   /** @param {Record<string, string>} [env] */
   async start(env) {
-    this.life = new Life([...this.words, '--data', this.data, '--public-url', publicUrl], env);
+    this.life = new ServerProcess([...this.words, '--data', this.data, '--public-url', publicUrl], { env });
     this.ready = await this.life.ready;
-    if (!this.ready) throw new Error(`a node does not start: ${this.life.said}`);
+    if (!this.ready) throw new Error(`a node does not start: ${this.life.stderr}`);
     return this;
   }
 
@@ -53,7 +56,7 @@ export class Node {
 }
 
 /** They start together, with the same two key files and the same agenda. */
-export async function startNodes(databases, many, { agenda = sample, words = [], name } = {}) {
+export async function startNodes(databases, many, { agenda = sampleAgenda, words = [], name } = {}) {
   const { path } = scratchFolder(),
     keys = { 'admin-key': randomBytes(16).toString('base64url'), 'log-key': randomBytes(32).toString('base64') };
   writeFileSync(join(path, 'agenda.json'), JSON.stringify(agenda));

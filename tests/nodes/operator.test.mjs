@@ -7,25 +7,28 @@ import { once } from 'node:events';
 import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { connect } from 'node:tls';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 
-import { until } from '../browser/engines/until.mjs';
 import { entriesOf } from '../kill/ledger.mjs';
-import { get, Life, ran, scratchFolder, writeAgenda } from '../kill/program.mjs';
 import { assertFeatures } from '../releases/features.mjs';
 import { assertTiedDay } from '../releases/features_0_4.mjs';
+import { writeAgenda } from '../support/agenda.mjs';
+import { get } from '../support/http.mjs';
+import { need } from '../support/packages.mjs';
+import { runAsync, scratchFolder } from '../support/program.mjs';
+import { ServerProcess } from '../support/server.mjs';
+import { until } from '../support/until.mjs';
 import { Databases, freePort, tool } from './databases.mjs';
 import { deskAt, Node, publicUrl, startNodes, stopNodes, voterAt } from './nodes.mjs';
 import { checkCodesAt, recordedKeysIn } from './recorded.mjs';
 
 process.setMaxListeners(0); // each scratch folder has one
 
-const WebSocket = createRequire(new URL('../../web/package.json', import.meta.url))('ws');
+const WebSocket = need('ws');
 const inTree = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 const serviceFile = (name) => readFileSync(inTree(`server/service/${name}`), 'utf8');
 
@@ -58,8 +61,8 @@ async function head(protocol, port, path, tls) {
 }
 
 async function succeeds(...words) {
-  const { code, text, said } = await ran(words);
-  assert.equal(code, 0, said);
+  const { code, stdout: text, stderr } = await runAsync(words);
+  assert.equal(code, 0, stderr);
   return text;
 }
 
@@ -105,10 +108,10 @@ describe('an operator', () => {
     await desk.act('open', 'kept');
     await vote(laptop);
     const up = ['backup', address, '--data', data, '--one-copy'];
-    assert.equal((await ran(up)).code, 1, 'not while the laptop goes on');
+    assert.equal((await runAsync(up)).code, 1, 'not while the laptop goes on');
     await laptop.end('SIGTERM');
     await succeeds(...up);
-    assert.match((await ran(up)).said, /already has Sawt data/);
+    assert.match((await runAsync(up)).stderr, /already has Sawt data/);
     await vote(await served(t, ['--log', address, '--one-copy'], data));
     await succeeds('backup', back, '--data', data, '--log', address, '--one-copy');
     const again = await served(t, [], back);
@@ -125,7 +128,7 @@ describe('an operator', () => {
     );
     await assert.rejects(new Node(['--log', address], data).start(), /one disk only.*--one-copy/);
     await assert.rejects(new Node(['--log', address.replace('@', ':word@')], data).start(), /PGPASSFILE/);
-    assert.match((await ran(['serve', '--log', address, '--data', data])).said, /--public-url/);
+    assert.match((await runAsync(['serve', '--log', address, '--data', data])).stderr, /--public-url/);
   });
 
   // Each is the sawt.db that an earlier version left of a sample workshop, beside the entries that it exported.
@@ -188,14 +191,14 @@ describe('an operator', () => {
       create function pg_catalog.clock_timestamp() returns timestamptz language sql
         as 'select real_clock() + ahead from public.drift'`);
     const node = await served(t, ['--log', address, '--one-copy'], join(scratchFolder().path, 'data'));
-    await until('it warns of fsync', () => /fsync = off/.test(node.life.said));
+    await until('it warns of fsync', () => /fsync = off/.test(node.life.stderr));
     await inside(`update public.drift set ahead = '30 s'`);
     await until('the gauge follows', async () => {
       const { text } = await get(node.ready, '/metrics', node.ready.admin_key);
       return text.match(/^sawt_clock_difference_seconds (\S+)/m)[1] > 25;
     });
-    assert.equal(node.life.said.match(/fsync = off/g).length, 1);
-    assert.doesNotMatch(node.life.said, /synchronous_standby_names/);
+    assert.equal(node.life.stderr.match(/fsync = off/g).length, 1);
+    assert.doesNotMatch(node.life.stderr, /synchronous_standby_names/);
   });
 
   test('uses a prepared schema without the right to create one, and is told when sessions are shared', async (t) => {
@@ -208,9 +211,9 @@ describe('an operator', () => {
     // As with a pooler in transaction mode, the next transaction finds none of the prepared statements.
     await inside(`create or replace function sawt.confirm() returns void language plpgsql
       as $$ begin execute 'deallocate all'; end $$`);
-    const life = new Life([...words, '--data', data, '--public-url', publicUrl]);
+    const life = new ServerProcess([...words, '--data', data, '--public-url', publicUrl]);
     t.after(() => life.end());
-    await until('it names the cause', () => /pooler to session mode/.test(life.said));
+    await until('it names the cause', () => /pooler to session mode/.test(life.stderr));
   });
 
   test('has a service that is told by its environment, prints no key, and takes a new certificate', async (t) => {
@@ -224,15 +227,15 @@ describe('an operator', () => {
         SAWT_TLS_KEY: `${file}.key`,
         SAWT_REDIRECT_LISTEN: `127.0.0.1:${await freePort()}`,
       },
-      life = new Life([writeAgenda(path)], env);
+      life = new ServerProcess([writeAgenda(path)], { env });
     let printed = '';
     life.child.stdout.on('data', (text) => (printed += text));
     t.after(() => life.end());
     const port = (await life.ready).listen.split(':')[1],
-      keys = (await ran(['keys'], env)).text.match(/(?<=vote\.example\.org\S+#key=)\S+/g);
+      keys = (await runAsync(['keys'], env)).stdout.match(/(?<=vote\.example\.org\S+#key=)\S+/g);
     assert.equal(keys.length, 4);
     assert.deepEqual(
-      keys.filter((key) => (printed + life.said).includes(key)),
+      keys.filter((key) => (printed + life.stderr).includes(key)),
       [],
     );
     for (const plain of [port, env.SAWT_REDIRECT_LISTEN.split(':')[1]])
@@ -246,7 +249,7 @@ describe('an operator', () => {
     };
     writeFileSync(file, 'half written');
     life.child.kill('SIGHUP');
-    await until('it says what is wrong', () => life.said.includes('keeping the old certificate'));
+    await until('it says what is wrong', () => life.stderr.includes('keeping the old certificate'));
     assert.equal(await shown(), 'old');
     certificate(path, 'new');
     life.child.kill('SIGHUP');

@@ -8,11 +8,12 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
-import { until } from '../browser/engines/until.mjs';
 import { entriesOf } from '../kill/ledger.mjs';
-import { agenda, ran, scratchFolder } from '../kill/program.mjs';
 import { recordFeatures } from '../releases/features.mjs';
 import { recordTiedDay } from '../releases/features_0_4.mjs';
+import { sampleAgenda } from '../support/agenda.mjs';
+import { runAsync, scratchFolder } from '../support/program.mjs';
+import { until } from '../support/until.mjs';
 import { Databases, tool } from './databases.mjs';
 import { deskAt, Node, voterAt } from './nodes.mjs';
 import { checkCodesAt, recordedKeysIn } from './recorded.mjs';
@@ -36,7 +37,7 @@ const options = [
 
 const { path } = scratchFolder();
 const items = votes.map(([vote]) => ({ kind: 'vote', title: vote.id, options, ...vote }));
-writeFileSync(join(path, 'agenda.json'), JSON.stringify({ ...agenda, title: 'ورشة', sample: false, items }));
+writeFileSync(join(path, 'agenda.json'), JSON.stringify({ ...sampleAgenda, title: 'ورشة', sample: false, items }));
 const databases = await Databases.start({ servers: 1 });
 const words = [join(path, 'agenda.json'), '--log', databases.address(), '--one-copy'];
 const node = await new Node(words, recordedKeysIn(join(path, 'data'))).start();
@@ -58,7 +59,7 @@ await node.end('SIGTERM');
 const dump = await tool('pg_dump', '--no-owner', databases.address());
 await databases.stop();
 
-const version = (await ran(['--version'])).text.split(/\s/)[1];
+const version = (await runAsync(['--version'])).stdout.split(/\s/)[1];
 const save = (ending, content) => writeFileSync(new URL(`earlier/${version}${ending}`, import.meta.url), content);
 save('.sql.gz', gzipSync(`${dump.replace(/^\\(un)?restrict .*$/gm, '')}\n`)); // older versions of psql lack these commands
 save('.sql.jsonl.gz', gzipSync(entries));

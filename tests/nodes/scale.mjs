@@ -6,10 +6,10 @@
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
-import { until } from '../browser/engines/until.mjs';
 import { loadProgram } from '../load/compare/contenders.mjs';
 import { kept } from '../load/compare/servers.mjs';
 import { short } from '../load/compare/tables.mjs';
+import { until } from '../support/until.mjs';
 import { Databases } from './databases.mjs';
 import { guest, startNodes, stopNodes } from './nodes.mjs';
 

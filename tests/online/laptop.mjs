@@ -3,10 +3,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { until } from '../browser/engines/until.mjs';
-import { Life, program, scratchFolder } from '../kill/program.mjs';
 import { agendaOf, vote } from '../releases/client.mjs';
-import { admin, deskOf } from '../transfer/workshops.mjs';
+import { admin } from '../support/http.mjs';
+import { scratchFolder } from '../support/program.mjs';
+import { ServerProcess } from '../support/server.mjs';
+import { until } from '../support/until.mjs';
+import { deskOf } from '../transfer/workshops.mjs';
 
 export async function startLaptop(t, words, { listen, folder = scratchFolder().path } = {}) {
   const file = join(folder, 'agenda.json');
@@ -14,9 +16,9 @@ export async function startLaptop(t, words, { listen, folder = scratchFolder().p
     file,
     JSON.stringify(agendaOf([vote('first'), vote('second')], { groups: [{ id: 'makers', name: 'Makers' }] })),
   );
-  const life = new Life([file, '--data', join(folder, 'data'), ...words], {}, program, listen),
+  const life = new ServerProcess([file, '--data', join(folder, 'data'), ...words], { listen }),
     ready = await life.ready;
-  if (!ready) throw new Error(life.said);
+  if (!ready) throw new Error(life.stderr);
   t.after(() => life.end());
   const workshop = { listen: ready.listen, ...ready.workshops[0] },
     online = async (changes) => (await admin(ready, 'online', changes)).json();

@@ -4,11 +4,12 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { test } from 'node:test';
 
-import { need } from '../browser/engines/packages.mjs';
-import { create, upload } from '../images/client.mjs';
+import { upload } from '../images/client.mjs';
 import { hashOf, jpeg } from '../images/jpeg.mjs';
 import { nameOf, routes } from '../privacy/routes.mjs';
 import { agendaOf, connect, vote } from '../releases/client.mjs';
+import { create } from '../support/http.mjs';
+import { need } from '../support/packages.mjs';
 import { deskOf } from '../transfer/workshops.mjs';
 import { startLaptop } from './laptop.mjs';
 

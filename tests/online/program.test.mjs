@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
-import { until } from '../browser/engines/until.mjs';
-import { ran, scratchFolder } from '../kill/program.mjs';
+import { runAsync, scratchFolder } from '../support/program.mjs';
+import { until } from '../support/until.mjs';
 import { startLaptop } from './laptop.mjs';
 
 const standIn = fileURLToPath(new URL('stand_in_tunnel.mjs', import.meta.url));
@@ -74,8 +74,8 @@ test('a program that cannot start, and wrong options, are reported', async (t) =
     [/must be https/, '--online-url', 'http://vote.example.org'],
     [/needs no tunnel/, '--tunnel-command', 'true', '--public-url', 'https://vote.example.org'],
   ]) {
-    const { code, said } = await ran(['serve', '--log', 'memory', '--data', laptop.folder, ...words]);
+    const { code, stderr } = await runAsync(['serve', '--log', 'memory', '--data', laptop.folder, ...words]);
     assert.equal(code, 2);
-    assert.match(said, pattern);
+    assert.match(stderr, pattern);
   }
 });

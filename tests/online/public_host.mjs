@@ -6,8 +6,8 @@ import { execFileSync, spawn } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { top } from '../browser/engines/packages.mjs';
-import { until } from '../browser/engines/until.mjs';
+import { top } from '../support/packages.mjs';
+import { until } from '../support/until.mjs';
 
 export const DOMAIN = 'vote.example.test';
 export const LAN_ADDRESS = '192.168.50.1';

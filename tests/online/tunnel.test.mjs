@@ -6,10 +6,10 @@ import { chmodSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileS
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
-import { need, top } from '../browser/engines/packages.mjs';
-import { until } from '../browser/engines/until.mjs';
-import { Facilitator } from '../browser/room/clients.mjs';
-import { program } from '../kill/program.mjs';
+import { Facilitator } from '../support/client.mjs';
+import { need, top } from '../support/packages.mjs';
+import { program } from '../support/program.mjs';
+import { until } from '../support/until.mjs';
 import { logOf, read } from '../transfer/workshops.mjs';
 import { startLaptop } from './laptop.mjs';
 import { DOMAIN, FOLDER, LAN_ADDRESS, programs, sh, SSH_ADDRESS, startPublicHost } from './public_host.mjs';
@@ -71,7 +71,7 @@ test('30 phones vote in the room and 30 through a tunnel that is cut and returns
     remote = thirty(`wss://${DOMAIN}/ws/${code}${link.search}`, { ca: host.root, origin: link.origin }),
     desk = await Facilitator.open({ port: 8080, code, keys });
   t.after(desk.close);
-  const newest = (type) => desk.line.heard.findLast((message) => message.type === type);
+  const newest = (type) => desk.connection.messages.findLast((message) => message.type === type);
   await until('everyone has joined', () => [...room, ...remote].every(({ connections }) => connections > 0), patiently);
 
   await desk.act('open', { item: 'first' });

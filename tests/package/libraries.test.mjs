@@ -7,7 +7,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { top } from '../browser/engines/packages.mjs';
+import { top } from '../support/packages.mjs';
 
 const folder = join(top, 'build/package');
 const problemsOf = (...row) =>

@@ -3,14 +3,14 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { program } from '../browser/room/server.mjs';
 import { StrategyDay } from '../plan/strategy_day.mjs';
+import { need } from '../support/packages.mjs';
+import { program } from '../support/program.mjs';
 
-const { strFromU8, unzipSync } = createRequire(new URL('../../web/package.json', import.meta.url))('fflate');
+const { strFromU8, unzipSync } = need('fflate');
 
 test('a strategy day, from the first idea to the verified ZIP export', async (t) => {
   const day = await StrategyDay.open(t),

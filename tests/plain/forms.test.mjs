@@ -4,10 +4,10 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 
-import { until } from '../browser/engines/until.mjs';
 import { agenda } from '../browser/room/agenda.mjs';
 import { kinds, kindsAgenda, optionIds } from '../browser/room/kinds.mjs';
 import { facilitator, server } from '../browser/room/suite.mjs';
+import { until } from '../support/until.mjs';
 import { join, Visitor } from './visitor.mjs';
 
 const hostile = `"'><img src=x onerror=alert(1)> &amp; 100%+ح`;

@@ -5,8 +5,8 @@ import { test } from 'node:test';
 
 import { projectsOf } from '../../web/shared/projects.js';
 import { stacksOf } from '../../web/shared/stacks.js';
-import { Facilitator, Voter } from '../browser/room/clients.mjs';
 import { sheetsOf } from '../browser/room/taken_home.mjs';
+import { Facilitator, Voter } from '../support/client.mjs';
 import { StrategyDay, written } from './strategy_day.mjs';
 import { paragraphsOf, unzipped } from './word_file.mjs';
 
@@ -37,7 +37,7 @@ async function phoneResult(day, item) {
   await voter.start();
   voter.stop();
   await day.desk.act('show', { view: 'plan' });
-  return resultIn(voter.line.heard[0], item);
+  return resultIn(voter.connection.messages[0], item);
 }
 
 /** Each output as text, without the parts that keep the original words on purpose. */

@@ -2,22 +2,20 @@
 
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
 import { replay } from '../../web/records/recount.js';
-import { Facilitator } from '../browser/room/clients.mjs';
 import { Shim } from '../faults/shim.mjs';
-import { ran, scratchFolder } from '../kill/program.mjs';
 import { agendaOf, serve, vote } from '../releases/client.mjs';
+import { Facilitator } from '../support/client.mjs';
+import { need } from '../support/packages.mjs';
+import { runAsync, scratchFolder } from '../support/program.mjs';
 import { written } from './strategy_day.mjs';
 import { DAY_MS, news, trackedDay } from './tracked_day.mjs';
 import { paragraphsOf, unzipped } from './word_file.mjs';
 
-const { default: readSheets } = createRequire(new URL('../../web/package.json', import.meta.url))(
-  'read-excel-file/node',
-);
+const { default: readSheets } = need('read-excel-file/node');
 
 const cleanups = [];
 let day, check, shim, untracked;
@@ -56,19 +54,19 @@ test('page, report, Word file and command line give the plan as adopted, without
     [, link] = current.match(/class="other-version"><a href="([^"]*)"/),
     adopted = await day.running.get(`/plan/${code}${link.replaceAll('&amp;', '&')}`),
     exported = (...words) =>
-      ran(['export', code, '--data', join(folder, 'data'), '--lang', 'en', '--as', 'adopted', ...words]);
+      runAsync(['export', code, '--data', join(folder, 'data'), '--lang', 'en', '--as', 'adopted', ...words]);
   assert.match(adopted, /<a href="\?lang=en">Show the plan with its progress/);
   assert.equal(await planPage('en'), current);
   for (const text of [
     adopted,
     String(await day.file('report.html?lang=en&as=adopted')),
     String(unzipped(await day.file('plan.docx?lang=en&as=adopted')).get('word/document.xml')),
-    (await exported('--format', 'report')).text,
+    (await exported('--format', 'report')).stdout,
   ].map(textOf)) {
     assert.ok(text.includes('This is the plan as it was adopted') && text.includes(written[1][0].step));
     assert.doesNotMatch(text, new RegExp(`In progress|Overdue|${news.other}`));
   }
-  assert.match((await exported('--format', 'csv')).said, /--as adopted needs --format plan or report/);
+  assert.match((await exported('--format', 'csv')).stderr, /--as adopted needs --format plan or report/);
 });
 
 test('a year later, page, report, ZIP, Word file and workbook agree on statuses, overdue projects and the timeline', async () => {
@@ -122,8 +120,8 @@ test('the day’s check code still proves the votes, and the recount keeps the g
   const log = String(await day.file('log.jsonl')),
     file = join(scratchFolder().path, 'log.jsonl');
   writeFileSync(file, log);
-  const verified = await ran(['verify', file, '--code', check]);
-  assert.equal(verified.code, 0, verified.text + verified.said);
+  const verified = await runAsync(['verify', file, '--code', check]);
+  assert.equal(verified.code, 0, verified.stdout + verified.stderr);
   const entries = log.split('\n').filter((line) => line.includes('"entry":')),
     more = ['open', 'round'].map((type, i) => JSON.stringify({ entry: entries.length + i + 1, type, item: 'tables' }));
   assert.deepEqual(replay(log).refusals, []);

@@ -4,9 +4,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { until } from '../browser/engines/until.mjs';
-import { Facilitator, Voter } from '../browser/room/clients.mjs';
-import { Server } from '../browser/room/server.mjs';
+import { Facilitator, Voter } from '../support/client.mjs';
+import { Server } from '../support/server.mjs';
+import { until } from '../support/until.mjs';
 
 const TABLES = ['1', '2', '3', '4', '5', '6'];
 const KILLS = 4;
@@ -103,7 +103,7 @@ test('killed while six tables write: clock, tiles and sheets are as before', asy
       `the wall has the last text of table ${table}`,
       async () => (await wall(running)).tiles[table] === texts.at(-1),
     );
-    assert.deepEqual(voter.different, [], 'the same text had the same receipt after each restart');
+    assert.deepEqual(voter.conflicting_receipts, [], 'the same text had the same receipt after each restart');
     assert.deepEqual(
       voter.refusals.filter(({ type, reason }) => type === 'refused' && reason !== 'not-saving'), // of a slow disk
       [],

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { Facilitator } from '../browser/room/clients.mjs';
+import { Facilitator } from '../support/client.mjs';
 import { letterhead, StrategyDay } from './strategy_day.mjs';
 import { unzipped } from './word_file.mjs';
 
@@ -40,8 +40,8 @@ test('a logo from the agenda or the desk is on every paper, and what is none is 
   for (const wrong of [...files.map(address), `${address(first)}" onerror="`, 'https://example.org/logo.png', '', 7])
     await assert.rejects(sets(wrong), /letterhead\.logo/);
 
-  for (const { line } of [day.desk, stage, day.hall[0]]) {
-    await line.hear('the change', (message) => message.type !== 'welcome' && message.workshop);
-    assert.equal(JSON.stringify(line.heard).includes('data:image'), line === day.desk.line);
+  for (const { connection } of [day.desk, stage, day.hall[0]]) {
+    await connection.waitFor('the change', (message) => message.type !== 'welcome' && message.workshop);
+    assert.equal(JSON.stringify(connection.messages).includes('data:image'), connection === day.desk.connection);
   }
 });

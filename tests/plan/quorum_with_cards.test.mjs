@@ -5,9 +5,10 @@ import { test } from 'node:test';
 
 import { compareRounds } from '../../web/records/compare.js';
 import { replay } from '../../web/records/recount.js';
-import { Facilitator } from '../browser/room/clients.mjs';
-import { Server } from '../browser/room/server.mjs';
-import { agendaOf, poll, request } from '../lifecycle/api.mjs';
+import { request } from '../lifecycle/api.mjs';
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { Facilitator } from '../support/client.mjs';
+import { Server } from '../support/server.mjs';
 
 test('a prepared and an added vote count their quorum by the cards; without cards, `eligible` is needed', async (t) => {
   const motion = (/** @type {string} */ id) => poll(id, { params: { quorum: '1/2' } }),

@@ -10,10 +10,10 @@ import { createOutbox } from '../../web/phone/outbox.js';
 import { createVoting } from '../../web/phone/voting.js';
 import { openStorage } from '../../web/shared/storage.js';
 import { empty, reduce } from '../../web/shared/store.js';
-import { need } from '../browser/engines/packages.mjs';
-import { newId } from '../browser/room/clients.mjs';
-import { Server } from '../browser/room/server.mjs';
 import { fraction } from '../load/ballots.mjs';
+import { newId } from '../support/client.mjs';
+import { need } from '../support/packages.mjs';
+import { Server } from '../support/server.mjs';
 
 const WebSocket = need('ws');
 const STEPS = 250;

@@ -1,8 +1,8 @@
 // A day that ends with a strategy, with all that goes otherwise than planned: a table that wrote nothing, one whose theme no vote gave, a
 // project without a leader, a question on which nobody voted, and texts that are made to do harm.
 
-import { Facilitator, Voter } from '../browser/room/clients.mjs';
-import { Server } from '../browser/room/server.mjs';
+import { Facilitator, Voter } from '../support/client.mjs';
+import { Server } from '../support/server.mjs';
 
 /** Markup, a formula, a turn of the direction, signs beyond the first plane, and a word that no line can break. */
 export const hostile = {
@@ -200,7 +200,7 @@ export class StrategyDay {
     const helpers = { ar: 'في أي مشروع ستساعد؟', en: 'Which one will you help with?', fr: 'Auquel allez-vous aider ?' };
     const chosen = ['p1', 'p4'].map((id) => ({ ...projects.find((one) => one.id === id), from: from('first', id) }));
     await this.add(chosenFrom('helpers', helpers, chosen, { secrecy: 'named', decides: false }), 'first');
-    this.hall.forEach((voter, at) => voter.isCalled(`${at + 1} (عيّنة)`));
+    this.hall.forEach((voter, at) => voter.setName(`${at + 1} (عيّنة)`));
     await this.holds(
       'helpers',
       [['p1'], ['p1', 'p4'], ['p1']].map((approve) => ({ approve })),

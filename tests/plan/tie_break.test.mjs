@@ -1,17 +1,15 @@
 // Two priorities tie for the last place, and working groups write projects for both. Every output has all of them.
 
 import assert from 'node:assert/strict';
-import { createRequire } from 'node:module';
 import { test } from 'node:test';
 
 import { compareRounds } from '../../web/records/compare.js';
 import { replay } from '../../web/records/recount.js';
+import { need } from '../support/packages.mjs';
 import { StrategyDay } from './strategy_day.mjs';
 import { paragraphsOf, unzipped } from './word_file.mjs';
 
-const { default: readSheets } = createRequire(new URL('../../web/package.json', import.meta.url))(
-  'read-excel-file/node',
-);
+const { default: readSheets } = need('read-excel-file/node');
 
 const THEMES = ['lab', 'school', 'water'];
 const FREE_ANSWERS = ['what', 'lead', 'with', 'step', 'sign'];

@@ -56,7 +56,7 @@ export class Audience {
   }
 
   /** @param {World} world @returns {object[]} all that was pushed to it */
-  heard = (world) => this.#lines.get(world)?.listener.heard ?? [];
+  heard = (world) => this.#lines.get(world)?.listener.messages ?? [];
 
   /** @param {World} world @param {{type: string}} message */
   say = (world, message) => world.ask(this.#lines.get(world).asker, message);

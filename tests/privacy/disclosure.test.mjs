@@ -6,8 +6,8 @@ import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 
-import { Server } from '../browser/room/server.mjs';
 import { chances } from '../kill/chance.mjs';
+import { Server } from '../support/server.mjs';
 import { mustSucceed, nameOf, parseRoutes, routes } from './routes.mjs';
 import { Twins } from './twins.mjs';
 import { agendaOf, WorkshopDay } from './workshop_day.mjs';

@@ -2,8 +2,8 @@
 
 import { Agent, request } from 'node:http';
 
-import { Line } from '../browser/room/clients.mjs';
 import { unzipped } from '../plan/word_file.mjs';
+import { Connection } from '../support/client.mjs';
 
 const agent = new Agent({ keepAlive: true });
 
@@ -31,7 +31,7 @@ function textOf(bytes) {
 export class World {
   /** @type {Map<string, string>} */
   #pseudonyms = new Map();
-  /** @type {Line[]} */
+  /** @type {Connection[]} */
   #lines = [];
 
   /** @param {number} index 0 or 1 @param {number} port @param {{code: string, keys: Record<string, string>}} workshop */
@@ -39,15 +39,15 @@ export class World {
     Object.assign(this, { index, port, code, keys });
   }
 
-  /** @param {object} hello @returns {Promise<Line>} once it is welcome */
+  /** @param {object} hello @returns {Promise<Connection>} once it is welcome */
   async connect(hello) {
-    const line = await Line.open(this.port, this.code, hello);
+    const line = await Connection.open(this, hello);
     this.#lines.push(line);
-    line.welcome = line.heard.find(({ type }) => type === 'welcome') ?? (await this.#reply(line, 'welcome'));
+    line.welcome = line.messages.find(({ type }) => type === 'welcome') ?? (await this.#reply(line, 'welcome'));
     return line;
   }
 
-  /** @param {Line} line @param {{type: string, id?: string}} message @returns {Promise<any>} the server's answer */
+  /** @param {Connection} line @param {{type: string, id?: string}} message @returns {Promise<any>} the server's answer */
   ask(line, message) {
     const answer = this.#reply(line, { hello: 'welcome' }[message.type] ?? message.type, message.id);
     line.send(message);

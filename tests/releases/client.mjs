@@ -7,7 +7,8 @@ import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 
-import { Life, scratchFolder } from '../kill/program.mjs';
+import { scratchFolder } from '../support/program.mjs';
+import { ServerProcess as Life } from '../support/server.mjs';
 
 const WebSocket = createRequire(new URL('../../web/package.json', import.meta.url))('ws');
 

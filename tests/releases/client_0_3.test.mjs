@@ -3,8 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { assertServes, call, create, outcome } from '../images/client.mjs';
+import { assertServes } from '../images/client.mjs';
 import { hashOf } from '../images/jpeg.mjs';
+import { call, create, outcome } from '../support/http.mjs';
 import { agendaOf, serve, vote } from './client.mjs';
 import { facilitate, join, names, picture, read, runDay, startSurvey } from './features.mjs';
 

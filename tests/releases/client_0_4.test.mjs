@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { call, outcome } from '../images/client.mjs';
 import { unzipped } from '../plan/word_file.mjs';
-import { admin, emptyServer, open, save, workshopAt } from '../transfer/workshops.mjs';
+import { admin, call, outcome } from '../support/http.mjs';
+import { emptyServer, open, save, workshopAt } from '../transfer/workshops.mjs';
 import { read } from './features.mjs';
 import { contentOf, runTiedDay } from './features_0_4.mjs';
 

@@ -8,8 +8,9 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
-import { program, scratchFolder } from '../kill/program.mjs';
-import { admin, emptyServer, open, workshopAt } from '../transfer/workshops.mjs';
+import { admin } from '../support/http.mjs';
+import { program, scratchFolder } from '../support/program.mjs';
+import { emptyServer, open, workshopAt } from '../transfer/workshops.mjs';
 import { closedRounds, serve } from './client.mjs';
 import { assertFeatures, read } from './features.mjs';
 import { assertTiedDay } from './features_0_4.mjs';

@@ -4,8 +4,9 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 
-import { assertServes, call, create, upload } from '../images/client.mjs';
+import { assertServes, upload } from '../images/client.mjs';
 import { imageOf, jpeg } from '../images/jpeg.mjs';
+import { call, create } from '../support/http.mjs';
 import { agendaOf, closedRounds, connect, text, vote } from './client.mjs';
 
 export const picture = jpeg(1);

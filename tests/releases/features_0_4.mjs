@@ -5,9 +5,10 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 
 import { sealBox } from '../../web/phone/encryption/sealed_box.js';
-import { assertServes, call, create, upload } from '../images/client.mjs';
+import { assertServes, upload } from '../images/client.mjs';
 import { imageOf } from '../images/jpeg.mjs';
 import { png } from '../images/png.mjs';
+import { call, create } from '../support/http.mjs';
 import { open, save, workshopAt } from '../transfer/workshops.mjs';
 import { agendaOf, closedRounds, serve, vote } from './client.mjs';
 import { facilitate, join, read } from './features.mjs';

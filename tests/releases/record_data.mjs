@@ -5,8 +5,9 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { scratchFolder } from '../kill/program.mjs';
-import { admin, save } from '../transfer/workshops.mjs';
+import { admin } from '../support/http.mjs';
+import { scratchFolder } from '../support/program.mjs';
+import { save } from '../transfer/workshops.mjs';
 import { agendaOf, closedRounds, serve, vote } from './client.mjs';
 import { recordFeatures } from './features.mjs';
 import { recordTiedDay } from './features_0_4.mjs';

@@ -3,15 +3,15 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
-import { until } from '../browser/engines/until.mjs';
-import { create } from '../images/client.mjs';
 import { entriesOf } from '../kill/ledger.mjs';
 import { Databases, tool } from '../nodes/databases.mjs';
 import { startNodes, stopNodes } from '../nodes/nodes.mjs';
 import { agendaOf, vote } from '../releases/client.mjs';
+import { admin, create } from '../support/http.mjs';
+import { until } from '../support/until.mjs';
 import * as sample from './workshops.mjs';
 
-const { admin, assertComplete, deskOf, emptyServer, listed, logOf, open, prepare, save, voterOf, workshopAt } = sample;
+const { assertComplete, deskOf, emptyServer, listed, logOf, open, prepare, save, voterOf, workshopAt } = sample;
 
 let databases, nodes;
 before(async () => {

@@ -8,13 +8,14 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 
-import { assertServes, call } from '../images/client.mjs';
+import { assertServes } from '../images/client.mjs';
 import { hashOf, jpeg } from '../images/jpeg.mjs';
-import { program, ran, scratchFolder } from '../kill/program.mjs';
+import { admin, call } from '../support/http.mjs';
+import { program, runAsync, scratchFolder } from '../support/program.mjs';
 import { membersOf, repeated, zipOf } from './archives.mjs';
 import * as sample from './workshops.mjs';
 
-const { admin, deskOf, emptyServer, fileWith, listed, logOf, open, prepare, read, save, workshopAt } = sample;
+const { deskOf, emptyServer, fileWith, listed, logOf, open, prepare, read, save, workshopAt } = sample;
 const MEGABYTE = 1024 * 1024;
 
 /** The file with members replaced, or removed if they are null. */
@@ -127,9 +128,9 @@ test('a kill during an import leaves nothing of it, and the import can be repeat
   importing.kill('SIGKILL');
   await ended;
   // The kill comes early in a transaction of 42 MB. On a very busy machine it may come after it.
-  const left = (await ran(['keys', '--data', hall.data])).text.includes(workshop.code);
+  const left = (await runAsync(['keys', '--data', hall.data])).stdout.includes(workshop.code);
   t.diagnostic(left ? 'killed after the commit' : 'killed before the commit');
-  assert.match((await ran(['import', path, '--data', hall.data])).text, left ? /nothing changed/ : /was added/);
+  assert.match((await runAsync(['import', path, '--data', hall.data])).stdout, left ? /nothing changed/ : /was added/);
   const imported = await workshopAt((await emptyServer(t, hall.data)).ready, workshop.code);
   await sample.assertComplete(imported);
   await assertServes(imported, ...added);

@@ -6,27 +6,16 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { checkReceipt } from '../../web/phone/receipts/proof.js';
-import { assertServes, call, create, outcome, upload } from '../images/client.mjs';
+import { assertServes, upload } from '../images/client.mjs';
 import { jpeg } from '../images/jpeg.mjs';
-import { ran, scratchFolder } from '../kill/program.mjs';
 import { vote } from '../releases/client.mjs';
+import { admin, call, create, outcome } from '../support/http.mjs';
+import { runAsync, scratchFolder } from '../support/program.mjs';
 import { membersOf } from './archives.mjs';
 import * as sample from './workshops.mjs';
 
-const {
-  admin,
-  assertComplete,
-  deskOf,
-  emptyServer,
-  logKeyOf,
-  open,
-  prepare,
-  read,
-  save,
-  verified,
-  voterOf,
-  workshopAt,
-} = sample;
+const { assertComplete, deskOf, emptyServer, logKeyOf, open, prepare, read, save, verified, voterOf, workshopAt } =
+  sample;
 
 async function assertVerifies(workshop) {
   const found = await verified(workshop, '--key', await logKeyOf(workshop));
@@ -164,19 +153,19 @@ test('the command line saves and imports a workshop, with a passphrase file as N
     { workshop, cards } = await prepare(ready),
     { path } = scratchFolder(),
     file = join(path, 'Day.SAWT'),
-    importing = (...words) => ran(['import', file, '--data', join(path, 'hall'), ...words]);
+    importing = (...words) => runAsync(['import', file, '--data', join(path, 'hall'), ...words]);
   const passphrase = (bytes) => ['--passphrase-file', sample.fileWith(bytes, 'passphrase.txt')];
-  assert.equal((await ran(['export', workshop.code, '-o', file, '--data', data, ...passphrase('سر')])).code, 0);
-  assert.match((await importing()).said, /protected by a passphrase.*--passphrase-file/);
+  assert.equal((await runAsync(['export', workshop.code, '-o', file, '--data', data, ...passphrase('سر')])).code, 0);
+  assert.match((await importing()).stderr, /protected by a passphrase.*--passphrase-file/);
   const notepad = passphrase(Buffer.from('\ufeffسر\r\n', 'utf16le'));
-  assert.equal((await importing(...notepad)).text, `workshop ${workshop.code} was added\n`);
-  assert.match((await importing(...notepad)).text, /nothing changed/);
+  assert.equal((await importing(...notepad)).stdout, `workshop ${workshop.code} was added\n`);
+  assert.match((await importing(...notepad)).stdout, /nothing changed/);
   assert.equal(
-    (await ran(['export', workshop.code, '-o', join(path, 'again.sawt'), '--data', join(path, 'hall')])).code,
+    (await runAsync(['export', workshop.code, '-o', join(path, 'again.sawt'), '--data', join(path, 'hall')])).code,
     0,
   );
   const hall = await workshopAt((await emptyServer(t, join(path, 'hall'))).ready, workshop.code);
   await assertComplete(hall);
   assert.deepEqual((await read(hall, 'cards')).cards, cards);
-  assert.match((await importing(...notepad)).said, /start page/);
+  assert.match((await importing(...notepad)).stderr, /start page/);
 });

@@ -5,10 +5,11 @@ import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { assertServes, call, create, start, upload } from '../images/client.mjs';
+import { assertServes, start, upload } from '../images/client.mjs';
 import { imageOf, jpeg } from '../images/jpeg.mjs';
-import { ran, scratchFolder } from '../kill/program.mjs';
 import { agendaOf, connect, vote } from '../releases/client.mjs';
+import { admin, call, create } from '../support/http.mjs';
+import { runAsync, scratchFolder } from '../support/program.mjs';
 
 process.setMaxListeners(0); // each scratch folder has one
 
@@ -26,12 +27,6 @@ export const agenda = agendaOf(
     branding: { logos: images.slice(2).map((bytes) => imageOf(bytes, bytes, { alt: 'Logo' })) },
   },
 );
-
-export const admin = ({ listen, admin_key }, path, body) =>
-  fetch(`http://${listen}/api/${path}`, {
-    headers: { authorization: `Bearer ${admin_key}`, 'accept-language': 'en' },
-    ...(body !== undefined && { method: 'POST', body: Buffer.isBuffer(body) ? body : JSON.stringify(body) }),
-  });
 
 export async function emptyServer(t, data = join(scratchFolder().path, 'data')) {
   return { ...(await start(t, ['--data', data])), data };
@@ -93,4 +88,4 @@ export const logKeyOf = async (workshop) => (await read(workshop, 'proof?entry=1
 
 /** What `sawt verify --json` says of the workshop's log. */
 export const verified = async (workshop, ...words) =>
-  JSON.parse((await ran(['verify', fileWith(await logOf(workshop), 'log.jsonl'), '--json', ...words])).text);
+  JSON.parse((await runAsync(['verify', fileWith(await logOf(workshop), 'log.jsonl'), '--json', ...words])).stdout);

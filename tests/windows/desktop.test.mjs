@@ -8,9 +8,10 @@ import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { until } from '../browser/engines/until.mjs';
-import { program, scratchFolder } from '../kill/program.mjs';
-import { agendaOf, create, poll } from '../lifecycle/api.mjs';
+import { create } from '../lifecycle/api.mjs';
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { program, scratchFolder } from '../support/program.mjs';
+import { until } from '../support/until.mjs';
 
 const folder = join(process.env.WINEPREFIX, 'drive_c/users', userInfo().username, 'AppData/Local/Sawt');
 const openedFile = join(scratchFolder().path, 'opened');

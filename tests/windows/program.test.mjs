@@ -8,16 +8,18 @@ import { after, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 
-import { need } from '../browser/engines/packages.mjs';
 import { chances } from '../kill/chance.mjs';
-import { Life, program as windows, scratchFolder, writeAgenda } from '../kill/program.mjs';
 import { Season } from '../kill/season.mjs';
+import { writeAgenda } from '../support/agenda.mjs';
+import { need } from '../support/packages.mjs';
+import { program as windows, scratchFolder } from '../support/program.mjs';
+import { ServerProcess } from '../support/server.mjs';
 
 const { SAWT_EXE: exe, SAWT_LINUX_PROGRAM: linux, SAWT_PROCESS_PROBE: probe } = process.env;
 const scratch = scratchFolder().path;
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
 
-/** @type {Life[]} */
+/** @type {ServerProcess[]} */
 const servers = [];
 after(() => Promise.all(servers.map((server) => server.end())));
 
@@ -40,9 +42,9 @@ function outputOf(program, args, options) {
 
 /** @param {string[]} args of `sawt serve` @param {string} [program] */
 async function serve(args, program = windows) {
-  const server = new Life(args, {}, program);
+  const server = new ServerProcess(args, { build: program });
   servers.push(server);
-  assert.ok(await server.ready, server.said);
+  assert.ok(await server.ready, server.stderr);
   return server;
 }
 
@@ -142,12 +144,12 @@ test('a data folder has one server and private keys, and can be backed up meanwh
   }
   assert.equal(statSync(join(data, 'sawt.db-wal')).mode & 0o007, 0);
   await first.end('SIGTERM');
-  assert.doesNotMatch(first.said, /other users can read/);
+  assert.doesNotMatch(first.stderr, /other users can read/);
 
   chmodSync(join(copy, 'log-key'), 0o644);
   const exposed = await serve(['--data', copy]);
   await exposed.end('SIGTERM');
-  assert.match(exposed.said, /other users can read the keys in .* \(log-key\)/);
+  assert.match(exposed.stderr, /other users can read the keys in .* \(log-key\)/);
 });
 
 test('a killed server starts again on its port', async () => {
@@ -156,9 +158,9 @@ test('a killed server starts again on its port', async () => {
   const { listen } = await first.ready;
   await (await fetch(`http://${listen}/healthz`)).text();
   await first.end();
-  const second = new Life(['--data', data], {}, windows, listen);
+  const second = new ServerProcess(['--data', data], { build: windows, listen });
   servers.push(second);
-  assert.equal((await second.ready)?.listen, listen, second.said);
+  assert.equal((await second.ready)?.listen, listen, second.stderr);
 });
 
 test('closing the console window stops the server cleanly', async () => {
@@ -166,7 +168,7 @@ test('closing the console window stops the server cleanly', async () => {
   const server = await serve(['--data', data]);
   outputOf('wine', [probe, 'close-console', readFileSync(join(data, 'sawt.lock'), 'utf8').trim()]);
   assert.equal((await server.ended).code, 0);
-  assert.match(server.said, /stopping: finishing pending writes/);
+  assert.match(server.stderr, /stopping: finishing pending writes/);
 });
 
 test('a crashed process restarts with its arguments', () => {

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 
-import { lanName, need } from './packages.mjs';
+import { lanName, need } from '../../support/packages.mjs';
 
 const { chromium } = need('playwright-core');
 

@@ -1,7 +1,7 @@
 // Debian's Firefox ESR through Puppeteer and WebDriver BiDi.
 
-import { lanName, need } from './packages.mjs';
-import { until } from './until.mjs';
+import { lanName, need } from '../../support/packages.mjs';
+import { until } from '../../support/until.mjs';
 
 const puppeteer = need('puppeteer-core');
 

@@ -1,10 +1,7 @@
 // The three engines behind one interface: a browser has contexts (each a visitor with a storage of their own), a context has
 // pages. SAWT_ENGINES=chromium,webkit runs fewer while something is being worked on.
 
-import { need } from './packages.mjs';
-
-export { lanName, need, top } from './packages.mjs';
-export { until } from './until.mjs';
+import { need } from '../../support/packages.mjs';
 
 const launchers = {
   chromium: () => import('./chromium.mjs'),

@@ -7,8 +7,8 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { lanName } from './packages.mjs';
-import { until } from './until.mjs';
+import { lanName } from '../../support/packages.mjs';
+import { until } from '../../support/until.mjs';
 
 const elementKey = 'element-6066-11e4-a52e-4f735466cecf'; // as the W3C protocol spells it
 const keyCodes = {

@@ -1,6 +1,6 @@
 // Names a colour by its hue and saturation, because the outputs use slightly different shades.
 
-import { need } from '../engines/packages.mjs';
+import { need } from '../../support/packages.mjs';
 
 const { hsv } = need('culori');
 

@@ -117,7 +117,7 @@ async function reportReader(file, page) {
   return (item) => page.eval(readHtmlResult, `section.sheet[data-item="${item.id}"]`);
 }
 
-/** @param {import('../room/server.mjs').Server} server @param {any} page a blank one @returns {Promise<Record<string, Reader>>} by output */
+/** @param {import('../../support/server.mjs').Server} server @param {any} page a blank one @returns {Promise<Record<string, Reader>>} by output */
 export async function documentReaders(server, page) {
   const download = async (name) => (await bytes(server, `${name}?lang=en`)).body;
   return {

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 
-import { newId } from './clients.mjs';
+import { newId } from '../../support/client.mjs';
 
 export const swot = [
   { id: 'strengths', name: { ar: 'نقاط القوة', en: 'Strengths' } },
@@ -20,11 +20,11 @@ export const ideasVote = (id, categories = swot, max_words = 6) => ({
   params: { max_words, categories },
 });
 
-/** @param {import('./clients.mjs').Voter} voter @param {object} message an `ask` or an `upvote` @returns {Promise<number>} its entry */
+/** @param {import('../../support/client.mjs').Voter} voter @param {object} message an `ask` or an `upvote` @returns {Promise<number>} its entry */
 export async function submits(voter, message) {
   const id = newId();
-  voter.line.send({ ...message, id });
-  const answer = await voter.line.hear(`an answer to ${message.type}`, (heard) => heard.id === id);
+  voter.connection.send({ ...message, id });
+  const answer = await voter.connection.waitFor(`an answer to ${message.type}`, (heard) => heard.id === id);
   assert.equal(answer.type, 'receipt', answer.text);
   return answer.entry;
 }

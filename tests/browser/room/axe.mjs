@@ -1,6 +1,7 @@
 // What axe finds on a page as it is, once that has come to rest.
 
-import { axeSource, until } from '../engines/index.mjs';
+import { until } from '../../support/until.mjs';
+import { axeSource } from '../engines/index.mjs';
 
 /** What has begun to move comes to rest, and the font is there. */
 export const settle = (page) =>

@@ -22,7 +22,7 @@ export const optionsOn = (desk) =>
 export async function opensDay(t, place, many) {
   const running = await server(t, null);
   const desk = new Desk(await (await place.context(t)).page());
-  await desk.page.open(running.lobby());
+  await desk.page.open(running.startPageUrl());
   await desk.sees('a workshop can be made', () => !!document.querySelector('[data-act="cluster-day"]'));
   await desk.setsLanguage('ar');
   await desk.tabTo('[data-act="quick-poll"] input');
@@ -32,7 +32,7 @@ export async function opensDay(t, place, many) {
   await desk.sees('the desk is there', () => document.body.dataset.view === 'cockpit');
   await entersMode(desk, 'present');
   const [workshop] = await running.workshops();
-  running.knows(workshop);
+  running.useWorkshop(workshop);
   assert.equal(workshop.title.ar, 'يوم استراتيجية التجمع');
   const stage = await Stage.open(await place.context(t), running),
     hall = await voters(t, running, Array(many).fill(null));

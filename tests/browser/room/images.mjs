@@ -40,7 +40,7 @@ export class Images {
     return { full: hashes[0], small: hashes[1], w, h, alt: { ar: `صورة ${label}`, en: `Image ${label}` } };
   }
 
-  /** @param {import('./server.mjs').Server} server @param {string[]} [hashes] all by default */
+  /** @param {import('../../support/server.mjs').Server} server @param {string[]} [hashes] all by default */
   upload({ port, code, keys }, hashes = [...this.files.keys()]) {
     return upload({ listen: `127.0.0.1:${port}`, code, keys }, ...hashes.map((hash) => this.files.get(hash)));
   }

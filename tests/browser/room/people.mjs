@@ -3,7 +3,7 @@
 
 import { readFile } from 'node:fs/promises';
 
-import { until } from '../engines/until.mjs';
+import { until } from '../../support/until.mjs';
 import { Person } from './person.mjs';
 
 export { Phone } from './phone.mjs';

@@ -1,6 +1,6 @@
 // What anybody does at a page: looks until something is there, presses, chooses, goes on with the Tab key.
 
-import { until } from '../engines/until.mjs';
+import { until } from '../../support/until.mjs';
 
 export class Person {
   constructor(page) {

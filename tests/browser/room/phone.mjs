@@ -3,7 +3,7 @@
 import { Person } from './person.mjs';
 
 export class Phone extends Person {
-  /** @param {import("./server.mjs").Server} server @param {object} [at] members of `address` and `group` */
+  /** @param {import('../../support/server.mjs').Server} server @param {object} [at] members of `address` and `group` */
   static async open(context, server, { group, ...at } = {}) {
     const phone = new Phone(await context.page());
     await phone.page.open(server.address('phone', at));

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { until } from '../engines/until.mjs';
+import { until } from '../../support/until.mjs';
 import { choosesInAddMenu } from './editor.mjs';
 
 export const emptyAgenda = (items = []) => ({ sawt: 1, title: 'ورشة (عيّنة)', languages: ['ar', 'en'], items });

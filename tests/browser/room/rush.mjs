@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { ballotOf, groupOf } from '../../load/ballots.mjs';
-import { need, top } from '../engines/packages.mjs';
-import { newId } from './clients.mjs';
+import { newId } from '../../support/client.mjs';
+import { need, top } from '../../support/packages.mjs';
 import { kindsAgenda } from './kinds.mjs';
 
 const WebSocket = need('ws');

@@ -2,8 +2,8 @@
 
 import { spawnSync } from 'node:child_process';
 
+import { top } from '../../support/packages.mjs';
 import { engines } from '../engines/index.mjs';
-import { top } from '../engines/packages.mjs';
 
 export const isFull = ['SAWT_FULL', 'SAWT_EVERYWHERE'].some((name) => !['', '0'].includes(process.env[name] ?? ''));
 

@@ -1,6 +1,6 @@
 // The start page, as an organiser uses it.
 
-import { until } from '../engines/until.mjs';
+import { until } from '../../support/until.mjs';
 import { entersMode } from './editor.mjs';
 import { Desk } from './people.mjs';
 
@@ -12,7 +12,7 @@ export async function openStartPage(context, running, lang = 'en') {
 }
 
 export async function backToStart(desk, running) {
-  await desk.page.open(running.lobby());
+  await desk.page.open(running.startPageUrl());
   await desk.sees('the start page is there', () => !!document.querySelector('[data-act="new-workshop"]'));
 }
 
@@ -27,7 +27,7 @@ export async function arrivesInConsole(desk, running, not = '') {
       .catch(() => false),
   );
   const workshop = (await running.workshops()).find((one) => one.code === code);
-  running.knows(workshop);
+  running.useWorkshop(workshop);
   return workshop;
 }
 

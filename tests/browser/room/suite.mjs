@@ -2,13 +2,10 @@
 
 import { after, before, describe } from 'node:test';
 
+import { Facilitator, Voter } from '../../support/client.mjs';
+import { Server } from '../../support/server.mjs';
 import { engines, launch } from '../engines/index.mjs';
-import { Facilitator, Voter } from './clients.mjs';
 import { few, isFull } from './sampling.mjs';
-import { Server } from './server.mjs';
-
-// A run that is stopped still ends what it started: the "exit" listeners of server and screen do that.
-for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1));
 
 const cleanups = new WeakMap();
 

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 
-import { need } from '../engines/packages.mjs';
+import { need } from '../../support/packages.mjs';
 import { readCsv } from './recount.mjs';
 
 export const { default: readSheets } = need('read-excel-file/node');

@@ -87,7 +87,7 @@ export async function walk({ running, byWire, crowd, context }, look) {
   await look('desk', 'still-open', desk);
   await byWire.act('close', { item: 'one' });
   const lobby = new Desk(await (await context()).page());
-  await lobby.page.open(running.lobby());
+  await lobby.page.open(running.startPageUrl());
   await lobby.sees('the workshops are listed', () => !!document.querySelector('.start-workshop'));
   await look('desk', 'lobby', lobby);
   await records.seesRounds(3);

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { top } from '../engines/packages.mjs';
+import { top } from '../../support/packages.mjs';
 import { GROUPS, TITLE } from './texts.mjs';
 
 const readJson = (path) => JSON.parse(readFileSync(join(top, path), 'utf8'));

@@ -15,7 +15,7 @@ async function testAndClear(workshop, desk) {
   await opensInPrepare(desk, 'checklist');
   await workshop.screens.lookAt('console', desk.page, 'check before the day');
   await makesCleanStart(desk);
-  await tester.line.closed;
+  await tester.connection.closed;
   await workshop.remote.act('remove', { item: (await workshop.state()).items.at(-1).id });
   await workshop.connect(); // forgets what it heard of the test
 }

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { BOUNCE_MS } from '../../../web/desk/state/keys.js';
-import { until } from '../engines/until.mjs';
+import { until } from '../../support/until.mjs';
 import { entersMode, removesItem } from '../room/editor.mjs';
 import { savesDialog } from '../room/presenting.mjs';
 import { readConsole } from './page_probes.mjs';

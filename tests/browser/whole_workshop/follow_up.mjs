@@ -4,11 +4,11 @@ import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { paragraphsOf, slidesOf, unzipped } from '../../plan/word_file.mjs';
-import { lanName } from '../engines/packages.mjs';
+import { lanName } from '../../support/packages.mjs';
+import { commandOutput, runCommand } from '../../support/program.mjs';
 import { entersMode } from '../room/editor.mjs';
 import { Records } from '../room/people.mjs';
 import { savesDialog } from '../room/presenting.mjs';
-import { commandOutput, runCommand } from '../room/program.mjs';
 import { bytes } from '../room/taken_home.mjs';
 import { keepsSettings } from './settings.mjs';
 

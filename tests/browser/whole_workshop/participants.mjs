@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { ballotOf } from '../../../web/desk/rehearsal/ballots.js';
-import { Line, newId } from '../room/clients.mjs';
+import { Connection, newId } from '../../support/client.mjs';
 import { IDEAS, WORDS } from './texts.mjs';
 
 export class Participant {
@@ -20,9 +20,9 @@ export class Participant {
 
   async connect() {
     const hello = { role: 'voter', compact: true, ...this.hello };
-    this.line = await Line.open(this.server.port, this.server.code + this.search, hello);
-    this.line.onMessage = (message) => this.#waiting.get(message.id)?.(message);
-    const answer = await this.line.hear('a welcome', ({ type }) => type === 'welcome' || type === 'bye');
+    this.connection = await Connection.open(this.server, hello, { search: this.search });
+    this.connection.onMessage = (message) => this.#waiting.get(message.id)?.(message);
+    const answer = await this.connection.waitFor('a welcome', ({ type }) => type === 'welcome' || type === 'bye');
     assert.ok(answer.you && !answer.you.needs_card, `a participant was not admitted: ${JSON.stringify(answer.you)}`);
     if (answer.you.token) this.hello.token = answer.you.token;
   }
@@ -31,13 +31,13 @@ export class Participant {
   async send(message) {
     const id = newId(),
       answered = new Promise((resolve) => this.#waiting.set(id, resolve));
-    this.line.send({ ...message, id });
-    const answer = await Promise.race([answered, this.line.closed.then(() => ({ text: 'the socket closed' }))]);
+    this.connection.send({ ...message, id });
+    const answer = await Promise.race([answered, this.connection.closed.then(() => ({ text: 'the socket closed' }))]);
     assert.equal(answer.type, 'receipt', `${JSON.stringify(message)} was refused: ${answer.text}`);
     return answer;
   }
 
-  leave = () => this.line?.close();
+  leave = () => this.connection?.close();
 }
 
 /** All agree on the leading options, and each two neighbours split between the next two, which then tie for the last place. */

@@ -1,6 +1,6 @@
 // The days before: the workshop is created, edited, duplicated and rehearsed, and the rehearsal's edits are kept.
 
-import { call, create } from '../../images/client.mjs';
+import { call, create } from '../../support/http.mjs';
 import { addsVote, editsItem, removesItem, saves, thumbnailIds } from '../room/editor.mjs';
 import { Images } from '../room/images.mjs';
 import { Desk } from '../room/people.mjs';
@@ -25,7 +25,7 @@ async function createWorkshop(workshop, page) {
     images = new Images(page);
   const agenda = await agendaOf(scenario, random, (...image) => images.draw(...image));
   const created = await create(running.ready, agenda);
-  running.knows(created);
+  running.useWorkshop(created);
   await images.upload(running);
   await workshop.connect();
   if (!scenario.cards) return;
@@ -66,7 +66,7 @@ async function rehearse(workshop, desk) {
   await desk.page.raw.fill('[data-field="simulated"]', '6');
   await desk.click('[data-act="add-simulated"]');
   await workshop.remote.act('open', { item: vote.id });
-  await workshop.remote.line.hear('some have voted', ({ type, ballots }) => type === 'tally' && ballots >= 3);
+  await workshop.remote.connection.waitFor('some have voted', ({ type, ballots }) => type === 'tally' && ballots >= 3);
   await workshop.remote.act('close', { item: vote.id });
   await workshop.remote.act('amend', { item: items.at(-1).id, text: EDITED_TITLE });
   await workshop.screens.lookAt('console', desk.page, 'rehearsal');
@@ -91,7 +91,7 @@ export async function prepare(workshop, context) {
   }
   await keepsSettings(workshop, 'Duplicate', duplicate, NOT_IN_A_COPY);
 
-  running.knows(original);
+  running.useWorkshop(original);
   const expected = await settingsOf(workshop);
   async function startRehearsal() {
     await backToStart(desk, running);
@@ -110,7 +110,7 @@ export async function prepare(workshop, context) {
   );
   if (refusal.trim()) faults.add('settings', `Keep my edits was refused: ${refusal}`);
   else await arrivesInConsole(desk, running, running.code);
-  running.knows(original);
+  running.useWorkshop(original);
   for (const { items } of [expected.agenda, expected.state]) items.at(-1).title = EDITED_TITLE;
   faults.compare('settings', 'after Keep my edits, ', await settingsOf(workshop), expected);
   await desk.page.close();

@@ -3,7 +3,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { until } from '../engines/until.mjs';
+import { until } from '../../support/until.mjs';
 import { Desk, Phone, Stage } from '../room/people.mjs';
 import { readPage, whenDrawn } from './page_probes.mjs';
 

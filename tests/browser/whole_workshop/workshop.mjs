@@ -2,10 +2,10 @@
 
 import { join } from 'node:path';
 
-import { top } from '../engines/packages.mjs';
-import { until } from '../engines/until.mjs';
+import { Facilitator } from '../../support/client.mjs';
+import { top } from '../../support/packages.mjs';
+import { until } from '../../support/until.mjs';
 import { cardCodes } from '../room/audience.mjs';
-import { Facilitator } from '../room/clients.mjs';
 import { Faults } from './faults.mjs';
 import { Participant } from './participants.mjs';
 import { randomOf, scenarioOf } from './scenario.mjs';
@@ -89,13 +89,13 @@ export class Workshop {
     await running.kill();
     await meanwhile?.();
     await running.restart();
-    running.knows({ code, keys });
+    running.useWorkshop({ code, keys });
     await this.connect();
     await Promise.all(this.crowd.map((participant) => participant.connect()));
     await this.stage.sees('the projector is back', () => document.getElementById('wall').dataset.link === 'open');
     await this.desk.sees('the console is back', () => !document.querySelector('[data-fact="link"]'));
     await until('the phone is back', () =>
-      this.remote.line.heard.some(({ type, connected }) => type === 'room' && connected > this.crowd.length),
+      this.remote.connection.messages.some(({ type, connected }) => type === 'room' && connected > this.crowd.length),
     );
     screens.is_offline = false;
   }

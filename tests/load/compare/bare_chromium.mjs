@@ -9,8 +9,8 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
 import { launchOptions } from '../../browser/engines/chromium.mjs';
-import { need } from '../../browser/engines/packages.mjs';
-import { until } from '../../browser/engines/until.mjs';
+import { need } from '../../support/packages.mjs';
+import { until } from '../../support/until.mjs';
 
 const WebSocket = need('ws');
 

@@ -6,8 +6,8 @@ import { launch } from '../../browser/engines/chromium.mjs';
 import { seesInPreview } from '../../browser/room/editor.mjs';
 import { Desk } from '../../browser/room/people.mjs';
 import { meterOf } from '../../browser/room/rush.mjs';
-import { Server } from '../../browser/room/server.mjs';
 import { labelsOf, titleOf } from '../../gallery/texts.mjs';
+import { Server } from '../../support/server.mjs';
 import { launchBare } from './bare_chromium.mjs';
 
 const ITEMS = 200;

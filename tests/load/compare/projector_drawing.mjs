@@ -3,11 +3,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import { connectMany, paced } from '../../bench/phones.mjs';
-import { Facilitator } from '../../browser/room/clients.mjs';
 import { Stage } from '../../browser/room/people.mjs';
 import { seesVoted } from '../../browser/room/rush.mjs';
-import { Server } from '../../browser/room/server.mjs';
 import { labelsOf, titleOf, wordsOf } from '../../gallery/texts.mjs';
+import { Facilitator } from '../../support/client.mjs';
+import { Server } from '../../support/server.mjs';
 import { fraction } from '../ballots.mjs';
 import { launchBare } from './bare_chromium.mjs';
 

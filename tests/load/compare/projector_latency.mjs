@@ -3,9 +3,9 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { until } from '../../browser/engines/until.mjs';
-import { Facilitator, Voter } from '../../browser/room/clients.mjs';
-import { Server } from '../../browser/room/server.mjs';
+import { Facilitator, Voter } from '../../support/client.mjs';
+import { Server } from '../../support/server.mjs';
+import { until } from '../../support/until.mjs';
 import { fraction } from '../ballots.mjs';
 
 const SECONDS = 10;
@@ -31,7 +31,7 @@ export async function projectorLatency(phones) {
     await Promise.all(voters.map((voter) => voter.start()));
     await console.act('open', { item: 'vote' });
     const tallies = [];
-    projector.line.onMessage = ({ type, entry, result }) => {
+    projector.connection.onMessage = ({ type, entry, result }) => {
       if (type === 'tally' && result) tallies.push({ entry, at: performance.now() });
     };
 
