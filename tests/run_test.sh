@@ -5,8 +5,8 @@
 # - A skip (exit status 77, a line that starts with "skipped:", or a skip in node:test or Catch2) is added to the file
 #   $SAWT_SKIP_LOG, and fails the test when SAWT_STRICT_SKIPS=1.
 # - SAWT_TEST_NEEDS names a variable that points to optional data. Without that variable the skip is expected.
-# - The argument {seed} becomes $SAWT_SEED, which defaults to a number from the commit hash. An argument such as
-#   {20/100} becomes 20, or 100 when SAWT_FULL=1.
+# - The argument {seed} becomes $SAWT_SEED, which defaults to 1. An argument such as {20/100} becomes 20, or 100 when
+#   SAWT_FULL=1.
 set -uo pipefail
 name=$1
 shift
@@ -19,8 +19,7 @@ if [ -n "${SAWT_TEST_NEEDS:-}" ] && [ -z "${!SAWT_TEST_NEEDS:-}" ]; then
     exit 77
 fi
 
-commit=$(git -C "$(dirname "$0")" rev-parse HEAD 2>/dev/null) || commit=0
-export SAWT_SEED=${SAWT_SEED:-$((16#${commit:0:6} + 1))}
+export SAWT_SEED=${SAWT_SEED:-1}
 
 command=()
 for word in "$@"; do

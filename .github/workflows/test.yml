@@ -27,6 +27,5 @@ jobs:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
           persist-credentials: false
-          fetch-depth: 0 # the number of commits picks the sample of browser tests
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: ./dev test

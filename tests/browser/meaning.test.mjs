@@ -13,13 +13,13 @@ import { mismatches } from './meaning/compare.mjs';
 import { documentReaders } from './meaning/documents.mjs';
 import { Pages } from './meaning/pages.mjs';
 import { PARTICIPANTS, WORKSHOPS, hold } from './meaning/votes.mjs';
-import { commitCount, isFull } from './room/sampling.mjs';
+import { isFull } from './room/sampling.mjs';
 import { atEnd, inEachEngine } from './room/suite.mjs';
 
 const SAMPLED_SHARE = 1 / 8;
 
 const filter = process.env.SAWT_VOTES && new RegExp(process.env.SAWT_VOTES);
-const seed = process.env.SAWT_SEED ?? commitCount();
+const seed = process.env.SAWT_SEED ?? 1;
 
 /** @param {import('./meaning/votes.mjs').Vote} vote */
 const isShownOnPages = ({ name, is_key }) =>

@@ -1,13 +1,13 @@
 // Runs the browser tests against $SAWT_PROGRAM, one process per file, and prints the failures and the time per file.
 //
-//   node tests/browser/run.mjs [--full | --sample] [FILE...]
+//   node tests/browser/run.mjs [--full] [--except FILE]... [FILE...]
 //
-// --sample runs the whole workshops and a quarter of the other files, the next quarter with each commit.
+// Without FILE it runs every file. --except leaves one out, and can be repeated.
 // No file is retried. The output of each file is in build/browser. SAWT_JOBS sets how many files run at once.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, mkdirSync, openSync, readFileSync, readdirSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync, readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -15,16 +15,15 @@ import { parseArgs } from 'node:util';
 import { top } from '../support/packages.mjs';
 
 const { values, positionals } = parseArgs({
-  options: { full: { type: 'boolean' }, sample: { type: 'boolean' } },
+  options: { full: { type: 'boolean' }, except: { type: 'string', multiple: true, default: [] } },
   allowPositionals: true,
 });
 if (values.full) process.env.SAWT_FULL = '1';
-const { commitCount, isFull } = await import('./room/sampling.mjs');
+const { isFull } = await import('./room/sampling.mjs');
 
 const folder = join(top, 'tests/browser');
 const logs = join(top, 'build/browser');
 const limit_ms = (isFull ? 120 : 15) * 60_000;
-const SAMPLE_PARTS = 4;
 
 // A test spends part of its time waiting, so one file per core would leave the cores idle.
 const jobs = Number(process.env.SAWT_JOBS) || Math.ceil(1.5 * availableParallelism());
@@ -87,11 +86,11 @@ const allFiles = () =>
   readdirSync(folder)
     .filter((name) => name.endsWith('.test.mjs'))
     .map((name) => join(folder, name));
-const files = (positionals.length > 0 ? positionals : allFiles()).sort((a, b) => rank(a) - rank(b)),
-  part = commitCount() % SAMPLE_PARTS,
-  is_sample = values.sample && !isFull;
-const queue = files.filter((file, at) => !is_sample || rank(file) === 0 || at % SAMPLE_PARTS === part);
-if (is_sample) console.log(`Running ${queue.length} of ${files.length} files. \`./dev test browser\` runs them all.`);
+const excluded = values.except.map((file) => basename(file));
+for (const name of excluded) if (!existsSync(join(folder, name))) throw new Error(`--except: no test file ${name}`);
+const queue = (positionals.length > 0 ? positionals : allFiles())
+  .filter((file) => !excluded.includes(basename(file)))
+  .sort((a, b) => rank(a) - rank(b));
 const results = [];
 mkdirSync(logs, { recursive: true });
 await Promise.all(

@@ -5,19 +5,27 @@ import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { describe, test } from 'node:test';
 
-import { commitCount, isFull } from './room/sampling.mjs';
+import { isFull } from './room/sampling.mjs';
 import { atEnd, inEachEngine, server } from './room/suite.mjs';
 import { agendaOf, schema } from './whole_workshop/agenda.mjs';
 import { runDay } from './whole_workshop/day.mjs';
 import { followUp } from './whole_workshop/follow_up.mjs';
 import { prepare } from './whole_workshop/prepare.mjs';
-import { CYCLE, allPairs, describeScenario, pairsIn, randomOf, scenarioOf } from './whole_workshop/scenario.mjs';
+import {
+  CYCLE,
+  SETTINGS,
+  allPairs,
+  describeScenario,
+  pairsIn,
+  randomOf,
+  scenarioOf,
+} from './whole_workshop/scenario.mjs';
 import { Workshop } from './whole_workshop/workshop.mjs';
 
-const SAMPLE = 4;
+/** The strategy day, two shorter days that add every other value of each setting but the template, and a survey. */
+const DEFAULT_SEEDS = [0, 1, 2, 25];
 const range = (from, count) => Array.from({ length: count }, (_, at) => from + at);
 
-/** Each commit takes the next seeds, so a few commits in a row cover every pair of settings. */
 function seeds() {
   if (process.env.SAWT_WORKSHOPS)
     return process.env.SAWT_WORKSHOPS.split(',').flatMap((part) => {
@@ -26,12 +34,23 @@ function seeds() {
       return range(first, last - first + 1);
     });
   if (isFull) return range(0, CYCLE);
-  return range(commitCount() * SAMPLE, SAMPLE).map((seed) => seed % CYCLE);
+  if (!process.env.SAWT_SEED) return DEFAULT_SEEDS;
+  const count = DEFAULT_SEEDS.length;
+  return range(Number(process.env.SAWT_SEED) * count, count).map((seed) => seed % CYCLE);
 }
 
 test('one cycle of seeds covers every pair of settings', () => {
   const covered = new Set(range(0, CYCLE).flatMap((seed) => pairsIn(scenarioOf(seed))));
   assert.deepEqual(covered, allPairs());
+});
+
+test('the default seeds use every value of every setting but the template', () => {
+  const scenarios = DEFAULT_SEEDS.map(scenarioOf);
+  for (const [name, values] of Object.entries(SETTINGS).filter(([name]) => name !== 'template')) {
+    // A survey skips much of the day, so it does not count for the other settings.
+    const used = scenarios.filter(({ survey }) => name === 'survey' || !survey).map((scenario) => scenario[name]);
+    assert.deepEqual(new Set(used), new Set(values), name);
+  }
 });
 
 test('every field of an agenda is used by some seed', async () => {

@@ -19,6 +19,7 @@ test('a test keeps its exit status, and a failure prints the seed', () => {
 
 test('placeholders become the seed and the short or full amount', () => {
   const command = ['echo', '{20/100}', '{seed}'];
+  assert.equal(run(command).stdout, '20 1\n');
   assert.equal(run(command, { SAWT_SEED: '7' }).stdout, '20 7\n');
   assert.equal(run(command, { SAWT_SEED: '7', SAWT_FULL: '1' }).stdout, '100 7\n');
 });

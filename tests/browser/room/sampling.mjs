@@ -1,8 +1,5 @@
 // What the default run covers, and what is left to the full run (SAWT_FULL=1, or `run.mjs --full`).
 
-import { spawnSync } from 'node:child_process';
-
-import { top } from '../../support/packages.mjs';
 import { engines } from '../engines/index.mjs';
 
 export const isFull = ['SAWT_FULL', 'SAWT_EVERYWHERE'].some((name) => !['', '0'].includes(process.env[name] ?? ''));
@@ -28,6 +25,3 @@ export const sampled = (all, subset) => (isFull ? all : subset);
  * @param {number} step
  */
 export const rotated = (all, step) => sampled(all, [all[step % all.length]]);
-
-/** Picks the sample that this commit runs. It is 0 outside a git checkout. */
-export const commitCount = () => Number(spawnSync('git', ['rev-list', '--count', 'HEAD'], { cwd: top }).stdout);
