@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { once } from 'node:events';
 
+import { request } from '../support/http.mjs';
 import { scratchFolder } from '../support/program.mjs';
 import { ServerProcess } from '../support/server.mjs';
 import { ballot, connect, connectMany, paced } from './phones.mjs';
@@ -34,9 +35,7 @@ async function withWorkshop({ results = 'live', admission = 'open', more = [] },
       url = `ws://${ready.listen}/ws/${code}`,
       desk = await connect(url, { role: 'facilitator', key: keys.facilitator }),
       get = (path) =>
-        fetch(`http://${ready.listen}/api/workshops/${code}/${path}`, {
-          headers: { Authorization: `Bearer ${keys.facilitator}` },
-        }).then((response) => response.json());
+        request(ready, `/api/workshops/${code}/${path}`, { key: keys.facilitator }).then((response) => response.json());
     return await use({ url, get, run: (command) => desk.request({ type: 'act', ...command }) });
   } finally {
     await life.end();

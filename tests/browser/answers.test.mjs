@@ -8,6 +8,7 @@ import { after, before, describe, test } from 'node:test';
 import { verifyConsistency } from '../../web/shared/merkle.js';
 import { readCheckpoint } from '../../web/shared/signed_note.js';
 import { Facilitator, newId } from '../support/client.mjs';
+import { request } from '../support/http.mjs';
 import { need } from '../support/packages.mjs';
 import { runCommand } from '../support/program.mjs';
 import { Server } from '../support/server.mjs';
@@ -31,15 +32,6 @@ function converse(server, words, { code = server.code, enough = () => false } = 
   });
 }
 
-/** A client of the server's addresses, and the reason in what it is answered. */
-const apiOf =
-  (server) =>
-  (path, { key, method = 'GET', body, headers = {} } = {}) =>
-    fetch(`http://127.0.0.1:${server.port}${path}`, {
-      method,
-      body,
-      headers: { ...(key && { authorization: `Bearer ${key}` }), ...headers },
-    });
 const reason = async (answer) => (await answer.json()).error.reason;
 
 const hello = (more) => JSON.stringify({ type: 'hello', role: 'voter', group: 'tanneries', lang: 'en', ...more });
@@ -49,7 +41,7 @@ describe('the documented answers', () => {
   before(async () => (server = await Server.start(agenda())));
   after(() => server.stop());
 
-  const api = (path, asked) => apiOf(server)(path, asked);
+  const api = (path, asked) => request(server, path, asked);
 
   const byes = [
     ['an unknown code', [hello()], { code: '000000' }, 'unknown-workshop', 4404, false],
@@ -185,7 +177,7 @@ describe('the log proves itself', () => {
   before(async () => (server = await Server.start(agenda())));
   after(() => server.stop());
 
-  const api = (path, asked) => apiOf(server)(path, asked);
+  const api = (path, asked) => request(server, path, asked);
 
   test('a receipt is proven without a key: leaf, way to the root, signed checkpoint', async () => {
     const at = `/api/workshops/${server.code}`;

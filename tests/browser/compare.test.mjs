@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 
-import { create } from '../lifecycle/api.mjs';
 import { trackedDay } from '../plan/tracked_day.mjs';
+import { create } from '../support/http.mjs';
 import { scratchFolder } from '../support/program.mjs';
 import { until } from '../support/until.mjs';
 import { violationsWherePossible } from './room/axe.mjs';
@@ -153,7 +153,7 @@ inEachEngine('the comparison of workshops', (place) => {
   test('shows the change in a repeat vote, and the first workshop’s plan as it stands', async (t) => {
     const { day, check } = await trackedDay(t),
       { running } = day,
-      copy = await create(running, { copy: running.code, as: 'repeat' }),
+      copy = await create(running.ready, { copy: running.code, as: 'repeat' }),
       desk = await facilitator(t, copy),
       crowd = await voters(t, copy, [null, null]);
     await desk.act('open', { item: 'priorities' });

@@ -8,8 +8,8 @@ import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 
 import { computer, PHONE, visitFrom } from '../cli/desktop_app.mjs';
-import { create } from '../lifecycle/api.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
+import { create } from '../support/http.mjs';
 import { need } from '../support/packages.mjs';
 import { until } from '../support/until.mjs';
 import { violations } from './room/axe.mjs';
@@ -105,7 +105,7 @@ inEachEngine(
 
     test('backs up, restores and quits', async (t) => {
       const { mine, app, desk } = await start(t);
-      await create(app, agendaOf([poll('one')], { title: 'Backed up' }));
+      await create(app.ready, agendaOf([poll('one')], { title: 'Backed up' }));
       await seesText(desk, '[data-part="may-sleep"]'); // the harness has no sleep inhibitor
       assert.deepEqual(await violations(desk.page), []);
       await desk.click('[data-act="backup"]');
@@ -115,7 +115,7 @@ inEachEngine(
       ]);
       assert.match(download.suggestedFilename(), /^sawt-backup-[\d-]+\.zip$/);
       const files = unzipSync(await readFile(await download.path()));
-      await create(app, agendaOf([poll('one')], { title: 'Later' }));
+      await create(app.ready, agendaOf([poll('one')], { title: 'Later' }));
 
       async function chooses(content) {
         const file = join(mine.folder, 'chosen.zip');

@@ -4,14 +4,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { need } from '../support/packages.mjs';
+import { Connection } from '../support/client.mjs';
+import { request } from '../support/http.mjs';
 import { agenda } from './room/agenda.mjs';
 import { Listener } from './room/listener.mjs';
 import { Desk, Phone, Records, Stage } from './room/people.mjs';
 import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
 import { Witness } from './room/witness.mjs';
 
-const WebSocket = need('ws');
 const addressOf = (person) => person.page.eval(() => location.href);
 
 async function listened(t) {
@@ -128,12 +128,10 @@ inEachEngine('keys', (place) => {
     assert.ok(heard.includes('"choice":"lab"'), 'what is voted is heard');
     assert.ok(!heard.includes(token) && !heard.includes('"token":"'));
     const [, hello] = /(\{"type":"hello"[^\n]*?\})/.exec(heard) ?? [];
-    const thief = new WebSocket(`ws://127.0.0.1:${running.port}/ws/${running.code}?number`, 'sawt.1');
+    const thief = await Connection.open(running, null, { search: '?number' });
     atEnd(t, () => thief.close());
-    thief.onopen = () => thief.send(hello);
-    const bye = await new Promise((done) => {
-      thief.onmessage = ({ data }) => data.includes('"bye"') && done(JSON.parse(data));
-    });
+    thief.send(hello);
+    const bye = await thief.next(({ type }) => type === 'bye');
     assert.equal(bye.reason, 'wrong-token', 'and what was overheard opens nothing');
   });
 
@@ -156,9 +154,7 @@ inEachEngine('keys', (place) => {
       'the desk is back with the new addresses',
       () => document.body.dataset.view === 'cockpit' && !!document.querySelector('[data-dialog="addresses"]'),
     );
-    const old = await fetch(`http://127.0.0.1:${running.port}/api/workshops/${running.code}/log.csv`, {
-      headers: { authorization: `Bearer ${running.keys.organiser}` },
-    });
+    const old = await request(running, `/api/workshops/${running.code}/log.csv`, { key: running.keys.organiser });
     assert.equal(old.status, 401);
 
     const [{ keys: fresh }] = await running.workshops();
@@ -178,9 +174,7 @@ inEachEngine('keys', (place) => {
 
   test('that are sent all the same are heard, so the listener can hear', async (t) => {
     const { running, listener, keys } = await listened(t);
-    await fetch(`http://127.0.0.1:${listener.port}/api/workshops/${running.code}/log.csv`, {
-      headers: { authorization: `Bearer ${running.keys.organiser}` },
-    });
+    await request(listener, `/api/workshops/${running.code}/log.csv`, { key: running.keys.organiser });
     assert.deepEqual(
       keys.filter((key) => listener.heard().includes(key)),
       [running.keys.organiser],

@@ -5,9 +5,9 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { create } from '../lifecycle/api.mjs';
 import { StrategyDay } from '../plan/strategy_day.mjs';
 import { trackedDay } from '../plan/tracked_day.mjs';
+import { create } from '../support/http.mjs';
 import { until } from '../support/until.mjs';
 import { Desk, Records, Stage } from './room/people.mjs';
 import { savesDialog } from './room/presenting.mjs';
@@ -27,7 +27,7 @@ const tiedAgenda = {
 
 /** A copy that repeats the vote on the priorities, with one option reworded. @param {import('node:test').TestContext} t @param {any} running */
 async function repeatOf(t, running) {
-  const copy = await create(running, { copy: running.code, as: 'repeat' }),
+  const copy = await create(running.ready, { copy: running.code, as: 'repeat' }),
     desk = await facilitator(t, copy),
     [voter] = await voters(t, copy, [null]);
   await desk.act('amend', { item: 'priorities', option: 'shop', text: 'Selling online' });

@@ -6,10 +6,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { download } from '../lifecycle/api.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
+import { admin, readJson } from '../support/http.mjs';
 import { program, runAsync, scratchFolder } from '../support/program.mjs';
-import { ServerProcess } from '../support/server.mjs';
+import { startProcess } from '../support/server.mjs';
 
 const agenda = agendaOf([poll('one')], { title: { ar: 'ورشة\u200f تجريبية', en: 'Sample' }, languages: ['ar', 'en'] });
 const clean = JSON.stringify(agenda, null, 2);
@@ -31,21 +31,15 @@ test('all variants of a file are one workshop, and give the same agenda through 
     files = Object.entries(variants).map(
       ([name, content]) => (writeFileSync(join(path, name), content), join(path, name)),
     ),
-    life = new ServerProcess([...files, '--data', join(path, 'data')]);
-  t.after(() => life.end());
-  const ready = await life.ready,
-    port = ready.listen.split(':')[1];
+    { ready, workshop } = await startProcess(t, [...files, '--data', join(path, 'data')]);
   assert.deepEqual(
     ready.workshops.map(({ title }) => title),
     [agenda.title],
   );
-  const expected = await download({ port, ...ready.workshops[0] }),
-    post = async (body) => {
-      const headers = { authorization: `Bearer ${ready.admin_key}`, 'accept-language': 'en' };
-      return (await fetch(`http://${ready.listen}/api/workshops`, { method: 'POST', headers, body })).json();
-    };
+  const expected = await readJson(workshop, 'agenda.json'),
+    post = async (content) => (await admin(ready, 'workshops', Buffer.from(content))).json();
   for (const [name, content] of Object.entries({ ...variants, 'capital letters': clean.replace('"ar":', '"AR":') }))
-    assert.deepEqual(await download({ port, ...(await post(content)) }), expected, name);
+    assert.deepEqual(await readJson({ listen: ready.listen, ...(await post(content)) }, 'agenda.json'), expected, name);
   assert.match((await post(windows1256)).error.text, /line 2, column 11.*save it as UTF-8/);
 });
 

@@ -7,15 +7,13 @@ import { test } from 'node:test';
 import { get } from '../support/http.mjs';
 import { need } from '../support/packages.mjs';
 import { scratchFolder } from '../support/program.mjs';
-import { ServerProcess } from '../support/server.mjs';
+import { startProcess } from '../support/server.mjs';
 import { PHONE, visitFrom } from './desktop_app.mjs';
 
 const WebSocket = need('ws');
 
 async function serve(t, ...options) {
-  const server = new ServerProcess(['--data', scratchFolder().path, ...options]);
-  t.after(() => server.end());
-  const ready = await server.ready,
+  const { ready } = await startProcess(t, ['--data', scratchFolder().path, ...options]),
     read = async (path) => JSON.parse((await get(ready, path, ready.admin_key)).text);
   return { ready, read, address: async () => (await read('/api/connection')).addresses[0] };
 }

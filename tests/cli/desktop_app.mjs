@@ -49,7 +49,7 @@ export function computer(t, more_env = {}) {
       key = (await fetch(run.link, { redirect: 'manual' })).headers.get('location').replace('/desk#key=', ''),
       headers = { authorization: `Bearer ${key}`, 'accept-language': 'en', connection: 'close' },
       call = (path, body) => fetch(origin + path, { headers, ...(body !== undefined && { method: 'POST', body }) });
-    return Object.assign(run, { origin, port, key, call, ready: { admin_key: key } });
+    return Object.assign(run, { origin, port, key, call, ready: { listen: `127.0.0.1:${port}`, admin_key: key } });
   }
 
   return { folder, opened, start, open };

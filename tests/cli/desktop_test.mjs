@@ -8,11 +8,10 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { create } from '../lifecycle/api.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
-import { get } from '../support/http.mjs';
+import { create, get } from '../support/http.mjs';
 import { need } from '../support/packages.mjs';
-import { ServerProcess } from '../support/server.mjs';
+import { startProcess } from '../support/server.mjs';
 import { until } from '../support/until.mjs';
 import { computer } from './desktop_app.mjs';
 
@@ -20,7 +19,7 @@ const { unzipSync, zipSync } = need('fflate');
 
 const json = async (answer) => (await answer).json();
 const titles = async (app) => (await json(app.call('/api/workshops'))).workshops.map(({ title }) => title);
-const add = (app, title) => create(app, agendaOf([poll('one')], { title }));
+const add = (app, title) => create(app.ready, agendaOf([poll('one')], { title }));
 const backUp = async (app) => Buffer.from(await (await app.call('/api/app/backup.zip')).arrayBuffer());
 
 async function check(app, backup) {
@@ -110,9 +109,7 @@ test('a backup is restored on another computer, whose own data is kept', async (
   assert.deepEqual([restore_problem, await titles(there)], [undefined, ['Backed up']]);
   assert.equal(await checkpoint(there), await checkpoint(here));
 
-  const old = new ServerProcess(['--data', replaced_data]);
-  t.after(() => old.end());
-  const ready = await old.ready;
+  const { ready } = await startProcess(t, ['--data', replaced_data]);
   assert.deepEqual(
     ready.workshops.map(({ title }) => title),
     ['Replaced'],

@@ -8,14 +8,15 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { need } from '../support/packages.mjs';
+import { agendaOf } from '../support/agenda.mjs';
+import { connect } from '../support/client.mjs';
+import { call } from '../support/http.mjs';
 import { scratchFolder } from '../support/program.mjs';
-import { ServerProcess } from '../support/server.mjs';
-
-const WebSocket = need('ws');
+import { firstWorkshop, ServerProcess } from '../support/server.mjs';
+import { until } from '../support/until.mjs';
 
 const slide = (title) => ({ id: 'hello', kind: 'slide', title });
-const agenda = (title, ...items) => JSON.stringify({ sawt: 1, title, languages: ['en'], items });
+const agenda = (title, ...items) => JSON.stringify(agendaOf(items, { title }));
 
 function hall(t) {
   const folder = scratchFolder();
@@ -38,18 +39,12 @@ function hall(t) {
 }
 
 /** A voter comes in, which is an entry of the log. */
-async function comesIn({ listen, workshops: [{ code, keys }] }) {
-  const port = listen.split(':').pop();
-  const line = new WebSocket(`ws://127.0.0.1:${port}/ws/${code}`, 'sawt.1');
-  await new Promise((open) => line.once('open', open));
-  line.send(JSON.stringify({ type: 'hello', role: 'voter' }));
-  for (let voters = 0; voters === 0;) {
-    const log = await fetch(`http://127.0.0.1:${port}/api/workshops/${code}/log.jsonl`, {
-      headers: { authorization: `Bearer ${keys.organiser}` },
-    });
-    voters = (await log.text()).split('"type":"join"').length - 1;
-  }
-  line.close();
+async function comesIn(ready) {
+  const workshop = firstWorkshop(ready),
+    voter = await connect(workshop),
+    log = async () => (await call(workshop, 'log.jsonl', undefined, { key: workshop.keys.organiser })).text();
+  await until('the log has the join', async () => (await log()).includes('"type":"join"'));
+  voter.close();
 }
 
 test('before anybody has joined, the workshop takes the edited file and keeps its code', async (t) => {

@@ -9,12 +9,11 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
+import { Connection } from '../support/client.mjs';
 import { get } from '../support/http.mjs';
-import { need } from '../support/packages.mjs';
 import { program, scratchFolder } from '../support/program.mjs';
 import { PHONE, visitFrom } from './desktop_app.mjs';
 
-const WebSocket = need('ws');
 const inside = 'in a network of its own';
 
 if (process.argv[2] === inside) {
@@ -72,10 +71,10 @@ async function comeAndGo() {
   assert.match(printed.join('\n'), /phones cannot reach this computer/);
 
   const [{ code, keys }] = ready.workshops;
-  const wall = await open(code, { role: 'stage', key: keys.stage });
-  const desk = await open(code, { role: 'facilitator', key: keys.facilitator });
-  assert.equal((await wall.next()).join.alone, true);
-  await desk.next();
+  const wall = await Connection.open({ port: 8080, code }, { role: 'stage', key: keys.stage });
+  const desk = await Connection.open({ port: 8080, code }, { role: 'facilitator', key: keys.facilitator });
+  assert.equal((await nextAddress(wall)).join.alone, true);
+  await nextAddress(desk);
 
   const reached = async () =>
     JSON.parse((await get({ listen: '127.0.0.1:8080' }, '/api/connection', ready.admin_key)).text).addresses.map(
@@ -138,33 +137,15 @@ async function comeAndGo() {
   process.exit(0);
 }
 
+/** The next message that has the join address. */
+function nextAddress(page) {
+  return page.next((message) => message.join, 20_000);
+}
+
 /** The address it is told in the end: a new adapter may be seen before its address is. */
 async function hears(page, host) {
   for (;;) {
-    const told = await page.next();
+    const told = await nextAddress(page);
     if (told.join.host === `${host}:8080`) return told;
   }
-}
-
-/** A page that keeps what it is told of the way in. */
-async function open(code, hello) {
-  const socket = new WebSocket(`ws://127.0.0.1:8080/ws/${code}`, 'sawt.1');
-  const told = [],
-    waiting = [];
-  socket.on('message', (text) => {
-    const message = JSON.parse(text);
-    if (!message.join) return;
-    if (waiting.length > 0) waiting.shift()(message);
-    else told.push(message);
-  });
-  await new Promise((done, failed) => socket.once('open', done).once('error', failed));
-  const send = (message) => socket.send(JSON.stringify(message));
-  send({ type: 'hello', ...hello });
-  const next = () =>
-    new Promise((done, failed) => {
-      if (told.length > 0) return done(told.shift());
-      const late = setTimeout(() => failed(new Error('the page was told nothing for 20 s')), 20_000);
-      waiting.push((message) => (clearTimeout(late), done(message)));
-    });
-  return { next, send };
 }

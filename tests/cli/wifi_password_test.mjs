@@ -8,23 +8,13 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { need } from '../support/packages.mjs';
+import { agendaOf, writeAgenda } from '../support/agenda.mjs';
+import { Connection } from '../support/client.mjs';
 import { scratchFolder } from '../support/program.mjs';
-import { ServerProcess } from '../support/server.mjs';
+import { startProcess } from '../support/server.mjs';
 
-const WebSocket = need('ws');
 const password = 'not;for:everybody';
-const agenda = { sawt: 1, title: 'Sample', languages: ['en'], items: [{ id: 'hello', kind: 'slide', title: 'Hello' }] };
-
-/** What the wall is told first. */
-async function onWall({ listen, workshops: [{ code, keys }] }) {
-  const line = new WebSocket(`ws://127.0.0.1:${listen.split(':').pop()}/ws/${code}`, 'sawt.1');
-  await new Promise((open) => line.once('open', open));
-  line.send(JSON.stringify({ type: 'hello', role: 'stage', key: keys.stage, screen: [1280, 720] }));
-  const told = await new Promise((done) => line.once('message', done));
-  line.close();
-  return told.toString();
-}
+const agenda = agendaOf([{ id: 'hello', kind: 'slide', title: 'Hello' }]);
 
 for (const [way, words, env] of [
   ['a word', ['--wifi-password', password]],
@@ -38,15 +28,12 @@ for (const [way, words, env] of [
     const file = (name, text) => (writeFileSync(join(folder.path, name), text), join(folder.path, name));
     const given = words.map((word) => (word === 'FILE' ? file('password', `${password}\n`) : word));
     const data = ['--data', join(folder.path, 'data')];
-    const life = new ServerProcess(
-      [file('agenda.json', JSON.stringify(agenda)), ...data, '--wifi-name', 'Hall', ...given],
-      { env },
-    );
-    const ready = await life.ready;
-    assert.ok(ready, life.stderr);
-    assert.ok((await onWall(ready)).includes(password));
-    assert.ok(!readFileSync(`/proc/${life.child.pid}/cmdline`, 'latin1').includes(password));
-    life.child.kill('SIGTERM');
-    assert.equal((await life.ended).code, 0);
+    const args = [writeAgenda(folder.path, agenda), ...data, '--wifi-name', 'Hall', ...given];
+    const { server, workshop } = await startProcess(t, args, { env });
+    const projector = await Connection.open(workshop, { role: 'stage', key: workshop.keys.stage, screen: [1280, 720] });
+    assert.ok(JSON.stringify(await projector.next()).includes(password));
+    projector.close();
+    assert.ok(!readFileSync(`/proc/${server.child.pid}/cmdline`, 'latin1').includes(password));
+    assert.equal((await server.end('SIGTERM')).code, 0);
   });
 }

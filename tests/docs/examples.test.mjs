@@ -2,17 +2,15 @@
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { once } from 'node:events';
 import { after, before, test } from 'node:test';
 
-import { Facilitator, Voter } from '../support/client.mjs';
-import { need } from '../support/packages.mjs';
+import { agendaOf } from '../support/agenda.mjs';
+import { Connection, Facilitator, Voter } from '../support/client.mjs';
+import { create } from '../support/http.mjs';
 import { program } from '../support/program.mjs';
 import { Server } from '../support/server.mjs';
 import { until } from '../support/until.mjs';
 import { column, exampleAgendas, jsonExamples, rows, section } from './manual.mjs';
-
-const WebSocket = need('ws');
 
 function examples(kind) {
   const found = jsonExamples.filter((example) => example.kind === kind);
@@ -27,17 +25,8 @@ let server;
 before(async () => (server = await Server.start(mainAgenda, ['--threads', '1'])));
 after(() => server.stop());
 
-/** @returns {Promise<{port: number, code: string, keys: object}>} */
-async function createWorkshop(body, name) {
-  const response = await fetch(`http://127.0.0.1:${server.port}/api/workshops`, {
-    method: 'POST',
-    headers: { authorization: `Bearer ${server.ready.admin_key}` },
-    body: JSON.stringify(body),
-  });
-  const text = await response.text();
-  assert.equal(response.status, 201, `${name}: ${text}`);
-  return { port: server.port, ...JSON.parse(text) };
-}
+const createWorkshop = (body, page) =>
+  create(server.ready, body).catch((error) => assert.fail(`${page}: ${error.message}`));
 
 const run = (args, input) => spawnSync(program, args, { input, encoding: 'utf8' });
 
@@ -69,19 +58,13 @@ test('cases are counted without invalid ballots', () => {
 
 test('messages are accepted, and the log entry replays after them', async () => {
   for (const { text } of examples('messages')) {
-    const socket = new WebSocket(`ws://127.0.0.1:${server.port}/ws/${server.code}`, 'sawt.1');
-    const replies = [];
-    socket.on('message', (data) => replies.push(JSON.parse(data)));
-    await once(socket, 'open');
+    const connection = await Connection.open(server);
     for (const line of text.trim().split('\n')) {
-      replies.length = 0;
-      socket.send(line.replace('FACILITATOR-KEY', server.keys.facilitator));
-      const reply = await until(`a reply to ${line}`, () =>
-        replies.find(({ type }) => ['welcome', 'receipt', 'refused', 'bye'].includes(type)),
-      );
+      connection.send(line.replace('FACILITATOR-KEY', server.keys.facilitator));
+      const reply = await connection.next(({ type }) => ['welcome', 'receipt', 'refused', 'bye'].includes(type));
       assert.equal(reply.type, JSON.parse(line).type === 'hello' ? 'welcome' : 'receipt', JSON.stringify(reply));
     }
-    socket.close();
+    connection.close();
   }
 
   const log = (await server.log('jsonl')).split('\n');
@@ -123,7 +106,7 @@ test("each method's sample ballot is accepted", async (t) => {
     params: PARAMS[method],
     options: method === 'words' ? [] : ['A', 'B', 'C'].map((id) => ({ id, text: id })),
   }));
-  const workshop = await createWorkshop({ sawt: 1, title: 'Ballots', languages: ['en'], items }, 'sample ballots');
+  const workshop = await createWorkshop(agendaOf(items), 'sample ballots');
   const facilitator = await Facilitator.open(workshop);
   const voter = new Voter(workshop, null);
   t.after(() => {

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { LANGS } from '../../web/words/books.js';
+import { request } from '../support/http.mjs';
 import { need } from '../support/packages.mjs';
 import { Server } from '../support/server.mjs';
 import * as sawt from './interfaces.mjs';
@@ -57,11 +58,7 @@ test('rejects invalid agendas, as the program does', async (t) => {
   t.after(() => server.stop());
   const verdicts = async (agenda) => {
     const body = JSON.stringify(agenda);
-    const response = await fetch(`http://127.0.0.1:${server.port}/api/workshops`, {
-      method: 'POST',
-      headers: { authorization: `Bearer ${server.ready.admin_key}` },
-      body,
-    });
+    const response = await request(server, '/api/workshops', { key: server.ready.admin_key, body });
     await response.text();
     return { schema: validate(JSON.parse(body)), program: response.status };
   };

@@ -8,10 +8,10 @@ import { test } from 'node:test';
 
 import { computer } from '../cli/desktop_app.mjs';
 import { clientMessages, commands, paths, workshopRoutes } from '../docs/interfaces.mjs';
-import { create, request } from '../lifecycle/api.mjs';
 import { Visitor } from '../plain/visitor.mjs';
 import { agendaOf } from '../support/agenda.mjs';
 import { Connection, Facilitator, newId } from '../support/client.mjs';
+import { call, create, readJson } from '../support/http.mjs';
 import { program, scratchFolder } from '../support/program.mjs';
 
 const MESSAGE = 64_000;
@@ -137,7 +137,7 @@ async function countingServer(t) {
 async function openWorkshop(t, app) {
   const words = (id, max_words) => ({ id, kind: 'vote', title: id, method: 'words', params: { max_words } });
   const workshop = await create(
-    app,
+    app.ready,
     agendaOf([words('few', 3), words('many', 500), { ...words('secret', 500), secrecy: 'secret' }], {
       settings: { admission: 'cards' },
     }),
@@ -147,7 +147,7 @@ async function openWorkshop(t, app) {
   await desk.act('cards', { count: 1 });
   await desk.act('questions', { mode: 'open' });
   for (const item of ['secret', 'few', 'many']) await desk.act('open', { item });
-  const { cards } = (await request(workshop, `/${workshop.code}/cards`, workshop.keys.facilitator)).body;
+  const { cards } = await readJson(workshop, 'cards');
   return { ...workshop, desk, card: cards[0].code };
 }
 
@@ -212,8 +212,8 @@ test('a text beyond its limit is refused with the cause, before it is normalised
   await workshop.desk.act('questions', { mode: 'closed' });
   assert.equal((await send(holder, { type: 'ask', text: marks(550) }, false)).answer.reason, 'questions-closed');
 
-  const roster = await request(workshop, `/${workshop.code}/roster`, workshop.keys.facilitator, encrypted[0]);
-  assert.match(roster.body.error.text, /number must have at most 256 bytes/);
+  const roster = await call(workshop, 'roster', encrypted[0]);
+  assert.match((await roster.json()).error.text, /number must have at most 256 bytes/);
 });
 
 test('a command costs linear work', async (t) => {

@@ -9,65 +9,39 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
+import { agendaOf } from '../support/agenda.mjs';
+import { Connection, newId } from '../support/client.mjs';
 import { get } from '../support/http.mjs';
-import { need } from '../support/packages.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
-import { ServerProcess } from '../support/server.mjs';
+import { startProcess } from '../support/server.mjs';
 import { until } from '../support/until.mjs';
 
-const WebSocket = need('ws');
 const LD_PRELOAD =
   process.env.SAWT_FAULTY_WORDS ??
   fileURLToPath(new URL('../../build/release/tests/faults/libfaulty_words.so', import.meta.url));
 const env = { LD_PRELOAD, ASAN_OPTIONS: `${process.env.ASAN_OPTIONS ?? ''}:verify_asan_link_order=0` };
 
-/** One client of a workshop; what it is told can be waited for. */
-function client({ listen }, { code }, hello) {
-  const heard = [],
-    waiting = [];
-  const socket = new WebSocket(`ws://${listen}/ws/${code}`, 'sawt.1', { headers: { 'accept-language': 'en' } });
-  const told = (message) => {
-    heard.push(message);
-    for (const { fits, done } of waiting) if (fits(message)) done(message);
-  };
-  socket.on('open', () => socket.send(JSON.stringify({ type: 'hello', lang: 'en', ...hello })));
-  socket.on('message', (text) => told(JSON.parse(text)));
-  socket.on('close', (close) => told({ type: 'closed', close }));
-  socket.on('error', () => {}); // a close follows
-  return {
-    socket,
-    hears: (fits) =>
-      new Promise((done) => {
-        const found = heard.find(fits);
-        if (found) done(found);
-        else waiting.push({ fits, done });
-      }),
-    type(name) {
-      return this.hears(({ type }) => type === name);
-    },
-    say: (message) => socket.send(JSON.stringify(message)),
-  };
-}
-
-let ids = 0;
-const newId = () => `message-${String(++ids).padStart(6, '0')}`;
+const client = ({ listen }, { code }, hello) =>
+  Connection.open({ listen, code }, { lang: 'en', ...hello }, { headers: { 'accept-language': 'en' } });
+const isWelcome = ({ type }) => type === 'welcome';
 
 /** A vote of words that is open, and its first voter. */
 async function opened(ready, workshop) {
-  const desk = client(ready, workshop, { role: 'facilitator', key: workshop.keys.facilitator });
-  await desk.type('welcome');
-  desk.say({ type: 'act', id: newId(), do: 'open', item: 'words' });
-  await desk.hears(({ type, do: what }) => type === 'change' && what === 'open');
-  const voter = client(ready, workshop, { role: 'voter' });
-  await voter.type('welcome');
+  const desk = await client(ready, workshop, { role: 'facilitator', key: workshop.keys.facilitator });
+  await desk.next(isWelcome);
+  desk.send({ type: 'act', id: newId(), do: 'open', item: 'words' });
+  await desk.next(({ type, do: what }) => type === 'change' && what === 'open');
+  const voter = await client(ready, workshop, { role: 'voter' });
+  await voter.next(isWelcome);
   return { desk, voter };
 }
 
-/** The answer to a ballot, or how the line ended. */
+/** The answer to a ballot, or the close code. It has no time limit, because an endless loop is stopped by processor time. */
 function casts(voter, word) {
-  const id = newId();
-  voter.say({ type: 'cast', id, item: 'words', round: 1, ballot: { words: [word] } });
-  return voter.hears((one) => one.id === id || one.type === 'closed');
+  const id = newId(),
+    answer = new Promise((done) => (voter.onMessage = (message) => message.id === id && done(message)));
+  voter.send({ type: 'cast', id, item: 'words', round: 1, ballot: { words: [word] } });
+  return Promise.race([answer, voter.closed.then((close) => ({ close }))]);
 }
 
 function hall(t) {
@@ -77,17 +51,14 @@ function hall(t) {
   const files = ['Faulty', 'Sound'].map((title) => {
     const file = join(folder.path, `${title}.json`);
     const items = [{ id: 'words', kind: 'vote', method: 'words', title: 'In a word?', results: 'live' }];
-    writeFileSync(file, JSON.stringify({ sawt: 1, title, languages: ['en'], items }));
+    writeFileSync(file, JSON.stringify(agendaOf(items, { title })));
     return file;
   });
   return {
     folder: folder.path,
     data,
     async starts(...words) {
-      const life = new ServerProcess([...files, '--data', data, ...words], { env });
-      t.after(() => life.end());
-      const ready = await life.ready;
-      assert.ok(ready, life.stderr);
+      const { server: life, ready } = await startProcess(t, [...files, '--data', data, ...words], { env });
       const named = (title) => ready.workshops.find((one) => JSON.stringify(one.title).includes(title));
       return { life, ready, faulty: named('Faulty'), sound: named('Sound') };
     },
@@ -108,8 +79,8 @@ for (const kind of ['throw', 'memory'])
       other = await opened(ready, sound);
     assert.equal((await casts(broken.voter, 'leather')).type, 'receipt');
     assert.equal((await casts(broken.voter, `fault ${kind}`)).close, 4500);
-    await broken.desk.hears(isStopped);
-    await client(ready, faulty, { role: 'voter' }).hears(isStopped);
+    await broken.desk.next(isStopped);
+    await (await client(ready, faulty, { role: 'voter' })).next(isStopped);
     assert.match(life.stderr, new RegExp(`workshop ${faulty.code} was stopped after an internal error`));
     assert.equal((await casts(other.voter, 'leather')).type, 'receipt');
 
@@ -141,10 +112,10 @@ for (const kind of ['crash', 'abort', 'depth', 'endless'])
       );
     const proof = await get(ready, `/api/workshops/${sound.code}/proof?entry=${receipt.entry}`);
     assert.equal(proof.status, 200, 'what was acknowledged is there');
-    const voter = client(ready, sound, { role: 'voter' });
-    await voter.type('welcome');
+    const voter = await client(ready, sound, { role: 'voter' });
+    await voter.next(isWelcome);
     assert.equal((await casts(voter, 'wool')).type, 'receipt');
-    await client(ready, faulty, { role: 'voter' }).hears(isStopped);
+    await (await client(ready, faulty, { role: 'voter' })).next(isStopped);
     assert.match(life.stderr, new RegExp(`workshop ${faulty.code} is quarantined`));
     assert.equal(life.child.exitCode, null);
     if (kind !== 'crash') return stops(life);
@@ -185,6 +156,6 @@ test('a log that has a fault in it harms its downloads and its next start, and n
   const again = await starts();
   assert.equal(again.ready.workshops.length, 1);
   await until('the terminal says so', () => again.life.stderr.includes(`workshop ${faulty.code} is quarantined`));
-  await client(again.ready, faulty, { role: 'voter' }).hears(isStopped);
+  await (await client(again.ready, faulty, { role: 'voter' })).next(isStopped);
   await stops(again.life);
 });

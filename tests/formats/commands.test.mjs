@@ -8,6 +8,7 @@ import { after, before, test } from 'node:test';
 
 import { sampleAgenda } from '../support/agenda.mjs';
 import { Facilitator, Voter } from '../support/client.mjs';
+import { request } from '../support/http.mjs';
 import { commandOutput, program, runCommand } from '../support/program.mjs';
 import { Server } from '../support/server.mjs';
 
@@ -28,9 +29,7 @@ after(() => running.stop());
 
 /** @param {string} path @param {string} [key] */
 async function download(path, key = running.keys.organiser) {
-  const answer = await fetch(`http://127.0.0.1:${running.port}/api/workshops/${running.code}/${path}`, {
-    headers: { authorization: `Bearer ${key}` },
-  });
+  const answer = await request(running, `/api/workshops/${running.code}/${path}`, { key });
   return { status: answer.status, text: await answer.text(), name: answer.headers.get('content-disposition') };
 }
 

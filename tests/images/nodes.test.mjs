@@ -13,9 +13,9 @@ import { checkCodesAt, recordedKeysIn } from '../nodes/recorded.mjs';
 import { sampleAgenda } from '../support/agenda.mjs';
 import { call, create, outcome } from '../support/http.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
-import { firstWorkshop } from '../support/server.mjs';
+import { firstWorkshop, startProcess } from '../support/server.mjs';
 import { until } from '../support/until.mjs';
-import { assertLacks, assertServes, download, post, start, upload } from './client.mjs';
+import { assertLacks, assertServes, download, post, upload } from './client.mjs';
 import { hashOf, imageOf, jpeg } from './jpeg.mjs';
 
 process.setMaxListeners(0); // each scratch folder has one
@@ -76,16 +76,16 @@ test('images move from a folder to a database and back, are copied there, and go
     file,
     JSON.stringify({ ...sampleAgenda, items: [{ id: 'page', kind: 'slide', title: 'Page', image: imageOf(page) }] }),
   );
-  const { life, workshop } = await start(t, [file, '--data', data]);
+  const { server, workshop } = await startProcess(t, [file, '--data', data]);
   await upload(workshop, page);
-  await life.end('SIGTERM');
+  await server.end('SIGTERM');
   await succeeds('backup', address, '--data', data, '--one-copy');
 
   const nodes = [await nodeOf(t, address, data), await nodeOf(t, address, data)],
     copy = { ...(await create(nodes[0].ready, { copy: workshop.code })), listen: nodes[1].ready.listen };
   await until('the second node serves the copy', async () => (await download(copy, hashOf(page))).ok);
   await succeeds('backup', back, ...shared);
-  const { listen } = (await start(t, ['--data', back])).ready;
+  const { listen } = (await startProcess(t, ['--data', back])).ready;
   for (const { code } of [workshop, copy]) await assertServes({ listen, code }, page);
 
   await Promise.all(nodes.map((node) => node.end('SIGTERM')));
@@ -126,7 +126,7 @@ test('of two nodes that save one edition of the participant list, one wins, and 
     statuses = answers.map(({ status }) => status);
   assert.deepEqual([...statuses].sort(), [200, 409]);
   await succeeds('backup', join(path, 'back'), '--data', data, '--log', address, '--one-copy');
-  for (const at of [...both, (await start(t, ['--data', join(path, 'back')])).workshop])
+  for (const at of [...both, (await startProcess(t, ['--data', join(path, 'back')])).workshop])
     assert.deepEqual(await (await call(at, 'roster')).json(), { edition: 1, rows: rowsOf(statuses.indexOf(200)) });
   assert.equal(await query(address, "select position('Listed-name' in bytes) from sawt.blob"), '0');
 });

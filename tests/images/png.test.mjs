@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { unzipped } from '../plan/word_file.mjs';
-import { agendaOf, serve, vote } from '../releases/client.mjs';
+import { agendaOf, vote } from '../releases/client.mjs';
 import { call, outcome } from '../support/http.mjs';
-import { firstWorkshop } from '../support/server.mjs';
+import { firstWorkshop, Server } from '../support/server.mjs';
 import { assertLacks, assertServes, download, post, upload } from './client.mjs';
 import { hashOf, imageOf, jpeg } from './jpeg.mjs';
 import { png } from './png.mjs';
@@ -23,9 +23,9 @@ function changed(at, value) {
 /** @param {import('node:test').TestContext} t */
 async function served(t) {
   const branding = { logos: [imageOf(png, png, { backdrop: 'dark' }), imageOf(opaque)] };
-  const server = await serve(agendaOf([vote('poll')], { branding })),
+  const server = await Server.start(agendaOf([vote('poll')], { branding })),
     workshop = firstWorkshop(server.ready);
-  t.after(() => server.end());
+  t.after(() => server.stop());
   await upload(workshop, png, opaque);
   return { server, workshop };
 }
@@ -58,7 +58,7 @@ test('a PNG is served as one, and an incomplete or oversized one is refused', as
 test('exports keep each logo in its format, and only a light one gets a dark plate', async (t) => {
   const { server, workshop } = await served(t),
     file = async (route) => Buffer.from(await (await call(workshop, route)).arrayBuffer());
-  const report = await server.get('report.html');
+  const report = await server.read('report.html');
   assert.deepEqual(
     [...report.matchAll(/<img class="([^"]*)"[^>]*src="data:([^;]*)/g)].map((found) => found.slice(1)),
     [
@@ -70,6 +70,6 @@ test('exports keep each logo in its format, and only a light one gets a dark pla
   assert.deepEqual([word.get('word/media/logo1.png'), word.get('word/media/logo2.jpg')], [png, opaque]);
   assert.equal(String(word.get('word/header1.xml')).match(/<a:solidFill>/g).length, 1);
   assert.ok((await file('hand-over.zip')).includes(`/images/${hashOf(png)}.png`));
-  assert.equal(JSON.parse(await server.get('agenda.json')).branding.logos[0].backdrop, 'dark');
-  assert.match(await server.get('log.jsonl'), /^[^\n]*"format":5/);
+  assert.equal(JSON.parse(await server.read('agenda.json')).branding.logos[0].backdrop, 'dark');
+  assert.match(await server.read('log.jsonl'), /^[^\n]*"format":5/);
 });

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { randomBytes, randomUUID } from 'node:crypto';
 
-import { serve } from '../releases/client.mjs';
+import { connect, Facilitator } from '../support/client.mjs';
 import { call } from '../support/http.mjs';
-import { firstWorkshop } from '../support/server.mjs';
+import { firstWorkshop, Server } from '../support/server.mjs';
 import { upload } from './client.mjs';
 import { imageOf, jpeg } from './jpeg.mjs';
 
@@ -69,15 +69,15 @@ const agenda = {
 };
 
 async function seatVoters(server, workshop, desk) {
-  await desk.act('cards', undefined, { count: 10 });
+  await desk.act('cards', { count: 10 });
   const { cards } = await (await call(workshop, 'cards')).json(),
     voters = [];
   for (const { code } of cards.slice(0, 7)) {
     const token = randomBytes(16).toString('hex');
-    voters.push({ token, ...(await server.voter({ token, card: code })) });
+    voters.push(Object.assign(await connect(server, { token, card: code }), { token }));
   }
-  await desk.act('reissue', undefined, { card: 8 });
-  for (const card of [9, 10]) await desk.act('revoke', undefined, { card });
+  await desk.act('reissue', { card: 8 });
+  for (const card of [9, 10]) await desk.act('revoke', { card });
   return voters;
 }
 
@@ -87,7 +87,7 @@ async function askQuestions(workshop, desk, voters) {
     assert.equal(answer.type, 'receipt', JSON.stringify(answer));
     return answer.entry;
   }
-  await desk.act('questions', undefined, { mode: 'moderated' });
+  await desk.act('questions', { mode: 'moderated' });
   for (const [i, [text, states, votes]] of [
     [markup, ['approved'], 1],
     ['متى يبدأ تمويل المختبر المشترك، ومن سيديره؟', ['answered'], 4],
@@ -95,25 +95,25 @@ async function askQuestions(workshop, desk, voters) {
     [secrets[2], ['approved', 'hidden'], 0],
   ].entries()) {
     const question = await send(voters[i], { type: 'ask', text });
-    for (const state of states) await desk.act('moderate', undefined, { question, state });
+    for (const state of states) await desk.act('moderate', { question, state });
     for (const voter of voters.slice(0, votes)) await send(voter, { type: 'upvote', question, on: true });
   }
 }
 
 /** Runs the whole day. With `with_images` false, no file is uploaded. */
 export async function presentedDay(t, with_images = true) {
-  const server = await serve(agenda),
+  const server = await Server.start(agenda),
     workshop = firstWorkshop(server.ready),
-    desk = await server.facilitator();
-  t.after(() => server.end());
+    desk = await Facilitator.open(server);
+  t.after(() => server.stop());
   if (with_images) await upload(workshop, unused, ...[...logos, ...pictures, ...pages].map(({ file }) => file));
-  for (let i = 1; i < pages.length; i++) await desk.act('add', undefined, { what: slide(i) });
-  for (const page of ['page-19', 'page-20']) await desk.act('remove', page);
+  for (let i = 1; i < pages.length; i++) await desk.act('add', { what: slide(i) });
+  for (const page of ['page-19', 'page-20']) await desk.act('remove', { item: page });
   const voters = await seatVoters(server, workshop, desk);
   async function hold(item, ballots) {
-    await desk.act('open', item);
+    await desk.act('open', { item });
     for (const [i, ballot] of ballots.entries()) assert.equal((await voters[i].cast(item, ballot)).type, 'receipt');
-    await desk.act('close', item);
+    await desk.act('close', { item });
   }
   await askQuestions(workshop, desk, voters);
   await hold('swot', [
@@ -123,19 +123,19 @@ export async function presentedDay(t, with_images = true) {
     { words: ['أسواق التصدير', secrets[3]], categories: ['strengths', 'threats'] },
     { words: ['Cheap imports'], categories: ['threats'] },
   ]);
-  await desk.act('merge', 'swot', { options: ['No laboratory', 'No testing lab'] });
-  await desk.act('categorise', 'swot', { options: ['أسواق التصدير'], category: 'opportunities' });
-  await desk.act('cover', 'swot', { word: secrets[3], text: 'Off topic' });
+  await desk.act('merge', { item: 'swot', options: ['No laboratory', 'No testing lab'] });
+  await desk.act('categorise', { item: 'swot', options: ['أسواق التصدير'], category: 'opportunities' });
+  await desk.act('cover', { item: 'swot', word: secrets[3], text: 'Off topic' });
   const options = ['No laboratory', 'Cheap imports'].map((text, i) => ({
     ...{ id: `p${i}`, text },
     from: [{ item: 'swot', round: 1, options: [text] }],
   }));
-  await desk.act('add', undefined, { what: vote('priorities', both('الأولويات', 'Priorities'), { options }) });
+  await desk.act('add', { what: vote('priorities', both('الأولويات', 'Priorities'), { options }) });
   const choices = (...ids) => ids.map((choice) => ({ choice }));
   await hold('priorities', choices('p0', 'p0', 'p0', 'p1', 'p0'));
   await hold('design', choices('d1', 'd1', 'd0', 'd2', 'd1', 'd0'));
   await hold('budget', choices('yes', 'yes', 'yes', 'yes', 'yes', 'yes', 'no'));
-  await desk.act('show', undefined, { view: 'plan' });
+  await desk.act('show', { view: 'plan' });
   const file = async (route) => Buffer.from(await (await call(workshop, route)).arrayBuffer());
   return { server, workshop, desk, file };
 }

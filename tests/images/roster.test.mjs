@@ -7,12 +7,12 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { unzipped } from '../plan/word_file.mjs';
-import { agendaOf, closedRounds, serve, vote } from '../releases/client.mjs';
+import { agendaOf, closedRounds, vote } from '../releases/client.mjs';
+import { connect, Facilitator } from '../support/client.mjs';
 import { call, create, outcome } from '../support/http.mjs';
 import { need } from '../support/packages.mjs';
-import { runAsync, scratchFolder } from '../support/program.mjs';
-import { firstWorkshop } from '../support/server.mjs';
-import { start } from './client.mjs';
+import { runAsync } from '../support/program.mjs';
+import { firstWorkshop, Server, startProcess } from '../support/server.mjs';
 
 const { default: readSheets } = need('read-excel-file/node');
 
@@ -28,20 +28,20 @@ const bytesOf = async (workshop, route) => Buffer.from(await (await call(worksho
 
 /** Card 1 has voted by name, and card 3 is revoked. */
 async function withCards(t, count = 4) {
-  const data = join(scratchFolder().path, 'data'),
-    items = [vote('named', 'plurality', { secrecy: 'named' }), vote('secret', 'plurality', { secrecy: 'secret' })],
+  const items = [vote('named', 'plurality', { secrecy: 'named' }), vote('secret', 'plurality', { secrecy: 'secret' })],
     groups = [{ id: 'makers', name: 'Makers' }],
-    server = await serve(agendaOf(items, { groups, settings: { admission: 'cards' } }), data),
+    server = await Server.start(agendaOf(items, { groups, settings: { admission: 'cards' } })),
+    data = join(server.folder, 'data'),
     workshop = firstWorkshop(server.ready),
-    desk = await server.facilitator();
-  t.after(() => server.end());
-  await desk.act('cards', undefined, { count, group: 'makers' });
+    desk = await Facilitator.open(server);
+  t.after(() => server.stop());
+  await desk.act('cards', { count, group: 'makers' });
   const { cards } = await (await call(workshop, 'cards')).json(),
-    voter = await server.voter({ card: cards[0].code });
-  await desk.act('revoke', undefined, { card: 3 });
-  await desk.act('open', 'named');
+    voter = await connect(server, { card: cards[0].code });
+  await desk.act('revoke', { card: 3 });
+  await desk.act('open', { item: 'named' });
   assert.equal((await voter.cast('named', { choice: 'a' })).type, 'receipt');
-  await desk.act('close', 'named');
+  await desk.act('close', { item: 'named' });
   return { data, server, workshop, desk };
 }
 
@@ -50,12 +50,12 @@ test('a list is replaced only from its newest edition, and survives a secret vot
   assert.deepEqual(await list(workshop), { edition: 0, rows: [] });
   assert.deepEqual(await (await save(workshop, 0, rows)).json(), { edition: 1 });
   assert.deepEqual(await outcome(save(workshop, 0, [])), [409, 'roster-changed']);
-  for (const command of ['open', 'close']) await desk.act(command, 'secret'); // both rewrite the secrets
+  for (const command of ['open', 'close']) await desk.act(command, { item: 'secret' }); // both rewrite the secrets
   assert.deepEqual(await list(await create(server.ready, { copy: workshop.code })), { edition: 0, rows: [] });
-  await server.end('SIGKILL');
+  await server.kill();
   assert.equal((await runAsync(['backup', `${data}-backup`, '--data', data])).code, 0);
   for (const folder of [data, `${data}-backup`]) {
-    const { listen } = (await start(t, ['--data', folder])).ready;
+    const { listen } = (await startProcess(t, ['--data', folder])).ready;
     assert.deepEqual(await list({ ...workshop, listen }), { edition: 1, rows });
   }
 });
@@ -131,7 +131,7 @@ test('text that looks like an escape of the workbook format stays as it is', asy
 test('after erasure no name, key or ciphertext is in the folder or in new exports, and check codes are the same', async (t) => {
   const { data, server, workshop } = await withCards(t),
     folder = () => Buffer.concat(readdirSync(data).map((name) => readFileSync(join(data, name)))),
-    proofs = async () => [closedRounds(await server.get('results')), await server.get('checkpoint')];
+    proofs = async () => [closedRounds(await server.read('results')), await server.read('checkpoint')];
   const unpacked = (name, bytes) =>
     /\.(zip|xlsx|docx|pptx)$/.test(name) ? [...unzipped(bytes)].map((part) => unpacked(...part)).join() : String(bytes);
   const namesIn = async (route) => {
@@ -161,6 +161,6 @@ test('after erasure no name, key or ciphertext is in the folder or in new export
   }
   assert.ok(!folder().includes('roster_key'));
   assert.deepEqual([await list(workshop), await namesIn('attendance.xlsx')], [{ edition: 3, rows: [] }, []]);
-  assert.match(await server.get('log.csv'), /,Card 1,/);
+  assert.match(await server.read('log.csv'), /,Card 1,/);
   assert.deepEqual(await proofs(), before);
 });

@@ -12,7 +12,8 @@ import { Shim } from '../faults/shim.mjs';
 import { closedRounds } from '../releases/client.mjs';
 import { admin, call, create, outcome } from '../support/http.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
-import { assertLacks, assertServes, download, post, start, upload } from './client.mjs';
+import { startProcess } from '../support/server.mjs';
+import { assertLacks, assertServes, download, post, upload } from './client.mjs';
 import { hashOf, imageOf, jpeg } from './jpeg.mjs';
 
 process.setMaxListeners(0); // each scratch folder has one
@@ -42,7 +43,12 @@ async function served(t, { settings, with_shim = false, words = [] } = {}) {
     data = join(path, 'data'),
     shim = with_shim ? new Shim(data, join(path, 'control')) : null;
   writeFileSync(join(path, 'agenda.json'), JSON.stringify({ ...agenda, settings }));
-  return { path, data, shim, ...(await start(t, [join(path, 'agenda.json'), '--data', data, ...words], shim?.env)) };
+  return {
+    path,
+    data,
+    shim,
+    ...(await startProcess(t, [join(path, 'agenda.json'), '--data', data, ...words], { env: shim?.env })),
+  };
 }
 
 const isInFolder = (folder, text) =>
@@ -100,8 +106,8 @@ test('a workshop holds 100 MB of images, and serves them all through a smaller c
 });
 
 test('an upload does not read the images that are already stored', async (t) => {
-  const { life, workshop } = await served(t),
-    reads = () => Number(/^syscr: (\d+)/m.exec(readFileSync(`/proc/${life.child.pid}/io`, 'utf8'))[1]),
+  const { server, workshop } = await served(t),
+    reads = () => Number(/^syscr: (\d+)/m.exec(readFileSync(`/proc/${server.child.pid}/io`, 'utf8'))[1]),
     images = (from, count) =>
       Array.from({ length: count }, (_, i) => jpeg(from + i, { width: 8, height: 8, bytes: 8000 }));
   async function readsFor(batch) {
@@ -130,20 +136,18 @@ test('a full disk is named as the cause, leaves no half of a copy, and passes', 
   const middle = shim.calls >> 1;
   shim.fail('ENOSPC', middle, middle);
   assert.deepEqual(await outcome(admin(ready, 'workshops', { copy: workshop.code })), [503, 'not-saving']);
-  const listed = await fetch(`http://${ready.listen}/api/workshops`, {
-    headers: { authorization: `Bearer ${ready.admin_key}` },
-  });
+  const listed = await admin(ready, 'workshops');
   assert.equal((await listed.json()).workshops.length, 2);
 });
 
 test('images survive kill -9 and are in a backup', async (t) => {
-  const { path, data, life, workshop } = await served(t);
+  const { path, data, server, workshop } = await served(t);
   await upload(workshop, ...used);
-  await life.end('SIGKILL');
-  await assertServes((await start(t, ['--data', data])).workshop, ...used);
+  await server.end('SIGKILL');
+  await assertServes((await startProcess(t, ['--data', data])).workshop, ...used);
   const backup = await runAsync(['backup', join(path, 'backup'), '--data', data]);
   assert.match(backup.stdout, /1 entries, 4 images, all verified/, backup.stderr);
-  await assertServes((await start(t, ['--data', join(path, 'backup')])).workshop, ...used);
+  await assertServes((await startProcess(t, ['--data', join(path, 'backup')])).workshop, ...used);
 });
 
 test('a copy and a rehearsal get the images that they use, and keep them when the source is deleted', async (t) => {
@@ -165,15 +169,15 @@ test('a copy and a rehearsal get the images that they use, and keep them when th
 });
 
 test('a copy that was killed halfway is completed when its request is repeated', async (t) => {
-  const { data, life, ready, workshop, shim } = await served(t, { with_shim: true }),
+  const { data, server, ready, workshop, shim } = await served(t, { with_shim: true }),
     request = { copy: workshop.code, id: 'second-copy' };
   await upload(workshop, ...used);
   shim.count();
   await create(ready, { copy: workshop.code });
   shim.fail('kill before', shim.calls >> 1);
   await assert.rejects(admin(ready, 'workshops', request));
-  await life.ended;
-  const again = (await start(t, ['--data', data])).ready;
+  await server.ended;
+  const again = (await startProcess(t, ['--data', data])).ready;
   assert.equal(again.workshops.length, 3);
   const copy = await create(again, request);
   assert.ok(again.workshops.some(({ code }) => code === copy.code));
@@ -181,10 +185,10 @@ test('a copy that was killed halfway is completed when its request is repeated',
 });
 
 test('take-out saves the images beside the log, and removes them from the folder', async (t) => {
-  const { path, data, life, workshop } = await served(t),
+  const { path, data, server, workshop } = await served(t),
     file = join(path, 'log.jsonl');
   await upload(workshop, page, unused);
-  await life.end('SIGTERM');
+  await server.end('SIGTERM');
   const { code, stderr } = await runAsync([
     'take-out',
     workshop.code,
@@ -208,14 +212,14 @@ for (const release of ['0.1.0', '0.2.0'])
       data = join(path, 'data'),
       format = () => readFileSync(join(data, 'sawt.db')).readUInt32BE(60);
     execFileSync('tar', ['-xzf', `${recorded}.tar.gz`, '--no-same-owner', '-C', path]);
-    const before = await start(t, ['--data', data]);
+    const before = await startProcess(t, ['--data', data]);
     await assertLacks(before.workshop, page);
-    await before.life.end('SIGTERM');
+    await before.server.end('SIGTERM');
     assert.equal(format(), 2, 'without an image, release 0.2.0 can still open the folder');
-    const migrating = await start(t, ['--data', data]);
+    const migrating = await startProcess(t, ['--data', data]);
     await upload(migrating.workshop, page);
-    await migrating.life.end('SIGKILL');
-    const { ready, workshop } = await start(t, ['--data', data]);
+    await migrating.server.end('SIGKILL');
+    const { ready, workshop } = await startProcess(t, ['--data', data]);
     assert.equal(format(), 3);
     assert.deepEqual(ready.workshops, [expected.workshop]);
     assert.equal(await (await call(workshop, 'checkpoint')).text(), expected.checkpoint);

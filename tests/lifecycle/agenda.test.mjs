@@ -8,8 +8,8 @@ import { test } from 'node:test';
 
 import { facilitator, server, voters } from '../browser/room/suite.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
+import { admin, call, create, outcome, readJson } from '../support/http.mjs';
 import { program } from '../support/program.mjs';
-import { create, download, outcome, request } from './api.mjs';
 
 const filesIn = (folder) =>
   readdirSync(new URL(folder, import.meta.url)).map((name) => [
@@ -24,16 +24,16 @@ test('download, upload and download give the same workshop for every method and 
   for (const [index, [name, file]] of [...methods, ...filesIn('../../server/agendas/')].entries()) {
     // A server limits how many different join codes one address may try.
     if (index % 20 === 0) running = await server(t, null);
-    const original = await create(running, file);
+    const original = await create(running.ready, file);
     const console = await facilitator(t, original);
     const results = file.settings?.self_paced ? 'hidden' : 'live';
     await console.act('add', { what: poll('added', { results, batch: 3, seconds: 30, then: 'close' }) });
     await console.act('move', { item: 'added' });
     await console.act('amend', { item: file.items[0].id, text: { en: 'Edited', ar: 'معدّل' } });
     await console.act('agenda', { what: { letterhead: { host: 'Chamber', signs: ['Chair'] } } });
-    const first = await download(original);
-    const copy = await create(running, first);
-    assert.deepEqual(await download(copy), first, name);
+    const first = await readJson(original, 'agenda.json');
+    const copy = await create(running.ready, first);
+    assert.deepEqual(await readJson(copy, 'agenda.json'), first, name);
     // What the console is told does not pass through the code that writes the file.
     const seen = async (workshop) => ({ ...(await facilitator(t, workshop)).welcome.workshop, code: null });
     assert.deepEqual(await seen(copy), await seen(original), name);
@@ -75,7 +75,7 @@ async function finishedDay(t) {
 
 test('a template has no participant text, and a repeat keeps the options', async (t) => {
   const running = await finishedDay(t);
-  const template = await download(running, '?as=template');
+  const template = await readJson(running, 'agenda.json?as=template');
   assert.doesNotMatch(JSON.stringify(template), /zebra|quokka/);
   assert.deepEqual(
     template.items.map(({ carries, options = [] }) => [carries, options.map(({ id }) => id)]),
@@ -87,21 +87,21 @@ test('a template has no participant text, and a repeat keeps the options', async
     ],
   );
   assert.deepEqual(template.items[1].params.costs, { own: 1 });
-  await create(running, template);
+  await create(running.ready, template);
 
-  const repeat = await download(running, '?as=repeat');
+  const repeat = await readJson(running, 'agenda.json?as=repeat');
   assert.deepEqual(repeat.items[3].options, [
     { id: 'z', text: 'zebra' },
     { id: 'q', text: 'quokka' },
   ]);
   assert.doesNotMatch(JSON.stringify(repeat), /"from"|"carries"/);
-  await create(running, repeat);
+  await create(running.ready, repeat);
 
   const words = ['export', running.code, '--data', join(running.folder, 'data'), '--format', 'agenda'];
   assert.deepEqual(JSON.parse(execFileSync(program, words)), template);
   assert.deepEqual(JSON.parse(execFileSync(program, [...words, '--as', 'repeat'])), repeat);
-  const wrong = await request(running, `/${running.code}/agenda.json?as=other`, running.keys.facilitator);
-  assert.deepEqual(outcome(wrong), [400, 'bad-message']);
+  const wrong = await call(running, 'agenda.json?as=other');
+  assert.deepEqual(await outcome(wrong), [400, 'bad-message']);
 });
 
 test('an agenda can be used again after a source was removed or groups got weights', async (t) => {
@@ -115,46 +115,48 @@ test('an agenda can be used again after a source was removed or groups got weigh
   await console.act('remove', { item: 'source' });
   await console.act('open', { item: 'secret' });
   await console.act('agenda', { what: { groups: [{ id: 'g', name: 'G', weight: 2 }] } });
-  const file = await download(running);
+  const file = await readJson(running, 'agenda.json');
   assert.equal(file.groups[0].weight, '2', 'an edit made while a secret vote is open');
-  await create(running, file);
+  await create(running.ready, file);
 });
 
 test('a duplicate has new keys and no ballots, and the same request makes only one', async (t) => {
   const running = await finishedDay(t);
   const original = { code: running.code, keys: running.keys };
   const wanted = { copy: running.code, as: 'template', id: 'click-1', title: 'Next cluster' };
-  const [first, second] = await Promise.all([create(running, wanted), create(running, wanted)]);
+  const [first, second] = await Promise.all([create(running.ready, wanted), create(running.ready, wanted)]);
   assert.deepEqual(second, first);
   await running.kill();
   await running.restart();
   running.useWorkshop(original);
-  assert.deepEqual(await create(running, wanted), first);
+  assert.deepEqual(await create(running.ready, wanted), first);
   assert.equal((await running.workshops()).length, 2);
-  assert.notEqual((await create(running, { ...wanted, id: 'click-2' })).code, first.code);
+  assert.notEqual((await create(running.ready, { ...wanted, id: 'click-2' })).code, first.code);
 
   for (const key of Object.values(running.keys))
-    assert.deepEqual(outcome(await request(running, `/${first.code}/agenda.json`, key)), [401, 'wrong-key']);
+    assert.deepEqual(await outcome(call(first, 'agenda.json', undefined, { key })), [401, 'wrong-key']);
   const log = await running.get(`/api/workshops/${first.code}/log.jsonl`, first.keys.organiser);
   assert.match(log, /Next cluster/);
   assert.doesNotMatch(log, /zebra|quokka|"type":"(join|ballot)"/);
 
-  const { admin_key } = running.ready;
-  assert.deepEqual(outcome(await request(running, '', running.keys.facilitator, wanted)), [401, 'wrong-key']);
-  assert.deepEqual(outcome(await request(running, '', admin_key, { copy: '000000' })), [404, 'unknown-workshop']);
+  const as_facilitator = { ...running.ready, admin_key: running.keys.facilitator };
+  assert.deepEqual(await outcome(admin(as_facilitator, 'workshops', wanted)), [401, 'wrong-key']);
+  assert.deepEqual(await outcome(admin(running.ready, 'workshops', { copy: '000000' })), [404, 'unknown-workshop']);
   for (const body of [{ copy: 482913 }, { ...wanted, as: 'all' }, { ...wanted, votes: true }])
-    assert.deepEqual(outcome(await request(running, '', admin_key, body)), [400, 'bad-message']);
+    assert.deepEqual(await outcome(admin(running.ready, 'workshops', body)), [400, 'bad-message']);
 });
 
 test('a whole agenda replaces that of a workshop until somebody joins', async (t) => {
   const running = await server(t, agendaOf([poll('old')]));
-  const path = `/${running.code}/agenda.json`;
   // Larger than a WebSocket message may be.
   const large = agendaOf(Array.from({ length: 30 }, (_, i) => poll(`new-${i}`, { note: 'x'.repeat(3000), batch: 1 })));
-  assert.deepEqual(outcome(await request(running, path, running.keys.organiser, large)), [401, 'wrong-key']);
-  assert.deepEqual(outcome(await request(running, path, running.keys.facilitator, {})), [400, 'bad-agenda']);
-  assert.equal((await request(running, path, running.keys.facilitator, large)).status, 200);
-  assert.equal((await download(running)).items.length, 30);
+  assert.deepEqual(await outcome(call(running, 'agenda.json', large, { key: running.keys.organiser })), [
+    401,
+    'wrong-key',
+  ]);
+  assert.deepEqual(await outcome(call(running, 'agenda.json', {})), [400, 'bad-agenda']);
+  assert.equal((await call(running, 'agenda.json', large)).status, 200);
+  assert.equal((await readJson(running, 'agenda.json')).items.length, 30);
 
   const console = await facilitator(t, running);
   await voters(t, running, [null]);
@@ -162,6 +164,6 @@ test('a whole agenda replaces that of a workshop until somebody joins', async (t
     'the participant has joined',
     ({ type, voters: joined }) => type === 'room' && joined === 1,
   );
-  assert.deepEqual(outcome(await request(running, path, running.keys.facilitator, agendaOf([]))), [409, 'bad-act']);
-  assert.equal((await download(running)).items.length, 30);
+  assert.deepEqual(await outcome(call(running, 'agenda.json', agendaOf([]))), [409, 'bad-act']);
+  assert.equal((await readJson(running, 'agenda.json')).items.length, 30);
 });

@@ -10,13 +10,13 @@ import { compareRounds } from '../../web/records/compare.js';
 import { replay } from '../../web/records/recount.js';
 import { facilitator, server, voters } from '../browser/room/suite.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
+import { admin, call, create, outcome } from '../support/http.mjs';
 import { program } from '../support/program.mjs';
 import { until } from '../support/until.mjs';
-import { create, outcome, request } from './api.mjs';
 
-const post = (workshop, route, body = {}, key = workshop.keys.facilitator) =>
-  request(workshop, `/${workshop.code}/${route}`, key, body);
-const hello = async (workshop, token) => (await post(workshop, 'hello', { type: 'hello', role: 'voter' }, token)).body;
+const post = (workshop, route, body = {}, key) => call(workshop, route, body, { key });
+const hello = async (workshop, token) =>
+  (await post(workshop, 'hello', { type: 'hello', role: 'voter' }, token)).json();
 
 test('an archived workshop refuses joins and commands, also after a restart, and can be restored', async (t) => {
   const running = await server(t, agendaOf([poll('one'), poll('two')]));
@@ -26,10 +26,10 @@ test('an archived workshop refuses joins and commands, also after a restart, and
   voter.cast('one', { choice: 'a' });
   await voter.settled();
   const refused = await post(running, 'archive');
-  assert.deepEqual(outcome(refused), [409, 'bad-act']);
-  assert.match(refused.body.error.text, /still open/);
+  assert.deepEqual(await outcome(refused.clone()), [409, 'bad-act']);
+  assert.match((await refused.json()).error.text, /still open/);
   await console.act('close', { item: 'one' });
-  assert.deepEqual(outcome(await post(running, 'archive', {}, running.keys.organiser)), [401, 'wrong-key']);
+  assert.deepEqual(await outcome(post(running, 'archive', {}, running.keys.organiser)), [401, 'wrong-key']);
   assert.equal((await post(running, 'archive')).status, 200);
   await console.connection.waitFor('the console is told', ({ workshop }) => workshop?.archived);
   await assert.rejects(console.act('open', { item: 'two' }), /refused: archived/);
@@ -40,7 +40,7 @@ test('an archived workshop refuses joins and commands, also after a restart, and
   const log = await running.log('jsonl');
   assert.equal((await hello(running, 'f'.repeat(32))).reason, 'archived');
   const cast = { type: 'cast', id: 'ballot-01', item: 'two', round: 1, ballot: { choice: 'a' } };
-  assert.equal((await post(running, 'cast', cast, 'f'.repeat(32))).body.reason, 'archived');
+  assert.equal((await (await post(running, 'cast', cast, 'f'.repeat(32))).json()).reason, 'archived');
   assert.ok((await hello(running, voter.token)).mine.one.code, 'a participant can still read the receipt');
   assert.equal(await running.log('jsonl'), log);
 
@@ -59,12 +59,12 @@ test('deleting needs the admin key, the code and an archived or sample workshop'
   const running = await server(t, agendaOf([poll('one')]));
   const { code } = running,
     { admin_key } = running.ready;
-  assert.deepEqual(outcome(await post(running, 'delete', { again: code }, admin_key)), [409, 'not-archived']);
+  assert.deepEqual(await outcome(post(running, 'delete', { again: code }, admin_key)), [409, 'not-archived']);
   await post(running, 'archive');
-  assert.deepEqual(outcome(await post(running, 'delete', { again: code })), [401, 'wrong-key']);
+  assert.deepEqual(await outcome(post(running, 'delete', { again: code })), [401, 'wrong-key']);
   for (const body of [{}, [], { again: '000000' }, { again: Number(code) }])
-    assert.deepEqual(outcome(await post(running, 'delete', body, admin_key)), [400, 'wrong-confirmation']);
-  assert.deepEqual(outcome(await request(running, `/${code}/delete`, admin_key)), [405, 'wrong-method']);
+    assert.deepEqual(await outcome(post(running, 'delete', body, admin_key)), [400, 'wrong-confirmation']);
+  assert.deepEqual(await outcome(admin(running.ready, `workshops/${code}/delete`)), [405, 'wrong-method']);
   assert.equal((await running.workshops()).length, 1);
   assert.equal((await post(running, 'delete', { again: code }, admin_key)).status, 200);
   assert.deepEqual(await running.workshops(), []);
@@ -72,7 +72,7 @@ test('deleting needs the admin key, the code and an archived or sample workshop'
 
 test('deleting a workshop in the middle of a vote erases it and loses no ballot of another', async (t) => {
   const running = await server(t, agendaOf([poll('kept')]));
-  const doomed = await create(running, agendaOf([poll('xylophone')], { sample: true }));
+  const doomed = await create(running.ready, agendaOf([poll('xylophone')], { sample: true }));
   const [staying, leaving] = await Promise.all([running, doomed].map((one) => voters(t, one, Array(10).fill(null))));
   await (await facilitator(t, running)).act('open', { item: 'kept' });
   const console = await facilitator(t, doomed);

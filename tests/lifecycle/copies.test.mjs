@@ -8,7 +8,7 @@ import { keptAgenda } from '../../web/desk/rehearsal/kept_agenda.js';
 import { facilitator, server } from '../browser/room/suite.mjs';
 import { imageOf, jpeg } from '../images/jpeg.mjs';
 import { poll } from '../support/agenda.mjs';
-import { create, download, request } from './api.mjs';
+import { call, create, readJson } from '../support/http.mjs';
 
 const schema = JSON.parse(readFileSync(new URL('../../docs/agenda.schema.json', import.meta.url), 'utf8'));
 const text = (en) => ({ en, ar: `نموذج ${en}` });
@@ -84,19 +84,23 @@ test('the sample agendas use every field of the schema', () => {
   }
 });
 
+const download = (workshop) => readJson(workshop, 'agenda.json');
+
 for (const [name, agenda] of Object.entries({ workshop, survey }))
   test(`every copy of a ${name} keeps every field, and the original keeps its cards and list`, async (t) => {
     const running = await server(t, agenda);
     const original = { port: running.port, code: running.code, keys: running.keys };
-    const call = (route, body) => request(original, `/${original.code}/${route}`, original.keys.facilitator, body);
     await (await facilitator(t, running)).act('cards', { count: 2, group: 'makers' });
-    assert.equal((await call('roster', { edition: 0, rows: [{ card: 2, name: 'Sample name' }] })).status, 200);
-    const admitted = async () => [(await call('cards')).body, (await call('roster')).body];
+    assert.equal(
+      (await call(original, 'roster', { edition: 0, rows: [{ card: 2, name: 'Sample name' }] })).status,
+      200,
+    );
+    const admitted = async () => [await readJson(original, 'cards'), await readJson(original, 'roster')];
     const before = await admitted();
 
     assert.deepEqual(await download(original), agenda);
-    assert.deepEqual(await download(await create(running, { copy: original.code })), agenda);
-    const rehearsal = await create(running, { copy: original.code, rehearsal: true });
+    assert.deepEqual(await download(await create(running.ready, { copy: original.code })), agenda);
+    const rehearsal = await create(running.ready, { copy: original.code, rehearsal: true });
     const settings = { ...agenda.settings };
     delete settings.admission;
     assert.deepEqual(await download(rehearsal), { ...agenda, sample: true, settings });
@@ -104,8 +108,8 @@ for (const [name, agenda] of Object.entries({ workshop, survey }))
     await (await facilitator(t, rehearsal)).act('agenda', { what: { title: 'Edited' } });
     const kept = keptAgenda(await download(rehearsal), await download(original));
     const edited = { ...agenda, title: 'Edited' };
-    assert.deepEqual(await download(await create(running, kept)), edited);
-    assert.equal((await call('agenda.json', kept)).status, 200);
+    assert.deepEqual(await download(await create(running.ready, kept)), edited);
+    assert.equal((await call(original, 'agenda.json', kept)).status, 200);
 
     await running.kill();
     await running.restart();

@@ -10,8 +10,8 @@ import { openLibrary } from '../../web/check/library.js';
 import { entries, logKey, seal } from '../../web/test/unit/sealed_log.js';
 import { server } from '../browser/room/suite.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
+import { create } from '../support/http.mjs';
 import { program } from '../support/program.mjs';
-import { create } from './api.mjs';
 
 const key = logKey('482913');
 const first = { type: 'workshop', code: '482913', agenda: agendaOf([poll('one')]) };
@@ -59,7 +59,7 @@ test('a workshop declares a log version only if its agenda needs one', async (t)
     [{}, undefined],
     [{ batch: 1 }, 2],
   ]) {
-    const { code, keys } = await create(running, agendaOf([poll('one', more)]));
+    const { code, keys } = await create(running.ready, agendaOf([poll('one', more)]));
     const [line] = (await running.get(`/api/workshops/${code}/log.jsonl`, keys.organiser)).split('\n');
     assert.equal(JSON.parse(line).format, format);
   }

@@ -4,29 +4,34 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { markOutdated } from '../../web/desk/translations/outdated.js';
-import { agendaOf, serve, vote } from '../releases/client.mjs';
+import { agendaOf, vote } from '../releases/client.mjs';
+import { connect, Facilitator } from '../support/client.mjs';
+import { Server } from '../support/server.mjs';
 
 test('phones and exports get the changed text, also when it is not in the main language', async (t) => {
   const poll = vote('poll', 'plurality', { title: { en: 'Former question', fr: 'Ancienne question' } });
-  const server = await serve(agendaOf([poll]));
-  t.after(() => server.end());
-  const desk = await server.facilitator();
+  const server = await Server.start(agendaOf([poll]));
+  t.after(() => server.stop());
+  const desk = await Facilitator.open(server);
   const what = markOutdated(poll, { ...poll, title: { ...poll.title, fr: 'Nouvelle question' } });
-  await desk.act('replace', 'poll', { what });
-  await desk.act('open', 'poll');
-  const voter = await server.voter({ lang: 'en', compact: true });
+  await desk.act('replace', { item: 'poll', what });
+  await desk.act('open', { item: 'poll' });
+  const voter = await connect(server, { lang: 'en', compact: true });
   await voter.cast('poll', { choice: 'a' });
-  await desk.act('close', 'poll');
+  await desk.act('close', { item: 'poll' });
 
   const read = [JSON.stringify(voter.welcome)];
-  for (const route of ['results', 'report.html?lang=en', 'log.csv']) read.push(await server.get(route));
+  for (const route of ['results', 'report.html?lang=en', 'log.csv']) read.push(await server.read(route));
   for (const text of read) assert.deepEqual([/Nouvelle question/.test(text), /Former/.test(text)], [true, false]);
-  const outdated = async () => (await server.facilitator()).welcome.workshop.items[0].outdated;
+  const outdated = async () => (await Facilitator.open(server)).welcome.workshop.items[0].outdated;
   assert.deepEqual(await outdated(), { title: { en: 'Former question' } });
-  assert.match(await server.get('log.jsonl'), /"type":"format","version":5\}\n[^\n]*"type":"replace"/);
+  assert.match(await server.read('log.jsonl'), /"type":"format","version":5\}\n[^\n]*"type":"replace"/);
 
   const text = { en: 'New question', fr: 'Nouvelle question' };
-  await assert.rejects(desk.act('amend', 'poll', { text, what: { outdated: { title: 7 } } }), /what.outdated.title/);
-  await desk.act('amend', 'poll', { text, what: { outdated: {} } });
+  await assert.rejects(
+    desk.act('amend', { item: 'poll', text, what: { outdated: { title: 7 } } }),
+    /what.outdated.title/,
+  );
+  await desk.act('amend', { item: 'poll', text, what: { outdated: {} } });
   assert.equal(await outdated(), undefined);
 });

@@ -4,7 +4,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { replay } from '../../web/records/recount.js';
-import { agendaOf, serve } from '../releases/client.mjs';
+import { agendaOf } from '../releases/client.mjs';
+import { connect, Facilitator } from '../support/client.mjs';
+import { Server } from '../support/server.mjs';
 
 const optionsOf = (...texts) => texts.map((text) => ({ id: text.toLowerCase(), text }));
 const choice = (id, more) => ({
@@ -15,18 +17,18 @@ const budget = (money) =>
   choice('budget', { method: 'pb_greedy', params: { budget: 10, costs: { keep: 4, raise: 8 }, money } });
 
 async function served(t, items) {
-  const server = await serve(agendaOf(items));
-  t.after(() => server.end());
-  return { server, desk: await server.facilitator() };
+  const server = await Server.start(agendaOf(items));
+  t.after(() => server.stop());
+  return { server, desk: await Facilitator.open(server) };
 }
 
 /** The decision of a vote that gets these choices. */
 async function decisionOf(t, item, choices) {
   const { server, desk } = await served(t, [item]);
-  await desk.act('open', item.id);
-  for (const one of choices) await (await server.voter()).cast(item.id, { choice: one });
-  await desk.act('close', item.id);
-  const { is, options = [] } = JSON.parse(await server.get('results')).items[0].rounds[0].result.decision;
+  await desk.act('open', { item: item.id });
+  for (const one of choices) await (await connect(server)).cast(item.id, { choice: one });
+  await desk.act('close', { item: item.id });
+  const { is, options = [] } = JSON.parse(await server.read('results')).items[0].rounds[0].result.decision;
   return [is, ...options];
 }
 
@@ -55,7 +57,7 @@ test('a purpose that does not fit its vote is refused with the cause', async (t)
     [choice('e', { priorities: true, decides: false }), /priorities.* is only for a selection/],
     [budget('x'.repeat(33)), /money/],
   ])
-    await assert.rejects(desk.act('add', undefined, { what }), cause);
+    await assert.rejects(desk.act('add', { what }), cause);
 });
 
 for (const [field, what] of Object.entries({
@@ -65,11 +67,11 @@ for (const [field, what] of Object.entries({
 }))
   test(`${field} needs log version 6`, async (t) => {
     const { server, desk } = await served(t, [choice('first')]);
-    assert.doesNotMatch(await server.get('log.jsonl'), /"(format|version)":6/);
-    await desk.act('add', undefined, { what });
-    const log = await server.get('log.jsonl'),
+    assert.doesNotMatch(await server.read('log.jsonl'), /"(format|version)":6/);
+    await desk.act('add', { what });
+    const log = await server.read('log.jsonl'),
       { newer, faults, refusals } = replay(log);
     assert.match(log, /"type":"format","version":6\}\n[^\n]*"type":"add"/);
     assert.deepEqual([newer, faults, refusals], [0, [], []]);
-    assert.match(await (await served(t, [what])).server.get('log.jsonl'), /^[^\n]*"format":6/);
+    assert.match(await (await served(t, [what])).server.read('log.jsonl'), /^[^\n]*"format":6/);
   });

@@ -4,10 +4,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { atEnd, facilitator, server } from '../browser/room/suite.mjs';
+import { agendaOf } from '../support/agenda.mjs';
 import { Connection } from '../support/client.mjs';
 
 test('every follower gets the newest snapshot once, and other phones get none', async (t) => {
-  const running = await server(t, { sawt: 1, title: 'Sample', languages: ['en'], items: [] });
+  const running = await server(t, agendaOf([]));
   await (await facilitator(t, running)).act('questions', { mode: 'open' });
   const phones = await Promise.all(
     Array.from({ length: 102 }, () => Connection.open(running, { role: 'voter', questions: true })),

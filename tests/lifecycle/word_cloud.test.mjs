@@ -6,8 +6,8 @@ import { test } from 'node:test';
 import { atEnd, facilitator, server } from '../browser/room/suite.mjs';
 import { agendaOf } from '../support/agenda.mjs';
 import { Connection, newId } from '../support/client.mjs';
+import { readJson } from '../support/http.mjs';
 import { until } from '../support/until.mjs';
-import { request } from './api.mjs';
 
 /** Casts a ballot for each list of words, and closes the vote, and returns its complete tally. */
 async function counted(t, lists) {
@@ -25,7 +25,7 @@ async function counted(t, lists) {
   await desk.act('close', { item: 'w' });
   // A slow count runs on another thread, and the last live tally is served until it ends. That one has no verdict.
   return until('the final count has arrived', async () => {
-    const { body } = await request(running, `/${running.code}/round?item=w&round=1`, running.keys.facilitator);
+    const body = await readJson(running, 'round?item=w&round=1');
     return body.sheet?.says !== undefined && body;
   });
 }

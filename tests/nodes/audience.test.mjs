@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 
+import { request } from '../support/http.mjs';
 import { Databases } from './databases.mjs';
 import { deskAt, guest, startNodes, stopNodes } from './nodes.mjs';
 
@@ -26,9 +27,7 @@ after(async () => {
 
 async function read({ ready }, path) {
   const [{ code, keys }] = ready.workshops;
-  const response = await fetch(`http://${ready.listen}/api/workshops/${code}/${path}`, {
-    headers: { authorization: `Bearer ${keys.facilitator}` },
-  });
+  const response = await request(ready, `/api/workshops/${code}/${path}`, { key: keys.facilitator });
   return response.json();
 }
 

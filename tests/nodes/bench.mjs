@@ -10,7 +10,7 @@ import { join } from 'node:path';
 
 import { pause } from '../kill/season.mjs';
 import { loadProgram } from '../load/compare/contenders.mjs';
-import { get } from '../support/http.mjs';
+import { get, request } from '../support/http.mjs';
 import { scratchFolder } from '../support/program.mjs';
 import { Databases, tool } from './databases.mjs';
 import { deskAt, guest, Node, startNodes, stopNodes } from './nodes.mjs';
@@ -89,11 +89,7 @@ async function measure(cell) {
     rooms = [],
     { listen, admin_key } = nodes[0].ready;
   while (rooms.length < cell.rooms) {
-    const made = await fetch(`http://${listen}/api/workshops`, {
-      method: 'POST',
-      headers: { authorization: `Bearer ${admin_key}` },
-      body: agenda,
-    });
+    const made = await request({ listen }, '/api/workshops', { key: admin_key, body: agenda });
     rooms.unshift(await made.json());
     for (const { ready } of nodes) ready.workshops = rooms;
     await (await deskAt(t, nodes[0])).act('open', 'vote');

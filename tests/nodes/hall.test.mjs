@@ -14,7 +14,7 @@ import { Caller } from '../faults/caller.mjs';
 import { entriesOf, Ledger } from '../kill/ledger.mjs';
 import { Visitor } from '../plain/visitor.mjs';
 import { sampleAgenda } from '../support/agenda.mjs';
-import { get } from '../support/http.mjs';
+import { admin, get, request } from '../support/http.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
 import { until } from '../support/until.mjs';
 import { Databases, standbyNames, tool } from './databases.mjs';
@@ -40,11 +40,7 @@ describe('three nodes', () => {
         items: [{ ...sampleAgenda.items[1], ...vote }],
       }),
       made = await until('a workshop is made', async () => {
-        const answer = await fetch(`http://${listen}/api/workshops`, {
-          method: 'POST',
-          headers: { authorization: `Bearer ${admin_key}` },
-          body,
-        });
+        const answer = await request({ listen }, '/api/workshops', { key: admin_key, body });
         return answer.ok && answer.json();
       });
     for (const { ready } of nodes) ready.workshops = [made];
@@ -125,8 +121,7 @@ describe('three nodes', () => {
       { ready, workshop: made } = nodes[2];
     const isListed = (state, participants) =>
       until(`it is listed as ${state}`, async () => {
-        const headers = { authorization: `Bearer ${ready.admin_key}` },
-          { workshops } = await (await fetch(`http://${ready.listen}/api/workshops`, { headers })).json();
+        const { workshops } = await (await admin(ready, 'workshops')).json();
         return workshops.some(
           (one) => one.code === made.code && one.state === state && one.participants === participants,
         );
@@ -170,11 +165,8 @@ describe('three nodes', () => {
     await workshop();
     const desk = await deskAt(t, nodes[0]),
       hello = async ({ ready, workshop: { code } }, { entry, tag } = {}) => {
-        const answer = await fetch(`http://${ready.listen}/api/workshops/${code}/hello`, {
-          method: 'POST',
-          headers: { authorization: `Bearer ${'ab'.repeat(16)}` },
-          body: JSON.stringify({ role: 'voter', entry, tag }),
-        });
+        const body = JSON.stringify({ role: 'voter', entry, tag }),
+          answer = await request(ready, `/api/workshops/${code}/hello`, { key: 'ab'.repeat(16), body });
         return answer.json();
       };
     let welcome = await hello(nodes[1]);
@@ -271,11 +263,7 @@ describe('three nodes', () => {
     const { code } = nodes[0].workshop;
     const post = ({ ready }, path, body, key = ready.admin_key) =>
       until(`${path} is answered`, async () => {
-        const answer = await fetch(`http://${ready.listen}/api/workshops${path}`, {
-          method: 'POST',
-          headers: { authorization: `Bearer ${key}` },
-          body: JSON.stringify(body),
-        });
+        const answer = await request(ready, `/api/workshops${path}`, { key, body: JSON.stringify(body) });
         return answer.status !== 503 && answer.json();
       });
     const copies = await Promise.all(nodes.map((node) => post(node, '', { copy: code, id: 'click-1' })));

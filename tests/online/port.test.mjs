@@ -1,19 +1,16 @@
 // The port that a tunnel leads to serves participants of online workshops, and nothing else.
 
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
 import { test } from 'node:test';
 
 import { upload } from '../images/client.mjs';
 import { hashOf, jpeg } from '../images/jpeg.mjs';
 import { nameOf, routes } from '../privacy/routes.mjs';
-import { agendaOf, connect, vote } from '../releases/client.mjs';
+import { agendaOf, vote } from '../releases/client.mjs';
+import { connect, Connection, Facilitator } from '../support/client.mjs';
 import { create } from '../support/http.mjs';
-import { need } from '../support/packages.mjs';
-import { deskOf } from '../transfer/workshops.mjs';
 import { startLaptop } from './laptop.mjs';
 
-const WebSocket = need('ws');
 const url = 'https://vote.example.org';
 
 async function onlineLaptop(t) {
@@ -24,12 +21,11 @@ async function onlineLaptop(t) {
 
 const isRefused = async (answer) => answer.status === 404 && (await answer.text()).includes('"not-found"');
 
-async function firstMessage(address, hello) {
-  const socket = new WebSocket(address, 'sawt.1');
-  socket.on('open', () => socket.send(JSON.stringify({ type: 'hello', ...hello })));
-  const [text] = await once(socket, 'message');
-  socket.close();
-  return JSON.parse(text);
+async function firstMessage(workshop, search, hello) {
+  const connection = await Connection.open(workshop, hello, { search }),
+    message = await connection.next();
+  connection.close();
+  return message;
 }
 
 test('of the whole route table, only the routes of participants answer, whatever the key', async (t) => {
@@ -78,12 +74,16 @@ test('of the whole route table, only the routes of participants answer, whatever
   assert.deepEqual(await answering(workshop.code, '?long=guess'), [...open, 'GET images/*']);
   assert.deepEqual(await answering(offline.code, query), open);
 
-  const socket = `ws://${listen}/ws/${workshop.code}`;
+  const remote = { listen, code: workshop.code };
   for (const [role, key] of Object.entries(workshop.keys))
-    assert.equal((await firstMessage(socket + query, { role, key })).reason, 'wrong-key');
-  for (const address of [socket, `ws://${listen}/ws/${offline.code}${query}`, `ws://${listen}/ws/000000`])
-    assert.equal((await firstMessage(address, { role: 'voter' })).reason, 'wrong-long-code');
-  assert.equal((await firstMessage(socket + query, { role: 'voter' })).you.remote, true);
+    assert.equal((await firstMessage(remote, query, { role, key })).reason, 'wrong-key');
+  for (const [code, search] of [
+    [workshop.code, ''],
+    [offline.code, query],
+    ['000000', ''],
+  ])
+    assert.equal((await firstMessage({ listen, code }, search, { role: 'voter' })).reason, 'wrong-long-code');
+  assert.equal((await firstMessage(remote, query, { role: 'voter' })).you.remote, true);
   assert.ok(
     (await (await fetch(`http://${listen}/${workshop.code}${query}`)).text()).includes(
       `/plain/${workshop.code}${query}`,
@@ -102,11 +102,11 @@ test('guesses from outside use up nothing of the room, and turning it off ends t
   assert.equal((await fetch(probe.url.replace(url, `http://${listen}`))).status, 200);
   assert.equal((await online()).reached, true);
 
-  const voter = await connect(`ws://${listen}/ws/${workshop.code}${query}`, { role: 'voter' });
+  const voter = await connect({ listen, code: workshop.code }, {}, { search: query });
   assert.equal((await online({ workshops: [] })).state, 'off');
   await voter.next(({ type }) => type === 'bye');
   assert.ok(await isRefused(await fetch(`http://${listen}/${workshop.code}${query}`)));
-  assert.equal((await deskOf(workshop)).welcome.join.online, undefined);
+  assert.equal((await Facilitator.open(workshop)).welcome.join.online, undefined);
 });
 
 test('wrong settings are refused with the cause, and a page cannot choose the program of a server', async (t) => {

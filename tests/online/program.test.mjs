@@ -55,7 +55,7 @@ test('the program runs without a shell while a workshop is online, and ends with
   await laptop.online({ workshops });
   for (const signal of ['SIGKILL', 'SIGTERM']) {
     const pid = await nextProgram(laptop);
-    await laptop.life.end(signal);
+    await laptop.server.end(signal);
     await ends(pid);
     laptop = await startLaptop(t, words, { folder });
   }

@@ -7,10 +7,11 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
 import { Facilitator } from '../support/client.mjs';
+import { readJson } from '../support/http.mjs';
 import { need, top } from '../support/packages.mjs';
 import { program } from '../support/program.mjs';
 import { until } from '../support/until.mjs';
-import { logOf, read } from '../transfer/workshops.mjs';
+import { logOf } from '../transfer/workshops.mjs';
 import { startLaptop } from './laptop.mjs';
 import { DOMAIN, FOLDER, LAN_ADDRESS, programs, sh, SSH_ADDRESS, startPublicHost } from './public_host.mjs';
 
@@ -110,7 +111,7 @@ test('30 phones vote in the room and 30 through a tunnel that is cut and returns
   assert.deepEqual([...new Set(remote.map(({ answers }) => answers.get('second').reason))], ['closed']);
 
   assert.deepEqual([...new Set(room.map(({ connections }) => connections))], [1]);
-  const { items } = await read(laptop.workshop, 'results');
+  const { items } = await readJson(laptop.workshop, 'results');
   assert.deepEqual(
     items.map(({ rounds }) => rounds[0].result.scores),
     [

@@ -7,10 +7,11 @@ import { after, before, test } from 'node:test';
 
 import { replay } from '../../web/records/recount.js';
 import { Shim } from '../faults/shim.mjs';
-import { agendaOf, serve, vote } from '../releases/client.mjs';
-import { Facilitator } from '../support/client.mjs';
+import { agendaOf, vote } from '../releases/client.mjs';
+import { connect, Facilitator } from '../support/client.mjs';
 import { need } from '../support/packages.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
+import { Server } from '../support/server.mjs';
 import { written } from './strategy_day.mjs';
 import { DAY_MS, news, trackedDay } from './tracked_day.mjs';
 import { paragraphsOf, unzipped } from './word_file.mjs';
@@ -170,23 +171,23 @@ test('the plan page notices that a deadline has passed, without a new entry', as
 test('a survey’s report separates answered, skipped and not reached, merges small groups, and names common ground', async (t) => {
   const sizes = { large: 6, second: 5, tiny: 2, other: 3 },
     options = [...'abcdef'].map((id) => ({ id, text: `Option ${id}` })),
-    server = await serve(
+    server = await Server.start(
       agendaOf([vote('rank', 'borda', { options }), vote('last')], {
         groups: Object.keys(sizes).map((id) => ({ id, name: `Group ${id}` })),
         settings: { self_paced: true },
       }),
     ),
-    desk = await server.facilitator();
-  t.after(() => server.end());
-  for (const item of ['rank', 'last']) await desk.act('open', item);
+    desk = await Facilitator.open(server);
+  t.after(() => server.stop());
+  for (const item of ['rank', 'last']) await desk.act('open', { item });
   for (const [group, size] of Object.entries(sizes))
     for (let i = 0; i < size; i++) {
-      const voter = await server.voter({ group });
+      const voter = await connect(server, { group });
       await voter.cast('rank', { ranking: [...(group === 'large' ? 'abcdef' : 'fbdeca')] });
       if (i < 3) await voter.cast('last', i === 0 ? {} : { choice: 'a' });
     }
-  for (const item of ['rank', 'last']) await desk.act('close', item);
-  const report = await server.get('report.html?lang=en'),
+  for (const item of ['rank', 'last']) await desk.act('close', { item });
+  const report = await server.read('report.html?lang=en'),
     [rank, last] = report.split('<section class="sheet"').slice(1),
     facts = (html) =>
       [...html.matchAll(/data-fact="(?:answered|skipped|not-reached)">(.*?)<\/span>/g)].map(([, one]) => textOf(one)),

@@ -5,9 +5,9 @@ import { test } from 'node:test';
 
 import { compareRounds } from '../../web/records/compare.js';
 import { replay } from '../../web/records/recount.js';
-import { request } from '../lifecycle/api.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { Facilitator } from '../support/client.mjs';
+import { admin } from '../support/http.mjs';
 import { Server } from '../support/server.mjs';
 
 test('a prepared and an added vote count their quorum by the cards; without cards, `eligible` is needed', async (t) => {
@@ -35,7 +35,7 @@ test('a prepared and an added vote count their quorum by the cards; without card
   );
   assert.equal(JSON.parse(log.split('\n')[0]).format, 5, 'earlier releases would refuse this agenda');
 
-  const { status, body } = await request(running, '', running.ready.admin_key, agendaOf([motion('open')]));
-  assert.equal(status, 400);
-  assert.match(body.error.text, /params\.eligible/);
+  const refused = await admin(running.ready, 'workshops', agendaOf([motion('open')]));
+  assert.equal(refused.status, 400);
+  assert.match((await refused.json()).error.text, /params\.eligible/);
 });

@@ -11,33 +11,26 @@ import { createVoting } from '../../web/phone/voting.js';
 import { openStorage } from '../../web/shared/storage.js';
 import { empty, reduce } from '../../web/shared/store.js';
 import { fraction } from '../load/ballots.mjs';
-import { newId } from '../support/client.mjs';
-import { need } from '../support/packages.mjs';
+import { agendaOf } from '../support/agenda.mjs';
+import { connect, newId } from '../support/client.mjs';
 import { Server } from '../support/server.mjs';
 
-const WebSocket = need('ws');
 const STEPS = 250;
 const FIELDS = ['what', 'lead'];
 const options = [{ id: '1', text: 'Sample table' }];
 const items = [{ id: 'tables', kind: 'vote', method: 'sheets', title: 'Sample', options }];
-const agenda = { sawt: 1, sample: true, title: 'Sample', languages: ['en'], items };
+const agenda = agendaOf(items, { sample: true });
 
 /** Sends messages on a new socket, and gives the welcome and the answers. */
-function exchange(server, hello, messages = []) {
-  return new Promise((done, failed) => {
-    const socket = new WebSocket(`ws://127.0.0.1:${server.port}/ws/${server.code}`, 'sawt.1'),
-      heard = [];
-    socket.on('error', failed).on('open', () => socket.send(JSON.stringify({ type: 'hello', ...hello })));
-    socket.on('message', (text) => {
-      const message = JSON.parse(text);
-      if (message.type === 'bye') failed(new Error(message.reason));
-      if (!['welcome', 'receipt', 'refused'].includes(message.type)) return;
-      const next = messages[heard.push(message) - 1];
-      if (next) return socket.send(JSON.stringify(next));
-      socket.close();
-      done(heard);
-    });
-  });
+async function exchange(server, hello, messages = []) {
+  const connection = await connect(server, hello),
+    answers = [connection.welcome];
+  for (const message of messages) {
+    connection.send(message);
+    answers.push(await connection.next(({ type }) => type === 'receipt' || type === 'refused'));
+  }
+  connection.close();
+  return answers;
 }
 
 class Phone {

@@ -2,6 +2,7 @@
 // project without a leader, a question on which nobody voted, and texts that are made to do harm.
 
 import { Facilitator, Voter } from '../support/client.mjs';
+import { request } from '../support/http.mjs';
 import { Server } from '../support/server.mjs';
 
 /** Markup, a formula, a turn of the direction, signs beyond the first plane, and a word that no line can break. */
@@ -216,8 +217,8 @@ export class StrategyDay {
 
   /** @param {string} name such as `plan.docx?lang=ar` @returns {Promise<Buffer>} */
   async file(name) {
-    const answer = await fetch(`http://127.0.0.1:${this.running.port}/api/workshops/${this.running.code}/${name}`, {
-      headers: { authorization: `Bearer ${this.running.keys.organiser}` },
+    const answer = await request(this.running, `/api/workshops/${this.running.code}/${name}`, {
+      key: this.running.keys.organiser,
     });
     if (!answer.ok) throw new Error(`${name}: ${answer.status} ${await answer.text()}`);
     return Buffer.from(await answer.arrayBuffer());

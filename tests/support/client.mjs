@@ -55,8 +55,8 @@ export class Connection {
   waitFor = (what, matches) => until(what, () => this.messages.find(matches));
 
   /** The first matching message that no earlier call has returned, as soon as it arrives. Throws if the socket closes first. */
-  async next(matches = () => true) {
-    const signal = AbortSignal.timeout(30_000);
+  async next(matches = () => true, timeout_ms = 30_000) {
+    const signal = AbortSignal.timeout(timeout_ms);
     for (;;) {
       const found = this.messages.find((message) => !this.#taken.has(message) && matches(message));
       if (found) {

@@ -36,6 +36,14 @@ export const call = (workshop, route, body, { key = workshop.keys.facilitator, l
     headers: { 'accept-language': language },
   });
 
+/** The JSON of a workshop's route, which must answer with 200. @param {Workshop} workshop */
+export async function readJson(workshop, route, options) {
+  const response = await call(workshop, route, undefined, options),
+    text = await response.text();
+  assert.equal(response.status, 200, `${route}: ${text}`);
+  return JSON.parse(text);
+}
+
 /** Calls a route under /api with the admin key of a ready line. A body is posted as JSON, unless it is a Buffer. */
 export const admin = (ready, route, body) =>
   request(ready, `/api/${route}`, { key: ready.admin_key, body: encode(body), headers: { 'accept-language': 'en' } });

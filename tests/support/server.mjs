@@ -119,9 +119,12 @@ export class Server {
     return Buffer.from(await response.arrayBuffer()).toString(); // with the byte-order mark, which text() would drop
   }
 
-  log = (format) => this.get(`/api/workshops/${this.code}/log.${format}`, this.keys.organiser);
+  /** A route of the workshop, read as its organiser. */
+  read = (route) => this.get(`/api/workshops/${this.code}/${route}`, this.keys.organiser);
 
-  results = async () => JSON.parse(await this.get(`/api/workshops/${this.code}/results`, this.keys.organiser));
+  log = (format) => this.read(`log.${format}`);
+
+  results = async () => JSON.parse(await this.read('results'));
 
   async kill() {
     this.child.kill('SIGKILL');

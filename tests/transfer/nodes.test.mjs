@@ -7,11 +7,12 @@ import { entriesOf } from '../kill/ledger.mjs';
 import { Databases, tool } from '../nodes/databases.mjs';
 import { startNodes, stopNodes } from '../nodes/nodes.mjs';
 import { agendaOf, vote } from '../releases/client.mjs';
+import { connect, Facilitator } from '../support/client.mjs';
 import { admin, create } from '../support/http.mjs';
 import { until } from '../support/until.mjs';
 import * as sample from './workshops.mjs';
 
-const { assertComplete, deskOf, emptyServer, listed, logOf, open, prepare, save, voterOf, workshopAt } = sample;
+const { assertComplete, emptyServer, listed, logOf, open, prepare, save, workshopAt } = sample;
 
 let databases, nodes;
 before(async () => {
@@ -30,20 +31,20 @@ test('a workshop goes from SQLite to PostgreSQL and back, twice', async (t) => {
   assert.equal((await open(nodes[0].ready, await save(ready, code))).outcome, 'added');
   const halls = await Promise.all(nodes.map((node) => workshopAt(node.ready, code)));
   for (const hall of halls) await assertComplete(hall);
-  const hall_desk = await deskOf(halls[1]),
-    voter = await voterOf(halls[2], { card: cards[0].code });
-  await hall_desk.act('open', 'priorities');
+  const hall_desk = await Facilitator.open(halls[1]),
+    voter = await connect(halls[2], { card: cards[0].code });
+  await hall_desk.act('open', { item: 'priorities' });
   await voter.next(({ type }) => type === 'change');
   assert.equal((await voter.cast('priorities', { choice: 'a' })).type, 'receipt');
-  await hall_desk.act('close', 'priorities');
+  await hall_desk.act('close', { item: 'priorities' });
 
   assert.equal((await open(ready, await save(nodes[2].ready, code))).outcome, 'updated');
-  await desk.act('reveal', 'priorities');
+  await desk.act('reveal', { item: 'priorities' });
   assert.equal((await open(nodes[1].ready, await save(ready, code))).outcome, 'updated');
   for (const hall of halls) assert.equal(entriesOf(await logOf(hall)), entriesOf(await logOf(office)));
   await hall_desk.act('archive');
   assert.equal((await sample.verified(halls[0], '--key', await sample.logKeyOf(halls[0]))).verdict, 'sound');
-  await desk.act('hide', 'priorities');
+  await desk.act('hide', { item: 'priorities' });
   assert.equal((await open(nodes[2].ready, await save(ready, code))).error.reason, 'file-diverged');
 });
 
@@ -51,14 +52,14 @@ test('a workshop is deleted at every node while another one votes, and its code 
   const { workshop } = await prepare(nodes[0].ready),
     { code } = workshop,
     file = await save(nodes[0].ready, code),
-    watching = await deskOf(await workshopAt(nodes[2].ready, code)),
+    watching = await Facilitator.open(await workshopAt(nodes[2].ready, code)),
     other = await create(nodes[2].ready, agendaOf([vote('poll')]));
-  await (await deskOf(other)).act('open', 'poll');
-  const voter = await voterOf(other),
+  await (await Facilitator.open(other)).act('open', { item: 'poll' });
+  const voter = await connect(other),
     deleting = admin(nodes[1].ready, `workshops/${code}/delete`, { again: code });
   for (const choice of 'abcabcabc') assert.equal((await voter.cast('poll', { choice })).type, 'receipt');
   assert.equal((await deleting).status, 200);
-  assert.equal((await watching.next(({ type }) => type === 'bye')).reason, 'unknown-workshop');
+  assert.equal((await watching.connection.next(({ type }) => type === 'bye')).reason, 'unknown-workshop');
 
   await nodes[0].end();
   await nodes[0].start();

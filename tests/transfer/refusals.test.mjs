@@ -10,12 +10,13 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 
 import { assertServes } from '../images/client.mjs';
 import { hashOf, jpeg } from '../images/jpeg.mjs';
-import { admin, call } from '../support/http.mjs';
+import { Facilitator } from '../support/client.mjs';
+import { admin, call, readJson } from '../support/http.mjs';
 import { program, runAsync, scratchFolder } from '../support/program.mjs';
 import { membersOf, repeated, zipOf } from './archives.mjs';
 import * as sample from './workshops.mjs';
 
-const { deskOf, emptyServer, fileWith, listed, logOf, open, prepare, read, save, workshopAt } = sample;
+const { emptyServer, fileWith, listed, logOf, open, prepare, save, workshopAt } = sample;
 const MEGABYTE = 1024 * 1024;
 
 /** The file with members replaced, or removed if they are null. */
@@ -87,7 +88,7 @@ test('a diverged workshop, a deleted code and a taken code are refused, and can 
     { code } = workshop,
     hall = await emptyServer(t);
   await open(hall.ready, file);
-  await (await deskOf(await workshopAt(hall.ready, code))).act('open', 'priorities');
+  await (await Facilitator.open(await workshopAt(hall.ready, code))).act('open', { item: 'priorities' });
   const continued = await save(hall.ready, code);
   await desk.act('archive');
   const before = await logOf(workshop);
@@ -105,7 +106,7 @@ test('a diverged workshop, a deleted code and a taken code are refused, and can 
   assert.deepEqual(await listed(ready), []);
 
   const copy = await workshopAt(ready, (await open(ready, continued, { copy: true })).code),
-    reprinted = (await read(copy, 'cards')).cards;
+    reprinted = (await readJson(copy, 'cards')).cards;
   assert.notEqual(copy.code, code);
   await sample.assertComplete(copy);
   assert.deepEqual(
@@ -120,7 +121,7 @@ test('a kill during an import leaves nothing of it, and the import can be repeat
     { added, bytes } = withImages(file, 60),
     path = fileWith(bytes),
     hall = await emptyServer(t);
-  await hall.life.end('SIGTERM');
+  await hall.server.end('SIGTERM');
   const importing = spawn(program, ['import', path, '--data', hall.data], { stdio: 'ignore' }),
     ended = once(importing, 'exit');
   const written = () => statSync(join(hall.data, 'sawt.db-wal'), { throwIfNoEntry: false })?.size ?? 0;

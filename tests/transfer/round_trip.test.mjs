@@ -9,13 +9,13 @@ import { checkReceipt } from '../../web/phone/receipts/proof.js';
 import { assertServes, upload } from '../images/client.mjs';
 import { jpeg } from '../images/jpeg.mjs';
 import { vote } from '../releases/client.mjs';
-import { admin, call, create, outcome } from '../support/http.mjs';
+import { connect, Facilitator } from '../support/client.mjs';
+import { admin, call, create, outcome, readJson } from '../support/http.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
 import { membersOf } from './archives.mjs';
 import * as sample from './workshops.mjs';
 
-const { assertComplete, deskOf, emptyServer, logKeyOf, open, prepare, read, save, verified, voterOf, workshopAt } =
-  sample;
+const { assertComplete, emptyServer, logKeyOf, open, prepare, save, verified, workshopAt } = sample;
 
 async function assertVerifies(workshop) {
   const found = await verified(workshop, '--key', await logKeyOf(workshop));
@@ -29,7 +29,7 @@ function phone(code) {
   return (workshop, receipt, forged = {}) =>
     checkReceipt(receipt, {
       origin: `sawt/${code}`,
-      ask: async (what) => forged[what] ?? read(workshop, what),
+      ask: async (what) => forged[what] ?? (await call(workshop, what)).json(),
       known: () => known,
       learn: (now) => (known = now),
     });
@@ -53,29 +53,29 @@ test('a workshop is prepared at A, held at B with the cards of A, and tracked at
     },
   );
   const hall = { ...office, listen: b.ready.listen }, // with the links that were made at A
-    desk = await deskOf(hall);
+    desk = await Facilitator.open(hall);
   await assertComplete(hall);
   await assertVerifies(hall);
   await desk.act('unarchive');
-  const voters = await Promise.all(cards.map((card) => voterOf(hall, { card: card.code })));
+  const voters = await Promise.all(cards.map((card) => connect(hall, { card: card.code })));
   const receipts = {};
   for (const item of ['priorities', 'motion']) {
-    await desk.act('open', item);
+    await desk.act('open', { item });
     for (const voter of voters) receipts[item] = await voter.cast(item, { choice: 'b' });
     assert.equal(receipts[item].type, 'receipt');
     if (item === 'motion')
       assert.deepEqual(await outcome(admin(b.ready, `workshops/${code}/file`, {})), [409, 'file-secret-vote']);
-    await desk.act('close', item);
+    await desk.act('close', { item });
   }
   const options = [{ id: '1', text: 'Table', from: [{ item: 'priorities', round: 1, options: ['b'] }] }];
-  await desk.act('add', undefined, { what: vote('tables', 'sheets', { options }) });
-  await desk.act('open', 'tables');
-  const table = await voterOf(hall, { token: voters[0].welcome.you.token, table: '1' });
+  await desk.act('add', { what: vote('tables', 'sheets', { options }) });
+  await desk.act('open', { item: 'tables' });
+  const table = await connect(hall, { token: voters[0].welcome.you.token, table: '1' });
   assert.equal(
     (await table.cast('tables', { table: '1', after: 0, sheets: [{ what: 'مختبر مشترك' }] })).type,
     'receipt',
   );
-  await desk.act('close', 'tables');
+  await desk.act('close', { item: 'tables' });
   const present = [{ ...sample.rows[0], present: true }, sample.rows[1]],
     photo = jpeg(9);
   await call(hall, 'roster', { edition: 1, rows: present });
@@ -95,14 +95,15 @@ test('a workshop is prepared at A, held at B with the cards of A, and tracked at
 
   const file = await save(b.ready, code);
   assert.deepEqual(await open(a.ready, file), { code, outcome: 'updated' });
-  assert.deepEqual(await read(office, 'results'), await read(hall, 'results'));
+  assert.deepEqual(await readJson(office, 'results'), await readJson(hall, 'results'));
   await assertComplete(office, present);
   await assertServes(office, photo);
   assert.equal((await checkOnPhone(office, receipts.priorities)).verdict, 'found');
   // Anyone can get an ordinary checkpoint, so it does not vouch for a new key.
   const transfers = [{ key: key_b, note: await (await call(hall, 'checkpoint')).text() }];
   assert.equal((await checkOnOtherPhone(office, receipts.priorities, { 'transfers?': { transfers } })).why, 'key');
-  await office_desk.act('project', 'tables', {
+  await office_desk.act('project', {
+    item: 'tables',
     option: '1-1',
     base: 0,
     set: { status: 'in-progress', news: 'وصل الجهاز' },
@@ -114,7 +115,7 @@ test('a workshop is prepared at A, held at B with the cards of A, and tracked at
   assert.equal(await sample.logOf(other), other_log);
 
   const before = await sample.logOf(office);
-  await a.life.end();
+  await a.server.end();
   assert.equal(await sample.logOf({ ...office, listen: (await emptyServer(t, a.data)).ready.listen }), before);
 
   const everything = Buffer.concat([...membersOf(file).values()]);
@@ -142,7 +143,7 @@ test('a template has only the agenda and its images, and starts a new workshop e
     assert.equal(what, 'created');
     made.push(await workshopAt(ready, code));
     await assertComplete(made[cluster], []);
-    assert.deepEqual(await read(made[cluster], 'agenda.json'), await read(workshop, 'agenda.json'));
+    assert.deepEqual(await readJson(made[cluster], 'agenda.json'), await readJson(workshop, 'agenda.json'));
     await assertVerifies(made[cluster]);
   }
   assert.equal(new Set(made.flatMap(({ code, keys }) => [code, keys.facilitator])).size, 6);
@@ -166,6 +167,6 @@ test('the command line saves and imports a workshop, with a passphrase file as N
   );
   const hall = await workshopAt((await emptyServer(t, join(path, 'hall'))).ready, workshop.code);
   await assertComplete(hall);
-  assert.deepEqual((await read(hall, 'cards')).cards, cards);
+  assert.deepEqual((await readJson(hall, 'cards')).cards, cards);
   assert.match((await importing(...notepad)).stderr, /start page/);
 });

@@ -5,11 +5,13 @@ import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { assertServes, start, upload } from '../images/client.mjs';
+import { assertServes, upload } from '../images/client.mjs';
 import { imageOf, jpeg } from '../images/jpeg.mjs';
-import { agendaOf, connect, vote } from '../releases/client.mjs';
-import { admin, call, create } from '../support/http.mjs';
+import { agendaOf, vote } from '../releases/client.mjs';
+import { Facilitator } from '../support/client.mjs';
+import { admin, call, create, readJson } from '../support/http.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
+import { startProcess } from '../support/server.mjs';
 
 process.setMaxListeners(0); // each scratch folder has one
 
@@ -29,7 +31,7 @@ export const agenda = agendaOf(
 );
 
 export async function emptyServer(t, data = join(scratchFolder().path, 'data')) {
-  return { ...(await start(t, ['--data', data])), data };
+  return { ...(await startProcess(t, ['--data', data])), data };
 }
 
 export const listed = async (ready) => (await (await admin(ready, 'workshops')).json()).workshops;
@@ -40,24 +42,20 @@ export const workshopAt = async (ready, code) => ({
   ...(await listed(ready)).find((one) => one.code === code),
 });
 
-export const deskOf = ({ listen, code, keys }) =>
-  connect(`ws://${listen}/ws/${code}`, { role: 'facilitator', key: keys.facilitator });
-export const voterOf = ({ listen, code }, hello) => connect(`ws://${listen}/ws/${code}`, { role: 'voter', ...hello });
-export const read = async (workshop, route) => (await call(workshop, route)).json();
 export const logOf = async (workshop) => (await call(workshop, 'log.jsonl')).text();
 
 export async function prepare(ready) {
   const workshop = await create(ready, agenda),
-    desk = await deskOf(workshop);
+    desk = await Facilitator.open(workshop);
   await upload(workshop, ...images);
-  await desk.act('cards', undefined, { count: 3, group: 'makers' });
+  await desk.act('cards', { count: 3, group: 'makers' });
   assert.equal((await call(workshop, 'roster', { edition: 0, rows })).status, 200);
-  return { workshop, desk, cards: (await read(workshop, 'cards')).cards };
+  return { workshop, desk, cards: (await readJson(workshop, 'cards')).cards };
 }
 
 export async function assertComplete(workshop, list = rows) {
   await assertServes(workshop, ...images);
-  assert.deepEqual((await read(workshop, 'roster')).rows, list);
+  assert.deepEqual((await readJson(workshop, 'roster')).rows, list);
 }
 
 export async function save(ready, code, options = {}) {
@@ -84,7 +82,7 @@ export function fileWith(bytes, name = 'ورشة.sawt') {
   return path;
 }
 
-export const logKeyOf = async (workshop) => (await read(workshop, 'proof?entry=1')).key;
+export const logKeyOf = async (workshop) => (await readJson(workshop, 'proof?entry=1')).key;
 
 /** What `sawt verify --json` says of the workshop's log. */
 export const verified = async (workshop, ...words) =>

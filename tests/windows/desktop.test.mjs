@@ -8,8 +8,8 @@ import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { create } from '../lifecycle/api.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
+import { create } from '../support/http.mjs';
 import { program, scratchFolder } from '../support/program.mjs';
 import { until } from '../support/until.mjs';
 
@@ -33,7 +33,7 @@ async function open(t) {
   const headers = { authorization: `Bearer ${key}`, connection: 'close' };
   /** @type {(path: string, body?: string | Buffer) => Promise<Response>} */
   const call = (path, body) => fetch(origin + path, { headers, ...(body !== undefined && { method: 'POST', body }) });
-  return { ended, origin, port, call, ready: { admin_key: key } };
+  return { ended, origin, port, call, ready: { listen: `127.0.0.1:${port}`, admin_key: key } };
 }
 
 test('the desktop app starts once, backs up, restores and quits', async (t) => {
@@ -47,9 +47,9 @@ test('the desktop app starts once, backs up, restores and quits', async (t) => {
   const second = await open(t);
   assert.deepEqual([await second.ended, second.origin], [0, app.origin]);
 
-  await create(app, agendaOf([poll('one')], { title: 'Backed up' }));
+  await create(app.ready, agendaOf([poll('one')], { title: 'Backed up' }));
   const backup = Buffer.from(await (await app.call('/api/app/backup.zip')).arrayBuffer());
-  await create(app, agendaOf([poll('one')], { title: 'Added later' }));
+  await create(app.ready, agendaOf([poll('one')], { title: 'Added later' }));
   await app.call('/api/app/restore/upload?offset=0', backup);
   assert.equal((await (await app.call('/api/app/restore/check', '')).json()).workshops, 1);
   await app.call('/api/app/restore/apply', '');

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 
+import { request } from '../../support/http.mjs';
 import { need } from '../../support/packages.mjs';
 import { readCsv } from './recount.mjs';
 
@@ -9,9 +10,7 @@ export const { default: readSheets } = need('read-excel-file/node');
 
 /** One of the downloads. */
 export async function bytes(running, path) {
-  const answer = await fetch(`http://127.0.0.1:${running.port}/api/workshops/${running.code}/${path}`, {
-    headers: { authorization: `Bearer ${running.keys.organiser}` },
-  });
+  const answer = await request(running, `/api/workshops/${running.code}/${path}`, { key: running.keys.organiser });
   assert.equal(answer.status, 200, path);
   const body = Buffer.from(await answer.arrayBuffer());
   assert.equal(Number(answer.headers.get('content-length')), body.length);
