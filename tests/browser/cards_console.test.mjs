@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { csvOf, encoded, xlsxOf } from '../../web/test/unit/spreadsheets.js';
-import { Connection } from '../support/client.mjs';
+import { connect } from '../support/client.mjs';
 import { admin } from '../support/http.mjs';
 import { cardCodes, seesElement } from './room/audience.mjs';
 import { settle, violations } from './room/axe.mjs';
@@ -155,8 +155,7 @@ inEachEngine(
 
     test('can be turned on after a test join, by a clean start from their dialog', async (t) => {
       const running = await server(t, { ...meeting({}), groups: [] });
-      const line = await Connection.open(running, { role: 'voter' });
-      await line.waitFor('the test join', ({ type }) => type === 'welcome');
+      await connect(running);
       const desk = await openCards(await place.context(t), running);
       await press(desk, 'cards', 'turn-on');
       await seesElement(desk, '[data-dialog="cards"] .wrong:not(:empty)');
@@ -173,11 +172,7 @@ inEachEngine(
       await console.act('cards', { count: 3 });
       await console.act('open', { item: console.welcome.workshop.items[0].id });
       const before = await cardCodes(running);
-      for (const card of before.slice(0, 2)) {
-        const line = await Connection.open(running, { role: 'voter', card });
-        await line.waitFor('the card is claimed', ({ type }) => type === 'welcome');
-        line.close();
-      }
+      for (const card of before.slice(0, 2)) (await connect(running, { card })).close();
       const desk = await openCards(await place.context(t), running);
       await seesElement(desk, '[data-card="2"][data-state="claimed"]');
       await desk.click('[data-card="1"] [data-act="open-card"]');

@@ -1,8 +1,7 @@
 // One who asks one thing at a time and waits for the answer: a voter or the facilitator of a short run in which the disk fails.
 
-import { need } from '../support/packages.mjs';
-
-const WebSocket = need('ws');
+import { Connection } from '../support/client.mjs';
+import { firstWorkshop } from '../support/server.mjs';
 
 export class Caller {
   #waiting = new Map();
@@ -10,26 +9,14 @@ export class Caller {
   changes = [];
 
   /** @returns {Promise<Caller>} when the welcome has come */
-  static open(ready, hello, ledger) {
-    const caller = new Caller();
-    caller.ledger = ledger;
-    caller.socket = new WebSocket(`ws://${ready.listen}/ws/${ready.workshops[0].code}`, 'sawt.1', {
-      perMessageDeflate: false,
-    });
-    return new Promise((done, failed) => {
-      caller.socket.on('open', () => caller.socket.send(JSON.stringify({ type: 'hello', lang: 'en', ...hello })));
-      caller.socket.on('message', (text) => {
-        const said = JSON.parse(text);
-        if (said.type === 'welcome') {
-          caller.welcome = said;
-          done(caller);
-        }
-        caller.#hear(said);
-      });
-      caller.socket.on('error', failed);
-      caller.socket.on('close', (code) => failed(new Error(`closed with ${code} before a welcome`)));
-      caller.socket.on('close', () => caller.#waiting.forEach((answered) => answered({ type: 'gone' })));
-    });
+  static async open(ready, hello, ledger) {
+    const caller = new Caller(),
+      connection = await Connection.open(firstWorkshop(ready), { lang: 'en', ...hello });
+    Object.assign(caller, { ledger, connection, socket: connection.socket });
+    connection.onMessage = (message) => caller.#hear(message);
+    connection.closed.then(() => caller.#waiting.forEach((answered) => answered({ type: 'gone' })));
+    caller.welcome = await connection.next(({ type }) => type === 'welcome');
+    return caller;
   }
 
   #hear(said) {
@@ -46,11 +33,11 @@ export class Caller {
   ask(message, by) {
     const { id, item, round, ballot } = message;
     if (!this.ledger.asked.has(id)) this.ledger.ask({ id, by, item, message, ...(ballot && { round, ballot }) });
-    if (this.socket.readyState !== WebSocket.OPEN) return Promise.resolve({ type: 'gone' });
+    if (this.socket.readyState !== this.socket.OPEN) return Promise.resolve({ type: 'gone' });
     return new Promise((answered) => {
       this.ledger.asked.get(id).flying = 1;
       this.#waiting.set(id, answered);
-      this.socket.send(JSON.stringify(message));
+      this.connection.send(message);
     });
   }
 

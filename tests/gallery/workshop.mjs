@@ -1,7 +1,7 @@
 // A sample workshop on its own server, with a facilitator and participants who speak the protocol.
 
 import { upload } from '../images/client.mjs';
-import { Connection, Facilitator, newId } from '../support/client.mjs';
+import { connect, Facilitator } from '../support/client.mjs';
 import { Server } from '../support/server.mjs';
 import { GROUPS, titleOf } from './texts.mjs';
 
@@ -10,7 +10,7 @@ const LONG_ADDRESS = 'vote.shoe-and-leather-cluster.example.org:8080';
 const WIFI = ['--wifi-name', 'Chamber of Commerce Hall 2', '--wifi-password', 'sample-password-2030'];
 
 export class Workshop {
-  /** @type {Connection[]} */
+  /** @type {import('../support/client.mjs').Connection[]} */
   #people = [];
 
   /**
@@ -39,11 +39,7 @@ export class Workshop {
 
   /** @param {number} count of participants */
   async admit(count) {
-    const join = async (_, at) => {
-      const line = await Connection.open(this.server, { role: 'voter', lang: 'en', group: this.groupOf(at) });
-      await line.waitFor('the voter is welcome', ({ type }) => type === 'welcome');
-      return line;
-    };
+    const join = (_, at) => connect(this.server, { lang: 'en', group: this.groupOf(at) });
     this.#people = await Promise.all(Array.from({ length: count }, join));
   }
 
@@ -52,10 +48,7 @@ export class Workshop {
 
   /** @param {number} voter @param {object} message @returns {Promise<object>} the receipt */
   async send(voter, message) {
-    const id = newId(),
-      line = this.#people[voter];
-    line.send({ ...message, id });
-    const answer = await line.waitFor(`an answer to ${message.type}`, (heard) => heard.id === id);
+    const answer = await this.#people[voter].request(message);
     if (answer.type !== 'receipt') throw new Error(`${message.type} was refused: ${JSON.stringify(answer)}`);
     return answer;
   }

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 
 import { atEnd, facilitator, server } from '../browser/room/suite.mjs';
 import { agendaOf } from '../support/agenda.mjs';
-import { Connection, newId } from '../support/client.mjs';
+import { Connection } from '../support/client.mjs';
 import { readJson } from '../support/http.mjs';
 import { until } from '../support/until.mjs';
 
@@ -18,9 +18,7 @@ async function counted(t, lists) {
   for (const words of lists) {
     const phone = await Connection.open(running, { role: 'voter' });
     atEnd(t, () => phone.close());
-    const id = newId();
-    phone.send({ type: 'cast', id, item: 'w', round: 1, ballot: { words } });
-    assert.equal((await phone.waitFor('the answer', (message) => message.id === id)).type, 'receipt');
+    assert.equal((await phone.cast('w', { words })).type, 'receipt');
   }
   await desk.act('close', { item: 'w' });
   // A slow count runs on another thread, and the last live tally is served until it ends. That one has no verdict.

@@ -18,7 +18,7 @@ export class Connection {
   messages = [];
   /** @type {((message: any) => void) | undefined} */
   onMessage;
-  #socket;
+  socket;
   #taken = new WeakSet();
 
   /**
@@ -31,7 +31,7 @@ export class Connection {
     const connection = new Connection(),
       url = `ws://${hostOf(workshop)}/ws/${workshop.code}${search}`,
       socket = new WebSocket(url, 'sawt.1', { perMessageDeflate: false, headers });
-    connection.#socket = socket;
+    connection.socket = socket;
     /** @type {Promise<number>} the close code */
     connection.closed = new Promise((resolve) => socket.on('close', resolve));
     socket.on('error', () => {}); // "close" follows
@@ -47,8 +47,8 @@ export class Connection {
 
   /** Does nothing once the socket has closed. @param {object | string} message a string is sent as it is */
   send(message) {
-    if (this.#socket.readyState === WebSocket.OPEN)
-      this.#socket.send(typeof message === 'string' ? message : JSON.stringify(message));
+    if (this.socket.readyState === WebSocket.OPEN)
+      this.socket.send(typeof message === 'string' ? message : JSON.stringify(message));
   }
 
   /** Polls for the first matching message, which may have arrived already. @param {string} what for the error */
@@ -63,9 +63,9 @@ export class Connection {
         this.#taken.add(found);
         return found;
       }
-      if (this.#socket.readyState === WebSocket.CLOSED)
+      if (this.socket.readyState === WebSocket.CLOSED)
         throw new Error(`the socket closed after ${JSON.stringify(this.messages.at(-1))}`);
-      await Promise.race([once(this.#socket, 'message', { signal }), this.closed]);
+      await Promise.race([once(this.socket, 'message', { signal }), this.closed]);
     }
   }
 
@@ -79,7 +79,7 @@ export class Connection {
   /** Casts a ballot in round 1. @returns {Promise<object>} the receipt or refusal */
   cast = (item, ballot) => this.request({ type: 'cast', item, round: 1, ballot });
 
-  close = () => this.#socket.close(1000);
+  close = () => this.socket.close(1000);
 }
 
 /** Opens a connection, by default as a voter, and waits for its `welcome`. @type {typeof Connection.open} */

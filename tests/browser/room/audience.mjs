@@ -2,8 +2,6 @@
 
 import assert from 'node:assert/strict';
 
-import { newId } from '../../support/client.mjs';
-
 export const swot = [
   { id: 'strengths', name: { ar: 'نقاط القوة', en: 'Strengths' } },
   { id: 'weaknesses', name: { ar: 'نقاط الضعف', en: 'Weaknesses' } },
@@ -22,9 +20,7 @@ export const ideasVote = (id, categories = swot, max_words = 6) => ({
 
 /** @param {import('../../support/client.mjs').Voter} voter @param {object} message an `ask` or an `upvote` @returns {Promise<number>} its entry */
 export async function submits(voter, message) {
-  const id = newId();
-  voter.connection.send({ ...message, id });
-  const answer = await voter.connection.waitFor(`an answer to ${message.type}`, (heard) => heard.id === id);
+  const answer = await voter.connection.request(message);
   assert.equal(answer.type, 'receipt', answer.text);
   return answer.entry;
 }

@@ -3,12 +3,10 @@
 import assert from 'node:assert/strict';
 
 import { ballotOf } from '../../../web/desk/rehearsal/ballots.js';
-import { Connection, newId } from '../../support/client.mjs';
+import { Connection } from '../../support/client.mjs';
 import { IDEAS, WORDS } from './texts.mjs';
 
 export class Participant {
-  #waiting = new Map();
-
   /** @param {{port: number, code: string}} server @param {string} search of the join URL @param {object} hello */
   constructor(server, search, hello) {
     Object.assign(this, { server, search, hello });
@@ -21,7 +19,6 @@ export class Participant {
   async connect() {
     const hello = { role: 'voter', compact: true, ...this.hello };
     this.connection = await Connection.open(this.server, hello, { search: this.search });
-    this.connection.onMessage = (message) => this.#waiting.get(message.id)?.(message);
     const answer = await this.connection.waitFor('a welcome', ({ type }) => type === 'welcome' || type === 'bye');
     assert.ok(answer.you && !answer.you.needs_card, `a participant was not admitted: ${JSON.stringify(answer.you)}`);
     if (answer.you.token) this.hello.token = answer.you.token;
@@ -29,10 +26,7 @@ export class Participant {
 
   /** @returns {Promise<object>} the receipt */
   async send(message) {
-    const id = newId(),
-      answered = new Promise((resolve) => this.#waiting.set(id, resolve));
-    this.connection.send({ ...message, id });
-    const answer = await Promise.race([answered, this.connection.closed.then(() => ({ text: 'the socket closed' }))]);
+    const answer = await this.connection.request(message);
     assert.equal(answer.type, 'receipt', `${JSON.stringify(message)} was refused: ${answer.text}`);
     return answer;
   }
