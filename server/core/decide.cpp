@@ -2,6 +2,7 @@
 
 #include "server/core/identity.hpp"
 #include "server/disclosure/rules.hpp"
+#include "server/record/state/command_table.hpp"
 #include "server/record/state/default_eligible.hpp"
 
 #include <sawt/agenda_json.hpp>
@@ -139,9 +140,8 @@ decision decide(const workshop& state, const actor& who, const act_request& aske
     act done = asked.what;
     done.by = to_text(who.as);
     const item_state* it = state.find(done.item);
-    const bool of_round = done.what == deed::open || done.what == deed::close || done.what == deed::annul ||
-        done.what == deed::restore || done.what == deed::project || done.what == deed::tiebreak;
-    if (of_round && !done.round && it != nullptr && !it->rounds.empty()) done.round = it->now().number;
+    const bool pins_round = properties_of(done.what).has(command_flag::pins_round);
+    if (pins_round && !done.round && it != nullptr && !it->rounds.empty()) done.round = it->now().number;
     if (it != nullptr) turn_into_project_edit(done, *it);
     if (done.what == deed::open && it != nullptr && !it->rounds.empty())
         done.sealed = it->plan.ballots == secrecy::secret && it->now().status == item_status::waiting;

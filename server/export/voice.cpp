@@ -1,6 +1,7 @@
 #include "server/export/voice.hpp"
 
 #include "server/export/words.hpp"
+#include "server/record/state/command_table.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -118,51 +119,8 @@ std::string_view secrecy_name(const voice& in, secrecy how) {
 }
 
 std::string_view deed_name(const voice& in, deed what) {
-    switch (what) {
-        case deed::open: return in(words::did_open);
-        case deed::close: return in(words::did_close);
-        case deed::reveal: return in(words::did_reveal);
-        case deed::hide: return in(words::did_hide);
-        case deed::show: return in(words::did_show);
-        case deed::freeze: return in(words::did_freeze);
-        case deed::thaw: return in(words::did_thaw);
-        case deed::countdown: return in(words::did_countdown);
-        case deed::round: return in(words::did_round);
-        case deed::add: return in(words::did_add);
-        case deed::replace: return in(words::did_replace);
-        case deed::amend: return in(words::did_amend);
-        case deed::remove: return in(words::did_remove);
-        case deed::annul: return in(words::did_annul);
-        case deed::restore: return in(words::did_restore);
-        case deed::stands: return in(words::did_stand);
-        case deed::refused: return in(words::did_refuse);
-        case deed::agenda: return in(words::did_agenda);
-        case deed::move: return in(words::did_move);
-        case deed::lock: return in(words::did_lock);
-        case deed::unlock: return in(words::did_unlock);
-        case deed::exclude: return in(words::did_exclude);
-        case deed::cover: return in(words::did_cover);
-        case deed::uncover: return in(words::did_uncover);
-        case deed::merge: return in(words::did_merge);
-        case deed::part: return in(words::did_part);
-        case deed::hands: return in(words::did_hands);
-        case deed::archive: return in(words::did_archive);
-        case deed::unarchive: return in(words::did_unarchive);
-        case deed::project: return in(words::did_project);
-        case deed::categorise: return in(words::did_categorise);
-        case deed::questions: return in(words::did_questions);
-        case deed::cards: return in(words::did_cards);
-        case deed::reissue: return in(words::did_reissue);
-        case deed::revoke: return in(words::did_revoke);
-        case deed::tiebreak: return in(words::did_tiebreak);
-        case deed::reset: return in(words::did_reset);
-        case deed::chart:
-        case deed::moderate:
-        case deed::ask:
-        case deed::upvote:
-        case deed::format: break;  // never a step of the report
-    }
-    return to_text(what);
+    const auto name = find_word(properties_of(what).report_key);
+    return name ? in(*name) : to_text(what);
 }
 
 }  // namespace sawt::exporting

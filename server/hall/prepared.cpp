@@ -1,5 +1,7 @@
 #include "server/hall/prepared.hpp"
 
+#include "server/record/state/command_table.hpp"
+
 #include <sawt/agenda.hpp>
 #include <sawt/canonical.hpp>
 #include <sawt/merkle.hpp>
@@ -14,11 +16,7 @@ namespace {
 
 using nlohmann::json;
 
-bool prepares(deed what) {
-    return what == deed::add || what == deed::replace || what == deed::amend || what == deed::remove ||
-        what == deed::agenda || what == deed::move || what == deed::archive || what == deed::chart ||
-        what == deed::reset;
-}
+bool prepares(deed what) { return properties_of(what).has(command_flag::prepares); }
 
 const json* item_of(const json& items, const json& id) {
     const auto found = std::find_if(items.begin(), items.end(), [&](const json& one) { return one["id"] == id; });

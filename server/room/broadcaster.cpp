@@ -2,6 +2,7 @@
 
 #include "server/core/project_frames.hpp"
 #include "server/disclosure/rules.hpp"
+#include "server/record/state/command_table.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -50,9 +51,7 @@ void broadcaster::tell_change(const event& what, const applied& did, std::int64_
     // The round that has changed may be neither the current one, nor the one that stands, nor on the stage.
     if (const auto* last = std::get_if<ballot_opened>(&what); last != nullptr && did.opened)
         moved_.emplace(last->item, last->round);
-    if ((did.done == deed::annul || did.done == deed::restore || did.done == deed::exclude ||
-            did.done == deed::project || did.done == deed::tiebreak) &&
-        done->round)
+    if (did.done && properties_of(*did.done).has(command_flag::resends_tally) && done->round)
         moved_.emplace(done->item, *done->round);
 }
 

@@ -4,6 +4,7 @@
 #include "server/export/html/report_parts.hpp"
 #include "server/export/sheet_text.hpp"
 #include "server/export/words.hpp"
+#include "server/record/state/command_table.hpp"
 
 #include <algorithm>
 
@@ -12,10 +13,7 @@ namespace sawt::exporting {
 namespace {
 
 // Where the stage stood is no part of a decision; all of it is in the log.
-bool is_told(deed what) {
-    return what != deed::show && what != deed::freeze && what != deed::thaw && what != deed::moderate &&
-        what != deed::chart;
-}
+bool is_told(deed what) { return !properties_of(what).has(command_flag::unreported); }
 
 std::string heads(const voice& in, std::initializer_list<word> names) {
     std::string html = "<thead><tr>";

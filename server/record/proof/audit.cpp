@@ -1,5 +1,7 @@
 #include <sawt/audit.hpp>
 
+#include "server/record/state/command_table.hpp"
+
 #include <sawt/canonical.hpp>
 #include <sawt/log_format.hpp>
 
@@ -50,10 +52,7 @@ bool bears_on_a_vote(const applied& did) {
     if (!did.done) return did.opened || !did.counted_item.empty();
     if (did.done == deed::cards || did.done == deed::reissue || did.done == deed::revoke)
         return !did.items.empty();  // the open votes, whose quorum changes
-    constexpr std::array passing = {deed::reveal, deed::hide, deed::show, deed::freeze, deed::thaw, deed::countdown,
-        deed::refused, deed::move, deed::lock, deed::unlock, deed::archive, deed::unarchive, deed::project,
-        deed::questions, deed::moderate, deed::chart};
-    return std::find(passing.begin(), passing.end(), *did.done) == passing.end();
+    return !properties_of(*did.done).has(command_flag::keeps_results);
 }
 
 void count_one(audit_count& into, entry_number at) {

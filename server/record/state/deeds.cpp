@@ -1,74 +1,85 @@
-// What each act is called, and what may be said with it.
-#include <sawt/entry.hpp>
+// The table of commands. After changing a name or its members, run `node web/build/command_types.mjs`.
+#include "server/record/state/command_table.hpp"
 
 #include <array>
 
 namespace sawt {
 
 namespace {
+namespace command_table {
 
-// In the order of `deed`: its name in the log and on the wire, and the members that whoever asks for it may give.
-struct deed_facts {
-    std::string_view name;
-    std::string_view members;  // each between blanks
-};
-constexpr std::array<deed_facts, 42> deeds = {{
-    {"open", " item round "},
-    {"close", " item round "},
-    {"reveal", " item "},
-    {"hide", " item "},
-    {"show", " item view round option qr page face order lang theme corner question "},
-    {"freeze", ""},
-    {"thaw", ""},
-    {"countdown", " item seconds then "},
-    {"round", " item "},
-    {"add", " what after "},
-    {"replace", " item what "},
-    {"amend", " item option text what "},
-    {"remove", " item "},
-    {"void", " item round option text "},
-    {"restore", " item round option "},
-    {"stands", " item round "},
-    {"refused", ""},
-    {"agenda", " what "},
-    {"move", " item after "},
-    {"lock", " since "},
-    {"unlock", ""},
-    {"exclude", " item round since "},
-    {"cover", " item word text "},
-    {"uncover", " item word "},
-    {"merge", " item round options "},
-    {"part", " item round options "},
-    {"hands", " item option count "},
-    {"format", ""},
-    {"archive", ""},
-    {"unarchive", ""},
-    {"project", " item round option base set was "},
-    {"categorise", " item round options category "},
-    {"questions", " mode "},
-    {"moderate", " question state "},
-    {"ask", ""},
-    {"upvote", ""},
-    {"cards", " count group "},
-    {"reissue", " card "},
-    {"revoke", " card "},
-    {"tiebreak", " item round options "},
-    {"chart", " item chart "},
-    {"reset", ""},
+using namespace command_flag;
+using target = command_target;
+
+constexpr std::array<command_properties, 42> rows = {{
+    {"open", " item round ", deed::open, target::vote, 1, "did_open", pins_round},
+    {"close", " item round ", deed::close, target::vote, 1, "did_close", pins_round},
+    {"reveal", " item ", deed::reveal, target::vote, 1, "did_reveal", keeps_results},
+    {"hide", " item ", deed::hide, target::vote, 1, "did_hide", keeps_results},
+    {"show", " item view round option qr page face order lang theme corner question ", deed::show,
+        target::optional_item, 1, "did_show", keeps_results | unreported},
+    {"freeze", "", deed::freeze, target::none, 1, "did_freeze", keeps_results | unreported},
+    {"thaw", "", deed::thaw, target::none, 1, "did_thaw", keeps_results | unreported},
+    {"countdown", " item seconds then ", deed::countdown, target::vote, 1, "did_countdown", keeps_results},
+    {"round", " item ", deed::round, target::vote, 1, "did_round"},
+    {"add", " what after ", deed::add, target::none, 1, "did_add", prepares},
+    {"replace", " item what ", deed::replace, target::item, 1, "did_replace", prepares},
+    {"amend", " item option text what ", deed::amend, target::item, 1, "did_amend", prepares},
+    {"remove", " item ", deed::remove, target::item, 1, "did_remove", prepares},
+    {"void", " item round option text ", deed::annul, target::vote, 1, "did_annul", pins_round | resends_tally},
+    {"restore", " item round option ", deed::restore, target::vote, 1, "did_restore", pins_round | resends_tally},
+    {"stands", " item round ", deed::stands, target::vote, 1, "did_stand"},
+    {"refused", "", deed::refused, target::vote, 1, "did_refuse", keeps_results | not_from_console},
+    {"agenda", " what ", deed::agenda, target::none, 1, "did_agenda", prepares},
+    {"move", " item after ", deed::move, target::item, 1, "did_move", keeps_results | prepares},
+    {"lock", " since ", deed::lock, target::none, 1, "did_lock", keeps_results},
+    {"unlock", "", deed::unlock, target::none, 1, "did_unlock", keeps_results},
+    {"exclude", " item round since ", deed::exclude, target::vote, 1, "did_exclude", resends_tally},
+    {"cover", " item word text ", deed::cover, target::vote, 1, "did_cover"},
+    {"uncover", " item word ", deed::uncover, target::vote, 1, "did_uncover"},
+    {"merge", " item round options ", deed::merge, target::vote, 1, "did_merge"},
+    {"part", " item round options ", deed::part, target::vote, 1, "did_part"},
+    {"hands", " item option count ", deed::hands, target::vote, 1, "did_hands"},
+    {"format", "", deed::format, target::none, 1, "", not_from_console},
+    {"archive", "", deed::archive, target::none, 2, "did_archive", keeps_results | prepares},
+    {"unarchive", "", deed::unarchive, target::none, 2, "did_unarchive", keeps_results},
+    {"project", " item round option base set was ", deed::project, target::item, 3, "did_project",
+        pins_round | resends_tally | keeps_results},
+    {"categorise", " item round options category ", deed::categorise, target::vote, 4, "did_categorise"},
+    {"questions", " mode ", deed::questions, target::none, 4, "did_questions", keeps_results},
+    {"moderate", " question state ", deed::moderate, target::none, 4, "", keeps_results | unreported},
+    {"ask", "", deed::ask, target::none, 4, "", not_from_console},
+    {"upvote", "", deed::upvote, target::none, 4, "", not_from_console},
+    {"cards", " count group ", deed::cards, target::none, 4, "did_cards"},
+    {"reissue", " card ", deed::reissue, target::none, 4, "did_reissue"},
+    {"revoke", " card ", deed::revoke, target::none, 4, "did_revoke"},
+    {"tiebreak", " item round options ", deed::tiebreak, target::vote, 5, "did_tiebreak", pins_round | resends_tally},
+    {"chart", " item chart ", deed::chart, target::vote, 5, "", keeps_results | prepares | unreported},
+    {"reset", "", deed::reset, target::none, 5, "did_reset", prepares},
 }};
 
+constexpr bool is_in_enum_order() {
+    for (std::size_t i = 0; i < rows.size(); ++i)
+        if (rows[i].id != static_cast<deed>(i)) return false;
+    return true;
+}
+static_assert(is_in_enum_order(), "the table needs one row for each value of `deed`, in the same order");
+
+}  // namespace command_table
 }  // namespace
 
-std::string_view to_text(deed what) { return deeds[static_cast<std::size_t>(what)].name; }
+const command_properties& properties_of(deed command) { return command_table::rows[static_cast<std::size_t>(command)]; }
+
+std::string_view to_text(deed what) { return properties_of(what).name; }
 
 bool takes_member(deed what, std::string_view member) {
     const std::string word = " " + std::string(member) + " ";
-    return deeds[static_cast<std::size_t>(what)].members.find(word) != std::string_view::npos;
+    return properties_of(what).members.find(word) != std::string_view::npos;
 }
 
 std::optional<deed> deed_named(std::string_view name) {
-    for (std::size_t i = 0; i < deeds.size(); ++i)
-        if (deeds[i].name == name) return static_cast<deed>(i);
+    for (const command_properties& command : command_table::rows)
+        if (command.name == name) return command.id;
     return std::nullopt;
 }
 

@@ -1,6 +1,7 @@
 #include <sawt/log_format.hpp>
 
 #include "server/record/state/act_reading.hpp"
+#include "server/record/state/command_table.hpp"
 #include "server/record/state/default_eligible.hpp"
 #include "server/record/state/project_progress.hpp"
 
@@ -82,6 +83,26 @@ std::uint32_t format_for_agenda(const nlohmann::json& file) {
     return version;
 }
 
+// The version that a command's members need, apart from the command itself.
+std::uint32_t format_for_content(const act& command) {
+    switch (command.what) {
+        case deed::amend: return command.body.empty() ? 1 : 5;
+        case deed::show:
+            if (command.look.face == "adopted" || command.look.theme == "contrast") return 5;
+            return command.view == "questions" ? 4 : 1;
+        case deed::project: return sets_progress(parse_agenda_part(command.set)) ? 4 : 1;
+        case deed::cover:
+        case deed::uncover: return is_long_idea(command.word.value_or("")) ? 3 : 1;
+        case deed::merge:
+        case deed::part: return std::any_of(command.texts.begin(), command.texts.end(), is_long_idea) ? 3 : 1;
+        case deed::add:
+        case deed::replace: return format_for_item(parse_agenda_part(command.body));
+        case deed::agenda:
+        case deed::reset: return format_for_agenda(parse_agenda_part(command.body));
+        default: return 1;
+    }
+}
+
 template <class Value> std::string unknown_path(const std::variant<Value, agenda_problem>& read) {
     const auto* problem = std::get_if<agenda_problem>(&read);
     return problem != nullptr && problem->is_unknown_field ? problem->path : std::string{};
@@ -93,34 +114,7 @@ std::uint32_t log_format_for(const event& what) {
     if (const auto* made = std::get_if<workshop_made>(&what)) return format_for_agenda(parse_agenda_part(made->agenda));
     const auto* command = std::get_if<act>(&what);
     if (command == nullptr) return 1;
-    switch (command->what) {
-        case deed::categorise:
-        case deed::questions:
-        case deed::moderate:
-        case deed::ask:
-        case deed::upvote:
-        case deed::cards:
-        case deed::reissue:
-        case deed::revoke: return 4;
-        case deed::reset: return std::max(5U, format_for_agenda(parse_agenda_part(command->body)));
-        case deed::tiebreak:
-        case deed::chart: return 5;
-        case deed::amend: return command->body.empty() ? 1 : 5;
-        case deed::show:
-            if (command->look.face == "adopted" || command->look.theme == "contrast") return 5;
-            return command->view == "questions" ? 4 : 1;
-        case deed::project: return sets_progress(parse_agenda_part(command->set)) ? 4 : 3;
-        case deed::cover:
-        case deed::uncover: return is_long_idea(command->word.value_or("")) ? 3 : 1;
-        case deed::merge:
-        case deed::part: return std::any_of(command->texts.begin(), command->texts.end(), is_long_idea) ? 3 : 1;
-        case deed::archive:
-        case deed::unarchive: return 2;
-        case deed::add:
-        case deed::replace: return format_for_item(parse_agenda_part(command->body));
-        case deed::agenda: return format_for_agenda(parse_agenda_part(command->body));
-        default: return 1;
-    }
+    return std::max(properties_of(command->what).log_version, format_for_content(*command));
 }
 
 act format_declaration(std::uint32_t version) {

@@ -1,6 +1,7 @@
 // What each of the facilitator's steps may not do in which state.
 #include "server/record/state/act_reading.hpp"
 #include "server/record/state/chart_types.hpp"
+#include "server/record/state/command_table.hpp"
 #include "server/record/state/project_editing.hpp"
 #include "server/record/state/project_progress.hpp"
 #include "server/record/state/stage_look.hpp"
@@ -250,18 +251,11 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         return check_card_command(done);
     if (done.what == deed::reset) return check_reset(done);
     const item_state* it = find(done.item);
-    const bool names_item = done.what != deed::freeze && done.what != deed::thaw && done.what != deed::add &&
-        done.what != deed::agenda && done.what != deed::lock && done.what != deed::unlock &&
-        done.what != deed::format && done.what != deed::archive && done.what != deed::unarchive &&
-        (done.what != deed::show || !done.item.empty());
+    const command_target target = properties_of(done.what).target;
+    const bool names_item =
+        target == command_target::optional_item ? !done.item.empty() : target != command_target::none;
     if (names_item && it == nullptr) return refusal{reason::unknown_item, "", {}};
-    const bool of_votes = done.what == deed::open || done.what == deed::close || done.what == deed::reveal ||
-        done.what == deed::hide || done.what == deed::countdown || done.what == deed::round ||
-        done.what == deed::annul || done.what == deed::restore || done.what == deed::stands ||
-        done.what == deed::refused || done.what == deed::exclude || done.what == deed::cover ||
-        done.what == deed::uncover || done.what == deed::merge || done.what == deed::part || done.what == deed::hands ||
-        done.what == deed::categorise || done.what == deed::tiebreak || done.what == deed::chart;
-    if (of_votes && it->rounds.empty()) return refusal{reason::not_a_vote, "", {}};
+    if (target == command_target::vote && it->rounds.empty()) return refusal{reason::not_a_vote, "", {}};
     // Open and close mean the round they were pressed for: a countdown that ends must not close the round after it.
     if ((done.what == deed::open || done.what == deed::close) && done.round && *done.round != it->now().number)
         return refusal{reason::wrong_round, "", {}};
