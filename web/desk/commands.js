@@ -155,7 +155,14 @@ export function createCommands(desk, dialogs) {
   /** Puts it on the ballot and the ballot on the stage, where it waits to be opened. */
   async function takeCarry() {
     const { carry: asked } = desk.ui;
-    if (!asked || isCut(desk.state, asked) || ['replace', 'add', 'tiebreak'].some((name) => desk.pending(name))) return;
+    if (
+      !asked ||
+      isCut(desk.state, asked) ||
+      desk.pending('replace') ||
+      desk.pending('add') ||
+      desk.pending('tiebreak')
+    )
+      return;
     const { what, wrong } = ballotOf(desk.state, asked, `vote-${randomId().slice(0, 8)}`, desk.i18n.pick),
       id = String(what.id);
     if (wrong.length > 0) return desk.change({ carry: { ...asked, meant: true, tried: asked.tried + 1 } });

@@ -32,8 +32,9 @@ function LatecomersDialog({ item, round, moments }) {
   const time = new Intl.DateTimeFormat(`${i18n.lang}-u-nu-${i18n.digits}`, { timeStyle: 'medium' });
   const labelOf = (/** @type {Moment} */ { at, rush, ballots }) =>
     `${rush ? t('late_rush', { time: time.format(at) }) : time.format(at)} · ${t('late_ballots', { n: ballots })}`;
-  const command = { do: 'exclude', item: item.id, round },
-    lock = () => void desk.perform({ do: 'lock', since });
+  /** @type {Act & {do: 'exclude'}} */
+  const command = { do: 'exclude', item: item.id, round };
+  const lock = () => void desk.perform({ do: 'lock', since });
   async function exclude() {
     // If their votes cannot be excluded, they can still be kept out of the next round.
     await askOrThrow(desk, { ...command, since }).finally(() => setRefused(true));

@@ -50,7 +50,7 @@ function watchCards(desk, list, onError) {
   return () => clearInterval(timer);
 }
 
-/** @param {Desk} desk @param {'open' | 'cards'} admission */
+/** @param {Desk} desk @param {'open' | 'cards'} admission @returns {Act} */
 function admissionCommand({ state }, admission) {
   const { digits, group_limit, group_required } = state.workshop ?? {};
   return { do: 'agenda', what: { settings: { digits, group_limit, group_required, admission } } };

@@ -9,10 +9,12 @@ export function openCleanStart(desk) {
   const { t } = desk;
   async function run() {
     await desk.editor.flush();
+    /** @type {Act[]} */
     const closes = itemsInOrder(desk.state).flatMap(({ id, status }) =>
       status === 'open' ? { do: 'close', item: id } : [],
     );
-    for (const command of [...closes, { do: 'reset' }]) await askOrThrow(desk, command);
+    for (const command of closes) await askOrThrow(desk, command);
+    await askOrThrow(desk, { do: 'reset' });
     desk.change({ selected: null, round: null, carry: null });
   }
   showDialog(desk, () => {

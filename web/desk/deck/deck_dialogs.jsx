@@ -214,6 +214,7 @@ const PageImage = ({ image }) => (
 export function openRemoveDeckDialog(desk, deck) {
   const { t, pick } = desk.i18n;
   const pages = () => pagesOf(itemsInOrder(desk.state), deck);
+  /** @returns {Act[]} */
   const removals = () => pages().map(({ id }) => ({ do: 'remove', item: id }));
   confirmDialog(desk, {
     name: 'remove-deck',

@@ -32,7 +32,7 @@ const withTexts = (vote, [title, ...texts]) => ({
   })),
 });
 
-/** One command for each changed text. @param {State} state @param {Definition} wanted @param {Definition} current */
+/** One command for each changed text. @param {State} state @param {Definition} wanted @param {Definition} current @returns {Act[]} */
 function commandsFor(state, wanted, current) {
   const { id: item, outdated = {} } = wanted,
     { what, renamed } = withNewIds(wanted, state.items[item]);

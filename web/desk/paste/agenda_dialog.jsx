@@ -53,6 +53,7 @@ function PasteAgenda({ after }) {
   async function add() {
     const is_survey = state.workshop?.self_paced === true;
     const first = after !== null && state.items[after] ? after : undefined;
+    /** @type {Act[]} */
     const additions = missing.map((item) => ({
       do: 'add',
       what: definitionOfPasted(item, item.id, is_survey),

@@ -132,10 +132,11 @@ export async function removeItem(desk, id) {
   if (editor.stuck(id) || !desk.state.items[id]) editor.discard(id);
   const { state } = desk;
   // Votes that already have options stop waiting for it. The server would refuse their next edit otherwise.
+  /** @type {Act[]} */
   const unlinked = itemsInOrder(state)
     .filter((item) => item.carries === id && item.options?.length && !isLocked(state, item))
     .map((item) => ({ do: 'replace', item: item.id, what: definitionOf(item, { carries: undefined }) }));
-  if (state.items[id] && !(await perform(desk, [{ do: 'remove', item: id }, ...unlinked].reverse()))) return;
+  if (state.items[id] && !(await perform(desk, [...unlinked.reverse(), { do: 'remove', item: id }]))) return;
   if (neighbour) editor.select(neighbour);
   const step = editor.lastStep(),
     holds = () => editor.lastStep() === step;

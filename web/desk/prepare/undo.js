@@ -62,7 +62,7 @@ function inverseOf(before, command, item) {
 
 /** The commands to send for one of a step, now. @param {State} state @param {Command} command @returns {Command[]} */
 function resolve(state, { follows, ...command }) {
-  if (!follows) return [command];
+  if (!follows || (command.do !== 'add' && command.do !== 'move')) return [command];
   const after = follows.filter((id) => state.items[id]).pop();
   if (after) return [{ ...command, after }];
   // `add` cannot insert at the start.

@@ -15,15 +15,16 @@ export function askAgainActs(state, item, id) {
   const dependants = itemsInOrder(state).filter(
     (other) => other.carries === item.id && other.status === 'waiting' && !hasBallots(state, other),
   );
-  return [
-    ...(item.status === 'open' ? [{ do: 'close', item: item.id }] : []),
-    {
-      do: 'add',
-      after: item.id,
-      what: derivedVote(item, { id, secrecy: 'pseudonymous' }, { groups: state.workshop?.groups }),
-    },
-    ...dependants.map((other) => ({ do: 'replace', item: other.id, what: definitionOf(other, { carries: id }) })),
-  ];
+  /** @type {Act[]} */
+  const closing = item.status === 'open' ? [{ do: 'close', item: item.id }] : [];
+  /** @type {Act[]} */
+  const relinking = dependants.map((other) => ({
+    do: 'replace',
+    item: other.id,
+    what: definitionOf(other, { carries: id }),
+  }));
+  const what = derivedVote(item, { id, secrecy: 'pseudonymous' }, { groups: state.workshop?.groups });
+  return [...closing, { do: 'add', after: item.id, what }, ...relinking];
 }
 
 /** Opens the copy. Stops at the first refusal, which the console shows. @param {Desk} desk @param {Item} item */

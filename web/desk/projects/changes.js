@@ -9,7 +9,7 @@ import { oneLine } from '../editor/revision.js';
 /** The server takes 720 bytes, and a UTF-16 unit needs at most three. */
 export const LENGTH_MAX = 240;
 
-/** @param {import('./model.js').Place} place @param {object} members */
+/** @param {import('./model.js').Place} place @param {object} members @returns {Act} */
 export const projectCommand = ({ item, round, project }, members) => ({
   do: 'project',
   item,

@@ -28,6 +28,7 @@ export function settingsEdit({ opened, draft, suffix, pick }, current, winner) {
   // Left out, the setting keeps its value. Naming it would raise the log's version for nothing.
   if (what.settings && what.settings.self_paced === now.settings.self_paced)
     what.settings = { ...what.settings, self_paced: undefined };
+  /** @type {Act[]} */
   const commands =
     Object.keys(what).length > 0
       ? [{ do: 'agenda', what: markOutdated({ ...now, outdated: current.outdated }, what) }]

@@ -6,7 +6,7 @@ import { randomId } from '../../shared/random_id.js';
 import { ACT, REFUSED, RECEIPT } from '../../shared/wire.js';
 
 /** @typedef {import('../../shared/wire.js').Message} Message */
-/** @typedef {{do: string, item?: string, [member: string]: unknown}} Act */
+/** @typedef {import('../../shared/command_types.js').Act} Act */
 /** @typedef {{done: boolean, reason?: string, text?: string, item?: string, entry?: number}} Answer `entry`: where what was done stands in the log */
 /** @typedef {{message: Message, at: number, settle: (answer: Answer) => void}} Waiting */
 

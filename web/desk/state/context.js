@@ -14,7 +14,7 @@
  * @property {(act: Act) => Promise<Answer>} perform sends an act; a refusal is shown by itself
  * @property {(host: string) => void} sendPhonesTo an address of the server
  * @property {(item: string, round: number) => Promise<import('../access/latecomers_dialog.jsx').Moment[]>} arrivals when the voters of a round came
- * @property {(does: string, item?: string) => boolean} pending
+ * @property {(does: Act['do'] | import('./steps.js').Step['do'], item?: string) => boolean} pending
  * @property {() => number} clock the server's time
  * @property {() => number | null} latency in milliseconds, null while unknown
  * @property {ReturnType<typeof import('../shell/notices.jsx').createNotices>} notices

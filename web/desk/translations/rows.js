@@ -46,7 +46,7 @@ export function withCell(owner, { path, lang, words, is_translation }, languages
   return markOutdated(before, after);
 }
 
-/** @param {Owner} edited an item, or the workshop's fields @param {string} path that changed @param {boolean} is_locked the item cannot be replaced */
+/** @param {Owner} edited an item, or the workshop's fields @param {string} path that changed @param {boolean} is_locked the item cannot be replaced @returns {Act} */
 export function commandFor(edited, path, is_locked) {
   const [field, option] = path.split('/'),
     { outdated } = edited;

@@ -1,0 +1,53 @@
+// Generated from server/record/state/deeds.cpp by `node web/build/command_types.mjs`. Do not edit.
+
+/** The members that each command takes. */
+// prettier-ignore
+interface CommandMembers {
+  open: 'item' | 'round';
+  close: 'item' | 'round';
+  reveal: 'item';
+  hide: 'item';
+  show: 'item' | 'view' | 'round' | 'option' | 'qr' | 'page' | 'face' | 'order' | 'lang' | 'theme' | 'corner' | 'question';
+  freeze: never;
+  thaw: never;
+  countdown: 'item' | 'seconds' | 'then';
+  round: 'item';
+  add: 'what' | 'after';
+  replace: 'item' | 'what';
+  amend: 'item' | 'option' | 'text' | 'what';
+  remove: 'item';
+  void: 'item' | 'round' | 'option' | 'text';
+  restore: 'item' | 'round' | 'option';
+  stands: 'item' | 'round';
+  agenda: 'what';
+  move: 'item' | 'after';
+  lock: 'since';
+  unlock: never;
+  exclude: 'item' | 'round' | 'since';
+  cover: 'item' | 'word' | 'text';
+  uncover: 'item' | 'word';
+  merge: 'item' | 'round' | 'options';
+  part: 'item' | 'round' | 'options';
+  hands: 'item' | 'option' | 'count';
+  archive: never;
+  unarchive: never;
+  project: 'item' | 'round' | 'option' | 'base' | 'set' | 'was';
+  categorise: 'item' | 'round' | 'options' | 'category';
+  questions: 'mode';
+  moderate: 'question' | 'state';
+  cards: 'count' | 'group';
+  reissue: 'card';
+  revoke: 'card';
+  tiebreak: 'item' | 'round' | 'options';
+  chart: 'item' | 'chart';
+  reset: never;
+}
+
+export type CommandName = keyof CommandMembers;
+type MemberName = CommandMembers[CommandName];
+type MemberValue<Member> = Member extends 'item' ? string : unknown;
+
+/** A command of one of these names. The members of other commands must be absent. */
+export type Act<Name extends CommandName = CommandName> = Name extends unknown
+  ? { do: Name } & { [Member in MemberName]?: Member extends CommandMembers[Name] ? MemberValue<Member> : undefined }
+  : never;
