@@ -46,6 +46,8 @@ struct refusal {
     reason why = reason::bad_message;
     std::string detail;   // of an invalid ballot: over-cap, too-many, …
     std::string problem;  // of bad_act and bad_agenda: what is wrong, in English
+    // The catalogue key of a message that says the same as `problem`, or empty. Refers to a string literal.
+    std::string_view cause{};
 };
 
 }  // namespace sawt

@@ -23,7 +23,9 @@ void run_command(const net::request& asked, room_host& host, deed what, std::str
     host.run_command(std::move(command), language_of(asked), [done](std::string text) {
         const auto reply = nlohmann::json::parse(text);
         if (reply.at("type") == "receipt") return done(json_response(std::move(text)));
-        const nlohmann::json refused{{"error", {{"reason", reply.at("reason")}, {"text", reply.at("text")}}}};
+        nlohmann::json refused;
+        for (const char* member : {"reason", "text", "cause", "cause_text"})
+            if (reply.contains(member)) refused["error"][member] = reply[member];
         done(json_response(refused.dump(), reply.value("retry", false) ? 503 : 409));
     });
 }

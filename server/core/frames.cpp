@@ -317,6 +317,10 @@ std::string refused_frame(
     if (!why.detail.empty()) add_text(text, "detail", why.detail);
     text += may_pass(why.why) ? R"(,"retry":true)" : R"(,"retry":false)";
     add_text(text, "text", text_for(why, in));
+    if (!why.cause.empty()) {
+        add_text(text, "cause", why.cause);
+        add_text(text, "cause_text", text_for_reason(why.cause, in));
+    }
     if (!mine.empty()) add_json(text, "mine", mine);
     return text + "}";
 }

@@ -4,5 +4,5 @@ add_test(NAME lifecycle COMMAND ${NODE} --test --test-reporter=spec ${CMAKE_CURR
   ${CMAKE_CURRENT_SOURCE_DIR}/archive.test.mjs ${CMAKE_CURRENT_SOURCE_DIR}/dormant.test.mjs ${CMAKE_CURRENT_SOURCE_DIR}/newer_log.test.mjs
   ${CMAKE_CURRENT_SOURCE_DIR}/questions.test.mjs ${CMAKE_CURRENT_SOURCE_DIR}/copies.test.mjs ${CMAKE_CURRENT_SOURCE_DIR}/word_cloud.test.mjs
   ${CMAKE_CURRENT_SOURCE_DIR}/chart.test.mjs ${CMAKE_CURRENT_SOURCE_DIR}/reset.test.mjs ${CMAKE_CURRENT_SOURCE_DIR}/outdated.test.mjs
-  ${CMAKE_CURRENT_SOURCE_DIR}/purpose.test.mjs)
+  ${CMAKE_CURRENT_SOURCE_DIR}/purpose.test.mjs ${CMAKE_CURRENT_SOURCE_DIR}/refusal_causes.test.mjs)
 set_tests_properties(lifecycle PROPERTIES TIMEOUT 600 ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)

@@ -1,15 +1,11 @@
 #include <sawt/cards.hpp>
 
+#include "server/record/state/command_refusal.hpp"
+
 #include <algorithm>
 #include <utility>
 
 namespace sawt {
-
-namespace {
-
-refusal bad_card_command(std::string problem) { return {reason::bad_act, "", std::move(problem)}; }
-
-}  // namespace
 
 const voting_card* card_registry::find(std::uint32_t number) const {
     return number >= 1 && number <= cards_.size() ? &cards_[number - 1] : nullptr;
@@ -27,13 +23,14 @@ bool card_registry::is_too_late(const voting_card& card, entry_number opened) {
 
 std::optional<refusal> card_registry::check(const act& command) const {
     if (command.what == deed::cards) {
-        if (command.count.value_or(0) == 0) return bad_card_command("count must be at least 1");
+        if (command.count.value_or(0) == 0) return malformed_command("count must be at least 1");
         if (command.count.value_or(0) <= cards_max - cards_.size()) return std::nullopt;
         return refusal{reason::bad_act, "cards-limit", {}};
     }
     const voting_card* card = find(command.card.value_or(0));
-    if (card == nullptr) return bad_card_command("card must be the number of an issued card");
-    if (command.what == deed::revoke && card->is_revoked) return bad_card_command("the card is already revoked");
+    if (card == nullptr) return refuse_command("no-such-card", "card must be the number of an issued card");
+    if (command.what == deed::revoke && card->is_revoked)
+        return refuse_command("already-revoked", "the card is already revoked");
     if (command.what == deed::reissue && card->generation >= card_generations_max)
         return refusal{reason::bad_act, "reissue-limit", {}};
     return std::nullopt;

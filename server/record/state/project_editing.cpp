@@ -1,5 +1,6 @@
 #include "server/record/state/project_editing.hpp"
 
+#include "server/record/state/command_refusal.hpp"
 #include "server/record/state/project_progress.hpp"
 
 #include <sawt/content.hpp>
@@ -81,7 +82,7 @@ std::string answer_problem(const std::string& question, const json& value, const
 std::string set_problem(const json& set, const item& vote, const agenda& plan) {
     if (!set.is_object() || set.empty()) return "set must name at least one answer";
     for (const auto& [name, value] : set.items()) {
-        if (name == "status" || name == "news") continue;  // see progress_problem
+        if (name == "status" || name == "news") continue;  // see check_progress
         if (name != "hidden" && !is_project_question(name)) return "set has an unknown member";
         const std::string problem = name == "hidden" ? hidden_problem(value) : answer_problem(name, value, vote, plan);
         if (!problem.empty()) return std::string("set.").append(name).append(" ").append(problem);
@@ -127,24 +128,24 @@ const carried_project* carried_before(const item_state* previous, const option& 
 }  // namespace
 
 std::optional<refusal> check_project_edit(const act& command, const item_state& it, const workshop& state) {
-    const auto refuse = [](std::string problem) { return refusal{reason::bad_act, "", std::move(problem)}; };
-    if (!is_by_tables(it.plan)) return refuse("only working groups have projects");
+    if (!is_by_tables(it.plan)) return refuse_command("no-such-project", "only working groups have projects");
     const vote_round* round = it.round(command.round.value_or(it.now().number));
-    if (round == nullptr) return refuse("the item has no such round");
+    if (round == nullptr) return refuse_command("no-such-round", "the item has no such round");
     if (round->status == item_status::waiting) return refusal{reason::not_open, "", {}};
     const std::string project = command.option.value_or("");
     const auto position = project_position(it.plan, project);
-    if (!position) return refuse("option must be a table and a project number, such as 3-1");
+    if (!position) return refuse_command("no-such-project", "option must be a table and a project number, such as 3-1");
     const json set = json::parse(command.set, nullptr, false);
-    if (auto problem = set_problem(set, it.plan, state.plan()); !problem.empty()) return refuse(std::move(problem));
+    if (auto problem = set_problem(set, it.plan, state.plan()); !problem.empty())
+        return malformed_command(std::move(problem));
     const auto found = round->edits.find(project);
     const bool is_edited = found != round->edits.end();
     if (command.base != (is_edited ? found->second.entry : 0) || table_wrote_since(command, *round, project, *position))
         return refusal{reason::overtaken, "", {}};
-    if (auto problem = sets_progress(set) ? progress_problem(state, it, *round, project, set) : ""; !problem.empty())
-        return refuse(std::move(problem));
+    if (auto why = sets_progress(set) ? check_progress(state, it, *round, project, set) : std::nullopt) return why;
     if (is_edited && found->second.commands >= project_edits_max)
-        return refuse("a project can be edited at most " + std::to_string(project_edits_max) + " times");
+        return refuse_command(
+            "project-edit-limit", "a project can be edited at most " + std::to_string(project_edits_max) + " times");
     return std::nullopt;
 }
 

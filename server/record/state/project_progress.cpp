@@ -1,5 +1,7 @@
 #include "server/record/state/project_progress.hpp"
 
+#include "server/record/state/command_refusal.hpp"
+
 #include <sawt/content.hpp>
 
 #include <nlohmann/json.hpp>
@@ -44,17 +46,25 @@ bool is_priority_annulled(const workshop& state, const option& theme) {
     });
 }
 
-std::string news_problem(const nlohmann::json& news, const std::vector<project_update>& timeline, const agenda& plan) {
-    std::string size_limit = "set.news must have texts of at most " + std::to_string(project_edit_bytes_max) + " bytes";
-    if (news.is_string()) return !fits_news(news) ? size_limit : has_words(news) ? "" : "set.news must not be empty";
-    if (!news.is_null() && !news.is_object()) return "set.news must be a text, translations, or null";
-    if (latest_news(timeline) == timeline.rend()) return "the project has no news to translate or withdraw";
+std::optional<refusal> check_news(
+    const nlohmann::json& news, const std::vector<project_update>& timeline, const agenda& plan) {
+    const refusal too_long = refuse_command(
+        "news-too-long", "set.news must have texts of at most " + std::to_string(project_edit_bytes_max) + " bytes");
+    if (news.is_string()) {
+        if (!fits_news(news)) return too_long;
+        return has_words(news) ? std::nullopt
+                               : std::optional(refuse_command("text-needed", "set.news must not be empty"));
+    }
+    if (!news.is_null() && !news.is_object())
+        return malformed_command("set.news must be a text, translations, or null");
+    if (latest_news(timeline) == timeline.rend())
+        return refuse_command("no-news", "the project has no news to translate or withdraw");
     for (const auto& [code, text] : news.items()) {
         if (std::find(plan.languages.begin(), plan.languages.end(), code) == plan.languages.end())
-            return "set.news has a language that the workshop does not have";
-        if (!fits_news(text)) return size_limit;
+            return refuse_command("no-such-language", "set.news has a language that the workshop does not have");
+        if (!fits_news(text)) return too_long;
     }
-    return {};
+    return std::nullopt;
 }
 
 }  // namespace
@@ -63,20 +73,20 @@ std::string_view to_text(project_status status) { return status_names[static_cas
 
 bool sets_progress(const nlohmann::json& set) { return set.contains("status") || set.contains("news"); }
 
-std::string progress_problem(const workshop& state, const item_state& it, const vote_round& round,
+std::optional<refusal> check_progress(const workshop& state, const item_state& it, const vote_round& round,
     const std::string& project, const nlohmann::json& set) {
     if (round.status != item_status::closed || it.now().status == item_status::open)
-        return "close the group work before you record progress";
+        return refuse_command("close-before-progress", "close the group work before you record progress");
     if (shown_answers(round, project, written_projects(round)[project]).empty())
-        return "the project is empty, hidden or annulled";
+        return refuse_command("no-such-project", "the project is empty, hidden or annulled");
     for (const option& theme : it.plan.options)
         if (theme.id == table_of_project(project) && is_priority_annulled(state, theme))
-            return "the project's priority is annulled";
+            return refuse_command("priority-annulled", "the project's priority is annulled");
     if (set.contains("status") && !status_named(set["status"]))
-        return "set.status must be not-started, in-progress, done or dropped";
-    if (!set.contains("news")) return {};
+        return malformed_command("set.status must be not-started, in-progress, done or dropped");
+    if (!set.contains("news")) return std::nullopt;
     const auto edit = round.edits.find(project);
-    return news_problem(
+    return check_news(
         set["news"], edit == round.edits.end() ? std::vector<project_update>{} : edit->second.timeline, state.plan());
 }
 

@@ -10,11 +10,11 @@ namespace sawt {
 // Whether a command's `set` has either member.
 bool sets_progress(const nlohmann::json& set);
 
-// What is wrong with those members for this project, in English; "" if nothing is.
-std::string progress_problem(const workshop& state, const item_state& it, const vote_round& round,
+// The refusal of those members for this project, if any.
+std::optional<refusal> check_progress(const workshop& state, const item_state& it, const vote_round& round,
     const std::string& project, const nlohmann::json& set);
 
-// `set` must have passed progress_problem.
+// `set` must have passed check_progress.
 void apply_progress(project_edit& edit, const nlohmann::json& set, entry_number entry, utc_seconds at);
 
 // Whether any project of the vote has a timeline. Project ids are positions, so such a vote takes no more ballots.

@@ -1,6 +1,7 @@
 #include <sawt/questions.hpp>
 
 #include "server/record/counting/word_terms.hpp"
+#include "server/record/state/command_refusal.hpp"
 
 #include <algorithm>
 #include <array>
@@ -68,12 +69,12 @@ std::vector<entry_number> question_board::upvoted_by(const std::string& voter) c
 std::optional<refusal> question_board::check(const act& command) const {
     if (command.what == deed::questions) {
         if (chosen_value<question_mode>(question_mode_names, command.mode)) return std::nullopt;
-        return refusal{reason::bad_act, "", "mode must be moderated, open or closed"};
+        return malformed_command("mode must be moderated, open or closed");
     }
     if (command.what == deed::moderate) {
         if (find(command.question.value_or(0)) == nullptr) return refusal{reason::unknown_question, "", {}};
         if (chosen_value<question_state>(question_state_names, command.state)) return std::nullopt;
-        return refusal{reason::bad_act, "", "state must be approved, answered or hidden"};
+        return malformed_command("state must be approved, answered or hidden");
     }
     if (command.by != "voter" || command.voter.empty()) return refusal{reason::not_allowed, "", {}};
     if (mode_ == question_mode::off || mode_ == question_mode::closed) return refusal{reason::questions_closed, "", {}};

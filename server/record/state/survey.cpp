@@ -1,6 +1,7 @@
 #include "server/record/state/survey.hpp"
 
 #include "server/record/state/act_reading.hpp"
+#include "server/record/state/command_refusal.hpp"
 
 #include <algorithm>
 
@@ -70,7 +71,7 @@ std::optional<refusal> check_survey_command(const workshop& state, const act& co
     auto problem = survey_item_problem(*wanted, "");
     if (!problem) problem = survey_problem(state.plan(), items);
     if (!problem) return std::nullopt;
-    return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
+    return refuse_command("unfit-for-survey", *problem);
 }
 
 }  // namespace sawt

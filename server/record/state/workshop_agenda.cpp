@@ -1,5 +1,6 @@
 // The prepared agenda as it changes after it was made: title, languages, groups, settings, the order of items; and all
 // of it while nobody has joined. What people have read or chosen already stays theirs.
+#include "server/record/state/command_refusal.hpp"
 #include "server/record/state/survey.hpp"
 
 #include <sawt/canonical.hpp>
@@ -12,8 +13,6 @@
 namespace sawt {
 
 namespace {
-
-refusal objected(std::string problem) { return refusal{reason::bad_act, "", std::move(problem)}; }
 
 nlohmann::json changes_of(const act& done) {
     return parse_json(done.body, {.bytes_max = agenda_bytes_max, .depth_max = 16}).value_or(nullptr);
@@ -51,7 +50,7 @@ std::optional<refusal> workshop::objection_to_agenda(const act& done) const {
     const auto& wanted = std::get<agenda>(read);
     // A lower limit would tell small groups apart that were promised to stand together.
     if (wanted.rules.group_limit < plan_.rules.group_limit && has_ballots())
-        return objected("people have voted, so group_limit can only be increased");
+        return refuse_command("group-limit-fixed", "people have voted, so group_limit can only be increased");
     if (wanted.rules.cards != has_cards() && (!participants_.empty() || has_ballots() || !cards_.all().empty()))
         return refusal{reason::bad_act, "admission-fixed", {}};
     const bool has_begun = !participants_.empty() || has_opened_;
@@ -60,23 +59,26 @@ std::optional<refusal> workshop::objection_to_agenda(const act& done) const {
     std::vector<const item*> current;
     for (const auto& it : items_) current.push_back(&it->plan);
     if (const auto problem = changes.contains("items") ? survey_problem(wanted) : survey_problem(wanted, current))
-        return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
+        return refuse_command("unfit-for-survey", *problem);
     for (const voting_card& card : cards_.all())
         if (!card.group.empty() && !wanted.has_group(card.group))
-            return objected("the group \"" + card.group + "\" has voting cards, so it cannot be removed");
+            return refuse_command(
+                "group-has-cards", "the group \"" + card.group + "\" has voting cards, so it cannot be removed");
     if (changes.contains("items")) return objection_to_items(wanted);
     return objection_to_groups(wanted);
 }
 
 std::optional<refusal> workshop::objection_to_items(const agenda& wanted) const {
     if (!participants_.empty() || has_ballots())
-        return objected("people have joined already: add, replace, move or remove single items");
+        return refuse_command("agenda-in-use", "people have joined already: add, replace, move or remove single items");
     if (std::any_of(items_.begin(), items_.end(),
             [](const auto& it) { return !it->rounds.empty() && it->now().status == item_status::open; }))
-        return objected("an item is open; close it first");
+        return refuse_command("vote-open", "an item is open; close it first");
     const bool unsettled =
         std::any_of(wanted.items.begin(), wanted.items.end(), [&](const item& one) { return unsettles(one); });
-    return unsettled ? std::optional(objected("anonymity cannot be changed after a vote was opened")) : std::nullopt;
+    return unsettled
+        ? std::optional(refuse_command("anonymity-fixed", "anonymity cannot be changed after a vote was opened"))
+        : std::nullopt;
 }
 
 std::optional<refusal> workshop::objection_to_groups(const agenda& wanted) const {
@@ -85,7 +87,8 @@ std::optional<refusal> workshop::objection_to_groups(const agenda& wanted) const
             wanted.groups.begin(), wanted.groups.end(), [&](const auto& one) { return one.id == group.id; });
         const bool stays = now != wanted.groups.end() && keeps_words(now->name, group.name);
         if (!stays && is_chosen(group.id))
-            return objected("people have chosen the group \"" + group.id + "\", so it cannot be removed or renamed");
+            return refuse_command("group-chosen",
+                "people have chosen the group \"" + group.id + "\", so it cannot be removed or renamed");
     }
     const bool weigh =
         std::any_of(wanted.groups.begin(), wanted.groups.end(), [](const auto& one) { return one.weight.has_value(); });
@@ -94,7 +97,7 @@ std::optional<refusal> workshop::objection_to_groups(const agenda& wanted) const
             !nlohmann::json::parse(it->plan.params).contains("group_weights");
     };
     if (weigh && std::any_of(items_.begin(), items_.end(), is_secret))
-        return objected(
+        return refuse_command("weights-with-secret-vote",
             "groups cannot have weights while a secret vote is on the agenda: a secret ballot has no group");
     return std::nullopt;
 }

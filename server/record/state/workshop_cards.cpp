@@ -1,4 +1,6 @@
 // How voting cards change a workshop: who may join, and how many are entitled to vote.
+#include "server/record/state/command_refusal.hpp"
+
 #include <sawt/workshop.hpp>
 
 #include <algorithm>
@@ -6,9 +8,9 @@
 namespace sawt {
 
 std::optional<refusal> workshop::check_card_command(const act& command) const {
-    if (!has_cards()) return refusal{reason::bad_act, "", "the workshop does not use voting cards"};
+    if (!has_cards()) return refuse_command("cards-off", "the workshop does not use voting cards");
     if (!command.group.empty() && !plan_.has_group(command.group))
-        return refusal{reason::bad_act, "", "the workshop has no such group"};
+        return refuse_command("no-such-group", "the workshop has no such group");
     return cards_.check(command);
 }
 

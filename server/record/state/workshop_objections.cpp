@@ -1,6 +1,7 @@
 // What each of the facilitator's steps may not do in which state.
 #include "server/record/state/act_reading.hpp"
 #include "server/record/state/chart_types.hpp"
+#include "server/record/state/command_refusal.hpp"
 #include "server/record/state/command_table.hpp"
 #include "server/record/state/project_editing.hpp"
 #include "server/record/state/project_progress.hpp"
@@ -23,8 +24,6 @@ namespace {
 
 constexpr const char* settled_already =
     "anonymity cannot be changed after a vote was opened; create a new vote with another id";
-
-refusal no(std::string problem) { return refusal{reason::bad_act, "", std::move(problem)}; }
 
 bool is_written(const item& plan) {
     const method_traits* traits = traits_of(plan.method);
@@ -66,32 +65,34 @@ std::optional<refusal> objection_to_show(
     const act& done, const item_state* it, const stage_state& stage, const workshop& in) {
     if (done.view && *done.view != "item" && *done.view != "groups" && *done.view != "join" && *done.view != "black" &&
         *done.view != "plan" && *done.view != "questions")
-        return no("view must be item, groups, plan, join, black or questions");
+        return malformed_command("view must be item, groups, plan, join, black or questions");
     if (done.view == "questions" && in.questions().mode() == question_mode::off)
         return refusal{reason::questions_closed, "", {}};
-    if (done.question && done.view != "questions") return no("question needs the view questions");
+    if (done.question && done.view != "questions") return malformed_command("question needs the view questions");
     if (const question* shown = in.questions().find(done.question.value_or(0));
         done.question && (shown == nullptr || !shown->is_public()))
         return refusal{reason::unknown_question, "", {}};
     const bool needs_item = done.round || (done.view && (*done.view == "item" || *done.view == "groups"));
     if (it == nullptr) it = in.find(stage.item);
-    if (needs_item && it == nullptr) return no("show needs an item");
-    if (done.round && it->round(*done.round) == nullptr) return no("the item has no such round");
+    if (needs_item && it == nullptr) return refuse_command("nothing-to-show", "show needs an item");
+    if (done.round && it->round(*done.round) == nullptr)
+        return refuse_command("no-such-round", "the item has no such round");
     if (done.option && !done.option->empty()) {
         const vote_round* round = it == nullptr || it->rounds.empty() ? nullptr
             : done.round                                              ? it->round(*done.round)
                                                                       : &it->now();
         if (round == nullptr || !is_by_tables(it->plan) || !told_in(it->plan, *round).contains(*done.option))
-            return no("option must be a working group's project");
+            return refuse_command("no-such-project", "option must be a working group's project");
     }
     if (std::string problem = problem_of(done.look, in.plan().languages); !problem.empty())
-        return no(std::move(problem));
+        return malformed_command(std::move(problem));
     return std::nullopt;
 }
 
 std::optional<refusal> objection_to_change(const item_state& it) {
     if (it.has_ballots()) return refusal{reason::has_ballots, "", {}};
-    if (!it.rounds.empty() && it.now().status == item_status::open) return no("the item is open; close it first");
+    if (!it.rounds.empty() && it.now().status == item_status::open)
+        return refuse_command("close-before-edit", "the item is open; close it first");
     return std::nullopt;
 }
 
@@ -101,78 +102,92 @@ bool has_option(const item& plan, const std::string& option) {
 
 // `round` is the round meant, the current one where the act names none.
 std::optional<refusal> objection_to_annulment(const act& done, const item_state& it, const vote_round* round) {
-    if (round == nullptr) return no("the item has no such round");
-    if (done.option && !has_option(it.plan, *done.option)) return no("the item has no such option");
+    if (round == nullptr) return refuse_command("no-such-round", "the item has no such round");
+    if (done.option && !has_option(it.plan, *done.option))
+        return refuse_command("no-such-option", "the item has no such option");
     if (done.what == deed::restore) {
         const bool is_void = done.option ? round->annulled_options.contains(*done.option) : !round->annulled.empty();
-        return is_void ? std::nullopt : std::optional(no("it is not annulled"));
+        return is_void ? std::nullopt : std::optional(refuse_command("not-annulled", "it is not annulled"));
     }
-    if (done.text.empty()) return no("void needs a reason in text");
+    if (done.text.empty()) return refuse_command("reason-needed", "void needs a reason in text");
     if (round->status == item_status::waiting) return refusal{reason::not_open, "", {}};
-    if (done.option && round->status == item_status::open) return no("close the vote before you annul an option");
+    if (done.option && round->status == item_status::open)
+        return refuse_command("close-before-annul", "close the vote before you annul an option");
     return std::nullopt;
 }
 
 std::optional<refusal> objection_to_standing(const item_state& it, const vote_round* round) {
-    if (round == nullptr) return no("the item has no such round");
-    if (round->status != item_status::closed) return no("only a closed round can be the official round");
-    if (!round->annulled.empty()) return no("the round is annulled");
-    if (round->box->cast().counted() == 0) return no("the round has no counted ballot");
-    return it.standing() == round && it.named != 0 ? std::optional(no("it is already the official round"))
-                                                   : std::nullopt;
+    if (round == nullptr) return refuse_command("no-such-round", "the item has no such round");
+    if (round->status != item_status::closed)
+        return refuse_command("official-round-open", "only a closed round can be the official round");
+    if (!round->annulled.empty()) return refuse_command("official-round-annulled", "the round is annulled");
+    if (round->box->cast().counted() == 0)
+        return refuse_command("official-round-empty", "the round has no counted ballot");
+    return it.standing() == round && it.named != 0
+        ? std::optional(refuse_command("already-official", "it is already the official round"))
+        : std::nullopt;
 }
 
 // A tie-break replaces the round's earlier one, and one without options withdraws it.
 std::optional<refusal> check_tie_break(const act& command, const item_state& it, const workshop& state) {
     const vote_round* round = it.round(command.round.value_or(it.now().number));
-    if (round == nullptr) return no("the item has no such round");
-    if (round->status != item_status::closed || round->is_opening()) return no("close the vote before you break a tie");
+    if (round == nullptr) return refuse_command("no-such-round", "the item has no such round");
+    if (round->status != item_status::closed || round->is_opening())
+        return refuse_command("close-before-tie-break", "close the vote before you break a tie");
     if (command.texts.empty())
-        return round->tie_break.empty() ? std::optional(no("options must name the tied options that you chose"))
-                                        : std::nullopt;
+        return round->tie_break.empty()
+            ? std::optional(refuse_command("tie-break-empty", "options must name the tied options that you chose"))
+            : std::nullopt;
     const verdict decided = verdict_on(it.plan, *round, state.count(it, *round));
     if (it.plan.options.empty() || (decided.is != verdict::kind::tied && !decided.tie_break))
-        return no("the round has no tie for the last place");
+        return refuse_command("no-tie", "the round has no tie for the last place");
     const auto& tied = decided.tie_break ? decided.tie_break->among : decided.open;
     const std::uint32_t places = decided.tie_break ? decided.tie_break->places : decided.places;
     std::set<std::string_view> chosen;
     for (const std::string& id : command.texts)
         if (std::find(tied.begin(), tied.end(), id) == tied.end() || round->annulled_options.contains(id) ||
             !chosen.insert(id).second)
-            return no("options must be different options that are tied for the last place");
+            return refuse_command("not-tied", "options must be different options that are tied for the last place");
     if (chosen.size() > places)
-        return no("options must name at most " + std::to_string(places) + " of the tied options");
+        return refuse_command(
+            "tie-break-too-many", "options must name at most " + std::to_string(places) + " of the tied options");
     return std::nullopt;
 }
 
 // Without `since` all are counted again.
 std::optional<refusal> objection_to_exclusion(
     const act& done, const item_state& it, const vote_round* round, std::uint64_t together) {
-    if (round == nullptr) return no("the item has no such round");
+    if (round == nullptr) return refuse_command("no-such-round", "the item has no such round");
     if (round->is_sealed && round->status == item_status::closed)
-        return no("late joiners must be excluded before a secret vote closes");
+        return refuse_command("exclude-secret-closed", "late joiners must be excluded before a secret vote closes");
     if (!round->is_sealed && round->status != item_status::closed)
-        return no("close the vote before you exclude late joiners");
-    if (it.now().shifts && round != &it.now()) return no("a later round was compared with this one");
-    if (!done.since) return round->excluded.empty() ? std::optional(no("nobody is excluded")) : std::nullopt;
+        return refuse_command("close-before-exclude", "close the vote before you exclude late joiners");
+    if (it.now().shifts && round != &it.now())
+        return refuse_command("exclude-earlier-round", "a later round was compared with this one");
+    if (!done.since)
+        return round->excluded.empty() ? std::optional(refuse_command("nobody-excluded", "nobody is excluded"))
+                                       : std::nullopt;
     const std::set<std::string_view> voters(done.without.begin(), done.without.end());
-    if (voters.empty()) return no("nobody who joined since then voted in this round");
+    if (voters.empty()) return refuse_command("no-late-voters", "nobody who joined since then voted in this round");
     if (std::any_of(voters.begin(), voters.end(), [&](std::string_view one) { return !round->by_voter().find(one); }))
-        return no("without must be voters of the round");
+        return malformed_command("without must be voters of the round");
     if (it.plan.ballots != secrecy::secret || round->is_sealed) return std::nullopt;
     // What two counts differ by is how those voted whom they differ by.
     if (round->since != 0 && round->since != *done.since)
-        return no("a secret vote allows only one cut-off time, because two could reveal how people voted");
+        return refuse_command("secret-cut-off-again",
+            "a secret vote allows only one cut-off time, because two could reveal how people voted");
     if (voters.size() < together || round->ballots.size() - voters.size() < together)
-        return no("too few ballots would be excluded or left, which could reveal how people voted");
+        return refuse_command(
+            "secret-cut-off-too-few", "too few ballots would be excluded or left, which could reveal how people voted");
     return std::nullopt;
 }
 
 // Where a vote grew from texts and options of others, or waits for them, they are there: a thread cannot be invented.
-std::optional<agenda_problem> problem_of_threads(const item& wanted, const workshop& in) {
+std::optional<refusal> problem_of_threads(const item& wanted, const workshop& in) {
     if (const item_state* source = wanted.carries.empty() ? nullptr : in.find(wanted.carries);
         !wanted.carries.empty() && (source == nullptr || source->rounds.empty() || wanted.carries == wanted.id))
-        return agenda_problem{"what.carries", "must name another vote of this workshop"};
+        return refuse_command(
+            "source-missing", agenda_problem{"what.carries", "must name another vote of this workshop"});
     std::map<std::pair<std::string, round_number>, std::set<std::string, std::less<>>> results;
     for (std::size_t i = 0; i < wanted.options.size(); ++i)
         for (std::size_t k = 0; k < wanted.options[i].from.size(); ++k) {
@@ -180,14 +195,17 @@ std::optional<agenda_problem> problem_of_threads(const item& wanted, const works
             const std::string path = "what.options[" + std::to_string(i) + "].from[" + std::to_string(k) + "]";
             const item_state* source = in.find(from.item);
             const vote_round* round = source == nullptr ? nullptr : source->round(from.round);
-            if (round == nullptr) return agenda_problem{path, "is not a round of a vote"};
+            if (round == nullptr)
+                return refuse_command("source-missing", agenda_problem{path, "is not a round of a vote"});
             if (round->status != item_status::closed || !round->annulled.empty())
-                return agenda_problem{path, "refers to a round that is open or annulled; close it first"};
+                return refuse_command("source-not-closed",
+                    agenda_problem{path, "refers to a round that is open or annulled; close it first"});
             const auto [told, is_new] = results.try_emplace({from.item, from.round});
             if (is_new) told->second = told_in(source->plan, *round);
             for (std::size_t n = 0; n < from.options.size(); ++n)
                 if (!told->second.contains(name_in(source->plan, from.options[n])))
-                    return agenda_problem{path + ".options[" + std::to_string(n) + "]", "is not in that result"};
+                    return refuse_command("source-changed",
+                        agenda_problem{path + ".options[" + std::to_string(n) + "]", "is not in that result"});
         }
     return std::nullopt;
 }
@@ -195,51 +213,60 @@ std::optional<agenda_problem> problem_of_threads(const item& wanted, const works
 // `round` is the round meant, the current one where the act names none.
 std::optional<refusal> objection_to_stacking(const act& done, const item_state& it, const vote_round* round) {
     constexpr std::size_t texts_max = 100;
-    if (round == nullptr) return no("the item has no such round");
-    if (!is_written(it.plan)) return no("only written responses can be merged");
+    if (round == nullptr) return refuse_command("no-such-round", "the item has no such round");
+    if (!is_written(it.plan)) return refuse_command("not-written", "only written responses can be merged");
     if (done.what == deed::categorise) {
         const std::vector<category> all = categories_of(it.plan);
         if (std::none_of(all.begin(), all.end(), [&](const category& one) { return one.id == done.category; }))
-            return no("category must be one of the vote's categories");
-        if (it.is_hidden(*round)) return no("a secret vote shows nothing before it is closed");
+            return refuse_command("no-such-category", "category must be one of the vote's categories");
+        if (it.is_hidden(*round))
+            return refuse_command("secret-until-closed", "a secret vote shows nothing before it is closed");
     } else if (round->status != item_status::closed) {
-        return no("close the vote before you merge ideas");
+        return refuse_command("close-before-merge", "close the vote before you merge ideas");
     }
-    if (done.texts.size() > texts_max) return no("options must be at most " + std::to_string(texts_max) + " texts");
+    if (done.texts.size() > texts_max)
+        return refuse_command("too-many-ideas", "options must be at most " + std::to_string(texts_max) + " texts");
     const auto written = written_terms(*round);
     std::set<std::string> terms;
     for (const std::string& text : done.texts) {
         std::string term = name_in(it.plan, text);
         if (!written->contains(term) || it.plan.covered.contains(term))
-            return no("options must be texts that voters wrote in this round");
+            return refuse_command("no-such-idea", "options must be texts that voters wrote in this round");
         terms.insert(std::move(term));
     }
-    if (done.what == deed::merge && terms.size() < 2) return no("merge needs at least two different texts");
-    return terms.empty() ? std::optional(no(std::string(to_text(done.what)) + " needs a text")) : std::nullopt;
+    if (done.what == deed::merge && terms.size() < 2)
+        return refuse_command("merge-needs-two", "merge needs at least two different texts");
+    return terms.empty() ? std::optional(malformed_command(std::string(to_text(done.what)) + " needs a text"))
+                         : std::nullopt;
 }
 
 std::optional<refusal> objection_to_hands(const act& done, const item_state& it) {
     constexpr std::uint32_t hands_max = 100'000;
     const method_traits* traits = traits_of(it.plan.method);
     if (traits == nullptr || traits->ballot != ballot_form::choice)
-        return no("a show of hands needs a single-choice vote");
+        return refuse_command("hands-single-choice", "a show of hands needs a single-choice vote");
     if (it.now().status == item_status::closed) return refusal{reason::closed, "", {}};
     if (it.now().status != item_status::open) return refusal{reason::not_open, "", {}};
-    if (!done.option || !has_option(it.plan, *done.option)) return no("the item has no such option");
+    if (!done.option || !has_option(it.plan, *done.option))
+        return refuse_command("no-such-option", "the item has no such option");
     if (!done.count || *done.count > hands_max)
-        return no("count must be a whole number from 0 to " + std::to_string(hands_max));
+        return refuse_command(
+            "hands-out-of-range", "count must be a whole number from 0 to " + std::to_string(hands_max));
     const reading raised = it.plan.rule->read({{"choice", *done.option}});
     return it.now().box->objection_to(raised, "").empty()
         ? std::nullopt
-        : std::optional(no("raised hands have no group, and this vote is weighted by group shares"));
+        : std::optional(refuse_command(
+              "hands-weighted", "raised hands have no group, and this vote is weighted by group shares"));
 }
 
 std::optional<refusal> objection_to_cover(const act& done, const item_state& it) {
     const std::string term = term_in(it.plan, done.word);
-    if (term.empty()) return no("word must be a written response in this vote");
+    if (term.empty()) return refuse_command("no-such-idea", "word must be a written response in this vote");
     if (done.what == deed::cover)
-        return done.text.empty() ? std::optional(no("cover needs a reason in text")) : std::nullopt;
-    return it.plan.covered.contains(term) ? std::nullopt : std::optional(no("it is not hidden"));
+        return done.text.empty() ? std::optional(refuse_command("reason-needed", "cover needs a reason in text"))
+                                 : std::nullopt;
+    return it.plan.covered.contains(term) ? std::nullopt
+                                          : std::optional(refuse_command("not-hidden", "it is not hidden"));
 }
 
 }  // namespace
@@ -265,14 +292,18 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
     switch (done.what) {
         case deed::open:
             if (done.sealed && (it->plan.ballots != secrecy::secret || is_by_tables(it->plan)))
-                return no("only the ballots of a secret vote are sealed");
+                return malformed_command("only the ballots of a secret vote are sealed");
             if (awaits_options(it->plan))
-                return no("the vote has no options yet: carry them over from another vote, or add them");
-            if (!it->now().annulled.empty()) return no("the round is annulled; start a new round");
-            if (!it->now().excluded.empty()) return no("late joiners are excluded from this round; start a new round");
+                return refuse_command(
+                    "no-options", "the vote has no options yet: carry them over from another vote, or add them");
+            if (!it->now().annulled.empty())
+                return refuse_command("reopen-annulled", "the round is annulled; start a new round");
+            if (!it->now().excluded.empty())
+                return refuse_command(
+                    "reopen-excluded", "late joiners are excluded from this round; start a new round");
             // Its result has been seen: what one more ballot changes in it would say who cast it.
             if (it->plan.ballots == secrecy::secret && it->now().status == item_status::closed)
-                return no("a secret vote cannot be reopened; start a new round");
+                return refuse_command("reopen-secret", "a secret vote cannot be reopened; start a new round");
             return std::nullopt;
         case deed::thaw:
         case deed::lock:
@@ -297,7 +328,8 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
             return it->now().status == item_status::waiting ? std::optional(refusal{reason::not_open, "", {}})
                                                             : std::nullopt;
         case deed::reveal:
-            if (it->is_hidden(it->now())) return no("a secret vote shows nothing before it is closed");
+            if (it->is_hidden(it->now()))
+                return refuse_command("secret-until-closed", "a secret vote shows nothing before it is closed");
             [[fallthrough]];
         case deed::hide:
             return it->now().status == item_status::waiting ? std::optional(refusal{reason::not_open, "", {}})
@@ -305,45 +337,51 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         case deed::show: return objection_to_show(done, it, stage_, *this);
         case deed::freeze: {
             const item_state* on = find(stage_.item);
-            return on == nullptr || on->rounds.empty() ? std::optional(no("no vote is on the projector"))
-                                                       : std::nullopt;
+            return on == nullptr || on->rounds.empty()
+                ? std::optional(refuse_command("nothing-to-freeze", "no vote is on the projector"))
+                : std::nullopt;
         }
         case deed::countdown:
-            if (!done.seconds) return no("countdown needs seconds");
+            if (!done.seconds) return malformed_command("countdown needs seconds");
             if (const std::uint32_t most = plan_.rules.self_paced ? survey_seconds_max : 86400; *done.seconds > most)
-                return no("a countdown has at most " + std::to_string(most) + " seconds");
-            if (*done.seconds > 0 && !done.ends) return no("countdown needs an end");
-            if (done.then && *done.then != "close" && *done.then != "warn") return no("then must be close or warn");
+                return refuse_command("timer-too-long", "a countdown has at most " + std::to_string(most) + " seconds");
+            if (*done.seconds > 0 && !done.ends) return malformed_command("countdown needs an end");
+            if (done.then && *done.then != "close" && *done.then != "warn")
+                return malformed_command("then must be close or warn");
             if (it->now().status == item_status::closed) return refusal{reason::closed, "", {}};
             return it->now().status == item_status::open ? std::nullopt
                                                          : std::optional(refusal{reason::not_open, "", {}});
         case deed::round:
-            return it->now().status == item_status::closed ? std::nullopt
-                                                           : std::optional(no("close the item before a new round"));
+            return it->now().status == item_status::closed
+                ? std::nullopt
+                : std::optional(refuse_command("close-before-round", "close the item before a new round"));
         case deed::add: {
-            if (items_.size() >= items_max) return no("the agenda has " + std::to_string(items_max) + " items already");
+            if (items_.size() >= items_max)
+                return refuse_command("agenda-full", "the agenda has " + std::to_string(items_max) + " items already");
             const auto read = item_of(done, plan_.groups);
             if (const auto* problem = std::get_if<agenda_problem>(&read))
                 return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
-            if (find(std::get<item>(read).id) != nullptr) return no("an item with that id already exists");
-            if (const auto problem = problem_of_threads(std::get<item>(read), *this))
-                return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
+            if (find(std::get<item>(read).id) != nullptr)
+                return refuse_command("item-exists", "an item with that id already exists");
+            if (auto unfit = problem_of_threads(std::get<item>(read), *this)) return unfit;
             if (done.after && find(*done.after) == nullptr) return refusal{reason::unknown_item, "", {}};
-            return unsettles(std::get<item>(read)) ? std::optional(no(settled_already)) : std::nullopt;
+            return unsettles(std::get<item>(read)) ? std::optional(refuse_command("anonymity-fixed", settled_already))
+                                                   : std::nullopt;
         }
         case deed::replace: {
             const auto read = item_of(done, plan_.groups);
             if (const auto* problem = std::get_if<agenda_problem>(&read))
                 return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
-            if (std::get<item>(read).id != done.item) return no("an item's id cannot be changed");
+            if (std::get<item>(read).id != done.item) return malformed_command("an item's id cannot be changed");
             if (auto unfit = objection_to_change(*it)) return unfit;
-            if (const auto problem = problem_of_threads(std::get<item>(read), *this))
-                return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
-            return unsettles(std::get<item>(read)) ? std::optional(no(settled_already)) : std::nullopt;
+            if (auto unfit = problem_of_threads(std::get<item>(read), *this)) return unfit;
+            return unsettles(std::get<item>(read)) ? std::optional(refuse_command("anonymity-fixed", settled_already))
+                                                   : std::nullopt;
         }
         case deed::amend: {
-            if (done.text.empty()) return no("amend needs a text");
-            if (done.option && !has_option(it->plan, *done.option)) return no("the item has no such option");
+            if (done.text.empty()) return refuse_command("text-needed", "amend needs a text");
+            if (done.option && !has_option(it->plan, *done.option))
+                return refuse_command("no-such-option", "the item has no such option");
             if (done.body.empty()) return std::nullopt;
             const auto read = outdated_of(done);
             if (const auto* problem = std::get_if<agenda_problem>(&read))
@@ -354,15 +392,17 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         case deed::agenda: return objection_to_agenda(done);
         case deed::move:
             if (done.after && find(*done.after) == nullptr) return refusal{reason::unknown_item, "", {}};
-            return done.after == done.item ? std::optional(no("an item cannot be moved after itself")) : std::nullopt;
+            return done.after == done.item ? std::optional(malformed_command("an item cannot be moved after itself"))
+                                           : std::nullopt;
         case deed::refused:
             if (done.by != "server") return refusal{reason::not_allowed, "", {}};
-            return !done.round || it->round(*done.round) == nullptr ? std::optional(no("the item has no such round"))
-                                                                    : std::nullopt;
+            return !done.round || it->round(*done.round) == nullptr
+                ? std::optional(refuse_command("no-such-round", "the item has no such round"))
+                : std::nullopt;
         case deed::tiebreak: return check_tie_break(done, *it, *this);
         case deed::chart:
             if (done.chart && std::find(chart_types.begin(), chart_types.end(), *done.chart) == chart_types.end())
-                return no("chart must be columns, bars or donut");
+                return malformed_command("chart must be columns, bars or donut");
             return std::nullopt;
         case deed::stands: return objection_to_standing(*it, done.round ? it->round(*done.round) : &it->now());
         case deed::annul:
@@ -376,7 +416,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
         case deed::reset:
         case deed::revoke: break;  // checked above
     }
-    return no("unknown command");
+    return malformed_command("unknown command");
 }
 
 std::optional<refusal> workshop::objection_to_archiving() const {

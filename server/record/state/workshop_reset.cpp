@@ -2,6 +2,7 @@
 #include <sawt/canonical.hpp>
 #include <sawt/workshop.hpp>
 
+#include "server/record/state/command_refusal.hpp"
 #include "server/record/state/survey.hpp"
 
 #include <nlohmann/json.hpp>
@@ -13,7 +14,7 @@ std::optional<refusal> workshop::check_reset(const act& command) const {
     for (const auto& it : items_)
         for (const vote_round& round : it->rounds) is_test = is_test && round.ballots_kept() <= test_participants_max;
     if (!is_test) return refusal{reason::bad_act, "not-a-test", {}};
-    if (objection_to_archiving()) return refusal{reason::bad_act, "", "an item is open; close it first"};
+    if (objection_to_archiving()) return refuse_command("vote-open", "an item is open; close it first");
     const auto changes = parse_json(command.body, {.bytes_max = agenda_bytes_max, .depth_max = 16});
     if (!changes || !changes->is_object() || changes->size() != 1 || !changes->contains("items"))
         return refusal{reason::bad_agenda, "", "what must have the items and nothing else"};
@@ -23,7 +24,7 @@ std::optional<refusal> workshop::check_reset(const act& command) const {
         return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
     // Phones keep their ballots and receipts by the id of the vote.
     for (const item& one : wanted->items)
-        if (settled_.contains(one.id)) return refusal{reason::bad_act, "", "a vote that was opened needs a new id"};
+        if (settled_.contains(one.id)) return malformed_command("a vote that was opened needs a new id");
     return std::nullopt;
 }
 

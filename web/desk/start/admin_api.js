@@ -65,7 +65,7 @@ export async function callApi(i18n, key, path, body, signal) {
   if (answer.ok) return answer;
   const { error } = await answer.json().catch(() => ({}));
   if (answer.status === 401) throw new ApiError(i18n.t('lobby_key'), 'wrong-key');
-  throw new ApiError(error?.text ?? i18n.t('no_answer'), error?.reason);
+  throw new ApiError(error?.cause_text ?? error?.text ?? i18n.t('no_answer'), error?.reason);
 }
 
 /** Under the name that the server gave it. @param {Response} answer */

@@ -66,7 +66,12 @@ export function createActs({
           if (waiting.has(message.id)) send(act.message);
         }, RETRY_MS);
       else if (message.type === REFUSED)
-        settle(message.id, { done: false, reason: message.reason, text: message.text, item: message.item });
+        settle(message.id, {
+          done: false,
+          reason: message.reason,
+          text: message.cause_text ?? message.text,
+          item: message.item,
+        });
     },
     /** Gives up what is too old to be meant. */
     expire() {
