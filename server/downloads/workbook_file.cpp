@@ -1,13 +1,10 @@
 #include "server/downloads/workbook_file.hpp"
 
 #include "server/downloads/zip_archive.hpp"
+#include "server/downloads/zip_input.hpp"
 #include "server/export/xlsx/workbook.hpp"
 
-#include <archive.h>
-#include <archive_entry.h>
-
 #include <algorithm>
-#include <array>
 
 namespace sawt::hall {
 
@@ -19,27 +16,14 @@ std::int64_t workbook_offset(const exporting::minutes& told, const exporting::ti
 }
 
 // Passes the name and content of each member of a ZIP file to `take`. False if reading fails or `take` returns false.
-template <class Take> bool each_workbook_part(const platform::file& zip, Take take) {
-    std::string bytes(zip.size(), '\0');
-    for (std::size_t done = 0; done < bytes.size();) {
-        const std::size_t read = zip.read(bytes.data() + done, bytes.size() - done, done);
-        if (read == 0) return false;
-        done += read;
-    }
-    const std::unique_ptr<archive, decltype(&archive_read_free)> reader(archive_read_new(), &archive_read_free);
-    if (reader == nullptr || archive_read_support_format_zip(reader.get()) != ARCHIVE_OK ||
-        archive_read_open_memory(reader.get(), bytes.data(), bytes.size()) != ARCHIVE_OK)
-        return false;
-    std::array<char, std::size_t{16} * 1024> piece{};
-    for (archive_entry* entry = nullptr;;) {
-        if (const int status = archive_read_next_header(reader.get(), &entry); status != ARCHIVE_OK)
-            return status == ARCHIVE_EOF;
+template <class Take> bool each_workbook_part(const platform::file& file, Take take) {
+    zip_input zip(file);
+    while (const auto name = zip.next_member()) {
         std::string content;
-        la_ssize_t read = 0;
-        while ((read = archive_read_data(reader.get(), piece.data(), piece.size())) > 0)
-            content.append(piece.data(), static_cast<std::size_t>(read));
-        if (read < 0 || !take(archive_entry_pathname(entry), content)) return false;
+        for (std::string_view piece = zip.read(); !piece.empty(); piece = zip.read()) content.append(piece);
+        if (zip.has_failed() || !take(*name, content)) return false;
     }
+    return !zip.has_failed();
 }
 
 // `sheet` has the row of headings alone, but its dimension and filter already cover `rows`. False if it is no sheet.
