@@ -32,6 +32,8 @@ function(sawt_provide_package package)
 endfunction()
 
 # Debian has only shared libraries of spdlog and fmt, but both also work as headers alone.
+sawt_provide_package(fmt fmt::fmt)
+target_compile_definitions(fmt::fmt INTERFACE FMT_HEADER_ONLY)
 sawt_provide_package(spdlog spdlog::spdlog)
 target_compile_definitions(spdlog::spdlog INTERFACE SPDLOG_FMT_EXTERNAL FMT_HEADER_ONLY)
 

@@ -1,4 +1,5 @@
 find_package(SQLite3 REQUIRED)
+find_package(fmt REQUIRED)
 find_package(spdlog REQUIRED)
 
 # A layer: the static library sawt_NAME, built from the sources of the current folder and any that are listed.

@@ -62,7 +62,7 @@ const LAYERS = [
 const STANDARD = /^[a-z_]+$/;
 
 const LIBRARIES = [
-  /^(boost|CLI|nlohmann|openssl|prometheus|spdlog)\//,
+  /^(boost|CLI|fmt|nlohmann|openssl|prometheus|spdlog)\//,
   /^(archive|archive_entry|libpq-fe|sodium|sqlite3|utf8proc|xlsxwriter|zlib)\.h$/,
   /^qrcodegen\.hpp$/,
 ];

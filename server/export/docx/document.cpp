@@ -7,7 +7,11 @@
 #include "server/export/ooxml/chart.hpp"
 #include "server/export/words.hpp"
 
+#include <fmt/format.h>
+
 namespace sawt::exporting {
+
+using namespace fmt::literals;
 
 namespace {
 
@@ -62,12 +66,12 @@ std::string word_heading(const word_blocks& write, const strategy_part& part, st
 // Pictures are numbered across the file, and the logos have the first numbers.
 std::string chart_run(
     const result_chart& chart, const ooxml::chart_style& style, std::size_t number, const std::string& relationship) {
-    return ooxml::filled(
-        R"(<w:r><w:drawing><wp:inline distT="0" distB="0" distL="0" distR="0"><wp:extent cx="%width%")"
-        R"( cy="%height%"/><wp:docPr id="%id%" name="chart" descr="%title%"/>%graphic%</wp:inline></w:drawing></w:r>)",
-        {{"width", std::to_string(style.width_mm * ooxml::emu_per_mm)},
-            {"height", std::to_string(style.height_mm * ooxml::emu_per_mm)}, {"id", std::to_string(100 + number)},
-            {"title", escaped(without_directions(chart.title))}, {"graphic", ooxml::chart_graphic(relationship)}});
+    return fmt::format(
+        R"(<w:r><w:drawing><wp:inline distT="0" distB="0" distL="0" distR="0"><wp:extent cx="{width}")"
+        R"( cy="{height}"/><wp:docPr id="{id}" name="chart" descr="{title}"/>{graphic}</wp:inline></w:drawing></w:r>)",
+        "width"_a = style.width_mm * ooxml::emu_per_mm, "height"_a = style.height_mm * ooxml::emu_per_mm,
+        "id"_a = 100 + number, "title"_a = escaped(without_directions(chart.title)),
+        "graphic"_a = ooxml::chart_graphic(relationship));
 }
 
 }  // namespace

@@ -5,7 +5,11 @@
 #include "server/export/docx/document_runs.hpp"
 #include "server/export/html.hpp"
 
+#include <fmt/format.h>
+
 namespace sawt::exporting {
+
+using namespace fmt::literals;
 
 namespace {
 
@@ -26,10 +30,10 @@ std::size_t text_bytes(std::string_view xml) {
 }
 
 std::string word_cell(int percent, const std::string& content, const std::string& fill = "", std::size_t columns = 1) {
-    return ooxml::filled(R"(<w:tc><w:tcPr><w:tcW w:w="%width%" w:type="dxa"/>%span%%fill%</w:tcPr>%content%</w:tc>)",
-        {{"width", std::to_string(word_text_width * percent / 100)}, {"content", content},
-            {"span", columns > 1 ? "<w:gridSpan w:val=\"" + std::to_string(columns) + "\"/>" : ""},
-            {"fill", fill.empty() ? "" : R"(<w:shd w:val="clear" w:color="auto" w:fill=")" + fill + "\"/>"}});
+    return fmt::format(R"(<w:tc><w:tcPr><w:tcW w:w="{width}" w:type="dxa"/>{span}{fill}</w:tcPr>{content}</w:tc>)",
+        "width"_a = word_text_width * percent / 100, "content"_a = content,
+        "span"_a = columns > 1 ? "<w:gridSpan w:val=\"" + std::to_string(columns) + "\"/>" : "",
+        "fill"_a = fill.empty() ? "" : R"(<w:shd w:val="clear" w:color="auto" w:fill=")" + fill + "\"/>");
 }
 
 std::string word_row(const std::string& cells, const std::string& properties = "") {
@@ -161,14 +165,14 @@ std::string word_blocks::board(const category_board& of) const {
 std::string word_blocks::framed(const std::vector<int>& widths, const std::string& rows) const {
     std::string grid;
     for (const int width : widths) grid += "<w:gridCol w:w=\"" + std::to_string(word_text_width * width / 100) + "\"/>";
-    return ooxml::filled(
-               R"(<w:tbl><w:tblPr>%direction%<w:tblW w:w="%width%" w:type="dxa"/><w:tblInd w:w="0" w:type="dxa"/><w:tblBorders>)"
-               R"(<w:top w:val="single" w:sz="8" w:color="%accent%"/><w:bottom w:val="single" w:sz="4" w:color="D8D2C6"/>)"
+    return fmt::format(
+               R"(<w:tbl><w:tblPr>{direction}<w:tblW w:w="{width}" w:type="dxa"/><w:tblInd w:w="0" w:type="dxa"/><w:tblBorders>)"
+               R"(<w:top w:val="single" w:sz="8" w:color="{accent}"/><w:bottom w:val="single" w:sz="4" w:color="D8D2C6"/>)"
                R"(<w:insideH w:val="single" w:sz="4" w:color="D8D2C6"/></w:tblBorders><w:tblLayout w:type="fixed"/><w:tblCellMar>)"
                R"(<w:top w:w="50" w:type="dxa"/><w:left w:w="80" w:type="dxa"/><w:bottom w:w="50" w:type="dxa"/>)"
-               R"(<w:right w:w="80" w:type="dxa"/></w:tblCellMar></w:tblPr><w:tblGrid>%grid%</w:tblGrid>%rows%</w:tbl>)",
-               {{"direction", is_rtl_ ? "<w:bidiVisual/>" : ""}, {"width", std::to_string(word_text_width)},
-                   {"accent", accent_}, {"grid", grid}, {"rows", rows}}) +
+               R"(<w:right w:w="80" w:type="dxa"/></w:tblCellMar></w:tblPr><w:tblGrid>{grid}</w:tblGrid>{rows}</w:tbl>)",
+               "direction"_a = is_rtl_ ? "<w:bidiVisual/>" : "", "width"_a = word_text_width, "accent"_a = accent_,
+               "grid"_a = grid, "rows"_a = rows) +
         paragraph("", {.style = "Small"});
 }
 

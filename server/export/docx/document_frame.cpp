@@ -5,13 +5,15 @@
 #include "server/export/html.hpp"
 #include "server/export/image_type.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 namespace sawt::exporting {
 
-namespace {
+using namespace fmt::literals;
 
-using ooxml::filled;
+namespace {
 
 std::string word_part(const std::string& root, const std::string& content) {
     return "<w:" + root + R"( xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main")" +
@@ -60,20 +62,21 @@ std::string word_styles(const std::string& language, const std::string& accent) 
         {"Footer", "footer", 16, R"(<w:spacing w:after="0"/>)", soft},
         {"TableText", "Table Text", 19, R"(<w:spacing w:after="0" w:line="240" w:lineRule="auto"/>)"},
         {"Small", "Small", 17, R"(<w:spacing w:after="0" w:line="240" w:lineRule="auto"/>)", soft}};
-    std::string xml = filled(
+    std::string xml = fmt::format(
         R"(<w:docDefaults><w:rPrDefault><w:rPr><w:rFonts w:ascii="Calibri" w:hAnsi="Calibri" w:cs="Arial"/><w:sz w:val="21"/>)"
-        R"(<w:szCs w:val="21"/><w:lang w:val="%language%" w:bidi="ar"/></w:rPr></w:rPrDefault><w:pPrDefault><w:pPr>)"
+        R"(<w:szCs w:val="21"/><w:lang w:val="{language}" w:bidi="ar"/></w:rPr></w:rPrDefault><w:pPrDefault><w:pPr>)"
         R"(<w:widowControl/><w:spacing w:after="100" w:line="259" w:lineRule="auto"/></w:pPr></w:pPrDefault></w:docDefaults>)"
         R"(<w:style w:type="paragraph" w:default="1" w:styleId="Normal"><w:name w:val="Normal"/><w:qFormat/></w:style>)",
-        {{"language", language}});
+        "language"_a = language);
     // Complex scripts, Arabic among them, take their size from szCs.
     for (const paragraph_style& one : styles)
-        xml += filled(
-            R"(<w:style w:type="paragraph" w:styleId="%id%"><w:name w:val="%name%"/><w:basedOn w:val="Normal"/>)"
-            R"(%next%<w:qFormat/><w:pPr>%paragraph%</w:pPr>)"
-            R"(<w:rPr>%letters%<w:sz w:val="%size%"/><w:szCs w:val="%size%"/></w:rPr></w:style>)",
-            {{"id", one.id}, {"name", one.name}, {"next", one.letters == heading ? R"(<w:next w:val="Normal"/>)" : ""},
-                {"paragraph", one.paragraph}, {"letters", one.letters}, {"size", std::to_string(one.half_points)}});
+        xml += fmt::format(
+            R"(<w:style w:type="paragraph" w:styleId="{id}"><w:name w:val="{name}"/><w:basedOn w:val="Normal"/>)"
+            R"({next}<w:qFormat/><w:pPr>{paragraph}</w:pPr>)"
+            R"(<w:rPr>{letters}<w:sz w:val="{size}"/><w:szCs w:val="{size}"/></w:rPr></w:style>)",
+            "id"_a = one.id, "name"_a = one.name,
+            "next"_a = one.letters == heading ? R"(<w:next w:val="Normal"/>)" : "", "paragraph"_a = one.paragraph,
+            "letters"_a = one.letters, "size"_a = one.half_points);
     return word_part("styles", xml);
 }
 
@@ -97,16 +100,16 @@ std::string logo_run(const document_image& logo, const std::string& relationship
     const std::int64_t pixel =
         std::min(14 * ooxml::emu_per_mm / logo.height, width_mm_max * ooxml::emu_per_mm / logo.width);
     const std::int64_t width = logo.width * pixel, height = logo.height * pixel;
-    return filled(
-        R"(<w:r><w:drawing><wp:inline distT="0" distB="0" distL="0" distR="0"><wp:extent cx="%width%" cy="%height%"/>)"
-        R"(<wp:docPr id="%number%" name="logo"%alt%/><a:graphic><a:graphicData uri="%space%"><pic:pic xmlns:pic="%space%">)"
-        R"(<pic:nvPicPr><pic:cNvPr id="%number%" name="logo"/><pic:cNvPicPr/></pic:nvPicPr><pic:blipFill><a:blip r:embed="%id%"/>)"
-        R"(<a:stretch><a:fillRect/></a:stretch></pic:blipFill><pic:spPr>%shape%</pic:spPr></pic:pic></a:graphicData>)"
+    return fmt::format(
+        R"(<w:r><w:drawing><wp:inline distT="0" distB="0" distL="0" distR="0"><wp:extent cx="{width}" cy="{height}"/>)"
+        R"(<wp:docPr id="{number}" name="logo"{alt}/><a:graphic><a:graphicData uri="{space}"><pic:pic xmlns:pic="{space}">)"
+        R"(<pic:nvPicPr><pic:cNvPr id="{number}" name="logo"/><pic:cNvPicPr/></pic:nvPicPr><pic:blipFill><a:blip r:embed="{id}"/>)"
+        R"(<a:stretch><a:fillRect/></a:stretch></pic:blipFill><pic:spPr>{shape}</pic:spPr></pic:pic></a:graphicData>)"
         R"(</a:graphic></wp:inline></w:drawing></w:r><w:r><w:t xml:space="preserve">    </w:t></w:r>)",
-        {{"width", std::to_string(width)}, {"height", std::to_string(height)}, {"number", relationship.substr(3)},
-            {"alt", logo.alt.empty() ? "" : " descr=\"" + escaped(logo.alt) + "\""}, {"id", relationship},
-            {"space", "http://schemas.openxmlformats.org/drawingml/2006/picture"},
-            {"shape", ooxml::picture_shape(logo, 0, 0, width, height)}});
+        "width"_a = width, "height"_a = height, "number"_a = relationship.substr(3),
+        "alt"_a = logo.alt.empty() ? "" : " descr=\"" + escaped(logo.alt) + "\"", "id"_a = relationship,
+        "space"_a = "http://schemas.openxmlformats.org/drawingml/2006/picture",
+        "shape"_a = ooxml::picture_shape(logo, 0, 0, width, height));
 }
 
 // A logo without its file is shown by its alternative text.
@@ -143,12 +146,13 @@ ooxml::package framed_document(const voice& in, const strategy& of, const std::s
     add("numbering", "numbering.xml", word_part("numbering", std::string(word_bullets)));
     add("settings", "settings.xml", word_part("settings", std::string(word_settings)));
     add_cover_header(files, of, rtl);
-    const std::string section = filled(
-        R"(<w:sectPr><w:headerReference w:type="first" r:id="%header%"/><w:footerReference w:type="default" r:id="%footer%"/>)"
+    const std::string header = links.add("header", "header1.xml");
+    const std::string footer = add("footer", "footer1.xml", page_footer(of, rtl));
+    const std::string section = fmt::format(
+        R"(<w:sectPr><w:headerReference w:type="first" r:id="{header}"/><w:footerReference w:type="default" r:id="{footer}"/>)"
         R"(<w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:top="1134" w:right="1134" w:bottom="1134" w:left="1134")"
-        R"( w:header="850" w:footer="567" w:gutter="0"/><w:titlePg/>%direction%</w:sectPr>)",
-        {{"header", links.add("header", "header1.xml")}, {"footer", add("footer", "footer1.xml", page_footer(of, rtl))},
-            {"direction", rtl ? "<w:bidi/>" : ""}});
+        R"( w:header="850" w:footer="567" w:gutter="0"/><w:titlePg/>{direction}</w:sectPr>)",
+        "header"_a = header, "footer"_a = footer, "direction"_a = rtl ? "<w:bidi/>" : "");
     files.add("word/document.xml", "wordprocessingml.document.main",
         word_part("document", "<w:body>" + body + section + "</w:body>"), links);
     return std::move(files).finish("word/document.xml", of.title, in.language());

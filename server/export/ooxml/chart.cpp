@@ -3,10 +3,14 @@
 #include "server/export/accent.hpp"
 #include "server/export/html.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cmath>
 
 namespace sawt::exporting::ooxml {
+
+using namespace fmt::literals;
 
 namespace {
 
@@ -49,8 +53,8 @@ named_texts data_workbook(const result_chart& chart, bool right_to_left) {
         rows += text_cell("A" + number, cell_xml(chart.categories[row].label, right_to_left));
         for (std::size_t i = 0; i < chart.all_series.size(); ++i)
             if (const auto value = chart.all_series[i].values[row])
-                rows += filled(R"(<c r="%place%"><v>%value%</v></c>)",
-                    {{"place", column_name(i + 1) + number}, {"value", decimal_text(*value)}});
+                rows += fmt::format(R"(<c r="{place}"><v>{value}</v></c>)", "place"_a = column_name(i + 1) + number,
+                    "value"_a = decimal_text(*value));
     }
     const std::string space = R"( xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main")";
     package_writer book;
@@ -84,32 +88,33 @@ std::string cached_point(std::size_t index, const std::string& xml) {
 std::string reference(
     bool is_text, std::size_t column, std::size_t first, std::size_t count, const std::string& points) {
     const std::string letter = "$" + column_name(column) + "$";
-    return filled(R"(<c:%type%Ref><c:f>Sheet1!%range%</c:f><c:%type%Cache>%format%<c:ptCount val="%count%"/>%points%)"
-                  "</c:%type%Cache></c:%type%Ref>",
-        {{"type", is_text ? "str" : "num"}, {"format", is_text ? "" : "<c:formatCode>General</c:formatCode>"},
-            {"range",
-                letter + std::to_string(first) + (count > 1 ? ":" + letter + std::to_string(first + count - 1) : "")},
-            {"count", std::to_string(count)}, {"points", points}});
+    return fmt::format(
+        R"(<c:{type}Ref><c:f>Sheet1!{range}</c:f><c:{type}Cache>{format}<c:ptCount val="{count}"/>{points})"
+        "</c:{type}Cache></c:{type}Ref>",
+        "type"_a = is_text ? "str" : "num", "format"_a = is_text ? "" : "<c:formatCode>General</c:formatCode>",
+        "range"_a =
+            letter + std::to_string(first) + (count > 1 ? ":" + letter + std::to_string(first + count - 1) : ""),
+        "count"_a = count, "points"_a = points);
 }
 
 std::string series_start(std::size_t index, const std::string& name) {
-    return filled(R"(<c:ser><c:idx val="%index%"/><c:order val="%index%"/><c:tx>%name%</c:tx>)",
-        {{"index", std::to_string(index)}, {"name", name}});
+    return fmt::format(R"(<c:ser><c:idx val="{index}"/><c:order val="{index}"/><c:tx>{name}</c:tx>)", "index"_a = index,
+        "name"_a = name);
 }
 
 std::string label_place(const std::string& place, bool shows_value) {
-    return filled(
-        R"(<c:dLblPos val="%place%"/><c:showLegendKey val="0"/><c:showVal val="%shown%"/><c:showCatName val="0"/>)"
+    return fmt::format(
+        R"(<c:dLblPos val="{place}"/><c:showLegendKey val="0"/><c:showVal val="{shown}"/><c:showCatName val="0"/>)"
         R"(<c:showSerName val="0"/><c:showPercent val="0"/><c:showBubbleSize val="0"/>)",
-        {{"place", place}, {"shown", shows_value ? "1" : "0"}});
+        "place"_a = place, "shown"_a = shows_value ? "1" : "0");
 }
 
 std::string rich_text(const std::string& text, const std::string& colour, const chart_style& style) {
-    return filled(
-        R"(<c:tx><c:rich><a:bodyPr/><a:p><a:r><a:rPr sz="%size%" b="0">%colour%</a:rPr><a:t>%text%</a:t></a:r>)"
+    return fmt::format(
+        R"(<c:tx><c:rich><a:bodyPr/><a:p><a:r><a:rPr sz="{size}" b="0">{colour}</a:rPr><a:t>{text}</a:t></a:r>)"
         "</a:p></c:rich></c:tx>",
-        {{"size", std::to_string(style.points * 90)}, {"colour", colour_xml(colour)},
-            {"text", escaped(label_text(text, style.is_right_to_left))}});
+        "size"_a = style.points * 90, "colour"_a = colour_xml(colour),
+        "text"_a = escaped(label_text(text, style.is_right_to_left)));
 }
 
 std::string title_xml(const std::string& text, const chart_style& style) {
@@ -118,12 +123,12 @@ std::string title_xml(const std::string& text, const chart_style& style) {
 
 std::string value_labels(const result_chart& chart, const std::string& colour) {
     const bool is_stacked = chart.is == shape::stacked;
-    return filled(
-        R"(<c:dLbls><c:numFmt formatCode="%format%" sourceLinked="0"/><c:spPr><a:noFill/></c:spPr><c:txPr><a:bodyPr/>)"
-        R"(<a:p><a:pPr><a:defRPr b="1">%ink%</a:defRPr></a:pPr></a:p></c:txPr>%place%</c:dLbls>)",
-        {{"format", is_stacked ? "General;;" : "General"},  // an empty segment has no label
-            {"ink", colour_xml(is_stacked && is_dark(colour) ? "FFFFFF" : "17212B")},
-            {"place", label_place(is_stacked ? "ctr" : "outEnd", true)}});
+    return fmt::format(
+        R"(<c:dLbls><c:numFmt formatCode="{format}" sourceLinked="0"/><c:spPr><a:noFill/></c:spPr><c:txPr><a:bodyPr/>)"
+        R"(<a:p><a:pPr><a:defRPr b="1">{ink}</a:defRPr></a:pPr></a:p></c:txPr>{place}</c:dLbls>)",
+        "format"_a = is_stacked ? "General;;" : "General",  // an empty segment has no label
+        "ink"_a = colour_xml(is_stacked && is_dark(colour) ? "FFFFFF" : "17212B"),
+        "place"_a = label_place(is_stacked ? "ctr" : "outEnd", true));
 }
 
 std::string bar_series(const result_chart& chart, std::size_t index, const chart_style& style) {
@@ -135,8 +140,8 @@ std::string bar_series(const result_chart& chart, std::size_t index, const chart
         categories += cached_point(row, cell_xml(chart.categories[row].label, rtl));
         if (const auto value = series.values[row]) values += cached_point(row, decimal_text(*value));
         if (!is_stacked && chart.categories[row].colour != chart.colour)
-            fills += filled(R"(<c:dPt><c:idx val="%row%"/><c:invertIfNegative val="0"/>%fill%</c:dPt>)",
-                {{"row", std::to_string(row)}, {"fill", solid_fill(chart.categories[row].colour)}});
+            fills += fmt::format(R"(<c:dPt><c:idx val="{row}"/><c:invertIfNegative val="0"/>{fill}</c:dPt>)",
+                "row"_a = row, "fill"_a = solid_fill(chart.categories[row].colour));
     }
     const std::string& colour = is_stacked ? series.colour : chart.colour;
     return series_start(index, reference(true, index + 1, 1, 1, cached_point(0, cell_xml(series.name, rtl)))) +
@@ -157,19 +162,19 @@ std::string point_series(const result_chart& chart, std::size_t row, const chart
             "</c:dLbl>" + label_place("t", false) + "</c:dLbls>";
     const std::string name = cached_point(0, cell_xml(point.label, style.is_right_to_left));
     return series_start(row, reference(true, 0, row + 2, 1, name)) +
-        filled(
-            R"(<c:spPr>%colour%<a:ln><a:noFill/></a:ln></c:spPr><c:marker><c:symbol val="circle"/><c:size val="%size%"/>)"
-            "%fill%</c:marker>%label%<c:xVal>%x%</c:xVal><c:yVal>%y%</c:yVal></c:ser>",
-            {{"colour", colour_xml(point.colour)}, {"size", std::to_string(style.points)},
-                {"fill", solid_fill(point.colour)}, {"label", label}, {"x", coordinate(0)}, {"y", coordinate(1)}});
+        fmt::format(
+            R"(<c:spPr>{colour}<a:ln><a:noFill/></a:ln></c:spPr><c:marker><c:symbol val="circle"/><c:size val="{size}"/>)"
+            "{fill}</c:marker>{label}<c:xVal>{x}</c:xVal><c:yVal>{y}</c:yVal></c:ser>",
+            "colour"_a = colour_xml(point.colour), "size"_a = style.points, "fill"_a = solid_fill(point.colour),
+            "label"_a = label, "x"_a = coordinate(0), "y"_a = coordinate(1));
 }
 
 // Both ends are given. Otherwise a program may cut the axis, or give each page of a chart its own scale.
 std::string scaling_xml(const result_chart::axis& of, bool is_mirrored) {
-    return filled(
-        R"(<c:scaling><c:orientation val="%direction%"/><c:max val="%max%"/><c:min val="%min%"/></c:scaling>)",
-        {{"direction", (of.from > of.to) != is_mirrored ? "maxMin" : "minMax"},
-            {"max", decimal_text(std::max(of.from, of.to))}, {"min", decimal_text(std::min(of.from, of.to))}});
+    return fmt::format(
+        R"(<c:scaling><c:orientation val="{direction}"/><c:max val="{max}"/><c:min val="{min}"/></c:scaling>)",
+        "direction"_a = (of.from > of.to) != is_mirrored ? "maxMin" : "minMax",
+        "max"_a = decimal_text(std::max(of.from, of.to)), "min"_a = decimal_text(std::min(of.from, of.to)));
 }
 
 // A short scale has a mark at each step.
@@ -191,12 +196,12 @@ std::string bars_layout(const result_chart& chart, const chart_style& style) {
     const double labels = std::clamp(
         label_width_mm(chart.label_length, style) / static_cast<double>(style.width_mm), 0.12, label_share_max);
     const double margin = 0.05, top = lines_above * line;
-    return filled(
+    return fmt::format(
         R"(<c:layout><c:manualLayout><c:layoutTarget val="inner"/><c:xMode val="edge"/><c:yMode val="edge"/>)"
-        R"(<c:x val="%x%"/><c:y val="%y%"/><c:w val="%width%"/><c:h val="%height%"/></c:manualLayout></c:layout>)",
-        {{"x", decimal_text(style.is_right_to_left ? margin : labels)}, {"y", decimal_text(top)},
-            {"width", decimal_text(1 - labels - margin)},
-            {"height", decimal_text(1 - top - lines_below(chart.is) * line)}});
+        R"(<c:x val="{x}"/><c:y val="{y}"/><c:w val="{width}"/><c:h val="{height}"/></c:manualLayout></c:layout>)",
+        "x"_a = decimal_text(style.is_right_to_left ? margin : labels), "y"_a = decimal_text(top),
+        "width"_a = decimal_text(1 - labels - margin),
+        "height"_a = decimal_text(1 - top - lines_below(chart.is) * line));
 }
 
 std::string bars_plot(const result_chart& chart, const chart_style& style) {
@@ -206,36 +211,36 @@ std::string bars_plot(const result_chart& chart, const chart_style& style) {
     for (std::size_t i = 0; i < chart.all_series.size(); ++i) series += bar_series(chart, i, style);
     const std::string grid = "<c:majorGridlines>" + line_xml(is_stacked ? "857F70" : "E4E0D5") + "</c:majorGridlines>";
     return bars_layout(chart, style) +
-        filled(
-            R"(<c:barChart><c:barDir val="bar"/><c:grouping val="%grouping%"/><c:varyColors val="0"/>%series%)"
-            R"(<c:gapWidth val="45"/>%overlap%<c:axId val="1"/><c:axId val="2"/></c:barChart>)"
+        fmt::format(
+            R"(<c:barChart><c:barDir val="bar"/><c:grouping val="{grouping}"/><c:varyColors val="0"/>{series})"
+            R"(<c:gapWidth val="45"/>{overlap}<c:axId val="1"/><c:axId val="2"/></c:barChart>)"
             R"(<c:catAx><c:axId val="1"/><c:scaling><c:orientation val="maxMin"/></c:scaling><c:delete val="0"/>)"
-            R"(<c:axPos val="%side%"/><c:majorTickMark val="none"/><c:minorTickMark val="none"/><c:tickLblPos val="%labels%"/>)"
+            R"(<c:axPos val="{side}"/><c:majorTickMark val="none"/><c:minorTickMark val="none"/><c:tickLblPos val="{labels}"/>)"
             R"(<c:spPr><a:ln><a:noFill/></a:ln></c:spPr><c:txPr><a:bodyPr rot="0" vert="horz"/><a:p><a:pPr><a:defRPr/></a:pPr></a:p>)"
-            R"(</c:txPr><c:crossAx val="2"/><c:crossesAt val="%start%"/><c:tickLblSkip val="1"/></c:catAx>)"
-            R"(<c:valAx><c:axId val="2"/>%scaling%<c:delete val="%hidden%"/><c:axPos val="b"/>%grid%)"
+            R"(</c:txPr><c:crossAx val="2"/><c:crossesAt val="{start}"/><c:tickLblSkip val="1"/></c:catAx>)"
+            R"(<c:valAx><c:axId val="2"/>{scaling}<c:delete val="{hidden}"/><c:axPos val="b"/>{grid})"
             R"(<c:majorTickMark val="none"/><c:minorTickMark val="none"/><c:tickLblPos val="nextTo"/>)"
             R"(<c:spPr><a:ln><a:noFill/></a:ln></c:spPr><c:crossAx val="1"/><c:crosses val="max"/>)"
-            R"(<c:crossBetween val="between"/>%step%</c:valAx>)",
-            {{"grouping", is_stacked ? "stacked" : "clustered"}, {"series", series},
-                {"overlap", is_stacked ? R"(<c:overlap val="100"/>)" : ""}, {"side", rtl ? "r" : "l"},
-                {"labels", along.from > along.to ? "high" : "low"},
-                {"start", decimal_text(along.is_scale ? along.from : 0)}, {"scaling", scaling_xml(along, rtl)},
-                {"hidden", along.is_scale ? "0" : "1"}, {"grid", is_stacked || along.is_scale ? grid : ""},
-                {"step", is_stacked ? "<c:majorUnit val=\"" + decimal_text(along.to / 2) + "\"/>" : step_xml(along)}});
+            R"(<c:crossBetween val="between"/>{step}</c:valAx>)",
+            "grouping"_a = is_stacked ? "stacked" : "clustered", "series"_a = series,
+            "overlap"_a = is_stacked ? R"(<c:overlap val="100"/>)" : "", "side"_a = rtl ? "r" : "l",
+            "labels"_a = along.from > along.to ? "high" : "low",
+            "start"_a = decimal_text(along.is_scale ? along.from : 0), "scaling"_a = scaling_xml(along, rtl),
+            "hidden"_a = along.is_scale ? "0" : "1", "grid"_a = is_stacked || along.is_scale ? grid : "",
+            "step"_a = is_stacked ? "<c:majorUnit val=\"" + decimal_text(along.to / 2) + "\"/>" : step_xml(along));
 }
 
 // The axes cross at their thresholds, which divides the plane into its four quarters.
 std::string plane_axis_xml(const result_chart& chart, bool is_vertical, const chart_style& style) {
     const result_chart::axis &own = is_vertical ? chart.up : chart.along, &other = is_vertical ? chart.along : chart.up;
-    return filled(
-        R"(<c:valAx><c:axId val="%id%"/>%scaling%<c:delete val="0"/><c:axPos val="%side%"/>%title%)"
-        R"(<c:majorTickMark val="none"/><c:minorTickMark val="none"/><c:tickLblPos val="low"/>%line%)"
-        R"(<c:crossAx val="%other%"/><c:crossesAt val="%cut%"/><c:crossBetween val="midCat"/>%step%</c:valAx>)",
-        {{"id", is_vertical ? "2" : "1"}, {"other", is_vertical ? "1" : "2"}, {"side", is_vertical ? "l" : "b"},
-            {"scaling", scaling_xml(own, !is_vertical && style.is_right_to_left)},
-            {"title", title_xml(chart.all_series[is_vertical ? 1 : 0].name, style)}, {"line", line_xml("857F70")},
-            {"cut", decimal_text(other.threshold)}, {"step", step_xml(own)}});
+    return fmt::format(
+        R"(<c:valAx><c:axId val="{id}"/>{scaling}<c:delete val="0"/><c:axPos val="{side}"/>{title})"
+        R"(<c:majorTickMark val="none"/><c:minorTickMark val="none"/><c:tickLblPos val="low"/>{line})"
+        R"(<c:crossAx val="{other}"/><c:crossesAt val="{cut}"/><c:crossBetween val="midCat"/>{step}</c:valAx>)",
+        "id"_a = is_vertical ? "2" : "1", "other"_a = is_vertical ? "1" : "2", "side"_a = is_vertical ? "l" : "b",
+        "scaling"_a = scaling_xml(own, !is_vertical && style.is_right_to_left),
+        "title"_a = title_xml(chart.all_series[is_vertical ? 1 : 0].name, style), "line"_a = line_xml("857F70"),
+        "cut"_a = decimal_text(other.threshold), "step"_a = step_xml(own));
 }
 
 std::string plane_plot(const result_chart& chart, const chart_style& style) {
@@ -250,24 +255,23 @@ std::string plane_plot(const result_chart& chart, const chart_style& style) {
 std::string legend_xml(const result_chart& chart, const chart_style& style) {
     if (chart.is == shape::bars) return {};
     const bool is_stacked = chart.is == shape::stacked;
-    return filled(R"(<c:legend><c:legendPos val="%side%"/><c:overlay val="0"/><c:txPr><a:bodyPr/><a:p><a:pPr>)"
-                  R"(<a:defRPr sz="%size%"/></a:pPr></a:p></c:txPr></c:legend>)",
-        {{"side", is_stacked ? "b" : (style.is_right_to_left ? "l" : "r")},
-            {"size", std::to_string(style.points * 90)}});
+    return fmt::format(R"(<c:legend><c:legendPos val="{side}"/><c:overlay val="0"/><c:txPr><a:bodyPr/><a:p><a:pPr>)"
+                       R"(<a:defRPr sz="{size}"/></a:pPr></a:p></c:txPr></c:legend>)",
+        "side"_a = is_stacked ? "b" : (style.is_right_to_left ? "l" : "r"), "size"_a = style.points * 90);
 }
 
 std::string chart_xml(const result_chart& chart, const chart_style& style) {
     const bool is_plane = chart.is == shape::scatter;
-    return filled(
-        R"(<c:chartSpace xmlns:c="http://schemas.openxmlformats.org/drawingml/2006/chart"%spaces%><c:roundedCorners val="0"/>)"
-        R"(<c:chart>%unit%<c:autoTitleDeleted val="%untitled%"/><c:plotArea>%plot%)"
-        R"(</c:plotArea>%legend%<c:plotVisOnly val="1"/><c:dispBlanksAs val="gap"/></c:chart><c:spPr><a:noFill/><a:ln><a:noFill/></a:ln></c:spPr>)"
-        R"(<c:txPr><a:bodyPr/><a:p><a:pPr><a:defRPr sz="%size%"><a:solidFill><a:srgbClr val="17212B"/></a:solidFill>)"
+    return fmt::format(
+        R"(<c:chartSpace xmlns:c="http://schemas.openxmlformats.org/drawingml/2006/chart"{spaces}><c:roundedCorners val="0"/>)"
+        R"(<c:chart>{unit}<c:autoTitleDeleted val="{untitled}"/><c:plotArea>{plot})"
+        R"(</c:plotArea>{legend}<c:plotVisOnly val="1"/><c:dispBlanksAs val="gap"/></c:chart><c:spPr><a:noFill/><a:ln><a:noFill/></a:ln></c:spPr>)"
+        R"(<c:txPr><a:bodyPr/><a:p><a:pPr><a:defRPr sz="{size}"><a:solidFill><a:srgbClr val="17212B"/></a:solidFill>)"
         R"(<a:latin typeface="Calibri"/><a:cs typeface="Arial"/></a:defRPr></a:pPr></a:p></c:txPr>)"
         R"(<c:externalData r:id="rId1"><c:autoUpdate val="0"/></c:externalData></c:chartSpace>)",
-        {{"spaces", std::string(drawing_namespaces)}, {"unit", is_plane ? "" : title_xml(chart.unit, style)},
-            {"untitled", is_plane ? "1" : "0"}, {"plot", is_plane ? plane_plot(chart, style) : bars_plot(chart, style)},
-            {"legend", legend_xml(chart, style)}, {"size", std::to_string(style.points * 100)}});
+        "spaces"_a = drawing_namespaces, "unit"_a = is_plane ? "" : title_xml(chart.unit, style),
+        "untitled"_a = is_plane ? "1" : "0", "plot"_a = is_plane ? plane_plot(chart, style) : bars_plot(chart, style),
+        "legend"_a = legend_xml(chart, style), "size"_a = style.points * 100);
 }
 
 }  // namespace
@@ -303,9 +307,9 @@ void add_chart(package_writer& to, const result_chart& chart, std::size_t number
 }
 
 std::string chart_graphic(const std::string& relationship) {
-    return filled(R"(<a:graphic><a:graphicData uri="%space%"><c:chart xmlns:c="%space%" r:id="%id%"/>)"
-                  "</a:graphicData></a:graphic>",
-        {{"space", "http://schemas.openxmlformats.org/drawingml/2006/chart"}, {"id", relationship}});
+    return fmt::format(R"(<a:graphic><a:graphicData uri="{space}"><c:chart xmlns:c="{space}" r:id="{id}"/>)"
+                       "</a:graphicData></a:graphic>",
+        "space"_a = "http://schemas.openxmlformats.org/drawingml/2006/chart", "id"_a = relationship);
 }
 
 }  // namespace sawt::exporting::ooxml

@@ -3,30 +3,18 @@
 #include "server/export/docx/document_runs.hpp"
 #include "server/export/html.hpp"
 
-#include <algorithm>
-#include <cassert>
+#include <fmt/format.h>
 
 namespace sawt::exporting::ooxml {
 
-std::string filled(std::string_view pattern, const std::vector<std::pair<std::string_view, std::string>>& values) {
-    std::string text;
-    for (std::size_t open = pattern.find('%'); open != std::string_view::npos; open = pattern.find('%')) {
-        const std::size_t close = pattern.find('%', open + 1);
-        const std::string_view name = pattern.substr(open + 1, close - open - 1);
-        const auto found = std::ranges::find_if(values, [&](const auto& value) { return value.first == name; });
-        assert(found != values.end());
-        text.append(pattern.substr(0, open)).append(found->second);
-        pattern.remove_prefix(close + 1);
-    }
-    return text.append(pattern);
-}
+using namespace fmt::literals;
 
 std::string relationships::add(std::string_view type, std::string_view target) {
     std::string id = "rId" + std::to_string(++count_);
     const std::string_view prefix =
         type.starts_with("http") ? "" : "http://schemas.openxmlformats.org/officeDocument/2006/relationships/";
-    entries_ += filled(R"(<Relationship Id="%id%" Type="%type%" Target="%target%"/>)",
-        {{"id", id}, {"type", std::string(prefix).append(type)}, {"target", std::string(target)}});
+    entries_ += fmt::format(R"(<Relationship Id="{id}" Type="{type}" Target="{target}"/>)", "id"_a = id,
+        "type"_a = std::string(prefix).append(type), "target"_a = target);
     return id;
 }
 
@@ -38,9 +26,9 @@ std::string relationships::xml() const {
 
 void package_writer::add(
     const std::string& name, std::string_view type, std::string_view xml, const relationships& links) {
-    types_ += filled(
-        R"(<Override PartName="/%name%" ContentType="application/vnd.openxmlformats-officedocument.%type%+xml"/>)",
-        {{"name", name}, {"type", std::string(type)}});
+    types_ += fmt::format(
+        R"(<Override PartName="/{name}" ContentType="application/vnd.openxmlformats-officedocument.{type}+xml"/>)",
+        "name"_a = name, "type"_a = type);
     made_.parts.emplace_back(name, std::string(xml_declaration).append(xml));
     const std::size_t file = name.rfind('/') + 1;
     if (!links.empty())
@@ -70,11 +58,11 @@ package package_writer::finish(std::string_view main_part, std::string_view titl
         R"(<Override PartName="/docProps/core.xml" ContentType="application/vnd.openxmlformats-package.core-properties+xml"/>)" +
         types_ + "</Types>";
     const std::string properties = declaration +
-        filled(
+        fmt::format(
             R"(<cp:coreProperties xmlns:cp="http://schemas.openxmlformats.org/package/2006/metadata/core-properties")"
-            R"( xmlns:dc="http://purl.org/dc/elements/1.1/"><dc:title>%title%</dc:title>)"
-            R"(<dc:language>%language%</dc:language></cp:coreProperties>)",
-            {{"title", escaped(without_directions(std::string(title)))}, {"language", escaped(language)}});
+            R"( xmlns:dc="http://purl.org/dc/elements/1.1/"><dc:title>{title}</dc:title>)"
+            R"(<dc:language>{language}</dc:language></cp:coreProperties>)",
+            "title"_a = escaped(without_directions(std::string(title))), "language"_a = escaped(language));
     made_.parts.insert(made_.parts.begin(),
         {{"[Content_Types].xml", types}, {"_rels/.rels", links.xml()}, {"docProps/core.xml", properties}});
     return std::move(made_);
@@ -94,11 +82,10 @@ std::string embedded_text(std::string_view text, bool right_to_left) {
 
 std::string picture_shape(
     const document_image& image, std::int64_t x, std::int64_t y, std::int64_t width, std::int64_t height) {
-    return filled(R"(<a:xfrm><a:off x="%x%" y="%y%"/><a:ext cx="%width%" cy="%height%"/></a:xfrm>)"
-                  R"(<a:prstGeom prst="rect"><a:avLst/></a:prstGeom>%plate%)",
-        {{"x", std::to_string(x)}, {"y", std::to_string(y)}, {"width", std::to_string(width)},
-            {"height", std::to_string(height)},
-            {"plate", image.needs_dark_plate ? R"(<a:solidFill><a:srgbClr val="1F2933"/></a:solidFill>)" : ""}});
+    return fmt::format(R"(<a:xfrm><a:off x="{x}" y="{y}"/><a:ext cx="{width}" cy="{height}"/></a:xfrm>)"
+                       R"(<a:prstGeom prst="rect"><a:avLst/></a:prstGeom>{plate})",
+        "x"_a = x, "y"_a = y, "width"_a = width, "height"_a = height,
+        "plate"_a = image.needs_dark_plate ? R"(<a:solidFill><a:srgbClr val="1F2933"/></a:solidFill>)" : "");
 }
 
 }  // namespace sawt::exporting::ooxml

@@ -54,9 +54,6 @@ private:
     std::string types_;
 };
 
-// Replaces each "%name%" in the pattern. The values are not escaped, and are not searched for further names.
-std::string filled(std::string_view pattern, const std::vector<std::pair<std::string_view, std::string>>& values);
-
 // Text for a place that has one direction for the whole of it. Each name between isolates, or else the whole text, is
 // embedded in its own direction. Escaped.
 std::string embedded_text(std::string_view text, bool right_to_left);

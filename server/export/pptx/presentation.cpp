@@ -11,13 +11,15 @@
 #include "server/export/text_length.hpp"
 #include "server/export/words.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 namespace sawt::exporting {
 
-namespace {
+using namespace fmt::literals;
 
-using ooxml::filled;
+namespace {
 
 constexpr std::size_t bars_on_slide = 12;
 constexpr std::size_t table_rows_on_slide = 6;
@@ -116,11 +118,11 @@ private:
     std::string paragraph(
         const std::string& text, const std::string& attributes = "", const std::string& colour = "") const {
         const std::string fill = "<a:solidFill><a:srgbClr val=\"" + colour + "\"/></a:solidFill>";
-        return filled(
-            R"(<a:p><a:pPr %direction%/><a:r><a:rPr lang="%language%"%attributes%>%fill%</a:rPr><a:t>%text%</a:t></a:r></a:p>)",
-            {{"direction", is_rtl_ ? R"(algn="r" rtl="1")" : R"(algn="l" rtl="0")"},
-                {"language", escaped(in_.language())}, {"attributes", attributes}, {"fill", colour.empty() ? "" : fill},
-                {"text", ooxml::embedded_text(text, is_rtl_)}});
+        return fmt::format(
+            R"(<a:p><a:pPr {direction}/><a:r><a:rPr lang="{language}"{attributes}>{fill}</a:rPr><a:t>{text}</a:t></a:r></a:p>)",
+            "direction"_a = is_rtl_ ? R"(algn="r" rtl="1")" : R"(algn="l" rtl="0")",
+            "language"_a = escaped(in_.language()), "attributes"_a = attributes, "fill"_a = colour.empty() ? "" : fill,
+            "text"_a = ooxml::embedded_text(text, is_rtl_));
     }
 
     // Empty paragraphs are left out. With a colour, the first paragraph is a headline.
@@ -145,31 +147,31 @@ private:
             xml += pptx::placeholder(3, "body", body);
         if (note.empty()) return xml;
         return xml +
-            filled(
-                R"(<p:sp><p:nvSpPr><p:cNvPr id="4" name="Note"/><p:cNvSpPr txBox="1"/><p:nvPr/></p:nvSpPr><p:spPr><a:xfrm>%place%</a:xfrm>)"
-                R"(<a:prstGeom prst="rect"><a:avLst/></a:prstGeom></p:spPr><p:txBody><a:bodyPr wrap="square"/>%text%</p:txBody></p:sp>)",
-                {{"place", pptx::placed(slide_note)}, {"text", paragraph(note, R"( sz="1200")")}});
+            fmt::format(
+                R"(<p:sp><p:nvSpPr><p:cNvPr id="4" name="Note"/><p:cNvSpPr txBox="1"/><p:nvPr/></p:nvSpPr><p:spPr><a:xfrm>{place}</a:xfrm>)"
+                R"(<a:prstGeom prst="rect"><a:avLst/></a:prstGeom></p:spPr><p:txBody><a:bodyPr wrap="square"/>{text}</p:txBody></p:sp>)",
+                "place"_a = pptx::placed(slide_note), "text"_a = paragraph(note, R"( sz="1200")"));
     }
 
     static std::string frame(
         const std::string& title, const std::string& graphic, std::int64_t height = slide_content.height) {
-        return filled(
-            R"(<p:graphicFrame><p:nvGraphicFramePr><p:cNvPr id="5" name="Content" descr="%title%"/><p:cNvGraphicFramePr/>)"
-            R"(<p:nvPr/></p:nvGraphicFramePr><p:xfrm>%place%</p:xfrm>%graphic%</p:graphicFrame>)",
-            {{"title", escaped(without_directions(title))},
-                {"place", pptx::placed({slide_content.x, slide_content.y, slide_content.width, height})},
-                {"graphic", graphic}});
+        return fmt::format(
+            R"(<p:graphicFrame><p:nvGraphicFramePr><p:cNvPr id="5" name="Content" descr="{title}"/><p:cNvGraphicFramePr/>)"
+            R"(<p:nvPr/></p:nvGraphicFramePr><p:xfrm>{place}</p:xfrm>{graphic}</p:graphicFrame>)",
+            "title"_a = escaped(without_directions(title)),
+            "place"_a = pptx::placed({slide_content.x, slide_content.y, slide_content.width, height}),
+            "graphic"_a = graphic);
     }
 
     std::string cell(const strategy_cell& of, bool is_head) const {
         const std::string size = of.text.size() > 140 ? R"( sz="1200")" : R"( sz="1600")";
         const std::string format = size + (is_head ? R"( b="1")" : "") + (of.missing ? R"( i="1")" : "") +
             (of.struck ? R"( strike="sngStrike")" : "");
-        return filled(
-            R"(<a:tc><a:txBody><a:bodyPr/>%text%</a:txBody><a:tcPr anchor="ctr"><a:lnL><a:noFill/></a:lnL><a:lnR><a:noFill/></a:lnR>)"
-            R"(<a:lnT><a:noFill/></a:lnT><a:lnB w="9525"><a:solidFill><a:srgbClr val="D8D2C6"/></a:solidFill></a:lnB>%fill%</a:tcPr></a:tc>)",
-            {{"text", paragraph(of.text, format) + (of.beneath.empty() ? "" : paragraph(of.beneath, R"( sz="1200")"))},
-                {"fill", is_head ? R"(<a:solidFill><a:schemeClr val="bg2"/></a:solidFill>)" : "<a:noFill/>"}});
+        return fmt::format(
+            R"(<a:tc><a:txBody><a:bodyPr/>{text}</a:txBody><a:tcPr anchor="ctr"><a:lnL><a:noFill/></a:lnL><a:lnR><a:noFill/></a:lnR>)"
+            R"(<a:lnT><a:noFill/></a:lnT><a:lnB w="9525"><a:solidFill><a:srgbClr val="D8D2C6"/></a:solidFill></a:lnB>{fill}</a:tcPr></a:tc>)",
+            "text"_a = paragraph(of.text, format) + (of.beneath.empty() ? "" : paragraph(of.beneath, R"( sz="1200")")),
+            "fill"_a = is_head ? R"(<a:solidFill><a:schemeClr val="bg2"/></a:solidFill>)" : "<a:noFill/>");
     }
 
     // LibreOffice ignores a table's direction, so the columns are written in their visual order.
@@ -205,13 +207,12 @@ private:
             const std::int64_t width = logo.width * pixel, height = logo.height * pixel;
             const std::string name = "media/logo" + std::to_string(i + 1) + image_extension(logo.file);
             files_.add_image("ppt/" + name, logo.file);
-            xml += filled(
-                R"(<p:pic><p:nvPicPr><p:cNvPr id="%id%" name="Logo" descr="%alt%"/><p:cNvPicPr/><p:nvPr/></p:nvPicPr><p:blipFill>)"
-                R"(<a:blip r:embed="%link%"/><a:stretch><a:fillRect/></a:stretch></p:blipFill><p:spPr>%shape%</p:spPr></p:pic>)",
-                {{"id", std::to_string(10 + i)}, {"alt", escaped(logo.alt)}, {"link", links.add("image", "../" + name)},
-                    {"shape",
-                        ooxml::picture_shape(logo, is_rtl_ ? pptx::slide_width_mm * mm - start - width : start,
-                            28 * mm - height / 2, width, height)}});
+            xml += fmt::format(
+                R"(<p:pic><p:nvPicPr><p:cNvPr id="{id}" name="Logo" descr="{alt}"/><p:cNvPicPr/><p:nvPr/></p:nvPicPr><p:blipFill>)"
+                R"(<a:blip r:embed="{link}"/><a:stretch><a:fillRect/></a:stretch></p:blipFill><p:spPr>{shape}</p:spPr></p:pic>)",
+                "id"_a = 10 + i, "alt"_a = escaped(logo.alt), "link"_a = links.add("image", "../" + name),
+                "shape"_a = ooxml::picture_shape(logo, is_rtl_ ? pptx::slide_width_mm * mm - start - width : start,
+                    28 * mm - height / 2, width, height));
             start += width + 8 * mm;
         }
         return xml;

@@ -3,13 +3,15 @@
 #include "server/export/accent.hpp"
 #include "server/export/text_length.hpp"
 
+#include <fmt/format.h>
+
 #include <cmath>
 
 namespace sawt::exporting::pptx {
 
-namespace {
+using namespace fmt::literals;
 
-using ooxml::filled;
+namespace {
 
 constexpr int points_min = 8;
 constexpr std::string_view no_text = "<a:p/>";
@@ -25,33 +27,34 @@ std::string theme(const std::string& accent) {
              {"lt2", tinted(accent, accent_background_share)}, {"accent1", accent}, {"accent2", "D9661F"},
              {"accent3", "5B5FC7"}, {"accent4", "C2457A"}, {"accent5", "B7791F"}, {"accent6", "857F70"},
              {"hlink", accent}, {"folHlink", "55606B"}})
-        colours += filled(R"(<a:%name%><a:srgbClr val="%colour%"/></a:%name%>)", {{"name", name}, {"colour", colour}});
+        colours +=
+            fmt::format(R"(<a:{name}><a:srgbClr val="{colour}"/></a:{name}>)", "name"_a = name, "colour"_a = colour);
     const std::string fill = R"(<a:solidFill><a:schemeClr val="phClr"/></a:solidFill>)";
-    return filled(
-        R"(<a:theme%spaces% name="Sawt"><a:themeElements><a:clrScheme name="Workshop">%colours%</a:clrScheme>)"
-        R"(<a:fontScheme name="Sawt"><a:majorFont>%fonts%</a:majorFont><a:minorFont>%fonts%</a:minorFont></a:fontScheme>)"
-        R"(<a:fmtScheme name="Sawt"><a:fillStyleLst>%fill%%fill%%fill%</a:fillStyleLst><a:lnStyleLst>%line%%line%%line%</a:lnStyleLst>)"
-        R"(<a:effectStyleLst>%effect%%effect%%effect%</a:effectStyleLst><a:bgFillStyleLst>%fill%%fill%%fill%</a:bgFillStyleLst>)"
+    return fmt::format(
+        R"(<a:theme{spaces} name="Sawt"><a:themeElements><a:clrScheme name="Workshop">{colours}</a:clrScheme>)"
+        R"(<a:fontScheme name="Sawt"><a:majorFont>{fonts}</a:majorFont><a:minorFont>{fonts}</a:minorFont></a:fontScheme>)"
+        R"(<a:fmtScheme name="Sawt"><a:fillStyleLst>{fill}{fill}{fill}</a:fillStyleLst><a:lnStyleLst>{line}{line}{line}</a:lnStyleLst>)"
+        R"(<a:effectStyleLst>{effect}{effect}{effect}</a:effectStyleLst><a:bgFillStyleLst>{fill}{fill}{fill}</a:bgFillStyleLst>)"
         R"(</a:fmtScheme></a:themeElements></a:theme>)",
-        {{"spaces", std::string(ooxml::drawing_namespaces)}, {"colours", colours}, {"fill", fill},
-            {"fonts", R"(<a:latin typeface="Calibri"/><a:ea typeface=""/><a:cs typeface="Arial"/>)"},
-            {"line", R"(<a:ln w="9525">)" + fill + "</a:ln>"},
-            {"effect", "<a:effectStyle><a:effectLst/></a:effectStyle>"}});
+        "spaces"_a = ooxml::drawing_namespaces, "colours"_a = colours, "fill"_a = fill,
+        "fonts"_a = R"(<a:latin typeface="Calibri"/><a:ea typeface=""/><a:cs typeface="Arial"/>)",
+        "line"_a = R"(<a:ln w="9525">)" + fill + "</a:ln>",
+        "effect"_a = "<a:effectStyle><a:effectLst/></a:effectStyle>");
 }
 
 std::string master(const std::string& accent, bool right_to_left) {
     const auto text_style = [&](const char* size, const char* bold, const char* colour) {
-        return filled(R"(<a:lvl1pPr marL="0" indent="0" %direction%><a:buNone/><a:defRPr sz="%size%" b="%bold%">)"
-                      R"(<a:solidFill><a:schemeClr val="%colour%"/></a:solidFill><a:latin typeface="+mn-lt"/>)"
-                      R"(<a:cs typeface="+mn-cs"/></a:defRPr></a:lvl1pPr>)",
-            {{"direction", right_to_left ? R"(algn="r" rtl="1")" : R"(algn="l" rtl="0")"}, {"size", size},
-                {"bold", bold}, {"colour", colour}});
+        return fmt::format(R"(<a:lvl1pPr marL="0" indent="0" {direction}><a:buNone/><a:defRPr sz="{size}" b="{bold}">)"
+                           R"(<a:solidFill><a:schemeClr val="{colour}"/></a:solidFill><a:latin typeface="+mn-lt"/>)"
+                           R"(<a:cs typeface="+mn-cs"/></a:defRPr></a:lvl1pPr>)",
+            "direction"_a = right_to_left ? R"(algn="r" rtl="1")" : R"(algn="l" rtl="0")", "size"_a = size,
+            "bold"_a = bold, "colour"_a = colour);
     };
-    const std::string stripe = filled(
-        R"(<p:sp><p:nvSpPr><p:cNvPr id="4" name="Stripe"/><p:cNvSpPr/><p:nvPr userDrawn="1"/></p:nvSpPr><p:spPr><a:xfrm>%place%</a:xfrm>)"
-        R"(<a:prstGeom prst="rect"><a:avLst/></a:prstGeom><a:solidFill><a:srgbClr val="%accent%"/></a:solidFill>)"
+    const std::string stripe = fmt::format(
+        R"(<p:sp><p:nvSpPr><p:cNvPr id="4" name="Stripe"/><p:cNvSpPr/><p:nvPr userDrawn="1"/></p:nvSpPr><p:spPr><a:xfrm>{place}</a:xfrm>)"
+        R"(<a:prstGeom prst="rect"><a:avLst/></a:prstGeom><a:solidFill><a:srgbClr val="{accent}"/></a:solidFill>)"
         R"(<a:ln><a:noFill/></a:ln></p:spPr></p:sp>)",
-        {{"place", placed({0, 0, slide_width_mm + 1, 4})}, {"accent", accent}});
+        "place"_a = placed({0, 0, slide_width_mm + 1, 4}), "accent"_a = accent);
     return slide_part("sldMaster",
         stripe + placeholder(2, "title", std::string(no_text), &title_box) +
             placeholder(3, "body", std::string(no_text), &body_box),
@@ -67,8 +70,8 @@ std::string master(const std::string& accent, bool right_to_left) {
 
 std::string placed(const box& at) {
     const auto emu = [](std::int64_t mm) { return std::to_string(mm * ooxml::emu_per_mm); };
-    return filled(R"(<a:off x="%x%" y="%y%"/><a:ext cx="%width%" cy="%height%"/>)",
-        {{"x", emu(at.x)}, {"y", emu(at.y)}, {"width", emu(at.width)}, {"height", emu(at.height)}});
+    return fmt::format(R"(<a:off x="{x}" y="{y}"/><a:ext cx="{width}" cy="{height}"/>)", "x"_a = emu(at.x),
+        "y"_a = emu(at.y), "width"_a = emu(at.width), "height"_a = emu(at.height));
 }
 
 int fitting_points(const std::vector<std::string>& paragraphs, const box& in, int points_max) {
@@ -86,26 +89,25 @@ int fitting_points(const std::vector<std::string>& paragraphs, const box& in, in
 
 std::string placeholder(int id, const std::string& type, const std::string& paragraphs, const box* at) {
     const bool is_title = type == "title" || type == "ctrTitle";
-    return filled(R"(<p:sp><p:nvSpPr><p:cNvPr id="%id%" name="%type%"/><p:cNvSpPr><a:spLocks noGrp="1"/></p:cNvSpPr>)"
-                  R"(<p:nvPr><p:ph type="%type%"%index%/></p:nvPr></p:nvSpPr><p:spPr>%place%</p:spPr>)"
-                  R"(<p:txBody><a:bodyPr anchor="%anchor%"><a:normAutofit/></a:bodyPr>%text%</p:txBody></p:sp>)",
-        {{"id", std::to_string(id)}, {"type", type}, {"index", is_title ? "" : R"( idx="1")"},
-            {"anchor", is_title ? "b" : "t"},
-            {"place",
-                at == nullptr
-                    ? ""
-                    : "<a:xfrm>" + placed(*at) + R"(</a:xfrm><a:prstGeom prst="rect"><a:avLst/></a:prstGeom>)"},
-            {"text", paragraphs}});
+    return fmt::format(
+        R"(<p:sp><p:nvSpPr><p:cNvPr id="{id}" name="{type}"/><p:cNvSpPr><a:spLocks noGrp="1"/></p:cNvSpPr>)"
+        R"(<p:nvPr><p:ph type="{type}"{index}/></p:nvPr></p:nvSpPr><p:spPr>{place}</p:spPr>)"
+        R"(<p:txBody><a:bodyPr anchor="{anchor}"><a:normAutofit/></a:bodyPr>{text}</p:txBody></p:sp>)",
+        "id"_a = id, "type"_a = type, "index"_a = is_title ? "" : R"( idx="1")", "anchor"_a = is_title ? "b" : "t",
+        "place"_a = at == nullptr
+            ? ""
+            : "<a:xfrm>" + placed(*at) + R"(</a:xfrm><a:prstGeom prst="rect"><a:avLst/></a:prstGeom>)",
+        "text"_a = paragraphs);
 }
 
 std::string slide_part(
     const std::string& root, const std::string& shapes, const std::string& after, const std::string& attributes) {
-    return filled(
-        R"(<p:%root%%attributes%><p:cSld>%background%<p:spTree><p:nvGrpSpPr><p:cNvPr id="1" name=""/><p:cNvGrpSpPr/><p:nvPr/>)"
-        R"(</p:nvGrpSpPr><p:grpSpPr/>%shapes%</p:spTree></p:cSld>%after%</p:%root%>)",
-        {{"root", root}, {"attributes", namespaces() + attributes}, {"shapes", shapes}, {"after", after},
-            {"background",
-                root == "sldMaster" ? R"(<p:bg><p:bgRef idx="1001"><a:schemeClr val="bg1"/></p:bgRef></p:bg>)" : ""}});
+    return fmt::format(
+        R"(<p:{root}{attributes}><p:cSld>{background}<p:spTree><p:nvGrpSpPr><p:cNvPr id="1" name=""/><p:cNvGrpSpPr/><p:nvPr/>)"
+        R"(</p:nvGrpSpPr><p:grpSpPr/>{shapes}</p:spTree></p:cSld>{after}</p:{root}>)",
+        "root"_a = root, "attributes"_a = namespaces() + attributes, "shapes"_a = shapes, "after"_a = after,
+        "background"_a =
+            root == "sldMaster" ? R"(<p:bg><p:bgRef idx="1001"><a:schemeClr val="bg1"/></p:bgRef></p:bg>)" : "");
 }
 
 void add_presentation(ooxml::package_writer& files, std::size_t slides, const std::string& accent, bool right_to_left) {
@@ -133,14 +135,13 @@ void add_presentation(ooxml::package_writer& files, std::size_t slides, const st
     files.add("ppt/presProps.xml", "presentationml.presProps", "<p:presentationPr" + namespaces() + "/>");
     std::string list;
     for (std::size_t number = 1; number <= slides; ++number)
-        list += filled(R"(<p:sldId id="%id%" r:id="%link%"/>)",
-            {{"id", std::to_string(255 + number)},
-                {"link", links.add("slide", "slides/slide" + std::to_string(number) + ".xml")}});
+        list += fmt::format(R"(<p:sldId id="{id}" r:id="{link}"/>)", "id"_a = 255 + number,
+            "link"_a = links.add("slide", "slides/slide" + std::to_string(number) + ".xml"));
     files.add("ppt/presentation.xml", "presentationml.presentation.main",
-        filled(
-            R"(<p:presentation%spaces% rtl="%rtl%"><p:sldMasterIdLst><p:sldMasterId id="2147483648" r:id="rId1"/></p:sldMasterIdLst>)"
-            R"(<p:sldIdLst>%slides%</p:sldIdLst><p:sldSz cx="12192000" cy="6858000"/><p:notesSz cx="6858000" cy="9144000"/></p:presentation>)",
-            {{"spaces", namespaces()}, {"rtl", right_to_left ? "1" : "0"}, {"slides", list}}),
+        fmt::format(
+            R"(<p:presentation{spaces} rtl="{rtl}"><p:sldMasterIdLst><p:sldMasterId id="2147483648" r:id="rId1"/></p:sldMasterIdLst>)"
+            R"(<p:sldIdLst>{slides}</p:sldIdLst><p:sldSz cx="12192000" cy="6858000"/><p:notesSz cx="6858000" cy="9144000"/></p:presentation>)",
+            "spaces"_a = namespaces(), "rtl"_a = right_to_left ? "1" : "0", "slides"_a = list),
         links);
 }
 
