@@ -1,6 +1,7 @@
 // Counts a round without the participants who joined after a given time.
 
 import { useState } from 'preact/hooks';
+import { formatDate } from '../../shared/dates.js';
 import { isByTables } from '../../shared/projects.js';
 import { useDesk } from '../components/context.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
@@ -29,9 +30,9 @@ function LatecomersDialog({ item, round, moments }) {
     [was_refused, setRefused] = useState(false);
   // The server refuses this, and offers no times.
   const is_barred = desk.state.workshop?.admission === 'cards' && item.secrecy === 'pseudonymous' && !isByTables(item);
-  const time = new Intl.DateTimeFormat(`${i18n.lang}-u-nu-${i18n.digits}`, { timeStyle: 'medium' });
+  const time = (/** @type {number} */ at) => formatDate(i18n, at, { timeStyle: 'medium' });
   const labelOf = (/** @type {Moment} */ { at, rush, ballots }) =>
-    `${rush ? t('late_rush', { time: time.format(at) }) : time.format(at)} · ${t('late_ballots', { n: ballots })}`;
+    `${rush ? t('late_rush', { time: time(at) }) : time(at)} · ${t('late_ballots', { n: ballots })}`;
   /** @type {Act & {do: 'exclude'}} */
   const command = { do: 'exclude', item: item.id, round };
   const lock = () => void desk.perform({ do: 'lock', since });

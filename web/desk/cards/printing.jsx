@@ -2,11 +2,11 @@
 
 import { words } from '#words/core+cards';
 import { render } from 'preact';
+import { formatDate } from '../../shared/dates.js';
 import { direction } from '../../shared/i18n.js';
 import { canBeTyped } from '../../shared/qr.js';
 import { QrCode } from '../../stage/components/qr_code.jsx';
 import { HostContext, useDesk } from '../components/context.js';
-import { formatDate } from '../components/format.js';
 import { UserText } from '../components/text.jsx';
 import { attendeesOf, groupName, inFours, isPresent } from './attendees.js';
 import { Table, TextCells } from './table.jsx';

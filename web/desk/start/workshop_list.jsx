@@ -1,10 +1,11 @@
 // The workshops on this server, each with its state, links and actions. Archived ones are in a collapsed section.
 
 import { useMemo, useState } from 'preact/hooks';
+import { formatDate } from '../../shared/dates.js';
 import { randomId } from '../../shared/random_id.js';
 import { Button, Buttons, ExternalLink } from '../components/button.jsx';
 import { Disclosure } from '../components/fields.jsx';
-import { formatDate, joinCode } from '../components/format.js';
+import { joinCode } from '../components/format.js';
 import { Chip, ErrorText, Status, UserText } from '../components/text.jsx';
 import { endButtons } from '../rehearsal/dialogs.jsx';
 import { openWorkshop, pageAddress } from './admin_api.js';

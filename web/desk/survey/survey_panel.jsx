@@ -1,9 +1,9 @@
 // A survey's state, the link to send and each question's progress.
 
+import { formatDate } from '../../shared/dates.js';
 import { Button, CopyButton } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { TableHead } from '../components/table.jsx';
-import { formatDate } from '../components/format.js';
 import { UserText } from '../components/text.jsx';
 import { currentItem, selecting } from '../state/ui.js';
 import { deadlineOf, questionProgress, surveyPhase, surveyQuestions } from './survey.js';

@@ -1,6 +1,7 @@
 // A vote that was changed on another device. Whoever has a voter's token can vote in that name, so each phone of the voter says so at
 // once, with the time, over the choice that counts now. It is found out by the receipt that this phone keeps, and so a reload changes nothing.
 
+import { formatDate } from '../../shared/dates.js';
 import { el, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
 
 /** @typedef {import('../../shared/store.js').State} State */
@@ -63,9 +64,7 @@ export function createChanged(ask) {
     if (!found || !view || view.getAttribute('data-view') === 'receipts') return notice.remove();
     const { now, own } = found,
       at = own ? timeOf(session, own.entry, refresh) : 0;
-    const time = at
-      ? new Intl.DateTimeFormat(`${i18n.lang}-u-nu-${i18n.digits}`, { timeStyle: 'short' }).format(at)
-      : '';
+    const time = at ? formatDate(i18n, at, { timeStyle: 'short' }) : '';
     adopt = () => {
       const { round, ballot, entry, code } = now;
       session.voting.answered({ id: now.id, item, round, ballot, at: 0 }, { type: 'receipt', id: now.id, entry, code });

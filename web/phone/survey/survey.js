@@ -1,6 +1,7 @@
 // A self-paced survey. It chooses the item instead of the projector and moves on when an answer has been submitted; the questions
 // themselves are the page's usual views, and their answers go through its outbox.
 
+import { formatDate } from '../../shared/dates.js';
 import { el, setAttr, setClass, setShown, setText, setVar } from '../../shared/dom.js';
 import { tablet } from '../identity.js';
 import { viewOfItem } from '../view.js';
@@ -123,14 +124,8 @@ const back = createButton('back'),
 const bar = el('nav', { class: 'survey-bar' }, back, count, overview, el('span', { class: 'meter' }, fill));
 
 /** @param {import('../../shared/i18n.js').I18n} i18n @param {number} time */
-const dateAndTime = ({ lang, digits }, time) =>
-  new Intl.DateTimeFormat(`${lang === 'ar' ? 'ar-PS' : lang}-u-nu-${digits}`, {
-    weekday: 'long',
-    day: 'numeric',
-    month: 'long',
-    hour: 'numeric',
-    minute: '2-digit',
-  }).format(time);
+const dateAndTime = (i18n, time) =>
+  formatDate(i18n, time, { weekday: 'long', day: 'numeric', month: 'long', hour: 'numeric', minute: '2-digit' });
 
 /** @param {Context} context @param {import('./progress.js').Progress} progress @param {string} id of the item that is shown */
 function showBar({ i18n, session, refresh }, { steps, questions }, id) {
