@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { until } from '../support/until.mjs';
 import { violations, settle } from './room/axe.mjs';
 import { Link } from './room/link.mjs';
 import { Phone } from './room/people.mjs';
@@ -119,6 +120,7 @@ inEachEngine('somebody with an idea', (place) => {
     await phone.seesState('counted');
     assert.deepEqual(await written(phone), ['معرض دائم']);
     assert.equal(await idle.state(), 'draft');
+    await until('the ballot is decrypted', async () => (await ideasIn(running)).length > 0);
     assert.deepEqual(await ideasIn(running), [['معرض دائم']]);
   });
 
