@@ -13,6 +13,7 @@
 #include "ranking.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <numeric>
 
 namespace sawt {
@@ -137,7 +138,9 @@ private:
             order.begin(), order.end(), [&](auto left, auto right) { return abilities[left] > abilities[right]; });
         for (std::size_t i = 0; i < order.size(); ++i) {
             const bool ties = i > 0 && abilities[order[i - 1]] - abilities[order[i]] <= same;
-            result.scores[order[i]] = ties ? *result.scores[order[i - 1]] : rational(abilities[order[i]]);
+            // Only an ability above 0 is adopted, which rounding must not decide.
+            const double ability = std::abs(abilities[order[i]]) <= same ? 0 : abilities[order[i]];
+            result.scores[order[i]] = ties ? *result.scores[order[i - 1]] : rational(ability);
         }
     }
 

@@ -93,7 +93,9 @@ private:
         result.more += R"("rounds":[)" + course.rounds + "]}";
 
         for (const std::uint32_t option : course.elected) result.ranking.push_back({option});
-        for (auto& tier : transfer_rounds::tiers(course.votes, course.left)) result.ranking.push_back(std::move(tier));
+        const rational tolerance(variant_ == variant::meek ? 1 : 0, 100'000'000);
+        for (auto& tier : transfer_rounds::tiers(course.votes, course.left, tolerance))
+            result.ranking.push_back(std::move(tier));
         for (auto option = course.eliminated.rbegin(); option != course.eliminated.rend(); ++option)
             result.ranking.push_back({*option});
         result.winners = std::move(course.elected);

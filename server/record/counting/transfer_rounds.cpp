@@ -53,13 +53,16 @@ option_list transfer_rounds::in_order(const std::vector<rational>& votes, option
     return ordered;
 }
 
-std::vector<option_list> transfer_rounds::tiers(const std::vector<rational>& votes, option_list among) {
+std::vector<option_list> transfer_rounds::tiers(
+    const std::vector<rational>& votes, option_list among, const rational& tolerance) {
     std::stable_sort(among.begin(), among.end(), [&](auto left, auto right) { return votes[left] > votes[right]; });
     std::vector<option_list> tiers;
     for (const std::uint32_t option : among) {
-        if (tiers.empty() || votes[tiers.back().front()] != votes[option]) tiers.emplace_back();
+        const rational behind = tiers.empty() ? rational(0) : rational(votes[tiers.back().front()] - votes[option]);
+        if (tiers.empty() || (behind != 0 && behind >= tolerance)) tiers.emplace_back();
         tiers.back().push_back(option);
     }
+    for (option_list& tier : tiers) std::sort(tier.begin(), tier.end());
     return tiers;
 }
 

@@ -40,8 +40,10 @@ public:
     // Most votes first, ties settled.
     option_list in_order(const std::vector<rational>& votes, option_list among) const;
 
-    // Tiers by votes, most first, ties shown. Options must come in ballot-paper order.
-    static std::vector<option_list> tiers(const std::vector<rational>& votes, option_list among);
+    // Tiers by votes, most first, ties shown. Options must come in ballot-paper order. Votes that are less than
+    // `tolerance` below the most of a tier tie with it.
+    static std::vector<option_list> tiers(
+        const std::vector<rational>& votes, option_list among, const rational& tolerance = 0);
 
 private:
     option_list at_end(const std::vector<rational>& votes, const option_list& among, bool fewest) const;
