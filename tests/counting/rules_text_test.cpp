@@ -1,5 +1,5 @@
 // The text from which an outsider counts (server/record/counting-rules.txt) names what the program knows: every method,
-// every parameter, and the value it has where none is given. What the rules say is tried in outsider/.
+// every parameter, and the value it has where none is given. What the rules say is tried in recount/.
 #include "tests/catch.hpp"
 #include "tests/counting/case_files.hpp"
 
@@ -80,8 +80,8 @@ TEST_CASE("the text of the rules has every method with all its parameters and th
         INFO(method << ": write its section in server/record/counting-rules.txt");
         REQUIRE(!own.empty());
         parameters told;
-        read_parameters(section("PARAMETERS OF EVERY METHOD\n"), told);
-        read_parameters(section("THE BALLOTS\n"), told);
+        read_parameters(section("COMMON PARAMETERS\n"), told);
+        read_parameters(section("BALLOT TYPES\n"), told);
         read_parameters(own, told);
         const json needed = needed_by(method, sample_of(method));
         const json in_force = parameters_in_force(method, &needed);

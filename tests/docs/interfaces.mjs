@@ -100,4 +100,4 @@ export const methods = () =>
 
 /** The parameters that every method takes, as the counting rules list them. */
 export const commonParameters = () =>
-  find(read('server/record/counting-rules.txt').match(/^PARAMETERS OF EVERY METHOD$[^]*?^THE /m)[0], /^ {2}(\w+) = /gm);
+  find(read('server/record/counting-rules.txt').match(/^COMMON PARAMETERS$[^]*?^BALLOT /m)[0], /^ {2}(\w+) = /gm);
