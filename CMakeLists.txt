@@ -21,6 +21,7 @@ option(SAWT_STATIC "Link everything into one file; see the presets static, arm64
 option(SAWT_FUZZ "Build the fuzz targets, and nothing else that is tested (needs clang)" OFF)
 option(SAWT_PRECOMPILE "Parse the large headers once (off: every file must find its own includes)" ON)
 option(SAWT_BATCH "Compile sources in batches, which is faster from nothing (off: one by one, best while working on them)" ON)
+option(SAWT_ALL_UBSAN_CHECKS "Keep the checks of UBSan that double the time to compile" OFF)
 set(SAWT_BATCH_SIZE 8 CACHE STRING "The most sources in one batch; see cmake/batches.cmake")
 set(SAWT_SANITIZE "" CACHE STRING "Sanitizers for our code, as for -fsanitize=")
 
@@ -43,7 +44,7 @@ if(SAWT_WARNINGS_ARE_ERRORS)
 endif()
 if(SAWT_SANITIZE)
   add_compile_options(-fsanitize=${SAWT_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer)
-  if(SAWT_SANITIZE MATCHES undefined)
+  if(SAWT_SANITIZE MATCHES undefined AND NOT SAWT_ALL_UBSAN_CHECKS)
     # Checks at every dereference double the time to compile. A null pointer still ends in a report of the address sanitizer; a wrong
     # alignment, type or object size is not looked for, and a pointer that overflows is reported only when it is used.
     add_compile_options(-fno-sanitize=null,alignment,vptr,object-size,pointer-overflow,nonnull-attribute,returns-nonnull-attribute)

@@ -23,7 +23,7 @@ function(add_test)
   set_tests_properties(${test_NAME} PROPERTIES SKIP_RETURN_CODE 77)
 
   # CTest starts the costliest first, and has no timings of its own in a clean checkout.
-  set(longest_last counting_property forgeries cli room sim log faults_of_a_room nodes_hall kill_program headers unit core faults_each_call net nodes_faults)
+  set(longest_last counting_recount counting_property forgeries cli room sim log faults_of_a_room nodes_hall kill_program headers unit core faults_each_call net nodes_faults)
   list(FIND longest_last ${test_NAME} rank)
   math(EXPR cost "${rank} + 2")
   set_tests_properties(${test_NAME} PROPERTIES COST ${cost})
@@ -46,8 +46,8 @@ foreach(folder unit counting install core formats downloads log fuzz kill faults
   set_property(DIRECTORY ${folder} PROPERTY LABELS ${folder})  # the areas of `./dev test quick`
 endforeach()
 
-if(SAWT_SANITIZE)
-  add_subdirectory(bench EXCLUDE_FROM_ALL)  # no test runs them, and their figures mean nothing under a sanitizer
+if(CMAKE_BUILD_TYPE STREQUAL Debug)
+  add_subdirectory(bench EXCLUDE_FROM_ALL)  # no test runs them, and their figures need an optimised build
 else()
   add_subdirectory(bench)
 endif()

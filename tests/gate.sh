@@ -2,6 +2,7 @@
 # ./dev test: the checks, their order and the summary.
 
 gate_dir=build/gate # logs and timings of the last run
+workshops_file=tests/browser/whole_workshop.test.mjs
 
 # --- the checks ---------------------------------------------------------------------------------------------------
 
@@ -43,14 +44,14 @@ lint() {
     check "pages" env -C web $bin/html-validate '{phone,stage,desk,records,check}/**/*.html'
     check "shell" shellcheck dev tests/*.sh tests/install/*.sh tests/package/*.sh .ci/run packaging/*.sh tests/windows/under_wine \
         packaging/{build_dependencies,check_libraries,conda_environment,macos/cc} packaging/debian/{package,man_page,completion.bash} server/service/sawt-public
-    check "C++ lint" node tests/lint/tidy.mjs build/asan
+    check "C++ lint" node tests/lint/tidy.mjs build/test
     report_checks
 }
 
 script_tests() {
     local failed_checks=()
     check "page modules" node_tests "page modules" web/test/unit/*.test.js
-    check "rules of counting" node_tests "rules of counting" tests/counting/outsider/recount.test.mjs
+    check "rules of counting" node_tests "rules of counting" tests/counting/recount/{rules,vocabulary}.test.mjs
     check "test tools" node_tests "test tools" tests/lint/*.test.mjs
     report_checks
 }
@@ -68,8 +69,11 @@ install_build_tools() {
     npm_packages all
 }
 
+# install_test_tools [TIER ...]: what the suites need, and what those tiers add.
 install_test_tools() {
     local packages=("${test_packages[@]}")
+    [[ ! " $* " =~ \ (pages|browser|everywhere)\  ]] || packages+=("${browser_packages[@]}")
+    [[ " $* " != *" lint "* ]] || packages+=("${lint_packages[@]}")
     ! wants_library || packages+=("${library_packages[@]}")
     install_missing "${packages[@]}"
     ! is_debian || unpack build/balancers nginx haproxy
@@ -125,16 +129,18 @@ summary() {
 preset_of() {
     case $1 in
     unit) say release ;;
-    asan | tsan) say "$1" ;;
-    browser | everywhere) say "${browser_preset:-asan}" ;; # a second build would take longer than the slower program does
+    suites | workshops | pages) say test ;;
+    asan) say "${asan_preset:-asan}" ;;
+    tsan) say tsan ;;
+    browser | everywhere) say "${browser_preset:-asan}" ;;
     esac
 }
 
-# Installs what is missing while the first targets compile. Fails if no tier can run.
+# prepare PRESET TIER...: installs what is missing while the first targets compile. Fails if no tier can run.
 prepare() {
     local preset=$1 status=0
     phase "build tools" install_build_tools || return 1
-    start_phase 0 "test tools" install_test_tools
+    start_phase 0 "test tools" install_test_tools "${@:2}"
     [ -z "$preset" ] || phase "build $preset (1)" compile "$preset" sawt_record unit_tests || status=1
     finish_phase || status=1
     [ $status -eq 0 ] || return 1
@@ -144,7 +150,8 @@ prepare() {
 # run_tier TIER: builds its preset unless `built` knows it.
 run_tier() {
     local tier=$1 preset
-    if [ "$tier" = static ]; then
+    [ "$tier" != lint ] || return 0 # it runs in the background
+    if [ "$tier" = scripts ]; then
         phase "JavaScript tests" script_tests
         return
     fi
@@ -158,22 +165,26 @@ run_tier() {
         return 1
     fi
     case $tier in
-    browser) phase browser run_browsers "$preset" ${full:+--full} ${sample:+--sample} ;;
+    browser) phase browser run_browsers "$preset" ${full:+--full} ;;
+    workshops) phase "whole workshops" run_browsers "$preset" "$workshops_file" ;;
+    pages) phase "other browser tests" run_browsers "$preset" --except "$workshops_file" ;;
     everywhere) SAWT_EVERYWHERE=1 phase everywhere run_browsers "$preset" --full ;;
     *) phase "CTest $preset" run_ctest "$preset" --output-log "$PWD/$gate_dir/ctest-$preset.log" ;;
     esac
 }
 
 test_tiers() {
-    local tier first_preset='' full='' background='' launcher=() result=passed
+    local tier first_preset='' full='' background='' launcher=() tiers=() result=passed
     local -A built=()
     for tier in "$@"; do
         case $tier in
-        static | unit | asan | tsan | browser | everywhere) ;;
-        *) fail "unknown tier $tier: use static, unit, asan, tsan, browser or everywhere; or full, or quick AREA" ;;
+        static) tiers+=(scripts lint) ;;
+        scripts | suites | workshops | lint | pages | unit | asan | tsan | browser | everywhere) tiers+=("$tier") ;;
+        *) fail "unknown tier $tier: use scripts, suites, workshops, lint, pages, static, unit, asan, tsan, browser or everywhere; or full, or quick AREA" ;;
         esac
         first_preset=${first_preset:-$(preset_of "$tier")}
     done
+    set -- "${tiers[@]}"
     [ "${SAWT_FULL:-}" != 1 ] || full=yes
     rm -rf $gate_dir
     mkdir -p $gate_dir
@@ -181,12 +192,12 @@ test_tiers() {
     # Recording a long stack trace for every allocation is slow. A test that is run by itself has the defaults.
     export ASAN_OPTIONS=malloc_context_size=4:quarantine_size_mb=32:${ASAN_OPTIONS:-}
 
-    if prepare "$first_preset"; then
+    if prepare "$first_preset" "$@"; then
         background=''
-        if [[ " $* " == *" static "* ]]; then
+        if [[ " $* " == *" lint "* ]]; then
             # clang-tidy needs the compile commands and the generated headers. At the lowest priority the linters use
             # the time that tests spend waiting, and do not slow them.
-            if phase "generate" compile asan sawt_words; then start_phase 19 "lint" lint; else result=FAILED; fi
+            if phase "generate" compile test sawt_words; then start_phase 19 "lint" lint; else result=FAILED; fi
         fi
         for tier in "$@"; do run_tier "$tier" || result=FAILED; done
         [ -z "$background" ] || finish_phase || result=FAILED
@@ -233,7 +244,7 @@ quick_pages() {
 quick_ctest() {
     local area=$1 programs
     mapfile -t programs < <(grep -oP '(?<=TARGET_FILE:)[\w-]+' "tests/$area/CMakeLists.txt" | sort -u)
-    if [ "$area" = nodes ] || [ "$area" = online ]; then install_test_tools; fi
+    if [ "$area" = nodes ] || [ "$area" = online ]; then install_test_tools suites; fi
     compile quick sawt_record "tests/$area/all" "${programs[@]}"
     run_ctest quick --label-regex "^$area\$"
 }
@@ -247,7 +258,7 @@ test_quick() {
         quick_pages "$area"
     elif [ "$area" = browser ] && [ -f "tests/browser/${2:-}.test.mjs" ]; then
         install_build_tools
-        install_missing "${test_packages[@]}"
+        install_missing "${test_packages[@]}" "${browser_packages[@]}"
         compile quick sawt
         run_browsers quick "tests/browser/$2.test.mjs"
     elif grep -qs add_test "tests/$area/CMakeLists.txt"; then
@@ -261,8 +272,8 @@ test_quick() {
 
 run_tests() {
     case "$*" in
-    "") sample=yes test_tiers static asan browser ;;
-    full) SAWT_FULL=1 browser_preset=release test_tiers static asan browser unit tsan ;;
+    "") test_tiers scripts suites workshops ;;
+    full) SAWT_FULL=1 asan_preset=asan-full browser_preset=release test_tiers static asan browser unit tsan ;;
     windows) test_windows ;;
     macos | "macos "*) test_macos ;;
     toolchains | "toolchains "*) test_toolchains "${@:2}" ;;

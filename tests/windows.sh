@@ -34,7 +34,7 @@ check_under_wine() {
 
 test_windows() {
     install_build_tools
-    install_missing "${test_packages[@]}" wine wine64
+    install_missing "${test_packages[@]}" "${browser_packages[@]}" wine wine64
     build_single_file windows
     compile windows tests/windows/all
     compile release sawt sawt-load conformance_tests

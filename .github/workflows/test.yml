@@ -1,4 +1,4 @@
-# Every pull request runs the same tests as a developer does.
+# Every pull request runs the suites, the linters, every browser test and the sanitizers.
 name: Test
 
 on:
@@ -19,8 +19,6 @@ jobs:
       image: debian:12
       # The tests create network namespaces and mounts, and browsers need shared memory.
       options: --privileged --shm-size=2g --init
-    env:
-      SAWT_STRICT_SKIPS: '1'
     steps:
       - name: Install git
         run: apt-get update -qq && apt-get install -qq -y --no-install-recommends git ca-certificates
@@ -28,4 +26,4 @@ jobs:
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: ./dev test
+      - run: .ci/run

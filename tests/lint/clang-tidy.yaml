@@ -1,4 +1,4 @@
-# Checks for every C++ file that is not listed in exempt.txt. `./dev test static` runs them through tidy.mjs.
+# Checks for every C++ file that is not listed in exempt.txt. `./dev test lint` runs them through tidy.mjs.
 Checks: >
   -*,
   bugprone-*,
