@@ -67,7 +67,7 @@ export default [
     },
   },
   {
-    files: ['web/{phone,stage,desk,records,check,shared}/**/*.{js,jsx}'],
+    files: ['web/{phone,stage,desk,records,check,recount,shared}/**/*.{js,jsx}'],
     languageOptions: { globals: globals.browser },
     rules: browserRules,
   },
@@ -85,6 +85,7 @@ export default [
     // Functions here are also sent to run inside a page.
     files: [
       'tests/{browser,gallery}/**/*.mjs',
+      'tests/bench/verify.mjs',
       'tests/load/compare/{projector_drawing,console_editing,bare_chromium}.mjs',
     ],
     languageOptions: { globals: { ...globals.node, ...globals.browser } },

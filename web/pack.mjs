@@ -121,7 +121,7 @@ function phonePage(files, lang, hashedNames) {
 
 /**
  * The page that recounts a log, which must work from a stick: it asks for nothing, and brings its policy along. The library is the
- * record and the count as WebAssembly (server/wasm/), gzip in base 64; without it the page says what it cannot recount.
+ * record and the count as WebAssembly (server/wasm/), gzip in base 64; without it the page counts once and checks no signature.
  */
 async function checkPage(library, fontFiles) {
   const fonts = new Map(
@@ -133,7 +133,7 @@ async function checkPage(library, fontFiles) {
   const { html, scriptHash, styleHash, sources } = await bundlePage(web, 'check', fonts, (text) =>
     text.replace('id="library">', () => `id="library">${coded}`),
   );
-  const scripts = `${scriptHash} 'wasm-unsafe-eval'`;
+  const scripts = `'wasm-unsafe-eval' ${scriptHash}`;
   const policy = `default-src 'none'; script-src ${scripts}; style-src ${styleHash}; font-src data:; img-src data:; base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'`;
   return { html: html.replace('POLICY', () => policy), scriptHash: scripts, styleHash, sources };
 }
@@ -183,8 +183,7 @@ for (const name of pageNames) {
       sources.push(...page.sources);
       // A megabyte that is mostly compressed already: to look long for more would take minutes.
       await addPage(name, page, { gzip: gzipSync(page.html, { level: 9 }) });
-      if (!library)
-        console.log('check: packed without the library, so it recounts the simple methods alone (./dev library)');
+      if (!library) console.log('check: packed without the library, so it checks no signatures (./dev library)');
       continue;
     }
     if (name === 'desk') {

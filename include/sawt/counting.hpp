@@ -5,7 +5,7 @@
 // To add a method: write server/record/counting/NAME.cpp with a class derived from counting_rule and a `make_NAME`, put
 // a `tell_NAME` that says why a result is what it is into server/record/explain, and add the method's line to
 // server/record/counting/methods.inc. Its name goes into the books of words (web/words), and its section into
-// server/record/counting-rules.txt, from which outsiders count, as tests/counting/outsider does. Nothing else changes:
+// server/record/counting-rules.txt, and the independent recount in web/recount counts it too. Nothing else changes:
 // agenda, fold, log, pages, report and `sawt count` know a method by the forms that its line names.
 #pragma once
 

@@ -154,7 +154,7 @@ inEachEngine('the check page from a stick', (place) => {
         );
         assert.equal(card.check, check);
         assert.equal(card.ballots, String(ballots));
-        assert.equal(card.verdict, id === 'order' ? 'uncounted' : 'right', 'two programs agree where both count');
+        assert.equal(card.verdict, 'right', 'two programs agree');
         if (id !== 'order') assert.deepEqual(card.lead.sort(), [...result.winners].sort());
       }
     }

@@ -32,7 +32,7 @@ inEachEngine('the check page of a presented day', (place) => {
     }));
     assert.deepEqual(found.finding, { verdict: 'unproven', programs: '2' });
     assert.equal(found.differences, '');
-    assert.deepEqual(found.verdicts, ['uncounted', 'right', 'right', 'right']);
+    assert.deepEqual(found.verdicts, ['right', 'right', 'right', 'right']);
     assert.equal(found.threats, 'Cheap imports');
     assert.ok(found.text.includes(markup));
   });

@@ -8,10 +8,10 @@ import { test } from 'node:test';
 
 import { examine } from '../../web/check/examine.js';
 import { openLibrary } from '../../web/check/library.js';
-import { compareRounds } from '../../web/records/compare.js';
-import { channelsOf } from '../../web/records/count.js';
-import { replay } from '../../web/records/recount.js';
-import { recount } from '../counting/outsider/log.mjs';
+import { compareRounds } from '../../web/recount/compare.js';
+import { channelsOf } from '../../web/recount/round.js';
+import { replay } from '../../web/recount/replay.js';
+import { describeVotes } from '../../web/recount/results.js';
 import { Voter } from '../support/client.mjs';
 import { commandOutput } from '../support/program.mjs';
 import { agenda, optionIds } from './room/agenda.mjs';
@@ -84,15 +84,14 @@ test('phones, a tablet and corrected hands are one tally, with one split, in eve
     const library = await openLibrary(readFileSync(new URL('../../build/wasm/record.wasm', import.meta.url)));
     const checked = await examine(new Blob([log]), { key: '', checkpoint: '' }, library, {
       progress() {},
-      stopped: () => false,
     });
     const [{ channels, result }] = checked.tallies;
     assert.deepEqual({ split: channels, scores: result.scores }, wanted, 'on the check page');
     assert.deepEqual(checked.verdicts[0].differences, []);
   }
   results.items.find(({ id }) => id === 'one').rounds[0].channels = { phone: 5, hands: 15, tablet: 2 };
-  assert.deepEqual(compareRounds(replay(log), results)[0].differences, [{ what: 'tablet', log: '3', wall: '2' }]);
-  const [[round]] = recount(log.trim().split('\n'))
+  assert.deepEqual(compareRounds(replay(log), results)[0].differences, [{ what: 'tablet', log: 3, shown: 2 }]);
+  const [[round]] = describeVotes(replay(log))
     .filter(({ id }) => id === 'one')
     .map(({ rounds }) => rounds);
   assert.deepEqual(

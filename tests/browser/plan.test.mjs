@@ -6,8 +6,8 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { compareRounds } from '../../web/records/compare.js';
-import { replay } from '../../web/records/recount.js';
+import { compareRounds } from '../../web/recount/compare.js';
+import { replay } from '../../web/recount/replay.js';
 import { hostile, StrategyDay, written } from '../plan/strategy_day.mjs';
 import { unzipped } from '../plan/word_file.mjs';
 import { top } from '../support/packages.mjs';

@@ -248,7 +248,7 @@ function verified(forgery, { key: known, code, checkpoint, archive }) {
 /** What the page says, with the library and without. */
 async function onPage(forgery, { key: known = '', code = '', checkpoint = '', archive }, opened) {
   const note = archive ? archive.checkpoint(archive === key ? log : turned) : checkpoint;
-  const world = { progress() {}, stopped: () => false, pause: async () => {} };
+  const world = { progress() {} };
   return examine(new Blob([forgery]), { key: known, code, checkpoint: note }, opened, world);
 }
 

@@ -73,7 +73,7 @@ test('a file that is not a log is not called altered', async () => {
     const { status, stderr } = verify(saved(content));
     assert.equal(status, 2);
     assert.match(stderr, /is not a Sawt log/);
-    const world = { progress() {}, stopped: () => false, pause: async () => {} };
+    const world = { progress() {} };
     assert.equal((await examine(new Blob([content]), { key: '', checkpoint: '' }, null, world)).end, 'not-a-log');
   }
 });

@@ -24,13 +24,19 @@ target_link_libraries(counting_property_tests PRIVATE sawt::sawt sawt_random_bal
 sawt_precompile(counting_property_tests REUSE_FROM sawt_test_headers)
 add_test(NAME counting_property COMMAND counting_property_tests)
 
-# An outsider's count, from the text of the rules alone, against votes and whole workshops that the library held.
+# The independent recount (web/recount) against the server.
 if(SAWT_SERVER)
   find_program(NODE node REQUIRED)
-  add_executable(held_votes outsider/held_votes.cpp)
+  add_executable(held_votes recount/held_votes.cpp)
   target_link_libraries(held_votes PRIVATE sawt_core sawt_random_ballots sawt_options)
   target_compile_definitions(held_votes PRIVATE SAWT_SAMPLE="${PROJECT_SOURCE_DIR}/server/agendas/hebron-sample.json"
     SAWT_AGENDAS="${CMAKE_CURRENT_SOURCE_DIR}/agendas")
-  add_test(NAME counting_outsider COMMAND ${NODE} --test ${CMAKE_CURRENT_SOURCE_DIR}/outsider)
-  set_tests_properties(counting_outsider PROPERTIES ENVIRONMENT SAWT_HELD_VOTES=$<TARGET_FILE:held_votes>)
+  set(workshops {1000/10000})
+  if(SAWT_SANITIZE)
+    set(workshops {260/1000})  # each one starts the program, which a sanitizer makes slow
+  endif()
+  add_test(NAME counting_recount
+    COMMAND ${NODE} --test-reporter=spec ${CMAKE_CURRENT_SOURCE_DIR}/recount/server.test.mjs ${workshops} {seed})
+  set_tests_properties(counting_recount PROPERTIES ENVIRONMENT
+    "SAWT_HELD_VOTES=$<TARGET_FILE:held_votes>;SAWT_PROGRAM=$<TARGET_FILE:sawt>")
 endif()

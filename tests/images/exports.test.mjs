@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
 import { unzipOne } from '../../web/check/zip.js';
-import { compareRounds } from '../../web/records/compare.js';
-import { replay } from '../../web/records/recount.js';
+import { compareRounds } from '../../web/recount/compare.js';
+import { replay } from '../../web/recount/replay.js';
 import { paragraphsOf, unzipped } from '../plan/word_file.mjs';
 import { call, create } from '../support/http.mjs';
 import { need } from '../support/packages.mjs';

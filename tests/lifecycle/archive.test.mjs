@@ -6,8 +6,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { compareRounds } from '../../web/records/compare.js';
-import { replay } from '../../web/records/recount.js';
+import { compareRounds } from '../../web/recount/compare.js';
+import { replay } from '../../web/recount/replay.js';
 import { facilitator, server, voters } from '../browser/room/suite.mjs';
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { admin, call, create, outcome } from '../support/http.mjs';

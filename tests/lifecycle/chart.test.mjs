@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { replay } from '../../web/records/recount.js';
+import { replay } from '../../web/recount/replay.js';
 import { agendaOf, closedRounds, vote } from '../releases/client.mjs';
 import { connect, Facilitator } from '../support/client.mjs';
 import { Server } from '../support/server.mjs';

@@ -41,8 +41,6 @@ for (const [name, entry, events] of logs)
     const onPage = (library) =>
       examine(new Blob([input]), { key: key.text, checkpoint: '' }, library, {
         progress() {},
-        stopped: () => false,
-        pause: async () => {},
       });
     const alone = await onPage(null);
     assert.deepEqual([alone.book.newer, alone.book.faults, alone.workshop], [entry, [], null]);

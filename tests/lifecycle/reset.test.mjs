@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { replay } from '../../web/records/recount.js';
+import { replay } from '../../web/recount/replay.js';
 import { agendaOf, closedRounds, vote } from '../releases/client.mjs';
 import { connect, Facilitator } from '../support/client.mjs';
 import { readJson } from '../support/http.mjs';

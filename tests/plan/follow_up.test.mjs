@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
-import { replay } from '../../web/records/recount.js';
+import { replay } from '../../web/recount/replay.js';
 import { Shim } from '../faults/shim.mjs';
 import { agendaOf, vote } from '../releases/client.mjs';
 import { connect, Facilitator } from '../support/client.mjs';

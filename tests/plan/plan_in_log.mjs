@@ -1,7 +1,8 @@
-// What a strategy has to say, found in log.jsonl alone: the votes are counted by the outsider who knows the rules of counting only from
-// their text, and the threads are followed here. Nothing is shared with the program.
+// What a strategy has to say, found in log.jsonl alone: the votes are counted by the independent recount, and their
+// provenance links are followed here. Nothing is shared with the program.
 
-import { recount } from '../counting/outsider/log.mjs';
+import { replay } from '../../web/recount/replay.js';
+import { describeVotes } from '../../web/recount/results.js';
 import { recount as proof } from '../browser/room/recount.mjs';
 
 const ballotsThatCount = (/** @type {any[]} */ entries, /** @type {string} */ item) => {
@@ -26,7 +27,7 @@ export function planIn(log) {
       one,
     ]),
   );
-  const votes = new Map(recount(log.split('\n').filter(Boolean)).map(({ id, rounds }) => [id, rounds.at(-1)]));
+  const votes = new Map(describeVotes(replay(log)).map(({ id, rounds }) => [id, rounds.at(-1)]));
   const optionsOf = (id) => items.get(id).options ?? [];
   const named = (item, option) => optionsOf(item).find(({ id }) => id === option).text;
   const grewFrom = (option, item, id) =>

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { compareRounds } from '../../web/records/compare.js';
-import { replay } from '../../web/records/recount.js';
+import { compareRounds } from '../../web/recount/compare.js';
+import { replay } from '../../web/recount/replay.js';
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { Facilitator } from '../support/client.mjs';
 import { admin } from '../support/http.mjs';

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { compareRounds } from '../../web/records/compare.js';
-import { replay } from '../../web/records/recount.js';
+import { compareRounds } from '../../web/recount/compare.js';
+import { replay } from '../../web/recount/replay.js';
 import { need } from '../support/packages.mjs';
 import { StrategyDay } from './strategy_day.mjs';
 import { paragraphsOf, unzipped } from './word_file.mjs';

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { termOf } from '../counting/outsider/words.mjs';
+import { termOf } from '../../web/recount/methods/count.js';
 import { planIn } from './plan_in_log.mjs';
 import { plain, tongue } from './said.mjs';
 import { sampleDay } from './sample_day.mjs';

@@ -8,7 +8,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
-import { admin } from '../support/http.mjs';
+import { verify } from '../../web/recount/verify.js';
+import { admin, call } from '../support/http.mjs';
 import { program, scratchFolder } from '../support/program.mjs';
 import { emptyServer, open, workshopAt } from '../transfer/workshops.mjs';
 import { closedRounds, serve } from './client.mjs';
@@ -58,6 +59,12 @@ for (const { version, expected } of releases)
     );
     const anchors = ['--key', expected.workshop.log_key, '--checkpoint', expected.checkpoint];
     execFileSync(program, ['verify', '-', ...anchors], { input: await server.get('log.jsonl') });
+
+    for (const workshop of server.ready.workshops) {
+      const download = async (route) => (await call({ ...server.ready, ...workshop }, route)).blob(),
+        { status, verdicts } = await verify({ results: await download('results'), log: await download('log.jsonl') });
+      assert.deepEqual([status, verdicts.flatMap(({ differences }) => differences)], ['right', []], workshop.code);
+    }
   });
 
 for (const { version, expected } of releases.filter((one) => one.expected.tied_day))

@@ -5,13 +5,13 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { compareRounds } from '../../web/records/compare.js';
-import { replay } from '../../web/records/recount.js';
+import { compareRounds } from '../../web/recount/compare.js';
+import { replay } from '../../web/recount/replay.js';
 
 const FIRST = process.env.SAWT_SEED ?? '1';
 const SCALE = process.env.SAWT_FULL === '1' ? 10 : 1;
 
-/** @typedef {{seed: number, log: string, refused: number[], results: import('../../web/records/compare.js').Wall}} Run */
+/** @typedef {{seed: number, log: string, refused: number[], results: import('../../web/recount/compare.js').Results}} Run */
 
 /** @param {string} name @param {number} seeds @returns {Run[]} */
 function simulate(name, seeds) {
@@ -30,17 +30,15 @@ function assertAgreement({ seed, log, refused, results }) {
   const book = replay(log),
     lines = log.split('\n'),
     wronglyRefused = book.refusals.filter(({ entry }) => !refused.includes(entry));
-  /** A secret vote has no result while it is open. @param {{item: string, status: string}} round */
-  const isWithheld = ({ item, status }) => status === 'open' && book.items.get(item)?.secrecy === 'secret';
   assert.deepEqual([book.newer, book.faults], [0, []], `seed ${seed}`);
   assert.deepEqual(
     wronglyRefused.map(({ entry, reason }) => `seed ${seed}: ${reason}: ${lines[entry - 1]}`),
     [],
   );
   assert.deepEqual(
-    compareRounds(book, results)
-      .filter((round) => !isWithheld(round))
-      .flatMap(({ item, round, differences }) => differences.map((one) => ({ seed, item, round, ...one }))),
+    compareRounds(book, results).flatMap(({ item, round, differences }) =>
+      differences.map((one) => ({ seed, item, round, ...one })),
+    ),
     [],
   );
 }

@@ -62,6 +62,23 @@ export async function bundle(web, contents, loader, page, plugins = [], format =
   };
 }
 
+/**
+ * An import of `#worker/FILE` gives the bundle of that file under web/ as a string, from which the page starts a worker.
+ * @param {string} web @param {string[]} sources gets the files of each such bundle @returns {esbuild.Plugin}
+ */
+const workerScripts = (web, sources) => ({
+  name: 'worker',
+  setup(build) {
+    build.onResolve({ filter: /^#worker\// }, ({ path }) => ({ path: path.slice(8), namespace: 'worker' }));
+    build.onLoad({ filter: /.*/, namespace: 'worker' }, async ({ path }) => {
+      // A page that is opened from a file cannot start a module worker.
+      const built = await bundle(web, `import './${path}';`, 'js', path, [], 'iife');
+      sources.push(...built.sources);
+      return { contents: `export const script = ${JSON.stringify(built.text)};`, loader: 'js' };
+    });
+  },
+});
+
 /** The icon goes inside too: a browser asks for it before anything else, and the server has no such file. */
 function withIcon(text, web) {
   return text.replace(/(<link rel="icon" href=")(\/[^"]+\.svg)"/, (_, tag, address) => {
@@ -121,6 +138,8 @@ export async function bundlePage(web, page, hashedNames, dress = (html) => html,
     'css',
     page,
   );
+  /** @type {string[]} */
+  const workerSources = [];
   const js = await bundle(
     web,
     importsOf(
@@ -130,7 +149,7 @@ export async function bundlePage(web, page, hashedNames, dress = (html) => html,
     ),
     'js',
     page,
-    [...plugins, pageWords()],
+    [...plugins, pageWords(), workerScripts(web, workerSources)],
   );
   const style = withHashedNames(css.text, hashedNames);
   const code = withHashedNames(js.text, hashedNames);
@@ -142,8 +161,9 @@ export async function bundlePage(web, page, hashedNames, dress = (html) => html,
 
   return {
     html,
-    scriptHash: hashOf(code),
+    // The server puts this after `script-src` in the page's policy.
+    scriptHash: `${hashOf(code)}${workerSources.length > 0 ? '; worker-src blob:' : ''}`,
     styleHash: hashOf(style),
-    sources: [index, join(web, 'shared/icon.svg'), ...css.sources, ...js.sources],
+    sources: [index, join(web, 'shared/icon.svg'), ...css.sources, ...js.sources, ...workerSources],
   };
 }

@@ -21,8 +21,7 @@ import { createComparePage } from './compare/compare_page.js';
 import { createComparison } from './compare/comparison.js';
 import { receiveFromOpener } from './compare/hand_off.js';
 import { readDropped } from './dropped_file.js';
-import { Unreadable, examine } from './examine.js';
-import { bytesOf, openLibrary } from './library.js';
+import { examineFile, hasLibrary, isUnreadable } from './examine_file.js';
 import { createPage } from './page.js';
 
 /** @typedef {{name: string, text: string}} Note */
@@ -56,14 +55,12 @@ let desk = {
   share: 0,
   examined: null,
 };
-let run = 0;
-/** @type {Promise<import('./library.js').Library | null> | null} */
-let library = null;
+let running = new AbortController();
 /** @type {ReturnType<typeof createPage> | null} */
 let page = null;
 /** @type {ReturnType<typeof createComparePage> | null} */
 let compare_page = null;
-const comparison = createComparison({ openLibrary: unpack, storage, changed: draw });
+const comparison = createComparison({ storage, changed: draw });
 
 i18n.subscribe(() => storage.set('lang', i18n.lang));
 i18n.setLang(storage.get('lang') ?? nearestLang(navigator.languages));
@@ -71,19 +68,6 @@ i18n.subscribe(() => {
   page = compare_page = null;
   draw();
 });
-
-/** The library as the page carries it: base 64 of its gzip. A copy without it, or a browser that will not run it, leaves the second program. */
-async function unpack() {
-  const carried = document.getElementById('library')?.textContent ?? '';
-  if (carried.trim() === '') return null;
-  try {
-    const plain = new Blob([bytesOf(carried)]).stream().pipeThrough(new DecompressionStream('gzip'));
-    return await openLibrary(new Uint8Array(await new Response(plain).arrayBuffer()));
-  } catch (error) {
-    console.warn(error);
-    return null;
-  }
-}
 
 /** @param {Partial<Desk>} part */
 function set(part) {
@@ -110,31 +94,23 @@ async function take(files) {
 }
 
 async function start() {
-  const { log, code, key, note } = desk,
-    mine = ++run;
+  const { log, code, key, note } = desk;
+  running.abort();
+  running = new AbortController();
   if (!log) return;
   set({ view: 'busy', share: 0, examined: null });
   try {
-    library = library ?? unpack();
-    const examined = await examine(
-      log,
-      { code: cleanPasted(code), key: cleanPasted(key), checkpoint: note?.text ?? '' },
-      await library,
-      {
-        progress: (share) => mine === run && set({ share }),
-        stopped: () => mine !== run,
-      },
-    );
-    if (!examined || mine !== run) return;
+    const knows = { code: cleanPasted(code), key: cleanPasted(key), checkpoint: note?.text ?? '' },
+      examined = await examineFile({ log, knows }, (share) => set({ share }), running.signal);
+    if (!examined) return;
     if (examined.end === 'not-a-log')
       return set({ view: 'empty', log: null, stranger: { problem: 'file_unknown', name: log.name } });
     i18n.setDigits(examined.workshop?.digits ?? 'latn');
     set({ view: 'done', examined });
   } catch (error) {
     console.warn(error);
-    library = null; // what it was in the middle of is lost, so the next file gets a new one
     // Only what the browser says of the file is the file's fault.
-    if (mine === run) set({ view: error instanceof Unreadable ? 'unreadable' : 'failed', examined: null });
+    set({ view: isUnreadable(error) ? 'unreadable' : 'failed', examined: null });
   }
 }
 
@@ -167,5 +143,5 @@ function draw() {
 }
 
 window.addEventListener('hashchange', draw);
-if (location.hash === '#compare') void receiveFromOpener(comparison.add, comparison.hasLibrary);
+if (location.hash === '#compare') void receiveFromOpener(comparison.add, hasLibrary);
 draw();

@@ -1,10 +1,8 @@
 // What was found, in one sentence, and what it rests on.
 
-import { METHODS } from '../records/read.js';
-import { differenceLine } from '../records/verdict.js';
+import { differenceLines } from '../records/difference_lines.js';
 import { formatDate } from '../shared/dates.js';
 import { el, keyed, setAttr, setShown, setText } from '../shared/dom.js';
-import { methodName } from '../shared/rules.js';
 
 /** @typedef {import('./examine.js').Examined} Examined */
 /** @typedef {import('./library.js').Finding} Finding */
@@ -89,11 +87,7 @@ export function createFinding(i18n) {
     );
     keyed(
       differences,
-      state
-        ? examined.verdicts.flatMap((one) =>
-            one.differences.map((difference) => differenceLine(i18n, state, one, difference)),
-          )
-        : [],
+      state ? differenceLines(i18n, state, examined.verdicts) : [],
       (line) => line,
       (line) => el('li', { dir: 'auto' }, line),
     );
@@ -119,13 +113,12 @@ export function createFinding(i18n) {
 
   /** @param {Examined} examined @returns {string[]} */
   function basis({ finding, book, verdicts }) {
-    const methods = METHODS.map((method) => methodName(i18n, method)).join(i18n.t('and'));
     if (!finding)
       return [
         ...(book?.faults ?? [])
           .slice(0, 1)
           .map(({ line, reason }) => i18n.t(`fault_${reason.replace(/-/g, '_')}`, { line })),
-        i18n.t('one_program', { methods }),
+        i18n.t('one_program'),
       ];
     const { fault, counts } = finding;
     if (fault?.what === 'code') return [i18n.t('altered_no_results')];
@@ -143,7 +136,7 @@ export function createFinding(i18n) {
       ];
     }
     const wrong = verdicts.some((verdict) => verdict.differences.length > 0),
-      twice = verdicts.filter((verdict) => verdict.counted).length;
+      twice = verdicts.length;
     return [
       ...advice(finding).map((key) => i18n.t(key)),
       ...(finding.resaved ? [i18n.t('resaved_why')] : []),

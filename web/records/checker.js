@@ -1,21 +1,24 @@
-// The check: results first, then the log, cut at the entry those results stand for, so that an open round compares too.
-// The count runs in this browser, from the lines alone.
+// The state of Verify now. It downloads the results and then the log, and has them compared in this browser.
 
-import { compareRounds } from './compare.js';
-import { replay } from './recount.js';
-
-/** @typedef {import('./compare.js').Verdict} Verdict */
+/** @typedef {import('../recount/verify.js').Verification} Verification */
 /**
  * @typedef {object} Check
- * @property {'none'|'busy'|'right'|'wrong'|'withheld'|'failed'} status
+ * @property {'none'|'busy'|Verification['status']} status
  * @property {string} [problem]
- * @property {Verdict[]} verdicts
- * @property {import('./recount.js').Recount | null} book
+ * @property {Verification['verdicts']} verdicts
+ * @property {Verification['book']} book
+ * @property {number} [share] of the work that is done, once the files are downloaded
  * @property {number} at when it was done
  */
 
-/** @param {{downloads: ReturnType<typeof import('./downloads.js').createDownloads>, onChange: () => void, now?: () => number}} world */
-export function createChecker({ downloads, onChange, now = () => Date.now() }) {
+/**
+ * @param {object} world
+ * @param {Pick<ReturnType<typeof import('./downloads.js').createDownloads>, 'load'>} world.downloads
+ * @param {typeof import('../recount/verify.js').verify} world.verify
+ * @param {() => void} world.onChange
+ * @param {() => number} [world.now]
+ */
+export function createChecker({ downloads, verify, onChange, now = () => Date.now() }) {
   /** @type {Check} */
   let check = { status: 'none', verdicts: [], book: null, at: 0 };
 
@@ -31,30 +34,15 @@ export function createChecker({ downloads, onChange, now = () => Date.now() }) {
     },
     async run() {
       if (check.status === 'busy') return;
-      set({ status: 'busy' });
+      set({ status: 'busy', share: undefined });
       const results = await downloads.load('results');
-      const log = results.ok ? await downloads.load('log.jsonl') : results;
-      if (!results.ok || !log.ok) return set({ status: 'failed', problem: log.ok ? '' : log.problem });
+      if (typeof results === 'string') return set({ status: 'failed', problem: results });
+      const log = await downloads.load('log.jsonl');
+      if (typeof log === 'string') return set({ status: 'failed', problem: log });
       try {
-        const wall = JSON.parse(results.text);
-        // While a secret vote is open the log is given away up to its opening, and the results go on: there is nothing to compare yet.
-        if (wall.log_until !== undefined)
-          return set({ status: 'withheld', problem: '', book: null, verdicts: [], at: now() });
-        const book = replay(log.text, wall.entry);
-        if (book.newer > 0) return set({ status: 'failed', problem: 'newer' });
-        const verdicts = compareRounds(book, wall);
-        const right =
-          book.faults.length === 0 &&
-          book.entries >= wall.entry &&
-          verdicts.every((verdict) => verdict.differences.length === 0);
-        set({
-          status: right ? 'right' : 'wrong',
-          problem: book.entries < wall.entry ? 'log-short' : '',
-          book,
-          verdicts,
-          at: now(),
-        });
-      } catch {
+        set({ ...(await verify({ results, log }, (share) => set({ share }))), at: now() });
+      } catch (error) {
+        console.warn(error);
         set({ status: 'failed', problem: '' });
       }
     },

@@ -11,7 +11,6 @@ import { printReport } from './print_report.js';
 
 /** @typedef {'jsonl'|'csv'|'xlsx'|'report'|'plan'|'slides'|'pdf'|'archive'|'agenda'} Format */
 /** @typedef {(progress: import('./download_progress.js').Progress) => void} Report */
-/** @typedef {{ok: true, text: string} | {ok: false, problem: string}} Fetched */
 
 /** The report and the sheets come in the language of the page, as far as the workshop has it. @type {Record<Format, {address: (lang: string) => string, ending: string}>} */
 const FILES = {
@@ -52,11 +51,7 @@ export function createDownloads({ code, key, i18n }) {
   }
 
   return {
-    /** @param {string} name @returns {Promise<Fetched>} */
-    async load(name) {
-      const got = await request(name);
-      return typeof got === 'string' ? { ok: false, problem: got } : { ok: true, text: await got.text() };
-    },
+    load: request,
     /** @param {Format} format @param {import('../shared/store.js').State} state @param {Report} [report] @param {boolean} [as_adopted] the plan, where the file has it, without later status and news @returns {Promise<string>} what went wrong, or nothing */
     async save(format, state, report, as_adopted = false) {
       const { address: addressIn, ending } = FILES[format],

@@ -5,10 +5,12 @@
 //   [data-view]    on <body>: connecting, records, ended
 //   [data-act]     download-plan, download-slides, download-pdf, chart-png, chart-svg, chart-copy, chart-by-group, download-archive, download-report, download-xlsx, download-csv, download-jsonl, download-check, download-blt, download-preflib, download-pabulib, download-abif, check, print, language, theme, again
 //   [data-check]   on the verdict: none, busy, right, wrong, failed
-//   [data-item], [data-round]  on a round's card; [data-verdict] on its line: right, wrong, uncounted; [data-secrecy] on its badge
+//   [data-item], [data-round]  on a round's card; [data-verdict] on its line: right, wrong; [data-secrecy] on its badge
 //   [data-fact]    ballots, abstained, turnout, check; [data-option] on a row of the result
 
 import { words } from '#words/core+result+sheet+pages+costs+plan+downloads+records';
+import { script } from '#worker/records/verify_worker.js';
+import { runJob } from '../recount/worker.js';
 import { setAttr } from '../shared/dom.js';
 import { createI18n, nearestLang } from '../shared/i18n.js';
 import { connectWith } from '../shared/key_socket.js';
@@ -41,7 +43,11 @@ let language = '';
 
 const store = createStore(draw);
 const downloads = createDownloads({ code, key, i18n });
-const checker = createChecker({ downloads, onChange: store.schedule });
+const checker = createChecker({
+  downloads,
+  verify: (files, progress = () => {}) => runJob(script, files, progress),
+  onChange: store.schedule,
+});
 
 const socket = connectWith({
   code,

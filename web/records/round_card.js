@@ -189,7 +189,7 @@ export function createRoundCard(i18n, files, chart) {
       mine && (status === 'right' || status === 'wrong') && (mine.ballots === cast || mine.differences.length > 0);
     setShown(verdict, !!known);
     if (!mine || !known) return;
-    const kind = mine.differences.length > 0 ? 'wrong' : mine.counted ? 'right' : 'uncounted';
+    const kind = mine.differences.length > 0 ? 'wrong' : 'right';
     setAttr(verdict, 'data-verdict', kind);
     setText(verdict, i18n.t(`verdict_${kind}`, { n: mine.ballots }));
   }

@@ -1,10 +1,9 @@
-// The logs of a comparison. It verifies them one after another, because the library holds one log at a time.
+// The logs of a comparison. It verifies them one after another, which limits the memory that it needs.
 
 import { cleanPasted } from '../../shared/text_input.js';
 import { readDropped } from '../dropped_file.js';
-import { Unreadable, examine } from '../examine.js';
+import { examineFile, isUnreadable } from '../examine_file.js';
 import { dayOf } from './csv.js';
-import { asLibrary } from './served_results.js';
 import { summarise, withoutRepeats } from './summary.js';
 import { readMatches } from './themes.js';
 
@@ -33,11 +32,10 @@ async function matchesIn(file) {
 
 /**
  * @param {object} world
- * @param {() => Promise<import('../library.js').Library | null>} world.openLibrary
  * @param {ReturnType<typeof import('../../shared/storage.js').openStorage>} world.storage
  * @param {() => void} world.changed
  */
-export function createComparison({ openLibrary, storage, changed }) {
+export function createComparison({ storage, changed }) {
   /** @type {Source[]} */
   let sources = [];
   /** @type {{problem: string, name: string}[]} files that were not added */
@@ -45,32 +43,33 @@ export function createComparison({ openLibrary, storage, changed }) {
   let matches = readMatches(storage.get('matches')) ?? [],
     last_id = 0,
     queue = Promise.resolve();
-  /** @type {ReturnType<typeof openLibrary> | null} */
-  let opened = null;
+  /** @type {Map<Source, AbortController>} */
+  const running = new Map();
 
-  /** @param {Source} source @param {() => boolean} stopped */
-  async function read({ log, anchor, served }, stopped) {
+  /** @param {Source} source @param {AbortSignal} signal */
+  async function read({ log, anchor, served }, signal) {
     try {
-      const library = served ? asLibrary(served) : await (opened ??= openLibrary());
-      if (!library) return { problem: 'compare_no_library' };
       const typed = cleanPasted(anchor),
         knows = { checkpoint: '', ...(typed.includes('+') ? { key: typed } : { key: '', code: typed }) },
-        examined = await examine(log, knows, library, { progress() {}, stopped });
-      return examined && { ...summarise(examined, library.plan, dayOf(new Date())), is_served: served !== undefined };
+        examined = await examineFile({ log, knows, served, with_plan: true }, () => {}, signal);
+      if (!examined) return null;
+      if (examined.end === 'done' && !examined.finding) return { problem: 'compare_no_library' };
+      return { ...summarise(examined, () => examined.plan, dayOf(new Date())), is_served: served !== undefined };
     } catch (error) {
       console.warn(error);
-      opened = null; // its state is lost
-      return { problem: error instanceof Unreadable ? 'unreadable_file' : 'page_failed' };
+      return { problem: isUnreadable(error) ? 'unreadable_file' : 'page_failed' };
     }
   }
 
   /** @param {Source} source @param {string} anchor */
   function verify(source, anchor) {
     Object.assign(source, { anchor, found: null });
-    const stopped = () => !sources.includes(source) || source.anchor !== anchor;
+    const controller = new AbortController();
+    running.get(source)?.abort();
+    running.set(source, controller);
     queue = queue.then(async () => {
-      const found = await read(source, stopped);
-      if (stopped()) return;
+      const found = await read(source, controller.signal);
+      if (controller.signal.aborted) return;
       source.found = found;
       changed();
     });
@@ -102,7 +101,6 @@ export function createComparison({ openLibrary, storage, changed }) {
   return {
     verify,
     setMatches,
-    hasLibrary: async () => (await (opened ??= openLibrary())) !== null,
     /** @param {{file: File, key?: string, served?: Source['served']}[]} files logs, archives or saved matches */
     async add(files) {
       refused = [];
@@ -112,6 +110,8 @@ export function createComparison({ openLibrary, storage, changed }) {
     /** @param {Source} source */
     remove(source) {
       sources = sources.filter((one) => one !== source);
+      running.get(source)?.abort();
+      running.delete(source);
       changed();
     },
     /** @param {Source} source @param {string} vote */

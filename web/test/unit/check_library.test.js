@@ -80,7 +80,7 @@ const events = [
 const lines = entries(events),
   sealed = [...lines, ...seal(lines, key)];
 
-const world = { progress() {}, stopped: () => false };
+const world = { progress() {} };
 /** @param {string[]} file @param {{key?: string, checkpoint?: string}} [knows] the true key, unless a test says otherwise */
 async function examined(file, knows = { key: key.text }, end = '\n') {
   const found = await examine(
@@ -122,13 +122,13 @@ test('a sound log: who signed, what it comes to, and what was refused', async ()
   assert.equal(dots.result.turnout.ballots, 40);
   assert.deepEqual(irv.result.winners, ['C']);
   assert.match(dots.explained.how.en, /5 points/);
-  // Two programs that share no line: one knows dots, both know ballots and check codes.
+  // Two programs that share no line.
   assert.deepEqual(
-    verdicts.map(({ item, counted, differences }) => [item, counted, differences]),
+    verdicts.map(({ item, differences }) => [item, differences]),
     [
-      ['dots', true, []],
-      ['irv', false, []],
-      ['cloud', false, []],
+      ['dots', []],
+      ['irv', []],
+      ['cloud', []],
     ],
   );
   assert.deepEqual(
@@ -243,8 +243,8 @@ test('without the library the second program counts alone, and says where a log 
     tallies.map(({ item, result }) => [item, Boolean(result)]),
     [
       ['dots', true],
-      ['irv', false],
-      ['cloud', false],
+      ['irv', true],
+      ['cloud', true],
     ],
   );
   assert.equal((await alone(lines.filter((_, i) => i !== 9))).book.faults[0].line, 10);
@@ -280,8 +280,8 @@ test('a secret vote is counted by both programs from what was opened, and has no
   assert.deepEqual([finding.counts.ballots, finding.counts.replaced, finding.refused], [8, 1, {}]);
   assert.deepEqual(tallies[0].result.scores, { A: 3, B: 2, C: 2 });
   assert.deepEqual(
-    verdicts.map(({ counted, differences }) => [counted, differences]),
-    [[true, []]],
+    verdicts.map(({ differences }) => differences),
+    [[]],
   );
   assert.match(workshop.items[0].check, /^[0-9A-Z]{4}-[0-9A-Z]{4}$/);
 

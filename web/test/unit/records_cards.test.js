@@ -1,7 +1,7 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { countRound } from '../../records/count.js';
-import { replay } from '../../records/recount.js';
+import { countRound } from '../../recount/round.js';
+import { replay } from '../../recount/replay.js';
 import { agenda, ballot, close, open } from './small_log.js';
 
 /** @param {Record<string, unknown>[]} events @param {object} [vote] changes to the agenda's vote */
@@ -15,7 +15,7 @@ function recount(events, vote) {
     };
   const book = replay([first, ...events].map((event, i) => JSON.stringify({ entry: i + 1, ...event })).join('\n'));
   assert.deepEqual([book.newer, book.faults], [0, []]);
-  const item = /** @type {import('../../records/recount.js').Item} */ (book.items.get('first'));
+  const item = /** @type {import('../../recount/replay.js').Item} */ (book.items.get('first'));
   return { book, reasons: book.refusals.map(({ reason }) => reason), result: countRound(item, item.rounds[0]) };
 }
 
@@ -90,7 +90,12 @@ test('questions have ids of their own, and an idea must name a category', () => 
     [
       ...[cards, claim('p1', 1), { type: 'questions', mode: 'open' }],
       ...['a1', 'a2'].map((voter) => ({ type: 'ask', voter, id: open.id, text: 'Why?' })),
-      ...[open, idea('good'), idea('other'), { type: 'categorise', item: 'first', category: 'bad' }],
+      ...[
+        open,
+        idea('good'),
+        idea('other'),
+        { type: 'categorise', item: 'first', options: ['an idea'], category: 'bad' },
+      ],
     ],
     { method: 'words', options: undefined, params: { categories } },
   );

@@ -1,8 +1,8 @@
 // Entries that the server accepts, and that the recount must therefore accept too.
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { countRound } from '../../records/count.js';
-import { replay } from '../../records/recount.js';
+import { countRound } from '../../recount/round.js';
+import { replay } from '../../recount/replay.js';
 import { agenda, ballot, close, open } from './small_log.js';
 
 /** @param {Record<string, unknown>[]} events @param {object} [changes] to the agenda */
@@ -10,7 +10,7 @@ function recount(events, changes) {
   const first = { type: 'workshop', code: '482913', format: 4, agenda: { ...agenda, ...changes } };
   const book = replay([first, ...events].map((event, i) => JSON.stringify({ entry: i + 1, ...event })).join('\n'));
   assert.deepEqual(book.faults, []);
-  const item = /** @type {import('../../records/recount.js').Item} */ (book.items.get('first'));
+  const item = /** @type {import('../../recount/replay.js').Item} */ (book.items.get('first'));
   return { book, reasons: book.refusals.map(({ reason }) => reason), result: countRound(item, item.rounds[0]) };
 }
 

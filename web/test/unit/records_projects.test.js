@@ -1,6 +1,6 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { replay } from '../../records/recount.js';
+import { replay } from '../../recount/replay.js';
 import { log } from './small_log.js';
 
 const options = ['1', '2'].map((id) => ({ id, text: id }));
@@ -17,7 +17,7 @@ const sheet = (id, table, seen, after = 0) => ({
 /** @param {string} id @param {string} option */
 const project = (id, option) => ({ type: 'project', id, item: 'tables', round: 1, option, set: { what: id } });
 
-/** @param {import('../../records/recount.js').Recount} book */
+/** @param {import('../../recount/replay.js').Recount} book */
 const written = (book) =>
   [...(book.items.get('tables')?.rounds[0].ballots.values() ?? [])].map(
     ({ ballot }) => /** @type {any} */ (ballot).sheets[0].what,

@@ -3,8 +3,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { createChecker } from '../../records/checker.js';
-import { countRound } from '../../records/count.js';
-import { replay } from '../../records/recount.js';
+import { countRound } from '../../recount/round.js';
+import { replay } from '../../recount/replay.js';
+import { verify } from '../../recount/verify.js';
 
 const options = [
   { id: 'A', text: 'a' },
@@ -56,7 +57,7 @@ const book = (...events) =>
       .map((event, index) => JSON.stringify({ entry: index + 1, ...event }))
       .join('\n'),
   );
-const reasons = (/** @type {import('../../records/recount.js').Recount} */ { refusals }) =>
+const reasons = (/** @type {import('../../recount/replay.js').Recount} */ { refusals }) =>
   refusals.map(({ entry, reason }) => [entry, reason]);
 
 test('a secret ballot needs no group, and one that has a group is refused', () => {
@@ -67,7 +68,7 @@ test('a secret ballot needs no group, and one that has a group is refused', () =
     ballot('s', 'v3', { at: undefined }),
   );
   assert.deepEqual(reasons(all), [[4, 'bad-message']]);
-  const secret = /** @type {import('../../records/recount.js').Item} */ (all.items.get('s'));
+  const secret = /** @type {import('../../recount/replay.js').Item} */ (all.items.get('s'));
   assert.deepEqual([...secret.rounds[0].ballots.keys()], ['v1', 'v3']);
   assert.deepEqual(countRound(secret, secret.rounds[0])?.scores, { A: '2', B: '0' });
 });
@@ -177,12 +178,8 @@ test('while a secret vote is open the check does not judge: the log is kept back
   const log = `${JSON.stringify({ entry: 1, type: 'workshop', code: '482913', agenda })}\n`;
   const checkWith = async (/** @type {object} */ results) => {
     const checker = createChecker({
-      downloads: /** @type {any} */ ({
-        load: async (/** @type {string} */ name) => ({
-          ok: true,
-          text: name === 'results' ? JSON.stringify(results) : log,
-        }),
-      }),
+      downloads: { load: async (name) => new Blob([name === 'results' ? JSON.stringify(results) : log]) },
+      verify,
       onChange() {},
     });
     await checker.run();
@@ -262,7 +259,7 @@ test('a sealed vote is counted from what was opened, in the order of the codes, 
     [15, 'bad-message'],
     [19, 'bad-message'],
   ]);
-  const secret = /** @type {import('../../records/recount.js').Item} */ (all.items.get('s'));
+  const secret = /** @type {import('../../recount/replay.js').Item} */ (all.items.get('s'));
   assert.deepEqual(countRound(secret, secret.rounds[0])?.scores, { A: '4', B: '1' });
   assert.equal(secret.rounds[0].superseded, 1);
   assert.match(secret.rounds[0].check ?? '', /^.{4}-.{4}$/);

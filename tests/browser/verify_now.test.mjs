@@ -1,0 +1,113 @@
+// Verify now accepts the honest results of every method, and names the vote whose winner, score or displayed figure was changed.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { METHODS } from '../../web/recount/method_table.js';
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { connect, newId } from '../support/client.mjs';
+import { WORKSHOPS } from './meaning/votes.mjs';
+import { Records } from './room/people.mjs';
+import { few } from './room/sampling.mjs';
+import { atEnd, facilitator, inEachEngine, server } from './room/suite.mjs';
+
+const favourites = Object.values(WORKSHOPS)
+  .flat()
+  .filter(({ name }) => name.endsWith('/favourite'));
+
+/** One vote of each method, with its ballots. */
+const votes = Object.keys(METHODS).map((method) => {
+  const { item, ballots } =
+    {
+      words: { item: { kind: 'vote', method }, ballots: [{ words: ['kiln', 'fair'] }, { words: ['kiln'] }] },
+      sheets: { item: poll('', { method }), ballots: [{ table: 'a', sheets: [{ what: 'A sample project' }] }] },
+    }[method] ?? favourites.find((one) => one.item.method === method);
+  return { item: { ...item, id: method, title: `Vote by ${method}.` }, ballots };
+});
+
+/** Each changes the first round of a vote in the server's answer. They run in the page. */
+const CHANGES = {
+  winner: ({ result }) => {
+    const loser = result.ranking.flat().pop();
+    if (result.decision.options) result.decision.options = [loser];
+    else result.winners = [loser];
+  },
+  score: ({ result }) => {
+    const [id] = result.ranking.flat();
+    if (id in result.scores) result.scores[id] = 777;
+    else if (result.rounds) result.rounds[0].votes[id] = 777;
+    else result.pairwise[id][result.ranking.flat().pop()] = 777;
+  },
+  figure: (round) => {
+    const [row] = round.sheet.tables[0]?.rows ?? [];
+    if (row) row[1] = 777;
+    else round.voters = 777;
+  },
+};
+
+/** From now on the page gets results in which these votes are changed. */
+const changeAnswers = (records, change, ids) =>
+  records.page.eval(`() => {
+    window.honestFetch ??= window.fetch;
+    window.fetch = async (url, init) => {
+      const answer = await window.honestFetch.call(window, url, init);
+      if (!String(url).endsWith('/results')) return answer;
+      const results = await answer.json();
+      for (const { id, rounds } of results.items) if (${JSON.stringify(ids)}.includes(id)) (${change})(rounds[0]);
+      return new Response(JSON.stringify(results));
+    };
+  }`);
+
+const findings = (records) =>
+  records.page.eval(() => ({
+    lines: [...document.querySelectorAll('.differences li')].map((line) => line.textContent),
+    wrong: [...document.querySelectorAll('[data-item]')]
+      .filter((card) => card.querySelector('.round-verdict').dataset.verdict === 'wrong')
+      .map((card) => card.dataset.item),
+  }));
+
+async function verify(records) {
+  await records.page.eval(() => void (document.querySelector('[data-check]').dataset.check = 'none'));
+  return records.checks();
+}
+
+async function holdVotes(t) {
+  const running = await server(t, agendaOf(votes.map(({ item }) => item)), ['--messages-per-10s', '5000']),
+    desk = await facilitator(t, running),
+    size = Math.max(...votes.map(({ ballots }) => ballots.length)),
+    voters = await Promise.all(Array.from({ length: size }, () => connect(running)));
+  atEnd(t, () => voters.forEach((voter) => voter.close()));
+  for (const { item, ballots } of votes) {
+    await desk.act('open', { item: item.id });
+    const replies = await Promise.all(
+      ballots.map((ballot, at) => voters[at].request({ type: 'cast', id: newId(), item: item.id, round: 1, ballot })),
+    );
+    assert.deepEqual([...new Set(replies.map(({ type }) => type))], ['receipt'], item.id);
+    await desk.act('close', { item: item.id });
+  }
+  return running;
+}
+
+inEachEngine(
+  'Verify now',
+  (place) =>
+    test('accepts every method, and names each vote that was changed', async (t) => {
+      const running = await holdVotes(t),
+        records = await Records.open(await place.context(t), running);
+      await records.seesRounds(votes.length);
+      await records.setsLanguage('en');
+      assert.deepEqual([await verify(records), await findings(records)], ['right', { lines: [], wrong: [] }]);
+
+      for (const [kind, change] of Object.entries(CHANGES))
+        for (const half of [0, 1]) {
+          const ids = votes.filter((_, at) => at % 2 === half).map(({ item }) => item.id);
+          await changeAnswers(records, change, ids);
+          assert.equal(await verify(records), 'wrong', kind);
+          const { lines, wrong } = await findings(records);
+          assert.deepEqual(wrong, ids, kind);
+          assert.deepEqual([...new Set(lines.map((line) => /^Vote by (\w+)\./.exec(line)[1]))], ids, kind);
+          for (const line of lines) assert.doesNotMatch(line, /differs_|undefined|\[object|\{"say"/);
+        }
+    }),
+  few('chromium', 'firefox', 'webkit'),
+);

@@ -1,0 +1,175 @@
+// Seeded workshops around small votes of any method, as logs. Commands come at any moment, so the rules refuse many of them.
+
+import { execFileSync } from 'node:child_process';
+
+import { canonical } from '../../../web/test/unit/sealed_log.js';
+import { runCommand } from '../../support/program.mjs';
+
+const GROUPS = ['north', 'south', 'east', 'nobody'];
+const VOTERS = 14;
+const CATEGORIES = ['good', 'bad'];
+
+/** What held_votes.cpp prints: ballot files of every method with their results, and logs with theirs. */
+export const serverCounts = () =>
+  execFileSync(process.env.SAWT_HELD_VOTES, { encoding: 'utf8', maxBuffer: 2 ** 30 })
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+
+/** A linear congruential generator. @returns {(end: number) => number} */
+function randomFrom(seed) {
+  let state = Math.imul(seed, 0x9e3779b1);
+  return (end) => {
+    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
+    return Math.floor((state / 2 ** 32) * end);
+  };
+}
+
+class Simulation {
+  lines = [];
+  round = 1;
+  minute = 0;
+
+  /** @param {object} file a ballot file, which gives the vote and its ballots @param {number} seed */
+  constructor({ method, params, options, ballots }, seed) {
+    this.below = randomFrom(seed);
+    const is_tables = method === 'sheets',
+      { group_weights, group_mode, ...own } = params,
+      secrecy = is_tables ? 'pseudonymous' : this.oneOf(['pseudonymous', 'pseudonymous', 'named', 'secret']);
+    this.options = options;
+    this.vote = { id: 'vote', kind: 'vote', title: 'Sample', method, secrecy, params: own };
+    if (secrecy !== 'secret' && !is_tables && group_weights)
+      Object.assign(own, { group_weights }, group_mode && { group_mode });
+    if (options.length > 0) this.vote.options = options.map((id) => ({ id, text: `Option ${id}` }));
+    if (!is_tables && this.oneIn(4)) Object.assign(own, { eligible: 5 + this.below(15), quorum: '1/2' });
+    if (method === 'words' && this.oneIn(2)) own.categories = CATEGORIES.map((id) => ({ id, name: id }));
+    if (method === 'plurality' && options.length === 2) this.chooseMotion();
+    else if (!is_tables && this.oneIn(2)) this.vote.decides = !this.oneIn(5);
+    // An invalid ballot stays in the log as long as it is an object of moderate size.
+    this.ballots = [{}, ...ballots.filter((ballot) => JSON.stringify(ballot).length < 2000)];
+    this.ballots = this.ballots.map((ballot) =>
+      Object.fromEntries(Object.entries(ballot).filter(([name]) => !['group', 'voter', 'n', 'weight'].includes(name))),
+    );
+    this.add('workshop', {
+      code: '482913',
+      format: 6,
+      agenda: {
+        ...{ sawt: 1, title: 'Sample', languages: ['en'], items: [this.vote] },
+        groups: GROUPS.map((id) => ({ id, name: id })),
+        settings: { group_limit: 1 + this.below(3), group_required: false },
+      },
+    });
+  }
+
+  oneIn = (n) => this.below(n) === 0;
+  oneOf = (list) => list[this.below(list.length)];
+
+  chooseMotion() {
+    if (this.oneIn(2)) this.vote.in_favour = this.oneOf(this.options);
+    else this.vote.options.forEach((option, at) => (option.text = ['Yes', 'No'][at]));
+  }
+
+  add(type, fields) {
+    if (this.oneIn(8)) this.minute += 1;
+    const at = new Date(Date.UTC(2026, 10, 24, 8, this.minute)).toISOString().replace('.000', '');
+    this.lines.push(canonical(JSON.parse(JSON.stringify({ ...fields, type, at, entry: this.lines.length + 1 }))));
+  }
+
+  command(type, fields) {
+    this.add(type, { by: 'facilitator', id: `command-${this.lines.length}`, item: 'vote', ...fields });
+  }
+
+  groupOf = (voter) => (voter === VOTERS - 1 ? undefined : GROUPS[[0, 1, 0, 1, 2, 0][voter % 6]]);
+  join = (voter) => this.add('join', { participant: `v${voter}`, group: this.groupOf(voter), name: 'Sample name' });
+
+  someBallot() {
+    const ballot = { ...this.oneOf(this.ballots) };
+    if (this.vote.params.categories && Array.isArray(ballot.words))
+      ballot.categories = ballot.words.map(() => this.oneOf(CATEGORIES));
+    return ballot;
+  }
+
+  /** @returns {string} the voter */
+  cast() {
+    const number = this.below(VOTERS),
+      where = { item: 'vote', round: this.round, voter: `v${number}`, channel: this.oneIn(9) ? 'tablet' : 'phone' },
+      ballot = this.someBallot(),
+      id = `ballot-${this.lines.length}`;
+    if (this.vote.secrecy === 'secret') this.add('sealed', { ...where, once: id, sealed: 'AAAA' });
+    else if (this.vote.method === 'sheets')
+      this.add('ballot', {
+        ...where,
+        id,
+        ballot,
+        voter: `table-${this.options.includes(ballot.table) ? ballot.table : 'x'}`,
+      });
+    else this.add('ballot', { ...where, id, ballot, group: this.groupOf(number) });
+    return where.voter;
+  }
+
+  /** @param {string[]} voters of the round */
+  correct(voters) {
+    const texts = this.ballots.flatMap(({ words }) => words ?? []).filter((text) => typeof text === 'string' && text),
+      some = (list) => [this.oneOf(list), this.oneOf(list)].slice(this.below(2)),
+      option = this.oneOf(this.options);
+    const commands = [
+      ['exclude', { since: 5, without: voters.length > 0 ? [...new Set(some(voters))] : undefined }],
+      ['stands', { round: 1 + this.below(this.round) }],
+      ['lock', { item: undefined }],
+      [this.oneIn(4) ? 'void' : 'restore', { text: 'A sample reason' }],
+    ];
+    if (option)
+      commands.push(
+        ['void', { option, text: 'A sample reason' }],
+        ['hands', { option, count: this.below(4) }],
+        ...Array.from({ length: 5 }, () => ['tiebreak', { options: some(this.options) }]),
+      );
+    if (this.vote.method === 'words' && texts.length > 0)
+      commands.push(
+        ['cover', { word: this.oneOf(texts), text: 'A sample reason' }],
+        ['uncover', { word: this.oneOf(texts) }],
+        ['part', { options: some(texts) }],
+        ['categorise', { options: some(texts), category: this.oneOf(CATEGORIES) }],
+        ...Array.from({ length: 4 }, () => ['merge', { options: [this.oneOf(texts), ...some(texts)] }]),
+      );
+    this.command(...this.oneOf(commands));
+  }
+
+  /** @param {boolean} closes */
+  holdRound(closes) {
+    const is_secret = this.vote.secrecy === 'secret',
+      voters = [];
+    this.command('open', { sealed: is_secret || undefined });
+    for (let left = this.below(this.oneIn(3) ? 5 : 30); left > 0; left--)
+      if (this.oneIn(12)) this.correct(voters);
+      else if (this.oneIn(11)) this.join(this.below(VOTERS));
+      else voters.push(this.cast());
+    if (!closes) return;
+    this.command('close', { voters: this.oneIn(2) ? { all: 12, groups: { north: 6, south: 4, none: 1 } } : undefined });
+    for (let n = 1; is_secret && n <= new Set(voters).size; n++)
+      this.add('opened', { item: 'vote', round: this.round, n, code: `7K2M-${1000 + n}`, ballot: this.someBallot() });
+    for (let left = this.below(8); left > 0; left--) this.correct(voters);
+  }
+
+  play() {
+    for (let voter = 0; voter < VOTERS; voter++) if (!this.oneIn(6)) this.join(voter);
+    this.holdRound(true);
+    if (this.vote.method === 'delphi' || this.oneIn(3)) {
+      this.command('round');
+      this.round += 1;
+      this.holdRound(!this.oneIn(3));
+    }
+    return this.lines.map((line) => `${line}\n`).join('');
+  }
+}
+
+/**
+ * @param {object} file @param {number} seed
+ * @returns {{log: string, results: object}} a log, and the results that the server gives for it
+ */
+export function simulateWorkshop(file, seed) {
+  const log = new Simulation(file, seed).play(),
+    { results, fault } = JSON.parse(runCommand(['verify', '-', '--json'], { input: log }).stdout);
+  if (!results?.items) throw new Error(`seed ${seed}: the server cannot read the log: ${JSON.stringify(fault)}`);
+  return { log, results };
+}

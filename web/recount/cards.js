@@ -1,0 +1,103 @@
+// Voting cards in the recount: who holds which, and how many people are entitled to vote in a round. Pure.
+
+import { ballotsOf } from './round.js';
+import { votersOf } from './sealed.js';
+
+const CARDS_MAX = 2000;
+const GENERATIONS_MAX = 20;
+
+/** @typedef {import('./replay.js').Context} Context */
+/** @typedef {import('./replay.js').Item} Item */
+/** @typedef {{group: string, generation: number, revoked: boolean, holder: string, was_claimed: boolean}} Card `holder` is '' for nobody */
+/** @typedef {{all: Card[], held: Map<string, Card>, claimed: number}} Cards `claimed` counts those that were ever claimed */
+
+/** @returns {Cards} */
+export const noCards = () => ({ all: [], held: new Map(), claimed: 0 });
+
+/** Every card is unclaimed again. @param {Cards} cards */
+export function releaseCards(cards) {
+  for (const card of cards.all) Object.assign(card, { holder: '', was_claimed: false });
+  cards.held.clear();
+  cards.claimed = 0;
+}
+
+/** @param {Cards} cards */
+const validCards = ({ all }) => all.filter((card) => !card.revoked).length;
+
+/**
+ * Fixes how many may vote in the item's current round, unless the agenda gives that number.
+ * @param {Context} context @param {Item} item
+ */
+export function updateEligible(context, item) {
+  const { eligible } = item.params,
+    round = item.rounds[item.rounds.length - 1];
+  if (typeof eligible === 'number' || item.method === 'sheets' || !(context.has_cards || eligible === 'cards')) return;
+  const entitled = context.has_cards ? validCards(context.cards) : context.participants.size;
+  round.eligible = Math.max(entitled, ballotsOf(round), 1);
+}
+
+/** @param {Cards} cards @param {{count: number, group?: string}} entry @returns {boolean} whether it is allowed */
+function issue({ all }, { count, group = '' }) {
+  if (!(count >= 1 && all.length + count <= CARDS_MAX)) return false;
+  for (let i = 0; i < count; i++) all.push({ group, generation: 1, revoked: false, holder: '', was_claimed: false });
+  return true;
+}
+
+/** @param {Cards} cards @param {{type: string, card: number}} entry @returns {boolean} whether it is allowed */
+function withdraw({ all, held }, entry) {
+  const card = all[entry.card - 1],
+    revokes = entry.type === 'revoke';
+  if (!card || (revokes ? card.revoked : card.generation >= GENERATIONS_MAX)) return false;
+  held.delete(card.holder);
+  Object.assign(card, { holder: '', revoked: revokes, generation: card.generation + (revokes ? 0 : 1) });
+  return true;
+}
+
+/**
+ * The commands `cards`, `reissue` and `revoke`.
+ * @param {Iterable<Item>} items @param {Context} context @param {any} entry @returns {string | null} why it is refused
+ */
+export function changeCards(items, context, entry) {
+  if (!context.has_cards || (entry.group !== undefined && !context.groups.has(entry.group))) return 'bad-act';
+  if (!(entry.type === 'cards' ? issue : withdraw)(context.cards, entry)) return 'bad-act';
+  for (const item of items) if (item.rounds[item.rounds.length - 1].status === 'open') updateEligible(context, item);
+  return null;
+}
+
+/** @param {Cards} cards @param {any} entry a join that names a card @returns {string | null} */
+function claimFault({ all, held }, { card: number, generation, participant }) {
+  const card = all[number - 1];
+  if (!card || generation > card.generation) return 'wrong-card';
+  if (card.revoked || generation < card.generation) return 'card-revoked';
+  if (card.holder !== '' && card.holder !== participant) return 'card-used';
+  return (held.get(participant) ?? card) === card ? null : 'bad-message';
+}
+
+/**
+ * A join in a workshop with cards. A claim passes a locked door, and may leave the group for later.
+ * @param {Cards} cards @param {any} entry @param {boolean} group_fits @returns {string | null} why it is refused
+ */
+export function joinWithCard(cards, entry, group_fits) {
+  if (entry.name) return 'bad-message';
+  const claims = entry.card !== undefined,
+    fault = claims ? claimFault(cards, entry) : null,
+    card = claims ? cards.all[entry.card - 1] : cards.held.get(entry.participant);
+  if (fault !== null) return fault;
+  if (!card) return 'card-needed';
+  if (card.group !== '' && entry.group !== card.group) return 'bad-message';
+  if (!group_fits && !(claims && entry.group === undefined)) return 'group-needed';
+  if (!card.was_claimed) cards.claimed += 1;
+  Object.assign(card, { holder: entry.participant, was_claimed: true });
+  cards.held.set(entry.participant, card);
+  return null;
+}
+
+/**
+ * Ballots carry no card number, so only their total can be checked.
+ * @param {Context} context @param {Item} item @param {string} voter
+ * @returns {boolean} whether this voter would be one more than there are claimed cards
+ */
+export function exceedsCards(context, item, voter) {
+  const voters = votersOf(item.rounds[item.rounds.length - 1]);
+  return context.has_cards && item.method !== 'sheets' && !voters.has(voter) && voters.size >= context.cards.claimed;
+}

@@ -1,0 +1,364 @@
+// What the facilitator's acts do to a workshop when its log is replayed: which round is open, which one stands, what the agenda holds.
+
+import { secrecyOf } from '../shared/secrecy.js';
+import { attendanceAtClose } from './attendance.js';
+import { changeCards, releaseCards, updateEligible } from './cards.js';
+import { decisionOf } from './decision.js';
+import { approvingOption } from './figures.js';
+import { orderAtClose, orderAtOpen } from './groups.js';
+import { exclude, turnLock } from './latecomers.js';
+import { correctProject } from './projects.js';
+import { arrangeResponses, hideResponse } from './responses.js';
+import { countRound, hasCountedBallot, isValid, total } from './round.js';
+import { forgetCount, isHidden, isOpening, prepareOpening, votersOf } from './sealed.js';
+import { headFault, headOf } from './settings.js';
+
+/** @typedef {import('./replay.js').Context} Context */
+/** @typedef {import('./replay.js').Item} Item */
+/** @typedef {import('./replay.js').Recount} Recount */
+/** @typedef {import('./replay.js').Round} Round */
+
+const HANDS_MAX = 100_000;
+const TEST_PARTICIPANTS_MAX = 10;
+/** They change only what is shown. */
+const NOT_COUNTED = 'show freeze thaw reveal hide countdown questions moderate chart'.split(' ');
+
+/**
+ * @param {Recount} book
+ * @param {Context} context
+ * @param {any} entry
+ * @param {() => string} code of the tree as it is now
+ * @returns {string | null} why the act changes nothing, or null
+ */
+export function act(book, context, entry, code) {
+  // One act has one id; its second entry would be an echo of the first.
+  if (entry.id !== undefined && context.ids.has(`act ${entry.id}`)) return 'used-id';
+  if (entry.id !== undefined) context.ids.add(`act ${entry.id}`);
+  if (entry.type === 'add') return add(book, context.weights, entry);
+  if (entry.type === 'agenda') return change(book, context, entry.what);
+  if (entry.type === 'reset') return reset(book, context, entry.what);
+  if (entry.type === 'reveal' && isOpenSecret(book.items.get(entry.item))) return 'bad-act';
+  if (NOT_COUNTED.includes(entry.type)) return null;
+  if (entry.type === 'lock' || entry.type === 'unlock') return turnLock(context, entry);
+  if (entry.type === 'archive' || entry.type === 'unarchive') return archive(book, context, entry.type === 'archive');
+  if (['cards', 'reissue', 'revoke'].includes(entry.type)) return changeCards(book.items.values(), context, entry);
+  const item = book.items.get(entry.item);
+  if (!item) return 'unknown-item';
+  const round = item.rounds[item.rounds.length - 1],
+    close = (/** @type {Round} */ one) => {
+      if (one.status === 'closed') return;
+      orderAtClose(context, item);
+      updateEligible(context, item);
+      Object.assign(one, {
+        status: 'closed',
+        check: code(),
+        attendance: attendanceAtClose(context, one, entry.voters),
+      });
+      if (one.sealed) prepareOpening(one, context.limit);
+    };
+  switch (entry.type) {
+    case 'open':
+      if (item.kind !== 'vote') return 'not-a-vote';
+      if (entry.round !== undefined && entry.round !== round.round) return 'wrong-round';
+      if (
+        round.void !== undefined ||
+        item.has_progress ||
+        (item.options.length === 0 && item.method !== 'words') ||
+        round.excluded.size > 0 ||
+        (item.secrecy === 'secret' && round.status === 'closed') ||
+        (entry.sealed && item.secrecy !== 'secret')
+      )
+        return 'bad-act';
+      orderAtOpen(context, item, entry.at);
+      if (entry.sealed && round.status === 'waiting') round.sealed = new Set();
+      round.status = 'open';
+      context.has_opened = true;
+      updateEligible(context, item);
+      if (!book.settled.has(item.id)) book.settled.set(item.id, item.secrecy);
+      delete round.check;
+      delete round.attendance;
+      delete round.tie_break;
+      return null;
+    case 'close':
+      if (entry.round !== undefined && entry.round !== round.round) return 'wrong-round';
+      if (item.kind !== 'vote') return 'not-a-vote';
+      if (round.status === 'waiting') return 'not-open';
+      close(round);
+      return null;
+    case 'round':
+      if (round.status !== 'closed' || item.has_progress) return 'bad-act';
+      item.rounds.push(fresh(round.round + 1));
+      return null;
+    case 'replace':
+    case 'remove':
+      if (item.rounds.some((each) => votersOf(each).size + each.hands.size > 0)) return 'has-ballots';
+      if (round.status === 'open') return 'bad-act';
+      if (entry.type === 'replace') return replace(book, context.weights, item, entry.what);
+      book.items.delete(item.id);
+      return null;
+    case 'refused':
+      if (!item.rounds[entry.round - 1]) return 'bad-act';
+      item.rounds[entry.round - 1].refused += total(Object.values(entry.reasons ?? {}));
+      return null;
+    case 'cover':
+    case 'uncover':
+      return hideResponse(item, entry);
+    case 'merge':
+    case 'part':
+    case 'categorise':
+      return arrangeResponses(item, entry);
+    case 'move':
+      return move(book, item, entry.after);
+    case 'amend':
+      return amend(item, entry);
+    case 'void':
+    case 'restore':
+      return item.kind === 'vote' ? annul(item, entry, close) : 'not-a-vote';
+    case 'exclude':
+      return item.kind === 'vote' ? exclude(item, entry, context.limit) : 'not-a-vote';
+    case 'stands':
+      return item.kind === 'vote' ? stand(item, entry) : 'not-a-vote';
+    case 'tiebreak':
+      return item.kind === 'vote' ? breakTie(item, entry) : 'not-a-vote';
+    case 'hands':
+      if (item.kind !== 'vote') return 'not-a-vote';
+      return context.has_cards ? 'bad-act' : raise(item, round, entry);
+    case 'project':
+      return item.kind === 'vote' ? correctProject(item, entry) : 'not-a-vote';
+    default:
+      return 'bad-message';
+  }
+}
+
+/** @param {Recount} book @param {Context} context @param {boolean} archived */
+function archive(book, context, archived) {
+  const rounds = [...book.items.values()].flatMap((item) => item.rounds);
+  if (archived && rounds.some((round) => round.status === 'open' || isOpening(round))) return 'bad-act';
+  context.archived = archived;
+  return null;
+}
+
+/** @param {Item | undefined} item */
+const isOpenSecret = (item) => item !== undefined && isHidden(item, item.rounds[item.rounds.length - 1]);
+
+/** A void round, or a void option of a closed round: why is kept, nothing else changes. @param {Item} item @param {any} entry @param {(round: Round) => void} close */
+function annul(item, entry, close) {
+  const { option } = entry,
+    round = item.rounds[(entry.round ?? item.rounds.length) - 1];
+  if (!round || (option !== undefined && item.options.every(({ id }) => id !== option))) return 'bad-act';
+  if (entry.type === 'restore') {
+    if ((option === undefined ? round.void : round.void_options.get(option)) === undefined) return 'bad-act';
+    if (option === undefined) delete round.void;
+    else round.void_options.delete(option);
+    return null;
+  }
+  if (!entry.text) return 'bad-act';
+  if (round.status === 'waiting') return 'not-open';
+  if (option !== undefined && round.status === 'open') return 'bad-act';
+  if (option === undefined) {
+    close(round);
+    round.void = entry.text;
+  } else {
+    round.void_options.set(option, entry.text);
+  }
+  return null;
+}
+
+/** A round stands whose result is that of the item: the one that was named, else the last; never one that came to nothing. @param {Item} item @returns {Round | undefined} */
+export function officialRound(item) {
+  const may = item.rounds.filter(
+    (round) =>
+      round.status === 'closed' && !isOpening(round) && round.void === undefined && hasCountedBallot(item, round),
+  );
+  return may.find(({ round }) => round === item.named) ?? may[may.length - 1];
+}
+
+/** Another round is named; the counts change in nothing. @param {Item} item @param {any} entry */
+function stand(item, entry) {
+  const { named } = item,
+    before = officialRound(item),
+    wanted = entry.round ?? item.rounds.length;
+  item.named = wanted;
+  if (officialRound(item)?.round === wanted && (named === undefined || before?.round !== wanted)) return null;
+  item.named = named;
+  return 'bad-act';
+}
+
+/**
+ * The facilitator chooses between tied options, or withdraws that choice.
+ * @param {Item} item @param {{round?: number, options?: string[]}} entry
+ */
+function breakTie(item, { round: number = item.rounds.length, options = [] }) {
+  const round = item.rounds[number - 1];
+  if (round?.status !== 'closed' || isOpening(round)) return 'bad-act';
+  if (options.length === 0 && !round.tie_break?.length) return 'bad-act';
+  if (options.length > 0) {
+    const { is, open = [], places = 0, tie_break } = decisionOf(item, round, countRound(item, round)),
+      tied = tie_break?.among ?? (is === 'tied' && item.options.length > 0 ? open : []);
+    if (new Set(options).size < options.length || options.length > (tie_break?.places ?? places)) return 'bad-act';
+    if (options.some((id) => !tied.includes(id) || round.void_options.has(id))) return 'bad-act';
+  }
+  round.tie_break = options;
+  return null;
+}
+
+/** So many hands for an option, in place of what was said of it before. @param {Item} item @param {Round} round @param {any} entry */
+function raise(item, round, { option, count }) {
+  if (item.method !== 'plurality' || !isValid(item, {}, '')) return 'bad-act';
+  if (round.status !== 'open') return round.status === 'closed' ? 'closed' : 'not-open';
+  if (item.options.every(({ id }) => id !== option) || !(Number.isInteger(count) && count >= 0 && count <= HANDS_MAX))
+    return 'bad-act';
+  if (count === 0) round.hands.delete(option);
+  else round.hands.set(option, count);
+  forgetCount(round);
+  return null;
+}
+
+/** Another wording; that voting was open under the earlier one is not forgotten. @param {Recount} book @param {Record<string, string>} weights @param {Item} old @param {any} what */
+function replace(book, weights, old, what) {
+  const item = made(what, weights);
+  if (item.id !== old.id || unsettles(book, item)) return 'bad-act';
+  if (!hasSources(book, what)) return 'bad-agenda';
+  book.items.set(old.id, item);
+  return null;
+}
+
+/** Options can come only from rounds that are closed and not annulled. @param {Recount} book @param {any} what an item */
+function hasSources(book, { carries, options = [] }) {
+  if (carries !== undefined && book.items.get(carries)?.kind !== 'vote') return false;
+  /** @type {{item: string, round?: number}[]} */
+  const sources = options.flatMap((/** @type {any} */ option) => option.from ?? []);
+  return sources.every(({ item, round = 1 }) => {
+    const source = book.items.get(item)?.rounds[round - 1];
+    return source?.status === 'closed' && source.void === undefined;
+  });
+}
+
+/** What was once open under an id, also before it was taken away, keeps its secrecy: phones may still hold ballots for it. @param {Recount} book @param {Item} item */
+function unsettles(book, item) {
+  const was = book.settled.get(item.id);
+  return was !== undefined && was !== item.secrecy;
+}
+
+/** @param {Recount} book @param {Record<string, string>} weights @param {any} entry */
+function add(book, weights, entry) {
+  const item = made(entry.what, weights);
+  if (book.items.has(item.id)) return 'bad-act';
+  if (!hasSources(book, entry.what)) return 'bad-agenda';
+  if (entry.after !== undefined && !book.items.has(entry.after)) return 'unknown-item';
+  if (unsettles(book, item)) return 'bad-act';
+  const all = [...book.items];
+  const at = all.findIndex(([id]) => id === entry.after);
+  all.splice(at < 0 ? all.length : at + 1, 0, [item.id, item]);
+  book.items = new Map(all);
+  return null;
+}
+
+/** @param {Recount} book @param {Item} item @param {string} [after] the first place if absent */
+function move(book, item, after) {
+  if (after !== undefined && !book.items.has(after)) return 'unknown-item';
+  if (after === item.id) return 'bad-act';
+  const others = [...book.items].filter(([id]) => id !== item.id);
+  others.splice(others.findIndex(([id]) => id === after) + 1, 0, [item.id, item]);
+  book.items = new Map(others);
+  return null;
+}
+
+/** The workshop has another title, other groups or settings; or, until somebody joins, all its items anew. @param {Recount} book @param {Context} context @param {any} what */
+function change(book, context, what) {
+  const old = [...book.items.values()],
+    head = headOf(what, context),
+    items = what.items?.map((/** @type {any} */ one) => made(one, head.weights));
+  if (headFault(context, head, old, book.settled, items)) return 'bad-act';
+  if (items?.some((/** @type {Item} */ item) => unsettles(book, item))) return 'bad-act';
+  Object.assign(context, head);
+  book.title = what.title ?? book.title;
+  if (items) book.items = new Map(items.map((/** @type {Item} */ item) => [item.id, item]));
+  else for (const item of old) if (!book.settled.has(item.id)) item.params = weighed(item.own, head.weights);
+  return null;
+}
+
+/** A clean start after a test: nobody has joined, and the votes that were open have new ids. @param {Recount} book @param {Context} context @param {any} what */
+function reset(book, context, what) {
+  const rounds = [...book.items.values()].flatMap((item) => item.rounds),
+    ballots = rounds.map((round) =>
+      [...round.hands.values()].reduce((sum, hands) => sum + hands, votersOf(round).size),
+    );
+  if (Math.max(context.participants.size, ...ballots) > TEST_PARTICIPANTS_MAX) return 'bad-act';
+  if (rounds.some((round) => round.status === 'open' || isOpening(round))) return 'bad-act';
+  /** @type {Item[]} */
+  const items = what.items.map((/** @type {any} */ one) => made(one, context.weights));
+  if (items.some(({ id }) => book.settled.has(id))) return 'bad-act';
+  book.items = new Map(items.map((item) => [item.id, item]));
+  context.participants.clear();
+  context.named.clear();
+  context.merge_order = [];
+  releaseCards(context.cards);
+  context.locked = context.has_opened = false;
+  return null;
+}
+
+/** @param {Item} item @param {any} entry */
+function amend(item, entry) {
+  if (entry.option === undefined) {
+    item.title = entry.text;
+    return null;
+  }
+  const option = item.options.find((each) => each.id === entry.option);
+  if (!option) return 'bad-act';
+  option.text = entry.text;
+  return null;
+}
+
+/** A vote that says nothing of its own about weights has those of the groups. @param {Record<string, any>} own @param {Record<string, string>} weights */
+const weighed = (own, weights) => (Object.keys(weights).length > 0 ? { group_weights: weights, ...own } : own);
+
+/** A parameter that is null counts as absent, but null weights still replace those of the groups. @param {Record<string, any>} params */
+function ownParams(params) {
+  const given = Object.fromEntries(Object.entries(params).filter(([, value]) => value !== null));
+  // Only a workshop with voting cards accepts a quorum without `eligible`.
+  if (given.quorum !== undefined) given.eligible ??= 'cards';
+  return params.group_weights === null ? { ...given, group_weights: {} } : given;
+}
+
+/** @param {any} what an item as in the agenda @param {Record<string, string>} weights @returns {Item} */
+export function made(what, weights) {
+  const own = ownParams(what.params ?? {});
+  const options = (what.options ?? []).map((/** @type {any} */ option) => ({ id: option.id, text: option.text }));
+  return {
+    id: what.id,
+    // Early releases accepted numbers of any length. Such a vote is skipped.
+    kind: /\d{301}/.test(JSON.stringify(own)) ? 'skipped' : (what.kind ?? 'vote'),
+    title: what.title,
+    options,
+    method: what.method ?? '',
+    params: weighed(own, weights),
+    own,
+    decides: what.decides ?? undefined,
+    in_favour: what.in_favour ?? undefined,
+    approving: approvingOption(what),
+    hidden: new Set(),
+    rounds: [fresh(1)],
+    secrecy: secrecyOf(what),
+  };
+}
+
+/** @param {number} round @returns {Round} */
+function fresh(round) {
+  return {
+    round,
+    status: 'waiting',
+    ballots: new Map(),
+    superseded: 0,
+    refused: 0,
+    void_options: new Map(),
+    merged: [],
+    moved: new Map(),
+    excluded: new Set(),
+    on_tablet: new Set(),
+    hands: new Map(),
+    corrected: new Map(),
+    to_open: 0,
+    newest_code: '',
+  };
+}

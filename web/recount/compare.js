@@ -1,0 +1,235 @@
+// Compares the recount of a log with the results that the server shows, round by round. Each difference has both values. Pure.
+
+import { officialRound } from './commands.js';
+import { mismatches } from './differences.js';
+import { METHODS } from './method_table.js';
+import { own } from './numbers.js';
+import { describeRound, votesOf } from './results.js';
+import { ballotsOf } from './round.js';
+import { isHidden } from './sealed.js';
+
+/** @typedef {import('./replay.js').Item} Item */
+/** @typedef {import('./replay.js').Recount} Recount */
+/** @typedef {import('./replay.js').Round} Round */
+/** @typedef {import('../shared/wire.js').T} T */
+/** @typedef {Record<string, any> & {round: number, status: string, ballots: number}} ShownRound */
+/** @typedef {{id: string, title: T, method?: string, stands?: number, rounds: ShownRound[]}} ShownItem */
+/** @typedef {{code: string, entry: number, items: ShownItem[]}} Results the answer of the results route */
+/**
+ * @typedef {object} Difference
+ * @property {string} what its kind; the message `differs_WHAT` names it
+ * @property {string} [option]
+ * @property {string} [group]
+ * @property {unknown} [column] the head of the table column, as a cell
+ * @property {string} [field] the path of a field that has no name of its own
+ * @property {unknown} log the recount's value
+ * @property {unknown} shown
+ */
+/** @typedef {{item: string, title: T, method: string, round: number, status: string, ballots: number, superseded: number, differences: Difference[]}} Verdict */
+/** @typedef {(what: string, log: unknown, shown: unknown, place?: Partial<Difference>) => void} Check notes a difference, if there is one */
+
+/** Fields of a result that are compared as a whole, with the kind of their difference. */
+const NAMED_FIELDS = { winners: 'winners', ranking: 'ranking', tie: 'tie', passed: 'passed' };
+
+/** The server sends only the leading terms of a long list, and says how many it left out. @param {any} result @param {any} shown */
+function leadingTerms(result, shown) {
+  const all = result.ranking.flat(),
+    kept = new Set(all.slice(0, Object.keys(shown.scores ?? {}).length));
+  if (!result.spellings || !shown.untold || kept.size === all.length) return result;
+  const filter = (/** @type {string[] | undefined} */ terms) => terms?.filter((term) => kept.has(term)) ?? [],
+    pick = (/** @type {object} */ byTerm) =>
+      byTerm && Object.fromEntries([...kept].map((term) => [term, own(byTerm, term)])),
+    { decision, tie } = result;
+  return {
+    ...result,
+    ...{ scores: pick(result.scores), spellings: pick(result.spellings), categories: pick(result.categories) },
+    untold: all.length - kept.size,
+    winners: filter(result.winners),
+    tie: tie && { ...tie, options: filter(tie.options) },
+    decision: decision && { ...decision, options: filter(decision.options), open: filter(decision.open) },
+    merged: result.merged?.map(filter).filter((/** @type {string[]} */ list) => list.length > 1),
+    ranking: result.ranking
+      .map((/** @type {string | string[]} */ tier) => filter([tier].flat()))
+      .flatMap((/** @type {string[]} */ tier) => (tier.length > 1 ? [tier] : tier)),
+  };
+}
+
+/** Projects that the facilitator edited are not compared, and annulled ones must not be shown. @param {Round} round @param {any} projects @param {boolean} [is_shown] */
+function uneditedProjects(round, projects, is_shown) {
+  const isAnnulled = (/** @type {string} */ id) => round.void !== undefined || round.void_options.has(id.slice(0, -2));
+  return Object.fromEntries(
+    Object.entries(projects ?? {}).filter(([id]) => (isAnnulled(id) ? is_shown : !round.corrected.has(id))),
+  );
+}
+
+/** @param {any} mine @param {any} shown @param {Check} check */
+function compareDecision({ is, options, ...details }, shown, check) {
+  check('decision', is, shown.is);
+  check('adopted', options, shown.options);
+  for (const name of ['open', 'places', 'needed', 'best', 'of', 'excluded', 'tie_break'])
+    check(name === 'open' ? 'tie' : 'detail', details[name], shown[name], name === 'open' ? {} : { field: name });
+}
+
+/** @param {Round} round @param {any} whole @param {any} shown @param {Check} check */
+function compareResult(round, whole, shown, check) {
+  const { scores, base, turnout, decision, sheets, ...mine } = leadingTerms(whole, shown);
+  compareDecision(decision ?? {}, shown.decision ?? {}, check);
+  for (const option of new Set([...Object.keys(scores), ...Object.keys(shown.scores ?? {})]))
+    check('score', own(scores, option), own(shown.scores, option), { option });
+  for (const [name, what] of Object.entries(NAMED_FIELDS)) check(what, mine[name], shown[name]);
+  check('base', base.value, shown.base?.value);
+  check('base', base.of, shown.base?.of);
+  for (const name of ['ballots', 'empty', 'invalid', 'counted', 'weight'])
+    check(`turnout-${name}`, turnout[name], shown.turnout?.[name]);
+  check('quorum', turnout.quorum_met, shown.turnout?.quorum_met);
+  for (const field of ['turnout', 'superseded']) check('detail', turnout[field], shown.turnout?.[field], { field });
+
+  const compared = ['scores', 'base', 'turnout', 'decision', 'translations', 'universes', ...Object.keys(NAMED_FIELDS)],
+    details = (/** @type {object} */ result) =>
+      Object.fromEntries(Object.entries(result).filter(([name]) => !compared.includes(name))),
+    // A committee's approvals may be sent in the lines of its sheet instead.
+    approvals = shown.approvals && mine.approvals;
+  for (const { path, expected, found } of mismatches(
+    details({ ...mine, approvals, sheets: uneditedProjects(round, sheets) }),
+    details({ ...shown, sheets: uneditedProjects(round, shown.sheets, true) }),
+  )) {
+    const is_unused_rating = path[2] === 'distribution' && expected === undefined && found === 0,
+      option = own(scores, path[1]) === undefined ? undefined : path[1];
+    if (!is_unused_rating)
+      check('detail', expected, found, { option, field: path.filter((_, at) => !option || at !== 1).join('.') });
+  }
+}
+
+/** A bar may be longer or shorter by the thousandth to which it is rounded. @param {Item} item @param {any[]} mine @param {any[]} shown @param {Check} check */
+function compareGroupFigures(item, mine, shown, check) {
+  for (let at = 0; at < Math.max(mine.length, shown.length); at++) {
+    const [[value, length] = [], [shown_value, shown_length] = []] = [mine[at], shown[at]],
+      place = { option: item.options[at]?.id };
+    check('figure', value, shown_value, place);
+    if (!(Math.abs(length - shown_length) <= 1)) check('bar', length, shown_length, place);
+  }
+}
+
+/** @param {any} mine @param {any} shown @param {boolean} is_cut only the leading rows are shown @param {Check} check */
+function compareTable(mine, shown, is_cut, check) {
+  const rows = is_cut ? mine.rows.slice(0, shown.rows?.length) : mine.rows,
+    idsOf = (/** @type {unknown[][]} */ all = []) => all.map(([id]) => id);
+  check('table', [mine.caption, ...mine.heads], [shown.caption, ...(shown.heads ?? [])]);
+  check('order', idsOf(rows), idsOf(shown.rows));
+  const shown_rows = new Map((shown.rows ?? []).map((/** @type {unknown[]} */ [id, ...cells]) => [id, cells]));
+  for (const [id, ...cells] of rows) {
+    const shown_cells = shown_rows.get(id) ?? cells;
+    for (let at = 0; at < Math.max(cells.length, shown_cells.length); at++)
+      check('figure', cells[at], shown_cells[at], { option: id || undefined, column: mine.heads[at] });
+  }
+  check('figure', mine.remarks, shown.remarks);
+}
+
+/** @param {Item} item @param {any} mine @param {any} shown @param {boolean} is_cut @param {Check} check */
+function compareSheet(item, mine, shown, is_cut, check) {
+  check('headline', mine.says, shown.says);
+  /** @type {Map<string, any>} */
+  const lines = new Map((shown.lines ?? []).map((/** @type {any} */ line) => [line.id, line])),
+    // Where a line would only repeat the score, it is not sent.
+    is_optional = ['sums', 'words', 'sheets'].includes(METHODS[item.method].form),
+    expected = mine.lines.filter((/** @type {any} */ { id }) => !is_optional || lines.has(id));
+  check(
+    'order',
+    expected.map((/** @type {any} */ { id }) => id),
+    [...lines.keys()],
+  );
+  for (const { id: option, place, value, notes } of expected) {
+    const line = lines.get(option);
+    if (!line) continue;
+    const shown_notes = line.notes?.filter((/** @type {any} */ note) => !/^tied_(order|backward)$/.test(note.say));
+    check('figure', place, line.place, { option, column: { say: 'place' } });
+    check('figure', value, line.value, { option });
+    check('figure', notes, shown_notes, { option });
+  }
+  for (let at = 0; at < Math.max(mine.tables.length, shown.tables?.length ?? 0); at++)
+    compareTable(mine.tables[at] ?? { heads: [], rows: [] }, shown.tables?.[at] ?? {}, is_cut, check);
+  compareGroupFigures(item, mine.figures ?? [], shown.figures ?? [], check);
+}
+
+/** @param {Recount} book @param {Item} item @param {Round} round @param {ShownRound} shown @param {Check} check */
+function compareRound(book, item, round, shown, check) {
+  const mine = describeRound(book, item, round);
+  for (const name of /** @type {const} */ (['status', 'ballots', 'check', 'voters']))
+    check(name, mine[name], shown[name]);
+  for (const name of /** @type {const} */ (['hands', 'tablet']))
+    check(name, mine.channels?.[name] ?? 0, shown.channels?.[name] ?? 0);
+  for (const name of /** @type {const} */ (['excluded', 'refused'])) check(name, mine[name], shown[name] ?? 0);
+  check('void', mine.void !== undefined, shown.void !== undefined);
+  check('void_options', Object.keys(mine.void_options).sort(), Object.keys(shown.void_options ?? {}).sort());
+  if (!mine.result || !shown.result) {
+    if (round.status !== 'waiting') check('result', !!mine.result, !!shown.result);
+    return;
+  }
+  compareResult(round, mine.result, shown.result, check);
+  compareSheet(item, mine.sheet, shown.sheet ?? {}, !!mine.result.spellings && !!shown.result.untold, check);
+
+  /** @type {any[]} */
+  const shown_groups = shown.groups ?? [],
+    membersOf = (/** @type {any[]} */ groups) => groups.map(({ id, merged }) => merged ?? id);
+  check('groups', membersOf(mine.groups ?? []), membersOf(shown_groups));
+  for (const [at, group] of (mine.groups ?? []).entries()) {
+    const other = shown_groups[at];
+    if (group.merged) check('groups', [group.id], [other?.id]);
+    if (other?.id !== group.id) continue;
+    /** @type {Check} */
+    const checkGroup = (what, log, value, place) => check(what, log, value, { ...place, group: group.id });
+    checkGroup('ballots', group.ballots, other.ballots);
+    checkGroup('voters', group.voters, other.voters);
+    compareResult(round, group.result, other.result ?? {}, checkGroup);
+    compareGroupFigures(item, group.figures, other.figures ?? [], checkGroup);
+  }
+}
+
+/**
+ * @param {Recount} book @param {Item | undefined} item of the log @param {ShownItem | undefined} shown the same vote in the results
+ * @returns {Verdict[]} one for each round that either side has opened
+ */
+export function compareVote(book, item, shown) {
+  const rounds = item?.rounds ?? [],
+    shown_rounds = shown?.rounds ?? [],
+    { id = '', title = '', method = '' } = item ?? shown ?? {};
+  /** @type {Verdict[]} */
+  const verdicts = [];
+  for (const number of new Set([...rounds, ...shown_rounds].map(({ round }) => round))) {
+    const round = rounds[number - 1],
+      others = shown_rounds.filter((one) => one.round === number),
+      is_shown = others.some(({ status, ballots }) => status !== 'waiting' || ballots > 0);
+    // The server lists no result of a round that has not opened, or whose ballots are still secret.
+    if (!is_shown && (!item || !round || round.status === 'waiting' || isHidden(item, round))) continue;
+    /** @type {Difference[]} */
+    const differences = [];
+    /** @type {Check} */
+    const check = (what, log, value, place) => {
+      if (mismatches(log, value).length > 0) differences.push({ what, log, shown: value, ...place });
+    };
+    if (item && round && is_shown) {
+      for (const other of others) compareRound(book, item, round, other, check);
+      if (shown?.method !== undefined) check('method', item.method, shown.method);
+      check('official', officialRound(item) === round, shown?.stands === number);
+    } else check('round', !!round, is_shown);
+    verdicts.push({
+      ...{ item: id, title, method, round: number, status: round?.status ?? others[0].status },
+      ...{ ballots: round ? ballotsOf(round) : 0, superseded: round?.superseded ?? 0, differences },
+    });
+  }
+  return verdicts;
+}
+
+/** @param {Recount} book @param {Results} results @param {(share: number) => void} [progress] @returns {Verdict[]} */
+export function compareRounds(book, results, progress) {
+  const votes = votesOf(book),
+    unknown = results.items.filter(({ id }) => !votes.some((vote) => vote.id === id));
+  return [
+    ...votes.flatMap((item, at) => {
+      progress?.(at / votes.length);
+      const shown = results.items.filter(({ id }) => id === item.id);
+      return (shown.length > 0 ? shown : [undefined]).flatMap((one) => compareVote(book, item, one));
+    }),
+    ...unknown.flatMap((shown) => compareVote(book, undefined, shown)),
+  ];
+}

@@ -1,0 +1,126 @@
+// What a round decided: from its result to the options that it adopts.
+
+import { METHODS, decides } from './method_table.js';
+import { Fraction, whole, zero } from './methods/count.js';
+import { exact, own } from './numbers.js';
+import { ballotsOf, eligibleOf, handsOf } from './round.js';
+
+/** @typedef {import('./methods/count.js').Result} Result */
+/** @typedef {import('./replay.js').Item} Item */
+/** @typedef {import('./replay.js').Round} Round */
+/**
+ * @typedef {object} Decision
+ * @property {'void'|'withheld'|'empty'|'opinion'|'no-quorum'|'tied'|'adopted'|'rejected'} is
+ * @property {string[]} [options] adopted
+ * @property {string[]} [open] still competing
+ * @property {number} [places] that they compete for
+ * @property {string} [needed]
+ * @property {string} [best]
+ * @property {string} [of]
+ * @property {number} [excluded] ballots of late joiners
+ * @property {{options: string[], among: string[], places: number}} [tie_break]
+ */
+
+/** @param {bigint} a @param {bigint} b @returns {bigint} */
+const gcd = (a, b) => (b ? gcd(b, a % b) : a);
+
+/**
+ * The least number of votes above a limit. With weights, votes come in steps of a fraction of a ballot.
+ * @param {Fraction} limit @param {Item} item @param {Result} result
+ */
+function neededAbove(limit, { params }, { scores, turnout }) {
+  const weights = params.group_mode === 'share' ? [] : Object.values(params.group_weights ?? {}),
+    steps = [turnout.weight, ...Object.values(scores), ...weights]
+      .map(exact)
+      .reduce((all, { below }) => (all * below) / gcd(all, below), 1n);
+  return String(new Fraction(limit.times(whole(steps)).floor() + 1n, steps));
+}
+
+/** A motion needs more than its majority, or else more than half. @param {Item} item @param {string} in_favour @param {Round} round @param {Result} result @returns {Decision} */
+function decideMotion(item, in_favour, round, result) {
+  const limit = exact(item.params.majority ?? '1/2').times(exact(result.turnout.weight)),
+    best = exact(result.scores[in_favour]),
+    numbers = { needed: neededAbove(limit, item, result), best: String(best), of: result.turnout.weight };
+  if (best.compare(limit) <= 0) return { is: 'rejected', ...numbers };
+  return round.void_options.has(in_favour)
+    ? { is: 'void', ...numbers }
+    : { is: 'adopted', options: [in_favour], ...numbers };
+}
+
+/** @param {Item} item @param {Round} round @param {Result} result @returns {Decision} */
+function decideSelection(item, round, result) {
+  const { form } = METHODS[item.method],
+    { majority, seats = 1 } = item.params,
+    limit = majority === undefined ? null : exact(majority).times(exact(result.turnout.weight)),
+    isVoid = (/** @type {string} */ id) => round.void_options.has(id);
+  /** @type {Omit<Decision, 'is'>} */
+  const decision = {};
+  if (limit) {
+    const scores = Object.values(result.scores).map(exact);
+    decision.needed = neededAbove(limit, item, result);
+    decision.best = String(scores.reduce((a, b) => (a.compare(b) >= 0 ? a : b), zero));
+    decision.of = result.turnout.weight;
+  }
+  /** @param {string} id */
+  const qualifies = (id) =>
+    form === 'sums'
+      ? exact(own(result.scores, id)).compare(limit ?? zero) > 0
+      : form !== 'committee' || own(result.scores, id) !== null;
+
+  /** @type {string[]} */
+  let open = [],
+    places = 0;
+  if (item.method === 'condorcet' && result.winners.length === 0) [open, places] = [result.smith, 1];
+  else if (result.tie && result.winners.length > seats) [open, places] = [result.tie.options, result.tie.seats];
+  const tied = new Set(open);
+  let adopted = result.winners.filter((id) => qualifies(id) && !tied.has(id));
+  open = open.filter(qualifies);
+
+  const chosen = open.filter((id) => round.tie_break?.includes(id)),
+    room = places + adopted.filter(isVoid).length;
+  if (chosen.length > 0 && chosen.length === round.tie_break?.length && chosen.length <= room) {
+    for (; places < chosen.length; places++) adopted.splice(adopted.findIndex(isVoid), 1);
+    decision.tie_break = { options: chosen, among: open, places: room };
+    adopted = [...adopted, ...chosen];
+    places -= chosen.length;
+    open = places === 0 ? [] : open.filter((id) => !chosen.includes(id));
+  }
+
+  open = open.filter((id) => !isVoid(id));
+  const is_tied = open.length > places;
+  if (!is_tied) [adopted, open, places] = [[...adopted, ...open], [], 0];
+  const vacated = adopted.filter(isVoid).length;
+  adopted = adopted.filter((id) => !isVoid(id));
+  places += vacated;
+  if (vacated > 0 && !is_tied && form !== 'budget')
+    for (const tier of result.ranking) {
+      open.push(...[tier].flat().filter((id) => qualifies(id) && !isVoid(id) && !adopted.includes(id)));
+      if (open.length >= places) break;
+    }
+  if (adopted.length > 0) decision.options = adopted;
+  if (open.length > 0) decision.open = open;
+  if (places > 0) decision.places = places;
+  return { is: is_tied ? 'tied' : adopted.length > 0 ? 'adopted' : vacated > 0 ? 'void' : 'rejected', ...decision };
+}
+
+/** @param {Item} item @param {Round} round @param {Result} result @returns {Decision} */
+function decide(item, round, result) {
+  const { turnout } = result;
+  if (round.void !== undefined) return { is: 'void' };
+  if (round.withheld_under)
+    return { is: 'withheld', best: String(ballotsOf(round) - handsOf(round)), needed: String(round.withheld_under) };
+  if (turnout.counted === '0') return { is: 'empty' };
+  if (!decides(item)) return { is: 'opinion' };
+  if (turnout.quorum_met === false) {
+    const eligible = exact(eligibleOf(item, round)),
+      needed = -zero.minus(eligible.times(exact(item.params.quorum))).floor();
+    return { is: 'no-quorum', needed: String(needed), best: turnout.ballots, of: String(eligible) };
+  }
+  return item.in_favour ? decideMotion(item, item.in_favour, round, result) : decideSelection(item, round, result);
+}
+
+/** @param {Item} item @param {Round} round @param {Result} result of all voters @returns {Decision} */
+export const decisionOf = (item, round, result) => ({
+  ...decide(item, round, result),
+  ...(round.excluded.size > 0 && { excluded: round.excluded.size }),
+});

@@ -1,0 +1,86 @@
+// Which groups get a result of their own, and which are merged so that nobody can tell how a few people voted.
+
+import { addTo, ballotsByGroup, membersOf } from './attendance.js';
+import { exact, own } from './numbers.js';
+import { handsOf, total } from './round.js';
+
+const MINUTE_MS = 60_000;
+
+/** @typedef {import('./replay.js').Context} Context */
+/** @typedef {import('./replay.js').Item} Item */
+/** @typedef {{id: string, groups: string[], ballots: number}} ShownGroup `id` is a group's, `none` or `others` */
+
+/** @param {Context} context @param {Item} item */
+const hasGroupResults = ({ groups }, { secrecy, method }) =>
+  groups.size > 0 && secrecy !== 'secret' && method !== 'sheets';
+
+/** @param {Context} context */
+const isUnsettled = ({ merge_order, limit }) => merge_order.every(({ size }) => size < limit);
+
+/** Groups that were large enough keep their position and size. @param {Context} context @param {{group: string}[]} members @param {number} divisor */
+function updateOrder(context, members, divisor) {
+  /** @type {Map<string, number>} */
+  const sizes = new Map();
+  for (const { group } of members) addTo(sizes, group);
+  const kept = context.merge_order.filter(({ size }) => size >= context.limit),
+    others = [...context.groups.keys(), '']
+      .filter((id) => !kept.some(({ group }) => group === id))
+      .map((group) => ({ group, size: Math.floor((sizes.get(group) ?? 0) / divisor) }));
+  context.merge_order = [...others.sort((a, b) => a.size - b.size), ...kept];
+}
+
+/** Newcomers do not count, unless the room is only just filling. @param {Context} context @param {string} at the entry's time */
+export function orderWithoutNewcomers(context, at) {
+  const members = membersOf(context),
+    earlier = members.filter(({ chose }) => chose < Date.parse(at) - MINUTE_MS),
+    is_filling = isUnsettled(context) && 4 * (members.length - earlier.length) > members.length;
+  updateOrder(context, is_filling ? members : earlier, 1);
+}
+
+/** @param {Context} context @param {Item} item @param {string} at */
+export function orderAtOpen(context, item, at) {
+  if (isUnsettled(context) && hasGroupResults(context, item) && !context.is_survey) orderWithoutNewcomers(context, at);
+}
+
+/** @param {Context} context @param {Item} item */
+export function orderAtClose(context, item) {
+  if (isUnsettled(context) && hasGroupResults(context, item))
+    updateOrder(context, membersOf(context), context.is_survey ? 1 : 2);
+}
+
+/** @param {Context} context @param {string[]} ids @param {(id: string) => number} ballotsOf @param {number} hands */
+function groupsToMerge({ merge_order, limit }, ids, ballotsOf, hands) {
+  if (limit <= 1) return [];
+  const position = (/** @type {string} */ id) => merge_order.findIndex(({ group }) => group === id),
+    sizeOf = (/** @type {string} */ id) =>
+      position(id) < 0 ? 0 : merge_order[position(id)].size + (id === '' ? hands : 0),
+    isSmall = (/** @type {string} */ id) => sizeOf(id) < limit || (ballotsOf(id) > 0 && ballotsOf(id) < limit),
+    order = [...ids].sort((a, b) => position(a) - position(b)),
+    merged = order.splice(0, order.map(isSmall).lastIndexOf(true) + 1);
+  for (const next of order) {
+    const ballots = total(merged.map(ballotsOf));
+    if (ballots === 0 || Math.min(ballots, total(merged.map(sizeOf))) >= limit) break;
+    merged.push(next);
+  }
+  return ids.filter((id) => merged.includes(id));
+}
+
+/** @param {Context} context @param {Item} item @param {import('./replay.js').Round} round @returns {ShownGroup[]} */
+export function shownGroups(context, item, round) {
+  if (!hasGroupResults(context, item)) return [];
+  const counts = ballotsByGroup(round),
+    ballotsOf = (/** @type {string} */ id) => counts.get(id) ?? 0,
+    ids = [...new Set([...context.groups.keys(), ...[...counts.keys()].sort()])],
+    merged = groupsToMerge(context, ids, ballotsOf, handsOf(round)),
+    weights = merged.filter(ballotsOf).map((id) => String(exact(own(item.params.group_weights, id) ?? 1)));
+  if (merged.length === ids.length) return [];
+  // The weighted total and the unweighted merged result could be solved for each group.
+  if (weights.length > 1 && (item.params.group_mode === 'share' || new Set(weights).size > 1)) return [];
+  return [...ids.filter((id) => !merged.includes(id)).map((id) => [id]), merged]
+    .filter((groups) => groups.length > 0)
+    .map((groups) => {
+      const ballots = total(groups.map(ballotsOf)),
+        is_anonymous = groups.length > 1 || (ballots > 0 && ballots < context.limit);
+      return { id: is_anonymous ? 'others' : groups[0] || 'none', groups, ballots };
+    });
+}

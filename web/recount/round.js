@@ -1,0 +1,98 @@
+// From the ballots that a replayed round holds to its count.
+
+import { count, turnoutOf } from './methods/count.js';
+import { votersOf } from './sealed.js';
+
+/** @typedef {import('./methods/count.js').Ballot} Ballot */
+/** @typedef {import('./methods/count.js').Result} Result */
+/** @typedef {import('./replay.js').Item} Item */
+/** @typedef {import('./replay.js').Round} Round */
+
+/** @param {Iterable<number>} numbers */
+export const total = (numbers) => [...numbers].reduce((all, n) => all + n, 0);
+
+/** @param {Round} round */
+export const handsOf = ({ hands }) => total(hands.values());
+
+/** The last ballot of each voter who is not excluded, and raised hands. @param {Round} round */
+export const ballotsOf = (round) => votersOf(round).size - round.excluded.size + handsOf(round);
+
+/** How the ballots came, unless all came from phones. @param {Round} round */
+export function channelsOf(round) {
+  const hands = handsOf(round),
+    tablet = [...round.on_tablet].filter((voter) => !round.excluded.has(voter)).length;
+  return hands + tablet > 0 ? { phone: ballotsOf(round) - hands - tablet, hands, tablet } : undefined;
+}
+
+/** The number of eligible voters, if the vote has one. @param {Item} item @param {Round} round @returns {number | undefined} */
+export const eligibleOf = ({ params }, round) =>
+  round.eligible ?? (params.eligible === 'cards' ? undefined : params.eligible);
+
+/**
+ * A logged ballot as a ballot file has it. Its own fields cannot set its weight, and one that is no object gets the weight that makes it
+ * invalid.
+ * @param {unknown} content @param {string} group @param {string} [voter] @returns {Ballot & {n: number}}
+ */
+function asBallot(content, group, voter) {
+  const is_object = typeof content === 'object' && content !== null && !Array.isArray(content);
+  return { ...(is_object ? content : {}), n: 1, weight: is_object ? 1 : -1, group, voter };
+}
+
+/** @param {Item} item @param {Ballot[]} ballots @param {Record<string, unknown>} [changes] to its parameters */
+const fileOf = ({ method, options, params }, ballots, changes) => ({
+  method,
+  options: options.map(({ id }) => id),
+  params: { ...params, eligible: undefined, ...changes },
+  ballots,
+});
+
+/** @param {Item} item @param {unknown} content @param {string} group */
+export const isValid = (item, content, group) => turnoutOf(fileOf(item, [asBallot(content, group)])).invalid === '0';
+
+/** @param {Round} round */
+const included = ({ ballots, excluded }) => [...ballots].filter(([voter]) => !excluded.has(voter));
+
+/** Equal ballots are counted together, because a large vote has few different ones. @param {Round} round @returns {(Ballot & {n: number})[]} */
+export function distinctBallots(round) {
+  if (round.distinct) return round.distinct;
+  /** @type {Map<string, Ballot & {n: number}>} */
+  const distinct = new Map();
+  for (const [, { ballot, group }] of included(round)) {
+    const key = JSON.stringify([group, ballot]),
+      equal = distinct.get(key);
+    if (equal) equal.n += 1;
+    else distinct.set(key, asBallot(ballot, group));
+  }
+  const hands = [...round.hands].map(([choice, n]) => ({ choice, n, group: '' }));
+  return (round.distinct = [...distinct.values(), ...hands]);
+}
+
+/** @param {Item} item @param {Round} round */
+export const hasCountedBallot = (item, round) => turnoutOf(fileOf(item, distinctBallots(round))).counted !== '0';
+
+/**
+ * @param {Item} item @param {Round} round
+ * @param {string[]} [groups] only these, counted as if nobody else had voted, and without group weights
+ * @param {Record<string, unknown>} [changes] to the vote's parameters
+ * @returns {Result}
+ */
+export function countRound(item, round, groups, changes) {
+  const ballots = distinctBallots(round).filter(({ group = '' }) => !groups || groups.includes(group)),
+    scope = groups ? { group_weights: {}, group_mode: 'multiplier' } : { eligible: eligibleOf(item, round) },
+    result = count(fileOf(item, ballots, { ...scope, hidden: item.hidden, ...changes }));
+  if (round.superseded > 0 && !groups) result.turnout.superseded = String(round.superseded);
+  if (item.method === 'delphi') {
+    delete result.rounds;
+    delete result.shifts;
+  }
+  return result;
+}
+
+/** How each option's ratings moved since the round before, in a Delphi vote. @param {Item} item @param {Round} round */
+export function shiftOf(item, round) {
+  if (item.method !== 'delphi' || round.round === 1 || round.sealed) return undefined;
+  const rounds = [item.rounds[round.round - 2], round].map((one) => ({
+    ballots: included(one).map(([voter, { ballot, group }]) => asBallot(ballot, group, voter)),
+  }));
+  return count({ ...fileOf(item, []), rounds }).shifts[0];
+}
