@@ -109,6 +109,12 @@ bench() {
         SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
         exec node tests/bench/audience.mjs "${@:2}"
     fi
+    if [ "${1:-}" = verify ]; then
+        install_chromium
+        npm_packages all
+        SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
+        exec node tests/bench/verify.mjs "${@:2}"
+    fi
     install_chromium
     unpack_peers
     npm_packages build tests/load/compare
