@@ -231,6 +231,8 @@ TEST_CASE("a majority is told as what it is") {
     CHECK(in(told("3/4").how, "ar").ends_with("لا يُعتمد خيار إلا إذا نال أكثر من ثلاثة أرباع الأصوات."));
     CHECK(in(told("0.4").how, "en").ends_with("To pass, an option needs more than 40% of the votes."));
     CHECK(in(told("1/3").how, "en").ends_with("To pass, an option needs more than 1/3 of the votes."));
+    CHECK(in(told("0.9").decided, "en").ends_with("To pass, an option needs more than 90% of the votes."));
+    CHECK(in(told("0.1").decided, "en").find("To pass") == std::string::npos);
 }
 
 TEST_CASE("the places that were won outlive the absence of any one group, or do not") {

@@ -34,7 +34,8 @@ function readable(i18n, state, item, what, value) {
       .map((/** @type {string | string[]} */ ids) => [ids].flat().map((id) => groupName(i18n, state, id)))
       .map((/** @type {string[]} */ merged) => merged.join(' + '))
       .join(' / ');
-  if (typeof value !== 'object') return String(value);
+  if (typeof value !== 'object')
+    return /^-?\d+([./]\d+)?$/.test(value) ? cellText(i18n, item, value, 6) : String(value);
   if (!CELLS.includes(what)) return JSON.stringify(value);
   const cells = [value].flat().slice(what === 'table' ? 1 : 0);
   return cells.map((cell) => cellText(i18n, item, cell, 6)).join(i18n.t('then'));

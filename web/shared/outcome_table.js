@@ -29,14 +29,14 @@ export function createOutcomeTables(i18n) {
           return table.root;
         },
         (node, { table, at }) =>
-          made
-            .get(node)
-            ?.update(
-              table,
-              at === 0 ? tiesOf(i18n, item, tally) : null,
-              at === 0 && ['bars', 'range'].includes(chart.kind) ? chart : null,
-              at === 0 ? notes : '',
-            ),
+          made.get(node)?.update(
+            table,
+            at === 0 ? tiesOf(i18n, item, tally) : null,
+            at === 0 && ['bars', 'range'].includes(chart.kind) ? chart : null,
+            at === 0 ? notes : '',
+            // A budget's bars are next to its costs, but show its votes.
+            item.form?.result === 'budget' ? i18n.t(chart.unit) : '',
+          ),
       );
     },
   };
@@ -65,8 +65,8 @@ function createTable(i18n) {
   );
   return {
     root: el('section', null, name, frame, remarks, note),
-    /** @param {Table} table @param {Map<string, string>|null} ties of the first table, whose name stands above all of them already @param {import('./chart_model.js').ChartModel|null} chart for bars @param {string} notes */
-    update(table, ties, chart, notes) {
+    /** @param {Table} table @param {Map<string, string>|null} ties of the first table, whose name stands above all of them already @param {import('./chart_model.js').ChartModel|null} chart for bars @param {string} notes @param {string} bar_label */
+    update(table, ties, chart, notes, bar_label) {
       setText(note, notes);
       setShown(note, notes !== '');
       setText(name, table.name);
@@ -84,7 +84,7 @@ function createTable(i18n) {
         [what, null, ...heads].map((text, at) => ({ text, at })),
         ({ at }) => String(at),
         ({ text }) => (text === null ? el('td', { class: 'outcome-bar' }) : el('th', { scope: 'col' })),
-        (node, { text }) => setText(node, text ?? ''),
+        (node, { text }) => setText(node, text ?? bar_label),
       );
       keyed(
         body,

@@ -40,7 +40,12 @@ sentence more_than(const rational& share) {
 void tell_majority(const facts& f, telling& t) {
     const auto majority = f.number("majority");
     if (!majority) return;
-    t.how.push_back({say::majority_needed, {{"part", enumeration{enumeration::joint::all, {more_than(*majority)}}}}});
+    const sentence rule{say::majority_needed, {{"part", enumeration{enumeration::joint::all, {more_than(*majority)}}}}};
+    t.how.push_back(rule);
+    // Coming first is not what decided a vote whose majority was missed.
+    const auto& winners = f.total().winners;
+    if (!winners.empty() && f.score(winners.front()).value_or(0) <= *majority * f.total().base)
+        t.decided.push_back(rule);
 }
 
 void tell_approval_rule(const facts& f, telling& t) {

@@ -63,6 +63,14 @@ std::string_view rating_note(const sheet_reading& in, const std::vector<sheet_li
     return by_median ? "order_median" : "order_mean";
 }
 
+// A selection adopts its best option even if the room dislikes them all.
+bool is_leader_disliked(const sheet_reading& in, const std::vector<sheet_line>& lines) {
+    const bool is_rated = in.form() == result_form::ratings || in.form() == result_form::grades;
+    if (!is_rated || lines.empty() || !decides(in.vote())) return false;
+    const auto [low, middle, high] = sides_of(in, lines.front().id, in.unit() == "agreement");
+    return low > middle + high;
+}
+
 }  // namespace
 
 std::optional<sheet_words> rating_direction(const sheet_reading& in, std::string_view option) {
@@ -96,8 +104,10 @@ std::vector<sheet_words> order_notes(const sheet_reading& in, const std::vector<
             break;
         default: break;
     }
-    if (key.empty()) return {};
-    return {sheet_words{key}};
+    std::vector<sheet_words> notes;
+    if (is_leader_disliked(in, lines)) notes.push_back({"leader_disliked"});
+    if (!key.empty()) notes.push_back({key});
+    return notes;
 }
 
 std::vector<sheet_words> motion_headline(const sheet_reading& in, const verdict& decided) {

@@ -212,6 +212,9 @@ const checkUnit = ({ expected: { unit }, reading }) =>
 
 /** @param {Subject} subject */
 function checkNote({ expected: { purpose, chart, rows, note }, reading }) {
+  const is_disliked = purpose === 'selection' && chart === 'diverging' && /disagree|low/.test(rows[0].direction);
+  if (is_disliked !== /leading option negatively/.test(reading.note))
+    return [is_disliked ? 'does not say that the leader is disliked' : 'says that the leader is disliked'];
   const is_upset = rows.some((row, at) => at > 0 && supportOf(row) > supportOf(rows[at - 1]));
   if (purpose !== 'selection' || chart !== 'bars' || !is_upset) return [];
   return note.test(reading.note) ? [] : ['does not say why a longer bar comes after a shorter one'];
