@@ -142,6 +142,12 @@ std::shared_ptr<const disclosure::shown_result> counts::find_now(const item_stat
     return of.shown;
 }
 
+bool counts::is_current(const item_state& it, const vote_round& round) const {
+    if (!is_heavy(it, round)) return true;
+    const auto found = known_.find({it.plan.id, round.number, false});
+    return found != known_.end() && found->second.shown != nullptr && found->second.as_of == now(round, false);
+}
+
 void counts::show(
     known& of, const item_state& it, const vote_round& round, std::shared_ptr<const round_result> counted) {
     of.shown = std::make_shared<const disclosure::shown_result>(disclosure::show(of_, it, round, *counted));

@@ -63,6 +63,9 @@ public:
     // As of now; of a heavy round as of its last count, and null where there is none yet.
     std::shared_ptr<const disclosure::shown_result> find_now(const item_state& it, const vote_round& round);
 
+    // Whether what `find_now` just returned has all the round's ballots.
+    bool is_current(const item_state& it, const vote_round& round) const;
+
     // Groups stand together in another way from now on: what is kept was cut in the old one.
     void cut_anew();
 

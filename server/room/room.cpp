@@ -272,11 +272,16 @@ void room::tick(std::int64_t now_ms) {
 
 std::string room::results(bool with_key) {
     const auto reader = with_key ? disclosure::audience::organiser : disclosure::audience::everyone;
-    return core::results_view(
-        visible_to(reader), [this](const item_state& it, const vote_round& round, disclosure::picture which) {
-            return which == disclosure::picture::in_steps ? counts_.find_told(it, round, last_act_)
-                                                          : counts_.find_now(it, round);
+    bool is_counting = false;
+    std::string results = core::results_view(
+        visible_to(reader), [&](const item_state& it, const vote_round& round, disclosure::picture which) {
+            if (which == disclosure::picture::in_steps) return counts_.find_told(it, round, last_act_);
+            auto shown = counts_.find_now(it, round);
+            is_counting = is_counting || !counts_.is_current(it, round);
+            return shown;
         });
+    if (is_counting) results.insert(1, R"("counting":true,)");
+    return results;
 }
 
 std::optional<std::string> room::whole_round(const core::round_id& of, core::role as) {

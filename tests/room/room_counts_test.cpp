@@ -226,8 +226,10 @@ TEST_CASE("after a start even the first count of a heavy round is made elsewhere
     const member_id desk = b.facilitator();
     CHECK_FALSE(b.last(desk, "welcome")["tallies"][0].contains("result"));
     REQUIRE(b.elsewhere.size() == 1);
+    CHECK(json::parse(b.hall.results(true))["counting"] == true);
     b.count_all();
     CHECK(b.last(desk, "tally")["result"]["scores"]["a"] == 16);
+    CHECK_FALSE(json::parse(b.hall.results(true)).contains("counting"));
 }
 
 // A group's voters once stayed as they were at the count: 30 live, and 55 in the recount.

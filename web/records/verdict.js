@@ -81,6 +81,7 @@ export function createVerdict(i18n, checker) {
       return verdicts.length === 0 ? i18n.t('check_empty') : i18n.t('check_right', { n: verdicts.length });
     if (status === 'withheld') return i18n.t('check_withheld');
     if (status === 'failed' && problem === 'newer') return i18n.t('check_newer');
+    if (status === 'failed' && problem === 'counting') return i18n.t('check_counting');
     if (status === 'failed') return problem || i18n.t('check_failed');
     if (status !== 'wrong') return '';
     const wrong = verdicts.filter((verdict) => verdict.differences.length > 0).length;

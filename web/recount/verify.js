@@ -10,7 +10,7 @@ const PIECE_BYTES = 128 * 1024;
 /**
  * @typedef {object} Verification
  * @property {'right'|'wrong'|'withheld'|'failed'} status
- * @property {string} problem `newer`, `log-short` or ''
+ * @property {string} problem `newer`, `counting`, `log-short` or ''
  * @property {import('./compare.js').Verdict[]} verdicts
  * @property {import('./replay.js').Summary | null} book
  */
@@ -24,6 +24,7 @@ export async function verify({ results, log }, progress = () => {}) {
     nothing = { problem: '', verdicts: [], book: null };
   // While a secret vote is open the log ends at its opening, but the results go on.
   if (shown.log_until !== undefined) return { ...nothing, status: 'withheld' };
+  if (shown.counting) return { ...nothing, status: 'failed', problem: 'counting' };
   const replay = createReplay(shown.entry),
     decoder = new TextDecoder('utf-8', { ignoreBOM: true });
   let rest = '';

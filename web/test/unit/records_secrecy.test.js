@@ -186,6 +186,8 @@ test('while a secret vote is open the check does not judge: the log is kept back
     return checker.check;
   };
   assert.equal((await checkWith(wall)).status, 'withheld');
+  const counting = await checkWith({ code: '482913', entry: 1, counting: true, items: [] });
+  assert.deepEqual([counting.status, counting.problem], ['failed', 'counting'], 'nor while the server is counting');
   const short = await checkWith({ ...wall, log_until: undefined });
   assert.deepEqual([short.status, short.problem], ['wrong', 'log-short'], 'a log that is short for no such reason is');
 });
