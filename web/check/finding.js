@@ -121,7 +121,7 @@ export function createFinding(i18n) {
         i18n.t('one_program'),
       ];
     const { fault, counts } = finding;
-    if (fault?.what === 'code') return [i18n.t('altered_no_results')];
+    if (fault?.what === 'code') return [i18n.t('code_no_results')];
     if (finding.verdict === 'altered') {
       // The audit's own words say more, in English; they stand beside the sentence where that is the reader's language.
       const place =

@@ -27,6 +27,8 @@ export function createPage({ i18n, theme, take, bring }) {
   const drop = createFileDrop(i18n, i18n.t('drop_here'), i18n.t('drop_more'), take);
   drop.root.append(files, stranger);
   const field = (/** @type {'code'|'key'} */ name) => {
+    /** @type {string | null} */
+    let submitted = null;
     const input = el('input', {
       type: 'text',
       name,
@@ -36,7 +38,12 @@ export function createPage({ i18n, theme, take, bring }) {
       autocomplete: 'off',
       spellcheck: 'false',
       'aria-describedby': `${name}-why`,
-      onchange: () => bring({ [name]: input.value }),
+      // A complete check code is verified without waiting for Enter.
+      oninput() {
+        submitted = name === 'code' && input.value.match(/[\p{L}\p{N}]/gu)?.length === 8 ? input.value : null;
+        if (submitted !== null) bring({ code: submitted });
+      },
+      onchange: () => input.value !== submitted && bring({ [name]: input.value }),
     });
     return input;
   };
@@ -105,6 +112,8 @@ export function createPage({ i18n, theme, take, bring }) {
   );
 
   drop.acceptIn(root);
+  /** @type {File | null} */
+  let shown_log = null;
 
   return {
     root,
@@ -143,6 +152,9 @@ export function createPage({ i18n, theme, take, bring }) {
           )
         : null;
       finding.update(done, state);
+      // On a phone, the finding for a new file would be below the screen.
+      if (done && desk.log !== shown_log) finding.root.firstElementChild?.scrollIntoView({ block: 'nearest' });
+      if (done) shown_log = desk.log;
       setShown(results, state !== null);
       if (!done || !state) return;
       setWords(title, i18n.pick(state.workshop?.title));
