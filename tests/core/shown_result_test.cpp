@@ -143,6 +143,9 @@ TEST_CASE(
             tells(otherwise, decided);
             w.acts(deed::close, "priorities");
             quorum ? tells(decided, otherwise) : tells(otherwise, decided);
+            tells({}, {"spent_annulled"});
+            w.annuls("priorities", "withdrawn", "a");
+            CHECK(keys_of(shown_of(w)).count("spent_annulled") == (quorum && method == "pb_greedy" ? 1 : 0));
         }
 }
 

@@ -268,6 +268,8 @@ sheet sheet_of(
         if (const auto* value = std::get_if<rational>(&line.value)) values.push_back(*value);
     made.decimals = decimals_to_distinguish(std::move(values));
     if (is_closed && in.number({"turnout", "counted"}).value_or(0) > 0) made.notes = order_notes(in, made.lines);
+    // A budget has open places only where a funded project was annulled.
+    if (is_closed && in.form() == result_form::budget && decided.places > 0) made.notes.push_back({"spent_annulled"});
     return made;
 }
 
