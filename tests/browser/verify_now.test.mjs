@@ -88,6 +88,17 @@ async function holdVotes(t) {
   return running;
 }
 
+/** Runs in the page: from now on, headlines that come over its socket name B in place of A. */
+function alterSocket() {
+  const { get } = Object.getOwnPropertyDescriptor(MessageEvent.prototype, 'data');
+  Object.defineProperty(MessageEvent.prototype, 'data', {
+    get() {
+      const data = get.call(this);
+      return typeof data === 'string' ? data.replaceAll('{"options":["a"]}', '{"options":["b"]}') : data;
+    },
+  });
+}
+
 inEachEngine(
   'Verify now',
   (place) =>
@@ -110,4 +121,51 @@ inEachEngine(
         }
     }),
   few('chromium', 'firefox', 'webkit'),
+);
+
+inEachEngine(
+  'Verify now on a page that stays open',
+  (place) =>
+    test('follows later changes, and compares what the page displays', async (t) => {
+      const groups = ['north', 'south', 'east'].map((id) => ({ id, name: id })),
+        agenda = agendaOf([poll('first'), poll('second')], { groups, settings: { group_limit: 2 } }),
+        running = await server(t, agenda),
+        desk = await facilitator(t, running),
+        records = await Records.open(await place.context(t), running);
+      await records.seesRounds(2);
+      await records.setsLanguage('en');
+
+      /** New people of these groups join during the vote, and it ends in a tie. */
+      async function hold(item, members) {
+        await desk.act('open', { item });
+        for (const [at, group] of members.entries()) {
+          const voter = await connect(running, { group });
+          atEnd(t, () => voter.close());
+          await voter.request({ type: 'cast', id: newId(), item, round: 1, ballot: { choice: 'ab'[at % 2] } });
+        }
+        await desk.act('close', { item });
+      }
+      await hold('first', ['north', 'north', 'south', 'south']);
+      await hold('second', ['east', 'east']);
+      assert.deepEqual([await verify(records), await findings(records)], ['right', { lines: [], wrong: [] }]);
+
+      // Locking changes which groups are merged, also in the earlier vote.
+      await desk.act('lock');
+      assert.deepEqual([await verify(records), await findings(records)], ['right', { lines: [], wrong: [] }]);
+
+      await desk.act('tiebreak', { item: 'first', options: ['a'] });
+      await records.sees('the finding is withdrawn', () =>
+        document.querySelector('[data-check="none"]')?.textContent.includes('changed since the last check'),
+      );
+      assert.equal(await verify(records), 'right');
+
+      await records.page.eval(alterSocket);
+      await desk.act('tiebreak', { item: 'second', options: ['a'] });
+      await records.sees('the false headline', () =>
+        /Adopted: B/.test(document.querySelector('[data-item="second"]').textContent.replace(/[\u2066-\u2069]/g, '')),
+      );
+      assert.equal(await verify(records), 'wrong');
+      assert.deepEqual((await findings(records)).wrong, ['second']);
+    }),
+  ['chromium'],
 );

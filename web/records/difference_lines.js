@@ -5,7 +5,7 @@ import { cellText, namesOf } from '../shared/sheet.js';
 
 /** One changed ballot changes many figures of its round. */
 const LINES_PER_ROUND = 8;
-const OPTION_LISTS = ['adopted', 'winners', 'passed', 'order', 'void_options'];
+const OPTION_LISTS = ['adopted', 'winners', 'passed', 'order', 'void_options', 'tie_break'];
 const CELLS = ['figure', 'headline', 'table'];
 
 /** @typedef {import('../shared/i18n.js').I18n} I18n */
@@ -70,9 +70,7 @@ function describe(i18n, state, verdict, { what, option, group, column, field, lo
 export const differenceLines = (i18n, state, verdicts) =>
   verdicts.flatMap((verdict) => {
     const round = `${i18n.pick(verdict.title).text} · ${i18n.t('round', { n: verdict.round })}`,
-      { differences } = verdict,
-      lines = new Set(differences.slice(0, LINES_PER_ROUND).map((one) => describe(i18n, state, verdict, one)));
-    if (differences.length > LINES_PER_ROUND)
-      lines.add(i18n.t('differs_more', { n: differences.length - LINES_PER_ROUND }));
-    return [...lines].map((line) => `${round}: ${line}`);
+      all = [...new Set(verdict.differences.map((one) => describe(i18n, state, verdict, one)))],
+      more = all.length > LINES_PER_ROUND ? [i18n.t('differs_more', { n: all.length - LINES_PER_ROUND })] : [];
+    return [...all.slice(0, LINES_PER_ROUND), ...more].map((line) => `${round}: ${line}`);
   });

@@ -21,6 +21,7 @@ import { nameTab } from '../shared/tab.js';
 import { createTheme } from '../shared/theme.js';
 import { WELCOME } from '../shared/wire.js';
 import { createChecker } from './checker.js';
+import { displayedRounds } from './displayed_rounds.js';
 import { createDownloads } from './downloads.js';
 import { createPage, drawAlone } from './page.js';
 
@@ -46,6 +47,7 @@ const downloads = createDownloads({ code, key, i18n });
 const checker = createChecker({
   downloads,
   verify: (files, progress = () => {}) => runJob(script, files, progress),
+  displayed: () => displayedRounds(store.state),
   onChange: store.schedule,
 });
 
@@ -78,5 +80,6 @@ function draw() {
   }
   setAttr(document.body, 'data-view', 'records');
   nameTab(`${i18n.pick(state.workshop?.title).text} · ${i18n.t('records')}`);
+  checker.refresh();
   page.update(state, link);
 }

@@ -79,6 +79,7 @@ export function createVerdict(i18n, checker) {
     const { status, problem, verdicts } = checker.check;
     if (status === 'right')
       return verdicts.length === 0 ? i18n.t('check_empty') : i18n.t('check_right', { n: verdicts.length });
+    if (status === 'none' && problem === 'outdated') return i18n.t('check_outdated');
     if (status === 'withheld') return i18n.t('check_withheld');
     if (status === 'failed' && problem === 'newer') return i18n.t('check_newer');
     if (status === 'failed' && problem === 'counting') return i18n.t('check_counting');

@@ -63,20 +63,23 @@ function uneditedProjects(round, projects, is_shown) {
 }
 
 /** @param {any} mine @param {any} shown @param {Check} check */
-function compareDecision({ is, options, ...details }, shown, check) {
-  check('decision', is, shown.is);
-  check('adopted', options, shown.options);
-  for (const name of ['open', 'places', 'needed', 'best', 'of', 'excluded', 'tie_break'])
-    check(name === 'open' ? 'tie' : 'detail', details[name], shown[name], name === 'open' ? {} : { field: name });
+function compareDecisionDetails(mine, shown, check) {
+  check('tie', mine.open, shown.open);
+  for (const name of ['places', 'needed', 'best', 'of', 'excluded']) check(name, mine[name], shown[name]);
+  check('tie_break', mine.tie_break?.options, shown.tie_break?.options);
+  for (const name of ['among', 'places'])
+    check('detail', mine.tie_break?.[name], shown.tie_break?.[name], { field: `tie_break.${name}` });
 }
 
 /** @param {Round} round @param {any} whole @param {any} shown @param {Check} check */
 function compareResult(round, whole, shown, check) {
   const { scores, base, turnout, decision, sheets, ...mine } = leadingTerms(whole, shown);
-  compareDecision(decision ?? {}, shown.decision ?? {}, check);
+  check('decision', decision?.is, shown.decision?.is);
+  check('adopted', decision?.options, shown.decision?.options);
   for (const option of new Set([...Object.keys(scores), ...Object.keys(shown.scores ?? {})]))
     check('score', own(scores, option), own(shown.scores, option), { option });
   for (const [name, what] of Object.entries(NAMED_FIELDS)) check(what, mine[name], shown[name]);
+  compareDecisionDetails(decision ?? {}, shown.decision ?? {}, check);
   check('base', base.value, shown.base?.value);
   check('base', base.of, shown.base?.of);
   for (const name of ['ballots', 'empty', 'invalid', 'counted', 'weight'])
@@ -151,9 +154,11 @@ function compareSheet(item, mine, shown, is_cut, check) {
   compareGroupFigures(item, mine.figures ?? [], shown.figures ?? [], check);
 }
 
-/** @param {Recount} book @param {Item} item @param {Round} round @param {ShownRound} shown @param {Check} check */
-function compareRound(book, item, round, shown, check) {
-  const mine = describeRound(book, item, round);
+/** @param {{id: string, merged?: string[]}[]} [groups] @returns {string[][]} the ids that each one counts */
+const listsOf = (groups = []) => groups.map(({ id, merged }) => merged ?? [id === 'none' ? '' : id]);
+
+/** @param {Item} item @param {Round} round @param {ReturnType<typeof describeRound>} mine @param {ShownRound} shown @param {Check} check */
+function compareRound(item, round, mine, shown, check) {
   for (const name of /** @type {const} */ (['status', 'ballots', 'check', 'voters']))
     check(name, mine[name], shown[name]);
   for (const name of /** @type {const} */ (['hands', 'tablet']))
@@ -169,12 +174,11 @@ function compareRound(book, item, round, shown, check) {
   compareSheet(item, mine.sheet, shown.sheet ?? {}, !!mine.result.spellings && !!shown.result.untold, check);
 
   /** @type {any[]} */
-  const shown_groups = shown.groups ?? [],
-    membersOf = (/** @type {any[]} */ groups) => groups.map(({ id, merged }) => merged ?? id);
-  check('groups', membersOf(mine.groups ?? []), membersOf(shown_groups));
+  const shown_groups = shown.groups ?? [];
+  check('groups', listsOf(mine.groups), listsOf(shown_groups));
   for (const [at, group] of (mine.groups ?? []).entries()) {
     const other = shown_groups[at];
-    if (group.merged) check('groups', [group.id], [other?.id]);
+    if (other) check('groups', [group.id], [other.id]);
     if (other?.id !== group.id) continue;
     /** @type {Check} */
     const checkGroup = (what, log, value, place) => check(what, log, value, { ...place, group: group.id });
@@ -186,7 +190,8 @@ function compareRound(book, item, round, shown, check) {
 }
 
 /**
- * @param {Recount} book @param {Item | undefined} item of the log @param {ShownItem | undefined} shown the same vote in the results
+ * @param {Recount} book @param {Item | undefined} item of the log @param {ShownItem | undefined} shown the same vote in the results, which may
+ *   have several versions of a round
  * @returns {Verdict[]} one for each round that either side has opened
  */
 export function compareVote(book, item, shown) {
@@ -208,7 +213,13 @@ export function compareVote(book, item, shown) {
       if (mismatches(log, value).length > 0) differences.push({ what, log, shown: value, ...place });
     };
     if (item && round && is_shown) {
-      for (const other of others) compareRound(book, item, round, other, check);
+      const mine = describeRound(book, item, round);
+      for (const other of others) {
+        // An open page keeps the grouping that a round had when it was sent, although a later vote can change it.
+        const lists = listsOf(other.groups),
+          is_regrouped = other.is_displayed && mismatches(listsOf(mine.groups), lists).length > 0;
+        compareRound(item, round, is_regrouped ? describeRound(book, item, round, lists) : mine, other, check);
+      }
       if (shown?.method !== undefined) check('method', item.method, shown.method);
       check('official', officialRound(item) === round, shown?.stands === number);
     } else check('round', !!round, is_shown);

@@ -76,11 +76,20 @@ export function shownGroups(context, item, round) {
   if (merged.length === ids.length) return [];
   // The weighted total and the unweighted merged result could be solved for each group.
   if (weights.length > 1 && (item.params.group_mode === 'share' || new Set(weights).size > 1)) return [];
-  return [...ids.filter((id) => !merged.includes(id)).map((id) => [id]), merged]
-    .filter((groups) => groups.length > 0)
-    .map((groups) => {
-      const ballots = total(groups.map(ballotsOf)),
-        is_anonymous = groups.length > 1 || (ballots > 0 && ballots < context.limit);
-      return { id: is_anonymous ? 'others' : groups[0] || 'none', groups, ballots };
-    });
+  const lists = [...ids.filter((id) => !merged.includes(id)).map((id) => [id]), merged];
+  return nameGroups(
+    context,
+    round,
+    lists.filter((groups) => groups.length > 0),
+  );
+}
+
+/** @param {Context} context @param {import('./replay.js').Round} round @param {string[][]} lists groups that are counted together @returns {ShownGroup[]} */
+export function nameGroups({ limit }, round, lists) {
+  const counts = ballotsByGroup(round);
+  return lists.map((groups) => {
+    const ballots = total(groups.map((id) => counts.get(id) ?? 0)),
+      is_anonymous = groups.length > 1 || (ballots > 0 && ballots < limit);
+    return { id: is_anonymous ? 'others' : groups[0] || 'none', groups, ballots };
+  });
 }

@@ -4,7 +4,7 @@ import { attendanceOf } from './attendance.js';
 import { officialRound } from './commands.js';
 import { decisionOf } from './decision.js';
 import { groupFigures, sheetOf } from './figures.js';
-import { shownGroups } from './groups.js';
+import { nameGroups, shownGroups } from './groups.js';
 import { decides } from './method_table.js';
 import { applyCategories, mergedIn } from './responses.js';
 import { ballotsOf, channelsOf, countRound, shiftOf, total } from './round.js';
@@ -48,9 +48,9 @@ function describeGroup(item, round, { id, groups, ballots }, present) {
   };
 }
 
-/** @param {Recount} book @param {Item} item @param {Round} round @param {Map<string, number>} present by group */
-function describeResult({ context }, item, round, present) {
-  const groups = shownGroups(context, item, round),
+/** @param {Recount} book @param {Item} item @param {Round} round @param {Map<string, number>} present by group @param {string[][]} [lists] */
+function describeResult({ context }, item, round, present, lists) {
+  const groups = lists ? nameGroups(context, round, lists) : shownGroups(context, item, round),
     result = countRound(item, round),
     merged = mergedIn(round, result),
     shift = shiftOf(item, round);
@@ -74,8 +74,12 @@ function describeResult({ context }, item, round, present) {
   };
 }
 
-/** A secret round has no result until all its ballots are decrypted. @param {Recount} book @param {Item} item @param {Round} round */
-export function describeRound(book, item, round) {
+/**
+ * A secret round has no result until all its ballots are decrypted.
+ * @param {Recount} book @param {Item} item @param {Round} round
+ * @param {string[][]} [lists] the groups to count together, in place of those that the rules merge
+ */
+export function describeRound(book, item, round, lists) {
   const present = attendanceOf(book.context, item, round);
   return {
     round: round.round,
@@ -88,7 +92,7 @@ export function describeRound(book, item, round) {
     excluded: round.excluded.size,
     refused: round.refused,
     voters: present.all,
-    ...(isHidden(item, round) ? {} : describeResult(book, item, round, present.groups)),
+    ...(isHidden(item, round) ? {} : describeResult(book, item, round, present.groups, lists)),
   };
 }
 

@@ -15,16 +15,24 @@ const PIECE_BYTES = 128 * 1024;
  * @property {import('./replay.js').Summary | null} book
  */
 
+/** @typedef {{item: string, round: number} & Record<string, unknown>} DisplayedRound the fields of a round as a page has them */
+
 /**
  * The log is read only up to the entry that the results are of, so that an open round can be compared too.
- * @param {{results: Blob, log: Blob}} files @param {(share: number) => void} [progress] @returns {Promise<Verification>}
+ * @param {{results: Blob, log: Blob, displayed?: DisplayedRound[]}} input `displayed` is compared as well as the results
+ * @param {(share: number) => void} [progress] @returns {Promise<Verification>}
  */
-export async function verify({ results, log }, progress = () => {}) {
+export async function verify({ results, log, displayed = [] }, progress = () => {}) {
   const shown = JSON.parse(await results.text()),
     nothing = { problem: '', verdicts: [], book: null };
   // While a secret vote is open the log ends at its opening, but the results go on.
   if (shown.log_until !== undefined) return { ...nothing, status: 'withheld' };
   if (shown.counting) return { ...nothing, status: 'failed', problem: 'counting' };
+  for (const { id, rounds } of shown.items)
+    for (const one of displayed.filter(({ item }) => item === id)) {
+      const listed = rounds.find((/** @type {DisplayedRound} */ { round }) => round === one.round);
+      rounds.push({ ...listed, ...one, is_displayed: true });
+    }
   const replay = createReplay(shown.entry),
     decoder = new TextDecoder('utf-8', { ignoreBOM: true });
   let rest = '';
