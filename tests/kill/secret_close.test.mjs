@@ -73,8 +73,8 @@ test('killed while a secret vote is closed: every ballot is opened once, and the
     assert.equal(codes.length, VOTERS);
     assert.deepEqual(codes, codes.toSorted());
   }
-  for (const { different, refusals } of hall) {
-    assert.deepEqual(different, [], 'the same ballot had the same receipt after each restart');
+  for (const { conflicting_receipts, refusals } of hall) {
+    assert.deepEqual(conflicting_receipts, [], 'the same ballot had the same receipt after each restart');
     assert.deepEqual(
       refusals.filter(({ type, reason }) => type === 'refused' && reason !== 'not-saving'), // of a slow disk
       [],

@@ -90,7 +90,10 @@ test('the option that the facilitator chose is an objective, and every output sa
       compareRounds(replay(text), results).flatMap((one) => one.differences);
   assert.match(log, /"type":"format","version":5\}\n[^\n]*"type":"tiebreak"/);
   assert.deepEqual([replay(log).refusals, differences(log)], [[], []]);
-  assert.equal(differences(log.replace('"options":["water"],"round"', '"options":["school"],"round"'))[0].what, 'tie');
+  const kinds = differences(log.replace('"options":["water"],"round"', '"options":["school"],"round"')).map(
+    ({ what }) => what,
+  );
+  assert.ok(kinds.includes('adopted') && kinds.includes('tie_break'), kinds.join());
 });
 
 test('without a tie-break, as in logs of 0.3.0, the projects of the tied priorities are printed in full', async (t) => {
