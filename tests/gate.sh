@@ -2,6 +2,7 @@
 # ./dev test: the checks, their order and the summary.
 
 gate_dir=build/gate # logs and timings of the last run
+test_preset=${SAWT_TEST_PRESET:-test} # the build for the tiers suites, workshops, pages and lint
 workshops_file=tests/browser/whole_workshop.test.mjs
 
 # --- the checks ---------------------------------------------------------------------------------------------------
@@ -44,7 +45,7 @@ lint() {
     check "pages" env -C web $bin/html-validate '{phone,stage,desk,records,check}/**/*.html'
     check "shell" shellcheck dev tests/*.sh tests/install/*.sh tests/package/*.sh .ci/run packaging/*.sh tests/windows/under_wine \
         packaging/{build_dependencies,check_libraries,conda_environment,macos/cc} packaging/debian/{package,man_page,completion.bash} server/service/sawt-public
-    check "C++ lint" node tests/lint/tidy.mjs build/test
+    check "C++ lint" node tests/lint/tidy.mjs "build/$test_preset"
     report_checks
 }
 
@@ -129,7 +130,7 @@ summary() {
 preset_of() {
     case $1 in
     unit) say release ;;
-    suites | workshops | pages) say test ;;
+    suites | workshops | pages) say "$test_preset" ;;
     asan) say "${asan_preset:-asan}" ;;
     tsan) say tsan ;;
     browser | everywhere) say "${browser_preset:-asan}" ;;
@@ -197,7 +198,7 @@ test_tiers() {
         if [[ " $* " == *" lint "* ]]; then
             # clang-tidy needs the compile commands and the generated headers. At the lowest priority the linters use
             # the time that tests spend waiting, and do not slow them.
-            if phase "generate" compile test sawt_words; then start_phase 19 "lint" lint; else result=FAILED; fi
+            if phase "generate" compile "$test_preset" sawt_words; then start_phase 19 "lint" lint; else result=FAILED; fi
         fi
         for tier in "$@"; do run_tier "$tier" || result=FAILED; done
         [ -z "$background" ] || finish_phase || result=FAILED
