@@ -163,7 +163,7 @@ export function DistributionChart(props) {
   );
 }
 
-/** Round values of the chart's scale, as many as have room. @param {Told} told @param {number} width */
+/** The ends of the chart's scale, and as many round values between them as have room. @param {Told} told @param {number} width */
 function ticksOf({ i18n, chart }, width) {
   const [from, to] = (chart.scale ?? [0, 1]).map(toNumber),
     [min, max] = [Math.min(from, to), Math.max(from, to)];
@@ -171,12 +171,15 @@ function ticksOf({ i18n, chart }, width) {
     least = Math.max(1, (max - min) / Math.max(1, Math.floor(width / room))),
     power = 10 ** Math.floor(Math.log10(least)),
     step = power * ([1, 2, 5].find((factor) => factor * power >= least) ?? 10),
-    first = Math.ceil(min / step) * step;
-  return Array.from({ length: Math.floor((max - first) / step) + 1 }, (_, at) => first + at * step).map((value) => ({
-    x: ((value - from) / (to - from || 1)) * width,
-    text: i18n.number(value),
-    align: value === to ? /** @type {const} */ ('end') : undefined,
-  }));
+    first = Math.ceil(min / step) * step,
+    round = Array.from({ length: Math.floor((max - first) / step) + 1 }, (_, at) => first + at * step);
+  return [...new Set([min, ...round.filter((value) => Math.min(value - min, max - value) >= least), max])].map(
+    (value) => ({
+      x: ((value - from) / (to - from || 1)) * width,
+      text: i18n.number(value),
+      align: value === to ? /** @type {const} */ ('end') : undefined,
+    }),
+  );
 }
 
 /** @param {{x: number, radius: number, fill: string}} props */
