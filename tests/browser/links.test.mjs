@@ -144,8 +144,8 @@ inEachEngine('a phone and its link', (place) => {
       assert.ok(!byId.has(entry.id), `the ballot ${entry.id} stands once in the log`);
       byId.set(entry.id, entry);
     }
-    for (const { receipts, different, refusals } of crowd) {
-      assert.deepEqual(different, [], 'a repeated ballot gets the same answer');
+    for (const { receipts, conflicting_receipts, refusals } of crowd) {
+      assert.deepEqual(conflicting_receipts, [], 'a repeated ballot gets the same answer');
       assert.deepEqual(
         refusals.filter(({ reason }) => reason !== 'stopping'),
         [],
