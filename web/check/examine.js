@@ -2,6 +2,7 @@
 // compared with that of the other. No piece is kept.
 
 import { compareVote } from '../recount/compare.js';
+import { METHODS } from '../recount/method_table.js';
 import { createReplay, summaryOf } from '../recount/replay.js';
 import { describeRound, votesOf } from '../recount/results.js';
 import { ballotsOf } from '../recount/round.js';
@@ -80,27 +81,32 @@ export async function examine(log, knows, library, { progress, now = () => perfo
   return { ...result, took_ms: now() - began };
 }
 
+/** Without the library, only sums have bars. @param {string} method */
+function formOf(method) {
+  const { form, unit, has_shares } = METHODS[method];
+  return {
+    result: form,
+    unit,
+    shares: has_shares,
+    chart: { kind: form === 'sums' ? 'bars' : 'none', unit, ranked: true },
+  };
+}
+
 /** The workshop as far as the count in JavaScript knows it. @param {Recount} book @returns {import('../shared/wire.js').Workshop | null} */
 function workshopOf(book) {
   if (book.faults.length > 0 || book.newer > 0) return null;
-  const items = [...book.items.values()].map(({ id, kind, title, options, method, params, secrecy, ...rest }) => {
-    const item = { id, kind, title, options, method, params, secrecy, in_favour: rest.approving },
-      { rounds } = rest;
-    const told = rounds.map((one) => ({
+  const items = votesOf(book).map(({ id, kind, title, options, method, params, secrecy, approving, rounds }) => ({
+    ...{ id, kind, title, options, method, params, secrecy, in_favour: approving, form: formOf(method) },
+    ...{ round: rounds.length, status: rounds[rounds.length - 1].status },
+    rounds: rounds.map((one) => ({
       round: one.round,
       status: one.status,
       check: one.check,
       void: one.void,
       void_options: Object.fromEntries(one.void_options),
       ballots: ballotsOf(one),
-    }));
-    return {
-      ...item,
-      ...(told.length > 0 && item.kind === 'vote'
-        ? { rounds: told, round: told.length, status: told[told.length - 1].status }
-        : {}),
-    };
-  });
+    })),
+  }));
   const groups = [...book.context.groups].map(([id, name]) => ({ id, name }));
   return /** @type {any} */ ({ code: book.code, title: book.title, sample: false, groups, items });
 }

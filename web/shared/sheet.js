@@ -116,8 +116,8 @@ export function tablesOf(i18n, item, tally, how) {
  * The table with a column for the chart's values, unless it has one.
  * @param {import('./wire.js').SheetTable} table @param {import('./chart_model.js').ChartModel} chart @returns {import('./wire.js').SheetTable}
  */
-function withValues(table, { unit, rows }) {
-  if (rows.length === 0 || table.heads.some((head) => Object(head).say === unit)) return table;
+function withValues(table, { kind, unit, rows }) {
+  if (kind === 'none' || rows.length === 0 || table.heads.some((head) => Object(head).say === unit)) return table;
   const values = new Map(rows.map(({ id, value }) => [id, value]));
   return {
     ...table,
