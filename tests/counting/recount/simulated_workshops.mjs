@@ -36,6 +36,7 @@ class Simulation {
     const is_tables = method === 'sheets',
       { group_weights, group_mode, ...own } = params,
       secrecy = is_tables ? 'pseudonymous' : this.oneOf(['pseudonymous', 'pseudonymous', 'named', 'secret']);
+    if (method === 'plurality' && !this.oneIn(3)) options = options.slice(0, 2);
     this.options = options;
     this.vote = { id: 'vote', kind: 'vote', title: 'Sample', method, secrecy, params: own };
     if (secrecy !== 'secret' && !is_tables && group_weights)
@@ -65,7 +66,7 @@ class Simulation {
   oneOf = (list) => list[this.below(list.length)];
 
   chooseMotion() {
-    if (this.oneIn(2)) this.vote.in_favour = this.oneOf(this.options);
+    if (!this.oneIn(3)) this.vote.in_favour = this.oneOf(this.options);
     else this.vote.options.forEach((option, at) => (option.text = ['Yes', 'No'][at]));
   }
 
