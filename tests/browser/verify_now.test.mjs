@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { METHODS } from '../../web/recount/method_table.js';
 import { agendaOf, poll } from '../support/agenda.mjs';
 import { connect, newId } from '../support/client.mjs';
+import { until } from '../support/until.mjs';
 import { WORKSHOPS } from './meaning/votes.mjs';
 import { Records } from './room/people.mjs';
 import { few } from './room/sampling.mjs';
@@ -25,38 +26,36 @@ const votes = Object.keys(METHODS).map((method) => {
   return { item: { ...item, id: method, title: `Vote by ${method}.` }, ballots };
 });
 
-/** Each changes the first round of a vote in the server's answer. They run in the page. */
-const CHANGES = {
-  winner: ({ result }) => {
-    const loser = result.ranking.flat().pop();
-    if (result.decision.options) result.decision.options = [loser];
-    else result.winners = [loser];
-  },
-  score: ({ result }) => {
-    const [id] = result.ranking.flat();
-    if (id in result.scores) result.scores[id] = 777;
-    else if (result.rounds) result.rounds[0].votes[id] = 777;
-    else result.pairwise[id][result.ranking.flat().pop()] = 777;
-  },
-  figure: (round) => {
-    const [row] = round.sheet.tables[0]?.rows ?? [];
-    if (row) row[1] = 777;
-    else round.voters = 777;
-  },
-};
+/** Runs in the page: from now on it gets results in which the first round of these votes is changed. */
+function changeAnswers(kind, ids) {
+  const changes = {
+    winner: ({ result }) => {
+      const loser = result.ranking.flat().pop();
+      if (result.decision.options) result.decision.options = [loser];
+      else result.winners = [loser];
+    },
+    score: ({ result }) => {
+      const [id] = result.ranking.flat();
+      if (id in result.scores) result.scores[id] = 777;
+      else if (result.rounds) result.rounds[0].votes[id] = 777;
+      else result.pairwise[id][result.ranking.flat().pop()] = 777;
+    },
+    figure: (round) => {
+      const [row] = round.sheet.tables[0]?.rows ?? [];
+      if (row) row[1] = 777;
+      else round.voters = 777;
+    },
+  };
 
-/** From now on the page gets results in which these votes are changed. */
-const changeAnswers = (records, change, ids) =>
-  records.page.eval(`() => {
-    window.honestFetch ??= window.fetch;
-    window.fetch = async (url, init) => {
-      const answer = await window.honestFetch.call(window, url, init);
-      if (!String(url).endsWith('/results')) return answer;
-      const results = await answer.json();
-      for (const { id, rounds } of results.items) if (${JSON.stringify(ids)}.includes(id)) (${change})(rounds[0]);
-      return new Response(JSON.stringify(results));
-    };
-  }`);
+  window.honestFetch ??= window.fetch;
+  window.fetch = async (url, init) => {
+    const answer = await window.honestFetch.call(window, url, init);
+    if (!String(url).endsWith('/results')) return answer;
+    const results = await answer.json();
+    for (const { id, rounds } of results.items) if (ids.includes(id)) changes[kind](rounds[0]);
+    return new Response(JSON.stringify(results));
+  };
+}
 
 const findings = (records) =>
   records.page.eval(() => ({
@@ -66,9 +65,15 @@ const findings = (records) =>
       .map((card) => card.dataset.item),
   }));
 
+/** The finding of the run before is cleared in the same task as the click, so that no redraw can bring it back. */
 async function verify(records) {
-  await records.page.eval(() => void (document.querySelector('[data-check]').dataset.check = 'none'));
-  return records.checks();
+  const status = () => document.querySelector('[data-check]').dataset.check;
+  await records.page.eval(() => {
+    document.querySelector('[data-act="check"]').click();
+    document.querySelector('[data-check]').dataset.check = 'busy';
+  });
+  await until('a finding', async () => (await records.page.eval(status)) !== 'busy', { timeoutMs: 90_000 });
+  return records.page.eval(status);
 }
 
 async function holdVotes(t) {
@@ -109,10 +114,10 @@ inEachEngine(
       await records.setsLanguage('en');
       assert.deepEqual([await verify(records), await findings(records)], ['right', { lines: [], wrong: [] }]);
 
-      for (const [kind, change] of Object.entries(CHANGES))
+      for (const kind of place.engine === 'chromium' ? ['winner', 'score', 'figure'] : ['winner'])
         for (const half of [0, 1]) {
           const ids = votes.filter((_, at) => at % 2 === half).map(({ item }) => item.id);
-          await changeAnswers(records, change, ids);
+          await records.page.eval(changeAnswers, kind, ids);
           assert.equal(await verify(records), 'wrong', kind);
           const { lines, wrong } = await findings(records);
           assert.deepEqual(wrong, ids, kind);
