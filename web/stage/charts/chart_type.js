@@ -1,6 +1,6 @@
 // Chooses between columns, bars and a donut for a result that adds up. Pure.
 
-import { SERIES_COUNT } from '../palette.js';
+import { SERIES_COUNT } from '../../shared/palette.js';
 import { lengthOf, majorityOf, tieOf } from './options.js';
 import { LABEL_SIZE_MIN } from './row_layout.js';
 import { WEIGHT, longestWord, wrap } from './text_layout.js';

@@ -4,8 +4,8 @@ import { useEffect, useLayoutEffect, useMemo, useReducer, useRef, useState } fro
 
 import { afterNextFrame } from '../../shared/frames.js';
 import { stacksIn } from '../../shared/stacks.js';
+import { seriesOfTerm } from '../../shared/term_series.js';
 import { useProjector } from '../context.js';
-import { SERIES_COUNT } from '../palette.js';
 import { Chart, Invitation, Text } from './chart.jsx';
 import { CloudPlacer, sizeWords, wordsOf } from './cloud_layout.js';
 import { WEIGHT } from './text_layout.js';
@@ -17,10 +17,6 @@ const FOOT = 36;
 const TASK_MS = 10;
 const CHANGES = { least: 6, most: 12 }; // of words in one frame
 const ANIMATED_MAX = 80; // more words than these jump to their places
-
-/** A word keeps its colour whatever its rank. @param {string} term */
-const seriesOf = (term) =>
-  [...term].reduce((hash, letter) => (hash * 31 + letter.charCodeAt(0)) % 9973, 7) % SERIES_COUNT;
 
 /**
  * Places the words in short tasks. A layout that has begun is finished before the newest words are taken up.
@@ -63,7 +59,7 @@ function usePlaces(words, box) {
 const Word = ({ term, text, count, x, y, size, is_animated }) => (
   <g
     class={is_animated ? 'cloud-word glide appear' : 'cloud-word'}
-    style={{ fill: `var(--series-${seriesOf(term)})`, transform: `translate(${x}px, ${y}px)` }}
+    style={{ fill: `var(--series-${seriesOfTerm(term)})`, transform: `translate(${x}px, ${y}px)` }}
     data-option={term}
     data-count={count}
   >

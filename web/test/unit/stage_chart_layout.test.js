@@ -8,7 +8,7 @@ import { sizeWords } from '../../stage/charts/cloud_layout.js';
 import { layoutHeatMap } from '../../stage/charts/heat_map_layout.js';
 import { fitRows, linesOf, placeRows } from '../../stage/charts/row_layout.js';
 import { directionOf, wrap } from '../../stage/charts/text_layout.js';
-import { distance, seriesOf } from '../../stage/palette.js';
+import { distance, seriesOf } from '../../shared/palette.js';
 import { pagesOf } from '../../stage/scale.js';
 
 const measure = (text, size) => text.length * size * 0.5;

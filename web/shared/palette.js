@@ -12,11 +12,12 @@ import {
   useMode as registerMode,
 } from 'culori/fn';
 
-import { accentPalette } from '../shared/accent.js';
+import { accentPalette } from './accent.js';
+import { SERIES_COUNT } from './term_series.js';
 
-/** @typedef {NonNullable<import('../shared/wire.js').Stage['theme']>} Theme */
+/** @typedef {NonNullable<import('./wire.js').Stage['theme']>} Theme */
 
-export const SERIES_COUNT = 6;
+export { SERIES_COUNT };
 
 /** The first of each is the default accent. All have a contrast of 3:1 on their theme's background, or 7:1 for high contrast. */
 const CANDIDATES = {
