@@ -3,6 +3,7 @@
 #include <boost/algorithm/string/replace.hpp>
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <stdexcept>
 
 #define ZLIB_CONST
@@ -44,6 +45,24 @@ json first_state(const core::visible_workshop& of, language in) {
     return core::in_language(std::move(view), in);
 }
 
+// The part of the page that has the vote's ballot form. Some forms come in variants, which together would not fit the
+// first flight. Each variant in web/phone/kinds accepts a vote by the same rule.
+std::string form_part_of(const json& vote) {
+    const std::string form = vote.value("/form/ballot"_json_pointer, "");
+    const json params = vote.value("params", json::object());
+    const auto steps = [](const json& scale) { return scale.value("max", 10.0) - scale.value("min", 0.0); };
+    const auto needs_slider = [&](const json& scale) { return steps(scale) >= 6; };
+    if (form == "matrix")
+        return std::ranges::any_of(params.value("axes", json::array()), needs_slider) ? form : "matrix-short";
+    if (form == "points") return params.contains("credits") ? "points-quadratic" : "points-allocation";
+    if (form == "texts") return params.contains("categories") ? form : "texts-plain";
+    if (form != "scores") return form;
+    const bool has_labels = params.contains("low") || params.contains("high");
+    const bool is_agreement = vote.value("/form/unit"_json_pointer, "") == "agreement";
+    if (params.contains("grades") || (is_agreement && steps(params) == 4 && !has_labels)) return "scores-named";
+    return needs_slider(params) ? "scores-long" : "scores-short";
+}
+
 // A block ends after `first` bytes, so that those are coded by their own frequencies.
 std::string gzipped(std::string_view text, std::size_t first) {
     constexpr int window_with_gzip_head = 15 + 16;
@@ -76,7 +95,7 @@ net::page first_pages::page(
         std::string inside = boost::replace_all_copy(state.dump(), "<", "\\u003c");  // no text ends the element
         last.scripts = bare.script_hash;
         for (const json& vote : state["items"])
-            for (const std::string& name : {vote.value("/form/ballot"_json_pointer, ""), vote.value("secrecy", "")})
+            for (const std::string& name : {form_part_of(vote), vote.value("secrecy", "")})
                 if (const net::page* part = net::find_page("first/" + name + "-" + lang)) {
                     inside.append(script_end).append("<script>").append(part->plain);
                     last.scripts.append(" ").append(part->script_hash);

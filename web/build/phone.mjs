@@ -20,18 +20,32 @@ const page = 'phone';
 const copied = ['bytes.js', 'numbers.js', 'result.js'];
 const isCopied = (file) => copied.some((name) => file.endsWith(join('shared', name))) || file.includes('node_modules');
 
-/** By the form of a ballot, or the secrecy of a vote: the file, its style sheet, and its own words. What tables write waits for the page. */
+/** By the form of a ballot, with its variant after a hyphen, or by the secrecy of a vote: the file, its style sheet, and its own words. What tables write waits for the page. */
 const papers = {
-  choice: ['choice.js', 'choice.css'],
-  approval: ['choice.js', 'choice.css'],
-  dots: ['kinds/points/dots.js', 'kinds/points/dots.css', 'phone/points'],
+  choice: ['choice.js', 'controls/choice_row.css'],
+  approval: ['choice.js', 'controls/choice_row.css'],
+  dots: ['kinds/points/dots.js', 'controls/stepper.css', 'phone/points'],
   secret: ['secrecy/secrecy.js', 'secrecy/secrecy.css', 'phone/secrecy'],
   named: ['secrecy/secrecy.js', 'secrecy/secrecy.css', 'phone/secrecy'],
   ...Object.fromEntries(
-    ['budget', 'matrix', 'pairs', 'points', 'ranking', 'scores', 'texts'].map((form) => [
-      form,
-      [`kinds/${form}/${form}.js`, `kinds/${form}/${form}.css`, `phone/kinds+phone/${form}`],
-    ]),
+    [
+      'budget',
+      'matrix',
+      'pairs',
+      'ranking',
+      'texts',
+      'matrix-short',
+      'points-allocation',
+      'points-quadratic',
+      'texts-plain',
+      'scores-long',
+      'scores-named',
+      'scores-short',
+    ].map((name) => {
+      const [form, file = form] = name.split('-');
+      const sheet = ['matrix', 'scores'].includes(form) ? file : form; // these variants have different controls
+      return [name, [`kinds/${form}/${file}.js`, `kinds/${form}/${sheet}.css`, `phone/kinds+phone/${form}`]];
+    }),
   ),
 };
 
@@ -53,6 +67,7 @@ function entriesOf(web) {
     'receipts',
     'results',
     'secrecy',
+    'series',
     'survey',
     'swot',
     'tablet',
@@ -148,7 +163,7 @@ export async function phoneFiles(web) {
     modules.set(name, await part(contents, second.files, 'esm'));
   }
   for (const [name, [script, sheet, own = 'phone']] of Object.entries(papers)) {
-    const [as, gives] = script.startsWith('secrecy') ? ['secrecy', 'createSecrecy'] : [name, 'kindOf'];
+    const [as, gives] = script.startsWith('secrecy') ? ['secrecy', 'createSecrecy'] : [name.split('-')[0], 'kindOf'];
     const contents = `import { ${gives} } from ${text(web, at(script))}; import { words } from '#words/core+phone+${own}';
       give({ ${gives}, words, css: ${JSON.stringify(await styleOf(at(sheet)))} });`;
     early.set(name, { as, ...(await part(contents, first.files, 'esm')) });

@@ -15,40 +15,37 @@ export const isPlain = (item) => !['secret', 'named'].includes(item?.secrecy ?? 
 /** @param {import('./phone.js').Context} context @param {Item} item */
 export function createBallotView(context, item) {
   const { i18n, say } = context;
-  let hint = '',
+  let hint = /** @type {import('./kinds.js').Saying|undefined} */ (undefined),
     paper = /** @type {import('./kinds.js').Paper|undefined} */ (undefined),
     secrecy = /** @type {import('./phone.js').Mounted|undefined} */ (undefined);
-  const meta = el('div', { class: 'meta' }, el('span', { class: 'chip chip-counted' }, i18n.t('open'))),
-    question = createQuestion(i18n),
+  const question = createQuestion(i18n),
     rule = el('p', { class: 'rule' }),
     place = el('div', { class: 'stack' }),
     dock = createDock(i18n);
   const root = el(
     'section',
     { class: 'view view-vote', 'data-view': 'vote', 'data-state': 'draft' },
-    meta,
     question.root,
     rule,
     place,
+    dock.links,
     dock.root,
   );
-  dock.next.onclick = () => paper?.ahead?.()?.go();
 
   /** Why nothing happened; nothing takes that away. @param {import('./kinds.js').Saying} [saying] */
   function answer(saying) {
-    hint = saying ? i18n.t(...saying) : '';
+    hint = saying;
     context.refresh();
-    if (hint) say(hint);
+    if (hint) say(i18n.t(...hint));
   }
 
   /** @type {import('./kinds.js').Hand['touch']} */
   function touch(change) {
-    const { limit, said } = context.session.voting.touch(view.item, change);
-    answer(limit);
-    if (limit) return false;
-    say(said ?? dock.left.textContent ?? '');
-    view.touched();
-    return true;
+    const { limit, note, said } = context.session.voting.touch(view.item, change);
+    if (!limit) view.touched();
+    answer(limit ?? note);
+    if (!hint && said) say(said);
+    return !limit;
   }
 
   /** The keyboard starts again at the question. */
@@ -59,7 +56,6 @@ export function createBallotView(context, item) {
 
   const view = {
     root,
-    meta,
     place,
     dock,
     item,
@@ -75,21 +71,24 @@ export function createBallotView(context, item) {
         if (secrecy) rule.before(secrecy.root);
       }
       secrecy?.update(now);
+      if (secrecy) setShown(secrecy.root, !how.sent || now.secrecy === 'named');
       const kind = secrecy || isPlain(now) ? context.kindOf(now) : null;
       if (kind && !paper) {
-        paper = kind.createPaper(i18n, now, { touch, say });
+        paper = kind.createPaper(i18n, now, { touch, say, answer });
         place.replaceChildren(paper.root);
       }
       setAttr(root, 'data-paper', kind ? 'there' : 'coming');
       question.update(now);
       setText(rule, kind?.rule(i18n, now) ?? '');
-      for (const part of [rule, place]) setShown(part, !how.sent);
-      if (!how.sent) paper?.update(now, draft, seedOf(context.session.storage), former);
+      setShown(rule, !how.sent && !!kind?.rule(i18n, now));
+      setShown(place, !how.sent);
+      if (how.sent) paper?.reset?.();
+      else paper?.update(now, draft, seedOf(context.session.storage), former);
       dock.update(
         kind?.left(i18n, now, draft),
-        how.sent ? null : paper?.ahead?.(),
+        (!how.sent && paper?.steps?.()) || {},
         touch,
-        hint ? { ...how, hint, strong: true } : how,
+        hint ? { ...how, hint: i18n.t(...hint), strong: true } : how,
       );
     },
   };

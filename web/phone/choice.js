@@ -1,8 +1,7 @@
 // Choosing options: one of them, or as many as the rule allows.
-// The browser's own radio buttons and tick boxes carry state, keyboard and names.
 
-import { el, svg } from '../shared/dom.js';
-import { badgeElement, createRows, linesOf, textElements } from './paper.js';
+import { choiceRow, setChecked } from './controls/choice_row.js';
+import { createRows, linesOf, numberElement, textElements } from './paper.js';
 
 /** @typedef {import('./kinds.js').Item} Item */
 /** @typedef {import('./kinds.js').Ballot} Ballot */
@@ -68,37 +67,20 @@ export function choicePaper(i18n, item, hand, more) {
   return createRows(
     i18n,
     'div',
-    (id) => {
-      const input = el('input', {
-        class: 'visually-hidden',
-        type: single(item) ? 'radio' : 'checkbox',
-        name: item.id,
-        onchange: () => {
-          if (!hand.touch((ballot, now) => choose(now, ballot, id))) input.checked = false;
+    (id) =>
+      choiceRow(
+        { 'data-option': id },
+        {
+          type: single(item) ? 'radio' : 'checkbox',
+          name: item.id,
+          onchange: () => hand.touch((ballot, now) => choose(now, ballot, id)),
         },
-      });
-      const tick = svg(
-        'svg',
-        { class: 'tick', viewBox: '0 0 24 24', 'aria-hidden': 'true' },
-        svg('path', { d: 'm6 12.5 4 4 8-9' }),
-      );
-      return el(
-        'label',
-        { class: 'option', 'data-option': id },
-        input,
-        el(
-          'span',
-          { class: 'option-box' },
-          badgeElement(),
-          textElements(),
-          el('span', { class: single(item) ? 'tick-box tick-round' : 'tick-box' }, tick),
-        ),
-      );
-    },
+        numberElement(),
+        textElements(),
+      ),
     (node, row, now, ballot) => {
-      const input = /** @type {HTMLInputElement} */ (node.querySelector('input')),
-        picked = chosen(ballot).includes(row.option.id);
-      if (input.checked !== picked) input.checked = picked;
+      const picked = chosen(ballot).includes(row.option.id);
+      setChecked(node, picked);
       more?.(node, row, now);
       return picked;
     },

@@ -1,71 +1,86 @@
-// What stays at the thumb, always in sight: what is left to give, why a touch changed nothing, and the buttons. Send and
-// abstain are equal in size. Where a ballot has several steps the next one is the main button, and sending early says what the
-// rest will count as.
+// A ballot's actions. The bar at the bottom is always in view: it has the one main button, what is left to give, and why a tap changed
+// nothing. Everything else is a quiet link after the options.
 
 import { el, keyed, setAttr, setClass, setShown, setText, setVar } from '../shared/dom.js';
 
-const PIPS = 12; // so many points are drawn as dots; more as a bar
+const PIPS = 8; // so many points are drawn as dots; more as a bar
 
 /** @param {string} action */
 export const buttonElement = (action, look = '') =>
   el('button', { class: `button ${look}`, type: 'button', 'data-action': action });
 
+/**
+ * @typedef {object} DockState
+ * @property {boolean} [sent]
+ * @property {string} [hint] shown above the main button
+ * @property {boolean} [strong] the hint answers a tap, or is urgent
+ * @property {string} [verb] the key of the Submit button's text
+ * @property {string} [status] shown beside the main button of a form that has nothing to count
+ */
+
 /** @param {import('../shared/i18n.js').I18n} i18n */
 export function createDock(i18n) {
   const left_text = el('strong', { class: 'num', 'data-left': '' }),
-    pips = el('span', { class: 'pips', 'aria-hidden': 'true' });
-  const fill = el('i'),
-    meter = el('span', { class: 'meter', 'aria-hidden': 'true' }, fill);
-  const act = el('button', { class: 'button button-quiet', type: 'button', onclick: () => helped() });
-  const left_line = el('div', { class: 'left' }, left_text, pips, act, meter);
-  let helped = () => {};
-  const hint_line = el('p', { class: 'hint' });
-  const next = buttonElement('next', 'button-act'),
-    send = buttonElement('send'),
-    abstain = buttonElement('abstain');
-  const both = el('div', { class: 'both' }, next, send, abstain),
-    inner = el('div', { class: 'dock-inner' }, hint_line, left_line, both);
+    pips = el('span', { class: 'pips', 'aria-hidden': 'true' }),
+    fill = el('i'),
+    meter = el('span', { class: 'meter', 'aria-hidden': 'true' }, fill),
+    left_line = el('div', { class: 'left' }, left_text, pips, meter),
+    hint_line = el('p', { class: 'hint' });
+  const [act, back, abstain] = ['', 'back', 'abstain'].map((action) => buttonElement(action, 'button-quiet')),
+    next = buttonElement('next', 'button-act'),
+    send = buttonElement('send');
+  const inner = el('div', { class: 'dock-inner' }, hint_line, left_line, back, next),
+    links = el('div', { class: 'links' }, abstain);
   return {
     root: el('div', { class: 'dock' }, inner),
     inner,
-    next,
+    links,
     send,
     abstain,
-    left: left_text,
     /**
-     * @param {import('./kinds.js').Left|null|undefined} left @param {import('./kinds.js').Ahead|null|undefined} ahead @param {import('./kinds.js').Hand['touch']} touch
-     * @param {{sent?: boolean, hint?: string, strong?: boolean, verb?: string}} how hint: what stands over the buttons; strong: it answers a touch; verb: the key of the words for sending
+     * @param {import('./kinds.js').Left|null|undefined} left @param {import('./kinds.js').Steps} steps
+     * @param {import('./kinds.js').Hand['touch']} touch @param {DockState} state
      */
-    update(left, ahead, touch, { sent, hint = '', strong = false, verb = 'send' }) {
-      const all = left?.all ?? 0,
-        given = left?.given ?? 0,
+    update(left, steps, touch, { sent, hint = '', strong = false, verb = 'send', status = '' }) {
+      const { all = 0, given = 0, text = status } = left ?? {},
         bar = left?.bar || all > PIPS;
       setShown(hint_line, !sent && !!hint);
       setClass(hint_line, 'hint-strong', strong);
       setText(hint_line, hint);
-      setShown(left_line, !sent && !!left);
-      setText(left_text, left?.text ?? '');
+      setShown(left_line, !sent && !!text && !steps.back);
+      setText(left_text, text);
       setShown(pips, all > 0 && !bar);
       keyed(
         pips,
-        !bar ? Array.from({ length: all }, (_, i) => i) : [],
+        [...Array(bar ? 0 : all).keys()],
         String,
         () => el('i'),
         (pip, i) => setAttr(pip, 'data-given', i < given),
       );
       setShown(meter, !!bar);
-      setShown(act, !!left?.act);
-      setText(act, left?.act?.text ?? '');
-      setAttr(act, 'data-action', left?.act?.name);
-      helped = () => void (left?.act && touch(left.act.change));
       setClass(meter, 'over', given > all);
       setVar(fill, '--v', Math.min(1, given / (all || 1)).toFixed(3));
-      setShown(both, !sent);
-      setShown(next, !!ahead);
-      setText(next, ahead?.text ?? '');
-      setClass(send, 'button-act', !ahead);
-      setClass(send, 'button-quiet', !!ahead);
-      setText(send, ahead?.early || i18n.t(verb));
+
+      setShown(act, !sent && !!left?.act);
+      setText(act, left?.act?.text ?? '');
+      setAttr(act, 'data-action', left?.act?.name);
+      act.onclick = () => left?.act && touch(left.act.change);
+      // A hint may name it, and then it must be in view.
+      if (act.parentNode !== (strong ? inner : links)) (strong ? back : links.firstElementChild)?.before(act);
+      for (const [button, step] of /** @type {const} */ ([
+        [back, steps.back],
+        [next, steps.next],
+      ])) {
+        setShown(button, !!step);
+        setText(button, step?.text ?? '');
+        button.onclick = step?.go ?? null;
+      }
+      // While another step follows, submitting is a link that says what the rest will count as.
+      if (send.parentNode !== (steps.next ? links : inner)) (steps.next ? abstain : next).before(send);
+      setAttr(send, 'class', `button button-${steps.next ? 'quiet' : 'act'}`);
+      setShown(send, !sent && (!steps.next || !!steps.early));
+      setText(send, (steps.next && steps.early) || i18n.t(verb));
+      setShown(links, !sent);
       setText(abstain, i18n.t('abstain'));
     },
   };

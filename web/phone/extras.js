@@ -2,7 +2,7 @@
 
 /** @typedef {import('./phone.js').Context} Context */
 /** @typedef {{name: string, item: import('../shared/wire.js').Item|null}} Shown */
-/** @typedef {{name: string, create: (context: Context) => import('./phone.js').Mounted}} Screen */
+/** @typedef {{name: string, items?: string[], create: (context: Context) => import('./phone.js').Mounted}} Screen `items`: past ones that it shows */
 /**
  * @typedef {object} Extra
  * @property {(context: Context, shown: Shown) => Screen|null} screenOf a view to show in place of the usual one
@@ -10,7 +10,7 @@
  */
 
 /** The first one that has a screen gets it. */
-const NAMES = ['card', 'questions', 'survey', 'pictures', 'branding'];
+const NAMES = ['card', 'questions', 'survey', 'pictures', 'branding', 'series', 'results'];
 
 /** @param {import('./late.js').Late} late @returns {Partial<Extra>[]} those that have arrived */
 export const extrasIn = (late) => NAMES.map(late.get).filter(Boolean);
@@ -23,6 +23,7 @@ export function wantedExtras({ workshop, stage, items }) {
     workshop?.self_paced,
     Object.values(items).some(({ image, options }) => image || options?.some((option) => option.image)),
     workshop?.branding,
+    Object.values(items).some(({ chart, form }) => chart === 'donut' || form?.result === 'words'),
   ];
   return NAMES.filter((_, at) => wanted[at]);
 }

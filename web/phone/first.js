@@ -43,7 +43,7 @@ function begin() {
   function refresh() {
     const group = groupIn(workshop, storage);
     let view;
-    showHead(workshop, group);
+    showHead(workshop, group?.name);
     if (workshop.groups.length && !group && (workshop.group_required || !storage.get('no_group'))) {
       view = first.group ??= createGroupView(context);
       view.update({ workshop, you: null });

@@ -56,7 +56,8 @@ export function createGroupView(context) {
   const { i18n } = context,
     languages = createLanguages(i18n, (lang) => context.setLang(lang));
   const title = el('h1', { tabindex: -1 }),
-    hint = el('p', { class: 'soft' }),
+    workshop_title = el('p', { class: 'workshop-title' }),
+    hint = el('p', { class: 'rule' }),
     list = el('ul', { class: 'groups' });
   const none = el('button', {
     class: 'button button-quiet',
@@ -68,6 +69,7 @@ export function createGroupView(context) {
     'section',
     { class: 'view', 'data-view': 'group' },
     languages.root,
+    workshop_title,
     el('div', { class: 'question' }, title, hint),
     list,
     none,
@@ -78,7 +80,8 @@ export function createGroupView(context) {
     update(state) {
       languages.update();
       setText(title, i18n.t('group_title'));
-      setText(hint, i18n.t('group_hint'));
+      setText(hint, i18n.t(state.you?.group ? 'group_change_hint' : 'group_hint'));
+      setWords(workshop_title, i18n.pick(state.workshop?.title));
       setShown(none, state.workshop?.group_required === false && !state.you?.group);
       setText(none, i18n.t('group_none'));
       keyed(

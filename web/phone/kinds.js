@@ -10,21 +10,23 @@ import { choice } from './choice.js';
 /** @typedef {import('../shared/wire.js').Option} Option */
 /** @typedef {import('../shared/wire.js').Tally} Tally */
 /** @typedef {[key: string, args?: Args]} Saying words of the page, with what goes into them */
-/** @typedef {{ballot: Ballot, limit?: Saying, said?: string}} Touched a ballot after one touch, or why it changed nothing */
+/** @typedef {{ballot: Ballot, limit?: Saying, note?: Saying, said?: string}} Touched a ballot after one touch; `limit`: why it changed nothing; `note`: why it changed less than was asked; `said`: for screen readers */
 /** @typedef {{text: string, given?: number, all?: number, bar?: boolean, act?: {text: string, name: string, change: (ballot: Ballot, item: Item) => Touched}}} Left what stays in sight at the thumb, drawn as dots or a bar where it has an end; `act` is a button that helps with it */
-/** @typedef {{id: string, number?: number, text: import('../shared/dom.js').Words, mark?: string}} Line one line of the slip */
+/** @typedef {{id: string, number?: number, text: import('../shared/dom.js').Words, mark?: string}} Line one line of the slip; `number` is a rank */
 /** @typedef {{ballot: Ballot|null, tally: Tally|null}} Former what I and the room said in the round before */
 /**
  * @typedef {object} Hand what a paper does with a touch
  * @property {(change: (ballot: Ballot, item: Item) => Touched) => boolean} touch false if it changed nothing
  * @property {(text: string) => void} say
+ * @property {(saying?: Saying) => void} answer shows a hint, or clears it, and draws the form again
  */
-/** @typedef {{text: string, early: string, go: () => void}} Ahead the next step of a ballot that has several, and what sending it now would mean for the rest */
-/** @typedef {{root: HTMLElement, update: (item: Item, ballot: Ballot, seed: string, former: Former) => void, ahead?: () => Ahead|null}} Paper `ahead` as of the last update; null where nothing is left to answer */
+/** @typedef {{text: string, go: () => void}} Step */
+/** @typedef {{next?: Step, back?: Step, early?: string}} Steps of a form that has several; `early` says what submitting now would make of the rest */
+/** @typedef {{root: HTMLElement, update: (item: Item, ballot: Ballot, seed: string, former: Former) => void, steps?: () => Steps, reset?: () => void}} Paper `steps` as of the last update; `reset` is called once the ballot is submitted */
 /**
  * @typedef {object} Kind
  * @property {(item: Item, ballot: Ballot|null|undefined) => Ballot} fitting a ballot kept from before, without what the item no longer offers
- * @property {(item: Item, ballot: Ballot) => Saying|null} lack what still stands against sending it
+ * @property {(item: Item, ballot: Ballot, automatic?: boolean) => Saying|null} lack what still stands against sending it; `automatic`: time is up, and nothing can be corrected
  * @property {(i18n: I18n, item: Item) => string} rule in words
  * @property {(i18n: I18n, item: Item, ballot: Ballot) => Left|null} left
  * @property {(i18n: I18n, item: Item, ballot: Ballot) => Line[]} lines

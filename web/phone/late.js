@@ -23,6 +23,7 @@ const ADDRESSES = {
   results: '/m/results.js',
   scores: '/m/scores.js',
   secrecy: '/m/secrecy.js',
+  series: '/m/series.js',
   sheets: '/m/sheets.js',
   survey: '/m/survey.js',
   swot: '/m/swot.js',

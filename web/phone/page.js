@@ -4,14 +4,15 @@ import { words } from '#words/core+phone';
 import { el, setShown, setText, setWords } from '../shared/dom.js';
 import { createI18n } from '../shared/i18n.js';
 import { page_lang } from './identity.js';
+import { iconElement } from './paper.js';
 
 export const place = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 export const i18n = createI18n(words);
 i18n.setLang(page_lang);
 
-/** One polite voice, for those who listen. @param {string} text */
-export const say = (text) => setText(place('status'), text);
+/** For screen readers. A new node is spoken even if the last one had the same text. @param {string} text */
+export const say = (text) => place('status').replaceChildren(el('span', null, text));
 
 /** The words for an item: its kind of ballot may have verbs of its own. @param {() => Pick<import('./kinds.js').Kind, 'verbs'>|null|undefined} kind @returns {typeof i18n} */
 export const inVerbsOf = (kind) =>
@@ -30,14 +31,25 @@ export function dress({ words: more = {}, css }) {
 
 const title = el('bdi', { class: 'head-title' }),
   sample = el('span', { class: 'chip head-sample' }),
-  group = el('bdi', { class: 'head-group small soft' });
-place('head').append(el('div', { class: 'head-text' }, title, el('span', { class: 'head-line' }, sample, group)));
+  group = el('bdi', { class: 'head-group' });
+/** The second half of the page gives it its action. */
+export const group_button = el(
+  'button',
+  { class: 'head-button', type: 'button', 'data-action': 'change-group' },
+  group,
+  iconElement('m8 10 4 4 4-4'),
+);
+place('head').append(el('div', { class: 'head-text' }, title, group_button, sample));
 
-/** Which workshop, and which group. @param {import('../shared/store.js').State['workshop']|undefined} workshop @param {{name: import('../shared/wire.js').T}|null|undefined} mine */
-export function showHead(workshop, mine) {
+/**
+ * The participant's group, or else the workshop's title.
+ * @param {import('../shared/store.js').State['workshop']|undefined} workshop @param {import('../shared/wire.js').T|null|undefined} group_name
+ */
+export function showHead(workshop, group_name) {
   setWords(title, i18n.pick(workshop?.title ?? i18n.t('sawt')));
+  setShown(title, !group_name);
   setText(sample, i18n.t(workshop?.rehearsal ? 'rehearsal' : 'sample'));
   setShown(sample, !!workshop?.sample);
-  setWords(group, i18n.pick(mine?.name));
-  setShown(group, !!mine);
+  setWords(group, i18n.pick(group_name));
+  setShown(group_button, !!group_name);
 }

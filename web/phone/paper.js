@@ -1,7 +1,7 @@
-// The rows of a ballot paper: each option with its number and text, and beside or under them what its kind of ballot puts
+// The rows of a ballot paper: each option with its text, and beside or under them what its kind of ballot puts
 // there. A touch is shown before anything travels. The paper keeps no state of its own.
 
-import { el, keyed, setAttr, setClass, setShown, setText, setWords } from '../shared/dom.js';
+import { el, keyed, setAttr, setClass, setShown, setText, setWords, svg } from '../shared/dom.js';
 import { shownOptions } from './order.js';
 
 /** @typedef {import('./kinds.js').I18n} I18n */
@@ -40,7 +40,7 @@ export function rowElement(id, ...controls) {
   return el(
     'li',
     { class: 'option', 'data-option': id },
-    el('div', { class: 'option-box' }, badgeElement(), textElements(), ...controls),
+    el('div', { class: 'option-box' }, numberElement(), textElements(), ...controls),
   );
 }
 
@@ -58,16 +58,22 @@ export function showText(i18n, node, { option, number }) {
   const text = /** @type {HTMLElement} */ (node.querySelector('.option-text')),
     [name, detail] = text.children;
   setAttr(text, 'data-image', !!option.image);
-  setText(/** @type {Element} */ (node.querySelector('.badge')), i18n.number(number));
+  for (const badge of node.querySelectorAll('.ballot-number')) setText(badge, i18n.number(number));
   setWords(name, i18n.pick(option.text));
   setWords(detail, i18n.pick(option.detail));
   setShown(detail, !!option.detail);
 }
 
-/** A badge with the number that the option has on the wall. */
 export function badgeElement() {
   return el('span', { class: 'badge num' });
 }
+
+/** The option's number on the projector and on paper ballots, which `showText` fills in. */
+export const numberElement = () => el('span', { class: 'badge ballot-number num' });
+
+/** @param {string} d a path on a 24 by 24 grid */
+export const iconElement = (d) =>
+  svg('svg', { class: 'icon', viewBox: '0 0 24 24', 'aria-hidden': 'true' }, svg('path', { d }));
 
 /** The question as heading, with its note. @param {I18n} i18n */
 export function createQuestion(i18n) {
@@ -86,10 +92,10 @@ export function createQuestion(i18n) {
   };
 }
 
-/** The options a ballot names, with their numbers. @param {import('./kinds.js').I18n} i18n @param {Item} item @param {(id: string) => string|boolean|undefined} mark false leaves an option out */
+/** The options a ballot names. @param {import('./kinds.js').I18n} i18n @param {Item} item @param {(id: string) => string|boolean|undefined} mark false leaves an option out */
 export function linesOf(i18n, item, mark) {
-  return (item.options ?? []).flatMap(({ id, text }, i) => {
+  return (item.options ?? []).flatMap(({ id, text }) => {
     const said = mark(id);
-    return said || said === '' ? [{ id, number: i + 1, text: i18n.pick(text), mark: said === true ? '' : said }] : [];
+    return said || said === '' ? [{ id, text: i18n.pick(text), mark: said === true ? '' : said }] : [];
   });
 }

@@ -1,4 +1,4 @@
-// Small pieces that several views are made of: the signs of the three states, the line with the time that is left, and codes.
+// Small pieces that several views are made of: the signs of the three states, a vote's status and time, and codes.
 
 import { el, setAttr, setShown, setText, svg } from '../shared/dom.js';
 
@@ -29,30 +29,27 @@ export function setSign(sign, name) {
   setAttr(/** @type {Element} */ (sign.lastElementChild), 'd', SIGNS[name]);
 }
 
-/** Where the vote stands: open or closed, which round, how much time. @param {I18n} i18n */
+/** @param {Item} item @param {number} now the server's time @returns {number|null} milliseconds; null without a countdown */
+export const timeLeft = ({ ends, status }, now) => (ends === undefined || status !== 'open' ? null : ends - now);
+
+/** @param {number|null} left */
+export const isClosingSoon = (left) => left !== null && left < 15_000;
+
+/** Where the vote stands: open or closed, and which round. @param {I18n} i18n */
 export function createMeta(i18n) {
   const status = el('span', { class: 'chip' });
   const round = el('span', { class: 'chip' });
-  const time = el('span', { class: 'chip time num', role: 'timer', 'data-time': '' });
-  const root = el('div', { class: 'meta' }, status, round, time);
+  const root = el('div', { class: 'meta' }, status, round);
   return {
     root,
-    /** @param {Item} item @param {number} shown_round @param {string} text @param {number} now the server's time */
-    update(item, shown_round, text, now) {
+    /** @param {Item} item @param {number} shown_round @param {string} text none leaves only the round */
+    update(item, shown_round, text) {
       setText(status, text);
+      setShown(status, !!text);
       setAttr(status, 'class', item.status === 'open' && shown_round === item.round ? 'chip chip-counted' : 'chip');
       setText(round, i18n.t('round', { n: shown_round }));
       setShown(round, item.round > 1);
-      const left = item.ends === undefined || item.status !== 'open' ? null : item.ends - now;
-      setShown(time, left !== null);
-      if (left === null) return;
-      setText(
-        time,
-        left <= 0
-          ? i18n.t('time_up')
-          : i18n.t('left_time', { time: left > 60_000 ? i18n.clock(left) : i18n.duration(left) }),
-      );
-      setAttr(time, 'data-soon', left < 15_000);
+      setShown(root, !!text || item.round > 1);
     },
   };
 }

@@ -3,27 +3,29 @@
 //
 // For tests, stable marks in the page:
 //   data-link     connecting | socket | requests | none     on body: how the server is heard
-//   data-view     join | group | waiting | slide | swot | vote | closed | results | receipts | questions | card | survey   (one at a time, in main)
+//   data-view     join | group | waiting | slide | swot | vote | closed | results | history | receipts | questions | card | survey   (one at a time, in main)
 //   data-paper    coming | there    on the view vote: the module of its kind of ballot
 //   data-state    draft | kept | counted | refused          on the views vote, closed and results
 //   data-option   the id of an option on the ballot paper and in the bars; data-points its points on the paper
 //   data-chosen   the id of an option on the slip of what I voted
-//   data-action   send | abstain | change | keep | retry | plus | minus | join | change-group | no-group | receipts | reload | other-code; kinds add their own
+//   data-action   send | abstain | change | keep | confirm | next | back | retry | plus | minus | join | change-group | no-group | receipts | reload | other-code; kinds add their own
 //   data-group, data-lang, data-item   buttons that choose a group, language, open vote
 //   data-receipt, data-check   the code of my ballot, of the round;  data-left  what is left to give;  data-refusal  why not
+//   data-value    a value of a scale, or none;  data-more  how many options are out of view
 //   data-time  the time that is left;  data-here  how many are connected;  data-voted  how many have voted;  data-line  the line about the connection
 
 import { words } from '#words/core+phone';
 import { el, setAttr, setShown, setText } from '../shared/dom.js';
-import { LANGS, LANGUAGES } from '../shared/i18n.js';
-import { markElement } from '../shared/mark.js';
+import { LANGS } from '../shared/i18n.js';
 import { empty } from '../shared/store.js';
-import { nameTab } from '../shared/tab.js';
+import { createAnnouncer } from './announcements.js';
 import { extrasIn, wantedExtras } from './extras.js';
 import { first } from './first.js';
 import { loadFont } from './font.js';
-import { createGroupView, createSegments, groupIn } from './group-view.js';
+import { createGroupView, createSegments } from './group-view.js';
+import { createHeader } from './header.js';
 import { chosenLang, codeOfAddress, page_lang, settings, tablet, tabletOfAddress } from './identity.js';
+import { followKeyboard } from './keyboard_inset.js';
 import { kindsOf } from './kinds.js';
 import { createLate } from './late.js';
 import {
@@ -34,11 +36,12 @@ import {
   createSoonView,
   createTableView,
 } from './later.js';
+import { createMoreBelow } from './more_below.js';
 import { neededItems, wantedParts } from './needs.js';
-import { dress, i18n, inVerbsOf, place, say, showHead } from './page.js';
+import { dress, i18n, inVerbsOf, place, say } from './page.js';
 import { openSession, voterStorage } from './session.js';
 import { reasonText } from './slip.js';
-import { choices, viewOf } from './view.js';
+import { choices, openVotes, viewOf } from './view.js';
 import { createVoteView } from './vote-view.js';
 import { createSlideView, createSwotView, createWaitView } from './wait-view.js';
 
@@ -76,17 +79,22 @@ let session = /** @type {import('./session.js').Session|null} */ (null);
 let unknown = ''; // a code that turned out to be nobody's
 let wish = /** @type {{group: boolean, item: string|null}} */ ({ group: false, item: null });
 let mounted = /** @type {Mounted|null} */ (null),
-  mounted_key = '';
+  mounted_key = '',
+  needs_focus = false;
+let news = /** @type {ReturnType<typeof createAnnouncer>|undefined} */ (undefined);
 let entering = /** @type {string|null} */ (null), // a workshop whose storage is being read
   came = /** @type {object} */ ({ workshop: first.workshop, begun: /** @type {any} */ (self).begun });
 let next_lang = chosenLang(),
   held = next_lang !== null && next_lang !== page_lang;
 
-const head = createHead(),
+const header = createHeader({ setLang, changeGroup }),
+  more = createMoreBelow(main, i18n),
   tabs = createSegments('item', toItem),
-  between = el('div', { class: 'between', role: 'status' }),
+  between = el('div', { class: 'between' }),
   receipts_link = el('a', { class: 'button button-quiet', href: RECEIPTS, 'data-action': 'receipts' });
 i18n.add(words);
+main.after(more.root);
+followKeyboard();
 Object.assign(late.stand_ins, first.parts);
 setAttr(document.body, 'data-link', 'connecting');
 addEventListener('hashchange', () => tabletOfAddress() !== tablet && location.reload());
@@ -138,6 +146,7 @@ async function enter(code, step = 'push') {
     if (entering !== code) return;
     entering = null;
     session = openSession(code, storage, { show, lang: () => i18n.lang, answered, kindOf, late, ...with_page });
+    news = createAnnouncer(session, wordsFor);
     mounted_key = '';
   }
   show();
@@ -183,11 +192,11 @@ function surveyModule() {
 }
 
 /** @param {import('./outbox.js').Pending} pending @param {import('../shared/wire.js').Message} answer */
-function answered({ item, ballot }, answer) {
+function answered({ item, ballot, secret }, answer) {
   if (ballot.sheets) return; // handed in at each pause, which is nobody's news
   const { t } = wordsFor(item);
   if (answer.type === 'receipt') {
-    say(t(Object.keys(ballot).length ? 'counted' : 'counted_abstain'));
+    say(t(secret || Object.keys(ballot).length ? 'counted' : 'counted_abstain'));
     try {
       navigator.vibrate?.(15);
     } catch {
@@ -205,12 +214,13 @@ function show() {
   if (!session) {
     setAttr(document.body, 'data-link', 'none');
     late.want(['code']);
-    return mount(
+    mount(
       'join',
       () => createCodeView({ i18n, late, setLang, enter }),
       (view) => view.update(unknown),
       null,
     );
+    return showFrame(null);
   }
   const { state, connection } = session;
   if (connection.phase === 'ended' && connection.reason === 'unknown-workshop') {
@@ -250,7 +260,10 @@ function show() {
   const receipts = heard && location.hash === RECEIPTS;
   let screen = /** @type {import('./extras.js').Screen|null|undefined} */ (null);
   if (!failed && !receipts) for (const extra of extrasIn(late)) screen ??= extra.screenOf?.(context, view);
-  session.need(neededItems(session, location.hash === RECEIPTS || !!tablet, !!late.get('thread')));
+  session.need([
+    ...(screen?.items ?? []),
+    ...neededItems(session, location.hash === RECEIPTS || !!tablet, !!late.get('thread')),
+  ]);
   setAttr(document.body, 'data-link', failed ? 'none' : (session.by ?? 'connecting'));
   setText(receipts_link, i18n.t('receipts'));
   setShown(receipts_link, has_receipts && !paper && !receipts && (!screen || screen.name === 'survey'));
@@ -269,9 +282,9 @@ function show() {
   });
   const name =
     screen?.name ?? (failed ? 'failed' : receipts ? 'receipts' : view.name === 'waiting' && item ? 'soon' : view.name);
-  mount(
+  const reads_title = mount(
     failed || receipts || screen
-      ? name
+      ? `${name}/${screen?.items}`
       : `${name}/${item?.id ?? ''}/${view.round}/${item?.method}/${item?.options?.map((/** @type {{id: string}} */ { id }) => id)}`,
     () => (screen?.create ?? VIEWS[name] ?? turns.createTurn)(context, voting, /** @type {any} */ (item)),
     (it) =>
@@ -285,7 +298,18 @@ function show() {
   );
   late.get('receipts')?.watch(main, context, state, item?.id);
   for (const extra of extrasIn(late)) extra.decorate?.(main, context, { name, item });
+  showFrame(item);
+  const result = main.querySelector('.decision')?.textContent ?? null,
+    text = heard && !lacks_module && !tablet && news?.({ name, item, round: view.round, reads_title, result });
+  if (text) say(text);
   if (heard) loadFont(i18n.dir);
+}
+
+/** What is around the view. @param {import('../shared/wire.js').Item|null} item */
+function showFrame(item) {
+  header.update(session, item, next_lang ?? i18n.lang);
+  showLine();
+  more.update();
 }
 
 /** What the views may ask of the page. @param {import('./session.js').Session} open @param {string|undefined} shown the item */
@@ -320,11 +344,11 @@ function contextFor(open, shown) {
 /**
  * Puts a view in place, or updates the one that is there.
  * @param {string} key @param {() => Mounted} create @param {(view: Mounted) => void} update @param {import('../shared/store.js').State|null} state
+ * @returns {boolean} whether the focus has moved to its heading
  */
 function mount(key, create, update, state) {
-  const fresh = key !== mounted_key || !mounted;
-  if (fresh) {
-    const had_focus = !!mounted && (main.contains(document.activeElement) || document.activeElement === document.body);
+  if (key !== mounted_key || !mounted) {
+    needs_focus = !!mounted && !document.activeElement?.matches('select');
     const next = create();
     mounted = next;
     mounted_key = key;
@@ -335,20 +359,14 @@ function mount(key, create, update, state) {
     }
     if (state) main.prepend(tabs.root, between); // an address where one types a code has none
     if (state) main.append(receipts_link);
-    if (had_focus) next.root.querySelector('h1')?.focus({ preventScroll: true });
-    announce(next.root);
-  } else if (mounted) update(mounted);
-  head.update(state);
-  showLine();
-}
-
-/** A new question or the end of one is said; other changes of view speak for themselves. @param {HTMLElement} root */
-function announce(root) {
-  const title = root.querySelector('h1')?.textContent ?? '',
-    view = root.dataset.view;
-  if (view === 'vote') say(i18n.t('now_open', { title }));
-  else if (view === 'closed') say(i18n.t('now_closed', { title }));
-  else say('');
+  } else update(mounted);
+  // A view that is a late module has no heading until it arrives.
+  const title =
+    needs_focus && /** @type {HTMLElement|null} */ (mounted.root.querySelector('h1:not([hidden], [hidden] *)'));
+  if (!title) return false;
+  needs_focus = false;
+  title.focus({ preventScroll: true });
+  return true;
 }
 
 /** The line about the connection, after three seconds and not before. */
@@ -379,9 +397,18 @@ function showLine() {
 
 /** @param {string|null} id none, where the workshop does not ask for one */
 function setGroup(id) {
+  if (!session) return;
+  const { storage, voting, state } = session,
+    is_correction = !!id && id !== storage.get('group') && !tablet;
   wish.group = false;
-  session?.storage.set(id ? 'group' : 'no_group', id ?? true);
-  if (id) session?.greet();
+  storage.set(id ? 'group' : 'no_group', id ?? true);
+  if (id) session.greet();
+  // A ballot counts in the group that it was cast in, so those that can still be changed are cast again.
+  for (const item of is_correction ? openVotes(state) : []) {
+    const { name, mine, pending } = voting.standing(item, item.round, state.mine[item.id]);
+    if (mine && !pending && item.secrecy !== 'secret' && !mine.ballot.sheets)
+      voting.cast(item, mine.ballot, name === 'draft');
+  }
   show();
 }
 
@@ -394,30 +421,4 @@ function changeGroup() {
 function toItem(id) {
   wish.item = id;
   show();
-}
-
-/** What the header has beside its words: the mark, and the language at any time. */
-function createHead() {
-  const language = el(
-    'select',
-    { 'data-action': 'lang', onchange: () => setLang(/** @type {any} */ (language.value)) },
-    ...LANGS.map((lang) => el('option', { value: lang, lang, dir: LANGUAGES[lang].direction }, LANGUAGES[lang].name)),
-  );
-  const short = el('span', { 'aria-hidden': 'true' }),
-    chooser = el('label', { class: 'head-lang' }, short, language);
-  place('head').prepend(markElement());
-  place('head').append(chooser);
-  return {
-    /** @param {import('../shared/store.js').State|null} state */
-    update(state) {
-      const workshop = state?.workshop ?? null;
-      showHead(workshop, session && groupIn(workshop, session.storage));
-      setAttr(language, 'aria-label', i18n.t('language'));
-      const lang = next_lang ?? i18n.lang;
-      if (language.value !== lang) language.value = lang;
-      setText(short, i18n.t('language_short'));
-      setShown(chooser, !main.querySelector('[data-lang]')); // where the languages stand large, once is enough
-      nameTab(workshop ? `${i18n.pick(workshop.title).text} · ${i18n.t('sawt')}` : i18n.t('sawt'));
-    },
-  };
 }

@@ -52,6 +52,7 @@ export function openSession(code, storage, page) {
     shown_token = '',
     card_problem = '',
     subscribed = false,
+    wants_history = false,
     listener = /** @type {((message: Message) => void)|undefined} */ (undefined);
   let needed = /** @type {string[]} */ ([]),
     asked = /** @type {string[]} */ ([]),
@@ -112,6 +113,7 @@ export function openSession(code, storage, page) {
       lang: page.lang(),
       also: asked,
       questions: subscribed || undefined,
+      history: wants_history || undefined,
       since: Math.max(0, ...Object.values(voting.receipts()).map(({ entry }) => entry)),
     };
   }
@@ -214,6 +216,11 @@ export function openSession(code, storage, page) {
       if (wanted === subscribed) return;
       subscribed = wanted;
       link.hello();
+    },
+    /** @param {boolean} wanted whether welcomes should list the earlier results; true also asks for one now */
+    askForHistory(wanted) {
+      wants_history = wanted;
+      if (wanted) link.hello();
     },
     /** A welcome has only what is open or on the wall. @param {string[]} items others that the page needs now */
     need(items) {

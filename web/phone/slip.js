@@ -1,7 +1,8 @@
 // What I voted, as a slip of paper with a stamp: on its way (amber), counted (green, with the receipt) or not counted
-// (red, with the reason). It stands where the ballot paper stood, and stays after the vote has closed.
+// (red, with the reason). It stays after the vote has closed. A secret choice is shown only on request, and briefly.
 
 import { el, keyed, setAttr, setShown, setText, setWords } from '../shared/dom.js';
+import { buttonElement } from './dock.js';
 import { badgeElement } from './paper.js';
 import { createCode, setSign, signElement } from './parts.js';
 
@@ -11,6 +12,7 @@ import { createCode, setSign, signElement } from './parts.js';
 
 const SLOW_MS = 1000;
 const LONG_MS = 10000;
+const SECRET_SHOWN_MS = 8000;
 
 /** Why, and what to do: in the phone's words, which may come late, else in the server's. @param {I18n} i18n @param {import('../shared/wire.js').Message|null} refusal */
 export const reasonText = (i18n, refusal) =>
@@ -29,20 +31,32 @@ export function createSlip(i18n, kindOf) {
   const receipt = createCode('receipt');
   const abstained = el('p', { class: 'slip-abstained' }),
     list = el('ol', { class: 'slip-list' });
+  let shown_until = 0,
+    redraw = () => {};
+  const reveal = buttonElement('show-choice', 'button-quiet'),
+    actions = el('div', { class: 'slip-actions' }, receipt.root, reveal);
   const root = el(
     'div',
     { class: 'slip' },
-    el('div', { class: 'stamp' }, el('p', { class: 'stamp-word' }, sign, word), more, receipt.root),
-    list,
-    abstained,
+    el('div', { class: 'stamp' }, el('p', { class: 'stamp-word' }, sign, word), more, list, abstained, actions),
   );
+  reveal.onclick = () => {
+    shown_until = Date.now() < shown_until ? 0 : Date.now() + SECRET_SHOWN_MS;
+    redraw();
+  };
   return {
     root,
+    actions,
     /** @param {Item} item @param {Standing} standing @param {number} waited_ms since it was sent */
     update(item, standing, waited_ms) {
       const { name, pending, mine, refusal } = standing,
         ballot = shownBallot(standing);
-      const abstains = Object.keys(ballot).length === 0;
+      const is_secret = item.secrecy === 'secret',
+        is_covered = is_secret && Date.now() >= shown_until,
+        abstains = Object.keys(ballot).length === 0 && !is_covered;
+      redraw = () => this.update(item, standing, waited_ms);
+      setShown(reveal, is_secret && !ballot.withheld);
+      setText(reveal, i18n.t(is_covered ? 'show_choice' : 'hide_choice'));
       setAttr(root, 'data-stamp', name);
       setSign(sign, name === 'draft' ? 'waiting' : name);
       if (name === 'kept') {
@@ -58,7 +72,7 @@ export function createSlip(i18n, kindOf) {
       }
       setShown(more, more.textContent !== '');
       receipt.update(i18n, name === 'counted' ? mine?.code : null);
-      setShown(abstained, abstains);
+      setShown(abstained, abstains && name !== 'counted');
       setText(abstained, i18n.t('abstained'));
       const lines = kindOf(item)?.lines(i18n, item, ballot) ?? [];
       keyed(
@@ -76,7 +90,7 @@ export function createSlip(i18n, kindOf) {
           setShown(value, !!mark);
         },
       );
-      setShown(list, lines.length > 0);
+      setShown(list, lines.length > 0 && !is_covered);
     },
   };
 }

@@ -2,13 +2,15 @@
 // again.
 
 import { el, setAttr, setClass, setShown, setText, setVar } from '../shared/dom.js';
+import { electorateOf } from '../shared/electorate.js';
 import { tallyOf } from '../shared/store.js';
 import { createBallotView } from './ballot-view.js';
 import { buttonElement } from './dock.js';
 import { createOutcome } from './later.js';
-import { createMeta, signElement } from './parts.js';
+import { createMeta, isClosingSoon, signElement, timeLeft } from './parts.js';
 import { createSlip, reasonText } from './slip.js';
-import { lacksName } from './voting.js';
+import { takeName } from './voter_name.js';
+import { hasContent } from './voting.js';
 
 /** @typedef {import('../shared/store.js').State} State */
 /** @typedef {import('../shared/wire.js').Item} Item */
@@ -28,6 +30,9 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
   let sent_ballot = /** @type {import('./kinds.js').Ballot|undefined} */ (undefined),
     grown = 0,
     growing = 0;
+  /** The link that was tapped and would discard something, while the page asks about it. */
+  let asking = /** @type {'abstain'|'keep'|''} */ (''),
+    would_lose = { abstain: false, keep: false };
   const meta = createMeta(i18n),
     memory = el('p', { class: 'notice', 'data-notice': 'memory' }),
     coming = el('p', { class: 'soft' }),
@@ -41,40 +46,71 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
     voted,
     el('span', { class: 'meter', 'aria-hidden': 'true' }, voted_fill),
   );
-  const so_far_title = el('h2'),
+  const so_far_title = el('h2', { class: 'visually-hidden' }),
     results = createOutcome(context),
     so_far = el('section', { class: 'so-far' }, so_far_title, results.root);
   const refused_text = el('span'),
     refused = el('p', { class: 'refusal', 'data-refusal': '' }, signElement('refused'), refused_text),
     keep = buttonElement('keep', 'button-quiet'),
-    change = buttonElement('change'),
+    confirm = buttonElement('confirm'),
+    change = buttonElement('change', 'button-quiet'),
     retry = buttonElement('retry'),
     until_close = el('p', { class: 'small soft until' });
-  ballot.meta.replaceWith(meta.root);
+  root.prepend(slip.root, meta.root);
   if (!session.storage.durable) place.before(memory);
   if (!place.firstChild) place.append(coming, again);
-  place.after(slip.root, progress, so_far);
+  place.after(progress, so_far, until_close);
   dock.inner.prepend(refused);
-  dock.inner.append(keep, until_close, retry, change);
+  dock.inner.querySelector('.left')?.after(confirm);
+  dock.links.append(keep);
+  slip.actions.append(retry, change);
 
-  ballot.touched = () => void (kindOf(ballot.item)?.growing && grow());
+  const discard = {
+    abstain: () => went(nameless() ?? voting.abstain(ballot.item)),
+    keep: () => went(voting.leave(ballot.item)),
+  };
+  ballot.touched = () => {
+    asking = '';
+    if (kindOf(ballot.item)?.growing) grow();
+  };
   dock.send.onclick = () => went(nameless() ?? voting.send(ballot.item));
-  dock.abstain.onclick = () => went(nameless() ?? voting.cast(ballot.item, {}));
-  keep.onclick = () => went(voting.leave(ballot.item));
+  dock.abstain.onclick = () => ask('abstain');
+  keep.onclick = () => ask('keep');
+  confirm.onclick = () => asking && discard[asking]();
   change.onclick = () => went(voting.change(ballot.item, sent_ballot));
   retry.onclick = hurry;
   again.onclick = reload;
 
   /** A vote by name waits for the name; the server would refuse it. @returns {Saying|null} */
-  const nameless = () => (lacksName(ballot.item, session.storage) ? ['refused_name_needed'] : null);
+  const nameless = () => (takeName(ballot.item, session) ? null : ['refused_name_needed']);
+
+  /** @param {'abstain'|'keep'} action */
+  function ask(action) {
+    if (!would_lose[action]) return discard[action]();
+    asking = action;
+    answer();
+    context.say(i18n.t(`ask_${action}`));
+    confirm.focus({ preventScroll: true });
+    return rest();
+  }
+
+  function rest() {
+    setClass(root, 'resting', true);
+    setTimeout(() => setClass(root, 'resting', false), REST_MS);
+  }
 
   /** Paper and slip change places, and the buttons rest for a moment. @param {Saying|null|void} missing what kept the ballot here */
   function went(missing) {
-    if (missing) return answer(missing);
+    asking = '';
+    if (missing) {
+      answer(missing);
+      const field = missing[0] === 'refused_name_needed' ? '[data-name]' : '[aria-invalid]';
+      return /** @type {HTMLElement|null} */ (root.querySelector(field))?.focus();
+    }
     clearTimeout(growing);
     ballot.anew();
-    setClass(dock.root, 'resting', true);
-    setTimeout(() => setClass(dock.root, 'resting', false), REST_MS);
+    scrollTo(0, 0);
+    return rest();
   }
 
   function grow() {
@@ -102,7 +138,8 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
       const standing = voting.standing(now_item, round, state.mine[now_item.id]);
       const sent = standing.name === 'kept' || standing.name === 'counted';
       setAttr(root, 'data-state', standing.name);
-      meta.update(now_item, round, i18n.t('open'), now);
+      setAttr(root, 'data-sent', sent);
+      meta.update(now_item, round, '');
       setText(memory, i18n.t('memory'));
       setText(coming, i18n.t(late.troubled ? 'late_trouble' : 'late'));
       setShown(again, late.troubled);
@@ -111,14 +148,33 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
       // "Kept" is not said before it is.
       const waited = standing.pending && !session.storage.writing ? local - standing.pending.at : 0;
       if (sent) slip.update(now_item, standing, waited);
-      setShown(progress, sent && state.room.item === now_item.id);
-      const { voted: came, here = 0 } = state.room;
-      setText(voted, i18n.t('voted_here', { voted: came, voters: here }));
-      setVar(voted_fill, '--v', Math.min(1, came / (here || 1)).toFixed(3));
+      // The room's count may be a moment behind this voter's own receipt.
+      const came = Math.max(1, state.room.voted),
+        entitled = electorateOf(state, now_item),
+        voters = Math.max(came, entitled ?? state.room.here ?? 0);
+      setShown(progress, standing.name === 'counted' && state.room.item === now_item.id);
+      setText(voted, i18n.t(entitled === null ? 'voted_here' : 'voted_entitled', { voted: came, voters }));
+      setVar(voted_fill, '--v', (came / voters).toFixed(3));
+      setShown(progress.children[1], !now_item.revealed); // it would look like one of the result's bars
+      setClass(slip.root, 'slip-compact', !!now_item.revealed);
       setShown(so_far, standing.name === 'counted' && now_item.revealed);
       setText(so_far_title, i18n.t('so_far'));
       if (standing.name === 'counted' && now_item.revealed) results.update(state, now_item, round, standing.mine);
-      const hurried = standing.touched && now_item.ends !== undefined && now_item.ends - now < 15_000;
+      const left = timeLeft(now_item, now),
+        hurried = standing.touched && isClosingSoon(left),
+        time_up = left !== null && left <= 0 && now_item.then !== 'close' ? i18n.t('time_up') : '',
+        warning = asking
+          ? i18n.t(`ask_${asking}`)
+          : hurried
+            ? `${i18n.t('unsent')} ${time_up || i18n.t('closing_soon')}`
+            : '';
+      would_lose = {
+        abstain: hasContent(standing.draft) || hasContent(standing.pending?.ballot ?? standing.mine?.ballot ?? {}),
+        keep: standing.touched && !!standing.draft.words,
+      };
+      setShown(confirm, !!asking);
+      setAttr(root, 'data-asking', asking || null);
+      if (asking) setText(confirm, i18n.t(`confirm_${asking}`));
       const changes = !!(standing.mine || standing.pending) && !kind?.growing && !standing.grows;
       const earlier =
         !standing.mine && !standing.pending
@@ -129,14 +185,20 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
       ballot.update(
         standing.draft,
         { ballot: voting.former(now_item, round - 1), tally: tallyOf(state, now_item.id, round - 1) },
-        { sent, hint: hurried ? i18n.t('unsent') : earlier, strong: hurried, verb: changes ? 'send_change' : 'send' },
+        {
+          sent,
+          hint: warning || time_up || earlier,
+          strong: !!warning,
+          verb: changes ? 'send_change' : 'send',
+          status: standing.touched && !warning && !changes ? i18n.t('unsent') : '',
+        },
       );
       late.get('thread')?.mark(place, context, now_item);
       setShown(refused, standing.name === 'refused');
       setText(refused_text, `${i18n.t('refused')} ${reasonText(i18n, standing.refusal)}`);
       setShown(keep, !sent && changes);
       setText(keep, i18n.t('keep'));
-      for (const part of [change, until_close]) setShown(part, sent);
+      setShown(until_close, sent);
       setText(change, i18n.t('change'));
       setText(until_close, i18n.t('until_close'));
       setShown(retry, standing.name === 'kept' && waited >= RETRY_MS);

@@ -4,6 +4,7 @@
 import { DRAFTS, createDrafts, keyOf } from './drafts.js';
 
 const RECEIPTS = 'receipts'; // what they were answered with, likewise
+const SET_ASIDE = 'set_aside'; // what was on the form when its voter abstained
 const SENT = 'sent'; // ballots that were counted, by item and round: a later round may show the earlier answer
 
 /** @typedef {import('../shared/wire.js').Ballot} Ballot */
@@ -24,8 +25,8 @@ const SENT = 'sent'; // ballots that were counted, by item and round: a later ro
  */
 /** @typedef {ReturnType<typeof createVoting>} Voting */
 
-/** A named vote needs a name, unless a voting card says whose it is. @param {Item} item @param {import('../shared/storage.js').Storage} storage */
-export const lacksName = ({ secrecy }, storage) => secrecy === 'named' && !storage.get('name') && !storage.get('card');
+/** Whether anything is chosen or written. @param {Ballot} ballot */
+export const hasContent = (ballot) => Object.values(ballot).some((part) => Object.keys(part ?? {}).length > 0);
 
 /** The same ballot, in whatever order its members stand. @param {unknown} a @param {unknown} b @returns {boolean} */
 export function same(a, b) {
@@ -120,7 +121,7 @@ export function createVoting(storage, outbox, kindOf) {
     send(item, grows) {
       const kind = kindOf(item),
         draft = draftOf(item),
-        missing = kind && kind.lack(item, draft);
+        missing = kind && kind.lack(item, draft, grows);
       if (kind && !missing) this.cast(item, finished(item, draft), grows);
       return missing;
     },
@@ -131,10 +132,17 @@ export function createVoting(storage, outbox, kindOf) {
       else reopened.delete(keyOf(item, item.round));
       outbox.cast(item.id, item.round, ballot, item.secrecy === 'secret');
     },
+    /** The draft does not count, but is there again if the voter changes their mind. @param {Item} item */
+    abstain(item) {
+      keep(SET_ASIDE, keyOf(item, item.round), draftOf(item));
+      this.cast(item, {});
+    },
     /** Takes up again what was sent. @param {Item} item @param {Ballot|undefined} ballot */
     change(item, ballot) {
-      reopened.set(keyOf(item, item.round), false);
-      keep(DRAFTS, keyOf(item, item.round), fitting(item, ballot));
+      const key = keyOf(item, item.round),
+        abstained = ballot && Object.keys(ballot).length === 0;
+      reopened.set(key, false);
+      keep(DRAFTS, key, fitting(item, abstained ? storage.get(SET_ASIDE)?.[key] : ballot));
     },
     /** Leaves what was sent as it is. @param {Item} item */
     leave(item) {

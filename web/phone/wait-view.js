@@ -39,6 +39,7 @@ function createAlive(i18n, changeGroup) {
 export function createWaitView({ i18n, changeGroup, reload, otherCode }) {
   const mark = markElement(),
     title = el('h1', { tabindex: -1 }),
+    workshop_title = el('p', { class: 'workshop-title' }),
     text = el('p', { class: 'soft' });
   const alive = createAlive(i18n, changeGroup);
   const again = el('button', { class: 'button button-act', type: 'button', 'data-action': 'reload', onclick: reload });
@@ -47,6 +48,7 @@ export function createWaitView({ i18n, changeGroup, reload, otherCode }) {
     'section',
     { class: 'view view-calm', 'data-view': 'waiting' },
     mark,
+    workshop_title,
     el('div', { class: 'question' }, title, text),
     alive.root,
     again,
@@ -57,6 +59,7 @@ export function createWaitView({ i18n, changeGroup, reload, otherCode }) {
     /** @param {State} state @param {unknown} _ @param {unknown} __ @param {{failed: boolean, why?: string, slow: boolean, heard: boolean}} connection */
     update(state, _, __, { failed, why, slow, heard }) {
       setAttr(mark, 'data-alive', !failed);
+      setWords(workshop_title, i18n.pick(state.workshop?.title));
       const is_watching = state.you?.needs_card || state.you?.outside;
       setText(title, i18n.t(failed ? 'failed' : !heard ? 'connecting' : is_watching ? 'wait_watch' : 'wait_title'));
       setText(text, failed ? (why ?? '') : heard ? i18n.t('wait_text') : slow ? i18n.t('link_lost') : '');

@@ -219,7 +219,7 @@ function createRow(row) {
     'li',
     { class: 'bar', 'data-option': row.id },
     cell.number,
-    el('span', { class: 'bar-text' }, cell.label, el('span', { class: 'bar-sign' }, ' ★'), cell.note, cell.why),
+    el('span', { class: 'bar-text' }, cell.label, el('span', { class: 'bar-sign' }, ' ✓'), cell.note, cell.why),
     el('span', { class: 'bar-track' }, cell.fill, cell.segments),
     cell.count,
     cell.share,

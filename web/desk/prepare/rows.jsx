@@ -3,7 +3,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { QUARTERS } from '../../shared/quarters.js';
 import { itemsInOrder } from '../../shared/store.js';
-import { SERIES_COUNT, seriesOf } from '../../stage/palette.js';
+import { SERIES_COUNT, seriesOf } from '../../shared/palette.js';
 import { Button, Choice, IconButton } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Checkbox, TextField } from '../components/fields.jsx';

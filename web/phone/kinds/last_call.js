@@ -2,6 +2,8 @@
 // has changed after that. So it is for what people write and for ballots that are sent while they grow: their words say so. Anything
 // else is a choice only once it is sent, and the phone says that too.
 
+import { takeName } from '../voter_name.js';
+
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../session.js').Session} Session */
 
@@ -13,10 +15,10 @@ const closesItself = ({ kind, status, then, ends }) =>
   kind === 'vote' && status === 'open' && then === 'close' && ends !== undefined;
 
 /** Sends what is there and was not sent. It stays on the paper, since the time may be prolonged. @param {Session} session @param {Item} item */
-function handIn({ voting, state, storage }, item) {
-  const { name, touched } = voting.standing(item, item.round, state.mine[item.id]),
-    nameless = item.secrecy === 'named' && !storage.get('name') && !storage.get('card');
-  if (name === 'draft' && touched && !nameless) voting.send(item, true);
+function handIn(session, item) {
+  const { voting, state } = session,
+    { name, touched } = voting.standing(item, item.round, state.mine[item.id]);
+  if (name === 'draft' && touched && takeName(item, session)) voting.send(item, true);
 }
 
 /** Looks at the votes of one form from now on. @param {string} form @returns {(page: import('../late.js').Page) => void} */

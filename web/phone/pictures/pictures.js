@@ -27,8 +27,8 @@ const enlarge = el('button', {
 function showLarge(first) {
   if (!current?.item) return;
   const { i18n, session } = current.context;
-  const figures = (current.item.options ?? []).flatMap(({ id, text, image }, at) =>
-    image ? [{ image, caption: i18n.pick(text), number: i18n.number(at + 1), first: id === first }] : [],
+  const figures = (current.item.options ?? []).flatMap(({ id, text, image }) =>
+    image ? [{ image, caption: i18n.pick(text), first: id === first }] : [],
   );
   openViewer(i18n, session.code, figures, enlarge);
 }

@@ -7,12 +7,11 @@ import { createImage, setImage } from '../../shared/images.js';
  * @typedef {object} Figure
  * @property {import('../../shared/wire.js').Image} image
  * @property {import('../../shared/dom.js').Words} caption
- * @property {string} [number] of the option
  * @property {boolean} [first] the viewer opens scrolled to it
  */
 
 /** @param {import('../../shared/i18n.js').I18n} i18n @param {string} code @param {Figure} figure */
-function createFigure(i18n, code, { image, caption, number, first }) {
+function createFigure(i18n, code, { image, caption, first }) {
   const picture = createImage('', 'lazy'),
     name = el('bdi');
   setImage(picture, code, image, 'full', i18n.pick(image.alt).text);
@@ -20,7 +19,7 @@ function createFigure(i18n, code, { image, caption, number, first }) {
   return el(
     'figure',
     { 'data-first': first },
-    el('figcaption', null, number && el('span', { class: 'badge num' }, number), name),
+    el('figcaption', null, name),
     picture,
     el('p', { class: 'soft picture-missing' }, i18n.t('picture_missing')),
   );

@@ -19,7 +19,7 @@ function obstacleOf({ i18n, session: { state } }) {
 function createForm(context, board, feedback) {
   const { i18n, session, refresh } = context;
   const label = el('label', { for: 'question', class: 'visually-hidden' }),
-    count = el('span', { class: 'small soft num', id: 'question-count' }),
+    count = el('span', { class: 'small soft num' }),
     hint = el('p', { class: 'small soft', id: 'question-hint' }),
     status = el('p', { class: 'qa-status', role: 'status' }),
     button = el('button', { class: 'button button-act', 'data-action': 'ask' });
@@ -28,7 +28,7 @@ function createForm(context, board, feedback) {
     id: 'question',
     rows: 3,
     autocomplete: 'off',
-    'aria-describedby': 'question-count question-hint',
+    'aria-describedby': 'question-hint',
     oninput: () => {
       board.draft = field.value;
       Object.assign(feedback, { text: '', failed: false });

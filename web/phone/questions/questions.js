@@ -1,9 +1,10 @@
 // Audience questions: the buttons that open the panel, and when it is open. The phone subscribes to the list only meanwhile. The
 // shared tablet never loads this module, because the next person would find the questions of the one before.
 
-import { el, setAttr, setClass, setShown, setText, svg } from '../../shared/dom.js';
+import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { ASK, REFUSED } from '../../shared/wire.js';
 import { keyOf } from '../drafts.js';
+import { iconElement } from '../paper.js';
 import { openVotes } from '../view.js';
 import { createBoard } from './board.js';
 import { createPanel } from './panel.js';
@@ -24,13 +25,18 @@ let refresh = () => {};
 
 const headButton = el(
   'button',
-  { class: 'qa-open', type: 'button', 'data-action': 'questions', hidden: true, onclick: open },
-  svg('svg', { viewBox: '0 0 24 24', 'aria-hidden': 'true' }, svg('path', { d: BUBBLE })),
+  { class: 'head-button qa-open', type: 'button', 'data-action': 'questions', hidden: true, onclick: open },
+  iconElement(BUBBLE),
 );
-const viewButton = el('button', { class: 'button', type: 'button', 'data-action': 'open-questions', onclick: open });
+const viewButton = el('button', {
+  class: 'button button-act',
+  type: 'button',
+  'data-action': 'open-questions',
+  onclick: open,
+});
 
-function open() {
-  if (!current) return;
+export function open() {
+  if (!current || location.hash === FRAGMENT) return;
   seenVotes = openVotes(current.session.state).map((item) => keyOf(item, item.round));
   history.pushState(FRAGMENT, '', FRAGMENT);
   refresh();
@@ -72,16 +78,6 @@ export function screenOf(context, { name }) {
   return { name: 'questions', create: () => createPanel(context, board, feedback, close) };
 }
 
-/** The button may appear while a ballot is shown, which must not move: the title gives up a line. @param {boolean} offered @param {string} name */
-function showHeadButton(offered, name) {
-  const head = /** @type {HTMLElement} */ (document.getElementById('head')),
-    height = offered && headButton.hidden ? head.offsetHeight : Infinity;
-  if (!headButton.isConnected) head.lastElementChild?.before(headButton);
-  setShown(headButton, offered);
-  setClass(head, 'qa-offered', offered);
-  if (name !== 'vote' || head.offsetHeight > height) setClass(head, 'qa-tight', name === 'vote');
-}
-
 /** @type {import('../extras.js').Extra['decorate']} */
 export function decorate(main, context, { name, item }) {
   const { i18n, session } = context,
@@ -90,13 +86,14 @@ export function decorate(main, context, { name, item }) {
   stateFor(context);
   refresh = context.refresh;
   session.subscribe(name === 'questions');
-  showHeadButton(offered, name);
+  if (!headButton.isConnected) document.getElementById('head')?.lastElementChild?.before(headButton);
+  setShown(headButton, offered);
   setAttr(headButton, 'aria-label', i18n.t('qa_heading'));
-  const view = offered && name !== 'vote' && main.querySelector('.view');
+  const is_invited = !!item?.questions || session.state.stage.view === 'questions',
+    view = offered && is_invited && name !== 'vote' && name !== 'history' && main.querySelector('.view');
   if (!view) return viewButton.remove();
   if (viewButton.parentNode !== view) view.append(viewButton);
   setText(viewButton, i18n.t(mode === 'closed' ? 'qa_heading' : 'qa_open'));
-  setClass(viewButton, 'button-act', !!item?.questions || session.state.stage.view === 'questions');
 }
 
 /** What was asked is still sent after the panel has closed. @param {import('../late.js').Page} page */

@@ -1,9 +1,10 @@
-// What a person should know between two votes. A choice that was made and never sent: once its vote has closed the phone says so,
-// wherever the wall has gone meanwhile, until the person has read it; where the phone shows that vote itself, the view says it. The way
-// to the plan, once it was on the wall. And a browser that keeps nothing.
+// What a person should know between two votes. A choice that was made and never sent: once its vote has closed the phone says so on one
+// screen, unless the vote's own view has. Unsent text stays until it is dismissed, so that it can be copied. The way to the plan, once
+// it was on the wall. And a browser that keeps nothing.
 
 import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
 import { itemsInOrder } from '../../shared/store.js';
+import { keyOf } from '../drafts.js';
 
 /** @typedef {import('../../shared/store.js').State} State */
 /** @typedef {import('../../shared/wire.js').Item} Item */
@@ -17,17 +18,32 @@ export const missedOf = (state, voting) =>
     .filter(({ standing }) => standing.touched && !standing.pending)
     .map(({ item, standing: { mine, draft } }) => ({ item, changed: mine !== null, draft }));
 
+const TOLD = 'missed_told'; // by item and round: the item on whose screen the phone said so
+
+/** @param {import('../../shared/wire.js').Ballot} draft */
+const writtenIn = ({ words = [], sheets = [] }) =>
+  [...words, ...sheets.flatMap((sheet) => Object.values(sheet))].filter(Boolean).join('\n');
+
+/** At most one, so that they never pile up. @param {import('../session.js').Session} session @param {State} state @param {string} shown the item */
+function missedToTell({ voting, storage }, state, shown) {
+  const told = storage.get(TOLD) ?? {},
+    due = missedOf(state, voting).filter(
+      ({ item, draft }) => (told[keyOf(item, item.round)] ?? shown) === shown || writtenIn(draft),
+    ),
+    newest = due.filter(({ item }) => item.id !== shown).slice(-1);
+  for (const { item } of [...newest, ...due.filter((one) => one.item.id === shown)])
+    told[keyOf(item, item.round)] ??= shown;
+  if (due.length > 0) storage.set(TOLD, told);
+  return newest;
+}
+
 /**
  * @param {HTMLElement} place @param {import('../phone.js').Context} context @param {State} state
  * @param {{quiet: boolean, shown: string|undefined}} view `quiet`: nothing may disturb it; `shown`: the item that speaks for itself
  */
-export function showBetween(
-  place,
-  { i18n, wordsFor, session: { code, long_code, voting }, refresh, durable },
-  state,
-  { quiet, shown },
-) {
-  const all = quiet ? [] : missedOf(state, voting).filter(({ item }) => item.id !== shown),
+export function showBetween(place, { i18n, wordsFor, session, refresh, durable }, state, { quiet, shown }) {
+  const { code, long_code, voting } = session,
+    all = quiet ? [] : missedToTell(session, state, shown ?? ''),
     notes = [!quiet && state.stage.plan && 'plan_read', !durable && !quiet && !shown && 'memory'].filter(Boolean),
     entries = /** @type {(typeof all[0]|string)[]} */ ([...all, ...notes]);
   setShown(place, entries.length > 0);
@@ -64,8 +80,7 @@ export function showBetween(
       setWords(told.children[0], i18n.pick(one.item.title));
       setText(told.children[2], t(one.changed ? 'closed_unsent_change' : 'missed'));
       // What somebody wrote can still be read and copied.
-      const { words = [], sheets = [] } = one.draft,
-        written = [...words, ...sheets.flatMap((sheet) => Object.values(sheet))].filter(Boolean).join('\n');
+      const written = writtenIn(one.draft);
       setText(text, written);
       setShown(text, !!written);
       setText(button, i18n.t('missed_ok'));

@@ -33,11 +33,11 @@ export function createClosedView(context, voting) {
   return {
     root,
     /** @param {State} state @param {View} view @param {{now: number, local: number}} clock */
-    update(state, { item, round }, { now, local }) {
+    update(state, { item, round }, { local }) {
       if (!item) return;
       const { name, stale, unsent } = own.update(item, voting.standing(item, round, state.mine[item.id]), local);
       setAttr(root, 'data-state', name);
-      meta.update(item, round, i18n.t('closed'), now);
+      meta.update(item, round, i18n.t('closed'));
       question.update(item);
       setText(
         lead,

@@ -2,6 +2,7 @@
 
 import { el, keyed, setAttr, setShown, setText, setVar } from '../../shared/dom.js';
 import { toNumber } from '../../shared/numbers.js';
+import { seriesOfTerm } from '../../shared/term_series.js';
 import { bareForm } from '../../shared/same_form.js';
 
 const MOST = 60; // on a phone nobody reads more
@@ -45,6 +46,7 @@ export function createCloud(i18n) {
         () => el('li', null, el('bdi', { dir: 'auto' }), ' ', el('span', { class: 'small soft num' })),
         (node, { term, text, count, size }) => {
           setVar(node, '--size', size.toFixed(3));
+          setVar(node, '--series', `var(--series-${seriesOfTerm(term)}, var(--act))`);
           setAttr(node, 'data-term', term);
           setAttr(node, 'data-mine', mine.has(bareForm(text)));
           setText(node.children[0], text);

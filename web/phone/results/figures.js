@@ -15,6 +15,7 @@ import { createProjects } from './projects.js';
  * @property {import('../../shared/wire.js').Tally} tally with a result
  * @property {boolean} final the round is closed
  * @property {boolean} ranked
+ * @property {string} [projected] the project that is alone on the projector
  * @property {Map<string, string>} marks what stands beside my own choices
  */
 /** @typedef {{root: Element, update: (item: Item, told: Told) => void}} Figure */

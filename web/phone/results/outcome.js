@@ -2,19 +2,23 @@
 // codes by which the round and my ballot can be found in the log.
 
 import { asItStands, createAnnulledNote } from '../../shared/annulled.js';
-import { isRanked } from '../../shared/chart_model.js';
+import { chartOf, isRanked } from '../../shared/chart_model.js';
 import { createDecision, hasVerdict } from '../../shared/decision.js';
-import { el, setShown, setText } from '../../shared/dom.js';
+import { el, keyed, setShown, setText, setWords } from '../../shared/dom.js';
 import { toNumber } from '../../shared/numbers.js';
 import { isWithheld, pendingText } from '../../shared/result_status.js';
 import { tallyOf } from '../../shared/store.js';
+import { createSegments } from '../group-view.js';
 import { checkOf, createCode } from '../parts.js';
+import { createBreakdown } from './breakdown.js';
 import { figureFor } from './figures.js';
 
 /** @typedef {import('../../shared/i18n.js').I18n} I18n */
 /** @typedef {import('../../shared/store.js').State} State */
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {import('../../shared/wire.js').Mine} Mine */
+
+const EXPLANATION = ['decided', 'how', 'tie', 'margin', 'robust', 'equal', 'common', 'divides'];
 
 /** @param {import('../phone.js').Context} context */
 export function createResults(context) {
@@ -29,7 +33,46 @@ export function createResults(context) {
     check = createCode('check'),
     codes = el('div', { class: 'codes' }, receipt.root, check.root),
     annulled = createAnnulledNote(i18n);
-  const root = el('div', { class: 'results' }, decision.root, annulled.root, none, place, base, codes);
+  /** `chosen` on this phone holds until the projector changes to or from the groups. */
+  let by_group = { room: false, chosen: false };
+  const breakdown = createBreakdown(i18n),
+    explanation = el('div', { class: 'card explanation', 'data-explanation': '' }),
+    scope = createSegments('scope', (value) => {
+      by_group.chosen = value === 'groups';
+      context.refresh();
+    });
+  const root = el(
+    'div',
+    { class: 'results' },
+    decision.root,
+    annulled.root,
+    none,
+    explanation,
+    scope.root,
+    place,
+    breakdown.root,
+    base,
+    codes,
+  );
+
+  /** @param {State} state @param {Item} item @param {import('../../shared/wire.js').Tally|null} tally one that may be shown @param {boolean} final @returns {boolean} whether the groups are shown */
+  function showGroups({ stage, workshop, you }, item, tally, final) {
+    const groups = tally?.groups?.filter(({ figures }) => figures?.length) ?? [],
+      room = stage.view === 'groups' && stage.item === item.id,
+      is_offered = groups.length > 1 && (final || room);
+    if (room !== by_group.room) by_group = { room, chosen: room };
+    const is_shown = is_offered && by_group.chosen;
+    setShown(scope.root, is_offered);
+    scope.update(
+      ['all', 'groups'].map((value) => ({ value, words: i18n.pick(i18n.t(`scope_${value}`)) })),
+      is_shown ? 'groups' : 'all',
+      i18n.t('result'),
+    );
+    setShown(breakdown.root, is_shown);
+    if (is_shown)
+      breakdown.update(item, groups, workshop?.groups ?? [], chartOf(item, tally, { final }).rows, you?.group);
+    return is_shown;
+  }
 
   return {
     root,
@@ -42,7 +85,21 @@ export function createResults(context) {
       annulled.update(item, round);
       decision.update(item, !hasVerdict(item, tally) || result?.sheets || !result ? null : tally); // among ideas and projects nothing is decided
       const pending = pendingText(i18n, state, item, tally);
-      setShown(place, !!result && !isWithheld(tally));
+      const is_shown = !!result && !isWithheld(tally),
+        is_projected = state.stage.item === item.id,
+        reasons = /** @type {Record<string, import('../../shared/wire.js').T>} */ (
+          (is_shown && is_projected && state.stage.face === 'explained' && tally?.explained) || {}
+        ),
+        paragraphs = EXPLANATION.flatMap((part) => reasons[part] ?? []);
+      setShown(place, !showGroups(state, item, is_shown ? tally : null, final) && is_shown);
+      setShown(explanation, paragraphs.length > 0);
+      keyed(
+        explanation,
+        [...paragraphs.keys()],
+        String,
+        () => el('p'),
+        (node, at) => setWords(node, i18n.pick(paragraphs[at])),
+      );
       setShown(none, !result || pending !== '');
       setText(none, pending || i18n.t('no_result'));
       setText(base, result && tally ? baseText(i18n, item, tally, final) : '');
@@ -53,10 +110,10 @@ export function createResults(context) {
           figure = figureFor(item)(i18n);
           place.replaceChildren(figure.root);
         }
-        const marks = marksOf(i18n, item, mine, kindOf);
+        const marks = marksOf(i18n, item, item.secrecy === 'secret' ? null : mine, kindOf);
         late.get('thread')?.note(marks, context, item);
-        const order = state.stage.item === item.id ? state.stage.order : undefined;
-        figure.update(item, { tally, final, ranked: isRanked(item, final, order), marks });
+        const { order, option } = is_projected ? state.stage : {};
+        figure.update(item, { tally, final, ranked: isRanked(item, final, order), marks, projected: option });
       }
       setShown(codes, final);
       receipt.update(i18n, mine?.code);

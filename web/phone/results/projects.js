@@ -1,8 +1,9 @@
-// What tables wrote, project by project: whose it is, what is done, and who leads it. The rest stands in the plan.
+// What tables wrote, project by project: whose it is, and all its answers. The one on the projector comes first.
 
 import { el, keyed, setAttr, setShown, setText } from '../../shared/dom.js';
-import { projectsOf } from '../../shared/projects.js';
+import { projectsOf, questionsOf } from '../../shared/projects.js';
 import { tableName } from '../kinds/sheets/tables.js';
+import { said } from '../kinds/writing/answer_text.js';
 
 /** @param {import('../../shared/i18n.js').I18n} i18n @returns {import('./figures.js').Figure} */
 export function createProjects(i18n) {
@@ -10,8 +11,10 @@ export function createProjects(i18n) {
     none = el('p', { class: 'soft' });
   return {
     root: el('div', null, list, none),
-    update(item, { tally, marks }) {
-      const all = projectsOf(item, tally.result, i18n.lang);
+    update(item, { tally, marks, projected }) {
+      const all = projectsOf(item, tally.result, i18n.lang).sort(
+        (a, b) => Number(b.id === projected) - Number(a.id === projected),
+      );
       setShown(none, !all.length);
       setText(none, i18n.t('no_words'));
       keyed(
@@ -25,17 +28,26 @@ export function createProjects(i18n) {
             el('span', { class: 'small soft' }),
             el('bdi', { dir: 'auto' }),
             el('span', { class: 'bar-note' }),
-            el('span', { class: 'small' }),
+            el('dl', { class: 'project-answers' }),
           ),
         (node, { id, table, theme, sheet }) => {
-          const [head, what, note, lead] = node.children;
+          const [head, what, note, answers] = node.children;
           setAttr(node, 'data-project', id);
           setText(head, `${tableName(i18n, table)} · ${i18n.pick(theme).text}`);
           setText(what, sheet.what ?? '–');
           setText(note, marks.has(id) ? i18n.t('mine') : '');
           setShown(note, marks.has(id));
-          setText(lead, sheet.lead ? i18n.t('led_by', { name: sheet.lead }) : '');
-          setShown(lead, !!sheet.lead);
+          setAttr(node, 'data-projected', id === projected);
+          keyed(
+            answers,
+            questionsOf(item).filter((name) => name !== 'what' && sheet[name]),
+            String,
+            () => el('div', null, el('dt', { class: 'small soft' }), el('dd', { dir: 'auto' })),
+            ({ children: [label, answer] }, name) => {
+              setText(label, i18n.t(`project_${name}`));
+              setText(answer, said(i18n, item, name, sheet[name] ?? ''));
+            },
+          );
         },
       );
     },

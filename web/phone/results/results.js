@@ -3,6 +3,8 @@
 export { createResults } from './outcome.js';
 export { createClosedView } from './closed.js';
 export { showBetween } from './between.js';
+export { decorate } from './navigation.js';
+export { screenOf } from './history.js';
 export { createSoonView } from './soon.js';
 export { createResultsView } from './view.js';
-export { words } from '#words/phone/scores+result+sheet+phone/results';
+export { words } from '#words/phone/scores+result+sheet+costs+phone/results';

@@ -2,7 +2,7 @@
 
 import { el, keyed } from '../../shared/dom.js';
 import { seedOf, shownOptions } from '../order.js';
-import { badgeElement, createQuestion, showText, textElements } from '../paper.js';
+import { createQuestion, showText, textElements } from '../paper.js';
 import { createMeta } from '../parts.js';
 
 /** @param {import('../phone.js').Context} context */
@@ -13,16 +13,16 @@ export function createSoonView({ i18n, session }) {
   const root = el('section', { class: 'view', 'data-view': 'waiting' }, meta.root, question.root, list);
   return {
     root,
-    /** @param {import('../../shared/store.js').State} state @param {import('../view.js').View} view @param {{now: number}} clock */
-    update(state, { item, round }, { now }) {
+    /** @param {import('../../shared/store.js').State} state @param {import('../view.js').View} view */
+    update(state, { item, round }) {
       if (!item) return;
-      meta.update(item, round, i18n.t(item.status === 'open' ? 'open' : 'soon'), now);
+      meta.update(item, round, i18n.t(item.status === 'open' ? 'open' : 'soon'));
       question.update(item);
       keyed(
         list,
         shownOptions(item, seedOf(session.storage)),
         ({ option }) => option.id,
-        ({ option }) => el('li', { 'data-option': option.id }, badgeElement(), textElements()),
+        ({ option }) => el('li', { 'data-option': option.id }, textElements()),
         (node, row) => showText(i18n, node, row),
       );
     },

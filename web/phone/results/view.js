@@ -28,13 +28,18 @@ export function createResultsView(context, voting) {
   return {
     root,
     /** @param {State} state @param {import('../view.js').View} view @param {{now: number, local: number}} clock */
-    update(state, { item, round }, { now, local }) {
+    update(state, { item, round }, { local }) {
       if (!item) return;
       const standing = voting.standing(item, round, state.mine[item.id]);
-      meta.update(item, round, i18n.t('result'), now);
+      meta.update(item, round, '');
       question.update(asItStands(item, round));
       // What was not counted is said here too; a counted vote is marked on the bars. Among a hundred ideas nobody looks for their own.
-      const { name } = own.update(item, standing, local, (shown) => shown !== 'counted' || isCards(item));
+      const { name } = own.update(
+        item,
+        standing,
+        local,
+        (shown) => shown !== 'counted' || isCards(item) || item.secrecy === 'secret',
+      );
       setAttr(root, 'data-state', name);
       results.update(state, item, round, standing.mine);
     },

@@ -2,6 +2,7 @@
 // right under the question, and the paper waits for it.
 
 import { el, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
+import { TYPED_NAME, takeName } from '../voter_name.js';
 
 export { words } from '#words/phone/secrecy';
 
@@ -21,10 +22,12 @@ export const faceOf = ({ secrecy }, name, editing) =>
 export function createSecrecy(context, given) {
   const { i18n, say } = context,
     name = () => context.session.storage.get('name') ?? '';
-  let editing = false,
-    short = false;
-  const line = el('p', { class: 'secrecy-line' });
-  const label = el('label', { for: 'voter-name' }),
+  let short = false,
+    shown = /** @type {import('../../shared/wire.js').Item|undefined} */ (undefined);
+  /** Null unless the field is in use. @returns {string|null} */
+  const typed = () => context.session.storage.get(TYPED_NAME);
+  const line = el('p', { class: 'secrecy-line small' });
+  const label = el('label', { for: 'voter-name', class: 'small' }),
     problem = el('p', { class: 'problem', id: 'name-problem', role: 'alert' });
   const input = el('input', {
     class: 'input',
@@ -36,8 +39,12 @@ export function createSecrecy(context, given) {
     enterkeyhint: 'done',
     'aria-describedby': 'name-problem',
     'data-name': '',
+    oninput() {
+      short = false;
+      context.session.storage.set(TYPED_NAME, nameIn(input.value));
+    },
   });
-  const button = el('button', { class: 'button button-act', 'data-action': 'name' });
+  const button = el('button', { class: 'button button-quiet', 'data-action': 'name' });
   const form = el('form', { class: 'name-form', novalidate: true, onsubmit: submit }, label, input, button, problem);
   const mine = el('bdi', { class: 'name-given', 'data-voter-name': '' }),
     as = el('span', { class: 'soft' });
@@ -49,17 +56,16 @@ export function createSecrecy(context, given) {
   });
   const known = el('p', { class: 'name-known' }, el('span', null, as, ' ', mine), change);
   const root = el('div', { class: 'secrecy' }, line, form, known);
-  input.value = name();
+  input.value = typed() ?? name();
 
   /** @param {Event} event */
   function submit(event) {
     event.preventDefault();
     const text = nameIn(input.value);
     short = !text;
-    editing = editing && short;
-    if (text) {
-      context.session.storage.set('name', text);
-      context.session.greet();
+    if (text && shown) {
+      context.session.storage.set(TYPED_NAME, text);
+      takeName(shown, context.session);
       given(); // the field has gone, so the keyboard starts again at the question
       say(i18n.t('name_is', { name: text }));
     } else {
@@ -69,7 +75,7 @@ export function createSecrecy(context, given) {
   }
 
   function edit() {
-    editing = true;
+    context.session.storage.set(TYPED_NAME, name());
     input.value = name();
     context.refresh();
     input.focus();
@@ -80,7 +86,8 @@ export function createSecrecy(context, given) {
     /** @param {import('../../shared/wire.js').Item} item */
     update(item) {
       const card = context.session.storage.get('card'),
-        face = card ? 'none' : faceOf(item, name(), editing);
+        face = card ? 'none' : faceOf(item, name(), typed() !== null);
+      shown = item;
       setAttr(root, 'data-secrecy', item.secrecy);
       setText(line, i18n.t(item.secrecy === 'secret' ? 'secrecy_secret' : card ? 'secrecy_card' : 'secrecy_named'));
       setShown(form, face === 'form');

@@ -51,7 +51,7 @@ const budget = {
   createPaper: (i18n, item, hand) =>
     choicePaper(i18n, item, hand, (node, { option }, now) => {
       const text = /** @type {Element} */ (node.querySelector('.option-text'));
-      const cost = text.querySelector('.cost') ?? text.appendChild(el('span', { class: 'cost num' }));
+      const cost = text.querySelector('.price') ?? text.appendChild(el('span', { class: 'price num' }));
       setText(cost, i18n.t('price', { cost: money(i18n, now, costOf(now, option.id)) }));
     }),
 };

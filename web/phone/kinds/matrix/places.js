@@ -20,12 +20,6 @@ export function put(ballot, id, axis, value) {
   return { scores };
 }
 
-/** The first option that is not done, or the last. @param {Item} item @param {Ballot} ballot @param {string[]} ids in the order they are shown */
-export function startAt(item, ballot, ids) {
-  const open = ids.findIndex((id) => !done(item, ballot, id));
-  return open < 0 ? ids.length - 1 : open;
-}
-
 /** Only what the item still offers, and only on its scales. @param {Item} item @param {Ballot|null|undefined} ballot @returns {Ballot} */
 export function fitting(item, ballot) {
   /** @type {Record<string, Record<string, number>>} */

@@ -2,7 +2,7 @@
 // a voter may stop at any time and what was said counts. Which pairs come is balanced (duel.js).
 
 import { el, setAttr, setShown, setText } from '../../../shared/dom.js';
-import { badgeElement, showText, textElements } from '../../paper.js';
+import { showText, textElements } from '../../paper.js';
 import { lastCall } from '../last_call.js';
 import { fittingPairs, judged, nextPair, pairCount, pairsOf } from './duel.js';
 
@@ -30,15 +30,14 @@ const pairs = {
     for (const pair of pairsOf(ballot)) if ('winner' in pair) wins.set(pair.winner, (wins.get(pair.winner) ?? 0) + 1);
     const met = new Set(pairsOf(ballot).flatMap(judged));
     return (item.options ?? [])
-      .map(({ id, text }, i) => ({
+      .map(({ id, text }) => ({
         id,
-        number: i + 1,
         text: i18n.pick(text),
         wins: wins.get(id) ?? 0,
         mark: i18n.t('preferred', { n: wins.get(id) ?? 0 }),
       }))
       .filter(({ id }) => met.has(id))
-      .sort((a, b) => b.wins - a.wins || a.number - b.number);
+      .sort((a, b) => b.wins - a.wins);
   },
   growing: (i18n, ballot) => i18n.t('compared_counted', { n: pairsOf(ballot).length }),
   createPaper,
@@ -68,7 +67,7 @@ function createPaper(i18n, _, hand) {
         'data-side': at,
         onclick: () => say((a, b) => (at ? { loser: a, winner: b } : { loser: b, winner: a })),
       },
-      el('span', { class: 'option-box' }, badgeElement(), textElements()),
+      el('span', { class: 'option-box' }, textElements()),
     );
   const sides = [side(0), side(1)],
     versus = el('p', { class: 'versus soft', 'aria-hidden': 'true' });

@@ -3,8 +3,9 @@
 
 import { el, setAttr } from '../../../shared/dom.js';
 import { westernDigits } from '../../../shared/numbers.js';
+import { createStepper, showStepper } from '../../controls/stepper.js';
 import { createRows, linesOf, rowElement } from '../../paper.js';
-import { createStepper, fittingPoints, pointsOf, showStepper, withPoints } from './dots.js';
+import { fittingPoints, pointsOf, stepLabels, withPoints, withSpeech } from './dots.js';
 
 /** @typedef {import('../../kinds.js').Item} Item */
 /** @typedef {import('../../kinds.js').Ballot} Ballot */
@@ -40,7 +41,8 @@ export function step(item, ballot, option, way) {
 export function set(item, ballot, option, typed) {
   const wanted = Number(westernDigits(typed).replace(/\D/g, '').slice(0, 9)),
     most = pointsOf(ballot, option) + rest(item, ballot);
-  return { ballot: withPoints(ballot, option, Math.min(wanted, Math.max(0, most))) };
+  if (wanted <= most) return { ballot: withPoints(ballot, option, wanted) };
+  return { ballot: withPoints(ballot, option, Math.max(0, most)), note: ['only_left', { most: Math.max(0, most) }] };
 }
 
 /** The rest in equal parts over the options that have points already, or over all; what does not divide goes to the first ones. @param {Item} item @param {Ballot} ballot @returns {Touched} */
@@ -92,14 +94,22 @@ export const allocation = {
           enterkeyhint: 'done',
           'data-points': '',
           onfocus: () => input.select(),
-          onchange: () => hand.touch((ballot, item) => set(item, ballot, id, input.value)),
+          oninput: () =>
+            hand.touch((ballot, item) => {
+              const touched = set(item, ballot, id, input.value);
+              if (touched.note) input.value = i18n.number(pointsOf(touched.ballot, id));
+              return touched;
+            }),
           onkeydown: (/** @type {KeyboardEvent} */ event) => {
             if (event.key === 'Enter') input.blur();
           },
         });
         return rowElement(
           id,
-          createStepper((way) => hand.touch((ballot, item) => step(item, ballot, id, way)), input),
+          createStepper((way) => {
+            input.blur(); // Safari leaves the focus in the field, which would then keep its old number
+            hand.touch((ballot, item) => withSpeech(i18n, allocation, item, id, step(item, ballot, id, way)));
+          }, input),
         );
       },
       (node, row, item, ballot) => {
@@ -109,9 +119,12 @@ export const allocation = {
         // Who is typing is left alone: news come every second.
         if (document.activeElement !== input && input.value !== text) input.value = text;
         setAttr(input, 'aria-label', i18n.t('points_of', { option: i18n.pick(row.option.text).text }));
-        showStepper(i18n, node, row, { least: given === 0, most: rest(item, ballot) <= 0 });
+        showStepper(node, { ...stepLabels(i18n, row), least: given === 0, most: rest(item, ballot) <= 0 });
         return given > 0;
       },
     );
   },
 };
+
+/** For the page that brings only this form. @param {Item} item */
+export const kindOf = ({ params }) => (params?.credits ? null : allocation);

@@ -1,6 +1,7 @@
 // Points, given one by one: a button less and a button more beside each option, and what is left at the thumb.
 
-import { el, setAttr, setText, svg } from '../../../shared/dom.js';
+import { setText } from '../../../shared/dom.js';
+import { createStepper, showStepper } from '../../controls/stepper.js';
 import { createRows, linesOf, rowElement } from '../../paper.js';
 
 /** @typedef {import('../../kinds.js').Item} Item */
@@ -39,33 +40,20 @@ export function point(item, ballot, option, step) {
   return { ballot: withPoints(ballot, option, now + step) };
 }
 
-/**
- * A button less, the count, a button more. They are never disabled: pressed in vain, they explain.
- * @param {(step: 1|-1) => void} onStep @param {HTMLElement} middle
- */
-export function createStepper(onStep, middle = el('span', { class: 'points num', 'data-points': '' })) {
-  const button = (/** @type {'minus'|'plus'} */ action, /** @type {string} */ d) =>
-    el(
-      'button',
-      { class: 'step', type: 'button', 'data-action': action, onclick: () => onStep(action === 'plus' ? 1 : -1) },
-      svg('svg', { viewBox: '0 0 24 24', 'aria-hidden': 'true' }, svg('path', { d })),
-    );
-  return el('span', { class: 'stepper' }, button('minus', 'M6 12h12'), middle, button('plus', 'M6 12h12M12 6v12'));
+/** @param {import('../../kinds.js').I18n} i18n @param {import('../../paper.js').Row} row @param {string} [unit] goes into the keys */
+export function stepLabels(i18n, { option }, unit = 'point') {
+  const name = { option: i18n.pick(option.text).text };
+  return { less: i18n.t(`take_${unit}`, name), more: i18n.t(`add_${unit}`, name) };
 }
 
 /**
- * Names the two buttons for those who listen, and dims the one that gives or takes nothing.
- * @param {import('../../kinds.js').I18n} i18n @param {Element} node @param {import('../../paper.js').Row} row @param {{least: boolean, most: boolean}} at @param {string} [unit] goes into the words
+ * Adds what a screen reader says after a step: what the option has now, then what is left.
+ * @param {import('../../kinds.js').I18n} i18n @param {import('../../kinds.js').Kind} kind @param {Item} item @param {string} id
+ * @param {Touched} touched @returns {Touched}
  */
-export function showStepper(i18n, node, { option, number }, at, unit = 'point') {
-  const stepper = /** @type {Element} */ (node.querySelector('.stepper')),
-    name = { option: `${i18n.number(number)}. ${i18n.pick(option.text).text}` };
-  const minus = /** @type {Element} */ (stepper.firstElementChild),
-    plus = /** @type {Element} */ (stepper.lastElementChild);
-  setAttr(minus, 'aria-label', i18n.t(`take_${unit}`, name));
-  setAttr(plus, 'aria-label', i18n.t(`add_${unit}`, name));
-  setAttr(minus, 'aria-disabled', at.least ? 'true' : null);
-  setAttr(plus, 'data-spent', at.most);
+export function withSpeech(i18n, kind, item, id, touched) {
+  const line = kind.lines(i18n, item, touched.ballot).find((one) => one.id === id);
+  return { ...touched, said: `${line?.mark ?? i18n.number(0)}. ${kind.left(i18n, item, touched.ballot)?.text}` };
 }
 
 /** @type {import('../../kinds.js').Kind} */
@@ -97,12 +85,15 @@ export const dots = {
       (id) =>
         rowElement(
           id,
-          createStepper((step) => hand.touch((ballot, now) => point(now, ballot, id, step))),
+          createStepper((step) =>
+            hand.touch((ballot, now) => withSpeech(i18n, dots, now, id, point(now, ballot, id, step))),
+          ),
         ),
       (node, row, item, ballot) => {
         const given = pointsOf(ballot, row.option.id);
         setText(/** @type {Element} */ (node.querySelector('[data-points]')), i18n.number(given));
-        showStepper(i18n, node, row, {
+        showStepper(node, {
+          ...stepLabels(i18n, row),
           least: given === 0,
           most: left(item, ballot) <= 0 || given >= (item.params?.cap ?? Infinity),
         });

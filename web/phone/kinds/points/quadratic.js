@@ -2,8 +2,9 @@
 // what is left. Where the rule allows it, votes go below zero, against an option, at the same price.
 
 import { el, setShown, setText } from '../../../shared/dom.js';
+import { createStepper, showStepper } from '../../controls/stepper.js';
 import { createRows, linesOf, rowElement } from '../../paper.js';
-import { createStepper, fittingPoints, pointsOf, showStepper, withPoints } from './dots.js';
+import { fittingPoints, pointsOf, stepLabels, withPoints, withSpeech } from './dots.js';
 
 /** @typedef {import('../../kinds.js').Item} Item */
 /** @typedef {import('../../kinds.js').Ballot} Ballot */
@@ -50,7 +51,9 @@ export const quadratic = {
       (id) => {
         const row = rowElement(
           id,
-          createStepper((way) => hand.touch((ballot, item) => vote(item, ballot, id, way))),
+          createStepper((way) =>
+            hand.touch((ballot, item) => withSpeech(i18n, quadratic, item, id, vote(item, ballot, id, way))),
+          ),
         );
         row.querySelector('.option-text')?.append(el('span', { class: 'cost small num' }));
         return row;
@@ -63,17 +66,18 @@ export const quadratic = {
           /** @type {Element} */ (node.querySelector('[data-points]')),
           i18n.number(votes).replace('-', '\u2212'),
         );
-        setText(cost, votes ? `${said(i18n, votes)} · ${i18n.t('votes_cost', { n: votes * votes })}` : '');
+        setText(cost, i18n.t('votes_cost', { n: votes * votes }));
         setShown(cost, votes !== 0);
-        showStepper(
-          i18n,
-          node,
-          row,
-          { least: (votes === 0 && !item.params?.negative) || price(votes, -1) > left, most: price(votes, 1) > left },
-          'vote',
-        );
+        showStepper(node, {
+          ...stepLabels(i18n, row, 'vote'),
+          least: (votes === 0 && !item.params?.negative) || price(votes, -1) > left,
+          most: price(votes, 1) > left,
+        });
         return votes !== 0;
       },
     );
   },
 };
+
+/** For the page that brings only this form. @param {Item} item */
+export const kindOf = ({ params }) => (params?.credits ? quadratic : null);

@@ -1,9 +1,10 @@
-// Ranking: a tap puts an option at the end of my order, a tap in the order takes it out again, and buttons or a drag by the
-// handle move it. Each place holds one option; what is not ranked stays below.
+// Ranking: a tap puts an option at the end of my order, a cross takes it out again, and arrows or a drag by its
+// rank move it. Each place holds one option; what is not ranked stays below.
 
-import { el, keyed, setAttr, setShown, setText, setWords, svg } from '../../../shared/dom.js';
+import { el, keyed, setAttr, setShown, setText, setWords } from '../../../shared/dom.js';
+import { PLUS, stepButton } from '../../controls/stepper.js';
 import { shownOptions } from '../../order.js';
-import { badgeElement, showText, textElements } from '../../paper.js';
+import { iconElement, numberElement, showText, textElements } from '../../paper.js';
 import { dragging } from './drag.js';
 import { limit, listed, move, place, remove } from './order.js';
 
@@ -16,11 +17,7 @@ export { words } from '#words/phone/ranking';
 
 const UP = 'M6 15l6-6 6 6',
   DOWN = 'M6 9l6 6 6-6',
-  GRIP = 'M5 9h14M5 15h14',
-  PLUS = 'M6 12h12M12 6v12';
-
-const sign = (/** @type {string} */ d) =>
-  svg('svg', { viewBox: '0 0 24 24', 'aria-hidden': 'true' }, svg('path', { d }));
+  CROSS = 'M7 7l10 10M17 7 7 17';
 
 /** @type {import('../../kinds.js').Kind} */
 const ranking = {
@@ -29,13 +26,7 @@ const ranking = {
   rule(i18n, item) {
     const most = limit(item),
       all = (item.options ?? []).length;
-    return [
-      i18n.t('rule_ranking'),
-      most < all && i18n.t('rule_ranked', { n: most }),
-      i18n.t(item.params?.unranked === 'ignore' ? 'rule_unranked_ignored' : 'rule_unranked'),
-    ]
-      .filter(Boolean)
-      .join(' ');
+    return i18n.t('rule_ranking') + (most < all ? ` ${i18n.t('rule_ranked', { n: most })}` : '');
   },
   left(i18n, item, ballot) {
     const all = limit(item),
@@ -91,37 +82,20 @@ function createPaper(i18n, first, hand) {
   /** @param {string} id */
   function createRanked(id) {
     const step = (/** @type {string} */ action, /** @type {number} */ way, /** @type {string} */ d) =>
-      el(
-        'button',
-        {
-          class: 'step',
-          type: 'button',
-          'data-action': action,
-          onclick: () =>
-            touch(
-              id,
-              (ballot, now) => move(now, ballot, id, listed(now, ballot).indexOf(id) + way),
-              () => inOrder(id, action),
-            ),
-        },
-        sign(d),
+      stepButton(action, d, () =>
+        touch(
+          id,
+          (ballot, now) => move(now, ballot, id, listed(now, ballot).indexOf(id) + way),
+          () => inOrder(id, action),
+        ),
       );
-    const handle = el('span', { class: 'handle' }, sign(GRIP), el('span', { class: 'rank num' }));
-    const out = el(
-      'button',
-      {
-        class: 'rank-text',
-        type: 'button',
-        'data-action': 'out',
-        onclick: () =>
-          touch(
-            id,
-            (ballot, now) => remove(now, ballot, id),
-            () => pool.querySelector(`[data-option="${id}"] button`),
-          ),
-      },
-      badgeElement(),
-      textElements(),
+    const handle = el('span', { class: 'handle' }, el('span', { class: 'badge rank num' }));
+    const out = stepButton('out', CROSS, () =>
+      touch(
+        id,
+        (ballot, now) => remove(now, ballot, id),
+        () => pool.querySelector(`[data-option="${id}"] button`),
+      ),
     );
     const row = el(
       'li',
@@ -130,8 +104,8 @@ function createPaper(i18n, first, hand) {
         'div',
         { class: 'option-box' },
         handle,
-        out,
-        el('span', { class: 'stepper' }, step('up', -1, UP), step('down', 1, DOWN)),
+        textElements(),
+        el('span', { class: 'stepper' }, step('up', -1, UP), step('down', 1, DOWN), out),
       ),
     );
     dragging(handle, row, order, (to) =>
@@ -162,9 +136,9 @@ function createPaper(i18n, first, hand) {
           );
         },
       },
-      badgeElement(),
+      numberElement(),
       textElements(),
-      el('span', { class: 'rank-add' }, sign(PLUS)),
+      el('span', { class: 'stepper' }, el('span', { class: 'step' }, iconElement(PLUS))),
     );
     return el('li', { class: 'option', 'data-option': id }, button);
   }
@@ -211,7 +185,7 @@ function createPaper(i18n, first, hand) {
       );
       setShown(order, ids.length > 0);
       setShown(pool_title, ids.length > 0 && ids.length < shown.length);
-      setText(pool_title, i18n.t('unranked'));
+      setText(pool_title, i18n.t(item.params?.unranked === 'ignore' ? 'unranked_ignored' : 'unranked'));
       setShown(clear, ids.length > 1);
       setText(clear, i18n.t('rank_clear'));
       focus();

@@ -4,7 +4,7 @@
 import { el, keyed, setAttr, setClass, setShown, setText, setVar, setWords } from '../../../shared/dom.js';
 import { createLater } from '../../later.js';
 import { badgeElement } from '../../paper.js';
-import { createMeta } from '../../parts.js';
+import { createMeta, timeLeft } from '../../parts.js';
 import { edited } from './answers.js';
 import { createKeeper, lookAtAll } from './keeping.js';
 import { tableName } from './tables.js';
@@ -63,7 +63,7 @@ export function createTableView(context) {
     el('button', { class: `button ${look}`, type: 'button', 'data-action': action, onclick: act });
   const write = button('write', 'button-act', () => turn('writes', true)),
     move = button('move', 'button-quiet', () => turn('table', null)),
-    foot = el('div', { class: 'dock' }, el('div', { class: 'dock-inner' }, write, move)),
+    foot = el('div', { class: 'dock' }, el('div', { class: 'dock-inner' }, write)),
     overview = el('div', { class: 'later' }),
     place = el('div', { class: 'later' });
   const root = el(
@@ -73,6 +73,7 @@ export function createTableView(context) {
     choice,
     seat,
     overview,
+    move,
     foot,
     place,
   );
@@ -105,13 +106,10 @@ export function createTableView(context) {
       if (table) late.want(['writing']);
       setAttr(root, 'data-state', 'draft');
       setShown(choice, !table);
-      for (const part of [seat, overview, foot]) setShown(part, !!table && !writes);
-      meta.update(
-        item,
-        item.round,
-        writes ? `${tableName(i18n, table.id)} · ${i18n.pick(table.text).text}` : i18n.t('tables_open'),
-        clock.now,
-      );
+      for (const part of [seat, overview, move, foot]) setShown(part, !!table && !writes);
+      const is_time_up = (timeLeft(item, clock.now) ?? 1) <= 0,
+        status = writes ? `${tableName(i18n, table.id)} · ${i18n.pick(table.text).text}` : i18n.t('tables_open');
+      meta.update(item, item.round, is_time_up ? i18n.t('time_up') : status);
       setText(ask, i18n.t('table_ask'));
       setWords(note, i18n.pick(item.note));
       setShown(note, !!item.note);

@@ -3,7 +3,7 @@
 import { categoriesOf } from '../../../shared/categories.js';
 import { el, keyed, setAttr, setWords } from '../../../shared/dom.js';
 import { createField, showField } from './field.js';
-import { filled, fitted, most } from './typed.js';
+import { filled, inOneLine, most } from './typed.js';
 
 /** @typedef {import('../../kinds.js').Item} Item */
 /** @typedef {import('../../kinds.js').Ballot} Ballot */
@@ -22,7 +22,7 @@ function withEntry(item, ballot, category, at, text) {
   return ballotOf(
     categoriesOf(item).flatMap(({ id }) => {
       const texts = textsIn(ballot, id);
-      if (id === category) texts[at] = fitted(item, text);
+      if (id === category) texts[at] = inOneLine(text);
       while (texts.length && !texts[texts.length - 1]) texts.pop();
       return Array.from(texts, (each) => [each ?? '', id]);
     }),

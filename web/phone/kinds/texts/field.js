@@ -2,7 +2,7 @@
 
 import { rewrite } from '../../../shared/caret.js';
 import { el, setAttr, setShown, setText } from '../../../shared/dom.js';
-import { lengthOf, signsIn } from './typed.js';
+import { spaceLeft } from './typed.js';
 
 /** @typedef {import('../../kinds.js').Item} Item */
 /** @typedef {import('../../kinds.js').Ballot} Ballot */
@@ -21,7 +21,7 @@ export function createField(hand, name, change) {
     autocomplete: 'off',
     enterkeyhint: 'next',
     'data-word': name,
-    oninput: () => hand.touch((ballot, item) => ({ ballot: change(item, ballot, input.value), said: '' })),
+    oninput: () => hand.touch((ballot, item) => ({ ballot: change(item, ballot, input.value) })),
     onkeydown: (/** @type {KeyboardEvent} */ event) => {
       if (event.key !== 'Enter' || event.isComposing) return;
       event.preventDefault();
@@ -37,12 +37,13 @@ export function createField(hand, name, change) {
 /** @param {import('../../kinds.js').I18n} i18n @param {Item} item @param {Element} row @param {number} at @param {string} text */
 export function showField(i18n, item, row, at, text) {
   const [input, count] = row.children,
-    left = lengthOf(item) - signsIn(text).length;
+    left = spaceLeft(item, text.replace(/\s+/gu, ' ').trim());
   rewrite(/** @type {HTMLTextAreaElement} */ (input), text);
   setAttr(row, 'data-text', text); // as high as this is the field
   setAttr(input, 'dir', text ? 'auto' : null); // an empty field would lean to the left
   setAttr(input, 'aria-label', i18n.t('word_n', { n: at + 1 }));
   setText(input, i18n.t('word_n', { n: at + 1 }));
-  setText(count, i18n.t('letters_left', { n: left }));
+  setAttr(input, 'aria-invalid', left < 0 ? 'true' : null);
+  setText(count, left < 0 ? i18n.t('letters_over', { count: -left }) : i18n.t('letters_left', { n: left }));
   setShown(count, left < COUNT_FROM);
 }

@@ -18,11 +18,21 @@ export const lengthOf = (item) => (isCards(item) ? 120 : 80);
 /** @param {string} text */
 export const signsIn = (text) => text.match(SIGN) ?? [];
 
-/** A text in one line and not too long. @param {Item} item @param {string} text */
-export function fitted(item, text) {
-  const signs = signsIn(text.replace(/[\r\n]+/g, ' ')).slice(0, lengthOf(item));
-  while (new TextEncoder().encode(signs.join('')).length > SIGN_BYTES * lengthOf(item)) signs.pop();
-  return signs.join('');
+/** @param {string} text */
+export const inOneLine = (text) => text.replace(/[\r\n]+/g, ' ');
+
+/** How many more characters fit; negative if the text is too long. @param {Item} item @param {string} text */
+export function spaceLeft(item, text) {
+  const bytes = SIGN_BYTES * lengthOf(item) - new TextEncoder().encode(text).length;
+  return Math.min(lengthOf(item) - signsIn(text).length, bytes < 0 ? Math.floor(bytes / SIGN_BYTES) : Infinity);
+}
+
+/** For a text that is sent automatically while too long: its first whole words, and an ellipsis. @param {Item} item @param {string} text */
+export function shortened(item, text) {
+  if (spaceLeft(item, text) >= 0) return text;
+  const signs = signsIn(text).slice(0, lengthOf(item));
+  while (spaceLeft(item, `${signs.join('')}…`) < 0) signs.pop();
+  return `${signs.join('').replace(/\s\S*$/, '')}…`;
 }
 
 /** @param {Item} item */
@@ -33,7 +43,7 @@ export const drafted = (item, ballot) =>
   (ballot?.words ?? [])
     .filter((text) => typeof text === 'string')
     .slice(0, most(item))
-    .map((text) => fitted(item, text));
+    .map(inOneLine);
 
 /** What is really there. @param {Ballot} ballot */
 export const filled = (ballot) => (ballot.words ?? []).map((text) => text.replace(/\s+/gu, ' ').trim()).filter(Boolean);
@@ -49,7 +59,7 @@ export function fieldCount(item, ballot) {
 export function withText(item, ballot, at, text) {
   const words = drafted(item, ballot);
   while (words.length < at) words.push('');
-  words[at] = fitted(item, text);
+  words[at] = inOneLine(text);
   while (words.length && !words[words.length - 1]) words.pop();
   return { words };
 }

@@ -1,9 +1,8 @@
 // What a question is answered with: a large field, a month or a day, or a band of costs.
 
 import { rewrite } from '../../../shared/caret.js';
-import { costText, dateText } from '../../../shared/answers.js';
 import { el, keyed, setAttr, setText } from '../../../shared/dom.js';
-import { costOf } from '../../../shared/projects.js';
+import { said } from './answer_text.js';
 
 /** @typedef {import('../../../shared/i18n.js').I18n} I18n */
 /** @typedef {import('../../../shared/wire.js').Item} Item */
@@ -11,12 +10,6 @@ import { costOf } from '../../../shared/projects.js';
 export const LETTERS_MAX = 120;
 const MONTHS = 12;
 const BANDS = 'abcdef';
-
-/** An answer as people read it. @param {I18n} i18n @param {Item} item @param {string} name @param {string} text */
-export const said = (i18n, item, name, text) => {
-  const cost = name === 'cost' && costOf(item, text);
-  return name === 'by' ? dateText(i18n, text) : cost ? costText(i18n, cost, item.params?.money) : text;
-};
 
 /**
  * @param {I18n} i18n @param {Item} item @param {string} name of the question

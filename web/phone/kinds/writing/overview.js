@@ -1,7 +1,7 @@
 // The table's sheet, read-only, for everyone at the table who is not the note-taker.
 
 import { el, keyed, setShown, setText } from '../../../shared/dom.js';
-import { said } from './fields.js';
+import { said } from './answer_text.js';
 
 /** @typedef {import('../../../shared/wire.js').Item} Item */
 

@@ -3,7 +3,8 @@
 
 import { el, keyed, setAttr, setClass, setShown, setText } from '../../../shared/dom.js';
 import { reasonText } from '../../slip.js';
-import { LETTERS_MAX, createField, said } from './fields.js';
+import { said } from './answer_text.js';
+import { LETTERS_MAX, createField } from './fields.js';
 
 export { createOverview } from './overview.js';
 export { words } from '#words/costs+phone/writing';
@@ -41,12 +42,12 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
     projects = el('div', { class: 'stack' }),
     state = el('p', { class: 'small soft', 'data-left': '' }),
     pips = el('span', { class: 'pips', 'aria-hidden': 'true' });
-  const back = button('back', () => go(-1)),
+  const back = button('back', () => go(-1), 'button-quiet'),
     next = button('next', () => go(1), 'button-act'),
     done = button('stop', stop, 'button-act'),
-    foot = el('div', { class: 'dock-inner' }, el('div', { class: 'left' }, state, pips));
-  foot.append(el('div', { class: 'both' }, back, next, done));
-  const root = el('div', { class: 'writing' }, subject, title, note, place, limit, other, list, projects);
+    foot = el('div', { class: 'dock-inner' }, back, next, done),
+    progress = el('div', { class: 'write-progress' }, pips, state);
+  const root = el('div', { class: 'writing' }, subject, title, note, place, limit, progress, other, list, projects);
   root.append(el('div', { class: 'dock' }, foot));
 
   /** Whoever comes goes on at the first question that nobody has answered, of the last project. @returns {[number, number]} */
@@ -217,7 +218,7 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
       setText(next, i18n.t('write_next'));
       setText(done, i18n.t('write_done'));
       setShown(next, !!name);
-      setClass(back, 'gone', !step);
+      setShown(back, step > 0);
     },
   };
 }

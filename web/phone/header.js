@@ -1,0 +1,57 @@
+// The header's controls: the group button, the timer and the language.
+
+import { el, setAttr, setShown, setText } from '../shared/dom.js';
+import { LANGS, LANGUAGES } from '../shared/i18n.js';
+import { nameTab } from '../shared/tab.js';
+import { groupIn } from './group-view.js';
+import { tablet } from './identity.js';
+import { group_button, i18n, place, showHead } from './page.js';
+import { iconElement } from './paper.js';
+import { isClosingSoon, timeLeft } from './parts.js';
+
+const GLOBE = 'M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18zM3 12h18M12 3c-5 5-5 13 0 18 5-5 5-13 0-18';
+const HOURGLASS = 'M7 3h10M7 21h10M8 3c0 7 8 11 8 18M16 3c0 7-8 11-8 18';
+
+/** @param {{setLang: (lang: import('../shared/wire.js').Lang) => void, changeGroup: () => void}} actions */
+export function createHeader({ setLang, changeGroup }) {
+  const language = el(
+    'select',
+    { 'data-action': 'lang', onchange: () => setLang(/** @type {any} */ (language.value)) },
+    ...LANGS.map((lang) => el('option', { value: lang, lang, dir: LANGUAGES[lang].direction }, LANGUAGES[lang].name)),
+  );
+  const chooser = el('label', { class: 'head-button head-lang' }, iconElement(GLOBE), language),
+    clock = el('span'),
+    time = el('span', { class: 'time num', role: 'timer', 'data-time': '' }, iconElement(HOURGLASS), clock);
+  place('head').append(time, chooser);
+  group_button.onclick = changeGroup;
+
+  /** @param {import('./session.js').Session} session @returns {import('../shared/wire.js').T|undefined} */
+  function groupName({ state: { workshop, you }, storage }) {
+    // The next person at the tablet must not learn the group of the one before.
+    if (tablet || !workshop?.groups.length || you?.needs_card || you?.outside) return undefined;
+    return groupIn(workshop, storage)?.name ?? (storage.get('no_group') ? i18n.t('no_group') : undefined);
+  }
+
+  return {
+    /**
+     * @param {import('./session.js').Session|null} session @param {import('../shared/wire.js').Item|null} item that is shown
+     * @param {import('../shared/wire.js').Lang} lang that is chosen, which may still be loading
+     */
+    update(session, item, lang) {
+      const workshop = session?.state.workshop,
+        group = session ? groupName(session) : undefined,
+        left = session && item && timeLeft(item, session.now());
+      showHead(workshop, group);
+      setAttr(group_button, 'disabled', !!session?.state.you?.card_group);
+      setAttr(group_button, 'aria-label', `${i18n.t('my_group')}: ${i18n.pick(group).text}`);
+      setShown(time, left !== null);
+      setText(clock, i18n.clock(left ?? 0));
+      setAttr(time, 'aria-label', i18n.t('time_remaining'));
+      setAttr(time, 'data-soon', isClosingSoon(left));
+      setAttr(language, 'aria-label', i18n.t('language'));
+      if (language.value !== lang) language.value = lang;
+      setShown(chooser, !place('main').querySelector('[data-lang]')); // where the languages are large buttons, once is enough
+      nameTab(workshop ? `${i18n.pick(workshop.title).text} · ${i18n.t('sawt')}` : i18n.t('sawt'));
+    },
+  };
+}
