@@ -23,6 +23,7 @@ class Page {
   open = (url) => this.raw.goto(url, { waitUntil: 'load', timeout: 60_000 });
   reload = () => this.raw.reload({ waitUntil: 'load' });
   click = (selector) => this.raw.click(selector, { timeout: 20_000 });
+  clickAt = (x, y) => this.raw.mouse.click(x, y);
   press = (key) => this.raw.keyboard.press(key);
   screenshot = (path, options = {}) => this.raw.screenshot({ path, animations: 'disabled', ...options });
   close = () => this.raw.close();

@@ -41,6 +41,7 @@ class Page {
   open = (url) => this.raw.goto(url, { waitUntil: 'load', timeout: 60_000 });
   reload = () => this.raw.reload({ waitUntil: 'load' });
   eval = (fn, ...args) => this.raw.evaluate(fn, ...args);
+  clickAt = (x, y) => this.raw.mouse.click(x, y);
   screenshot = (path) => this.raw.screenshot({ path });
   close = () => this.raw.close();
 

@@ -99,6 +99,15 @@ class Page {
     );
   }
 
+  async clickAt(x, y) {
+    const actions = [
+      { type: 'pointerMove', x: Math.round(x), y: Math.round(y), origin: 'viewport' },
+      { type: 'pointerDown', button: 0 },
+      { type: 'pointerUp', button: 0 },
+    ];
+    await this.#command('POST', '/actions', { actions: [{ type: 'pointer', id: 'mouse', actions }] });
+  }
+
   async type(selector, text) {
     await this.#command('POST', `/element/${await this.#element(selector)}/value`, {
       text: text.replaceAll('\n', keyCodes.Enter),

@@ -18,14 +18,14 @@ export class Phone extends Person {
   /** @param {'socket'|'requests'} way */
   hearsBy = (way) => this.sees(`the phone hears by ${way}`, (wanted) => document.body.dataset.link === wanted, way);
 
-  /** A thumb first scrolls what it wants from under the foot that sticks; a driver takes that for in view. */
+  /** A thumb first scrolls what it wants from under the bars that stick; a driver takes that for in view. */
   click = async (selector) => {
     await this.page.eval((where) => {
       const target = document.querySelector(where),
         box = target?.getBoundingClientRect();
       const seen = box && document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
-      if (seen?.closest('.dock') && !target.contains(seen))
-        target.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+      if (seen?.closest('.dock, .head, .more-below, .tabs') && !target.contains(seen))
+        target.scrollIntoView({ block: 'center', behavior: 'instant' });
     }, selector);
     await this.page.click(selector);
   };
@@ -77,10 +77,7 @@ export class Phone extends Person {
   async marks({ choice, approve = [], points = {}, scores = {}, ranking = [], pairs = [], words = [] }) {
     for (const id of choice ? [choice] : approve) await this.click(`[data-option="${id}"]`);
     for (const [id, count] of Object.entries(points)) await this.#steps(id, count);
-    for (const [id, value] of Object.entries(scores))
-      await (typeof value === 'object'
-        ? this.#places(id, value)
-        : this.click(`[data-option="${id}"] [data-value="${value}"]`));
+    for (const [id, value] of Object.entries(scores)) await this.#rates(id, value);
     for (const id of ranking) await this.click(`[data-option="${id}"] [data-action="rank"]`);
     for (const answer of pairs)
       await this.click(
@@ -108,15 +105,18 @@ export class Phone extends Person {
       await this.click(`[data-option="${id}"] [data-action="${more > 0 ? 'plus' : 'minus'}"]`);
   }
 
-  /** Goes to an option of a priority matrix and gives it its place. */
-  async #places(id, place) {
-    const there = () =>
-      this.page.eval((option) => !!document.querySelector(`.matrix-card[data-option="${option}"]`), id);
-    const canGoBack = () => this.page.eval(() => !!document.querySelector('[data-action="back"]:not([hidden])'));
-    while (!(await there()) && (await canGoBack())) await this.click('[data-action="back"]');
-    while (!(await there())) await this.click('[data-action="next"]');
-    for (const [axis, value] of Object.entries(place))
-      await this.click(`[data-axis="${axis}"] [data-value="${value}"]`);
+  #isShown = (selector) =>
+    this.page.eval((wanted) => document.querySelector(wanted)?.getClientRects().length > 0, selector);
+
+  /** Goes to an option, which may have a page of its own, and rates it on its one scale or on each axis. */
+  async #rates(id, value) {
+    const option = `[data-option="${id}"]`;
+    while (!(await this.#isShown(option)) && (await this.#isShown('[data-action="back"]'))) await this.presses('back');
+    while (!(await this.#isShown(option))) await this.presses('next');
+    if (typeof value !== 'object') return this.click(`${option} [data-value="${value}"]`);
+    for (const [axis, mark] of Object.entries(value))
+      await this.click(`${option} [data-axis="${axis}"] [data-value="${mark}"]`);
+    return undefined;
   }
 
   /** Presses a button under the paper. They rest for a moment after each turn, so that a double tap does no harm. */
@@ -133,8 +133,10 @@ export class Phone extends Person {
     await this.seesState('counted');
   }
 
+  /** The page asks first if something is entered. */
   async abstains() {
     await this.presses('abstain');
+    if (await this.#isShown('[data-action="confirm"]')) await this.presses('confirm');
     await this.seesState('counted');
   }
 

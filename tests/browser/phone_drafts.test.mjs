@@ -1,0 +1,211 @@
+// What a participant has entered is never lost without a question, and is sent only when they say so.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { until } from '../support/until.mjs';
+import { agendaWith } from './phone/forms.mjs';
+import { Phone } from './room/phone.mjs';
+import { recount } from './room/recount.mjs';
+import { sampled } from './room/sampling.mjs';
+import { facilitator, inEachEngine, server } from './room/suite.mjs';
+import { Random } from './whole_workshop/scenario.mjs';
+
+const SLIDE = { id: 'slide', kind: 'slide', title: 'A slide' };
+
+async function phoneAt(place, t, name, change = {}) {
+  const agenda = agendaWith(name);
+  Object.assign(agenda.items[0], change);
+  agenda.items.push(SLIDE, { ...SLIDE, id: 'later' });
+  const running = await server(t, agenda),
+    desk = await facilitator(t, running),
+    phone = await Phone.open(await place.context(t), running, { group: 'tanneries', lang: 'en' });
+  await phone.page.viewport(360, 640);
+  await desk.act('open', { item: name });
+  await phone.seesPaper();
+  const ballots = async () => recount(await running.log('jsonl')).entries.filter(({ type }) => type === 'ballot');
+  return { running, desk, phone, ballots };
+}
+
+const isShown = (phone, selector) =>
+  phone.page.eval((wanted) => [...document.querySelectorAll(wanted)].some((each) => each.checkVisibility()), selector);
+const fields = (phone) =>
+  phone.page.eval(() => [...document.querySelectorAll('[data-word]')].map(({ value }) => value).filter(Boolean));
+const hint = (phone) =>
+  phone.sees('a hint is shown', () => document.querySelector('.hint-strong:not([hidden])')?.textContent);
+
+inEachEngine('entered text', (place) => {
+  for (const seed of sampled([...Array(20).keys()], [1, 2]))
+    test(`survives any taps, reloads and language switches, unless a question was confirmed (seed ${seed})`, async (t) => {
+      const name = seed % 2 ? 'ideas' : 'categories',
+        { desk, phone, ballots } = await phoneAt(place, t, name),
+        random = new Random(seed),
+        steps = [];
+      await desk.act('questions', { mode: 'open' });
+      await desk.act('show', { item: 'slide' });
+      /** What the form must have when it is next shown, and what that is after "Keep my current ideas". */
+      let entered = [],
+        submitted = [];
+      const settled = () =>
+        phone.sees('the form or its receipt is shown', () =>
+          /draft|counted/.test(document.querySelector('[data-paper="there"]')?.dataset.state),
+        );
+      const actions = {
+        async type() {
+          const count = await phone.page.eval(() => document.querySelectorAll('[data-word]:enabled').length),
+            field = phone.page.raw
+              .locator('[data-word]:enabled')
+              .nth(Math.floor(random.number(`field ${steps.length}`) * count)),
+            word = `فكرة${steps.length}x`;
+          await field.focus();
+          await phone.page.press('End');
+          await phone.page.raw.keyboard.insertText(word);
+          entered.push(word);
+        },
+        async send() {
+          await phone.send();
+          if (entered.length === 0) return;
+          await phone.seesState('counted');
+          submitted = [...entered];
+          const logged = (await ballots()).at(-1).ballot.words.join();
+          for (const word of entered) assert.ok(logged.includes(word), `${word} is not in the log after ${steps}`);
+        },
+        async abstain() {
+          const before = (await ballots()).length;
+          await phone.presses('abstain');
+          if (entered.length === 0) return phone.seesState('counted');
+          await hint(phone);
+          assert.equal((await ballots()).length, before, `abstained without a question after ${steps}`);
+          if (random.number(`confirm ${steps.length}`) < 0.5) return undefined;
+          await phone.presses('confirm');
+          submitted = [...entered]; // even a confirmed abstention keeps the text for a change of mind
+          return phone.seesState('counted');
+        },
+        async keep() {
+          await phone.presses('keep');
+          if (String(entered) === String(submitted) && (await phone.state()) === 'counted') return;
+          assert.ok(await isShown(phone, '[data-action="confirm"]'), `no question after ${steps}`);
+          await phone.presses('confirm');
+          entered = [...submitted];
+        },
+        change: () => phone.takesUp(),
+        reload: () => phone.page.reload(),
+        language: () => phone.setsLanguage(random.pick(`language ${steps.length}`, ['ar', 'en', 'fr'])),
+        async group() {
+          await phone.click('[data-action="change-group"]');
+          await phone.joins(random.pick(`group ${steps.length}`, ['tanneries', 'designers']));
+        },
+        async questions() {
+          await phone.click('[data-action="questions"]');
+          await phone.click('[data-action="close-questions"]');
+        },
+        async slide() {
+          await phone.click('.segment[data-item="slide"]');
+          await phone.click(`.segment[data-item="${name}"]`);
+        },
+      };
+      for (let step = 0; step < 30; step++) {
+        const possible = ['reload', 'language', 'group', 'questions', 'slide'];
+        for (const action of ['send', 'abstain', 'keep', 'change'])
+          if (await isShown(phone, `[data-action="${action}"]`)) possible.push(action, action);
+        if (await isShown(phone, '[data-word]')) possible.push('type', 'type', 'type', 'type');
+        steps.push(random.pick(`step ${step}`, possible));
+        await actions[steps.at(-1)]();
+        await settled();
+        await phone.isKnown();
+        if (!(await isShown(phone, '[data-word]'))) continue;
+        const shown = (await fields(phone)).join();
+        for (const word of entered) assert.ok(shown.includes(word), `${word} is lost after ${steps}`);
+      }
+      assert.ok(steps.includes('type'));
+      assert.deepEqual(phone.page.errors, []);
+    });
+
+  test('that is too long stays whole until it is shortened', async (t) => {
+    const { phone, ballots } = await phoneAt(place, t, 'ideas'),
+      text = `${'word '.repeat(24)}1500`;
+    await phone.page.raw.fill('[data-word="0"]', text);
+    await phone.send();
+    assert.equal(await hint(phone), 'Shorten the text marked in red.');
+    assert.deepEqual([await fields(phone), await ballots()], [[text], []]);
+    await phone.page.raw.fill('[data-word="0"]', text.slice(5));
+    await phone.send();
+    await phone.seesState('counted');
+    assert.deepEqual((await ballots())[0].ballot, { words: [text.slice(5)] });
+  });
+
+  test('for a name survives a reload, and Submit takes it', async (t) => {
+    const { running, phone } = await phoneAt(place, t, 'named');
+    await phone.marks({ choice: 'lab' });
+    await phone.send();
+    assert.equal(await hint(phone), 'Enter your name first.');
+    await phone.page.raw.keyboard.type('Sample voter'); // the field has the focus
+    await phone.page.reload();
+    await phone.isKnown();
+    await phone.send();
+    await phone.seesState('counted');
+    assert.equal(
+      recount(await running.log('jsonl')).entries.findLast(({ type }) => type === 'join').name,
+      'Sample voter',
+    );
+  });
+});
+
+inEachEngine('a choice', (place) => {
+  test('of points is back after an abstention', async (t) => {
+    const { phone, ballots } = await phoneAt(place, t, 'dots');
+    await phone.marks({ points: { lab: 2 } });
+    await phone.abstains();
+    assert.deepEqual((await ballots())[0].ballot, {});
+    await phone.takesUp();
+    assert.deepEqual(await phone.marked(), { lab: 2 });
+  });
+
+  test('on a second scale is not skipped without a word', async (t) => {
+    const { phone } = await phoneAt(place, t, 'matrix');
+    await phone.click('[data-axis="impact"] [data-value="4"]');
+    await phone.presses('next');
+    assert.match(await hint(phone), /An answer is missing/);
+    assert.ok(await isShown(phone, '[data-option="lab"]'));
+    await phone.presses('next');
+    assert.ok(await isShown(phone, '[data-option="design"]'));
+  });
+
+  test('that was not submitted is reminded of, never sent, and mentioned on one screen', async (t) => {
+    const { desk, phone, ballots } = await phoneAt(place, t, 'choice');
+    await phone.marks({ choice: 'lab' });
+    await desk.act('countdown', { item: 'choice', seconds: 12 });
+    assert.match(await hint(phone), /not submitted yet. Time is almost up/);
+    await desk.act('show', { item: 'slide' });
+    await desk.act('close', { item: 'choice' });
+    await until('the notice is shown', () => isShown(phone, '[data-missed="choice"]'));
+    await desk.act('show', { item: 'later' });
+    await until('the notice has gone', async () => !(await isShown(phone, '[data-missed]')));
+    assert.deepEqual(await ballots(), []);
+  });
+
+  test('follows a correction of the group while its vote is open', async (t) => {
+    const { phone, ballots } = await phoneAt(place, t, 'choice');
+    await phone.votes({ choice: 'lab' });
+    await phone.click('.head [data-action="change-group"]');
+    await phone.joins('designers');
+    await until('the ballot is cast again', async () => (await ballots()).length === 2);
+    const { group, ballot } = (await ballots())[1];
+    assert.deepEqual([group, ballot], ['designers', { choice: 'lab' }]);
+  });
+
+  test('in a secret vote is on screen only on request', async (t) => {
+    const { desk, phone } = await phoneAt(place, t, 'secret'),
+      text = () => phone.page.eval(() => document.body.innerText);
+    await phone.votes({ choice: 'lab' });
+    assert.doesNotMatch(await text(), /Testing laboratory/);
+    await phone.presses('show-choice');
+    assert.match(await text(), /Testing laboratory/);
+    await desk.act('close', { item: 'secret' });
+    await phone.seesView('closed');
+    assert.doesNotMatch(await text(), /Testing laboratory/);
+    await desk.act('reveal', { item: 'secret' });
+    await phone.sees('the bars are drawn', () => !!document.querySelector('.bar[data-lead]'));
+    assert.equal(await isShown(phone, '[data-mine], [data-chosen]'), false);
+  });
+});
