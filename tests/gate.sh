@@ -74,7 +74,7 @@ install_build_tools() {
 install_test_tools() {
     local packages=("${test_packages[@]}")
     [[ ! " $* " =~ \ (pages|browser|everywhere)\  ]] || packages+=("${browser_packages[@]}")
-    [[ " $* " != *" lint "* ]] || packages+=("${lint_packages[@]}")
+    [[ " $* " != *" lint "* ]] || packages+=("${lint_packages[@]}" "$(tidy_package)")
     ! wants_library || packages+=("${library_packages[@]}")
     install_missing "${packages[@]}"
     ! is_debian || unpack build/balancers nginx haproxy

@@ -1,4 +1,5 @@
 # Checks for every C++ file that is not listed in exempt.txt. `./dev test lint` runs them through tidy.mjs.
+# The exclusions after the empty line are the checks that clang-tidy 14 lacks, so that versions 14 to 22 run the same ones.
 Checks: >
   -*,
   bugprone-*,
@@ -14,8 +15,63 @@ Checks: >
   readability-container-size-empty,
   readability-function-cognitive-complexity,
   readability-misleading-indentation,
-  readability-redundant-*
-WarningsAsErrors: '*'
+  readability-redundant-*,
+
+  -bugprone-assignment-in-if-condition,
+  -bugprone-bitwise-pointer-cast,
+  -bugprone-capturing-this-in-member-variable,
+  -bugprone-casting-through-void,
+  -bugprone-chained-comparison,
+  -bugprone-command-processor,
+  -bugprone-compare-pointer-to-member-virtual-function,
+  -bugprone-copy-constructor-mutates-argument,
+  -bugprone-crtp-constructor-accessibility,
+  -bugprone-default-operator-new-on-overaligned-type,
+  -bugprone-derived-method-shadowing-base-method,
+  -bugprone-empty-catch,
+  -bugprone-exception-copy-constructor-throws,
+  -bugprone-float-loop-counter,
+  -bugprone-inc-dec-in-conditions,
+  -bugprone-incorrect-enable-if,
+  -bugprone-incorrect-enable-shared-from-this,
+  -bugprone-invalid-enum-default-initialization,
+  -bugprone-misleading-setter-of-reference,
+  -bugprone-multi-level-implicit-pointer-conversion,
+  -bugprone-multiple-new-in-one-expression,
+  -bugprone-non-zero-enum-to-bool-conversion,
+  -bugprone-nondeterministic-pointer-iteration-order,
+  -bugprone-optional-value-conversion,
+  -bugprone-pointer-arithmetic-on-polymorphic-object,
+  -bugprone-random-generator-seed,
+  -bugprone-raw-memory-call-on-non-trivial-type,
+  -bugprone-return-const-ref-from-parameter,
+  -bugprone-shared-ptr-array-mismatch,
+  -bugprone-standalone-empty,
+  -bugprone-std-namespace-modification,
+  -bugprone-suspicious-realloc-usage,
+  -bugprone-suspicious-stringview-data-usage,
+  -bugprone-switch-missing-default-case,
+  -bugprone-tagged-union-member-count,
+  -bugprone-throwing-static-initialization,
+  -bugprone-unchecked-optional-access,
+  -bugprone-unchecked-string-to-number-conversion,
+  -bugprone-unintended-char-ostream-output,
+  -bugprone-unique-ptr-array-mismatch,
+  -bugprone-unsafe-functions,
+  -bugprone-unused-local-non-trivial-variable,
+  -performance-avoid-endl,
+  -performance-enum-size,
+  -performance-noexcept-destructor,
+  -performance-noexcept-swap,
+  -readability-redundant-casting,
+  -readability-redundant-inline-specifier,
+  -readability-redundant-parentheses,
+  -readability-redundant-typename
+# tidy.mjs decides which findings of readability-redundant-member-init are errors.
+WarningsAsErrors: '*,-readability-redundant-member-init'
 CheckOptions:
   # Each Catch2 assertion expands to a loop and a try block.
   - { key: readability-function-cognitive-complexity.IgnoreMacros, value: true }
+  # clang-tidy 14 checks these cases, and later versions leave them out by default.
+  - { key: performance-unnecessary-value-param.IgnoreCoroutines, value: false }
+  - { key: readability-container-size-empty.ExcludedComparisonTypes, value: '' }

@@ -4,8 +4,9 @@
 //
 // clang-tidy spends nearly all its time in library headers, so files are joined: one run for the server, and one for
 // each unity batch of tests. A header or source that the build does not compile borrows the flags of the nearest source.
+// Version 22 is used if it is installed: it parses those headers without searching them, which is several times faster.
 
-import { execFile, execFileSync } from 'node:child_process';
+import { execFile, execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
@@ -15,6 +16,8 @@ import { fileURLToPath } from 'node:url';
 
 const top = resolve(fileURLToPath(new URL('../..', import.meta.url)));
 const read = (/** @type {string} */ path) => readFileSync(path, 'utf8');
+const skipsLibraries = spawnSync('clang-tidy-22', ['--version']).status === 0;
+const program = skipsLibraries ? 'clang-tidy-22' : 'clang-tidy';
 
 /** @returns {string[]} absolute paths */
 function filesToCheck() {
@@ -91,30 +94,60 @@ function joinServer(batches) {
 }
 
 /**
+ * Whether a file declares a class in a namespace without defining or using it. bugprone-forward-declaration-namespace
+ * compares such a declaration with the classes of all other namespaces, so it has to search the library headers too.
+ * @param {string} file
+ */
+function hasUnusedDeclaration(file) {
+  const code = read(file).replace(/\/\/.*/g, '');
+  return [...code.matchAll(/^(?:namespace [\w:]+ \{ )*(?:class|struct|union) (\w+);/gm)].some(
+    ([, name]) => code.match(new RegExp(`(?<!::)\\b${name}\\b`, 'g'))?.length === 1,
+  );
+}
+
+/**
+ * Removes the findings about a member declared as `T name{};`, which clang-tidy 14 does not have. Without those braces,
+ * GCC's -Wmissing-field-initializers rejects every aggregate initialiser that leaves the member out.
+ * @param {string} output
+ */
+function withoutMemberDefaults(output) {
+  const isMemberDefault = (/** @type {string} */ finding) => {
+    const [heading, source = '', marker = ''] = finding.split('\n');
+    return heading.endsWith('[readability-redundant-member-init]') && source.startsWith('{}', marker.indexOf('^'));
+  };
+  return output
+    .split(/^(?=(?:.+:\d+:\d+: )?(?:warning|error): )/m)
+    .filter((finding) => !isMemberDefault(finding))
+    .join('');
+}
+
+/**
  * Sources are pasted, not included, because some checks look only at the main file.
- * @param {Batch} batch @param {string} joined where to write the joined file @param {string} headerFilter
+ * @param {Batch} batch @param {string} joined where to write the joined file @param {string[]} options
  * @returns {Promise<boolean>} whether it passed
  */
-function tidy({ flags, checked }, joined, headerFilter) {
+function tidy({ flags, checked }, joined, options) {
   const parts = checked.map((file) => (file.endsWith('.hpp') ? `#include "${file}"` : read(file)).split('\n'));
   const origins = parts.flatMap((lines, i) => lines.map((_, line) => `${checked[i]}:${line + 1}`));
   writeFileSync(joined, parts.flat().join('\n'));
   const args = [
     '--quiet',
     `--config-file=${join(top, 'tests/lint/clang-tidy.yaml')}`,
-    `--header-filter=${headerFilter}`,
+    ...options,
     joined,
     '--',
     ...flags,
     ...new Set(checked.map((file) => `-iquote${dirname(file)}`)),
   ];
   return new Promise((done) =>
-    execFile('clang-tidy', args, { maxBuffer: 2 ** 26 }, (error, output, errors) => {
+    execFile(program, args, { maxBuffer: 2 ** 26 }, (error, everything, errors) => {
+      const output = withoutMemberDefaults(everything);
       process.stdout.write(
         output.replace(new RegExp(`${escaped(joined)}:(\\d+)`, 'g'), (_, line) => origins[line - 1]),
       );
-      if (error) console.log(`${errors || error.message}clang-tidy failed on ${checked.join(' ')}`);
-      done(!error);
+      const failed = error !== null || /: warning: /.test(output);
+      if (failed) console.log(`${errors || (error?.message ?? '')}clang-tidy failed on ${checked.join(' ')}`);
+      done(!failed);
     }),
   );
 }
@@ -130,16 +163,20 @@ if (!build) {
 const files = named.length > 0 ? named : filesToCheck();
 const headers = files.filter((file) => file.endsWith('.hpp'));
 const headerFilter = `^(${['none', ...headers.map(escaped)].join('|')})$`;
+const passes = [[`--header-filter=${headerFilter}`]];
+if (skipsLibraries && files.some(hasUnusedDeclaration))
+  passes.push([...passes[0], '--system-headers', '--checks=-*,bugprone-forward-declaration-namespace']);
 const queue = joinServer(assign(batchesOf(build), files));
 const scratch = join(build, 'tidy');
 rmSync(scratch, { recursive: true, force: true });
 mkdirSync(scratch);
-console.log(`clang-tidy: ${files.length} files in ${queue.length} runs`);
+console.log(`${program}: ${files.length} files in ${queue.length * passes.length} runs`);
 await Promise.all(
   cpus().map(async () => {
     while (queue.length > 0) {
       const joined = join(scratch, `batch_${queue.length}.cpp`);
-      if (!(await tidy(/** @type {Batch} */ (queue.pop()), joined, headerFilter))) process.exitCode = 1;
+      const batch = /** @type {Batch} */ (queue.pop());
+      for (const options of passes) if (!(await tidy(batch, joined, options))) process.exitCode = 1;
     }
   }),
 );
