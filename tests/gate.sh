@@ -66,8 +66,14 @@ run_ctest() {
 run_browsers() { SAWT_PROGRAM=$PWD/build/$1/sawt node tests/browser/run.mjs "${@:2}"; }
 
 install_build_tools() {
-    install_missing "${build_packages[@]}"
-    npm_packages all
+    if has_node; then # npm need not wait for apt
+        npm_packages all &
+        install_missing "${build_packages[@]}"
+        wait $!
+    else
+        install_missing "${build_packages[@]}"
+        npm_packages all
+    fi
 }
 
 # install_test_tools [TIER ...]: what the suites need, and what those tiers add.
@@ -107,6 +113,7 @@ start_phase() {
 finish_phase() {
     local status=0
     wait "$background" || status=$?
+    background=''
     cat $gate_dir/background.log
     return $status
 }
@@ -148,20 +155,44 @@ prepare() {
     ! wants_library || phase "WebAssembly" library
 }
 
-# run_tier TIER: builds its preset unless `built` knows it.
-run_tier() {
-    local tier=$1 preset
-    [ "$tier" != lint ] || return 0 # it runs in the background
-    if [ "$tier" = scripts ]; then
+# build_once PRESET: `built` remembers whether it succeeded.
+build_once() {
+    if [ -z "${built[$1]:-}" ]; then
+        built[$1]=yes
+        phase "build $1" compile "$1" || built[$1]=no
+    fi
+    [ "${built[$1]}" = yes ]
+}
+
+# run_scripts PRESET: these tests keep only one core busy, so the preset, unless it is empty, is built meanwhile.
+run_scripts() {
+    if [ -z "$1" ] || [ -n "$background" ]; then
         phase "JavaScript tests" script_tests
         return
     fi
-    preset=$(preset_of "$tier")
-    if [ -z "${built[$preset]:-}" ]; then
-        built[$preset]=yes
-        phase "build $preset" compile "$preset" || built[$preset]=no
+    start_phase 0 "JavaScript tests" script_tests
+    build_once "$1" || true # the tiers that need it fail
+    finish_phase
+}
+
+# clang-tidy needs the compile commands and the generated headers. At the lowest priority the linters use the time that
+# later tiers spend waiting, and do not slow them.
+start_lint() {
+    [ -z "$background" ] || return 0 # the tier was named twice
+    phase "generate" compile "$test_preset" sawt_words && start_phase 19 "lint" lint
+}
+
+run_tier() {
+    local tier=$1 preset
+    if [ "$tier" = lint ]; then
+        start_lint
+        return
+    elif [ "$tier" = scripts ]; then
+        run_scripts "$first_preset"
+        return
     fi
-    if [ "${built[$preset]}" = no ]; then
+    preset=$(preset_of "$tier")
+    if ! build_once "$preset"; then
         not_run "$tier"
         return 1
     fi
@@ -179,7 +210,7 @@ test_tiers() {
     local -A built=()
     for tier in "$@"; do
         case $tier in
-        static) tiers+=(scripts lint) ;;
+        static) tiers+=(lint scripts) ;;
         scripts | suites | workshops | lint | pages | unit | asan | tsan | browser | everywhere) tiers+=("$tier") ;;
         *) fail "unknown tier $tier: use scripts, suites, workshops, lint, pages, static, unit, asan, tsan, browser or everywhere; or full, or quick AREA" ;;
         esac
@@ -194,12 +225,6 @@ test_tiers() {
     export ASAN_OPTIONS=malloc_context_size=4:quarantine_size_mb=32:${ASAN_OPTIONS:-}
 
     if prepare "$first_preset" "$@"; then
-        background=''
-        if [[ " $* " == *" lint "* ]]; then
-            # clang-tidy needs the compile commands and the generated headers. At the lowest priority the linters use
-            # the time that tests spend waiting, and do not slow them.
-            if phase "generate" compile "$test_preset" sawt_words; then start_phase 19 "lint" lint; else result=FAILED; fi
-        fi
         for tier in "$@"; do run_tier "$tier" || result=FAILED; done
         [ -z "$background" ] || finish_phase || result=FAILED
     else
