@@ -173,11 +173,11 @@ std::string common_welcome(
         else
             is_partial = true;
     }
-    add_json(common, "tallies", tallies + "]");
     if (is_partial) add_flag(common, "partial", true);
     if (const std::string projects = projects_frames(of); !projects.empty()) add_json(common, "projects", projects);
     if (is_presenter(of.reader()) && stage.view == stage_view::plan)
         add_json(common, "plan", to_json(of.plan(), false).dump());
+    add_json(common, "tallies", tallies + "]");
     return common + "}";
 }
 
@@ -194,6 +194,7 @@ std::string welcome_frame(
         add_json(text, "you", you_view(own, who));
         add_json(text, "mine", mine_view(own, who));
         if (!who.also.empty()) add_json(text, "also", "[" + who.also + "]");
+        if (!who.history.empty()) add_json(text, "history", who.history);
         if (!who.tag.empty()) add_id(text, "tag", who.tag);
         if (!who.ballot_keys.empty()) add_json(text, "ballot_keys", who.ballot_keys);
     }
@@ -201,7 +202,12 @@ std::string welcome_frame(
     add_json(text, "room", room_frame(of, here));
     if (!who.join.empty()) add_json(text, "join", who.join);
     if (!who.pages.empty()) add_json(text, "pages", who.pages);
-    return text.append(1, ',').append(common.substr(1));  // its members and the end
+    text.append(1, ',').append(common.substr(1));  // its members and the end
+    if (who.also_tallies.empty()) return text;
+    constexpr std::string_view end = "]}";
+    text.resize(text.size() - end.size());
+    text.append(text.ends_with('[') ? "" : ",").append(who.also_tallies).append(end);
+    return text;
 }
 
 std::string change_frame(const visible_workshop& of, const applied& did, std::int64_t now_ms, std::int64_t shown_ms,

@@ -36,6 +36,8 @@ struct guest {
     std::string questions{};               // the members for audience questions, as JSON text without braces; or ""
     std::string ballot_keys{};             // of the open secret rounds, as JSON text; or ""
     bool is_remote = false;                // came through online access, and so cannot see the projector
+    std::string also_tallies{};            // of items in `also`, with commas between them
+    std::string history{};                 // as JSON text, if it was asked for; or ""
 };
 
 // The ballot of a voter in the current round of an item, as a welcome tells it; "" where there is none. What a sealed
@@ -49,7 +51,7 @@ enum class welcome_scope : std::uint8_t {
 };
 
 // What all of a role are welcomed with alike: the workshop and its tallies, as one object. It is the larger part by
-// far, and stays as it is while nothing moves.
+// far, and stays as it is while nothing moves. Its last member is `tallies`, to which welcome_frame may add.
 std::string common_welcome(const visible_workshop& of, const result_finder& results, std::optional<language> in = {},
     welcome_scope scope = welcome_scope::current);
 std::string welcome_frame(

@@ -132,6 +132,7 @@ hello read_hello(const json& from) {
     if (const auto lang = maybe_text(from, "lang")) h.lang = wanted_language(*lang);
     if (from.contains("also")) h.wants.also = items_of(from, "also");
     if (from.contains("since")) h.wants.since = whole_of(from, "since");
+    h.wants.history = maybe_flag(from, "history").value_or(false);
     if (from.contains("screen")) h.screen = read_screen(from["screen"]);
     if (from.contains("compact") && !from["compact"].is_boolean()) throw wrong{"compact must be true or false"};
     h.is_compact = from.value("compact", h.as == role::voter && (from.contains("also") || from.contains("since")));

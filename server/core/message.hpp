@@ -29,6 +29,7 @@ struct screen_size {
 struct wishes {
     std::vector<std::string> also;      // items
     std::optional<entry_number> since;  // and those in which a ballot of this voter is newer than this entry
+    bool history = false;               // the list of earlier results
 };
 
 struct hello {

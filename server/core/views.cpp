@@ -83,7 +83,9 @@ void add_vote_settings(const disclosure::vote_settings& vote, json& view) {
 
 std::string with_brief_result(const json& object, const visible_result& shown) {
     if (shown.is_too_long) return object.dump();
-    return with_members(object, {{"result", shown.brief.empty() ? shown.result : shown.brief}, {"sheet", shown.lines}});
+    return with_members(object,
+        {{"result", shown.brief.empty() ? shown.result : shown.brief}, {"sheet", shown.lines}, {"groups", shown.groups},
+            {"explained", shown.explained}});
 }
 
 std::string with_result(const json& object, const visible_result& shown) {
@@ -99,7 +101,9 @@ std::string within_bounds(json tally, visible_result shown) {
     if (bytes + shown.groups.size() <= disclosure::told_bytes_max) return with_result(tally, shown);
     tally["short"] = true;
     shown.groups = {};
-    return bytes <= disclosure::told_bytes_max ? with_result(tally, shown) : with_brief_result(tally, shown);
+    if (bytes <= disclosure::told_bytes_max) return with_result(tally, shown);
+    shown.explained = {};
+    return with_brief_result(tally, shown);
 }
 
 // The forms of the ballots that will be asked for. Phones are told before the items are shown, so that they have what
@@ -206,11 +210,14 @@ json stage_view_of(const visible_workshop& of) {
     if (stage.question != 0) view["question"] = stage.question;
     if (stage.questions_taken != 0) view["questions_taken"] = stage.questions_taken;
     if (stage.next_picture != nullptr) view["next_image"] = stage.next_picture->full;
+    if (!stage.face.empty()) view["face"] = stage.face;
+    if (!stage.order.empty()) view["order"] = stage.order;
+    if (stage.position != 0) view["position"] = json::array({stage.position, stage.positions});
+    if (!stage.question_text.empty()) view["question_text"] = stage.question_text;
+    if (stage.results != 0) view["results"] = stage.results;
     if (stage.look == nullptr) return view;
     const stage_look& look = *stage.look;
     if (look.page) view["page"] = *look.page;
-    if (look.face) view["face"] = *look.face;
-    if (look.order) view["order"] = *look.order;
     if (look.lang) view["lang"] = *look.lang;
     if (look.theme) view["theme"] = *look.theme;
     if (look.corner) view["corner"] = *look.corner;
@@ -221,6 +228,14 @@ json order_view(const visible_workshop& of) {
     json order = json::array();
     for (const visible_item& it : of.items()) order.push_back(it.id());
     return order;
+}
+
+json history_view(const visible_workshop& of) {
+    json history = json::array();
+    for (const visible_item& it : of.items())
+        if (const auto round = it.history_round())
+            history.push_back({{"id", it.id()}, {"title", to_json(it.content().title)}, {"round", round->number()}});
+    return history;
 }
 
 json head_view(const visible_workshop& of) {

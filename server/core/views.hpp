@@ -39,6 +39,9 @@ std::string with_members(
 // The ids of the items, in agenda order.
 nlohmann::json order_view(const visible_workshop& of);
 
+// The closed votes whose results the reader may see, in agenda order.
+nlohmann::json history_view(const visible_workshop& of);
+
 // The newest state of one round, as a `tally` message. As a message it has at most 32 KB; as a document it is whole.
 std::string tally_view(const visible_round& round, const result_finder& results, extent to = extent::message);
 

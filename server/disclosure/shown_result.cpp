@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include <set>
+#include <utility>
 #include <vector>
 
 namespace sawt::disclosure {
@@ -114,9 +115,11 @@ void shorten_projects(json& projects, std::size_t bytes) {
 // The least that is told of a result. Scores are told of all options or of none, since one that is missing would be
 // drawn as 0; of the lines the last ones give way.
 void make_brief(shown_result& shown, json result, json lines) {
-    constexpr std::size_t month_bytes = 8;  // the longest answer that is no text
+    constexpr std::size_t month_bytes = 8;           // the longest answer that is no text
+    constexpr std::size_t project_bytes = 4 * 1024;  // kept free, so that the project on the projector can be whole
+    const std::size_t room = told_bytes_max - (result.contains("sheets") ? project_bytes : 0);
     shown.brief = result.dump();
-    const auto fits = [&] { return shown.brief.size() + shown.lines.size() <= told_bytes_max; };
+    const auto fits = [&] { return shown.brief.size() + shown.lines.size() <= room; };
     if (!fits() && result.erase("translations") > 0) shown.brief = result.dump();
     for (std::size_t bytes = 256; result.contains("sheets") && !fits() && bytes >= month_bytes; bytes /= 2) {
         shorten_projects(result["sheets"], bytes);
@@ -127,7 +130,7 @@ void make_brief(shown_result& shown, json result, json lines) {
         all.resize(all.size() * 3 / 4);
         shown.lines = lines.dump();
     }
-    shown.is_too_long = !fits();
+    shown.is_too_long = shown.brief.size() + shown.lines.size() > told_bytes_max;
 }
 
 // How groups agree with each other names them, so groups that are shown with others for their smallness have no part in
@@ -179,7 +182,59 @@ json groups_view(
     return all;
 }
 
+// The parts of an explanation that belong to the results by group, or else all the others. "" if there are none.
+std::string explanation_parts(const std::string& explained, bool of_groups) {
+    if (explained.empty()) return {};
+    json parts = json::parse(explained);
+    std::erase_if(parts.get_ref<json::object_t&>(),
+        [&](const auto& part) { return (part.first == "common" || part.first == "divides") != of_groups; });
+    return parts.empty() ? std::string{} : parts.dump();
+}
+
+bool fits_tally(const shown_result& shown) { return shown.bytes() + shown.lines.size() <= told_bytes_max; }
+
+void restore_project(shown_result& shown, const shown_result& whole, const std::string& id) {
+    const json projects = json::parse(whole.result).value("sheets", json::object());
+    if (!projects.contains(id)) return;
+    json result = json::parse(shown.result);
+    result["sheets"][id] = projects[id];
+    std::string before = std::exchange(shown.result, result.dump());
+    if (!fits_tally(shown)) shown.result = std::move(before);
+}
+
+// If they are too long, each group keeps only its figures.
+void add_groups(shown_result& shown, const shown_result& whole) {
+    const std::string lines = shown.lines;
+    if (const json sheet = json::parse(whole.sheet); sheet.contains("figures")) {
+        json with_figures = lines.empty() ? json::object() : json::parse(lines);
+        with_figures["figures"] = sheet["figures"];
+        shown.lines = with_figures.dump();
+    }
+    shown.groups = whole.groups;
+    if (fits_tally(shown)) return;
+    json groups = json::parse(whole.groups);
+    for (json& group : groups) group.erase("result");
+    shown.groups = groups.dump();
+    if (groups.front().contains("figures") && fits_tally(shown)) return;
+    shown.groups.clear();
+    shown.lines = lines;
+}
+
 }  // namespace
+
+shown_result for_phones(const shown_result& whole, const projected_details& details) {
+    shown_result shown;
+    shown.ballots = whole.ballots;
+    shown.is_too_long = whole.is_too_long;
+    shown.result = whole.brief.empty() ? whole.result : whole.brief;
+    shown.lines = whole.lines;
+    if (!details.project.empty() && !whole.brief.empty()) restore_project(shown, whole, std::string(details.project));
+    const bool shows_groups = details.groups && !whole.groups.empty();
+    if (shows_groups) add_groups(shown, whole);
+    if (shows_groups || details.explanation) shown.explained = explanation_parts(whole.explained, shows_groups);
+    if (!fits_tally(shown)) shown.explained.clear();
+    return shown;
+}
 
 shown_result show(
     const workshop& of, const item_state& it, const vote_round& round, const round_result& whole, extent to) {

@@ -7,6 +7,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <string_view>
 
 namespace sawt::disclosure {
 
@@ -35,6 +36,18 @@ enum class extent : std::uint8_t { message, document };
 // `counted` are the ballots of `round`. Small stakeholder groups are merged for everyone.
 shown_result show(const workshop& of, const item_state& it, const vote_round& round, const round_result& counted,
     extent to = extent::message);
+
+// What the projector shows of a result besides its chart.
+struct projected_details {
+    bool explanation = false;
+    bool groups = false;       // with the findings on what they share and what divides them
+    std::string_view project;  // the id of the one project that is shown, or ""
+
+    bool any() const { return explanation || groups || !project.empty(); }
+};
+
+// What phones get of `whole`, with those details as far as a tally has room for them.
+shown_result for_phones(const shown_result& whole, const projected_details& details);
 
 // Which result of a round is asked for: the newest; that of the freeze; or, for the hall and whoever has no key, one
 // that moves in steps in which no single ballot can be followed. `next_step` gives only `ballots`: how many there must

@@ -61,6 +61,15 @@ std::vector<visible_round> visible_item::current_rounds() const {
     return all;
 }
 
+std::optional<visible_round> visible_item::history_round() const {
+    if (!is_vote() || item_->now().status != item_status::closed) return std::nullopt;
+    if (const auto official = official_round(); official && official->shows_results()) return official;
+    std::optional<visible_round> newest;
+    for (const visible_round& one : current_rounds())
+        if (one.shows_results()) newest = one;
+    return newest;
+}
+
 vote_settings visible_item::settings() const {
     const item& plan = item_->plan;
     vote_settings vote{plan.method, plan.params, plan.ballots, plan.as_cards, decides(plan), item_->settled,

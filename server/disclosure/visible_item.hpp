@@ -69,6 +69,9 @@ public:
     // The rounds whose tallies a new client gets: all for staff, else those that pages show or compare with.
     std::vector<visible_round> current_rounds() const;
 
+    // Of a closed vote: the official round if its result may be seen, else the newest current round whose result may.
+    std::optional<visible_round> history_round() const;
+
     // These three require is_vote().
     visible_round last_round() const { return {*state_, *item_, item_->now(), who_}; }
     vote_settings settings() const;

@@ -4,6 +4,8 @@
 
 #include <sawt/content.hpp>
 
+#include <algorithm>
+
 namespace sawt::disclosure {
 
 namespace {
@@ -15,7 +17,35 @@ bool sees_batches(const workshop& state, const item& vote, audience who) {
     return batch_size(state, vote) > 1 && !vote.options.empty() && !is_by_tables(vote);
 }
 
+// The projector shows the official round in place of a closed one without ballots, and no result during a survey.
+bool is_projected(const workshop& state, const item_state& it, const vote_round& round) {
+    const stage_state& stage = state.stage();
+    if (stage.item != it.plan.id || (stage.view != stage_view::item && stage.view != stage_view::groups)) return false;
+    const auto is_open = [](const auto& one) { return !one->rounds.empty() && one->now().status == item_status::open; };
+    if (state.plan().rules.self_paced && std::any_of(state.items().begin(), state.items().end(), is_open)) return false;
+    const vote_round& last = it.now();
+    const bool is_replaced = stage.round == last.number && last.status == item_status::closed && last.revealed &&
+        last.ballots_told() == 0 && it.standing() != nullptr;
+    return is_replaced ? &round == it.standing() : stage.round == round.number;
+}
+
+projected_details details_on_projector(const workshop& state, const item_state& it, const vote_round& round) {
+    if (!is_projected(state, it, round) || it.plan.as_cards) return {};
+    const stage_state& stage = state.stage();
+    if (is_by_tables(it.plan)) return {false, false, stage.option};
+    return {stage.look.face == "explained", stage.view == stage_view::groups, {}};
+}
+
 }  // namespace
+
+visible_result::visible_result(const shown_result& whole, const projected_details& details)
+    : whole_(std::make_shared<const shown_result>(for_phones(whole, details))) {
+    result = whole_->result;
+    lines = whole_->lines;
+    groups = whole_->groups;
+    explained = whole_->explained;
+    is_too_long = whole_->is_too_long;
+}
 
 visible_result::visible_result(std::shared_ptr<const shown_result> whole, audience who, bool with_groups)
     : result(whole->result),
@@ -61,7 +91,9 @@ visible_tally visible_round::tally(const result_finder& results) const {
     if (in_batches && !frozen && (who_ == audience::projector || item_->plan.batch || shown == nullptr))
         if (const auto next = results(*item_, *round_, picture::next_step); next && next->ballots > cast)
             tally.needs = next->ballots - cast;
-    if (shown != nullptr) tally.result = visible_result(std::move(shown), who_, true);
+    if (shown == nullptr) return tally;
+    const auto details = is_participant(who_) ? details_on_projector(*state_, *item_, *round_) : projected_details{};
+    tally.result = details.any() ? visible_result(*shown, details) : visible_result(std::move(shown), who_, true);
     return tally;
 }
 

@@ -37,6 +37,7 @@ public:
 private:
     friend class visible_round;
     visible_result(std::shared_ptr<const shown_result> whole, audience who, bool with_groups);
+    visible_result(const shown_result& whole, const projected_details& details);  // for a participant
 
     std::shared_ptr<const shown_result> whole_;
 };

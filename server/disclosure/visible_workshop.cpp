@@ -19,6 +19,16 @@ const picture_ref* next_picture(const workshop& state) {
     return nullptr;
 }
 
+// Numbered as in the console's agenda list.
+void add_position(const workshop& state, projector_state& shown) {
+    std::string_view deck;
+    for (const auto& it : state.items()) {
+        if (deck.empty() || it->plan.deck != deck) ++shown.positions;
+        deck = it->plan.deck;
+        if (it->plan.id == shown.item) shown.position = shown.positions;
+    }
+}
+
 std::uint64_t count_of_group(const std::map<std::string, std::uint64_t, std::less<>>& counts, const std::string& id) {
     const auto found = counts.find(id);
     return found == counts.end() ? 0 : found->second;
@@ -73,7 +83,17 @@ projector_state visible_workshop::projector() const {
     const stage_state& stage = state_->stage();
     projector_state shown{stage.view, stage.item, stage.round, stage.option, stage.qr, stage.frozen,
         stage.has_told_plan, state_->questions().mode(), stage.question};
-    if (!is_presenter(who_)) return shown;
+    if (who_ == audience::everyone) return shown;
+    if (stage.look.face) shown.face = *stage.look.face;
+    if (stage.look.order) shown.order = *stage.look.order;
+    if (is_participant(who_)) {
+        add_position(*state_, shown);
+        if (const question* asked = state_->questions().find(stage.question); asked != nullptr && asked->is_public())
+            shown.question_text = asked->text;
+        for (const visible_item& it : items())
+            if (it.history_round()) ++shown.results;
+        return shown;
+    }
     shown.questions_taken = stage.questions_taken;
     shown.look = &stage.look;
     shown.next_picture = next_picture(*state_);

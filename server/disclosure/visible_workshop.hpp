@@ -43,6 +43,16 @@ struct projector_state {
     question_mode questions = question_mode::off;
     entry_number question = 0;
 
+    // For presenters and participants.
+    std::string_view face{};
+    std::string_view order{};
+
+    // For participants only: what a phone cannot work out from the few items that it has.
+    std::uint32_t position = 0;   // of `item` in the agenda, from 1; 0 if there is none
+    std::uint32_t positions = 0;  // adjacent pages of a deck share one
+    std::string_view question_text{};
+    std::size_t results = 0;  // the number of items that have a history_round()
+
     // For presenters only.
     std::uint32_t questions_taken = 0;
     const stage_look* look = nullptr;

@@ -43,7 +43,13 @@ void broadcaster::tell_change(const event& what, const applied& did, std::int64_
         }
     const stage_state& stage = state_.stage();
     const item_state* on = state_.find(stage.item);
-    if (on != nullptr && on->round(stage.round) != nullptr) tell_tally(stage.item, stage.round, true);
+    if (const vote_round* shown = on == nullptr ? nullptr : on->round(stage.round)) {
+        tell_tally(stage.item, stage.round, true);
+        // The projector shows the official round in place of one without ballots.
+        if (const vote_round* stands = on->standing();
+            stands != nullptr && stands != shown && shown->ballots_told() == 0)
+            tell_tally(stage.item, stands->number, true);
+    }
     tell_plan();
     rooms_told_[static_cast<std::size_t>(role::voter)].next_ms = 0;  // it may be about another vote now
     room_moved_ = true;

@@ -293,6 +293,7 @@ std::optional<std::string> room::whole_round(const core::round_id& of, core::rol
 void room::counted(const count_key& of, const round_result& result, std::int64_t took_us) {
     const bool moved_on = counts_.take(of, result, took_us);
     welcomes_.after_count();
+    welcomes_.after_slow_count(of.item);
     broadcaster_.tell_tally(of.item, of.round, false);
     if (moved_on) broadcaster_.note_tally(of.item, of.round);
 }

@@ -185,6 +185,8 @@ core::guest room::voter_as_guest(member& who, const core::wishes& wants) {
         if (is_told && !is_present)
             guest.also.append(guest.also.empty() ? "" : ",").append(welcomes_.earlier(*it, who.wording()));
     }
+    if (who.is_compact) guest.also_tallies = welcomes_.earlier_tallies(wants.also);
+    if (wants.history) guest.history = welcomes_.history(who.wording());
     return guest;
 }
 

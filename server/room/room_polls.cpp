@@ -44,6 +44,8 @@ void room::answer_if_due(member_id id, held_poll& asked, std::int64_t now_ms) {
     member& who = members_.at(id);
     core::guest guest = voter_as_guest(who, asked.wants);
     guest.tag = welcomes_.tag() + (saving() ? "" : "-");
+    // A long count of an earlier vote may end after the first answer.
+    if (!guest.also_tallies.empty()) guest.tag += "-t" + std::to_string(guest.also_tallies.size());
     if (who.wants_questions) guest.tag += "-" + std::to_string(state_.questions().last_public_change());
     const core::visible_workshop visible = visible_to(who.audience());
     const core::visible_voter own(visible);

@@ -4,6 +4,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
+
 namespace sawt::room {
 
 using core::role;
@@ -32,8 +34,31 @@ const std::string& welcomes::earlier(const core::visible_item& it, wording in) {
     return text;
 }
 
+std::string welcomes::earlier_tallies(const std::vector<std::string>& items) {
+    constexpr std::size_t bytes_budget = 32 * 1024;  // one more tally may add as much again
+    const core::visible_workshop visible(of_, disclosure::audience::voter);
+    std::string all;
+    for (auto id = items.begin(); id != items.end() && all.size() < bytes_budget; ++id) {
+        const auto it = visible.find(*id);
+        const auto round = it && !it->is_current() ? it->history_round() : std::nullopt;
+        if (!round || std::find(items.begin(), id, *id) != id) continue;
+        std::string& text = earlier_tallies_[*id];
+        if (text.empty()) text = core::tally_view(*round, results_);
+        all.append(all.empty() ? "" : ",").append(text);
+    }
+    return all;
+}
+
+const std::string& welcomes::history(wording in) {
+    std::string& text = history_[in];
+    if (text.empty()) text = core::in_language(core::history_view({of_, disclosure::audience::voter}), in).dump();
+    return text;
+}
+
 void welcomes::after_act() {
     after_count();
+    earlier_tallies_.clear();
+    history_.clear();
     earlier_.clear();
 }
 

@@ -25,7 +25,14 @@ public:
     // An item that is neither open nor on the wall, for a voter who asks for it.
     const std::string& earlier(const core::visible_item& it, wording in);
 
+    // The tallies of those of these items that are in the history and not current, with commas between them. Items
+    // named first come first, and the rest are left out once the text is long.
+    std::string earlier_tallies(const std::vector<std::string>& items);
+
+    const std::string& history(wording in);
+
     void after_act();
+    void after_slow_count(const std::string& item) { earlier_tallies_.erase(item); }
     void after_count() {
         if (!common_.empty()) common_.clear();
         tag_.clear();
@@ -38,6 +45,8 @@ private:
     std::map<std::tuple<core::role, wording, bool>, std::string> common_;
     std::string tag_;
     std::map<std::pair<std::string, wording>, std::string> earlier_;
+    std::map<std::string, std::string> earlier_tallies_;  // by item; ballots in other votes do not change them
+    std::map<wording, std::string> history_;
 };
 
 }  // namespace sawt::room

@@ -16,7 +16,7 @@ const SUPERSEDED = ['tally', 'projects'];
 
 /** What makes a request meaningful, by handler. Other routes get only the common query, and `{}` as their body. */
 const EXAMPLES = {
-  hello: { body: { type: 'hello', role: 'voter', since: 0, questions: true } },
+  hello: { body: { type: 'hello', role: 'voter', since: 0, questions: true, also: ITEMS, history: true } },
   cast: { body: { type: 'cast', id: 'probe-cast', item: 'priorities', round: 99, ballot: {} } },
   post_question: { body: { type: 'upvote', id: 'probe-upvote', question: 1, on: true } },
   post_roster: { body: { edition: 0, rows: [] } },
@@ -28,7 +28,7 @@ const EXAMPLES = {
 
 /** @param {string} audience @param {World} world @returns {{hello?: object, key?: string, cookie?: string}} */
 function credentialsOf(audience, world) {
-  const voter = { role: 'voter', lang: 'en', questions: true };
+  const voter = { role: 'voter', lang: 'en', questions: true, history: true };
   if (audience === 'public') return {};
   if (audience === 'voter')
     return { hello: { ...voter, token: VOTER }, key: VOTER, cookie: `voter=${VOTER}; joined=1` };

@@ -238,6 +238,15 @@ export class WorkshopDay {
     await this.#pry(item, round);
     if (item === 'priorities') await this.#tryCutOffs(item);
     await this.twins.glance();
+    if (differs) await this.#projectDetails(item, round);
+  }
+
+  /** Phones get more of a result while the projector shows its details, and must not if the result is hidden. */
+  async #projectDetails(item, round) {
+    for (const look of [{ view: 'groups' }, { view: 'item', face: 'explained' }]) {
+      await this.#must({ do: 'show', item, round, ...look });
+      await this.twins.glance();
+    }
   }
 
   /** What a curious facilitator can ask without changing anything. */
@@ -343,6 +352,8 @@ export class WorkshopDay {
     await this.#wander();
     await this.#must({ do: 'close', item });
     if (!this.#unrevealed.has(item)) await this.#must({ do: 'reveal', item });
+    await this.#must({ do: 'show', item, option: '1-1' });
+    await this.twins.glance();
     const projects = [{ id: 'one', text: 'Sample project', from: from(item, '1-1') }, options[0]];
     await this.#must({
       do: 'add',
@@ -368,6 +379,7 @@ export class WorkshopDay {
       if (state !== 'pending') await this.#must({ do: 'moderate', question: entry, state });
     }
     for (const question of this.#questions) await this.#try({ do: 'show', view: 'questions', question });
+    await this.twins.glance();
     await this.#must({ do: 'show', item: 'slide' }); // so that the vote is a past item
     await this.#pry('priorities', 1);
     await this.twins.glance();

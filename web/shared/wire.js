@@ -74,6 +74,8 @@ export const BYE = 'bye';
  * @property {string} [group_mode]
  * @property {number} [min]
  * @property {number} [max]
+ * @property {T} [low] the organiser's label for `min` on a rating scale
+ * @property {T} [high] and for `max`
  * @property {number} [dots]
  * @property {number} [cap]
  * @property {boolean} [use_all]
@@ -139,7 +141,7 @@ export const BYE = 'bye';
  * @property {Round[]} [rounds]
  */
 /**
- * @typedef {object} Stage what is on the wall, and how; phones are told the first five
+ * @typedef {object} Stage what is on the wall, and how; phones are not told `page`, `lang`, `theme`, `corner`, `questions_taken` or `next_image`
  * @property {'join'|'item'|'groups'|'plan'|'black'|'questions'} view
  * @property {string|null} item
  * @property {number|null} round
@@ -154,10 +156,14 @@ export const BYE = 'bye';
  * @property {'light'|'dark'|'contrast'} [theme]
  * @property {'moderated'|'open'|'closed'} [questions] absent until audience questions are enabled; phones are told
  * @property {number} [question] the audience question on the projector; phones are told
+ * @property {string} [question_text] (voter) the text of that question
+ * @property {[number, number]} [position] (voter) the number of `item` in the agenda, and the number of items
+ * @property {number} [results] (voter) the length of a welcome's `history`; absent if 0
  * @property {number} [questions_taken] questions shown since this item came on
  * @property {string} [next_image] hash of the next slide's image
  * @property {boolean} [corner] false: the way in does not stand beside the views
  */
+/** @typedef {{id:string, title:T, round:number}} EarlierResult in a welcome's `history`, which a hello asks for with `history: true` */
 /** @typedef {{id:string, name:T, weight?:Wire}} Group */
 /** @typedef {{host?:T, place?:T, signs?:T[], logo?:string}} Letterhead what papers that go out open and end with */
 /**
@@ -237,8 +243,8 @@ export const BYE = 'bye';
  * @property {number} [needs] further votes before the shown result next changes
  * @property {Result} [result]
  * @property {Sheet} [sheet]
- * @property {Explained} [explained]
- * @property {GroupTally[]} [groups]
+ * @property {Explained} [explained] phones get the parts that the projector shows
+ * @property {GroupTally[]} [groups] phones get them while the projector shows them; in a very long tally, each has only `figures` and no `result`
  */
 /** @typedef {{id:string, connected:number, voters:number, voted?:number, here?:number}} RoomGroup nobody knows how many of a group have voted in a secret vote */
 /** @typedef {{type?:'room', connected:number, voters:number, voted:number, here?:number, item?:string, saving:boolean, behind?:number, locked?:true, cut_off?:Record<string, number>, rush?:{voters:number, seconds:number, since:number}, full?:{connected:number, largest:number, from:string}, groups?:RoomGroup[], cards?:CardTotals, walls?:[number, number][], shown?:number, last?:number}} Room `walls`: how large each open one is; `shown`: for them, since when their picture is there; `last`: when the newest ballot came */
