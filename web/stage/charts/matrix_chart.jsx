@@ -1,7 +1,7 @@
 // A priority matrix: each option is a numbered point on a plane of four quarters, and a list beside it has the names.
 
 import { markOf } from '../../shared/chart_model.js';
-import { apart } from '../../shared/scatter.js';
+import { apart, inOwnQuadrant } from '../../shared/scatter.js';
 import { useProjector } from '../context.js';
 import { Chart, Glide, Text } from './chart.jsx';
 import { axisName, cutOf, pointsOf, quarterName } from './figures.js';
@@ -23,15 +23,22 @@ const ENDS = /** @type {const} */ (['low', 'high']);
 /** @param {Told} told @param {string} id */
 const markText = (told, id) => told.i18n.number(markOf(told.chart, told.row(id)) ?? 0);
 
-/** @param {{told: Told, box: Box}} props */
-function Points({ told, box }) {
+/** @param {Told} told @param {Box} plane */
+const radiusOf = (told, { width, height }) =>
+  Math.max(22, Math.min(34, 0.2 * Math.sqrt((width * height) / told.options.length)));
+
+/** Where shares of the two scales lie, with room for a point at each edge. @param {{x: number, y: number}} shares @param {Box} plane @param {number} radius */
+const placeOf = ({ x, y }, { width, height }, radius) => ({
+  x: radius + x * (width - 2 * radius),
+  y: height - radius - y * (height - 2 * radius),
+});
+
+/** @param {{told: Told, box: Box, lines: {x: number, y: number}}} props `lines`: where the thresholds cross */
+function Points({ told, box, lines }) {
   const points = pointsOf(told).sort((a, b) => Number(told.adopted.has(b.id)) - Number(told.adopted.has(a.id))),
-    radius = Math.max(22, Math.min(34, 0.2 * Math.sqrt((box.width * box.height) / told.options.length)));
-  const exact = points.map(({ x, y }) => ({
-      x: radius + x * (box.width - 2 * radius),
-      y: box.height - radius - y * (box.height - 2 * radius),
-    })),
-    drawn = apart(exact, box, radius + 2),
+    radius = radiusOf(told, box);
+  const exact = points.map((point) => placeOf(point, box, radius)),
+    drawn = apart(exact, box, radius + 2, inOwnQuadrant(lines, radius + 2)),
     marks = points.map(({ id }, at) => ({ id, at })).sort((a, b) => told.number(a.id) - told.number(b.id));
   return (
     <>
@@ -63,8 +70,7 @@ function Plane({ told, box }) {
   const names = ENDS.map((up) => ENDS.map((along) => wrapped(quarterName(told, up, along), width / 2 - 20, 2))),
     band = Math.max(...names.flat().map(({ length }) => length)) * SIZE * LINE_HEIGHT + 10,
     plane = { width, height: box.height - 2 * band - AXIS },
-    cut = cutOf(axes),
-    [x, y] = [cut.x * width, (1 - cut.y) * plane.height],
+    { x, y } = placeOf(cutOf(axes), plane, radiusOf(told, plane)),
     axis = { size: SIZE, weight: WEIGHT.bold, align: /** @type {const} */ ('middle') };
   return (
     <g class="plane" transform={`translate(${AXIS} ${band})`}>
@@ -92,7 +98,7 @@ function Plane({ told, box }) {
         y={plane.height + band + AXIS / 2}
         {...axis}
       />
-      <Points told={told} box={plane} />
+      <Points told={told} box={plane} lines={{ x, y }} />
     </g>
   );
 }

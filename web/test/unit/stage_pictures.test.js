@@ -4,13 +4,26 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { toNumber } from '../../shared/numbers.js';
-import { apart } from '../../shared/scatter.js';
+import { apart, apartOnSquare } from '../../shared/scatter.js';
 import { stacksOf } from '../../shared/stacks.js';
 import { wordsOf } from '../../stage/charts/cloud_layout.js';
 import { boxOf, concordOf, cutOf, folded, piecesOf, pointsOf } from '../../stage/charts/figures.js';
 import { minus, orderOfRounds, stepsOf } from '../../stage/pictures/flows.js';
 
 const options = ['A', 'B', 'C', 'D'].map((id) => ({ id, text: id }));
+
+test('a point that is moved aside stays in its quadrant, and one on a line stays on the high side', () => {
+  const sides = (point, lines) =>
+    apartOnSquare(Array(6).fill(point), 5.5, lines)
+      .slice(1)
+      .map((place) => place.match(/[\d.]+/g).map(Number))
+      .map(([x, y]) => `${y < lines.y ? 'top' : 'bottom'} ${x < lines.x ? 'left' : 'right'}`);
+  const all = (quadrant) => Array(5).fill(quadrant);
+  assert.deepEqual(sides({ x: 48, y: 52 }, { x: 50, y: 50 }), all('bottom left'));
+  assert.deepEqual(sides({ x: 71, y: 24 }, { x: 70, y: 25 }), all('top right'));
+  assert.deepEqual(sides({ x: 50, y: 50 }, { x: 50, y: 50 }), all('top right'));
+  assert.deepEqual(sides({ x: 50, y: 50 }, { x: 50, y: 50, rtl: true }), all('top left'));
+});
 
 test('points that do not meet keep their places; those that would hide each other do not', () => {
   const box = { width: 600, height: 400 },
