@@ -9,7 +9,7 @@ import { Phone } from './room/phone.mjs';
 import { recount } from './room/recount.mjs';
 import { sampled } from './room/sampling.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
-import { Random } from './whole_workshop/scenario.mjs';
+import { randomOf } from './whole_workshop/scenario.mjs';
 
 const SLIDE = { id: 'slide', kind: 'slide', title: 'A slide' };
 
@@ -39,7 +39,7 @@ inEachEngine('entered text', (place) => {
     test(`survives any taps, reloads and language switches, unless a question was confirmed (seed ${seed})`, async (t) => {
       const name = seed % 2 ? 'ideas' : 'categories',
         { desk, phone, ballots } = await phoneAt(place, t, name),
-        random = new Random(seed),
+        random = randomOf(seed),
         steps = [];
       await desk.act('questions', { mode: 'open' });
       await desk.act('show', { item: 'slide' });
@@ -107,9 +107,9 @@ inEachEngine('entered text', (place) => {
       for (let step = 0; step < 30; step++) {
         const possible = ['reload', 'language', 'group', 'questions', 'slide'];
         for (const action of ['send', 'abstain', 'keep', 'change'])
-          if (await isShown(phone, `[data-action="${action}"]`)) possible.push(action, action);
+          if (await isShown(phone, `[data-action="${action}"]`)) possible.push(...Array(action === 'change' ? 6 : 2).fill(action));
         if (await isShown(phone, '[data-word]')) possible.push('type', 'type', 'type', 'type');
-        steps.push(random.pick(`step ${step}`, possible));
+        steps.push(step === 0 ? 'type' : random.pick(`step ${step}`, possible));
         await actions[steps.at(-1)]();
         await settled();
         await phone.isKnown();
@@ -117,7 +117,6 @@ inEachEngine('entered text', (place) => {
         const shown = (await fields(phone)).join();
         for (const word of entered) assert.ok(shown.includes(word), `${word} is lost after ${steps}`);
       }
-      assert.ok(steps.includes('type'));
       assert.deepEqual(phone.page.errors, []);
     });
 

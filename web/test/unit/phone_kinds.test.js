@@ -3,13 +3,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { isOver, kindOf as budgetOf, spent } from '../../phone/kinds/budget/budget.js';
-import { axesOf, done, fitting as fittingPlaces, put, startAt } from '../../phone/kinds/matrix/places.js';
+import { axesOf, done, fitting as fittingPlaces, put } from '../../phone/kinds/matrix/places.js';
 import { allocation, rest, set, spread, step, stepFor } from '../../phone/kinds/points/allocation.js';
 import { kindOf as pointsOf } from '../../phone/kinds/points/points.js';
 import { quadratic, unspent, vote } from '../../phone/kinds/points/quadratic.js';
 import { placeAt } from '../../phone/kinds/ranking/drag.js';
 import { limit, listed, move, place, remove } from '../../phone/kinds/ranking/order.js';
-import { kindOf as ratingsOf, rated } from '../../phone/kinds/scores/scores.js';
+import { rated } from '../../phone/kinds/scores/ratings.js';
+import { kindOf as ratingsOf } from '../../phone/kinds/scores/scores.js';
 import { kindOf as textsOf } from '../../phone/kinds/texts/texts.js';
 import { fieldCount, filled, lengthOf, signsIn, withText } from '../../phone/kinds/texts/typed.js';
 import { LANGS, books } from '../../words/books.js';
