@@ -54,7 +54,7 @@ void api::serve_plain(const net::request& asked, const answer& done) {
     way.ask = visit;
     way.note_fault = [code](
                          std::string_view what) { spdlog::error("no-JavaScript page of workshop {}: {}", code, what); };
-    plain_form::run_errand(asked, to_hex(random_16()), std::move(way), done);
+    plain_form::run_errand(with_fallback_language(asked, *host), to_hex(random_16()), std::move(way), done);
 }
 
 }  // namespace sawt::hall

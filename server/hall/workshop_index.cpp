@@ -34,6 +34,7 @@ workshop_index read_workshop_index(const std::filesystem::path& folder) {
             row.at("last").get_to(one.last);
             row.at("agenda").get_to(one.agenda_digest);
             row.at("title").get_to(one.label.title.by_language);
+            row.at("language").get_to(one.label.first_language);
             row.at("sample").get_to(one.label.sample);
             row.at("archived").get_to(one.label.archived);
             row.at("rehearsal_of").get_to(one.label.rehearsal_of);
@@ -53,10 +54,11 @@ void write_workshop_index(const std::filesystem::path& folder, const workshop_in
     std::string lines;
     for (const auto& [code, one] : index)
         lines += nlohmann::json{{"code", code}, {"last", one.last}, {"agenda", one.agenda_digest},
-                     {"title", one.label.title.by_language}, {"sample", one.label.sample},
-                     {"archived", one.label.archived}, {"rehearsal_of", one.label.rehearsal_of},
-                     {"created", one.label.created_at}, {"participants", one.label.activity.participants},
-                     {"held", one.label.activity.held_at}, {"last_close", one.label.activity.last_close_at},
+                     {"title", one.label.title.by_language}, {"language", one.label.first_language},
+                     {"sample", one.label.sample}, {"archived", one.label.archived},
+                     {"rehearsal_of", one.label.rehearsal_of}, {"created", one.label.created_at},
+                     {"participants", one.label.activity.participants}, {"held", one.label.activity.held_at},
+                     {"last_close", one.label.activity.last_close_at},
                      {"has_waiting_vote", one.label.activity.has_waiting_vote}}
                      .dump() +
             "\n";

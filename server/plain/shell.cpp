@@ -37,7 +37,7 @@ page code_page(const address& here, const std::string& typed, const std::string&
     return {"code",
         element("h1", {}, say(words::code_title)) + paragraph("refused", problem) +
             element("form", {{"action", "/plain"}},
-                hidden("lang", facts_of(here.in).code) + hidden("long", field(here.query, "long")) +
+                hidden("lang", field(here.query, "lang")) + hidden("long", field(here.query, "long")) +
                     element("label", {{"class", "ask"}}, say(words::code_hint) + input) +
                     button("button act", "", "", say(words::code_go))),
         status};
@@ -101,8 +101,11 @@ address::address(const net::request& asked)
     const fields given = read_fields(asked.query);
     for (const char* name : {"code", "long", "table", "still", "item", "last", "show"})
         query[name] = field(given, name);
-    in = find_language(field(given, "lang")).value_or(in);
-    query["lang"] = facts_of(in).code;
+    // Only a language that was chosen goes along, since the default may differ once the workshop is known.
+    if (const auto chosen = find_language(field(given, "lang"))) {
+        in = *chosen;
+        query["lang"] = facts_of(in).code;
+    }
 }
 
 std::string address::to(fields more) const {
