@@ -118,7 +118,13 @@ private:
         const std::string form = form_of(vote());
         if (form.empty()) return refuse(say.refusal("unknown-item"));
         entered_["table"] = field(here_.query, "table");
-        read_paper read = field(entered_, "do") == "abstain" ? read_paper{json::object()} : ballot_in(vote(), entered_);
+        const std::string action = field(entered_, "do");
+        if (action == "back") return show(pages_->not_taken(vote(), entered_, {}));
+        read_paper read = ballot_in(vote(), entered_);
+        const bool has_content = !read.ballot.is_null() || !read.fault.empty();
+        if (action == "abstain" && has_content && text_at(vote(), "status") == "open")
+            return show(pages_->confirm_abstention(vote(), entered_));
+        if (action == "abstain" || action == "discard") read = {json::object()};
         if (read.fault == category_needed) return refuse(say(words::category_needed));
         if (!read.fault.empty()) return refuse(say.refusal(read.fault));
         if (read.ballot.is_null())

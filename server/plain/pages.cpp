@@ -187,12 +187,24 @@ page pages::paper(const json& vote, const fields& entered, const std::string& no
     if (changes) form += paragraph("kept", said(vote, words::changing));
     form += paragraph("rule", rule_of(say_, vote)) +
         paper_of(say_, vote, entered, key_, whole_at(welcome_, "now"), here_.images());
-    form += button("button act", "do", "send", said(vote, changes ? words::send_change : words::send));
-    if (form_of(vote) != "sheets") form += button("button", "do", "abstain", said(vote, words::abstain));
+    form += button("button act send", "do", "send", said(vote, changes ? words::send_change : words::send));
+    if (form_of(vote) != "sheets") form += button("button quiet", "do", "abstain", said(vote, words::abstain));
     return framed("paper",
         notice + heading(vote) + form_to(own, form) +
             (changes ? link("button soft", own, said(vote, words::keep)) : ""),
         vote, false);
+}
+
+page pages::confirm_abstention(const json& vote, const fields& entered) const {
+    std::string form;
+    for (const auto& [name, value] : entered)
+        if (name != "do") form += hidden(name, value);
+    form += button("button act", "do", "back", say_(words::discard_back)) +
+        button("button quiet", "do", "discard", say_(words::discard_confirm));
+    return {"discard",
+        element("h1", {}, say_(words::discard_title)) +
+            paragraph("", say_(words::discard_text, {{"button", said(vote, words::abstain)}})) +
+            form_to(here_.to({{"item", text_at(vote, "id")}}), form)};
 }
 
 page pages::receipt(const json& vote, const json& mine) const {

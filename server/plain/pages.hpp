@@ -36,6 +36,9 @@ public:
     // With `notice` above what was entered: on the paper again, or to be read where no more can be sent.
     page not_taken(const json& vote, const fields& entered, const std::string& notice) const;
 
+    // Asks before an abstention takes the place of what was entered, and carries that along for the way back.
+    page confirm_abstention(const json& vote, const fields& entered) const;
+
     // The form for an audience question, with `notice` above what was entered.
     page question(const fields& entered, const std::string& notice) const;
 

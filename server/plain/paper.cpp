@@ -11,6 +11,7 @@ namespace sawt::plain_form {
 namespace {
 
 constexpr std::int64_t buttons_max = 11;  // 0 to 10; a longer scale is typed
+constexpr std::int64_t row_max = 5;       // so many targets of 48 px fit side by side on a screen of 320 px
 constexpr std::size_t pairs_enough = 28;  // chosen: all pairs of eight options
 
 struct drawing {
@@ -52,7 +53,7 @@ struct drawing {
     }
 
     std::string cell(const std::string& name, const std::string& value, const std::string& label) const {
-        return element("label", {{"class", "cell"}}, tick("radio", name, value) + " " + label);
+        return element("label", {{"class", "cell"}}, tick("radio", name, value) + element("span", {}, label));
     }
 
     // Not of the type `number`, which throws away digits that it does not know. That of telephones brings up the keys
@@ -61,23 +62,32 @@ struct drawing {
         const auto number = typed_number(field(entered, name));
         const std::string input = tag("input",
             {{"type", has_minus ? "text" : "tel"}, {"name", name},
-                {"value", number ? say.number(*number) : field(entered, name)}, {"dir", "ltr"},
-                {"autocomplete", "off"}});
+                {"value", number ? say.number(*number) : field(entered, name)}, {"dir", "ltr"}, {"autocomplete", "off"},
+                {"placeholder", " "}});
         return element("label", {{"class", "card row"}}, label + element("span", {{"class", "given"}}, input));
     }
 
-    std::string scale(const std::string& name, std::int64_t least, std::int64_t most) const {
-        const bool is_graded = rule.contains("grades");
-        if (!is_graded && most - least >= buttons_max)
+    // `of` is the vote's parameters or one of its axes. A scale never wraps: it is one row if it has only a few single
+    // digits, and otherwise one column.
+    std::string scale(const std::string& name, const json& of) const {
+        const auto grades = static_cast<std::int64_t>(at(of, "grades").size());
+        const std::int64_t least = whole_at(of, "min"), most = grades > 0 ? grades - 1 : whole_at(of, "max", 10);
+        const auto named = [&](std::int64_t score) {
+            return &of == &rule ? score_name(say, vote, score) : point_name(say, of, score);
+        };
+        if (grades == 0 && most - least >= buttons_max)
             return number_row(name,
-                say(words::from_to, {{"min", score_name(say, vote, least)}, {"max", score_name(say, vote, most)}}),
+                element(
+                    "span", {{"class", "name"}}, say(words::from_to, {{"min", named(least)}, {"max", named(most)}})),
                 least < 0);
         std::string html;
         for (std::int64_t step = 0; step <= most - least; ++step) {
-            const std::int64_t score = is_graded ? most - step : least + step;
-            html += cell(name, std::to_string(score), score_name(say, vote, score));
+            const std::int64_t score = grades > 0 ? most - step : least + step;
+            html += cell(name, std::to_string(score), named(score));
         }
-        const bool is_worst_unsaid = is_graded && text_at(rule, "missing") != "normalise";
+        const bool is_row = !has_labels(vote, of) && most - least < row_max && least > -10 && most < 10;
+        html = element("div", {{"class", is_row ? "scale across" : "scale"}}, html);
+        const bool is_worst_unsaid = grades > 0 && text_at(rule, "missing") != "normalise";
         return is_worst_unsaid ? html : html + cell(name, "", say(words::no_opinion));
     }
 
@@ -91,35 +101,28 @@ struct drawing {
 
     std::string axes(const std::string& name) const {
         std::string html;
-        for (int number = 0; const json& axis : at(rule, "axes")) {
-            std::string legend = axis_name(say, axis);
-            for (const auto& [end, value] : {std::pair{"low", "min"}, std::pair{"high", "max"}})
-                if (axis.contains(end))
-                    legend += " (" + score_name(say, vote, whole_at(axis, value)) + " " + say.text(at(axis, end)) + ")";
-            html += set(element("small", {}, legend),
-                scale(name + ":" + std::to_string(number++), whole_at(axis, "min"), whole_at(axis, "max")));
-        }
+        for (int number = 0; const json& axis : at(rule, "axes"))
+            html += set(element("small", {}, axis_name(say, axis)), scale(name + ":" + std::to_string(number++), axis));
         return html;
     }
 
     std::string row(const json& option) const {
         const std::string form = form_of(vote), id = text_at(option, "id"), name = "o:" + id;
         const std::string label = option_label(option);
-        const auto grades = static_cast<std::int64_t>(at(rule, "grades").size());
         if (form == "choice") return tick_row("radio", "choice", id, label);
         if (form == "approval" || form == "budget") return tick_row("checkbox", name, "on", label);
         if (form == "matrix") return card(label, axes(name));
-        if (form == "scores")
-            return card(label, scale(name, whole_at(rule, "min"), grades > 0 ? grades - 1 : whole_at(rule, "max", 10)));
+        if (form == "scores") return card(label, scale(name, rule));
         return number_row(name, label, at(rule, "negative") == true);
     }
 
     // In a circle each meets its neighbour, then the next but one, and so on: all are compared equally often.
     std::string pairs(const std::vector<const json*>& circle) const {
         std::string html;
+        std::int64_t count = 0;
         const std::size_t all = circle.size();
         for (std::size_t apart = 1; 2 * apart <= all && (apart - 1) * all < pairs_enough; ++apart)
-            for (std::size_t i = 0; i < (2 * apart == all ? apart : all); ++i) {
+            for (std::size_t i = 0; i < (2 * apart == all ? apart : all); ++i, ++count) {
                 const json *a = circle[i], *b = circle[(i + apart) % all];
                 const std::string name = "p:" + text_at(*a, "id") + ":" + text_at(*b, "id");
                 std::string both;
@@ -127,14 +130,14 @@ struct drawing {
                 html += card(say(words::which_first),
                     both + cell(name, "=", say(words::tie_pair)) + cell(name, "", say(words::skip_pair)));
             }
-        return html;
+        return paragraph("count", say.counted(words::pairs_below, count)) + html;
     }
 
     std::string line(const std::string& name, const char* letters_max) const {
         const std::string value = field(entered, name);
         return tag("input",
             {{"type", "text"}, {"name", name}, {"value", value}, {"maxlength", letters_max},
-                {"dir", "auto", !value.empty()}, {"autocomplete", "off"}});
+                {"dir", "auto", !value.empty()}, {"autocomplete", "off"}, {"placeholder", " "}});
     }
 
     std::string category_list(const std::string& name) const {
@@ -216,7 +219,9 @@ std::string paper_of(const wording& say, const json& vote, const fields& entered
     if (form == "texts") return draw.texts();
     if (form == "sheets") return draw.sheets(now_ms);
     if (form == "pairs") return draw.pairs(draw.options(true, voter));
-    std::string html;
+    // The end of the screen can look like the end of the list.
+    const std::int64_t count = std::ssize(at(vote, "options"));
+    std::string html = paragraph("count", count > 2 ? say.counted(words::options_below, count) : "");
     for (const json* option : draw.options(at(vote, "shuffle") == true, voter)) html += draw.row(*option);
     return html;
 }

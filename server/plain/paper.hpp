@@ -48,7 +48,12 @@ std::string slip_of(const wording& say, const json& vote, const json& ballot);
 // What is said in place of `usual` where people write ideas or tables write projects, and nobody votes.
 saying verb(const json& vote, saying usual);
 
-// One of the vote's options with the number it has on the wall.
+// Whether some values of `scale`, which is the vote's parameters or one of its axes, have words.
+bool has_labels(const json& vote, const json& scale);
+
+// A value of such a scale, with the organiser's label if it is at an end.
+std::string point_name(const wording& say, const json& scale, std::int64_t value);
+
 std::string option_name(const wording& say, const json& vote, const json& option);
 std::string axis_name(const wording& say, const json& axis);
 std::string score_name(const wording& say, const json& vote, std::int64_t score);

@@ -7,13 +7,20 @@ namespace sawt::plain_form {
 
 namespace {
 
-bool asks_agreement(const json& vote) { return text_at(at(vote, "form"), "unit") == "agreement"; }
+// With the organiser's own labels, the ends of a scale no longer mean "disagree" and "agree".
+bool asks_agreement(const json& vote) {
+    const json& rule = at(vote, "params");
+    return text_at(at(vote, "form"), "unit") == "agreement" && at(rule, "low").is_null() && at(rule, "high").is_null();
+}
 
 std::string rule_of_scores(const wording& say, const json& vote) {
     const json& rule = at(vote, "params");
+    const auto signed_number = [&](std::int64_t n) {
+        return n < 0 ? element("span", {{"dir", "ltr"}}, say.number(n)) : say.number(n);
+    };
     if (!rule.contains("grades"))
         return say(asks_agreement(vote) ? words::rule_agreement : words::rule_score,
-            {{"min", say.number(whole_at(rule, "min"))}, {"max", say.number(whole_at(rule, "max", 10))}});
+            {{"min", signed_number(whole_at(rule, "min"))}, {"max", signed_number(whole_at(rule, "max", 10))}});
     return say(words::rule_grades) + " " +
         say(text_at(rule, "missing") == "normalise" ? words::rule_grades_open : words::rule_grades_worst,
             {{"grade", score_name(say, vote, 0)}});
@@ -28,7 +35,7 @@ std::string given_to(const wording& say, const json& vote, const json& value) {
     std::string html;
     for (const json& axis : at(at(vote, "params"), "axes"))
         if (const json& on_axis = at(value, text_at(axis, "id")); on_axis.is_number())
-            html += axis_name(say, axis) + " " + given_to(say, vote, on_axis) + "<br>";
+            html += axis_name(say, axis) + " " + point_name(say, axis, on_axis.get<std::int64_t>()) + "<br>";
     return html;
 }
 
@@ -153,22 +160,35 @@ std::string option_name(const wording& say, const json& vote, const json& option
         text += element("small", {},
             say(words::price,
                 {{"cost", with_currency(say, at(vote, "params"), at(at(at(vote, "params"), "costs"), id))}}));
-    const std::int64_t place = &option - &at(vote, "options").front() + 1;
-    const std::int64_t number =
-        form_of(vote) == "sheets" ? typed_number(id).value_or(place) : place;  // a table's is its id
-    return element(
-        "span", {{"class", "name"}}, element("span", {{"class", "number"}}, say.number(number)) + " " + text);
+    // A table is known by its number. Other options have none, which would compete with ranks, points and ratings.
+    if (form_of(vote) == "sheets") {
+        const std::int64_t place = &option - &at(vote, "options").front() + 1;
+        text.insert(0, element("span", {{"class", "number"}}, say.number(typed_number(id).value_or(place))) + " ");
+    }
+    return element("span", {{"class", "name"}}, text);
 }
 
 std::string axis_name(const wording& say, const json& axis) {
     return say.text(at(axis, axis.contains("name") ? "name" : "id"));
 }
 
+std::string point_name(const wording& say, const json& scale, std::int64_t value) {
+    std::string html = element("span", {{"dir", "ltr"}}, say.number(value));
+    for (const auto& [end, bound] : {std::pair{"low", "min"}, std::pair{"high", "max"}})
+        if (!at(scale, end).is_null() && value == whole_at(scale, bound)) html += " " + say.text(at(scale, end));
+    return html;
+}
+
+bool has_labels(const json& vote, const json& scale) {
+    return asks_agreement(vote) || scale.contains("grades") || !at(scale, "low").is_null() ||
+        !at(scale, "high").is_null();
+}
+
 std::string score_name(const wording& say, const json& vote, std::int64_t score) {
     static constexpr saying agreeing[]{words::agree_0, words::agree_1, words::agree_2, words::agree_3, words::agree_4};
     const json &rule = at(vote, "params"), &grades = at(rule, "grades");
     if (static_cast<std::size_t>(score) < grades.size()) return say.text(grades.at(static_cast<std::size_t>(score)));
-    const std::string number = element("span", {{"dir", "ltr"}}, say.number(score));
+    const std::string number = point_name(say, rule, score);
     const std::int64_t step = score - whole_at(rule, "min"), last = whole_at(rule, "max") - whole_at(rule, "min");
     const bool has_word = asks_agreement(vote) && step >= 0 && step <= last && (last == 4 || step == 0 || step == last);
     return has_word ? number + " " + say(agreeing[step == last ? 4 : step]) : number;

@@ -26,7 +26,7 @@ async function takesPart(t, page, engine) {
   const votes = async (option) => {
     await voter.click(`[value="${option}"]`);
     await voter.click('[value="send"]');
-    return [await reads('.slip .number'), await reads('[data-code="receipt"]')];
+    return [await reads('.slip .name'), await reads('[data-code="receipt"]')];
   };
   await page.open(running.address('phone', { lang: 'ar' }));
   await voter.click('[value="join"]');
@@ -36,7 +36,7 @@ async function takesPart(t, page, engine) {
   const first = await votes('lab');
   await voter.click('[href*="show=paper"]');
   const second = await votes('export');
-  assert.deepEqual([first[0], second[0]], ['1', '4']);
+  assert.deepEqual([first[0], second[0]], ['مختبر فحص (ISO 17025) للجلود', 'التسويق والتصدير']);
   assert.notEqual(first[1], second[1]);
 
   await desk.act('close', { item: 'one' });

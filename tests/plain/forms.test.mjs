@@ -70,27 +70,43 @@ test('the ballot of every method goes through its paper into the log, and comes 
     await (await receipt.follow('show=paper')).send();
     const second = await last();
     assert.deepEqual([second.entry, second.voter, second.ballot], [first.entry + 1, first.voter, ballot]);
-    assert.match((await paper.send({ ...fields, do: 'abstain' })).text, /You abstained/);
+    const asked = await paper.send({ ...fields, do: 'abstain' });
+    assert.deepEqual([asked.view, (await last()).entry], ['discard', second.entry], method);
+    await (await asked.send({ do: 'back' })).send();
+    assert.deepEqual([(await last()).entry, (await last()).ballot], [second.entry + 1, ballot], method);
+    assert.match((await asked.send({ do: 'discard' })).text, /You abstained/);
     assert.deepEqual((await last()).ballot, {});
     await desk.act('close', { item: method });
   }
 });
 
-test('each voter has an order of their own, in which options keep their numbers', async (t) => {
+test('each voter has an order of their own, which stays the same in another language', async (t) => {
   const { running } = await hall(t, withVote({ shuffle: true }), 'one');
-  const orderOn = ({ html }) =>
-    [...html.matchAll(/name="choice" value="(\w+)".*?"number">(\d)/g)].map(([, id, n]) => n + id);
+  const orderOn = ({ html }) => [...html.matchAll(/name="choice" value="(\w+)"/g)].map(([, id]) => id);
   const orders = new Set();
   for (let voter = 0; voter < 8; voter++) {
     const paper = await join(running);
-    assert.deepEqual(
-      orderOn(paper).sort(),
-      optionIds.map((id, at) => at + 1 + id),
-    );
+    assert.deepEqual(orderOn(paper).sort(), [...optionIds].sort());
     assert.deepEqual(orderOn(await paper.follow('lang=ar')), orderOn(paper));
     orders.add(String(orderOn(paper)));
   }
   assert.ok(orders.size > 1);
+});
+
+test('a list states its length, and no option has a number that competes with ranks or points', async (t) => {
+  const { running } = await hall(t, kindsAgenda(), 'borda', 'pairwise_comparison');
+  const first = await join(running),
+    open = (item) => first.visitor.open(`/plain/${running.code}?lang=en&item=${item}`),
+    ranks = await open('borda');
+  assert.match(ranks.text, /4 options in all/);
+  assert.doesNotMatch(ranks.html, /class="number"/);
+  assert.match((await open('pairwise_comparison')).text, /6 pairs in all/);
+});
+
+test('abstaining on an empty form asks nothing', async (t) => {
+  const { running, last } = await hall(t, withVote({}), 'one');
+  assert.match((await (await join(running)).send({ do: 'abstain' })).text, /You abstained/);
+  assert.deepEqual((await last()).ballot, {});
 });
 
 test('a refusal says why and keeps what was entered', async (t) => {
@@ -149,7 +165,7 @@ for (const secrecy of ['pseudonymous', 'secret', 'named'])
       const send = () => paper.send({ choice, ...name }),
         both = await Promise.all([send(), send()]);
       receipt = await send();
-      assert.match(receipt.text, new RegExp(`is recorded \\d ${choice}`, 'i'));
+      assert.match(receipt.text, new RegExp(`is recorded ${choice}`, 'i'));
       for (const one of both) assert.equal(one.code('receipt'), receipt.code('receipt'));
     }
     await desk.act('close', { item: 'one' });
