@@ -11,6 +11,7 @@ import { itemsInOrder } from '../shared/store.js';
 import { createBegun } from './editor/begun.js';
 import { ballotOf, beginCarry, isCut, needsCosts, tieBreakOf } from './ideas/carry.js';
 import { upcomingStep } from './present/next_step.js';
+import { COLLECT_SECONDS, isCollecting, promisesToCollect } from './state/collecting.js';
 import { isWaitingForOptions, neighbour, turned } from './state/steps.js';
 import {
   ARMED_MS,
@@ -73,13 +74,21 @@ export function createCommands(desk, dialogs) {
     return open(item);
   }
 
-  /** The first press asks, the second one closes. @param {Item} item */
+  /** The first press asks, the second one closes. Further presses do not cut short the collection of typed answers. @param {Item} item */
   async function close(item) {
     if (item.status !== 'open' || desk.pending('close', item.id)) return;
     if (isSurvey(desk.state)) return dialogs.endSurvey();
+    if (isCollecting(item, desk.clock()) || (promisesToCollect(item) && desk.pending('countdown', item.id))) return;
     const armed_ms = hasTooFewToClose(desk.state, item) ? ARMED_WARNING_MS : ARMED_MS;
     if (!isArmed(desk.ui, item, desk.clock()))
       return desk.change({ armed: { item: item.id, until: desk.clock() + armed_ms } });
+    if (!promisesToCollect(item)) return closeNow(item);
+    desk.change({ armed: null });
+    await desk.perform({ do: 'countdown', item: item.id, seconds: COLLECT_SECONDS, then: 'close' });
+  }
+
+  /** @param {Item} item */
+  async function closeNow(item) {
     desk.change({ armed: null });
     const answer = await desk.perform({ do: 'close', item: item.id });
     const { id, round } = item,
@@ -267,5 +276,5 @@ export function createCommands(desk, dialogs) {
   /** @param {Command} command */
   const run = (command) => void byKey[command]?.(currentItem(desk.state, desk.ui));
 
-  return { run, show, open, reopen, close, reveal, skipMerge, carry, sayCarry, passCarry, takeCarry };
+  return { run, show, open, reopen, close, closeNow, reveal, skipMerge, carry, sayCarry, passCarry, takeCarry };
 }

@@ -11,6 +11,7 @@ import { ballotOf, ballotsFor, isCut, needsCosts, outcomesOf } from '../ideas/ca
 import { hasProgress } from '../projects/progress.js';
 import { isSurvey } from '../survey/survey.js';
 import { surveyStep } from '../survey/survey_step.js';
+import { isCollecting } from '../state/collecting.js';
 import { missingWords, turnoutOf } from '../state/turnout.js';
 import { canReopen, canSort, hasBallots, isArmed, isCarrying, isWritten, roundOf, takesHands } from '../state/ui.js';
 import { verbOf } from '../state/verbs.js';
@@ -80,13 +81,22 @@ export const toRecords = ({ i18n, change }) => ({
   run: () => change({ mode: 'results', selected: null }),
 });
 
-/** @param {Desk} desk @param {Item} item @returns {Pick<ButtonProps, 'label' | 'detail' | 'tone'>} */
+/** @param {Desk} desk @param {Item} item @returns {Pick<ButtonProps, 'label' | 'detail' | 'tone' | 'busy'>} */
 function closing({ i18n, state, ui, clock }, item) {
+  if (isCollecting(item, clock())) return { label: i18n.t('collecting'), busy: true };
   if (!isArmed(ui, item, clock())) return { label: i18n.t(verbOf(item, 'act_close')) };
   if (hasTooFewToClose(state, item))
     return { tone: 'warn', label: i18n.t('close_anyway'), detail: i18n.t('stays_hidden') };
   return { tone: 'warn', label: i18n.t('act_close_sure'), detail: missingWords(i18n, item, turnoutOf(state, item)) };
 }
+
+/** It has no key, so that pressing the main one again loses nobody's text. @param {Desk} desk @param {Item} item @returns {ButtonProps} */
+export const closeNowButton = ({ i18n, commands, pending }, item) => ({
+  act: 'close-now',
+  label: i18n.t('close_now'),
+  busy: pending('close', item.id),
+  run: () => commands.closeNow(item),
+});
 
 /** What was ticked goes on a ballot. @param {Desk} desk @param {import('../ideas/carry.js').Carry} carry @returns {ButtonProps} */
 function taking(desk, carry) {
@@ -117,6 +127,7 @@ export function others(desk, item) {
     add('carry-pass', i18n.t('carry_not_now'), 'cross', commands.passCarry);
     return row;
   }
+  if (isCollecting(item, desk.clock())) return [closeNowButton(desk, item)];
   if (isArmed(ui, item, desk.clock()))
     return [{ act: 'cancel-close', label: i18n.t('act_keep_open'), run: () => change({ armed: null }) }];
   if (item.status === 'open' || (item.status === 'closed' && item.revealed)) {

@@ -6,6 +6,8 @@ import { lockButton } from '../present/actions.js';
 import { Warning } from '../present/warning.jsx';
 import { trackButtons } from '../projects/progress_view.jsx';
 import { RehearsalBar } from '../rehearsal/bar.jsx';
+import { closeNowButton } from '../present/actions.js';
+import { isCollecting } from '../state/collecting.js';
 import { missingWords, turnoutOf } from '../state/turnout.js';
 import { canLock, isArmed, leftOpen } from '../state/ui.js';
 
@@ -67,8 +69,10 @@ function CutOff() {
 
 /** A vote that is open while the projector shows something else. @param {{item: Item}} props */
 function StillOpen({ item }) {
-  const { t, i18n, state, ui, commands, clock, pending } = useDesk(),
-    sure = isArmed(ui, item, clock());
+  const desk = useDesk(),
+    { t, i18n, state, ui, commands, clock, pending } = desk,
+    collects = isCollecting(item, clock()),
+    sure = !collects && isArmed(ui, item, clock());
   return (
     <Banner
       data-still-open={item.id}
@@ -76,13 +80,14 @@ function StillOpen({ item }) {
       list={[
         {
           act: 'close-left',
-          label: t(sure ? 'act_close_sure' : 'close_it'),
+          label: t(collects ? 'collecting' : sure ? 'act_close_sure' : 'close_it'),
           detail: sure ? missingWords(i18n, item, turnoutOf(state, item)) : undefined,
           tone: sure ? 'warn' : 'act',
-          busy: pending('close', item.id),
+          busy: collects || pending('close', item.id),
           run: () => commands.close(item),
         },
         { act: 'show-left', label: t('act_return'), run: () => commands.show(item) },
+        collects && closeNowButton(desk, item),
       ]}
     />
   );
