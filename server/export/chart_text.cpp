@@ -4,10 +4,24 @@
 #include "server/export/sheet_text.hpp"
 #include "server/export/words.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include <array>
 #include <cmath>
 
 namespace sawt::exporting {
+
+namespace {
+
+// The organiser's label for the end "low" or "high" of a rating scale; "" if it has none.
+std::string scale_end_label(const voice& in, const nlohmann::json& params, const char* end) {
+    if (!params.contains(end)) return {};
+    const auto read = read_text(params[end], end);
+    const auto* label = std::get_if<local_text>(&read);
+    return label == nullptr ? std::string{} : std::string(in.text(*label));
+}
+
+}  // namespace
 
 std::string unit_text(const voice& in, const chart_model& chart) {
     const auto& scale = chart.layout.scale;
@@ -23,10 +37,27 @@ std::string class_text(const voice& in, const decision& of, std::size_t index) {
     std::string range = in.number(rational(first)) + (first == last ? "" : "–" + in.number(rational(last)));
     constexpr std::array steps{words::agree_0, words::agree_1, words::agree_2, words::agree_3, words::agree_4};
     const std::size_t count = of.chart.classes.size();
-    const bool agrees = traits_of(of.plan.method)->unit == "agreement";
+    const auto params = nlohmann::json::parse(of.plan.params);
+    const std::string low = scale_end_label(in, params, "low"), high = scale_end_label(in, params, "high");
+    if (index == 0 && !low.empty()) return range.append(" ").append(low);
+    if (index + 1 == count && !high.empty()) return range.append(" ").append(high);
+    const bool agrees = traits_of(of.plan.method)->unit == "agreement" && low.empty() && high.empty();
     if (agrees && count == steps.size()) return range.append(" ").append(in(steps.at(index)));
     if (index == 0) return range.append(" ").append(in(agrees ? steps.front() : words::score_low));
     return index + 1 == count ? range.append(" ").append(in(agrees ? steps.back() : words::score_high)) : range;
+}
+
+std::string scale_ends_text(const voice& in, const decision& of) {
+    if (of.chart.layout.kind == chart_kind::diverging) return {};
+    const auto params = nlohmann::json::parse(of.plan.params);
+    std::string text;
+    for (const auto& [end, bound] : {std::pair{"low", "min"}, std::pair{"high", "max"}})
+        if (const std::string label = scale_end_label(in, params, end); !label.empty())
+            text.append(text.empty() ? "" : " · ")
+                .append(in.number(rational(params.value(bound, std::int64_t{0}))))
+                .append(" = ")
+                .append(label);
+    return text;
 }
 
 std::string row_mark(const voice& in, const chart_model& chart, const chart_row& row) {
@@ -51,6 +82,7 @@ std::vector<std::string> chart_remarks(const voice& in, const decision& of) {
             money.append(money.empty() ? "" : " · ").append(said(in, of, remark));
         texts.push_back(std::move(money));
     }
+    if (std::string ends = scale_ends_text(in, of); !ends.empty()) texts.push_back(std::move(ends));
     for (const sheet_words& note : of.chart.notes) texts.push_back(said(in, of, note));
     return texts;
 }

@@ -115,6 +115,7 @@ private:
         for (const auto& [name, value] : in_force.items()) {
             const bool is_turnout = name == "eligible" || name == "quorum";
             if (value.is_null() || name.starts_with("group_") || (is_turnout && is_weighted_)) continue;
+            if (name == "low" || name == "high") continue;  // labels, which no count needs
             const bool is_shared = is_turnout || name == "seats" || name == "budget" || name == "costs";
             (is_shared ? made.shared_params : made.method_params)[name] = value;
         }

@@ -12,7 +12,7 @@
 export const COMMON_PARAMS = ['seats', 'tie_break', 'eligible', 'quorum', 'group_weights', 'group_mode'];
 
 const RANKING = 'strict max_ranked';
-const SCALE = 'min max rank_by min_raters';
+const SCALE = 'min max low high rank_by min_raters';
 const BUDGET = 'budget costs money';
 
 /** @param {Method['form']} form @param {string} unit @param {string} params @param {Partial<Method>} [more] @returns {Method} */
@@ -49,7 +49,7 @@ export const METHODS = {
   seq_pav: method('committee', 'gain', ''),
   seq_phragmen: method('committee', 'load', ''),
   sheets: method('sheets', 'answers', 'each costs money', poll),
-  star: method('rounds', 'points', 'min max'),
+  star: method('rounds', 'points', 'min max low high'),
   stv: method('rounds', 'votes', `${RANKING} equal_ranks variant quota`),
   words: method('words', 'mentions', 'max_words categories', poll),
 };

@@ -49,7 +49,7 @@ export function readOutcomes(item, result, is_final) {
 
   /** Agreement begins beside the middle of its scale, and a high or low rating outside the middle fifth. @param {string} id */
   function direction(id) {
-    const agrees = unit === 'agreement',
+    const agrees = unit === 'agreement' && !params.low && !params.high,
       margin = agrees ? 0 : high - low,
       all = [...ratings(id)].map(([value, weight]) => ({ offset: 10 * value - 5 * (low + high), weight })),
       weight = sum(all.map((one) => one.weight));

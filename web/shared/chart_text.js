@@ -51,13 +51,14 @@ export function unitText(i18n, { unit: key, scale }) {
 
 /** "1 Strongly disagree", "10–19" or a grade, the lowest first. @param {I18n} i18n @param {Item} item @param {ChartModel} chart */
 export function classTexts(i18n, { form, params }, { classes }) {
-  const agrees = form?.unit === 'agreement',
-    [lowest, highest] = agrees ? ['agree_0', 'agree_4'] : ['score_low', 'score_high'];
+  const agrees = form?.unit === 'agreement' && !params?.low && !params?.high,
+    usual = agrees ? { low: 'agree_0', high: 'agree_4' } : { low: 'score_low', high: 'score_high' },
+    label = (/** @type {'low' | 'high'} */ end) => (params?.[end] ? i18n.pick(params[end]).text : i18n.t(usual[end]));
   return classes.map(({ first, last }, at) => {
     if (params?.grades) return i18n.pick(params.grades[first]).text;
     const range = [...new Set([first, last])].map(i18n.number).join('–');
     if (agrees && classes.length === AGREEMENT_STEPS) return `${range} ${i18n.t(`agree_${at}`)}`;
-    return at === 0 || at === classes.length - 1 ? `${range} ${i18n.t(at === 0 ? lowest : highest)}` : range;
+    return at === 0 || at === classes.length - 1 ? `${range} ${label(at === 0 ? 'low' : 'high')}` : range;
   });
 }
 
@@ -65,11 +66,18 @@ export function classTexts(i18n, { form, params }, { classes }) {
 export const noteTexts = (i18n, item, notes) =>
   notes.filter(({ say }) => say !== 'beats').map((note) => saidText(i18n, item, note));
 
+/** "1 = Useless · 5 = Essential"; empty unless the organiser has labelled an end. @param {I18n} i18n @param {Item} item */
+function scaleEndsText(i18n, { params: { min = 0, max = 0, low, high } = {} }) {
+  const end = (/** @type {number} */ value, /** @type {T | undefined} */ label) =>
+    label ? [`${i18n.number(value)} = ${i18n.pick(label).text}`] : [];
+  return [...end(min, low), ...end(max, high)].join(' · ');
+}
+
 /**
- * The sentences beside a chart: how much of a budget is allocated, and why the order is not that of the bars.
+ * The sentences beside a chart: how much of a budget is allocated, what a scale's ends mean if no legend says so, and why the order is not that of the bars.
  * @param {I18n} i18n @param {Item} item @param {import('./wire.js').Result | undefined} result @param {ChartModel} chart
  */
-export function remarkTexts(i18n, item, result, { notes }) {
+export function remarkTexts(i18n, item, result, { kind, notes }) {
   const { spent } = /** @type {{spent?: Wire}} */ (result ?? {}),
     budget = item.params?.budget;
   const money =
@@ -79,5 +87,6 @@ export function remarkTexts(i18n, item, result, { notes }) {
           { say: 'spent_of', n: spent, of: budget },
           { say: 'money_left', n: toNumber(budget) - toNumber(spent) },
         ];
-  return [noteTexts(i18n, item, money).join(' · '), ...noteTexts(i18n, item, notes)].filter(Boolean);
+  const ends = kind === 'diverging' ? '' : scaleEndsText(i18n, item);
+  return [noteTexts(i18n, item, money).join(' · '), ends, ...noteTexts(i18n, item, notes)].filter(Boolean);
 }

@@ -69,7 +69,9 @@ export function ruleParts(i18n, { method, form = {}, params = {} }) {
   if (!method) return [];
   /** @type {Parts} */
   const parts = BALLOTS[form.ballot ?? '']?.(i18n, params) ?? [];
-  if (form.unit === 'agreement') parts.unshift(i18n.t('rule_agree'));
+  if (params.low || params.high)
+    parts.unshift([params.low, params.high].map((end) => (end ? i18n.pick(end).text : '…')).join(' – '));
+  else if (form.unit === 'agreement') parts.unshift(i18n.t('rule_agree'));
   if (form.result === 'estimates') parts.push(i18n.t('rule_rounds'));
   if (form.ballot === 'ranking' || NAMED.includes(form.result) || !parts.some(Boolean))
     parts.push(methodName(i18n, method));

@@ -168,7 +168,8 @@ std::string scale_key(const voice& in, const decision& of, const std::string& ac
     for (std::size_t i = 0; i < count; ++i)
         html += R"(<svg class="swatch" viewBox="0 0 10 10" aria-hidden="true" focusable="false"><rect fill="#)" +
             class_colour(i, count, accent) + R"(" width="10" height="10"/></svg> )" + bdi(class_text(in, of, i)) + " ";
-    return count == 0 ? "" : "<p class=\"key\">" + html + "</p>";
+    if (const std::string ends = scale_ends_text(in, of); !ends.empty()) html += bdi(ends);
+    return html.empty() ? "" : "<p class=\"key\">" + html + "</p>";
 }
 
 // Rows that are no option stay at the end.

@@ -1,5 +1,6 @@
 // The sheets of what was decided: decisions, results with their charts, turnout by group, the agenda.
 #include "server/export/annulled.hpp"
+#include "server/export/chart_text.hpp"
 #include "server/export/html.hpp"
 #include "server/export/plan_progress.hpp"
 #include "server/export/sheet_text.hpp"
@@ -189,6 +190,7 @@ void workbook::inside::write_results() {
                 columns = std::max(columns, block.heads.size());
             }
             for (const sheet_words& note : one.chart.notes) text(on, row++, 1, said(in, one, note));
+            if (const std::string ends = scale_ends_text(in, one); !ends.empty()) text(on, row++, 1, ends);
             row = std::max(row, first + add_chart(on, first, static_cast<lxw_col_t>(columns + 4), one));
         }
         ++row;

@@ -12,6 +12,11 @@ struct rating_sides {
     rational low, middle, high;
 };
 
+// With the organiser's own labels, the ends of a scale no longer mean "disagree" and "agree".
+bool is_agreement_scale(const sheet_reading& in) {
+    return in.unit() == "agreement" && text_of(in.rule({"low"})).empty() && text_of(in.rule({"high"})).empty();
+}
+
 // Agreement begins beside the middle of its scale. A rating is high or low only outside the middle fifth.
 rating_sides sides_of(const sheet_reading& in, std::string_view option, bool asks_agreement) {
     const rating_scale& scale = in.scale();
@@ -67,14 +72,14 @@ std::string_view rating_note(const sheet_reading& in, const std::vector<sheet_li
 bool is_leader_disliked(const sheet_reading& in, const std::vector<sheet_line>& lines) {
     const bool is_rated = in.form() == result_form::ratings || in.form() == result_form::grades;
     if (!is_rated || lines.empty() || !decides(in.vote())) return false;
-    const auto [low, middle, high] = sides_of(in, lines.front().id, in.unit() == "agreement");
+    const auto [low, middle, high] = sides_of(in, lines.front().id, is_agreement_scale(in));
     return low > middle + high;
 }
 
 }  // namespace
 
 std::optional<sheet_words> rating_direction(const sheet_reading& in, std::string_view option) {
-    const bool agrees = in.unit() == "agreement";
+    const bool agrees = is_agreement_scale(in);
     const auto [low, middle, high] = sides_of(in, option, agrees);
     const rational all = low + middle + high;
     if (all == 0) return std::nullopt;

@@ -135,9 +135,10 @@ std::vector<option> options(const node& list) {
     return all;
 }
 
-// What the pages show of a rule: grades and axes have names in languages like all else, and an axis has no members that
-// nobody reads.
+// What the pages show of a rule: grades, axes and a scale's ends have names in languages like all else, and an axis has
+// no members that nobody reads.
 void check_names(const node& params) {
+    for (const char* end : {"low", "high"}) text_or_empty(params.maybe(end));
     if (const auto grades = params.maybe("grades"))
         for (std::size_t i = 0; i < grades->value.size(); ++i) text(grades->element(i));
     if (const auto categories = params.maybe("categories"))

@@ -45,7 +45,9 @@ bool needs_version_4(const nlohmann::json& item) {
 bool needs_version_6(const nlohmann::json& item) {
     if (item.contains("in_favour") || item.contains("priorities")) return true;
     const auto params = item.find("params");
-    return params != item.end() && params->contains("budget") && params->contains("money");
+    if (params == item.end()) return false;
+    return params->contains("low") || params->contains("high") ||
+        (params->contains("budget") && params->contains("money"));
 }
 
 std::uint32_t format_for_item(const nlohmann::json& item) {

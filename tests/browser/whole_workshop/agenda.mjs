@@ -38,7 +38,9 @@ function settingsFromSchema(random) {
   );
 }
 
-function applyToVote(vote, { secrecy, survey, groups, cards, participants }) {
+function applyToVote(vote, { secrecy, survey, groups, cards, participants, scale_labels }) {
+  if (scale_labels && ['score', 'star', 'agreement', 'delphi'].includes(vote.method))
+    vote.params = { ...vote.params, low: { ar: 'غير مفيد أبدًا', en: 'Not useful at all' }, high: 'مفيد جدًا' };
   if (vote.method !== 'sheets' && vote.secrecy !== 'named') vote.secrecy = secrecy;
   if (vote.secrecy === 'secret' || survey) for (const field of ['results', 'batch']) delete vote[field];
   if (vote.secrecy === 'secret' && groups === 'weighted') vote.params = { ...vote.params, group_weights: {} };

@@ -170,6 +170,15 @@ test('the currency of a budget changes nothing in the count', () => {
   }
 });
 
+test('the labels of a scale change nothing in the count', () => {
+  const params = { min: 0, max: 5 };
+  for (const method of ['score', 'agreement', 'delphi', 'star']) {
+    const file = { method, options: ['A', 'B'], ballots: grades({ A: [0, 2, 5, 5], B: [1, 1, 3, 4] }) };
+    const labelled = { ...params, low: 'Useless', high: { en: 'Essential' } };
+    assert.deepEqual(count({ ...file, params: labelled }), count({ ...file, params }));
+  }
+});
+
 test('a motion is adopted only with more than its majority, and the option against it never is', () => {
   const decide = (cast, params = {}, voidOptions = new Set()) => {
     const vote = { method: 'plurality', in_favour: 'yes', params };

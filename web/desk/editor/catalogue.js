@@ -7,7 +7,7 @@ import { LANGS } from '../../shared/i18n.js';
 /**
  * @typedef {object} Field
  * @property {string} name of the parameter
- * @property {'number'|'check'|'choice'|'money'|'word'|'bands'|'lines'|'axes'|'categories'} type
+ * @property {'number'|'check'|'choice'|'money'|'word'|'text'|'bands'|'lines'|'axes'|'categories'} type
  * @property {any} first what a new vote begins with; null is an empty field
  * @property {any} [plain] what the server does when nothing is said; such a value is not sent
  * @property {number} [least]
@@ -50,6 +50,8 @@ const scale = (low, high) => [
   number('min', low, { least: -100, most: 100 }),
   number('max', high, { least: -100, most: 100 }),
 ];
+/** The organiser's own words for the ends of a scale. @type {Field[]} */
+const ends = ['low', 'high'].map((name) => ({ name, type: 'text', first: '' }));
 const raters = number('min_raters', null, { optional: true, most: 100000, more: true });
 const unranked = choice('unranked', ['last', 'ignore']);
 const strength = choice('strength', ['winning', 'margins']);
@@ -115,10 +117,10 @@ export const FAMILIES = [
         method: 'score',
         ballot: 'scores',
         asks: true,
-        fields: [...scale(0, 10), choice('rank_by', ['mean', 'median', 'sum']), raters, seats, ties],
+        fields: [...scale(0, 10), ...ends, choice('rank_by', ['mean', 'median', 'sum']), raters, seats, ties],
       },
-      { method: 'star', ballot: 'scores', fields: [number('max', 5, { most: 100 })], fixed: { min: 0 } },
-      { method: 'agreement', ballot: 'scores', asks: true, fields: scale(1, 5) },
+      { method: 'star', ballot: 'scores', fields: [number('max', 5, { most: 100 }), ...ends], fixed: { min: 0 } },
+      { method: 'agreement', ballot: 'scores', asks: true, fields: [...scale(1, 5), ...ends] },
       {
         method: 'majority_judgment',
         ballot: 'scores',
@@ -139,7 +141,7 @@ export const FAMILIES = [
         method: 'delphi',
         ballot: 'scores',
         asks: true,
-        fields: [...scale(1, 9), number('consensus_iqr', 1, { plain: 1, least: 0, most: 100, more: true })],
+        fields: [...scale(1, 9), ...ends, number('consensus_iqr', 1, { plain: 1, least: 0, most: 100, more: true })],
       },
     ],
   },

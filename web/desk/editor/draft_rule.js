@@ -47,6 +47,7 @@ export function valuesOf(kind, params, pick) {
       if (type === 'categories') return [name, categoryRows(value ?? [], pick)];
       if (name === 'eligible' && value === 'cards') return [name, null];
       if (type === 'word') return [name, value ?? ''];
+      if (type === 'text') return [name, pick(value)];
       if (type === 'bands') return [name, (value ?? []).join('\n')];
       if (type === 'money') return [name, value === undefined ? null : String(value)];
       return [name, value ?? (optional ? null : (plain ?? firstOf(field, pick)))];
@@ -128,6 +129,8 @@ function valueOf(field, value, wrong, { item, pick, point, reviser = createRevis
     case 'word':
       if (new TextEncoder().encode(value.trim()).length > most) wrong.push({ at: name });
       return value.trim();
+    case 'text':
+      return reviser.text(/** @type {Record<string, T> | undefined} */ (item?.params)?.[name], value);
     case 'bands': {
       const bands = linesIn(value).map((line) => Number(readAmount(line, point)));
       if (bands.some((band, at) => !Number.isSafeInteger(band) || band <= (bands[at - 1] ?? 0)))

@@ -46,8 +46,9 @@ export function changesMeaning(before, after) {
 /** Whether the same marks on a ballot would now mean something else. @param {Record<string, any>} before @param {Record<string, any>} after */
 function changesScale(before, after) {
   /** @param {Record<string, any>} vote @returns {T[]} */
-  const labels = ({ params: { grades = [], axes = [] } = {} }) => [
+  const labels = ({ params: { grades = [], axes = [], low, high } = {} }) => [
     ...grades,
+    ...[low, high].filter(Boolean),
     ...axes.flatMap((/** @type {any} */ axis) => [axis.name ?? axis.id, `${axis.min}/${axis.max}`]),
   ];
   const old = labels(before),

@@ -83,7 +83,7 @@ export function inLanguage(draft, languages) {
   const { method } = draft,
     { params } = build(draft).what,
     value = markOutdated(draft.origin, { ...draft.value, ...(params && { method, params }) });
-  const worded = kindOfDraft(draft).fields.filter(({ type }) => ['lines', 'axes', 'categories'].includes(type));
+  const worded = kindOfDraft(draft).fields.filter(({ type }) => ['text', 'lines', 'axes', 'categories'].includes(type));
   const rules = { [method]: { ...rulesOf(draft), ...valuesOf({ fields: worded }, params, pickIn(languages)) } };
   return { ...draft, languages, value, origin: value, rules };
 }
@@ -196,7 +196,7 @@ function slideFields({ lines, questions }, wrong) {
   return { lines: lines && Object.fromEntries(Object.entries(lines).map(([name, rows]) => [name, tidyRows(rows)])) };
 }
 
-/** Grades, axes and categories change in the edited language only. @param {Languages} languages @returns {import('../editor/revision.js').Reviser} */
+/** Grades, labels, axes and categories change in the edited language only. @param {Languages} languages @returns {import('../editor/revision.js').Reviser} */
 function reviserIn(languages) {
   const pick = pickIn(languages);
   /** @param {T | undefined} old @param {string} typed */

@@ -148,6 +148,7 @@ export function RuleField({ draft, field }) {
     own = { label, name, 'aria-invalid': invalid(name), onChange: (/** @type {unknown} */ next) => set(next, name) };
   if (type === 'number') return <NumberField {...own} value={value} />;
   if (type === 'check') return <Checkbox label={label} data-field={name} checked={value} onChange={set} />;
+  if (type === 'text') return <TextField {...own} placeholder={t('scale_label_optional')} value={value} />;
   if (type === 'lines' || type === 'bands') return <TextField {...own} rows={4} value={value} />;
   if (type === 'choice') {
     /** @type {[string, string][]} */

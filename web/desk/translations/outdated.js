@@ -10,7 +10,7 @@ const PATTERNS = [
   ...['title', 'note', 'speaker_note', 'image/alt', 'lines/*/*/text', 'options/*/text', 'options/*/detail'],
   ...['options/*/image/alt', 'params/grades/*', 'params/categories/*/name', 'params/axes/*/name', 'params/axes/*/low'],
   ...['params/axes/*/high', 'groups/*/name', 'letterhead/host', 'letterhead/place', 'letterhead/signs/*'],
-  'branding/logos/*/alt',
+  ...['params/low', 'params/high', 'branding/logos/*/alt'],
 ].map((pattern) => pattern.split('/'));
 
 /** @param {any} holder @param {string[]} steps @param {string} prefix @returns {Located[]} */

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { METHODS } from '../../desk/editor/catalogue.js';
 import { mergeEdit } from '../../desk/editor/merge_edit.js';
 import { dependentsOf } from '../../desk/prepare/commands.js';
-import { build, createDraft, inLanguage, withValue } from '../../desk/prepare/item_draft.js';
+import { build, createDraft, inLanguage, rulesOf, withValue } from '../../desk/prepare/item_draft.js';
 import { pasteOptions, withMethod } from '../../desk/prepare/paste_options.js';
 import { formOf } from '../../desk/prepare/sample.js';
 import { ownText, withText } from '../../desk/prepare/texts.js';
@@ -34,6 +34,21 @@ test('a rewording outdates the translation, and typing the new translation does 
   );
   const { what } = build(typed(typed(inLanguage(reworded, writing('en')), 'N'), 'New'));
   assert.deepEqual([what.title, what.outdated], [{ ar: 'جديد', en: 'New' }, undefined]);
+});
+
+test('the labels of a scale are edited in one language, translated in another, and removed by emptying them', () => {
+  const labelled = (draft, labels) => ({ ...draft, rules: { agreement: { ...rulesOf(draft), ...labels } } });
+  const params = { min: 1, max: 5, low: { ar: 'قديم', en: 'Old' }, high: 'مفيد' },
+    opened = draftOf(vote({ method: 'agreement', params })),
+    reworded = labelled(opened, { low: 'جديد' });
+  assert.deepEqual(build(opened).what.params, params);
+  assert.deepEqual(build(reworded).what.outdated, { 'params/low': { en: 'Old' } });
+  const { what } = build(labelled(inLanguage(reworded, writing('en')), { low: 'New', high: 'Useful' }));
+  assert.deepEqual(
+    [what.params.low, what.params.high, what.outdated],
+    [{ ar: 'جديد', en: 'New' }, { ar: 'مفيد', en: 'Useful' }, undefined],
+  );
+  assert.deepEqual(build(labelled(opened, { low: '', high: ' ' })).what.params, { min: 1, max: 5 });
 });
 
 test('every item of the templates and the counting agendas can be edited, and keeps everything else', () => {

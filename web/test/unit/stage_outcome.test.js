@@ -3,7 +3,7 @@ import { words } from '#words/core+result+swot+pages+phone/scores+sheet+pictures
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { classTexts, noteTexts, percentOf } from '../../shared/chart_text.js';
+import { classTexts, remarkTexts, noteTexts, percentOf } from '../../shared/chart_text.js';
 import { createI18n } from '../../shared/i18n.js';
 import { chartTypeOf } from '../../stage/charts/chart_type.js';
 import { cellOf } from '../../stage/charts/group_cells.js';
@@ -166,6 +166,11 @@ test('the ends of a scale say what they mean', () => {
     '5 Strongly agree',
   ]);
   assert.deepEqual(names('score', { min: 0, max: 2 }), ['0 Lowest', '1', '2 Highest']);
+  const labels = { low: { en: 'Useless' }, high: 'Essential' };
+  assert.deepEqual(names('agreement', { min: 1, max: 5, ...labels }), ['1 Useless', '2', '3', '4', '5 Essential']);
+  assert.deepEqual(names('agreement', { min: 1, max: 3, high: 'Essential' }), ['1 Lowest', '2', '3 Essential']);
+  const remarks = (kind) => remarkTexts(i18n, { params: { min: 1, max: 9, ...labels } }, {}, { kind, notes: [] });
+  assert.deepEqual([remarks('range'), remarks('diverging')], [['1 = Useless · 9 = Essential'], []]);
   assert.deepEqual(names('majority_judgment', { grades: ['Bad', 'Good'] }), ['Bad', 'Good']);
 });
 
