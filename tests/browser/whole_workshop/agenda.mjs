@@ -38,9 +38,7 @@ function settingsFromSchema(random) {
   );
 }
 
-function applyToVote(vote, { secrecy, survey, groups, cards, participants, scale_labels }) {
-  if (scale_labels && ['score', 'star', 'agreement', 'delphi'].includes(vote.method))
-    vote.params = { ...vote.params, low: { ar: 'غير مفيد أبدًا', en: 'Not useful at all' }, high: 'مفيد جدًا' };
+function applyToVote(vote, { secrecy, survey, groups, cards, participants }) {
   if (vote.method !== 'sheets' && vote.secrecy !== 'named') vote.secrecy = secrecy;
   if (vote.secrecy === 'secret' || survey) for (const field of ['results', 'batch']) delete vote[field];
   if (vote.secrecy === 'secret' && groups === 'weighted') vote.params = { ...vote.params, group_weights: {} };
@@ -71,6 +69,9 @@ export async function agendaOf(scenario, random, draw) {
     const chart = random.pick(`chart of ${vote.id}`, charts);
     if (chart) vote.chart = chart;
   }
+  for (const vote of votes.filter(({ method }) => ['score', 'star', 'agreement', 'delphi'].includes(method)))
+    if (random.pick(`scale labels of ${vote.id}`, [true, false]))
+      vote.params = { ...vote.params, low: { ar: 'غير مفيد أبدًا', en: 'Not useful at all' }, high: 'مفيد جدًا' };
   for (const item of agenda.items) item.speaker_note = 'ملاحظة للميسّر وحده';
 
   if (scenario.questions !== 'off' && !survey && !agenda.items.some(({ questions }) => questions))

@@ -39,7 +39,6 @@ export const SETTINGS = {
   deleted_item: OFF_ON,
   two_open_votes: OFF_ON,
   restart: OFF_ON,
-  scale_labels: [true, false],
 };
 
 /** Random choices that depend on the seed and a label alone, so that adding one does not change the others. */
