@@ -69,6 +69,9 @@ export async function agendaOf(scenario, random, draw) {
     const chart = random.pick(`chart of ${vote.id}`, charts);
     if (chart) vote.chart = chart;
   }
+  for (const vote of votes.filter(({ method }) => ['score', 'star', 'agreement', 'delphi'].includes(method)))
+    if (random.pick(`scale labels of ${vote.id}`, [true, false]))
+      vote.params = { ...vote.params, low: { ar: 'غير مفيد أبدًا', en: 'Not useful at all' }, high: 'مفيد جدًا' };
   for (const item of agenda.items) item.speaker_note = 'ملاحظة للميسّر وحده';
 
   if (scenario.questions !== 'off' && !survey && !agenda.items.some(({ questions }) => questions))
