@@ -304,6 +304,7 @@ run_tests() {
     macos | "macos "*) test_macos ;;
     toolchains | "toolchains "*) test_toolchains "${@:2}" ;;
     package) test_package ;;
+    screen-reader) test_screen_reader ;;
     quick | "quick "*) test_quick "${@:2}" ;;
     *) test_tiers "$@" ;;
     esac

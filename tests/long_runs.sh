@@ -88,6 +88,13 @@ install_chromium() {
     npm_packages all
 }
 
+test_screen_reader() {
+    install_chromium
+    install_missing orca at-spi2-core dbus-daemon xvfb xauth xdotool
+    SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
+    exec tests/screen_reader/run.sh
+}
+
 gallery() {
     local script=run
     install_chromium
@@ -95,6 +102,9 @@ gallery() {
         script=meaning
         shift
         install_missing libreoffice-impress poppler-utils
+    elif [ "${1:-}" = phone ]; then
+        script=phone
+        shift
     fi
     SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
     exec node "tests/gallery/$script.mjs" "$@"
@@ -114,6 +124,12 @@ bench() {
         npm_packages all
         SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
         exec node tests/bench/verify.mjs "${@:2}"
+    fi
+    if [ "${1:-}" = phone ]; then
+        install_chromium
+        npm_packages all
+        SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
+        exec node tests/bench/first_ballot.mjs "${@:2}"
     fi
     install_chromium
     unpack_peers

@@ -297,6 +297,7 @@ inEachEngine(
           problems.push(...small.map((one) => `${what} at ${width} px: ${one}`));
         }
         if (isFull) await phone.page.screenshot(join(folder, `${place.engine}-phone-${what.replace(', ', '-')}.png`));
+        await phone.page.viewport(390, 2400); // axe takes what has scrolled under a bar for a small target
         if (place.engine === 'chromium')
           problems.push(...(await violations(phone.page)).map((line) => `${what}: ${line}`));
       };

@@ -71,16 +71,20 @@ function hindrances() {
   );
   return [
     scrollWidth > clientWidth && `${scrollWidth - clientWidth} px too wide`,
-    boxOf('[data-action="abstain"]').top < boxOf('.paper, .duel, .matrix-card').bottom &&
-      'the dock lies over the paper',
+    boxOf('.dock').bottom > innerHeight + 1 && 'the main button is out of sight',
+    boxOf('.dock').height > 0.4 * innerHeight && 'the bottom bar covers the options',
     narrow && 'a name has no room for a word',
   ].filter(Boolean);
 }
 
 /** In the page: for each mark of a choice, whether it is filled with another colour than the page. */
 const marksFilled = () =>
-  [...document.querySelectorAll('.mine .badge, .mine .tick-box, [data-picked] .cell-box, .pips [data-given]')]
-    .filter((mark) => !mark.closest('.ranked'))
+  [
+    ...document.querySelectorAll(
+      '.mine > * > .tick-box, [data-picked] .cell-box, span[data-picked], .pips [data-given]',
+    ),
+  ]
+    .filter((mark) => mark.checkVisibility())
     .map((mark) => getComputedStyle(mark).backgroundColor !== getComputedStyle(document.body).backgroundColor);
 
 inEachEngine(

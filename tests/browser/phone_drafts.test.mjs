@@ -107,7 +107,8 @@ inEachEngine('entered text', (place) => {
       for (let step = 0; step < 30; step++) {
         const possible = ['reload', 'language', 'group', 'questions', 'slide'];
         for (const action of ['send', 'abstain', 'keep', 'change'])
-          if (await isShown(phone, `[data-action="${action}"]`)) possible.push(...Array(action === 'change' ? 6 : 2).fill(action));
+          if (await isShown(phone, `[data-action="${action}"]`))
+            possible.push(...Array(action === 'change' ? 6 : 2).fill(action));
         if (await isShown(phone, '[data-word]')) possible.push('type', 'type', 'type', 'type');
         steps.push(step === 0 ? 'type' : random.pick(`step ${step}`, possible));
         await actions[steps.at(-1)]();

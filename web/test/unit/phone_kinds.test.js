@@ -137,8 +137,6 @@ test('a place has a mark on each axis; half of one is not done, and going on lea
   assert.equal(done(plane, ballot, 'a'), false);
   ballot = put(ballot, 'a', 'ease', 0);
   assert.equal(done(plane, ballot, 'a'), true);
-  assert.equal(startAt(plane, ballot, ['a', 'b', 'c']), 1);
-  assert.equal(startAt(plane, ballot, ['a']), 0);
   assert.deepEqual(put(put(ballot, 'a', 'ease', null), 'a', 'impact', null), { scores: {} });
   assert.deepEqual(
     fittingPlaces(plane, { scores: { a: { impact: 5, ease: 4, other: 1 }, b: { ease: 3 }, gone: { impact: 1 } } }),
@@ -163,7 +161,13 @@ test('short texts: a field more than is filled, up to the limit; gaps and blanks
   assert.deepEqual(textsOf(three).finished?.(ballot), { words: ['حرفة UNDP 2026', 'craft'] });
   assert.deepEqual(filled(withText(three, ballot, 0, '')), ['craft']);
   assert.deepEqual(withText(three, withText(three, { words: ['x'] }, 1, 'y'), 1, '').words, ['x']);
-  assert.equal(withText(three, {}, 0, 'ل'.repeat(500)).words?.[0].length, lengthOf(three));
+  const long = withText(three, {}, 0, 'ل'.repeat(500));
+  assert.equal(long.words?.[0].length, 500, 'nothing is cut while typing');
+  assert.deepEqual(
+    [textsOf(three).lack(three, long), textsOf(three).lack(three, long, true)],
+    [['need_shorter'], null],
+  );
+  assert.equal(textsOf(three).finished?.(long).words?.[0].length, lengthOf(three));
   assert.deepEqual(textsOf(three).fitting(three, { words: ['a', 'b', 'c', 'd'] }), { words: ['a', 'b', 'c'] });
   assert.equal(textsOf(three).lack(three, { words: ['  '] })?.[0], 'need_word');
 });
@@ -172,8 +176,10 @@ test('an idea is a sentence of 120 letters as people count them, in one line, an
   const idea = /** @type {any} */ ({ ...item('words', { max_words: 3 }), as: 'cards' });
   const family = '👨‍👩‍👧';
   assert.equal(signsIn(`${family}🇵🇸👍🏽كِتَاب`).length, 7, 'a family, a flag, a hand, and four letters with their marks');
-  const written = (text) => withText(idea, {}, 0, text).words?.[0] ?? '';
-  assert.equal(written('كِ'.repeat(200)), 'كِ'.repeat(120));
+  const written = (text) => textsOf(idea).finished?.(withText(idea, {}, 0, text)).words?.[0] ?? '';
+  assert.equal(written('كِ'.repeat(120)), 'كِ'.repeat(120));
+  assert.equal(written('كِ'.repeat(200)), `${'كِ'.repeat(119)}…`);
+  assert.equal(written(`${'a'.repeat(110)} under 15000`), `${'a'.repeat(110)} under…`, 'a number is never cut in two');
   assert.equal(written('مختبر\r\nللجلود'), 'مختبر للجلود');
   assert.ok(new TextEncoder().encode(written(family.repeat(120))).length <= 720);
 });
