@@ -64,7 +64,9 @@ TEST_CASE("a voter's welcome is as short at the ninth vote as at the first, and 
         CHECK_FALSE(b.last(phone, "change")["items"][0].contains("options"));
         b.does("open", vote + 1);
     }
-    const json ninth = welcome({});
+    json ninth = welcome({});
+    CHECK(ninth["workshop"]["stage"]["results"] == 8);  // only their number, whatever it is
+    ninth["workshop"]["stage"].erase("results");
     CHECK(ninth.dump().size() < first + 10);
     CHECK(first < 2000);
     CHECK(ninth["workshop"]["items"][0]["options"][0]["text"] == json{{"ar", "مختبر لفحص الجلود والنعال"}});
