@@ -148,7 +148,7 @@ std::variant<fs::path, problem> backups::apply(utc_seconds now) {
     std::string name = "before-restore-" + to_iso(now);
     std::erase(name, ':');  // Windows allows none in a name
     for (std::error_code failed; fs::exists(folder_ / name, failed);) name += '+';
-    const fs::path old_data = folder_ / name;
+    fs::path old_data = folder_ / name;
     if (auto why = move_folder(data_, old_data)) return *std::move(why);
     if (auto why = move_folder(folder_ / checked_name, data_)) return revert(old_data).value_or(*why);
     return old_data;

@@ -112,6 +112,7 @@ strategy_table group_figures_table(
         table.heads.push_back(group_name(in, told.plan, cut.id));
         table.widths.push_back(width);
         std::vector<sheet_cell> cells;
+        cells.reserve(cut.figures.size());
         for (const group_figure& figure : cut.figures) cells.push_back(figure.value);
         const auto texts = column_texts(in, of, cells);
         for (std::size_t row = 0; row < options.size(); ++row)

@@ -14,6 +14,7 @@ file::file(file&& other) noexcept
 void file::write(std::string_view text) {
     constexpr std::size_t gathered_bytes = std::size_t{256} * 1024;
     gathered_.append(text);
+    // NOLINTNEXTLINE(bugprone-unused-return-value): the last finish() reports the first error
     if (gathered_.size() >= gathered_bytes) finish();
 }
 

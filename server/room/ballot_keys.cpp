@@ -44,7 +44,7 @@ std::string ballot_keys::view() const {
 }
 
 std::variant<std::string, refusal> ballot_keys::decrypt(core::cast& cast, const core::pseudonym& sender) const {
-    const refusal unreadable{reason::invalid_ballot, "not-decrypted", {}};
+    refusal unreadable{reason::invalid_ballot, "not-decrypted", {}};
     const item_state* it = state_.find(cast.item);
     const vote_round* round = it == nullptr ? nullptr : it->round(cast.round);
     if (round == nullptr || !round->is_sealed || round->status != item_status::open) return unreadable;

@@ -14,7 +14,7 @@ std::string to_json_text(const manifest& listed) {
 }
 
 std::variant<manifest, file_problem> read_manifest(std::string_view text) {
-    const file_problem unreadable = damaged_file("its manifest cannot be read");
+    file_problem unreadable = damaged_file("its manifest cannot be read");
     const auto read = parse_json(text, {.bytes_max = manifest_bytes_max});
     if (!read) return unreadable;
     if (!read->contains("sawt_file")) return file_problem{"not-a-workshop-file"};

@@ -48,7 +48,7 @@ bool is_priority_annulled(const workshop& state, const option& theme) {
 
 std::optional<refusal> check_news(
     const nlohmann::json& news, const std::vector<project_update>& timeline, const agenda& plan) {
-    const refusal too_long = refuse_command(
+    refusal too_long = refuse_command(
         "news-too-long", "set.news must have texts of at most " + std::to_string(project_edit_bytes_max) + " bytes");
     if (news.is_string()) {
         if (!fits_news(news)) return too_long;
