@@ -127,6 +127,17 @@ inEachEngine(
       await seesNo(phone, '.tabs');
     });
 
+    test("reads the workshop's language after typing its code, if the browser's is unknown", async (t) => {
+      const running = await server(t, { ...agendaWith('choice'), languages: ['en', 'ar'] }),
+        context = await place.browser.raw.newContext({ locale: 'tr' }),
+        page = await context.newPage();
+      atEnd(t, () => context.close());
+      await page.goto(running.address('join'));
+      await page.fill('#code', running.code);
+      await page.getByRole('heading', { name: 'Which group are you in?' }).waitFor();
+      assert.equal(await page.getAttribute('html', 'dir'), 'ltr');
+    });
+
     test('is told each event once by a screen reader', async (t) => {
       const { desk, crowd, phone } = await workshop(place, t, 'choice', 'dots');
       await phone.isKnown();

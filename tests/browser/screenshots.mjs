@@ -9,7 +9,7 @@ import { lanName, top } from '../support/packages.mjs';
 import { Server } from '../support/server.mjs';
 import { launch } from './engines/index.mjs';
 import { editsItem, seesInPreview } from './room/editor.mjs';
-import { Desk, Stage } from './room/people.mjs';
+import { Desk, Phone, Stage } from './room/people.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage, pressesOnRow } from './room/start_page.mjs';
 
 const readJson = (path) => JSON.parse(readFileSync(join(top, path), 'utf8'));
@@ -47,6 +47,29 @@ async function voteForm(context, server, lang) {
   await desk.page.close();
 }
 
+/** The README's picture: one ballot in English and in Arabic, beside the projector. */
+async function phoneBesideProjector(context, server, stage) {
+  const projector = await stage.page.screenshot(),
+    phone = await Phone.open(context, server, { group: SAMPLE.groups[0].id }),
+    phones = [];
+  await phone.page.viewport(360, 640);
+  await phone.seesPaper();
+  await phone.marks({ choice: 'standards' });
+  for (const lang of ['en', 'ar']) {
+    await phone.setsLanguage(lang);
+    await sleep(ANIMATION_MS); // the Arabic font comes last
+    phones.push(await phone.page.screenshot());
+  }
+  const page = await context.page(),
+    images = [projector, ...phones].map((png) => `<img src="data:image/png;base64,${png.toString('base64')}">`);
+  await page.viewport(1500, 500);
+  await page.raw.setContent(`<style>
+    body { display: flex; gap: 20px; align-items: center; justify-content: center; height: 100vh; margin: 0; background: #dcd6ca; }
+    img { height: 464px; border: 4px solid #17212b; border-radius: 14px; }
+  </style>${images.join('')}`);
+  await save({ page }, 'phone-and-projector', 'en');
+}
+
 async function liveVote(context, server, lang) {
   const { groups } = SAMPLE;
   const voters = Array.from(
@@ -65,6 +88,7 @@ async function liveVote(context, server, lang) {
     await stage.showsCounts(VOTES);
     await save(desk, 'console', lang);
     await save(stage, 'projector', lang);
+    if (lang === 'en') await phoneBesideProjector(context, server, stage);
     await Promise.all([desk.page.close(), stage.page.close()]);
   } finally {
     voters.forEach((voter) => voter.stop());

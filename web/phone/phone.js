@@ -16,7 +16,7 @@
 
 import { words } from '#words/core+phone';
 import { el, setAttr, setShown, setText } from '../shared/dom.js';
-import { LANGS } from '../shared/i18n.js';
+import { LANGS, nearestLang } from '../shared/i18n.js';
 import { empty } from '../shared/store.js';
 import { createAnnouncer } from './announcements.js';
 import { extrasIn, wantedExtras } from './extras.js';
@@ -161,6 +161,14 @@ function setLang(lang) {
   show();
 }
 
+/** The page that asks for a code cannot know the workshop's language, which is for browsers that read none of ours. @param {import('../shared/wire.js').Lang} lang */
+function fallBackTo(lang) {
+  if (next_lang || lang === i18n.lang || !LANGS.includes(lang) || nearestLang(navigator.languages, '')) return;
+  next_lang = lang;
+  if (lang === page_lang || late.get(lang)) queueMicrotask(() => speak(lang));
+  else late.want([lang]);
+}
+
 /** @param {import('../shared/wire.js').Lang} lang its words are there */
 function speak(lang) {
   next_lang = null;
@@ -229,6 +237,7 @@ function show() {
     return;
   }
   if (state.workshop) i18n.setDigits(state.workshop.digits);
+  if (state.workshop && !chosenLang()) fallBackTo(state.workshop.languages[0]);
   if (tablet) late.want(['tablet']);
   const turns = tablet && late.get('tablet'); // who has the tablet comes before what the wall shows
   const survey = surveyModule();

@@ -23,7 +23,7 @@ import { ASKED, CHANGE, JOIN, PROJECTS, QUESTIONS, RECEIPT, ROOM, SHEET, TALLY, 
  * @property {import('./wire.js').Pages|null} pages
  * @property {import('./wire.js').Questions|null} questions the latest snapshot; phones have one only while subscribed
  * @property {import('./wire.js').OwnQuestion[]} asked this voter's questions, in any state
- * @property {{id: string, title: import('./wire.js').T, round: number}[]} [history] the earlier results, if a phone asked for them
+ * @property {import('./wire.js').EarlierResult[]} [history] the earlier results, if a phone asked for them
  * @property {number[]} upvoted the questions that this voter had upvoted at the last welcome
  */
 

@@ -8,7 +8,7 @@ import { entersMode, removesItem } from '../room/editor.mjs';
 import { savesDialog } from '../room/presenting.mjs';
 import { readConsole } from './page_probes.mjs';
 import { keepsSettings } from './settings.mjs';
-import { askQuestions, hideStrayIdea, joinWithPhone, voteOnPhone, voteOnProtocol } from './voting.mjs';
+import { askQuestions, hideStrayIdea, joinWithPhone, reopenResult, voteOnPhone, voteOnProtocol } from './voting.mjs';
 
 /** @typedef {import('./workshop.mjs').Workshop} Workshop */
 
@@ -213,4 +213,5 @@ export async function runDay(workshop, newContext) {
   const key = new NextKey(workshop);
   await (scenario.survey ? runSurvey : leadWithSpace)(workshop, key, await planMistakes(workshop));
   await key.reportEdits();
+  if (!scenario.survey) await reopenResult(workshop);
 }

@@ -102,8 +102,6 @@ export function readPage({ address, is_fixed, changing }) {
       report('breaks a number or an address');
     if (lineCount(boxes) >= 5 && lineCount(boxes) >= 0.8 * text.split(/\s+/).length) report('has one word per line');
 
-    // In the sketch beside a matrix ballot, options with the same rating lie on one another.
-    if (element.closest('.matrix-map')) continue;
     for (const box of boxes) lines.push({ element, layer: frame.layer, box: intersect(box, frame.view), report });
   }
 

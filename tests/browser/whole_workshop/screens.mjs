@@ -31,7 +31,7 @@ const SCREENS = {
     Person: Phone,
     sizes: ['390x844', '320x568', '768x1024'],
     ready: 'body[data-link="socket"] main [data-view]',
-    unsaved: `[data-view="questions"] #question, main:has(.pips) textarea,
+    unsaved: `[data-view="questions"] #question, main:has(.pips) textarea, main:has(.pager) [data-state="draft"],
       main[data-survey] :is([data-view="slide"], [data-view="swot"])`,
     changing: '[data-time]',
   },

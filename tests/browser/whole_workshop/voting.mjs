@@ -125,3 +125,28 @@ export async function askQuestions(workshop) {
   await workshop.screens.look('questions asked', { console: 0.1, phone: 0.2 });
   if (await isOnPage(phone, '[data-action="close-questions"]')) await phone.click('[data-action="close-questions"]');
 }
+
+/** At the end, the phone opens an earlier result from its list. @param {Workshop} workshop */
+export async function reopenResult(workshop) {
+  const { phone, screens, random } = workshop,
+    revealed = (await workshop.state()).items.filter(
+      ({ status, revealed: is_revealed }) => status === 'closed' && is_revealed,
+    );
+  if (revealed.length === 0) return;
+  await phone.click('[data-action="results"]');
+  await phone.sees(
+    'the list has every revealed result',
+    (ids) =>
+      String([...document.querySelectorAll('[data-view="history"] [data-item]')].map(({ dataset }) => dataset.item)) ===
+      ids,
+    String(revealed.map(({ id }) => id)),
+  );
+  await screens.look('earlier results');
+  await phone.click(`[data-view="history"] [data-item="${random.pick('earlier result', revealed).id}"]`);
+  await phone.sees(
+    'the result is drawn',
+    () => !!document.querySelector('[data-action="history"] ~ :not([hidden]) .figure > *'),
+  );
+  await screens.look('an earlier result');
+  await phone.click('[data-action="now"]');
+}

@@ -88,7 +88,7 @@ export function createResults(context) {
       const is_shown = !!result && !isWithheld(tally),
         is_projected = state.stage.item === item.id,
         reasons = /** @type {Record<string, import('../../shared/wire.js').T>} */ (
-          (is_shown && is_projected && state.stage.face === 'explained' && tally?.explained) || {}
+          (is_shown && is_projected && tally?.explained) || {}
         ),
         paragraphs = EXPLANATION.flatMap((part) => reasons[part] ?? []);
       setShown(place, !showGroups(state, item, is_shown ? tally : null, final) && is_shown);

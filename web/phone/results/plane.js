@@ -46,7 +46,7 @@ export function createPlane(i18n) {
         .map((row) => ({ ...row, mark: markOf(chart, row) ?? 0, at: stats[row.id] ?? {} }))
         .filter(({ at }) => [x, y].every((axis) => (at[axis.id] ?? null) !== null));
       const exact = placed.map(({ at }) => ({ x: across(share(x, at[x.id])), y: 100 - share(y, at[y.id]) })),
-        places = apartOnSquare(exact, 5.5);
+        places = apartOnSquare(exact, 5.5, { x: across(middle(x)), y: 100 - middle(y), rtl: i18n.dir === 'rtl' });
       // A point that was moved aside has a line from its true place.
       setAttr(
         leaders,

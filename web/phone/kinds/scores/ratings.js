@@ -34,12 +34,11 @@ export function scaleOf(i18n, item) {
     { grades, low, high } = item.params ?? {},
     agree = (/** @type {number} */ at) => i18n.t(`agree_${at}`);
   if (isNamed(item)) return { min, max, names: (grades ?? [0, 1, 2, 3, 4].map(agree)).map((name) => i18n.pick(name)) };
-  const usual =
-    low || high
-      ? []
-      : isAgreement(item)
+  const has_labels = !!(low || high),
+    usual =
+      isAgreement(item) && !has_labels
         ? [agree(0), agree(4)]
-        : isLong(item)
+        : has_labels || isLong(item)
           ? [i18n.t('score_low'), i18n.t('score_high')]
           : [];
   return { min, max, low: i18n.pick(low ?? usual[0]), high: i18n.pick(high ?? usual[1]), stars: isStars(item) };
