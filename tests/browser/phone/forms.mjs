@@ -260,7 +260,7 @@ export function itemOf(name) {
     );
   const title = t(
     'ما الذي ينبغي أن نبدأ به معًا في السنوات الثلاث القادمة؟',
-    'What should we work on together in the next three years?',
+    'What should we work on in the next three years?',
   );
   return { id: name, kind: 'vote', title, method, params, ...(count !== 0 && { options }), ...more };
 }

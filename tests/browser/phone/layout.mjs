@@ -20,6 +20,7 @@ export async function applyView(phone, { width, height, percent, lang, theme }) 
   await page.raw.emulateMedia({ colorScheme: theme });
   await phone.setsLanguage(lang);
   await page.protocol.send('Page.setFontSizes', { fontSizes: { standard: Math.round(0.16 * percent) } });
+  await phone.sees('the buttons take taps', () => !document.querySelector('.resting'));
   await page.eval(whenDrawn);
   await page.eval(() => {
     scrollTo(0, 0);

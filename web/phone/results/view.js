@@ -41,6 +41,9 @@ export function createResultsView(context, voting) {
         (shown) => shown !== 'counted' || isCards(item) || item.secrecy === 'secret',
       );
       setAttr(root, 'data-state', name);
+      // A secret choice has no mark on the bars, so its slip is shown too, but after them.
+      if (item.secrecy === 'secret' && name === 'counted' && root.lastElementChild === results.root)
+        root.append(own.root);
       results.update(state, item, round, standing.mine);
     },
   };

@@ -90,6 +90,7 @@ export const listWith = (createScale) => ({
   ...ratings,
   rule(i18n, item) {
     const [min, max] = range(item);
+    if (item.params?.low && item.params.high) return ''; // the buttons say it
     return i18n.t(isStars(item) ? 'rule_stars' : 'rule_score', { min, max });
   },
   left(i18n, item, ballot) {
