@@ -95,16 +95,16 @@ inEachEngine(
       }
       const places = () =>
         phone.page.eval(() =>
-          ['badge', 'option-name', 'tick-box'].map((name) => {
+          ['option-name', 'tick-box'].map((name) => {
             const { left, right } = document.querySelector(`.option .${name}`).getBoundingClientRect();
             return (left + right) / 2;
           }),
         );
-      const [badge, , tick] = await places();
-      assert.ok(badge > tick, 'in Arabic the number stands at the right');
+      const [name, tick] = await places();
+      assert.ok(name > tick, 'in Arabic the name stands at the right');
       await phone.setsLanguage('en');
-      const [englishBadge, , englishTick] = await places();
-      assert.ok(englishBadge < englishTick, 'in English at the left');
+      const [englishName, englishTick] = await places();
+      assert.ok(englishName < englishTick, 'in English at the left');
       // A line that mixes scripts keeps the order of its parts: the Latin name reads from left to right inside it.
       const order = await stage.page.eval(() => {
         const text = [...document.querySelectorAll('[data-option="lab"] bdi')].find((node) =>

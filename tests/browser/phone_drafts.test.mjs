@@ -154,9 +154,11 @@ inEachEngine('entered text', (place) => {
 inEachEngine('a choice', (place) => {
   test('of points is back after an abstention', async (t) => {
     const { phone, ballots } = await phoneAt(place, t, 'dots');
-    await phone.marks({ points: { lab: 2 } });
+    await phone.votes({ points: { lab: 2 } });
+    assert.match(await phone.page.eval(() => document.querySelector('.slip').innerText), /Points not used: 3/);
+    await phone.takesUp();
     await phone.abstains();
-    assert.deepEqual((await ballots())[0].ballot, {});
+    assert.deepEqual((await ballots())[1].ballot, {});
     await phone.takesUp();
     assert.deepEqual(await phone.marked(), { lab: 2 });
   });
@@ -182,6 +184,29 @@ inEachEngine('a choice', (place) => {
     await desk.act('show', { item: 'later' });
     await until('the notice has gone', async () => !(await isShown(phone, '[data-missed]')));
     assert.deepEqual(await ballots(), []);
+  });
+
+  test('of several pages can be submitted by the main button when time is nearly up', async (t) => {
+    const { desk, phone, ballots } = await phoneAt(place, t, 'agreement');
+    await phone.marks({ scores: { fee: 4 } });
+    await desk.act('countdown', { item: 'agreement', seconds: 12 });
+    await hint(phone);
+    await phone.click('.dock .button-act');
+    await phone.seesState('counted');
+    assert.deepEqual((await ballots())[0].ballot, { scores: { fee: 4 } });
+  });
+
+  test('follows a correction of the name while its vote is open', async (t) => {
+    const { running, desk, phone, ballots } = await phoneAt(place, t, 'named');
+    await phone.givesName('Smaple');
+    await phone.votes({ choice: 'lab' });
+    await phone.presses('change-name');
+    await phone.page.raw.fill('[data-name]', 'Sample');
+    await phone.page.press('Enter');
+    await until('the ballot is cast again', async () => (await ballots()).length === 2);
+    await desk.act('close', { item: 'named' });
+    const report = await running.get(`/api/workshops/${running.code}/report.html?lang=en`, running.keys.organiser);
+    assert.deepEqual([/>Sample</.test(report), report.includes('Smaple')], [true, false]);
   });
 
   test('follows a correction of the group while its vote is open', async (t) => {

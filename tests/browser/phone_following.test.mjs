@@ -61,7 +61,7 @@ inEachEngine(
       await desk.act('show', { item: 'choice', view: 'groups' });
       assert.match(
         await textOf(phone, '[data-by-group]'),
-        /^Testing laboratory Tanneries 100% Designers 0% Shared design centre Tanneries 0% Designers 100%/,
+        /^Votes Testing laboratory Tanneries 100% Designers 0% Shared design centre Tanneries 0% Designers 100%/,
       );
       await assertFits(phone);
       await desk.act('show', { item: 'choice', view: 'item', face: 'explained' });

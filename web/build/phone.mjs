@@ -18,6 +18,8 @@ const page = 'phone';
 // Of these shared files the page uses a little and late parts the rest, so lending would make every page heavier: they bring a copy.
 // So do those that use a package, whose files take more than names from each other.
 const copied = ['bytes.js', 'numbers.js', 'result.js'];
+// The first half has the code that says these, but only the second half runs it.
+const saidLater = ['minutes', 'seconds', 'group_change_hint'];
 const isCopied = (file) => copied.some((name) => file.endsWith(join('shared', name))) || file.includes('node_modules');
 
 /** By the form of a ballot, with its variant after a hyphen, or by the secrecy of a vote: the file, its style sheet, and its own words. What tables write waits for the page. */
@@ -143,10 +145,11 @@ export async function phoneFiles(web) {
   async function part(contents, before, format = 'iife') {
     const own = new Map(),
       found = await made(contents, 'js', [borrowing(before, own), pageWords(LANGS, sections)]);
+    const says = saidIn(found.text);
     for (const [file, names] of own) lent.set(file, new Set([...(lent.get(file) ?? []), ...names]));
     return {
       files: new Set([...before, ...found.sources.filter((file) => !isCopied(file))]),
-      says: saidIn(found.text),
+      says: (key) => says(key) && (before.size > 0 || !saidLater.includes(key)),
       async in(lang, takes, more = '') {
         const plugins = [borrowing(before, own, places), pageWords([lang], sections, takes)];
         return (await made(contents + more, 'js', plugins, format)).text;

@@ -14,6 +14,7 @@ export const buttonElement = (action, look = '') =>
  * @property {boolean} [sent]
  * @property {string} [hint] shown above the main button
  * @property {boolean} [strong] the hint answers a tap, or is urgent
+ * @property {boolean} [hurried] time is nearly up, so Submit is the main button on every step
  * @property {string} [verb] the key of the Submit button's text
  * @property {string} [status] shown beside the main button of a form that has nothing to count
  */
@@ -41,13 +42,14 @@ export function createDock(i18n) {
      * @param {import('./kinds.js').Left|null|undefined} left @param {import('./kinds.js').Steps} steps
      * @param {import('./kinds.js').Hand['touch']} touch @param {DockState} state
      */
-    update(left, steps, touch, { sent, hint = '', strong = false, verb = 'send', status = '' }) {
+    update(left, steps, touch, { sent, hurried, hint = '', strong = false, verb = 'send', status = '' }) {
       const { all = 0, given = 0, text = status } = left ?? {},
-        bar = left?.bar || all > PIPS;
+        bar = left?.bar || all > PIPS,
+        is_link = !!steps.next && !hurried;
       setShown(hint_line, !sent && !!hint);
       setClass(hint_line, 'hint-strong', strong);
       setText(hint_line, hint);
-      setShown(left_line, !sent && !!text && !steps.back);
+      setShown(left_line, !sent && !!text && !steps.back && !(hurried && steps.next));
       setText(left_text, text);
       setShown(pips, all > 0 && !bar);
       keyed(
@@ -71,13 +73,17 @@ export function createDock(i18n) {
         [back, steps.back],
         [next, steps.next],
       ])) {
-        setShown(button, !!step);
+        setShown(button, !!step && !(hurried && button === back));
         setText(button, step?.text ?? '');
         button.onclick = step?.go ?? null;
       }
       // While another step follows, submitting is a link that says what the rest will count as.
-      if (send.parentNode !== (steps.next ? links : inner)) (steps.next ? abstain : next).before(send);
-      setAttr(send, 'class', `button button-${steps.next ? 'quiet' : 'act'}`);
+      if (send.parentNode !== (is_link ? links : inner)) {
+        if (is_link) abstain.before(send);
+        else next.after(send);
+      }
+      setAttr(send, 'class', `button button-${is_link ? 'quiet' : 'act'}`);
+      setAttr(next, 'class', `button button-${is_link ? 'act' : 'quiet'}`);
       setShown(send, !sent && (!steps.next || !!steps.early));
       setText(send, (steps.next && steps.early) || i18n.t(verb));
       setShown(links, !sent);

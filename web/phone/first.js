@@ -6,7 +6,7 @@ import { openStorage } from '../shared/storage.js';
 import { createBallotView } from './ballot-view.js';
 import { createDrafts, keyOf } from './drafts.js';
 import { createGroupView, groupIn } from './group-view.js';
-import { chosenLang, namespaceOf, page_lang, settings, tablet } from './identity.js';
+import { chosenLang, namespaceOf, page_lang, tablet } from './identity.js';
 import { dress, i18n, inVerbsOf, place, say, showHead } from './page.js';
 
 /**
@@ -33,7 +33,6 @@ function begin() {
     kindOf: () => kind,
     late: { get: (/** @type {string} */ name) => first.parts[name] },
     session: { storage, voting, greet() {} },
-    setLang: (/** @type {string} */ lang) => settings.set('lang', lang),
     setGroup(/** @type {string|null} */ id) {
       storage.set(id ? 'group' : 'no_group', id ?? true);
       refresh();

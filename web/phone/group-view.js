@@ -1,60 +1,15 @@
 // The way in: the choice of the stakeholder group, or going on without one where none is asked for. Nobody gives a name here.
 
 import { el, keyed, setAttr, setShown, setText, setWords } from '../shared/dom.js';
-import { LANGS, LANGUAGES } from '../shared/i18n.js';
-
-/** @typedef {import('../shared/i18n.js').I18n} I18n */
-
-/**
- * Buttons of which one is chosen: languages, open votes, everyone or my group.
- * @param {string} name what they choose, as a data attribute @param {(value: string) => void} onChoose
- */
-export function createSegments(name, onChoose) {
-  const root = el('div', { class: 'segments', role: 'group' });
-  return {
-    root,
-    /** @param {{value: string, words: import('../shared/dom.js').Words}[]} choices @param {string} chosen @param {string} label */
-    update(choices, chosen, label) {
-      setAttr(root, 'aria-label', label);
-      keyed(
-        root,
-        choices,
-        ({ value }) => value,
-        ({ value }) =>
-          el('button', { class: 'segment', type: 'button', [`data-${name}`]: value, onclick: () => onChoose(value) }),
-        (button, { value, words }) => {
-          setWords(button, words);
-          setAttr(button, 'aria-pressed', String(value === chosen));
-        },
-      );
-    },
-  };
-}
-
-/** @param {I18n} i18n @param {(lang: any) => void} setLang */
-export function createLanguages(i18n, setLang) {
-  const segments = createSegments('lang', setLang);
-  return {
-    root: segments.root,
-    update: () =>
-      segments.update(
-        LANGS.map((lang) => ({
-          value: lang,
-          words: { text: LANGUAGES[lang].name, lang, dir: LANGUAGES[lang].direction },
-        })),
-        i18n.lang,
-        i18n.t('language'),
-      ),
-  };
-}
 
 /** The group that this phone has chosen, while the workshop has it. @param {import('../shared/store.js').State['workshop']} workshop @param {import('../shared/storage.js').Storage} storage */
 export const groupIn = (workshop, storage) => workshop?.groups.find(({ id }) => id === storage.get('group'));
 
-/** @param {Pick<import('./phone.js').Context, 'i18n'|'setLang'|'setGroup'>} context */
+/** @param {Pick<import('./phone.js').Context, 'i18n'|'setGroup'|'createLanguages'>} context */
 export function createGroupView(context) {
   const { i18n } = context,
-    languages = createLanguages(i18n, (lang) => context.setLang(lang));
+    language_place = el('div', { class: 'language-place' });
+  let languages = /** @type {import('./phone.js').Mounted|undefined} */ (undefined);
   const title = el('h1', { tabindex: -1 }),
     workshop_title = el('p', { class: 'workshop-title' }),
     hint = el('p', { class: 'rule' }),
@@ -68,7 +23,7 @@ export function createGroupView(context) {
   const root = el(
     'section',
     { class: 'view', 'data-view': 'group' },
-    languages.root,
+    language_place,
     workshop_title,
     el('div', { class: 'question' }, title, hint),
     list,
@@ -78,7 +33,10 @@ export function createGroupView(context) {
     root,
     /** @param {Pick<import('../shared/store.js').State, 'workshop'|'you'>} state */
     update(state) {
-      languages.update();
+      // Another language needs the second half of the page, and so these buttons come with it.
+      languages ??= context.createLanguages?.();
+      if (languages && !language_place.firstChild) language_place.append(languages.root);
+      languages?.update();
       setText(title, i18n.t('group_title'));
       setText(hint, i18n.t(state.you?.group ? 'group_change_hint' : 'group_hint'));
       setWords(workshop_title, i18n.pick(state.workshop?.title));

@@ -40,9 +40,11 @@ export function createHeader({ setLang, changeGroup }) {
     update(session, item, lang) {
       const workshop = session?.state.workshop,
         group = session ? groupName(session) : undefined,
+        is_fixed = !!session?.state.you?.card_group,
         left = session && item && timeLeft(item, session.now());
       showHead(workshop, group);
-      setAttr(group_button, 'disabled', !!session?.state.you?.card_group);
+      setAttr(group_button, 'disabled', is_fixed);
+      setAttr(group_button, 'data-action', !is_fixed && 'change-group');
       setAttr(group_button, 'aria-label', `${i18n.t('my_group')}: ${i18n.pick(group).text}`);
       setShown(time, left !== null);
       setText(clock, i18n.clock(left ?? 0));

@@ -31,6 +31,7 @@ import { choice } from './choice.js';
  * @property {(i18n: I18n, item: Item, ballot: Ballot) => Left|null} left
  * @property {(i18n: I18n, item: Item, ballot: Ballot) => Line[]} lines
  * @property {(i18n: I18n, item: Item, hand: Hand) => Paper} createPaper
+ * @property {(i18n: I18n, item: Item, ballot: Ballot) => string} [unused] what the receipt says of points that were not given
  * @property {(ballot: Ballot) => Ballot} [finished] what is sent, where a draft holds more
  * @property {(i18n: I18n, ballot: Ballot) => string} [growing] a ballot that is sent while it grows: what of it is counted
  * @property {Record<string, string>} [verbs] where "vote" and "abstain" are not what people do here: the page's keys, and those that are said instead

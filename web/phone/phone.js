@@ -19,10 +19,11 @@ import { el, setAttr, setShown, setText } from '../shared/dom.js';
 import { LANGS, nearestLang } from '../shared/i18n.js';
 import { empty } from '../shared/store.js';
 import { createAnnouncer } from './announcements.js';
+import { castAgain } from './cast_again.js';
 import { extrasIn, wantedExtras } from './extras.js';
 import { first } from './first.js';
 import { loadFont } from './font.js';
-import { createGroupView, createSegments } from './group-view.js';
+import { createGroupView } from './group-view.js';
 import { createHeader } from './header.js';
 import { chosenLang, codeOfAddress, page_lang, settings, tablet, tabletOfAddress } from './identity.js';
 import { followKeyboard } from './keyboard_inset.js';
@@ -39,9 +40,10 @@ import {
 import { createMoreBelow } from './more_below.js';
 import { neededItems, wantedParts } from './needs.js';
 import { dress, i18n, inVerbsOf, place, say } from './page.js';
+import { createLanguages, createSegments } from './segments.js';
 import { openSession, voterStorage } from './session.js';
 import { reasonText } from './slip.js';
-import { choices, openVotes, viewOf } from './view.js';
+import { choices, viewOf } from './view.js';
 import { createVoteView } from './vote-view.js';
 import { createSlideView, createSwotView, createWaitView } from './wait-view.js';
 
@@ -331,8 +333,10 @@ function contextFor(open, shown) {
     say,
     session: open,
     setLang,
+    createLanguages: () => createLanguages(i18n, setLang),
     setGroup,
     changeGroup,
+    nameChanged: () => castAgain(open, ({ secrecy }) => secrecy === 'named'),
     refresh: show,
     durable: open.storage.durable,
     hurry: () => {
@@ -407,17 +411,12 @@ function showLine() {
 /** @param {string|null} id none, where the workshop does not ask for one */
 function setGroup(id) {
   if (!session) return;
-  const { storage, voting, state } = session,
+  const { storage } = session,
     is_correction = !!id && id !== storage.get('group') && !tablet;
   wish.group = false;
   storage.set(id ? 'group' : 'no_group', id ?? true);
   if (id) session.greet();
-  // A ballot counts in the group that it was cast in, so those that can still be changed are cast again.
-  for (const item of is_correction ? openVotes(state) : []) {
-    const { name, mine, pending } = voting.standing(item, item.round, state.mine[item.id]);
-    if (mine && !pending && item.secrecy !== 'secret' && !mine.ballot.sheets)
-      voting.cast(item, mine.ballot, name === 'draft');
-  }
+  if (is_correction) castAgain(session, ({ secrecy }) => secrecy !== 'secret');
   show();
 }
 

@@ -65,9 +65,12 @@ export function createSlip(i18n, kindOf) {
         setText(more, busy || waited_ms >= LONG_MS ? i18n.t('kept_long') : '');
       } else if (name === 'counted') {
         setText(word, i18n.t(abstains ? 'counted_abstain' : 'counted'));
-        setText(more, '');
+        setText(
+          more,
+          (!abstains && !is_covered && !ballot.withheld && kindOf(item)?.unused?.(i18n, item, ballot)) || '',
+        );
       } else {
-        setText(word, i18n.t(name === 'refused' ? 'refused' : 'unsent'));
+        setText(word, i18n.t(name === 'refused' ? 'refused' : 'never_sent'));
         setText(more, name === 'refused' ? reasonText(i18n, refusal) : '');
       }
       setShown(more, more.textContent !== '');
@@ -79,7 +82,7 @@ export function createSlip(i18n, kindOf) {
         list,
         lines,
         ({ id }) => id,
-        () => el('li', null, badgeElement(), el('bdi', { class: 'slip-name' }), el('span', { class: 'slip-mark num' })),
+        () => el('li', null, badgeElement(), el('bdi', { class: 'slip-name' }), el('bdi', { class: 'slip-mark num' })),
         (row, { id, number, text, mark }) => {
           const [badge, name, value] = row.children;
           setAttr(row, 'data-chosen', id);

@@ -187,6 +187,7 @@ export function createVoteView(context, voting, item, ballot = createBallotView(
         { ballot: voting.former(now_item, round - 1), tally: tallyOf(state, now_item.id, round - 1) },
         {
           sent,
+          hurried,
           hint: warning || time_up || earlier,
           strong: !!warning,
           verb: changes ? 'send_change' : 'send',

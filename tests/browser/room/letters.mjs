@@ -197,7 +197,7 @@ export const farFromNumber = (page, text) =>
         const row = element.closest('[data-option], li');
         const number =
           row && leaves(row).find((each) => /^[\d٠-٩]+$/.test(each.textContent) && each.getClientRects().length > 0);
-        if (!number) return [];
+        if (!number || number.matches('[data-points]')) return []; // a phone's ballot has no numbers, only points
         const range = document.createRange();
         range.selectNodeContents(element);
         const ink = range.getBoundingClientRect(),

@@ -2,7 +2,7 @@
 
 import { rewrite } from '../../shared/caret.js';
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
-import { createLanguages } from '../group-view.js';
+import { createLanguages } from '../segments.js';
 import { tablet } from '../identity.js';
 import { CARD_DIGITS, cardDigits, grouped, numberOf } from './card_code.js';
 

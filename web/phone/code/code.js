@@ -5,7 +5,7 @@ import { rewrite } from '../../shared/caret.js';
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { cleanPasted } from '../../shared/text_input.js';
-import { createLanguages } from '../group-view.js';
+import { createLanguages } from '../segments.js';
 
 export { words } from '#words/phone/code';
 

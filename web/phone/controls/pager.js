@@ -78,8 +78,12 @@ export function createPager(i18n, hand, pages) {
       const all = ids.length,
         is_paged = all > 1,
         is_begun = Object.keys(ballot.scores ?? {}).length > 0;
-      if (at < 0) at = ids.findIndex((id) => !isDone(id));
-      if (at < 0 || !is_paged) at = is_paged ? all : 0;
+      if (at < 0) {
+        // It resumes at the last option with an answer, or after it if that is complete.
+        const last = ids.map((id) => id in (ballot.scores ?? {})).lastIndexOf(true);
+        at = last < 0 || isDone(ids[last]) ? last + 1 : last;
+      }
+      if (!is_paged) at = 0;
       setShown(progress, is_paged && at < all);
       setText(count, i18n.t('page_of', { at: at + 1, all }));
       setVar(fill, '--v', (at + 1) / all);

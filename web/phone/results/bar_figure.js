@@ -9,9 +9,10 @@ export function createBarFigure(i18n) {
   const bars = createBars(i18n),
     remarks = el('div'),
     legend = el('p', { class: 'bar-legend', 'aria-hidden': 'true' }),
+    people = el('p', { class: 'small soft' }),
     unit = el('p', { class: 'unit small soft' });
   return {
-    root: el('div', { class: 'stack' }, remarks, legend, unit, bars.root),
+    root: el('div', { class: 'stack' }, remarks, legend, people, unit, bars.root),
     update(item, { tally, final, ranked, marks }) {
       const model = barsOf(i18n, item, tally, { final, ranked, marks });
       setText(unit, model.unit);
@@ -23,7 +24,8 @@ export function createBarFigure(i18n) {
         (text) => text,
         (text) => el('p', { class: 'chart-note' }, text),
       );
-      setShown(legend, model.legend.length > 0);
+      for (const part of [legend, people]) setShown(part, model.legend.length > 0);
+      setText(people, i18n.t('bars_count_people'));
       keyed(
         legend,
         model.legend,

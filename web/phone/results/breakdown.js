@@ -1,5 +1,6 @@
 // A result by group. Each option has a line for each group, so that nothing scrolls sideways.
 
+import { classTexts, unitText } from '../../shared/chart_text.js';
 import { el, keyed, setAttr, setText, setVar, setWords } from '../../shared/dom.js';
 import { arePlaces } from '../../shared/outcome.js';
 import { cellText } from '../../shared/sheet.js';
@@ -9,20 +10,21 @@ import { cellText } from '../../shared/sheet.js';
 /** @param {import('../../shared/i18n.js').I18n} i18n */
 export function createBreakdown(i18n) {
   const list = el('ol', { class: 'stack' }),
+    unit = el('p', { class: 'lead small' }),
     note = el('p', { class: 'small soft' });
   return {
-    root: el('div', { class: 'stack', 'data-by-group': '' }, list, note),
+    root: el('div', { class: 'stack', 'data-by-group': '' }, unit, list, note),
     /**
      * @param {import('../../shared/wire.js').Item} item @param {GroupTally[]} groups @param {import('../../shared/wire.js').Group[]} known
-     * @param {import('../../shared/chart_model.js').ChartRow[]} rows in the order of the whole result @param {string|null|undefined} mine my group
+     * @param {import('../../shared/chart_model.js').ChartModel} chart of the whole result @param {string|null|undefined} mine my group
      */
-    update(item, groups, known, rows, mine) {
+    update(item, groups, known, chart, mine) {
       const nameOf = (/** @type {string} */ id) =>
           i18n.pick(known.find((group) => group.id === id)?.name ?? i18n.t('no_group')),
         merged = groups.find((group) => group.merged)?.merged?.map((id) => nameOf(id).text);
       keyed(
         list,
-        rows,
+        chart.rows,
         ({ id }) => id,
         () => el('li', { class: 'card breakdown' }, el('bdi', { class: 'option-name' }), el('ul')),
         ({ children: [name, lines] }, { number }) => {
@@ -49,8 +51,10 @@ export function createBreakdown(i18n) {
           );
         },
       );
+      const classes = classTexts(i18n, item, chart),
+        ends = classes.length > 0 && !item.params?.grades ? `: ${classes[0]} – ${classes[classes.length - 1]}` : '';
+      setText(unit, arePlaces(item) ? i18n.t('group_ranks') : unitText(i18n, chart) + ends);
       const notes = [
-        arePlaces(item) && i18n.t('group_ranks'),
         groups
           .map(
             (group) =>

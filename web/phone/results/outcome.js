@@ -8,8 +8,8 @@ import { el, keyed, setShown, setText, setWords } from '../../shared/dom.js';
 import { toNumber } from '../../shared/numbers.js';
 import { isWithheld, pendingText } from '../../shared/result_status.js';
 import { tallyOf } from '../../shared/store.js';
-import { createSegments } from '../group-view.js';
 import { checkOf, createCode } from '../parts.js';
+import { createSegments } from '../segments.js';
 import { createBreakdown } from './breakdown.js';
 import { figureFor } from './figures.js';
 
@@ -69,8 +69,7 @@ export function createResults(context) {
       i18n.t('result'),
     );
     setShown(breakdown.root, is_shown);
-    if (is_shown)
-      breakdown.update(item, groups, workshop?.groups ?? [], chartOf(item, tally, { final }).rows, you?.group);
+    if (is_shown) breakdown.update(item, groups, workshop?.groups ?? [], chartOf(item, tally, { final }), you?.group);
     return is_shown;
   }
 

@@ -18,7 +18,7 @@ export const nameIn = (typed) => [...typed.trim().replace(/\s+/g, ' ')].slice(0,
 export const faceOf = ({ secrecy }, name, editing) =>
   secrecy !== 'named' ? 'none' : name && !editing ? 'given' : 'form';
 
-/** @param {Pick<import('../phone.js').Context, 'i18n'|'say'|'session'|'refresh'>} context @param {() => void} given what the vote does then */
+/** @param {Pick<import('../phone.js').Context, 'i18n'|'say'|'session'|'refresh'|'nameChanged'>} context @param {() => void} given what the vote does then */
 export function createSecrecy(context, given) {
   const { i18n, say } = context,
     name = () => context.session.storage.get('name') ?? '';
@@ -66,6 +66,7 @@ export function createSecrecy(context, given) {
     if (text && shown) {
       context.session.storage.set(TYPED_NAME, text);
       takeName(shown, context.session);
+      context.nameChanged?.(); // absent until the second half of the page is there, and so is any ballot
       given(); // the field has gone, so the keyboard starts again at the question
       say(i18n.t('name_is', { name: text }));
     } else {

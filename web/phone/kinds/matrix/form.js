@@ -14,7 +14,12 @@ import { axesOf, done, fitting, put } from './places.js';
 const nameOf = (i18n, { name, id }) => i18n.pick(name ?? id);
 
 /** @param {I18n} i18n @param {Axis} axis @returns {import('../../controls/scale.js').Scale} */
-const scaleOf = (i18n, { min, max, low, high }) => ({ min, max, low: i18n.pick(low), high: i18n.pick(high) });
+const scaleOf = (i18n, { min, max, low, high }) => ({
+  min,
+  max,
+  low: i18n.pick(low ?? i18n.t('end_low')),
+  high: i18n.pick(high ?? i18n.t('end_high')),
+});
 
 /** @param {I18n} i18n @param {Item} item @param {Record<string, number>} marks */
 const marksText = (i18n, item, marks) =>

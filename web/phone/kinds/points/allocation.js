@@ -80,6 +80,8 @@ export const allocation = {
         : undefined;
     return { text: i18n.t('left_points', { n: left }), given: all - left, all, bar: true, act: help };
   },
+  unused: (i18n, item, ballot) =>
+    rest(item, ballot) > 0 ? i18n.t('points_unused', { count: rest(item, ballot) }) : '',
   lines: (i18n, item, ballot) =>
     linesOf(i18n, item, (id) => pointsOf(ballot, id) > 0 && i18n.t('points_n', { n: pointsOf(ballot, id) })),
   createPaper(i18n, _, hand) {

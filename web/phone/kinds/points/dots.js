@@ -76,6 +76,8 @@ export const dots = {
       still = left(item, ballot);
     return { text: i18n.t('left_points', { n: Math.max(0, still) }), given: all - still, all };
   },
+  unused: (i18n, item, ballot) =>
+    left(item, ballot) > 0 ? i18n.t('points_unused', { count: left(item, ballot) }) : '',
   lines: (i18n, item, ballot) =>
     linesOf(i18n, item, (id) => pointsOf(ballot, id) > 0 && i18n.t('points_n', { n: pointsOf(ballot, id) })),
   createPaper(i18n, _, hand) {

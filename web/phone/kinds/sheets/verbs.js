@@ -6,6 +6,7 @@ export const verbs = {
   soon: 'tables_soon',
   result: 'tables_all',
   time_up: 'tables_time_up',
+  never_sent: 'tables_unsent',
   unsent: 'tables_unsent',
   kept: 'tables_kept',
   kept_waiting: 'tables_kept',

@@ -21,6 +21,7 @@ export const ideas = {
   keep: 'ideas_keep',
   changing: 'ideas_changing',
   unsent: 'ideas_unsent',
+  never_sent: 'ideas_unsent',
   kept: 'ideas_kept',
   kept_waiting: 'ideas_kept_waiting',
   kept_long: 'ideas_kept_long',
