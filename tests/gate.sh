@@ -43,7 +43,7 @@ lint() {
     check "scripts" node web/$bin/eslint --config web/eslint.config.js --max-warnings 0 web tests packaging
     check "style sheets" env -C web $bin/stylelint --max-warnings 0 '{phone,stage,desk,records,check,shared}/**/*.css'
     check "pages" env -C web $bin/html-validate '{phone,stage,desk,records,check}/**/*.html'
-    check "shell" shellcheck dev tests/*.sh tests/install/*.sh tests/package/*.sh .ci/run packaging/*.sh tests/windows/under_wine \
+    check "shell" shellcheck dev tests/*.sh tests/install/*.sh tests/package/*.sh tests/screen_reader/*.sh .ci/run packaging/*.sh tests/windows/under_wine \
         packaging/{build_dependencies,check_libraries,conda_environment,macos/cc} packaging/debian/{package,man_page,completion.bash} server/service/sawt-public
     check "C++ lint" node tests/lint/tidy.mjs "build/$test_preset"
     report_checks

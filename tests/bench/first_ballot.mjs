@@ -1,6 +1,8 @@
 // How soon the first ballot appears on slow 3G, against another build: ./dev bench phone OTHER_PROGRAM [ROUNDS].
 // The two programs take turns, each time for a browser with an empty cache. Prints a Markdown table.
 
+/* global document, window, MutationObserver, requestAnimationFrame */
+
 import { launch } from '../browser/engines/chromium.mjs';
 import { FORMS, agendaWith } from '../browser/phone/forms.mjs';
 import { Link } from '../browser/room/link.mjs';

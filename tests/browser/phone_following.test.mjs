@@ -164,9 +164,9 @@ inEachEngine(
         };
       const question = '\\[What should we \\]';
       await phone.joins('tanneries');
-      await hears('^\\[You have joined\\]');
+      await hears('^You have joined.');
       await desk.act('open', { item: 'choice' });
-      await hears(`${question} Voting is open.`);
+      await hears(`${question} Voting is open. What should we work on in the next three years\\?`);
       await phone.votes({ choice: 'lab' });
       await hears('Your vote is recorded');
       await desk.act('close', { item: 'choice' });
@@ -174,7 +174,7 @@ inEachEngine(
       await desk.act('reveal', { item: 'choice' });
       await hears(`${question} Result. Adopted: Testing laboratory[^.]*.`);
       await desk.act('open', { item: 'dots' });
-      await hears(`${question} Voting is open.`);
+      await hears(`${question} Voting is open. What should we work on in the next three years\\?`);
       crowd[0].cast('dots', { points: { lab: 1 } });
       await phone.marks({ points: { lab: 1 } });
       await hears('1 point. 4 points left');

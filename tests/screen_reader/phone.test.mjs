@@ -7,7 +7,8 @@ import { agendaWith } from '../browser/phone/forms.mjs';
 import { atEnd, facilitator, server } from '../browser/room/suite.mjs';
 import { Orca } from './orca.mjs';
 
-const QUESTION = /What should we work on/;
+/** Orca may also read the question as the heading that has the focus. */
+const OPENED = /Voting is open. What should we work on/;
 
 /** @param {string} said @param {...RegExp} phrases */
 function assertOnce(said, ...phrases) {
@@ -28,7 +29,7 @@ test('Orca says each event once', async (t) => {
   await orca.tabTo(/Tanneries/);
   assertOnce(await orca.press('Return'), /You have joined/);
 
-  await after('open', { item: 'choice' }, /Voting is open/, QUESTION);
+  await after('open', { item: 'choice' }, OPENED);
   await orca.tabTo(/radio/);
   await orca.press('space');
   await orca.tabTo(/Submit vote/);
@@ -36,13 +37,13 @@ test('Orca says each event once', async (t) => {
   await after('close', { item: 'choice' }, /Voting is closed/);
   await after('reveal', { item: 'choice' }, /Adopted: Testing laboratory/);
 
-  await after('open', { item: 'dots' }, /Voting is open/, QUESTION);
+  await after('open', { item: 'dots' }, OPENED);
   await orca.tabTo(/Add a point to Testing laboratory/);
   assertOnce(await orca.press('space'), /One point\. 4 points left|1 point\. 4 points left/i);
   await after('countdown', { item: 'dots', seconds: 18 }, /seconds left/, /not submitted yet/);
   await after('close', { item: 'dots' }, /Voting is closed/, /You did not submit your answer/);
 
-  await after('open', { item: 'agreement' }, /Voting is open/);
+  await after('open', { item: 'agreement' }, OPENED);
   await orca.tabTo(/Strongly agree/);
   await orca.press('space');
   await orca.tabTo(/Next/);

@@ -1,7 +1,7 @@
 // Which events a screen reader is told, each once: joined, opened, time nearly up, closed, and the result. A recorded ballot is
 // announced where its receipt arrives. No DOM.
 
-import { itemsInOrder } from '../shared/store.js';
+import { itemsInOrder, tallyOf } from '../shared/store.js';
 import { keyOf } from './drafts.js';
 import { isClosingSoon, timeLeft } from './parts.js';
 
@@ -19,7 +19,8 @@ export function createAnnouncer(session, wordsFor) {
   /** The rounds that were open at the last look, and whether their end was announced as near. @type {Map<string, boolean>} */
   const open = new Map();
   let has_joined = false,
-    shown_result = '';
+    shown_result = '',
+    is_title_read = false; // since the result's view appeared
 
   /** @param {import('../shared/wire.js').Item} item @param {Screen} screen @returns {string[]} */
   function eventsOf(item, screen) {
@@ -36,7 +37,8 @@ export function createAnnouncer(session, wordsFor) {
     const left = timeLeft(item, session.now()),
       is_soon = isClosingSoon(left);
     open.set(key, is_soon);
-    const opened = was_warned === undefined ? [t('open'), title] : [];
+    // A screen reader may miss the heading's focus when the whole view is replaced, and a new question must not be missed.
+    const opened = was_warned === undefined ? [t('open'), pick(item.title).text] : [];
     if (!is_soon || was_warned || (mine && !is_unsent) || Number(left) <= 0) return opened;
     return [...opened, t('left_time', { time: duration(Number(left)) }), is_unsent ? t('unsent') : ''];
   }
@@ -48,14 +50,15 @@ export function createAnnouncer(session, wordsFor) {
       { t, pick } = wordsFor(item?.id),
       texts = [];
     if (!state.welcomed || ['group', 'card', 'failed'].includes(name) || state.workshop?.self_paced) return '';
-    // The waiting screen's heading says it.
-    if (!has_joined && !state.you?.needs_card && !state.you?.outside && !(name === 'waiting' && screen.reads_title))
-      texts.push(t('wait_title'));
+    if (!has_joined && !state.you?.needs_card && !state.you?.outside) texts.push(t('wait_title'));
     has_joined = true;
     for (const vote of itemsInOrder(state)) if (vote.kind === 'vote') texts.push(...eventsOf(vote, screen));
-    if (name === 'results' && item && result !== null && shown_result !== keyOf(item, round)) {
+    is_title_read = name === 'results' && (is_title_read || screen.reads_title);
+    // The tally with the headline may come after the change that reveals it.
+    const is_drawn = !!result || (result === '' && (tallyOf(state, item?.id ?? '', round)?.entry ?? 0) >= state.entry);
+    if (name === 'results' && item && is_drawn && shown_result !== keyOf(item, round)) {
       shown_result = keyOf(item, round);
-      texts.push(t('result'), screen.reads_title ? '' : pick(item.title).text, result);
+      texts.push(t('result'), is_title_read ? '' : pick(item.title).text, result);
     }
     return texts
       .filter(Boolean)

@@ -1,7 +1,7 @@
 // What both halves of the phone's page stand on: its words, its header, and its one spoken status.
 
 import { words } from '#words/core+phone';
-import { el, setShown, setText, setWords } from '../shared/dom.js';
+import { el, setClass, setShown, setText, setWords } from '../shared/dom.js';
 import { createI18n } from '../shared/i18n.js';
 import { page_lang } from './identity.js';
 import { iconElement } from './paper.js';
@@ -30,7 +30,7 @@ export function dress({ words: more = {}, css }) {
 }
 
 const title = el('bdi', { class: 'head-title' }),
-  sample = el('span', { class: 'chip head-sample' }),
+  sample = el('p', { class: 'head-sample' }),
   group = el('bdi', { class: 'head-group' });
 /** The second half of the page gives it its action. */
 export const group_button = el(
@@ -39,7 +39,7 @@ export const group_button = el(
   group,
   iconElement('m8 10 4 4 4-4'),
 );
-place('head').append(el('div', { class: 'head-text' }, title, group_button, sample));
+place('head').append(el('div', { class: 'head-text' }, title, group_button), sample);
 
 /**
  * The participant's group, or else the workshop's title.
@@ -50,6 +50,7 @@ export function showHead(workshop, group_name) {
   setShown(title, !group_name);
   setText(sample, i18n.t(workshop?.rehearsal ? 'rehearsal' : 'sample'));
   setShown(sample, !!workshop?.sample);
+  setClass(place('head'), 'head-with-sample', !!workshop?.sample);
   setWords(group, i18n.pick(group_name));
   setShown(group_button, !!group_name);
 }

@@ -375,7 +375,8 @@ function mount(key, create, update, state) {
   } else update(mounted);
   // A view that is a late module has no heading until it arrives.
   const title =
-    needs_focus && /** @type {HTMLElement|null} */ (mounted.root.querySelector('h1:not([hidden], [hidden] *)'));
+    needs_focus &&
+    /** @type {HTMLElement|null} */ (mounted.root.querySelector('[tabindex="-1"]:not([hidden], [hidden] *)'));
   if (!title) return false;
   needs_focus = false;
   title.focus({ preventScroll: true });

@@ -82,7 +82,14 @@ export function createSlip(i18n, kindOf) {
         list,
         lines,
         ({ id }) => id,
-        () => el('li', null, badgeElement(), el('bdi', { class: 'slip-name' }), el('bdi', { class: 'slip-mark num' })),
+        () =>
+          el(
+            'li',
+            null,
+            badgeElement(),
+            el('bdi', { class: 'slip-name' }),
+            el('span', { class: 'slip-mark num', dir: 'auto' }),
+          ),
         (row, { id, number, text, mark }) => {
           const [badge, name, value] = row.children;
           setAttr(row, 'data-chosen', id);

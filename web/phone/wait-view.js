@@ -39,7 +39,7 @@ function createAlive(i18n, changeGroup) {
 export function createWaitView({ i18n, changeGroup, reload, otherCode }) {
   const mark = markElement(),
     title = el('h1', { tabindex: -1 }),
-    workshop_title = el('p', { class: 'workshop-title' }),
+    workshop_title = el('p', { class: 'workshop-title', tabindex: -1 }), // it takes the focus, since joining is announced
     text = el('p', { class: 'soft' });
   const alive = createAlive(i18n, changeGroup);
   const again = el('button', { class: 'button button-act', type: 'button', 'data-action': 'reload', onclick: reload });

@@ -6,13 +6,13 @@ import { readFileSync } from 'node:fs';
 const headOf = (page) =>
   readFileSync(new URL(`../../${page}/index.html`, import.meta.url), 'utf8').split('  <link rel="stylesheet"')[0];
 
-test('the four pages begin alike, but for the icon, whose bytes the phone saves, and its first script', () => {
+test('the four pages begin alike, but for the icon, whose bytes the phone saves, its first script, and its room for the keyboard', () => {
   const head = headOf('stage');
   assert.match(head, /\/shared\/icon\.svg/u);
   for (const page of ['desk', 'records']) assert.equal(headOf(page), head, page);
   assert.equal(
     headOf('phone').replace('  <script src="head.js"></script>\n', ''),
-    head.replace('/shared/icon.svg', 'data:,'),
+    head.replace('/shared/icon.svg', 'data:,').replace('viewport-fit=cover', '$&, interactive-widget=resizes-content'),
     'phone',
   );
 });

@@ -65,7 +65,7 @@ test('a switch of language tells the page, the document, and keeps the digits of
 test('texts that people wrote are set apart inside sentences', () => {
   const i18n = createI18n(words);
   i18n.setLang('ar');
-  assert.equal(i18n.t('now_open', { title: 'Made in Hebron (CAD)' }), 'مفتوح الآن: \u2068Made in Hebron (CAD)\u2069');
+  assert.equal(i18n.t('left_time', { time: 'Made in Hebron (CAD)' }), 'المتبقي \u2068Made in Hebron (CAD)\u2069');
   assert.throws(() => i18n.t('no_such_words'), /no words for no_such_words/);
 });
 

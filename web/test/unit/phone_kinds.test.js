@@ -115,14 +115,14 @@ test('a rating can be given, changed and taken back, and only fits its scale', (
   assert.deepEqual(rated({ scores: { a: 0, b: 7 } }, 'a', null), { scores: { b: 7 } });
   const ten = item('score', { min: 1, max: 10 }),
     grades = item('majority_judgment', { grades: ['bad', 'good', 'best'] });
-  assert.deepEqual(ratingsOf().fitting(ten, { scores: { a: 0, b: 10, c: 11, d: 2.5, gone: 3 } }), {
+  assert.deepEqual(ratingsOf(ten).fitting(ten, { scores: { a: 0, b: 10, c: 11, d: 2.5, gone: 3 } }), {
     scores: { b: 10 },
   });
-  assert.deepEqual(ratingsOf().fitting(grades, { scores: { a: 0, b: 2, c: 3 } }), {
+  assert.deepEqual(ratingsOf(grades).fitting(grades, { scores: { a: 0, b: 2, c: 3 } }), {
     scores: { a: 0, b: 2 },
   });
-  assert.equal(ratingsOf().lack(ten, { scores: {} })?.[0], 'need_score');
-  assert.equal(ratingsOf().lack(ten, { scores: { a: 1 } }), null);
+  assert.equal(ratingsOf(ten).lack(ten, { scores: {} })?.[0], 'need_score');
+  assert.equal(ratingsOf(ten).lack(ten, { scores: { a: 1 } }), null);
 });
 
 test('a place has a mark on each axis; half of one is not done, and going on leads to the first that is open', () => {
