@@ -60,7 +60,9 @@ async function measure(browser, running) {
 
 if (!other) throw new Error('usage: ./dev bench phone OTHER_PROGRAM [ROUNDS]');
 const browser = await launch(),
-  agenda = { ...agendaWith(...NAMES), groups: [] },
+  agenda = JSON.parse(
+    JSON.stringify({ ...agendaWith(...NAMES), groups: [] }, (key, value) => (key === 'money' ? undefined : value)),
+  ), // 0.4.0 has no currencies
   servers = [await Server.start(agenda, [], other), await Server.start(agenda)],
   desks = await Promise.all(servers.map((running) => Facilitator.open(running)));
 console.log('| Form | Method | Other build | This build | Ratio |\n|---|---|--:|--:|--:|');

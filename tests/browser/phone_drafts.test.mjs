@@ -114,6 +114,10 @@ inEachEngine('entered text', (place) => {
         await actions[steps.at(-1)]();
         await settled();
         await phone.isKnown();
+        await phone.sees(
+          'nothing is on its way',
+          () => !Object.keys(localStorage).some((key) => key.endsWith('.outbox')),
+        );
         if (!(await isShown(phone, '[data-word]'))) continue;
         const shown = (await fields(phone)).join();
         for (const word of entered) assert.ok(shown.includes(word), `${word} is lost after ${steps}`);

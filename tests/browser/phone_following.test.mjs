@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { Connection, newId } from '../support/client.mjs';
+import { until } from '../support/until.mjs';
 import { agendaWith } from './phone/forms.mjs';
 import { VIEWS, applyView, faultsOf } from './phone/layout.mjs';
 import { violations } from './room/axe.mjs';
@@ -28,15 +29,15 @@ async function runVote(desk, crowd, item, ballots) {
 
 const CHOICES = ['lab', 'lab', 'design'].map((choice) => ({ choice }));
 
-const textOf = (phone, selector) =>
-  phone.sees(
-    `${selector} is shown`,
-    (wanted) => {
+/** @param {RegExp} pattern */
+function seesText(phone, selector, pattern) {
+  const text = () =>
+    phone.page.eval((wanted) => {
       const element = document.querySelector(wanted);
-      return element?.checkVisibility() && element.innerText.replace(/[\u2068\u2069]/g, '').replace(/\s+/g, ' ');
-    },
-    selector,
-  );
+      return element?.checkVisibility() ? element.innerText.replace(/[\u2068\u2069]/g, '').replace(/\s+/g, ' ') : '';
+    }, selector);
+  return until(`${selector} says ${pattern}`, async () => pattern.test(await text()), { tell: text });
+}
 
 const seesNo = (phone, selector) =>
   phone.sees(`${selector} is not shown`, (wanted) => !document.querySelector(wanted)?.checkVisibility(), selector);
@@ -57,16 +58,17 @@ inEachEngine(
       await phone.joins('tanneries');
       await runVote(desk, crowd, 'choice', CHOICES);
       await desk.act('reveal', { item: 'choice' });
-      assert.equal(await textOf(phone, '[data-position]'), 'Item 1 of 2');
+      await seesText(phone, '[data-position]', /^Item 1 of 2$/);
       await desk.act('show', { item: 'choice', view: 'groups' });
-      assert.match(
-        await textOf(phone, '[data-by-group]'),
+      await seesText(
+        phone,
+        '[data-by-group]',
         /^Votes Testing laboratory Tanneries 100% Designers 0% Shared design centre Tanneries 0% Designers 100%/,
       );
       await assertFits(phone);
       await desk.act('show', { item: 'choice', view: 'item', face: 'explained' });
       await seesNo(phone, '[data-by-group]');
-      assert.match(await textOf(phone, '[data-explanation]'), /Testing laboratory/);
+      await seesText(phone, '[data-explanation]', /Testing laboratory/);
 
       await desk.act('questions', { mode: 'open' });
       const asker = await Connection.open(running, { role: 'voter', group: 'designers' }),
@@ -76,7 +78,7 @@ inEachEngine(
       asker.send({ type: 'ask', id, text: 'Who pays for <b>the</b> lab?' });
       const { entry } = await asker.waitFor('a receipt', (message) => message.id === id);
       await desk.act('show', { view: 'questions', question: entry });
-      assert.equal(await textOf(phone, '[data-answering] p'), 'Who pays for <b>the</b> lab?');
+      await seesText(phone, '[data-answering] p', /^Who pays for <b>the<\/b> lab\?$/);
       await assertFits(phone);
       await desk.act('moderate', { question: entry, state: 'hidden' });
       await seesNo(phone, '[data-answering]');
@@ -97,8 +99,9 @@ inEachEngine(
       await runVote(desk, crowd, 'group-work', [{ table: '1', after: 0, sheets: [project] }]);
       await desk.act('reveal', { item: 'group-work' });
       await phone.joins('tanneries');
-      assert.match(
-        await textOf(phone, '[data-project="1-1"]'),
+      await seesText(
+        phone,
+        '[data-project="1-1"]',
         /A shared lab Lead The chamber Partners A university First step Find a room Estimated cost .*50,000/,
       );
 
@@ -115,9 +118,9 @@ inEachEngine(
       await listed('choice,group-work');
       await assertFits(phone);
       await phone.click('[data-item="choice"]');
-      assert.match(await textOf(phone, '.decision'), /^Adopted: Testing laboratory/);
+      await seesText(phone, '.decision', /^Adopted: Testing laboratory/);
       await phone.page.reload();
-      assert.match(await textOf(phone, '.decision'), /^Adopted: Testing laboratory/);
+      await seesText(phone, '.decision', /^Adopted: Testing laboratory/);
       await desk.act('hide', { item: 'choice' });
       await seesNo(phone, '.decision');
       await phone.click('[data-action="history"]');

@@ -30,7 +30,7 @@ const jobs = Number(process.env.SAWT_JOBS) || Math.ceil(1.5 * availableParalleli
 
 /** These start first, longest first, so that the run does not end with one long file. */
 const slowest =
-  'whole_workshop meaning deck_import voting pages first_run kinds ideas networks look day cards_console pictures prepare start_page letters desk'.split(
+  'whole_workshop meaning phone_forms deck_import voting pages first_run kinds ideas networks look day cards_console pictures prepare start_page letters desk'.split(
     ' ',
   );
 

@@ -97,7 +97,10 @@ inEachEngine('somebody with an idea', (place) => {
       await speaks_of_ideas('once closed');
       await desk.act('reveal', { item: 'ideas' });
       await phone.seesView('results');
-      await phone.sees('my ideas are marked', () => document.querySelectorAll('.idea[data-mine]').length === 2);
+      await phone.sees(
+        'the ideas are shown, and secret ones are not marked as mine',
+        () => document.querySelectorAll('.idea').length === 2 && !document.querySelector('.idea[data-mine]'),
+      );
       await speaks_of_ideas('in the result');
       assert.ok(
         await phone.page.eval(() => document.documentElement.scrollWidth <= innerWidth),
