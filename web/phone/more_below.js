@@ -7,8 +7,6 @@ const ROWS = '.view-vote :is(.option, .rating, .axis, [data-category]), .group';
 
 /** @param {HTMLElement} main @param {import('../shared/i18n.js').I18n} i18n @returns {{root: HTMLElement, update: () => void}} */
 export function createMoreBelow(main, i18n) {
-  const page = main.ownerDocument,
-    view = /** @type {Window} */ (page.defaultView);
   let bottom = 0;
   const text = el('span');
   // Screen readers and keyboards reach every option in turn, so it is not for them.
@@ -18,7 +16,7 @@ export function createMoreBelow(main, i18n) {
       class: 'more-below',
       'aria-hidden': 'true',
       'data-more': '',
-      onclick: () => view.scrollBy({ top: Math.max(48, bottom - 160), behavior: 'smooth' }),
+      onclick: () => scrollBy({ top: Math.max(48, bottom - 160), behavior: 'smooth' }),
     },
     text,
     iconElement('m7 10 5 5 5-5'),
@@ -26,10 +24,10 @@ export function createMoreBelow(main, i18n) {
 
   function update() {
     const dock = [...main.querySelectorAll('.dock')].find((each) => each.clientHeight > 0),
-      height = page.documentElement.clientHeight;
+      height = document.documentElement.clientHeight;
     bottom = Math.min(height, dock?.getBoundingClientRect().top ?? height);
     const ends = [...main.querySelectorAll(ROWS)].map((row) => row.getBoundingClientRect().bottom),
-      is_needed = ends.some((end) => end > bottom + 4) && !page.activeElement?.matches('textarea, .input, .number');
+      is_needed = ends.some((end) => end > bottom + 4) && !document.activeElement?.matches('textarea, .input, .number');
     setShown(root, is_needed);
     setAttr(main, 'data-has-more', is_needed);
     if (!is_needed) return;
@@ -38,6 +36,6 @@ export function createMoreBelow(main, i18n) {
     setText(text, i18n.t('more_below', { count: ends.filter((end) => end > edge + 4).length }));
   }
 
-  for (const event of ['scroll', 'resize', 'focusin']) view.addEventListener(event, update, { passive: true });
+  for (const event of ['scroll', 'resize', 'focusin']) addEventListener(event, update, { passive: true });
   return { root, update };
 }

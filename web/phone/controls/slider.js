@@ -74,7 +74,7 @@ export function createSlider(i18n, onPick) {
       );
       setWords(low, scale.low);
       setWords(high, scale.high);
-      setText(number, picked === undefined ? '–' : i18n.number(picked));
+      setText(number, picked === undefined ? '' : i18n.number(picked));
       showStepper(root, { less: i18n.t('lower'), more: i18n.t('higher'), least: picked === min, most: picked === max });
     },
   };
