@@ -172,9 +172,9 @@ TEST_CASE("a server out of descriptors waits without spinning and goes on") {
     running_server running;
     rlimit before{};
     REQUIRE(::getrlimit(RLIMIT_NOFILE, &before) == 0);
-    // The client's own descriptor is the lowest that was free, so none under it is, and the next one is over the limit.
-    const auto out_of_descriptors = [&](int descriptor) {
-        const rlimit tight{static_cast<rlim_t>(descriptor) + 1, before.rlim_max};
+    // Open descriptors keep working. A limit just above the client's would not do: a lower one may be freed meanwhile.
+    const auto out_of_descriptors = [&](int) {
+        const rlimit tight{1, before.rlim_max};
         ::setrlimit(RLIMIT_NOFILE, &tight);
     };
     raw_client client(running.port(), 0, out_of_descriptors);
