@@ -95,7 +95,8 @@ function phoneFaults({ is_entered, least_options }) {
 /** @param {any} page @param {Parameters<typeof phoneFaults>[0]} expected @returns {Promise<string[]>} */
 export async function faultsOf(page, expected) {
   const { faults, placeholders } = await page.eval(readPage, { address: '://', is_fixed: false, changing: 'time' });
-  // With very large text a line has room for little more than a word.
-  const overlaps = faults.filter((fault) => !fault.includes('has one word per line'));
+  // With text at 200%, a whole line has room for little more than a word.
+  const is_largest = await page.eval(() => getComputedStyle(document.documentElement).fontSize === '32px'),
+    overlaps = faults.filter((fault) => !(is_largest && fault.includes('has one word per line')));
   return [...overlaps, ...placeholders, ...(await page.eval(phoneFaults, expected)), ...page.errors];
 }

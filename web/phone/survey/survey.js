@@ -25,6 +25,7 @@ export const verbs = {
   ask_abstain: 'survey_ask_skip',
   confirm_abstain: 'survey_confirm_skip',
   unsent: 'survey_unsent',
+  review_title: 'survey_review',
   change: 'survey_change',
   keep: 'survey_keep',
   changing: 'survey_changing',
