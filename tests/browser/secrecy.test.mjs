@@ -130,8 +130,9 @@ test('with every download in hand nobody finds two ballots of one voter, but in 
   crowd.forEach((voter, i) => voter.connection.send({ type: 'hello', role: 'voter', name: `Sample voter ${i}` }));
   for (const item of ['p1', 'p2', 's1', 's2', 'n1', 'n2']) {
     await desk.act('open', { item });
-    for (const voter of shuffled(crowd)) {
-      voter.cast(item, { choice: Math.random() < 0.5 ? 'a' : 'b' });
+    // Half choose each option. A choice that only one voter made would look like an identifier to linked().
+    for (const [place, voter] of shuffled(crowd).entries()) {
+      voter.cast(item, { choice: place % 2 ? 'a' : 'b' });
       await voter.settled();
     }
     await desk.act('close', { item });
