@@ -18,6 +18,12 @@ struct option_source {
     std::vector<std::string> options;
 };
 
+// One round of a vote.
+struct round_ref {
+    std::string item;
+    round_number round = 1;
+};
+
 // A JPEG or PNG image in two sizes. The files are stored beside the log, which names them by their SHA-256 in hex.
 struct picture_ref {
     std::string full;
@@ -102,6 +108,12 @@ struct item {
     std::string in_favour{};           // of a motion: the id of the option that approves it; "" for other votes
     bool is_implied_motion = false;    // the agenda only offers Yes and No, so the decision is that of a single choice
     std::optional<bool> priorities{};  // whether the adopted options are a strategy's objectives
+
+    // Of a runoff: the round whose tie it settles. Its options have the ids of the tied ones.
+    std::optional<round_ref> runoff_of{};
+
+    // The result that the options were made from, as it was then. Only the console reads it, to notice a change.
+    std::optional<option_source> based_on{};
 };
 
 struct stakeholder_group {

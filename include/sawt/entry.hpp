@@ -107,7 +107,8 @@ enum class deed : std::uint8_t {
     revoke,
     tiebreak,
     chart,
-    reset
+    reset,
+    update
 };
 
 std::string_view to_text(deed what);

@@ -46,6 +46,17 @@ struct plan_project {
 // Whether its month or day has passed while it is neither done nor dropped. `today` is local, as in "2028-03-15".
 bool is_overdue(const plan_project& project, std::string_view today);
 
+// The runoff in which the room chose an objective.
+struct plan_runoff {
+    struct rival {
+        local_text text;
+        std::optional<rational> votes;
+    };
+    std::string item;
+    std::optional<rational> votes;  // absent, like those of the rivals, if the reader may not see the runoff's result
+    std::vector<rival> over;        // the options that it did not adopt
+};
+
 // An option that a vote adopted; or what a table works on that was given its theme by hand, and then `option` is that
 // table's name as a voter.
 struct plan_objective {
@@ -59,6 +70,7 @@ struct plan_objective {
     local_text annulled{};               // the reason, if the priority was annulled; its projects are then void
     std::vector<local_text>
         tied_with{};  // if the facilitator's tie-break adopted it: the options that it was chosen over
+    std::optional<plan_runoff> runoff{};
 };
 
 // What tomorrow's telephone calls are about.

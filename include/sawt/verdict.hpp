@@ -50,6 +50,15 @@ struct verdict {
     };
     std::optional<tie_choice> tie_break{};
 
+    // The runoffs that apply to this round's tie, in order. `options` include what they chose, which is nothing if
+    // a runoff was tied again.
+    struct runoff_choice {
+        std::string item;
+        tie_choice choice;
+    };
+    std::vector<runoff_choice> runoffs{};
+
+    std::vector<std::string> runoff_winners() const;
     bool adopts(std::string_view option) const;
 };
 

@@ -52,6 +52,9 @@ struct round_result {
 
     // The ids of the options that the facilitator's tie-break adopts. Set by shown_content.
     std::vector<std::string> tie_break{};
+
+    // The ids of the options that runoffs adopt. Set by shown_content.
+    std::vector<std::string> runoff_winners{};
 };
 
 // The ballots of one round as they stood at some moment, to be counted while the workshop goes on, on any thread. Never
@@ -75,6 +78,16 @@ round_result without_covered(const item& vote, round_result counted);
 // round.
 struct channels {
     std::uint64_t phone = 0, hands = 0, tablet = 0;
+};
+
+// What a runoff decided. All options are named by their ids.
+struct runoff_outcome {
+    std::string item;
+    std::vector<std::string> options;  // on its ballot
+    std::vector<std::string> adopted;
+    std::vector<std::string> tied;  // again
+
+    friend bool operator==(const runoff_outcome&, const runoff_outcome&) = default;
 };
 
 struct vote_round {
@@ -142,6 +155,13 @@ struct vote_round {
     // The options that the facilitator chose among those tied for the last places. The verdict uses them for as long
     // as they are tied; reopening the round clears them.
     std::vector<std::string> tie_break;
+
+    // Its result has been revealed since it last closed. Until then a runoff settles nothing, because the tied vote
+    // would give its result away.
+    bool is_announced = false;
+
+    // The announced runoffs of this round, in the order in which they were first opened.
+    std::vector<runoff_outcome> runoffs;
 };
 
 // A wording that was changed when people had voted already: they had read the old one.
@@ -203,6 +223,10 @@ struct stage_state {
         0;  // since this entry the picture is the same one: its pages go on by themselves from there
     entry_number question = 0;          // the audience question that is shown; 0 for none
     std::uint32_t questions_taken = 0;  // how many were shown since the item came on
+
+    // How far the workshop has come: the item that was last shown for the first time, or straight after the one before
+    // it. Looking back does not move it. "" for none.
+    std::string reached{};
 };
 
 // What an entry did.
@@ -217,6 +241,9 @@ struct applied {
     bool joined = false;
     bool is_new = false;      // somebody joined who had not before
     std::string lost_card{};  // the participant whose card was revoked or reissued
+
+    // The round whose runoffs have another outcome now. Its vote is among `items`.
+    std::optional<round_ref> runoff_changed{};
 };
 
 // A workshop with more participants than this, or more ballots in a round, was not a test and cannot be reset.
@@ -370,6 +397,8 @@ private:
     void apply_card_command(const act& command, entry_number entry, applied& into);
     void apply_reset(const act& command, entry_number entry, applied& into);
     void update_eligible(item_state& it);
+    void apply_update(const act& command, item_state& it);
+    void update_runoffs(applied& into);
 
     std::optional<refusal> check_reset(const act& command) const;
     std::optional<refusal> check_card_command(const act& command) const;

@@ -70,6 +70,9 @@ void add_vote_settings(const disclosure::vote_settings& vote, json& view) {
     if (!vote.in_favour.empty()) view["in_favour"] = vote.in_favour;
     if (vote.is_implied_motion) view["implied_motion"] = true;
     if (vote.priorities) view["priorities"] = *vote.priorities;
+    if (vote.runoff_of) view["runoff_of"] = {{"item", vote.runoff_of->item}, {"round", vote.runoff_of->round}};
+    if (const option_source* basis = vote.based_on)
+        view["based_on"] = {{"item", basis->item}, {"round", basis->round}, {"options", basis->options}};
     view["params"] = json::parse(vote.params);
     view["secrecy"] = to_text(vote.ballots);
     if (vote.settled) view["settled"] = true;
@@ -209,6 +212,7 @@ json stage_view_of(const visible_workshop& of) {
     if (stage.questions != question_mode::off) view["questions"] = to_text(stage.questions);
     if (stage.question != 0) view["question"] = stage.question;
     if (stage.questions_taken != 0) view["questions_taken"] = stage.questions_taken;
+    if (!stage.reached.empty()) view["reached"] = stage.reached;
     if (stage.next_picture != nullptr) view["next_image"] = stage.next_picture->full;
     if (!stage.face.empty()) view["face"] = stage.face;
     if (!stage.order.empty()) view["order"] = stage.order;

@@ -79,7 +79,9 @@ vote_settings visible_item::settings() const {
     vote.is_implied_motion = plan.is_implied_motion;
     vote.priorities = plan.priorities;
     vote.layout = chart_layout_of(plan);
+    vote.runoff_of = plan.runoff_of;
     if (is_staff(who_)) {
+        if (plan.based_on) vote.based_on = &*plan.based_on;
         vote.carries = plan.carries;
         vote.covered = &plan.covered;
     }

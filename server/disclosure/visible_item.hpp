@@ -40,6 +40,8 @@ struct vote_settings {
     bool is_implied_motion = false;
     std::optional<bool> priorities{};
     chart_layout layout{};
+    std::optional<round_ref> runoff_of{};
+    const option_source* based_on = nullptr;  // staff only
 };
 
 struct visible_option {

@@ -96,6 +96,7 @@ projector_state visible_workshop::projector() const {
     }
     shown.questions_taken = stage.questions_taken;
     shown.look = &stage.look;
+    if (is_staff(who_)) shown.reached = stage.reached;
     shown.next_picture = next_picture(*state_);
     return shown;
 }

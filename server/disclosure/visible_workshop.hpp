@@ -55,6 +55,7 @@ struct projector_state {
 
     // For presenters only.
     std::uint32_t questions_taken = 0;
+    std::string_view reached{};  // staff only
     const stage_look* look = nullptr;
     const picture_ref* next_picture = nullptr;
 };

@@ -29,7 +29,7 @@ bool chronicle::add(std::string_view line, const hash& leaf) {
 
 void chronicle::note_images(const applied& did) {
     const bool is_whole_agenda = fates_.size() == 1 || did.done == deed::agenda;
-    if (!is_whole_agenda && did.done != deed::add && did.done != deed::replace) return;
+    if (!is_whole_agenda && did.done != deed::add && did.done != deed::replace && did.done != deed::update) return;
     const auto note = [this](const picture_ref& image) { images_.insert({image.full, image.small}); };
     for (const picture_ref& logo : state_.plan().look.logos) note(logo);
     for (const auto& it : state_.items()) {

@@ -59,6 +59,7 @@ void broadcaster::tell_change(const event& what, const applied& did, std::int64_
         moved_.emplace(last->item, last->round);
     if (did.done && properties_of(*did.done).has(command_flag::resends_tally) && done->round)
         moved_.emplace(done->item, *done->round);
+    if (did.runoff_changed) moved_.emplace(did.runoff_changed->item, did.runoff_changed->round);
 }
 
 void broadcaster::note_entry(const event& what, const applied& did, std::int64_t now_ms) {

@@ -208,6 +208,7 @@ void room::apply(const flight& what, const log::placed& place, std::int64_t now_
         counts_.cut_anew();
     if (did.done == deed::add || did.done == deed::replace || did.done == deed::agenda || did.done == deed::reset)
         for (const std::string& item : did.items) counts_.forget(item);
+    if (did.done == deed::update && is_by_tables(state_.find(done->item)->plan)) counts_.forget(done->item);
 
     if (did.done || did.opened)
         welcomes_.after_act();

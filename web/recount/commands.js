@@ -21,7 +21,7 @@ import { headFault, headOf } from './settings.js';
 const HANDS_MAX = 100_000;
 const TEST_PARTICIPANTS_MAX = 10;
 /** They change only what is shown. */
-const NOT_COUNTED = 'show freeze thaw reveal hide countdown questions moderate chart'.split(' ');
+const NOT_COUNTED = 'show freeze thaw countdown questions moderate chart'.split(' ');
 
 /**
  * @param {Recount} book
@@ -37,7 +37,7 @@ export function act(book, context, entry, code) {
   if (entry.type === 'add') return add(book, context.weights, entry);
   if (entry.type === 'agenda') return change(book, context, entry.what);
   if (entry.type === 'reset') return reset(book, context, entry.what);
-  if (entry.type === 'reveal' && isOpenSecret(book.items.get(entry.item))) return 'bad-act';
+  if (entry.type === 'reveal' || entry.type === 'hide') return reveal(book.items.get(entry.item), entry.type);
   if (NOT_COUNTED.includes(entry.type)) return null;
   if (entry.type === 'lock' || entry.type === 'unlock') return turnLock(context, entry);
   if (entry.type === 'archive' || entry.type === 'unarchive') return archive(book, context, entry.type === 'archive');
@@ -71,6 +71,8 @@ export function act(book, context, entry, code) {
         return 'bad-act';
       orderAtOpen(context, item, entry.at);
       if (entry.sealed && round.status === 'waiting') round.sealed = new Set();
+      if (round.status === 'waiting') round.is_revealed = item.is_live;
+      item.opened ??= entry.entry;
       round.status = 'open';
       context.has_opened = true;
       updateEligible(context, item);
@@ -96,6 +98,8 @@ export function act(book, context, entry, code) {
       if (entry.type === 'replace') return replace(book, context.weights, item, entry.what);
       book.items.delete(item.id);
       return null;
+    case 'update':
+      return item.kind === 'vote' ? update(book, item, entry.what) : 'not-a-vote';
     case 'refused':
       if (!item.rounds[entry.round - 1]) return 'bad-act';
       item.rounds[entry.round - 1].refused += total(Object.values(entry.reasons ?? {}));
@@ -138,8 +142,32 @@ function archive(book, context, archived) {
   return null;
 }
 
-/** @param {Item | undefined} item */
-const isOpenSecret = (item) => item !== undefined && isHidden(item, item.rounds[item.rounds.length - 1]);
+/** It matters only to a runoff. @param {Item | undefined} item @param {'reveal' | 'hide'} type */
+function reveal(item, type) {
+  const round = item?.rounds[item.rounds.length - 1];
+  if (!item || !round || round.status === 'waiting') return null;
+  if (type === 'reveal' && isHidden(item, round)) return 'bad-act';
+  const is_empty = round.status === 'closed' && votersOf(round).size + round.hands.size === 0;
+  for (const one of [round, is_empty && officialRound(item)]) if (one) one.is_revealed = type === 'reveal';
+  return null;
+}
+
+/** Working groups get other tables, and keep what they wrote. @param {Recount} book @param {Item} item @param {any} what */
+function update(book, item, { based_on, options }) {
+  if (options && item.method !== 'sheets') return 'bad-agenda';
+  /** @type {{id: string, text: import('./replay.js').T}[]} */
+  const wanted = options ?? item.options;
+  /** @param {Round} round @param {string} id */
+  const hasWritten = ({ ballots, corrected }, id) =>
+    ballots.has(`table-${id}`) || [...corrected.keys()].some((project) => project.slice(0, -2) === id);
+  const removed = item.options.filter(({ id }) => wanted.every((one) => one.id !== id)),
+    added = wanted.filter(({ id }) => item.options.every((one) => one.id !== id));
+  if (removed.some(({ id }) => item.rounds.some((round) => hasWritten(round, id)))) return 'bad-act';
+  if (based_on.item === item.id || !hasSources(book, { carries: based_on.item, options: added })) return 'bad-agenda';
+  item.options = wanted.map(({ id, text }) => ({ id, text }));
+  item.rounds.forEach(forgetCount);
+  return null;
+}
 
 /** A void round, or a void option of a closed round: why is kept, nothing else changes. @param {Item} item @param {any} entry @param {(round: Round) => void} close */
 function annul(item, entry, close) {
@@ -190,7 +218,7 @@ function stand(item, entry) {
  */
 function breakTie(item, { round: number = item.rounds.length, options = [] }) {
   const round = item.rounds[number - 1];
-  if (round?.status !== 'closed' || isOpening(round)) return 'bad-act';
+  if (round?.status !== 'closed' || isOpening(round) || item.runoff_of) return 'bad-act';
   if (options.length === 0 && !round.tie_break?.length) return 'bad-act';
   if (options.length > 0) {
     const { is, open = [], places = 0, tie_break } = decisionOf(item, round, countRound(item, round)),
@@ -223,9 +251,18 @@ function replace(book, weights, old, what) {
   return null;
 }
 
+/** @param {Item | undefined} source @param {number} number of its round @param {{id: string}[]} options of the runoff */
+function canRunOff(source, number, options) {
+  const round = source?.rounds[number - 1];
+  if (!source || source.runoff_of || round?.status !== 'closed' || round.void !== undefined) return false;
+  if (votersOf(round).size + round.hands.size === 0) return false;
+  return options.every(({ id }) => source.options.some((one) => one.id === id));
+}
+
 /** Options can come only from rounds that are closed and not annulled. @param {Recount} book @param {any} what an item */
-function hasSources(book, { carries, options = [] }) {
+function hasSources(book, { carries, runoff_of, options = [] }) {
   if (carries !== undefined && book.items.get(carries)?.kind !== 'vote') return false;
+  if (runoff_of && !canRunOff(book.items.get(runoff_of.item), runoff_of.round ?? 1, options)) return false;
   /** @type {{item: string, round?: number}[]} */
   const sources = options.flatMap((/** @type {any} */ option) => option.from ?? []);
   return sources.every(({ item, round = 1 }) => {
@@ -337,6 +374,8 @@ export function made(what, weights) {
     decides: what.decides ?? undefined,
     in_favour: what.in_favour ?? undefined,
     approving: approvingOption(what),
+    is_live: what.results === 'live',
+    runoff_of: what.runoff_of && { round: 1, ...what.runoff_of },
     hidden: new Set(),
     rounds: [fresh(1)],
     secrecy: secrecyOf(what),

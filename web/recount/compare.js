@@ -69,6 +69,10 @@ function compareDecisionDetails(mine, shown, check) {
   check('tie_break', mine.tie_break?.options, shown.tie_break?.options);
   for (const name of ['among', 'places'])
     check('detail', mine.tie_break?.[name], shown.tie_break?.[name], { field: `tie_break.${name}` });
+  /** @param {import('./decision.js').Decision} decision */
+  const runoffsOf = ({ runoffs }) =>
+    runoffs?.map(({ item, options, among, places }) => `${item}: ${options} / ${among} / ${places}`).join('; ');
+  check('detail', runoffsOf(mine), runoffsOf(shown), { field: 'runoffs' });
 }
 
 /** @param {Round} round @param {any} whole @param {any} shown @param {Check} check */

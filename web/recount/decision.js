@@ -19,6 +19,7 @@ import { ballotsOf, eligibleOf, handsOf } from './round.js';
  * @property {string} [of]
  * @property {number} [excluded] ballots of late joiners
  * @property {{options: string[], among: string[], places: number}} [tie_break]
+ * @property {{item: string, options: string[], among: string[], places: number}[]} [runoffs]
  */
 
 /** @param {bigint} a @param {bigint} b @returns {bigint} */
@@ -76,15 +77,27 @@ function decideSelection(item, round, result) {
   let adopted = result.winners.filter((id) => qualifies(id) && !tied.has(id));
   open = open.filter(qualifies);
 
-  const chosen = open.filter((id) => round.tie_break?.includes(id)),
-    room = places + adopted.filter(isVoid).length;
-  if (chosen.length > 0 && chosen.length === round.tie_break?.length && chosen.length <= room) {
-    for (; places < chosen.length; places++) adopted.splice(adopted.findIndex(isVoid), 1);
-    decision.tie_break = { options: chosen, among: open, places: room };
-    adopted = [...adopted, ...chosen];
-    places -= chosen.length;
-    open = places === 0 ? [] : open.filter((id) => !chosen.includes(id));
+  const free = () => places + adopted.filter(isVoid).length;
+  /** @param {string[]} ids @returns {Decision['tie_break']} nothing unless they are tied, and there are places for them */
+  function choose(ids) {
+    const choice = { options: open.filter((id) => ids.includes(id)), among: open, places: free() };
+    if (choice.options.length < ids.length || ids.length > choice.places) return undefined;
+    for (; places < ids.length; places++) adopted.splice(adopted.findIndex(isVoid), 1);
+    adopted = [...adopted, ...choice.options];
+    places -= ids.length;
+    open = places === 0 ? [] : open.filter((id) => !ids.includes(id));
+    return choice;
   }
+  for (const runoff of round.runoffs ?? []) {
+    const is_of_this_tie =
+      open.every((id) => isVoid(id) || runoff.options.includes(id)) && runoff.options.every((id) => open.includes(id));
+    const choice = is_of_this_tie && choose(runoff.adopted);
+    if (!choice) continue;
+    decision.runoffs = [...(decision.runoffs ?? []), { item: runoff.item, ...choice }];
+    if (runoff.tied.length > free()) open = open.filter((id) => runoff.tied.includes(id));
+  }
+  const tie_break = round.tie_break?.length ? choose(round.tie_break) : undefined;
+  if (tie_break) decision.tie_break = tie_break;
 
   open = open.filter((id) => !isVoid(id));
   const is_tied = open.length > places;

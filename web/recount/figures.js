@@ -21,7 +21,8 @@ const NO = ['No', 'no', 'لا', 'Non', 'non'];
  * The option that approves a motion. A choice between Yes and No is worded as a motion even if it is not declared as one.
  * @param {any} what an item of the agenda @returns {string | undefined}
  */
-export function approvingOption({ in_favour, method, options = [], decides, priorities }) {
+export function approvingOption({ in_favour, method, options = [], decides, priorities, runoff_of }) {
+  if (runoff_of) return undefined;
   if (in_favour || method !== 'plurality' || options.length !== 2 || decides === false || priorities != null)
     return in_favour;
   const [yes, no] = [YES, NO].map((spellings) =>
@@ -73,9 +74,11 @@ function decisionMessages({ approving }, outcomes, decision) {
 
 /** @param {Item} item @param {Outcomes} outcomes @param {Decision} decision @returns {Message[]} */
 function headline(item, outcomes, decision) {
-  const { is, open, tie_break, excluded } = decision;
+  const { is, open, tie_break, runoffs = [], excluded } = decision,
+    winners = runoffs.flatMap(({ options }) => options);
   return [
     ...decisionMessages(item, outcomes, decision),
+    ...(winners.length > 0 ? [say('tie_runoff', { options: { options: winners } })] : []),
     ...(tie_break ? [say('tie_broken', { options: { options: tie_break.options } })] : []),
     ...(is !== 'tied' && open ? [say('void_next', { options: { options: open } })] : []),
     ...(excluded ? [say('without_late', { n: excluded })] : []),

@@ -6,6 +6,7 @@ import { joinedBytes, toBase64 } from '../shared/bytes.js';
 import { createTree, shortCode } from '../shared/merkle.js';
 import { needsNewerVersion } from './log_format.js';
 import { act, made } from './commands.js';
+import { updateRunoffs } from './runoffs.js';
 import { exceedsCards, joinWithCard, noCards } from './cards.js';
 import { headOf } from './settings.js';
 import { sheetFault } from './projects.js';
@@ -33,6 +34,9 @@ const NAME_BYTES_MAX = 320;
  * @property {T} [void] why the round does not stand; it is counted all the same
  * @property {Map<string, T>} void_options why single options of it do not
  * @property {string[]} [tie_break] the tied options that the facilitator chose
+ * @property {boolean} [is_revealed]
+ * @property {boolean} [is_announced] of a runoff: revealed since it last closed
+ * @property {import('./runoffs.js').Runoff[]} [runoffs] the announced ones that were held on this round
  * @property {Set<string>} excluded voters who came after the moment that the facilitator chose
  * @property {number} [since] that moment, of a secret vote
  * @property {Set<string>} on_tablet voters whose last ballot came from the tablet that goes round
@@ -58,6 +62,9 @@ const NAME_BYTES_MAX = 320;
  * @property {Set<string>} hidden written responses that the facilitator hid, as terms
  * @property {Round[]} rounds the last is the current one
  * @property {boolean} [has_progress] a project has a status or news, so the group work stays closed
+ * @property {boolean} is_live its rounds begin revealed
+ * @property {{item: string, round: number}} [runoff_of]
+ * @property {number} [opened] the entry that first opened it
  * @property {number} [named] the round that stands because the facilitator said so
  * @property {import('../shared/wire.js').Secrecy} secrecy
  */
@@ -176,6 +183,7 @@ export function createReplay(upTo = Infinity) {
         return void book.faults.push({ line: number, reason: 'not-json' });
       }
       if (reason !== null) book.refusals.push({ entry: entry.entry, type: entry.type, item: entry.item, reason });
+      else if (entry.type !== 'ballot' && entry.type !== 'sealed') updateRunoffs(book.items, entry.item);
     },
     finish() {
       if (book.code === '' && book.newer === 0) book.faults.unshift({ line: 1, reason: 'no-workshop' });

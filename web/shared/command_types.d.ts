@@ -41,6 +41,7 @@ interface CommandMembers {
   tiebreak: 'item' | 'round' | 'options';
   chart: 'item' | 'chart';
   reset: never;
+  update: 'item' | 'what';
 }
 
 export type CommandName = keyof CommandMembers;

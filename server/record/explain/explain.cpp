@@ -20,15 +20,14 @@ local_text in_all_languages(const agenda& of, std::span<const sentence> what) {
     return text;
 }
 
-void tell_tie_break(const facts& f, telling& t) {
-    const auto& chosen = f.result().tie_break;
+void tell_tie_break(const facts& f, telling& t, const std::vector<std::string>& chosen, say how) {
     if (chosen.empty()) return;
     const auto& ids = f.what().option_ids;
     std::vector<std::uint32_t> options;
     for (std::uint32_t option = 0; option < ids.size(); ++option)
         if (std::find(chosen.begin(), chosen.end(), ids[option]) != chosen.end()) options.push_back(option);
     std::erase_if(t.tie, [](const sentence& one) { return one.what == say::tie_kept; });
-    t.tie.push_back({say::tie_by_facilitator, {{"chosen", names_of(f, options)}}});
+    t.tie.push_back({how, {{"chosen", names_of(f, options)}}});
 }
 
 telling tell_all(const facts& f) {
@@ -37,7 +36,8 @@ telling tell_all(const facts& f) {
     if (f.what().method == #name) tell_##name(f, t);
 #include "../counting/methods.inc"
 #undef SAWT_METHOD
-    tell_tie_break(f, t);
+    tell_tie_break(f, t, f.result().runoff_winners, say::tie_by_runoff);
+    tell_tie_break(f, t, f.result().tie_break, say::tie_by_facilitator);
     tell_turnout(f, t);
     tell_groups(f, t);
     tell_common_ground(f, t);

@@ -50,6 +50,7 @@ std::string beginning(const std::string& text) {
 // What only the wall, the clock or the door saw changes no result.
 bool bears_on_a_vote(const applied& did) {
     if (!did.done) return did.opened || !did.counted_item.empty();
+    if (did.runoff_changed) return true;
     if (did.done == deed::cards || did.done == deed::reissue || did.done == deed::revoke)
         return !did.items.empty();  // the open votes, whose quorum changes
     return !properties_of(*did.done).has(command_flag::keeps_results);

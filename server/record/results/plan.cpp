@@ -34,6 +34,9 @@ bool is_on_projects(const workshop& of, const item& vote, int votes_between = 4)
 const item_state* priorities_of(const workshop& of, const round_filter& admits) {
     for (const auto& it : of.items()) {
         if (!is_by_tables(it->plan)) continue;
+        // After a vote was repeated, some tables may still come from the annulled one.
+        const item_state* basis = it->plan.based_on ? of.find(it->plan.based_on->item) : nullptr;
+        if (basis != nullptr && basis->standing() != nullptr && basis->plan.in_favour.empty()) return basis;
         for (const option& table : it->plan.options)
             for (const option_source& from : table.from)
                 if (const item_state* source = of.find(from.item); source != nullptr && source->plan.in_favour.empty())
@@ -96,6 +99,31 @@ std::vector<local_text> passed_over_for(const held_vote& vote, const std::string
     for (const option& one : vote.it->plan.options)
         if (has(choice->among, one.id) && !has(choice->chosen, one.id)) others.push_back(one.text);
     return others;
+}
+
+std::optional<plan_runoff> runoff_won_by(
+    const workshop& of, const held_vote& vote, const std::string& id, const round_filter& admits) {
+    for (const auto& [item, choice] : vote.decided.runoffs) {
+        const auto is_chosen = [&chosen = choice.chosen](const std::string& one) {
+            return std::find(chosen.begin(), chosen.end(), one) != chosen.end();
+        };
+        const item_state* it = of.find(item);
+        if (it == nullptr || !is_chosen(id)) continue;
+        const auto result = !admits || admits(*it, *it->standing()) ? held(of, *it, admits) : std::nullopt;
+        const auto votes_for = [&](const std::string& option) -> std::optional<rational> {
+            const auto& ids = it->plan.option_ids;
+            const auto at = static_cast<std::size_t>(std::find(ids.begin(), ids.end(), option) - ids.begin());
+            const bool counts_votes = it->plan.method == "plurality" || it->plan.method == "approval";
+            return result && counts_votes && at < ids.size() ? result->counted.total.scores[at] : std::nullopt;
+        };
+        plan_runoff runoff{item, votes_for(id), {}};
+        const auto& ids = it->plan.option_ids;
+        for (const option& one : vote.it->plan.options)
+            if (std::find(ids.begin(), ids.end(), one.id) != ids.end() && !is_chosen(one.id))
+                runoff.over.push_back({one.text, votes_for(one.id)});
+        return runoff;
+    }
+    return std::nullopt;
 }
 
 // Held, and nobody voted.
@@ -165,6 +193,7 @@ private:
         objective.people = supporters(vote, option);
         objective.answers = answered_lines(of_, one);
         objective.tied_with = passed_over_for(vote, id);
+        objective.runoff = runoff_won_by(of_, vote, id, admits_);
         for (const option_source& from : one.from) objective.ideas += from.options.size();
         for (const working_table& table : tables_)
             if (grew_from(of_, *table.theme, vote.it->plan.id, id)) take_projects(objective, table);
@@ -280,7 +309,8 @@ private:
 
     void add_contradictions(const held_vote& priorities) {
         for (const auto& it : of_.items()) {
-            const auto vote = it->rounds.empty() || it.get() == priorities.it ? std::nullopt : held(of_, *it, admits_);
+            const bool is_other = !it->rounds.empty() && it.get() != priorities.it && !it->plan.runoff_of;
+            const auto vote = is_other ? held(of_, *it, admits_) : std::nullopt;
             if (!vote) continue;
             for (const option& one : it->plan.options)
                 for (const option& wanted : priorities.it->plan.options)

@@ -43,6 +43,17 @@ json project_json(const plan_project& one, bool with_names) {
     return project;
 }
 
+json runoff_json(const plan_runoff& runoff) {
+    json object{{"item", runoff.item}, {"over", json::array()}};
+    if (runoff.votes) object["votes"] = exact_json(*runoff.votes);
+    for (const plan_runoff::rival& one : runoff.over) {
+        json rival{{"text", to_json(one.text)}};
+        if (one.votes) rival["votes"] = exact_json(*one.votes);
+        object["over"].push_back(std::move(rival));
+    }
+    return object;
+}
+
 json objective_json(const plan_objective& one, bool with_names) {
     json objective{{"option", one.option}, {"text", to_json(one.text)}, {"projects", json::array()}};
     if (!one.annulled.empty()) objective["void"] = to_json(one.annulled);
@@ -52,6 +63,7 @@ json objective_json(const plan_objective& one, bool with_names) {
     for (const local_text& line : one.answers) objective["answers"].push_back(to_json(line));
     for (const plan_project& project : one.projects) objective["projects"].push_back(project_json(project, with_names));
     for (const local_text& other : one.tied_with) objective["tied_with"].push_back(to_json(other));
+    if (one.runoff) objective["runoff"] = runoff_json(*one.runoff);
     return objective;
 }
 

@@ -66,7 +66,7 @@ public:
         : state_(state), it_(it), admits_(admits) {
         for (const vote_round& round : it.rounds) written_.push_back(written_projects(round));
         for (const auto& other : state.items())
-            if (!other->rounds.empty() && !other->plan.options.empty() && other.get() != &it)
+            if (!other->rounds.empty() && !other->plan.options.empty() && other.get() != &it && !other->plan.runoff_of)
                 votes_.push_back(other.get());
     }
 

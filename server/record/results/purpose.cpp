@@ -11,7 +11,7 @@ vote_purpose purpose_of(const item& vote) {
 
 bool sets_priorities(const item& vote) {
     const method_traits* traits = traits_of(vote.method);
-    if (traits == nullptr || purpose_of(vote) != vote_purpose::selection) return false;
+    if (traits == nullptr || purpose_of(vote) != vote_purpose::selection || vote.runoff_of) return false;
     if (vote.priorities) return *vote.priorities;
     const bool elects = traits->ballot == ballot_form::choice || traits->result == result_form::rounds ||
         traits->result == result_form::committee;

@@ -226,6 +226,8 @@ std::vector<sheet_words> sentence_of(
             break;
         case verdict::kind::empty: says.push_back({"empty"}); break;
     }
+    if (auto winners = decided.runoff_winners(); !winners.empty())
+        says.push_back({"tie_runoff", {{"options", named_options{std::move(winners)}}}});
     if (decided.tie_break) says.push_back({"tie_broken", {{"options", named_options{decided.tie_break->chosen}}}});
     if (decided.is != verdict::kind::tied && !decided.open.empty()) says.push_back({"void_next", {{"options", open}}});
     if (decided.excluded > 0) says.push_back({"without_late", {{"n", rational(decided.excluded)}}});

@@ -52,7 +52,8 @@ public:
         if (misses_quorum()) return as(verdict::kind::no_quorum);
         if (!vote_.in_favour.empty() && !vote_.is_implied_motion) return decide_motion();
         take_winners();
-        apply_tie_break();
+        for (const runoff_outcome& runoff : round_.runoffs) apply_runoff(runoff);
+        says_.tie_break = choose(round_.tie_break);
         part_with_void();
         for (const std::uint32_t option : adopted_) says_.options.push_back(id(option));
         for (const std::uint32_t option : open_) says_.open.push_back(id(option));
@@ -129,29 +130,55 @@ private:
         if (open_.empty()) places_ = 0;
     }
 
-    // The facilitator's choice counts only while all chosen options are tied and there are places for them. It may
-    // fill the place of an annulled option.
-    void apply_tie_break() {
-        const auto& chosen = round_.tie_break;
-        const auto is_chosen = [&](std::uint32_t option) {
-            return std::find(chosen.begin(), chosen.end(), id(option)) != chosen.end();
-        };
+    bool is_among(const std::vector<std::string>& ids, std::uint32_t option) const {
+        return std::find(ids.begin(), ids.end(), id(option)) != ids.end();
+    }
+
+    // The tied places, and those of annulled options.
+    std::uint32_t free_places() const {
         const auto is_annulled = [&](std::uint32_t option) { return is_void(option); };
-        const auto taken = static_cast<std::uint32_t>(std::count_if(open_.begin(), open_.end(), is_chosen));
-        const auto room =
-            places_ + static_cast<std::uint32_t>(std::count_if(adopted_.begin(), adopted_.end(), is_annulled));
-        if (taken == 0 || taken != chosen.size() || taken > room) return;
+        return places_ + static_cast<std::uint32_t>(std::count_if(adopted_.begin(), adopted_.end(), is_annulled));
+    }
+
+    std::size_t tied_among(const std::vector<std::string>& ids) const {
+        return static_cast<std::size_t>(
+            std::count_if(open_.begin(), open_.end(), [&](std::uint32_t option) { return is_among(ids, option); }));
+    }
+
+    verdict::tie_choice nothing_chosen() const {
+        verdict::tie_choice choice{{}, {}, free_places()};
+        for (const std::uint32_t option : open_) choice.among.push_back(id(option));
+        return choice;
+    }
+
+    // A choice counts only while all chosen options are tied and there are places for them. It may fill the place of
+    // an annulled option.
+    std::optional<verdict::tie_choice> choose(const std::vector<std::string>& chosen) {
+        if (chosen.empty() || tied_among(chosen) != chosen.size() || chosen.size() > free_places()) return std::nullopt;
+        verdict::tie_choice choice = nothing_chosen();
+        const auto taken = static_cast<std::uint32_t>(chosen.size());
+        const auto is_annulled = [&](std::uint32_t option) { return is_void(option); };
         for (; places_ < taken; ++places_) adopted_.erase(std::find_if(adopted_.begin(), adopted_.end(), is_annulled));
-        verdict::tie_choice choice{{}, {}, room};
         for (const std::uint32_t option : open_) {
-            choice.among.push_back(id(option));
-            if (!is_chosen(option)) continue;
+            if (!is_among(chosen, option)) continue;
             choice.chosen.push_back(id(option));
             adopted_.push_back(option);
         }
-        says_.tie_break = std::move(choice);
         places_ -= taken;
-        std::erase_if(open_, [&](std::uint32_t option) { return places_ == 0 || is_chosen(option); });
+        std::erase_if(open_, [&](std::uint32_t option) { return places_ == 0 || is_among(chosen, option); });
+        return choice;
+    }
+
+    // A runoff counts only while it is between exactly the tied options; annulled ones need not be on its ballot.
+    void apply_runoff(const runoff_outcome& runoff) {
+        const bool has_all_tied = std::all_of(open_.begin(), open_.end(),
+            [&](std::uint32_t option) { return is_void(option) || is_among(runoff.options, option); });
+        if (!has_all_tied || tied_among(runoff.options) != runoff.options.size()) return;
+        auto choice = runoff.adopted.empty() ? nothing_chosen() : choose(runoff.adopted);
+        if (!choice) return;
+        says_.runoffs.push_back({runoff.item, *std::move(choice)});
+        if (runoff.tied.size() > free_places())
+            std::erase_if(open_, [&](std::uint32_t option) { return !is_among(runoff.tied, option); });
     }
 
     // What is void leaves its place open, and nobody moves up by themselves: who is next is told.
@@ -207,6 +234,13 @@ private:
 
 }  // namespace
 
+std::vector<std::string> verdict::runoff_winners() const {
+    std::vector<std::string> all;
+    for (const runoff_choice& runoff : runoffs)
+        all.insert(all.end(), runoff.choice.chosen.begin(), runoff.choice.chosen.end());
+    return all;
+}
+
 bool verdict::adopts(std::string_view option) const {
     return std::find(options.begin(), options.end(), option) != options.end();
 }
@@ -248,6 +282,9 @@ nlohmann::json to_json(const verdict& what) {
     if (what.excluded > 0) object["excluded"] = what.excluded;
     if (const auto& choice = what.tie_break)
         object["tie_break"] = {{"options", choice->chosen}, {"among", choice->among}, {"places", choice->places}};
+    for (const auto& [runoff, choice] : what.runoffs)
+        object["runoffs"].push_back(
+            {{"item", runoff}, {"options", choice.chosen}, {"among", choice.among}, {"places", choice.places}});
     number("needed", what.needed);
     number("best", what.best);
     number("of", what.of);

@@ -219,7 +219,7 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
     if (kind == "vote") {
         from.is_object_of({"id", "kind", "title", "note", "options", "method", "params", "secrecy", "results",
             "decides", "shuffle", "seconds", "then", "as", "carries", "batch", "speaker_note", "chart", "outdated",
-            "in_favour", "priorities"});
+            "in_favour", "priorities", "runoff_of", "based_on"});
         it.kind = item_kind::vote;
     } else if (kind == "swot") {
         from.is_object_of({"id", "kind", "title", "note", "lines", "speaker_note", "outdated"});
@@ -249,6 +249,7 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
             refuse(batch->path, "is not allowed in a secret vote, which shows nothing until it closes");
         it.batch = static_cast<std::uint32_t>(batch->whole(1, 1000));
     }
+    read_links(from, it);
     read_purpose(from, it);
     if (const auto chart = from.maybe("chart")) it.chart = chart->one_of({chart_types.begin(), chart_types.end()});
     if (const auto shuffle = from.maybe("shuffle")) it.shuffle = shuffle->yes_or_no();
@@ -316,6 +317,9 @@ std::vector<item> read_items(const node& list, const agenda& head, source of) {
             if (!all[i].options[k].from.empty())
                 refuse(list.element(i).inside("options[" + std::to_string(k) + "].from"),
                     "refers to a vote that has not been held yet");
+        if (all[i].runoff_of || all[i].based_on)
+            refuse(list.element(i).inside(all[i].runoff_of ? "runoff_of" : "based_on"),
+                "refers to a vote that has not been held yet");
         const auto waits_for = std::find_if(all.begin(), all.end(),
             [&](const item& one) { return one.id == all[i].carries && one.kind == item_kind::vote; });
         if (!all[i].carries.empty() && (waits_for == all.end() || waits_for->id == all[i].id))

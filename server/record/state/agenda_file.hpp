@@ -96,6 +96,9 @@ host_logo read_logo(const node& from);
 picture_ref read_picture(const node& from);
 branding read_branding(const node& from);
 
+// Sets `runoff_of` and `based_on`.
+void read_links(const node& from, item& vote);
+
 // Sets `decides`, `in_favour` and `priorities` of a vote whose method and options have been read.
 void read_purpose(const node& from, item& vote);
 

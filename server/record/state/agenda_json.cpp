@@ -29,7 +29,8 @@ json option_json(const option& one) {
 }
 
 bool is_other_vote(const item_state* source, const item& vote) {
-    return source != nullptr && source->plan.kind == item_kind::vote && source->plan.id != vote.id;
+    return source != nullptr && source->plan.kind == item_kind::vote && source->plan.id != vote.id &&
+        !source->plan.runoff_of;
 }
 
 // The vote that supplies this one's options; empty if there is none.
@@ -51,7 +52,16 @@ std::string nearest_vote(const workshop& of, const item& vote) {
     return nearest;
 }
 
+// Group work, and the votes on its projects, follow from what this room decided. Another room must decide for itself.
+bool follows_a_decision(const workshop& of, const item& vote, int votes_between = 4) {
+    const item_state* source = of.find(source_vote(of, vote));
+    if (source == nullptr) return false;
+    return is_by_tables(vote) || is_by_tables(source->plan) ||
+        (votes_between > 0 && follows_a_decision(of, source->plan, votes_between - 1));
+}
+
 void write_options(const workshop& of, const item& vote, agenda_copy as, json& file) {
+    if (follows_a_decision(of, vote)) as = agenda_copy::as_template;
     json params = json::parse(vote.params);
     bool has_carried = false;
     for (const option& one : vote.options) {
@@ -162,7 +172,8 @@ json agenda_json(const workshop& of, agenda_copy as) {
     if (plan.sample) file["sample"] = true;
     if (!plan.paper.empty()) file["letterhead"] = to_json(plan.paper);
     for (const stakeholder_group& group : plan.groups) file["groups"].push_back(to_json(group));
-    for (const auto& it : of.items()) file["items"].push_back(item_json(of, it->plan, as));
+    for (const auto& it : of.items())
+        if (!it->plan.runoff_of) file["items"].push_back(item_json(of, it->plan, as));
     return file;
 }
 

@@ -45,7 +45,10 @@ void read_purpose(const node& from, item& vote) {
         if (*vote.priorities && (!decides(vote) || !vote.in_favour.empty()))
             refuse(given->path, R"(is only for a selection: set "decides": true, and no "in_favour")");
     }
-    if (is_two_way && decides(vote) && vote.in_favour.empty() && !vote.priorities) imply_motion(vote);
+    if (vote.runoff_of && (!decides(vote) || !vote.in_favour.empty() || vote.options.size() < 2))
+        refuse(from.inside("runoff_of"), "is only for a selection between at least two options");
+    if (is_two_way && decides(vote) && vote.in_favour.empty() && !vote.priorities && !vote.runoff_of)
+        imply_motion(vote);
 }
 
 }  // namespace sawt::agenda_file

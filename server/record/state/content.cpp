@@ -75,8 +75,11 @@ round_result shown_content(const item& vote, const vote_round& round, round_resu
     counted.annulled.clear();
     for (const std::string& id : vote.option_ids)
         if (!round.annulled.empty() || round.annulled_options.contains(id)) counted.annulled.push_back(id);
-    if (!round.tie_break.empty())
-        if (auto choice = verdict_on(vote, round, counted).tie_break) counted.tie_break = std::move(choice->chosen);
+    if (!round.tie_break.empty() || !round.runoffs.empty()) {
+        const verdict decided = verdict_on(vote, round, counted);
+        if (decided.tie_break) counted.tie_break = decided.tie_break->chosen;
+        counted.runoff_winners = decided.runoff_winners();
+    }
     if (is_by_tables(vote)) counted.total.more = edited_sheets(round, counted.total);
     if (vote.params.find("categories") != std::string::npos) {
         place_in_categories(round, counted.total);

@@ -11,7 +11,7 @@ namespace command_table {
 using namespace command_flag;
 using target = command_target;
 
-constexpr std::array<command_properties, 42> rows = {{
+constexpr std::array<command_properties, 43> rows = {{
     {"open", " item round ", deed::open, target::vote, 1, "did_open", pins_round},
     {"close", " item round ", deed::close, target::vote, 1, "did_close", pins_round},
     {"reveal", " item ", deed::reveal, target::vote, 1, "did_reveal", keeps_results},
@@ -56,6 +56,7 @@ constexpr std::array<command_properties, 42> rows = {{
     {"tiebreak", " item round options ", deed::tiebreak, target::vote, 5, "did_tiebreak", pins_round | resends_tally},
     {"chart", " item chart ", deed::chart, target::vote, 5, "", keeps_results | prepares | unreported},
     {"reset", "", deed::reset, target::none, 5, "did_reset", prepares},
+    {"update", " item what ", deed::update, target::vote, 6, "did_update"},
 }};
 
 constexpr bool is_in_enum_order() {

@@ -43,7 +43,8 @@ bool needs_version_4(const nlohmann::json& item) {
 }
 
 bool needs_version_6(const nlohmann::json& item) {
-    if (item.contains("in_favour") || item.contains("priorities")) return true;
+    for (const char* name : {"in_favour", "priorities", "runoff_of", "based_on"})
+        if (item.contains(name)) return true;
     const auto params = item.find("params");
     if (params == item.end()) return false;
     return params->contains("low") || params->contains("high") ||
@@ -131,7 +132,7 @@ std::string unknown_agenda_field(const event& what) {
     if (const auto* made = std::get_if<workshop_made>(&what))
         return unknown_path(read_kept_agenda(parse_agenda_part(made->agenda)));
     const auto* command = std::get_if<act>(&what);
-    if (command == nullptr || command->body.empty()) return {};
+    if (command == nullptr || command->body.empty() || command->what == deed::update) return {};
     const nlohmann::json body = parse_agenda_part(command->body);
     if (command->what == deed::amend) return unknown_path(outdated_of(*command));
     return command->what == deed::agenda || command->what == deed::reset ? unknown_path(read_changed_agenda(body, {}))

@@ -185,6 +185,7 @@ applied workshop::apply(
     if (const auto* one = std::get_if<ballot_opened>(&what)) take(*one, number, did);
     if (const auto* done = std::get_if<act>(&what)) take(*done, {number, at}, did);
     if (const auto* made = std::get_if<workshop_made>(&what)) take(*made, at);
+    if (did.done || did.opened) update_runoffs(did);
     return did;
 }
 

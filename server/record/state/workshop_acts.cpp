@@ -20,6 +20,9 @@ void workshop::put_on_stage(stage_view view, item_state& it, round_number round)
     stage_.item = it.plan.id;
     stage_.round = round;
     stage_.option.clear();
+    const auto before = std::adjacent_find(items_.begin(), items_.end(),
+        [&](const auto& one, const auto& next) { return one->plan.id == stage_.reached && next.get() == &it; });
+    if (!it.shown || before != items_.end()) stage_.reached = it.plan.id;
     it.shown = true;
 }
 
@@ -341,6 +344,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
         case deed::replace: take_item(done, at.number, into); break;
         case deed::agenda: take_agenda(done, into); break;
         case deed::reset: apply_reset(done, at.number, into); break;
+        case deed::update: apply_update(done, *it); break;
         case deed::move: take_move(done); break;
         case deed::annul:
         case deed::restore: {
@@ -363,6 +367,7 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
         case deed::chart: it->plan.chart = done.chart.value_or(""); break;
         case deed::stands: it->named = done.round.value_or(it->now().number); break;
         case deed::remove:
+            if (stage_.reached == done.item) stage_.reached.clear();
             if (stage_.item == done.item) {
                 stage_.view = stage_view::join;
                 stage_.item.clear();

@@ -3,6 +3,7 @@
 #include "server/record/state/chart_types.hpp"
 #include "server/record/state/command_refusal.hpp"
 #include "server/record/state/command_table.hpp"
+#include "server/record/state/item_update.hpp"
 #include "server/record/state/project_editing.hpp"
 #include "server/record/state/project_progress.hpp"
 #include "server/record/state/stage_look.hpp"
@@ -134,6 +135,8 @@ std::optional<refusal> check_tie_break(const act& command, const item_state& it,
     if (round == nullptr) return refuse_command("no-such-round", "the item has no such round");
     if (round->status != item_status::closed || round->is_opening())
         return refuse_command("close-before-tie-break", "close the vote before you break a tie");
+    if (it.plan.runoff_of)
+        return refuse_command("tie-break-in-runoff", "break this tie in the vote that the runoff belongs to");
     if (command.texts.empty())
         return round->tie_break.empty()
             ? std::optional(refuse_command("tie-break-empty", "options must name the tied options that you chose"))
@@ -182,12 +185,29 @@ std::optional<refusal> objection_to_exclusion(
     return std::nullopt;
 }
 
+// A runoff is between options of a closed selection. Whether they are tied is asked whenever its result is applied.
+std::optional<refusal> check_runoff(const item& wanted, const workshop& in) {
+    if (!wanted.runoff_of) return std::nullopt;
+    const item_state* source = in.find(wanted.runoff_of->item);
+    const vote_round* round = source == nullptr ? nullptr : source->round(wanted.runoff_of->round);
+    if (round == nullptr || source->plan.runoff_of || !round->has_ballots())
+        return refuse_command(
+            "source-missing", agenda_problem{"what.runoff_of", "must name a round with ballots, and not a runoff"});
+    if (round->status != item_status::closed || !round->annulled.empty())
+        return refuse_command("source-not-closed",
+            agenda_problem{"what.runoff_of", "refers to a round that is open or annulled; close it first"});
+    const auto is_known = [&](const std::string& id) { return has_option(source->plan, id); };
+    if (std::all_of(wanted.option_ids.begin(), wanted.option_ids.end(), is_known)) return std::nullopt;
+    return refuse_command("source-changed", agenda_problem{"what.options", "must have the ids of the tied options"});
+}
+
 // Where a vote grew from texts and options of others, or waits for them, they are there: a thread cannot be invented.
 std::optional<refusal> problem_of_threads(const item& wanted, const workshop& in) {
     if (const item_state* source = wanted.carries.empty() ? nullptr : in.find(wanted.carries);
         !wanted.carries.empty() && (source == nullptr || source->rounds.empty() || wanted.carries == wanted.id))
         return refuse_command(
             "source-missing", agenda_problem{"what.carries", "must name another vote of this workshop"});
+    if (auto unfit = check_runoff(wanted, in)) return unfit;
     std::map<std::pair<std::string, round_number>, std::set<std::string, std::less<>>> results;
     for (std::size_t i = 0; i < wanted.options.size(); ++i)
         for (std::size_t k = 0; k < wanted.options[i].from.size(); ++k) {
@@ -208,6 +228,20 @@ std::optional<refusal> problem_of_threads(const item& wanted, const workshop& in
                         agenda_problem{path + ".options[" + std::to_string(n) + "]", "is not in that result"});
         }
     return std::nullopt;
+}
+
+std::optional<refusal> check_update(const act& command, const item_state& it, const workshop& in) {
+    auto read = updated_item(command, it.plan);
+    if (const auto* problem = std::get_if<agenda_problem>(&read))
+        return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
+    item& wanted = std::get<item>(read);
+    if (auto unfit = check_updated_options(it, wanted)) return unfit;
+    // Only new options need a valid source: the others may come from a round that was annulled since.
+    for (option& one : wanted.options)
+        if (has_option(it.plan, one.id)) one.from.clear();
+    wanted.runoff_of.reset();
+    wanted.carries = wanted.based_on.value_or(option_source{}).item;
+    return problem_of_threads(wanted, in);
 }
 
 // `round` is the round meant, the current one where the act names none.
@@ -388,6 +422,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
                 return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
             return std::nullopt;
         }
+        case deed::update: return check_update(done, *it, *this);
         case deed::remove: return objection_to_change(*it);
         case deed::agenda: return objection_to_agenda(done);
         case deed::move:
