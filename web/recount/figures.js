@@ -159,7 +159,7 @@ export function sheetOf(item, result, decision, is_closed) {
           place = outcomes.is_ranked ? outcomes.positions.get(id) : undefined;
         return { id, place, value, notes: notes.filter(Boolean) };
       }),
-    tables: tablesOf(outcomes),
+    tables: tablesOf(outcomes, is_closed && decision.places ? (decision.options ?? []) : undefined),
   };
 }
 

@@ -137,9 +137,10 @@ function transfers(outcomes) {
   return [made];
 }
 
-/** @param {Outcomes} outcomes */
-function budget(outcomes) {
+/** @param {Outcomes} outcomes @param {string[]} [funded] if some that the count funded were annulled */
+function budget(outcomes, funded) {
   const { params, result } = outcomes,
+    spent = funded ? funded.reduce((all, id) => all.plus(exact(params.costs[id])), exact(0)) : exact(result.spent),
     limit = exact(params.budget);
   /** @type {Column[]} */
   const columns = [
@@ -152,14 +153,14 @@ function budget(outcomes) {
   ];
   return [
     table(outcomes, 'result', columns, [
-      say('spent_of', { n: result.spent, of: String(limit) }),
-      say('money_left', { n: String(limit.minus(exact(result.spent))) }),
+      say('spent_of', { n: String(spent), of: String(limit) }),
+      say('money_left', { n: String(limit.minus(spent)) }),
     ]),
   ];
 }
 
-/** @param {Outcomes} outcomes @returns {Table[]} */
-export function tablesOf(outcomes) {
+/** @param {Outcomes} outcomes @param {string[]} [funded] of a budget with annulled projects: the others @returns {Table[]} */
+export function tablesOf(outcomes, funded) {
   const { result, unit, score } = outcomes;
   switch (outcomes.form) {
     case 'sums':
@@ -184,7 +185,7 @@ export function tablesOf(outcomes) {
     case 'rounds':
       return transfers(outcomes);
     case 'budget':
-      return budget(outcomes);
+      return budget(outcomes, funded);
     case 'committee':
       return [
         table(outcomes, 'result', [

@@ -73,13 +73,19 @@ function scaleEndsText(i18n, { params: { min = 0, max = 0, low, high } = {} }) {
   return [...end(min, low), ...end(max, high)].join(' · ');
 }
 
+/** Whether a budget's count funded a project that was annulled since. @param {Pick<ChartModel, 'notes'>} chart */
+export const omitsAnnulled = ({ notes }) => notes.some((note) => note.say === 'spent_annulled');
+
 /**
  * The sentences beside a chart: how much of a budget is allocated, what a scale's ends mean if no legend says so, and why the order is not that of the bars.
  * @param {I18n} i18n @param {Item} item @param {import('./wire.js').Result | undefined} result @param {ChartModel} chart
  */
-export function remarkTexts(i18n, item, result, { kind, notes }) {
-  const { spent } = /** @type {{spent?: Wire}} */ (result ?? {}),
-    budget = item.params?.budget;
+export function remarkTexts(i18n, item, result, { kind, notes, rows }) {
+  const { spent: counted } = /** @type {{spent?: Wire}} */ (result ?? {}),
+    { budget, costs = {} } = item.params ?? {},
+    spent = omitsAnnulled({ notes })
+      ? rows.reduce((all, { id, role }) => all + (role === 'adopted' ? toNumber(costs[id]) : 0), 0)
+      : counted;
   const money =
     spent === undefined || budget === undefined
       ? []

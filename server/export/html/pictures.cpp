@@ -136,7 +136,8 @@ std::string money(const voice& in, const decision& of, const sheet_table& table,
     std::size_t turn = 0;
     for (const sheet_row& row : table.rows) {
         const auto* ending = std::get_if<sheet_words>(&row.cells.back());
-        if (ending == nullptr || ending->with.empty()) continue;  // only what is funded has a turn
+        if (ending == nullptr || ending->with.empty() || of.is_void(row.id))
+            continue;  // only what is funded has a turn
         const double cost = size_of(row.cells.front()), from = spent / budget, to = (spent + cost) / budget;
         spent += cost;
         pieces += piece(in, from, to, "part", accent);

@@ -27,10 +27,19 @@ std::optional<std::uint32_t> next_unfunded(const facts& f) {
 bool has_approvals(const facts& f) { return f.word("ballot", "approve") == "approve"; }
 
 void tell_funding(const facts& f, telling& t) {
-    const auto budget = f.number("budget"), spent = exact_number(f.told({"spent"}));
+    const auto budget = f.number("budget");
+    auto spent = exact_number(f.told({"spent"}));
     if (!budget || !spent) return;
+    // An annulled project gets no money. An annulled round is explained as it was counted.
+    const std::vector<std::string>& annulled = f.result().annulled;
+    std::vector<std::uint32_t> funded;
+    for (const std::uint32_t project : f.total().winners)
+        if (annulled.size() < f.options() &&
+            std::find(annulled.begin(), annulled.end(), f.id(project)) != annulled.end())
+            *spent -= exact_number(find(*f.rule("costs"), {f.id(project)})).value_or(0);
+        else
+            funded.push_back(project);
     const rational left = *budget - *spent;
-    const auto& funded = f.total().winners;
     if (funded.empty()) {
         t.decided.push_back({say::funded_none, {{"budget", *budget}}});
     } else {
@@ -38,6 +47,7 @@ void tell_funding(const facts& f, telling& t) {
             {{"n", rational(funded.size())}, {"all", rational(f.options())}, {"spent", *spent}, {"budget", *budget},
                 {"left", left}}});
     }
+    if (funded.size() < f.total().winners.size()) return;  // the count passed over the others with less money left
     const auto next = next_unfunded(f);
     if (!next) {
         if (!funded.empty()) t.decided.push_back({say::funded_all});

@@ -271,7 +271,12 @@ sheet sheet_of(
     made.decimals = decimals_to_distinguish(std::move(values));
     if (is_closed && in.number({"turnout", "counted"}).value_or(0) > 0) made.notes = order_notes(in, made.lines);
     // A budget has open places only where a funded project was annulled.
-    if (is_closed && in.form() == result_form::budget && decided.places > 0) made.notes.push_back({"spent_annulled"});
+    if (is_closed && in.form() == result_form::budget && decided.places > 0) {
+        rational spent;
+        for (const std::string& id : decided.options) spent += in.parameter({"costs", id}).value_or(0);
+        made.tables.front().remarks = budget_totals(in, spent);
+        made.notes.push_back({"spent_annulled"});
+    }
     return made;
 }
 

@@ -87,6 +87,9 @@ bool lists(const nlohmann::json* ids, std::string_view id);
 
 std::vector<sheet_table> tables_of(const sheet_reading& in);
 
+// How much of a budget is allocated, and how much is left.
+std::vector<sheet_words> budget_totals(const sheet_reading& in, const rational& spent);
+
 // Which way an option's ratings lean, such as "Most disagree"; nothing if nobody rated it.
 std::optional<sheet_words> rating_direction(const sheet_reading& in, std::string_view option);
 

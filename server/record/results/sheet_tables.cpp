@@ -244,9 +244,7 @@ sheet_table projects(const sheet_reading& in) {
         row.cells.emplace_back(in.score(row.id).value_or(0));
         row.cells.emplace_back(in.funded(row.id));
     }
-    const rational budget = in.parameter({"budget"}).value_or(0), spent = in.number({"spent"}).value_or(0);
-    table.remarks.push_back({"spent_of", {{"n", spent}, {"of", budget}}});
-    table.remarks.push_back({"money_left", {{"n", rational(budget - spent)}}});
+    table.remarks = budget_totals(in, in.number({"spent"}).value_or(0));
     return table;
 }
 
@@ -268,6 +266,11 @@ sheet_table mean_ranks(const sheet_reading& in) {
 }
 
 }  // namespace
+
+std::vector<sheet_words> budget_totals(const sheet_reading& in, const rational& spent) {
+    const rational budget = in.parameter({"budget"}).value_or(0);
+    return {{"spent_of", {{"n", spent}, {"of", budget}}}, {"money_left", {{"n", rational(budget - spent)}}}};
+}
 
 std::vector<sheet_table> tables_of(const sheet_reading& in) {
     switch (in.form()) {

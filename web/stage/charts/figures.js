@@ -1,5 +1,6 @@
 // Positions and names that the charts take from a result. Pure; the numbers are for drawing and decide nothing.
 
+import { omitsAnnulled } from '../../shared/chart_text.js';
 import { compare, toNumber } from '../../shared/numbers.js';
 
 /** @typedef {import('../pictures/told.js').Told} Told */
@@ -57,10 +58,12 @@ function axisEnd(i18n, axis, end) {
 }
 
 /** Where each funded project stands in the bar, as shares of the budget. @param {Told} told @returns {{id: string, from: number, wide: number}[]} */
-export function piecesOf({ result, params, counted }) {
-  const whole = toNumber(params.budget ?? 0) || 1;
+export function piecesOf({ result, params, counted, chart }) {
+  const whole = toNumber(params.budget ?? 0) || 1,
+    isFunded = (/** @type {string} */ id) =>
+      !chart || !omitsAnnulled(chart) || chart.rows.some((row) => row.id === id && row.role === 'adopted');
   let from = 0;
-  return (counted > 0 ? (result.bought ?? []) : []).map((id) => {
+  return (counted > 0 ? (result.bought ?? []) : []).filter(isFunded).map((id) => {
     const wide = toNumber(params.costs?.[id] ?? 0) / whole,
       begin = from;
     from += wide;
