@@ -1,5 +1,10 @@
 // From the fields of a paper to a ballot, and back.
+#include "server/export/html.hpp"
+#include "server/net/typed_address.hpp"
 #include "server/plain/paper.hpp"
+#include "server/record/counting/exact_cost.hpp"
+
+#include <sstream>
 
 namespace sawt::plain_form {
 
@@ -60,19 +65,36 @@ read_paper texts_in(const json& vote, const fields& entered) {
     return read;
 }
 
-json sheets_in(const fields& entered) {
+// "35,000" or "٣٥٠٠٠" as "35000". A separator counts only between groups of three digits.
+std::optional<std::string> typed_amount(std::string text) {
+    for (const std::string_view separator : {",", ".", "'", "’", "،", "٬", "\u00a0", "\u202f"})
+        for (auto at = text.find(separator); at != std::string::npos; at = text.find(separator))
+            text.replace(at, separator.size(), " ");
+    std::string digits;
+    std::istringstream groups(exporting::without_directions(net::with_latin_digits(text)));
+    for (std::string group; groups >> group; digits += group)
+        if (!digits.empty() && group.size() != 3) return std::nullopt;
+    return exact_cost(digits) ? std::optional(digits) : std::nullopt;
+}
+
+read_paper sheets_in(const fields& entered) {
     json ballot, sheets = json::array();
     for (std::int64_t sheet = 0; sheet < sheets_max; ++sheet) {
         sheets.push_back(json::object());
         for (const auto& [name, question] : questions)
             if (const std::string answer = field(entered, sheet_field(sheet, name)); !answer.empty())
                 sheets.back()[name] = answer;
+        if (const std::string typed = field(entered, "exact:" + sheet_field(sheet, "cost")); !typed.empty()) {
+            const auto amount = typed_amount(typed);
+            if (!amount) return {nullptr, "not-whole"};
+            sheets.back()["cost"] = *amount;
+        }
         if (!sheets.back().empty()) ballot["sheets"] = sheets;  // an empty one before it keeps its number
     }
-    if (ballot.is_null()) return ballot;
+    if (ballot.is_null()) return {ballot};
     ballot["table"] = field(entered, "table");
     ballot["after"] = typed_number(field(entered, "after")).value_or(0);
-    return ballot;
+    return {ballot};
 }
 
 }  // namespace
@@ -91,7 +113,7 @@ read_paper ballot_in(const json& vote, const fields& entered) {
     } else if (form == "texts") {
         return texts_in(vote, entered);
     } else if (form == "sheets") {
-        ballot = sheets_in(entered);
+        return sheets_in(entered);
     } else {
         return numbers_in(vote, entered);
     }

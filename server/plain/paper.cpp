@@ -203,6 +203,9 @@ struct drawing {
                 const std::string name = sheet_field(sheet, question);
                 asked += element("label", {{"class", "ask"}}, say(label) + answer(name, question, now_ms)) +
                     hidden("was:" + name, field(entered, "was:" + name));
+                if (std::string_view(question) == "cost")
+                    asked +=
+                        element("label", {{"class", "ask"}}, say(words::write_amount) + line("exact:" + name, "20"));
             }
             html += card(say.counted(words::write_sheet, sheet + 1), asked);
         }

@@ -2,6 +2,7 @@
 #include "server/plain/paper.hpp"
 
 #include "server/export/voice.hpp"
+#include "server/record/counting/exact_cost.hpp"
 
 namespace sawt::plain_form {
 
@@ -196,11 +197,15 @@ std::string score_name(const wording& say, const json& vote, std::int64_t score)
 
 std::string answer_name(const wording& say, const json& vote, std::string_view question, const std::string& answer) {
     const json& bounds = at(at(vote, "params"), "costs");
-    if (question == "cost" && answer.size() == 1 && !bounds.empty()) {
-        const auto band = static_cast<std::size_t>(answer[0] - 'a');
-        const std::string cost = say.amount(bounds.at(std::min(band, bounds.size() - 1)));
-        return say(band < bounds.size() ? words::cost_upto : words::cost_above,
-            {{"cost", cost + " " + escaped(text_at(at(vote, "params"), "money"))}});
+    if (question == "cost" && !bounds.empty()) {
+        const std::string money = " " + escaped(text_at(at(vote, "params"), "money"));
+        if (const auto amount = exact_cost(answer)) return say.amount(json(*amount)) + money;
+        const auto band = answer.size() == 1 ? static_cast<std::size_t>(answer[0] - 'a') : bounds.size() + 1;
+        if (band == 0) return say(words::cost_upto, {{"cost", say.amount(bounds.front()) + money}});
+        if (band == bounds.size()) return say(words::cost_above, {{"cost", say.amount(bounds.back()) + money}});
+        if (band < bounds.size())
+            return say(words::cost_between,
+                {{"low", say.amount(bounds.at(band - 1))}, {"cost", say.amount(bounds.at(band)) + money}});
     }
     if (question == "by" && answer.size() == 7) {
         const auto year = typed_number(answer.substr(0, 4)), month = typed_number(answer.substr(5));

@@ -141,6 +141,8 @@ void room::take_cast(member_id id, member& who, core::cast asked, std::int64_t n
         return members_.refuse(id, ballot->what(), {reason::too_busy, "", {}});
     // Of a secret ballot the log tells the minute its round was opened in.
     const bool is_secret = it != nullptr && it->plan.ballots == secrecy::secret;
+    // Only what working groups write can need a newer log version.
+    if (it != nullptr && is_by_tables(it->plan)) declare_format_for(ballot->what(), now_ms);
     if (is_sealed) return secrets_.propose_sealed(id, who.participant, ballot, std::get<std::string>(secret));
     flight& proposed =
         pending_.propose(logged ? logged : ballot, id, is_secret ? it->now().opened_at : whole_minute(now_ms / 1000));
@@ -174,10 +176,14 @@ void room::take_act(member_id id, member& who, const core::act_request& asked, s
     if (const auto* why = std::get_if<refusal>(&decided)) return members_.refuse(id, question->what(), *why);
     if (who.waiting > waiting_max) return members_.refuse(id, question->what(), {reason::too_busy, "", {}});
     if (secrets_.awaits_key(std::get<event>(decided), id, asked)) return;
-    if (const std::uint32_t version = log_format_for(std::get<event>(decided)); version > state_.log_format())
-        pending_.propose(log::keyed(format_declaration(version)), {}, whole_minute(now_ms / 1000));
+    declare_format_for(std::get<event>(decided), now_ms);
     pending_.propose(
         log::keyed(members_.with_heads(std::get<event>(std::move(decided)))), id, whole_minute(now_ms / 1000));
+}
+
+void room::declare_format_for(const event& what, std::int64_t now_ms) {
+    if (const std::uint32_t version = log_format_for(what); version > state_.log_format())
+        pending_.propose(log::keyed(format_declaration(version)), {}, whole_minute(now_ms / 1000));
 }
 
 void room::take_deferred(std::int64_t now_ms) {

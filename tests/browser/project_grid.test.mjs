@@ -115,7 +115,11 @@ inEachEngine(
       await desk.click(cell('1-1', 'cost'));
       await desk.picks(ANSWER, 'b');
       await saves();
-      await reads(cell('1-1', 'cost'), '20,000 EUR');
+      await reads(cell('1-1', 'cost'), '\u20685000\u2069 to \u206820,000 EUR');
+      await desk.click(cell('1-1', 'cost'));
+      await fills('[data-field="project-amount"]', '٣٥٬٠٠٠');
+      await saves();
+      await has('1-1', 'cost', '35000');
       await desk.click(cell('1-1', 'cost'));
       await desk.picks(ANSWER, '');
       await saves();

@@ -89,6 +89,27 @@ inEachEngine('a table that writes', (place) => {
 inEachEngine(
   'a table whose phones come and go',
   (place) => {
+    test('a cost is a range or an amount, typed in either kind of digits', async (t) => {
+      const running = await server(t, {
+          ...agenda,
+          items: [{ ...agenda.items[0], params: { costs: [10000, 50000], money: 'EUR' } }],
+        }),
+        desk = await facilitator(t, running);
+      await desk.act('open', { item: 'tables' });
+      const phone = await writer(t, place, running);
+      for (let question = 0; question < 5; question++) await phone.presses('next');
+      await asks(phone, 'amount');
+      await phone.page.type('[data-field="amount"]', '٣٥,٠٠٠');
+      await has(running, { cost: '35000' });
+      await phone.sees(
+        'the whole range',
+        () => document.querySelector('[data-value="b"]').innerText.replace(/\p{Cf}/gu, '') === '10,000 to 50,000 EUR',
+      );
+      await phone.click('[data-value="b"]');
+      await has(running, { cost: 'b' });
+      await phone.sees('the amount is cleared', () => document.querySelector('[data-field="amount"]').value === '');
+    });
+
     test('the note and the length limit are shown, and unbroken text fits a narrow phone', async (t) => {
       const running = await server(t, agenda),
         desk = await facilitator(t, running);

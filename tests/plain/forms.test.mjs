@@ -194,6 +194,17 @@ test('what two at one table write at once is joined', async (t) => {
   assert.deepEqual([table, sheets], ['2', [{ what: 'A lab', by, cost: 'c' }, { step: 'Ask' }]]);
 });
 
+test('a table may give an exact cost instead of a range', async (t) => {
+  const tables = { method: 'sheets', options: [{ id: '1', text: 'Tanning' }], params: { costs: [100, 500] } },
+    { running, last } = await hall(t, withVote(tables), 'one'),
+    form = await (await (await join(running)).follow('table=1')).follow('show=paper');
+  assert.match(form.text, /100 to 500/);
+  const refused = await form.send({ 'exact:s:0:cost': '35.5' });
+  assert.match(refused.text, /whole/);
+  assert.match((await refused.send({ 'exact:s:0:cost': '٣٥٬٠٠٠' })).text, /35,000/);
+  assert.deepEqual((await last()).ballot.sheets, [{ cost: '35000' }]);
+});
+
 test('a preview, a browser without cookies and another site make no voter and no ballot', async (t) => {
   const { running, entries, last } = await hall(t, agenda({ groupRequired: false }), 'one');
   const preview = new Visitor(running.port);

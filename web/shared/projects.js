@@ -1,6 +1,8 @@
 // What tables write down of their projects: which questions there are, which projects came of them, and which comes next on the
 // wall. Pure.
 
+import { isAmount } from './amount.js';
+
 /** @typedef {import('./wire.js').Item} Item */
 /** @typedef {import('./wire.js').Cost} Cost */
 /** @typedef {import('./wire.js').Project} Project */
@@ -53,10 +55,11 @@ export const projectsOf = ({ options = [], params }, result, lang) =>
     }).flat(),
   );
 
-/** @param {Item} item @param {string|undefined} band a letter @returns {Cost|undefined} */
-export function costOf(item, band) {
+/** @param {Item} item @param {string} [answer] an amount, or the letter of a range @returns {Cost|undefined} */
+export function costOf(item, answer = '') {
+  if (isAmount(answer)) return { above: Number(answer), upto: Number(answer) };
   const bounds = boundsOf(item),
-    at = band ? BANDS.indexOf(band) : -1;
+    at = answer ? BANDS.indexOf(answer) : -1;
   if (at < 0 || bounds.length === 0) return undefined;
   return { above: bounds[at - 1] ?? 0, ...(at < bounds.length ? { upto: bounds[at] } : {}) };
 }

@@ -8,6 +8,7 @@
 #include "ballot_paper.hpp"
 #include "methods.hpp"
 #include "params.hpp"
+#include "server/record/counting/exact_cost.hpp"
 
 #include <sawt/canonical.hpp>
 
@@ -140,6 +141,11 @@ public:
     }
 
 private:
+    bool is_cost(const std::string& text) const {
+        const bool is_range = text.size() == 1 && text[0] >= 'a' && text[0] < 'a' + static_cast<int>(bands_);
+        return is_range || (bands_ > 0 && exact_cost(text));
+    }
+
     // Answers that say something; the reason where one cannot be taken.
     std::string_view take(const json& sheet, json& into) const {
         if (!sheet.is_object()) return reasons::wrong_shape;
@@ -151,8 +157,7 @@ private:
             if (text.find_first_not_of(" \t\r\n") == std::string::npos) continue;
             if (text.size() > answer_bytes_max) return reasons::too_long;
             if (name == "by" && !is_date(text)) return reasons::wrong_shape;
-            if (name == "cost" && (text.size() != 1 || text[0] < 'a' || text[0] >= 'a' + static_cast<int>(bands_)))
-                return reasons::out_of_range;
+            if (name == "cost" && !is_cost(text)) return reasons::out_of_range;
             into[std::string(name)] = text;
         }
         return {};

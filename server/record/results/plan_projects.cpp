@@ -1,5 +1,6 @@
 #include "server/record/results/plan_projects.hpp"
 
+#include "server/record/counting/exact_cost.hpp"
 #include "server/record/counting/word_terms.hpp"
 #include "server/record/state/project_editing.hpp"
 
@@ -28,11 +29,12 @@ std::string answer_to(const project_answers& answers, const char* question) {
     return found == answers.end() ? std::string{} : found->second;
 }
 
-// Range "a" is the first: from nothing to the first limit.
-std::optional<cost_band> cost_range(const item& vote, const std::string& letter) {
+// The answer is an amount or a letter. Range "a" is the first: from nothing to the first limit.
+std::optional<cost_band> cost_range(const item& vote, const std::string& answer) {
+    if (const auto amount = exact_cost(answer)) return cost_band{rational(*amount), rational(*amount)};
     const json bounds = json::parse(vote.params).value("costs", json::array());
-    if (letter.empty() || !bounds.is_array()) return std::nullopt;
-    const auto band = static_cast<std::size_t>(letter.front() - 'a');
+    if (answer.empty() || !bounds.is_array()) return std::nullopt;
+    const auto band = static_cast<std::size_t>(answer.front() - 'a');
     if (band > bounds.size()) return std::nullopt;
     cost_band cost;
     if (band > 0) cost.above = bounds[band - 1].get<std::int64_t>();

@@ -1,5 +1,6 @@
 #include <sawt/log_format.hpp>
 
+#include "server/record/counting/exact_cost.hpp"
 #include "server/record/state/act_reading.hpp"
 #include "server/record/state/command_table.hpp"
 #include "server/record/state/default_eligible.hpp"
@@ -86,6 +87,23 @@ std::uint32_t format_for_agenda(const nlohmann::json& file) {
     return version;
 }
 
+bool has_exact_cost(const nlohmann::json& project) {
+    const auto cost = project.find("cost");
+    return cost != project.end() && cost->is_string() && exact_cost(cost->get_ref<const std::string&>());
+}
+
+std::uint32_t format_for_ballot(const ballot_cast& cast) {
+    if (cast.ballot.find(R"("cost":")") == std::string::npos) return 1;  // canonical JSON has no other spelling
+    const nlohmann::json ballot = parse_agenda_part(cast.ballot);
+    const auto projects = ballot.find("sheets");
+    return projects != ballot.end() && std::any_of(projects->begin(), projects->end(), has_exact_cost) ? 6 : 1;
+}
+
+std::uint32_t format_for_project(const nlohmann::json& set) {
+    if (has_exact_cost(set)) return 6;
+    return sets_progress(set) ? 4 : 1;
+}
+
 // The version that a command's members need, apart from the command itself.
 std::uint32_t format_for_content(const act& command) {
     switch (command.what) {
@@ -93,7 +111,7 @@ std::uint32_t format_for_content(const act& command) {
         case deed::show:
             if (command.look.face == "adopted" || command.look.theme == "contrast") return 5;
             return command.view == "questions" ? 4 : 1;
-        case deed::project: return sets_progress(parse_agenda_part(command.set)) ? 4 : 1;
+        case deed::project: return format_for_project(parse_agenda_part(command.set));
         case deed::cover:
         case deed::uncover: return is_long_idea(command.word.value_or("")) ? 3 : 1;
         case deed::merge:
@@ -115,6 +133,7 @@ template <class Value> std::string unknown_path(const std::variant<Value, agenda
 
 std::uint32_t log_format_for(const event& what) {
     if (const auto* made = std::get_if<workshop_made>(&what)) return format_for_agenda(parse_agenda_part(made->agenda));
+    if (const auto* cast = std::get_if<ballot_cast>(&what)) return format_for_ballot(*cast);
     const auto* command = std::get_if<act>(&what);
     if (command == nullptr) return 1;
     return std::max(properties_of(command->what).log_version, format_for_content(*command));

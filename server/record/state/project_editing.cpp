@@ -76,7 +76,8 @@ std::string answer_problem(const std::string& question, const json& value, const
     ballot["table"] = vote.option_ids.front();
     ballot["sheets"][0][question] = value;
     if (vote.rule->read(ballot).is != standing::invalid) return {};
-    return question == "by" ? "must be a month or a day, such as 2027-03" : "must be the letter of a cost range";
+    return question == "by" ? "must be a month or a day, such as 2027-03"
+                            : "must be the letter of a cost range, or a whole amount such as \"35000\"";
 }
 
 std::string set_problem(const json& set, const item& vote, const agenda& plan) {

@@ -1,6 +1,7 @@
 // The dialog that corrects, translates or hides one answer. Its fields are filled once: later changes by others appear beside them.
 
 import { useRef, useState } from 'preact/hooks';
+import { isAmount, typedAmount } from '../../shared/amount.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog } from '../components/dialog.jsx';
@@ -27,6 +28,9 @@ const VERSION_POLL_MS = 25;
 /** A deadline is a month or a day. @param {string} deadline */
 const dayIn = (deadline) => (deadline.length > 7 ? deadline : '');
 
+/** A cost is a range or an amount. @param {string} name @param {string} answer */
+const amountIn = (name, answer) => (name === 'cost' && isAmount(answer) ? answer : '');
+
 /** @param {{place: import('./model.js').Place, name: string, title: string}} props `name`: of the answer */
 export function AnswerDialog({ place, name, title }) {
   const desk = useDesk(),
@@ -38,6 +42,7 @@ export function AnswerDialog({ place, name, title }) {
     now = current();
   const [draft, setDraft] = useState(now);
   const [day, setDay] = useState(dayIn(now.text));
+  const [amount, setAmount] = useState(amountIn(name, now.text));
   const [has_conflict, setConflict] = useState(false);
   // `opened` tells what the facilitator changed, and `seen` whether somebody else did.
   const known = useRef({ opened: now, seen: now }).current;
@@ -48,12 +53,19 @@ export function AnswerDialog({ place, name, title }) {
   function setText(text) {
     setDraft({ ...draft, text });
     setDay(dayIn(text));
+    setAmount(amountIn(name, text));
+  }
+  /** @param {string} typed */
+  function typeAmount(typed) {
+    setDraft({ ...draft, text: typedAmount(typed) });
+    setAmount(typed);
   }
   /** It is empty while it is half typed. @param {string} typed */
   const chooseDay = (typed) => (typed ? setText(typed) : setDay(''));
 
   /** @param {import('./changes.js').Changes} wanted @returns {Promise<boolean>} whether all of it was saved */
   async function save(wanted = changes) {
+    if (amount.trim() !== '' && !typedAmount(amount)) throw new Error(t('project_amount_wrong'));
     checkLengths(i18n, [wanted.text ?? '', ...Object.values(wanted.translations ?? {})]);
     if (Object.keys(wanted).length === 0) return true;
     const before = project(),
@@ -75,6 +87,7 @@ export function AnswerDialog({ place, name, title }) {
     Object.assign(known, { opened: now, seen: now });
     setDraft(now);
     setDay(dayIn(now.text));
+    setAmount(amountIn(name, now.text));
     setConflict(false);
     return false;
   }
@@ -108,6 +121,17 @@ export function AnswerDialog({ place, name, title }) {
       )}
       {name === 'by' && (
         <TextField type="date" max="9999-12-31" label={t('project_day')} value={day} onChange={chooseDay} />
+      )}
+      {name === 'cost' && (
+        <TextField
+          name="project-amount"
+          inputmode="numeric"
+          dir="ltr"
+          label={t('project_amount')}
+          hint={item.params?.money}
+          value={amount}
+          onChange={typeAmount}
+        />
       )}
       {has_conflict && (
         <div class="warning" role="alert" data-part="conflict" ref={scrollIntoView}>

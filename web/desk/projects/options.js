@@ -1,14 +1,16 @@
 // Projects as options of a ballot: the title, and a detail with lead and cost, in the workshop's languages. Pure.
 
 import { words } from '#words/costs+project_detail';
+import { costText } from '../../shared/answers.js';
 import { LANGS, LANGUAGES, direction } from '../../shared/i18n.js';
 import { decimal, written } from '../../shared/numbers.js';
 import { costOf, projectsOf } from '../../shared/projects.js';
 
 /** @typedef {import('../../shared/wire.js').Translations} Translations */
 
-/** `i18n.t` knows only the page's language. @param {string} lang @param {string} key @param {string} value */
-const phrase = (lang, key, value) => String(words[lang][key]).replace(/\{\w+\}/u, () => value);
+/** `i18n.t` knows only the page's language. @param {string} lang @param {string} key @param {Record<string, unknown>} [values] */
+const phrase = (lang, key, values = {}) =>
+  String(words[lang][key]).replace(/\{(\w+)\}/gu, (_, name) => String(values[name]));
 
 /**
  * Nobody says which language a group wrote in, so the original takes the first untranslated one whose script fits.
@@ -24,13 +26,19 @@ function multilingual(original, translations = {}, languages) {
 
 /** @param {Item} item @param {import('../../shared/wire.js').Project} sheet @param {Translations} translations @param {string} lang @param {string} [digits] of the workshop */
 function detailIn(item, sheet, translations, lang, digits) {
-  const parts = sheet.lead ? [phrase(lang, 'detail_lead', translations.lead?.[lang] ?? sheet.lead)] : [],
+  const parts = sheet.lead ? [phrase(lang, 'detail_lead', { name: translations.lead?.[lang] ?? sheet.lead })] : [],
     cost = costOf(item, sheet.cost);
   if (cost) {
     const own = LANGUAGES[lang].digits,
-      amount = written(decimal(cost.upto ?? cost.above), lang, own === digits ? own : 'latn'),
-      band = cost.upto === undefined ? 'cost_above' : 'cost_upto';
-    parts.push(phrase(lang, 'detail_cost', phrase(lang, band, `${amount} ${item.params?.money ?? ''}`.trim())));
+      text = costText(
+        {
+          t: (key, values) => phrase(lang, key, values),
+          number: (amount) => written(decimal(amount), lang, own === digits ? own : 'latn'),
+        },
+        cost,
+        item.params?.money,
+      );
+    parts.push(phrase(lang, 'detail_cost', { cost: text }));
   }
   return parts.join(' · ');
 }

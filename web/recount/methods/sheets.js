@@ -4,6 +4,7 @@ import { byCodePoints, byteLength } from './lists.js';
 
 const answers = ['what', 'lead', 'with', 'step', 'by', 'cost', 'sign'];
 const isBlank = (text) => /^[ \t\r\n]*$/.test(text);
+const isBand = (text, bands) => text.length === 1 && text >= 'a' && text.charCodeAt(0) < 97 + bands;
 
 /** Canonical, for objects of texts. */
 const canonical = (projects) =>
@@ -17,7 +18,7 @@ function project(sheet, bands, need) {
     if (isBlank(text)) continue;
     need(byteLength(text) <= 1000);
     if (name === 'by') need(/^\d{4}-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?$/.test(text));
-    if (name === 'cost') need(text.length === 1 && text >= 'a' && text.charCodeAt(0) < 97 + bands);
+    if (name === 'cost') need(isBand(text, bands) || (bands > 0 && /^(0|[1-9]\d{0,11})$/.test(text)));
   }
   return Object.fromEntries(said.filter(([, text]) => !isBlank(text)));
 }

@@ -1,7 +1,8 @@
-// What a question is answered with: a large field, a month or a day, or a band of costs.
+// What a question is answered with: a large field, a month or a day, or a cost.
 
 import { rewrite } from '../../../shared/caret.js';
 import { el, keyed, setAttr, setText } from '../../../shared/dom.js';
+import { createAmountField } from './amount_field.js';
 import { said } from './answer_text.js';
 
 /** @typedef {import('../../../shared/i18n.js').I18n} I18n */
@@ -43,7 +44,7 @@ export function createField(i18n, item, name, { now, type, next }) {
   };
 }
 
-/** The next twelve months, or a day; or the bands. A second touch takes an answer back. @param {I18n} i18n @param {Item} item @param {'by'|'cost'} name @param {number} now @param {(text: string) => void} type */
+/** The next twelve months, or a day; or the cost ranges, or an amount. A second touch takes an answer back. @param {I18n} i18n @param {Item} item @param {'by'|'cost'} name @param {number} now @param {(text: string) => void} type */
 function createChoices(i18n, item, name, now, type) {
   const today = new Date(now),
     months = Array.from({ length: MONTHS }, (_, i) =>
@@ -53,7 +54,8 @@ function createChoices(i18n, item, name, now, type) {
   const list = el('div', { class: `write-choices write-${name}`, role: 'group' }),
     day = el('input', { class: 'input', type: 'date', oninput: () => type(day.value) }),
     day_name = el('span'),
-    root = el('div', { class: 'stack' }, list, name === 'by' && el('label', { class: 'stack' }, day_name, day));
+    amount = name === 'cost' ? createAmountField(i18n, item.params?.money, type) : null,
+    root = el('div', { class: 'stack' }, list, amount?.root ?? el('label', { class: 'stack' }, day_name, day));
   let chosen = '';
   return {
     root,
@@ -78,6 +80,7 @@ function createChoices(i18n, item, name, now, type) {
           setAttr(node, 'aria-pressed', String(one === chosen));
         },
       );
+      if (amount) return amount.update(text);
       setText(day_name, i18n.t('write_day'));
       const whole = text.length > 7 ? text : '';
       if (day.value !== whole && document.activeElement !== day) day.value = whole;
