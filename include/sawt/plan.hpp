@@ -13,7 +13,8 @@
 
 namespace sawt {
 
-// What a project costs: more than `above`, and at most `upto` where there is an upper bound.
+// What a project costs: more than `above`, and at most `upto` where there is an upper bound. Both are the
+// same for an exact amount.
 struct cost_band {
     rational above;
     std::optional<rational> upto;
@@ -39,6 +40,9 @@ struct plan_project {
 
     round_number round = 0;                  // of the vote in which it was written
     std::vector<project_update> timeline{};  // oldest first; empty until progress is recorded
+
+    // For readers: "1.2" is the second project of objective 1. "" if it is void or its priority was not adopted.
+    std::string number{};
 
     project_status status() const { return timeline.empty() ? project_status::not_started : timeline.back().status; }
 };
@@ -111,7 +115,12 @@ struct strategy_plan {
 
     // Priorities that were not adopted, but for which a working group wrote projects. They are in no total.
     std::vector<plan_objective> not_adopted{};
+
+    bool counts_points = false;  // the objectives' shares are of points, not of votes
 };
+
+// A line of a SWOT board that is a question is a template's prompt, not a finding.
+bool is_swot_prompt(std::string_view line);
 
 strategy_plan plan_of(const workshop& of);
 

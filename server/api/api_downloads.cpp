@@ -31,6 +31,7 @@ void api::download(const net::request& asked, room_host* host, const answer& don
     if (!as) return done(error(400, "bad-message", asked, R"(as must be "template" or "repeat")"));
     const bool has_plan = kind.format == download_format::report || kind.format == download_format::plan;
     const bool as_adopted = has_plan && net::query_value(asked.query, "as") == "adopted";
+    const bool has_annex = kind.format != download_format::report || net::query_value(asked.query, "annex") != "0";
     const auto delimiter_name =
         kind.format == download_format::csv ? net::query_value(asked.query, "delimiter") : std::nullopt;
     const auto delimiter = exporting::csv_delimiter_named(delimiter_name.value_or(""));
@@ -41,10 +42,11 @@ void api::download(const net::request& asked, room_host* host, const answer& don
         if (!is_id(*id)) return done(error(400, "bad-message", asked, "progress must be an id"));
         progress = [shown = exports_.add(host->code() + *id)](int percent) { *shown = percent; };
     }
-    auto make = [this, asked, code = host->code(), signer = host->signer(), kind, as = *as, as_adopted, delimiter,
-                    progress, done] {
+    auto make = [this, asked, code = host->code(), signer = host->signer(), kind, as = *as, as_adopted, has_annex,
+                    delimiter, progress, done] {
         auto made = make_download(rooms_.log(), code, kind.format,
-            {std::string(download_language(asked, kind.format)), &signer, {}, as, delimiter, progress, as_adopted});
+            {std::string(download_language(asked, kind.format)), &signer, {}, as, delimiter, progress, as_adopted,
+                has_annex});
         if (!made) {
             spdlog::error("download of {}: {}", code, made.error().message());
             return done(error(500, "server-error", asked));

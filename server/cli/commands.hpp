@@ -74,6 +74,7 @@ struct export_options : log_options {
     std::string item;             // the vote whose ballots are exported
     std::uint32_t round = 0;      // of that vote; 0 for the official one
     std::string passphrase_file;  // for a workshop file; "" for none
+    bool omits_annex = false;     // of the report
 };
 
 int write_export(const export_options& with);

@@ -26,6 +26,7 @@ void add_export_command(CLI::App& app, int& status) {
             "For an agenda: template removes options that came from participants, repeat keeps them. For plan and report: adopted leaves out later status and news")
         ->check(CLI::IsMember({"template", "repeat", "adopted"}))
         ->capture_default_str();
+    exporting->add_flag("--no-annex", exported.omits_annex, "For report: leave out the annex for auditors");
     exporting->add_option("--lang", exported.language, "Language of the export (default: the workshop's first)")
         ->check(CLI::IsMember(sawt::language_codes()));
     exporting->add_option(

@@ -28,6 +28,7 @@ std::optional<std::string> export_option_problem(const export_options& with, con
         return "--item and --round need --format blt, preflib, pabulib or abif";
     if (with.as == "adopted" && format != "plan" && format != "report")
         return "--as adopted needs --format plan or report";
+    if (with.omits_annex && format != "report") return "--no-annex needs --format report";
     if (!with.passphrase_file.empty() && format != "workshop" && format != "template")
         return "--passphrase-file needs --format workshop or template";
     if (with.delimiter.empty()) return std::nullopt;

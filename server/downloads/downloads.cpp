@@ -116,9 +116,9 @@ boost::system::result<exporting::minutes> minutes_with_images(const entry_pass& 
     return told;
 }
 
-std::string report_html(const exporting::minutes& told, std::string_view language) {
+std::string report_html(const exporting::minutes& told, std::string_view language, bool has_annex = true) {
     const std::string fonts = font_faces();
-    return exporting::report_of(told, {std::string(language), fonts, &platform::local_offset}).html;
+    return exporting::report_of(told, {std::string(language), fonts, &platform::local_offset, has_annex}).html;
 }
 
 // The public plan page as a file.
@@ -221,7 +221,7 @@ boost::system::result<platform::file> make_illustrated(
     if (format == download_format::hand_over) return make_hand_over(entries, *told, on.signer);
     auto file = platform::file::scratch();
     if (!file) return file.error();
-    file->write(report_html(*told, on.language));
+    file->write(report_html(*told, on.language, on.has_annex));
     if (const auto failed = file->finish()) return failed;
     return file;
 }

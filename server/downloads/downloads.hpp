@@ -49,6 +49,7 @@ struct download_terms {
     std::optional<char> delimiter{};              // of the CSV file, in place of the language's
     std::function<void(int percent)> progress{};  // called with rising values, and with 100 once the file is complete
     bool as_adopted = false;                      // of the report and the Word file: without later status and news
+    bool has_annex = true;                        // of the report: the material for auditors
 };
 
 // Blocks.

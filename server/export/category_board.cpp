@@ -13,15 +13,15 @@ namespace sawt::exporting {
 
 namespace {
 
-bool is_in_category(const decision& of, std::string_view term, const std::string& id) {
-    const nlohmann::json& ids = at(of.result, {"categories", term});
-    return std::find(ids.begin(), ids.end(), id) != ids.end();
-}
-
 // A page is too narrow for more than three columns of sentences.
 std::size_t board_columns(std::size_t categories) { return categories == 2 || categories == 4 ? 2 : 3; }
 
 }  // namespace
+
+bool is_in_category(const decision& of, std::string_view term, const std::string& id) {
+    const nlohmann::json& ids = at(of.result, {"categories", term});
+    return std::find(ids.begin(), ids.end(), id) != ids.end();
+}
 
 std::vector<idea_stack> stacks_of(const decision& of) {
     std::vector<idea_stack> all;

@@ -18,6 +18,8 @@ struct idea_stack {
 // Of a round of written responses that has a result. The most frequent come first.
 std::vector<idea_stack> stacks_of(const decision& of);
 
+bool is_in_category(const decision& of, std::string_view term, const std::string& id);
+
 struct category_board {
     struct card {
         std::string text;  // merged ideas are joined by " = "

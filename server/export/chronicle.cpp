@@ -19,12 +19,22 @@ bool chronicle::add(std::string_view line, const hash& leaf) {
     }
     const auto* command = std::get_if<act>(&what->what);
     std::string removed_from = command != nullptr && command->what == deed::remove ? deck_of(command->item) : "";
+    auto event = command == nullptr ? std::nullopt : begin_event(state_, *what, *command);
     const applied did = state_.apply(*what, leaf);
     if (did.done == deed::reset) refused_ballots_.clear();
     remember(*what, did);
+    note_history(std::move(event), did);
     note_images(did);
     if (did.done == deed::remove) steps_.back().deck = std::move(removed_from);
     return true;
+}
+
+void chronicle::note_history(std::optional<result_event> event, const applied& did) {
+    if (did.done == deed::reset) history_.clear();
+    if (did.done == deed::remove || did.done == deed::replace)
+        std::erase_if(history_, [&](const result_event& one) { return one.item == steps_.back().item; });
+    if (!event || !did.done) return;
+    if (auto finished = finish_event(state_, *std::move(event))) history_.push_back(*std::move(finished));
 }
 
 void chronicle::note_images(const applied& did) {
@@ -46,7 +56,6 @@ std::string chronicle::deck_of(std::string_view item) const {
 }
 
 void chronicle::remember(const entry& what, const applied& did) {
-    if (fates_.empty()) began_ = what.at;
     until_ = std::max(until_, what.at);
     std::uint16_t fate = did.repeats != 0 ? is_repeated : is_done;
     if (did.refused && did.repeats == 0) {

@@ -3,6 +3,8 @@
 // lines a second time, one by one, so that no table of a long log ever stands in memory. Pure; one owner.
 #pragma once
 
+#include "server/export/result_history.hpp"
+
 #include <sawt/workshop.hpp>
 
 #include <map>
@@ -47,10 +49,12 @@ public:
     bool needs_newer_version() const { return needs_newer_version_; }  // that is why add() was false
 
     const workshop& state() const { return state_; }
-    utc_seconds began() const { return began_; }
     utc_seconds until() const { return until_; }
 
     const std::vector<step>& steps() const { return steps_; }
+
+    // In order, since the last clean start.
+    const std::vector<result_event>& history() const { return history_; }
 
     // The newest of its kind, of one round.
     const step* last_step(deed what, std::string_view item, round_number round) const;
@@ -83,12 +87,14 @@ public:
 
 private:
     void remember(const entry& what, const applied& did);
+    void note_history(std::optional<result_event> event, const applied& did);
     void note_images(const applied& did);
     std::string deck_of(std::string_view item) const;
     void remember_act(const entry& what, const act& done, const applied& did);
 
     workshop state_;
-    utc_seconds began_ = 0, until_ = 0;
+    utc_seconds until_ = 0;
+    std::vector<result_event> history_;
     std::vector<step> steps_;
     std::vector<std::uint16_t> fates_;  // by entry: 0 done, 1 repeated, and from 2 on why it was refused
     std::vector<std::string> reasons_;

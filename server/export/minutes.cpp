@@ -90,6 +90,7 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
     told.speaks = speaking_round(it) == round.number;
     told.status = round.status;
     told.revealed = round.revealed;
+    told.is_announced = round.is_announced;
     if (const step* opened = of.last_step(deed::open, it.plan.id, round.number)) told.opened = *opened;
     if (const step* closed = closing_step(of, it.plan.id, round.number, told.opened);
         closed != nullptr && round.status == item_status::closed)
@@ -107,8 +108,12 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
         round.stacks.all().empty() ? told.result : to_json(merged.total, merged.cast, round.box->entitled(), {}),
         told.decided, round.status, name_all);
     told.chart = chart_model_of(it.plan, told.result, told.decided, round.status, told.sheet);
-    for (const amendment& one : it.amended)
-        if (one.round == round.number) told.amended.push_back(one);
+    std::vector<amendment> amended = it.amended;
+    std::erase_if(amended, [&](const amendment& one) { return one.round != round.number; });
+    const auto& languages = of.state().plan().languages;
+    text_changes changes = text_changes_of(amended, languages.empty() ? "" : languages.front());
+    told.amended = std::move(changes.edits);
+    told.translations = std::move(changes.translations);
     told.groups = cuts_of(it.plan, shown.groups);
     told.by_name = named_ballots(of, it, round);
     told.stacks = told_stacks(it.plan, round);
@@ -172,6 +177,7 @@ std::uint64_t decision::refused_ballots() const {
 }
 
 bool minutes::summarises(const decision& vote) const {
+    if (vote.plan.runoff_of) return false;
     return decides(vote.plan) || std::ranges::none_of(decisions, [](const decision& one) {
         return decides(one.plan) && one.status == item_status::closed;
     });
@@ -180,6 +186,12 @@ bool minutes::summarises(const decision& vote) const {
 const decision* minutes::of(std::string_view item, round_number round) const {
     const auto found = std::find_if(decisions.begin(), decisions.end(),
         [&](const decision& one) { return one.plan.id == item && one.round == round; });
+    return found == decisions.end() ? nullptr : &*found;
+}
+
+const decision* minutes::of(std::string_view item) const {
+    const auto found =
+        std::ranges::find_if(decisions, [&](const decision& one) { return one.plan.id == item && one.speaks; });
     return found == decisions.end() ? nullptr : &*found;
 }
 
@@ -202,13 +214,13 @@ minutes minutes_of(const chronicle& of, utc_seconds now) {
     minutes told;
     told.code = state.code();
     told.plan = state.plan();
-    told.began = of.began();
     told.until = of.until();
     told.entries = state.last();
     told.root = to_hex(state.root());
     told.voters = state.voters();
     if (!state.plan().groups.empty()) told.joined = joined_groups(state);
     told.steps = of.steps();
+    told.history = of.history();
     told.ends_early = of.ends_early();
     std::size_t number = 0;
     for (const auto& it : state.items()) {
@@ -221,6 +233,10 @@ minutes minutes_of(const chronicle& of, utc_seconds now) {
         }
     }
     told.strategy = strategy_record_of(state, std::max(now, of.until()));
+    told.began = told.ended = told.strategy.held > 0 ? told.strategy.held : state.created_at();
+    for (const auto& it : state.items())
+        for (const vote_round& round : it->rounds)
+            told.ended = std::max({told.ended, round.opened_at, round.closed_at});
     if (state.has_cards()) name_helpers(of, told.strategy.plan);
     told.questions = public_questions(state.questions());
     told.withheld_questions = state.questions().all().size() - told.questions.size();

@@ -5,6 +5,7 @@
 
 #include "server/export/chronicle.hpp"
 #include "server/export/document_images.hpp"
+#include "server/export/text_changes.hpp"
 
 #include <sawt/chart_model.hpp>
 #include <sawt/explain.hpp>
@@ -59,6 +60,7 @@ struct decision {
     bool speaks = false;      // for the vote, in one line: the round that stands, else the one that tells why none does
     item_status status = item_status::waiting;
     bool revealed = false;
+    bool is_announced = false;  // of a runoff, as in vote_round
     std::optional<step> opened,
         closed;  // the newest of each; a round that was opened again is not closed until it is closed again
     std::size_t times_opened = 0;
@@ -71,7 +73,8 @@ struct decision {
     verdict decided;
     sawt::sheet sheet;  // which says something only of a closed round, and names all that is adopted
     chart_model chart;
-    std::vector<amendment> amended;  // wordings that changed when there were ballots
+    std::vector<amendment> amended;  // original wordings that changed when there were ballots
+    translation_changes translations;
     std::vector<group_cut> groups;
     std::vector<named_ballot> by_name;  // by name or code, of those that count; empty unless the vote has them
     std::vector<std::vector<std::string>> stacks;  // texts that were put together, without covered ones
@@ -115,7 +118,9 @@ std::uint32_t card_in_name(std::string_view name);
 struct minutes {
     std::string code;
     agenda plan;  // as prepared
-    utc_seconds began = 0, until = 0;
+    // The meeting, from the first opening of a vote to the last close. Before any vote, both are its creation.
+    utc_seconds began = 0, ended = 0;
+    utc_seconds until = 0;  // the last entry
     entry_number entries = 0;
     bool ends_early = false;  // a secret vote was open, so what follows its opening is not in here
     std::string root;         // of the log's tree, in hexadecimal
@@ -124,6 +129,7 @@ struct minutes {
     std::vector<item> items;          // as they stand now, in agenda order
     std::vector<decision> decisions;  // in agenda order, rounds in theirs
     std::vector<step> steps;
+    std::vector<result_event> history;
     strategy_record strategy;
     std::vector<public_question> questions;  // most votes first
     std::uint64_t withheld_questions = 0;    // pending or hidden
@@ -132,7 +138,11 @@ struct minutes {
 
     const decision* of(std::string_view item, round_number round) const;
 
-    // Whether a summary lists the vote. It leaves out the polls of a meeting that has held a vote to decide something.
+    // The round that speaks for a vote; null if there is no such vote.
+    const decision* of(std::string_view item) const;
+
+    // Whether a summary lists the vote. It leaves out runoffs, which belong to the vote whose tie they settle, and the
+    // polls of a meeting that has held a vote to decide something.
     bool summarises(const decision& vote) const;
 };
 

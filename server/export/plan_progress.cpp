@@ -1,6 +1,7 @@
 #include "server/export/plan_progress.hpp"
 
 #include "server/export/html.hpp"
+#include "server/export/strategy_parts.hpp"
 #include "server/export/words.hpp"
 
 #include <algorithm>
@@ -26,7 +27,8 @@ strategy_cell status_cell(const voice& in, project_status status) {
 }
 
 strategy_cell project_cell(const plan_project& project) {
-    return {project.what.empty() ? project.id : project.what, ""};
+    const std::string& number = project.number.empty() ? project.id : project.number;
+    return {project.what.empty() ? number : project.what, ""};
 }
 
 bool has_language(const local_text& text, std::string_view language) {
@@ -105,8 +107,8 @@ strategy_part progress_part(const voice& in, const strategy_plan& plan, utc_seco
                 .missing = true,
                 .status = "overdue"};
         }
-        part.table.rows.push_back({{in.number(std::uint64_t{part.table.rows.size() + 1}), ""}, project_cell(*one),
-            status_cell(in, one->status()), deadline, {latest_news_text(in, *one), ""}});
+        part.table.rows.push_back({number_cell(in, *one), project_cell(*one), status_cell(in, one->status()), deadline,
+            {latest_news_text(in, *one), ""}});
     }
     const auto add_total = [&](std::string_view status, std::string_view name, std::uint64_t count) {
         part.totals.push_back({status, in(words::pair, name, in.number(count)), count});

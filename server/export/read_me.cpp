@@ -31,7 +31,7 @@ std::string read_me(const minutes& of, const time_zone& zone, bool proven, bool 
         if (of.ends_early) all += rule(in(words::ends_early, std::to_string(of.entries)));
         all += "\n" + rule(in(words::decided));
         for (const decision& one : of.decisions)
-            if (one.speaks)
+            if (one.speaks && !one.plan.runoff_of)
                 all += "- " + in.text(one.plan.title) + "\n  " +
                     rule(one.status == item_status::closed ? without_isolates(outcome_text(in, one))
                                                            : std::string(status_name(in, one.status)));

@@ -158,4 +158,19 @@ std::string amendment_text(const voice& in, const amendment& what) {
     return in(words::amended, rational(what.ballots), isolated(in.text(what.before)), isolated(in.text(what.after)));
 }
 
+std::string translations_text(const voice& in, const translation_changes& what) {
+    if (what.texts == 0) return {};
+    std::string languages;
+    for (const std::string& code : what.languages) {
+        const auto name = find_word("language_" + code);
+        languages.append(languages.empty() ? "" : in(words::and_)).append(name ? in(*name) : code);
+    }
+    std::string text = in(words::translated, rational(what.texts), languages);
+    for (const auto& [before, after] : what.corrected)
+        text.append(" ").append(in(words::translation_was, isolated(before), isolated(after)));
+    return text;
+}
+
+std::string quoted_name(const voice& in, std::string name) { return in(words::quoted, isolated(std::move(name))); }
+
 }  // namespace sawt::exporting

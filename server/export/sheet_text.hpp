@@ -46,4 +46,10 @@ std::string refused_text(const voice& in, const decision& of);
 // "Changed when 34 had voted: “Neighbouring countries” became “Jordan, Egypt”"
 std::string amendment_text(const voice& in, const amendment& what);
 
+// One line for all translations since voting began; "" if there were none.
+std::string translations_text(const voice& in, const translation_changes& what);
+
+// A name in quotation marks and isolates.
+std::string quoted_name(const voice& in, std::string name);
+
 }  // namespace sawt::exporting

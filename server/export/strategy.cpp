@@ -1,6 +1,7 @@
 #include "server/export/strategy.hpp"
 
 #include "server/export/html.hpp"
+#include "server/export/objective_text.hpp"
 #include "server/export/plan_progress.hpp"
 #include "server/export/strategy_parts.hpp"
 #include "server/export/words.hpp"
@@ -39,11 +40,11 @@ strategy_part objectives(const voice& in, const strategy_plan& plan) {
     for (const word head : {words::number_sign, words::plan_objective, words::plan_support, words::plan_lead,
              words::plan_step, words::plan_cost, words::plan_sign})
         part.table.heads.emplace_back(in(head));
-    part.table.widths = {5, 27, 11, 14, 18, 12, 13};
+    part.table.widths = {5, 27, 15, 12, 15, 13, 13};
     std::uint64_t number = 0;
     for (const plan_objective& one : plan.objectives) {
         const plan_project none, *first = leading(one), &project = first == nullptr ? none : *first;
-        const std::string share = share_text(in, one);
+        const std::string share = share_text(in, plan.counts_points, one.share), people = people_text(in, plan, one);
         if (!one.annulled.empty()) {
             auto& row = part.table.rows.emplace_back(part.table.heads.size());
             row[0].text = in.number(++number);
@@ -53,10 +54,9 @@ strategy_part objectives(const voice& in, const strategy_plan& plan) {
         strategy_cell lead = cell_or(in, project.lead, words::plan_nobody);
         lead.beneath = project.what;
         std::vector<std::string> notes = lines_in(in, one.answers);
-        if (!one.tied_with.empty()) notes.emplace_back(in(words::plan_by_tie_break));
+        if (std::string tie = tie_label(in, one); !tie.empty()) notes.push_back(std::move(tie));
         part.table.rows.push_back({{in.number(++number), ""}, {in.text(one.text), joined(notes, " · ")},
-            {share.empty() ? people_text(in, one) : share, share.empty() ? "" : people_text(in, one)}, lead,
-            step_cell(in, project),
+            {share.empty() ? people : share, share.empty() ? "" : people}, lead, step_cell(in, project),
             cell_or(in, project.cost ? cost_text(in, *project.cost, plan.money) : "", words::plan_to_fill),
             cell_or(in, project.sign, words::plan_to_fill)});
     }
@@ -74,7 +74,7 @@ strategy_table project_table(const voice& in, const strategy_plan& plan, const p
         std::vector<std::string> beneath;
         if (each.is_chosen) beneath.emplace_back(in(words::plan_chosen));
         if (!each.helpers.empty()) beneath.push_back(helpers_text(in, each, with_names));
-        table.rows.push_back({{each.id, ""},
+        table.rows.push_back({number_cell(in, each),
             {each.what.empty() ? std::string(in(words::plan_to_fill)) : each.what, joined(beneath, " · "),
                 each.what.empty()},
             cell_or(in, each.lead, words::plan_nobody), cell_or(in, each.with, words::plan_nobody),
@@ -125,12 +125,8 @@ std::string joined(const std::vector<std::string>& texts, std::string_view betwe
     return all;
 }
 
-std::string share_text(const voice& in, const plan_objective& of) {
-    return of.share ? in.percent(to_percent(*of.share)) : "";
-}
-
-std::string people_text(const voice& in, const plan_objective& of) {
-    return of.people > 0 ? in(words::plan_people, rational(of.people)) : "";
+strategy_cell number_cell(const voice& in, const plan_project& of) {
+    return {of.number.empty() ? "–" : in.digits(of.number), ""};
 }
 
 std::string annulment_text(const voice& in, const plan_objective& of) {
@@ -152,7 +148,7 @@ std::string total_text(const voice& in, const strategy_plan& plan) {
         in(plan.has_chosen ? words::plan_total_chosen : words::plan_total_all, cost_text(in, *plan.cost, plan.money));
     std::vector<std::string> unknown;
     for (const plan_project* one : counted_projects(plan))
-        if (!one->cost) unknown.push_back(isolated(one->what.empty() ? one->id : one->what));
+        if (!one->cost) unknown.push_back(isolated(one->what.empty() ? number_cell(in, *one).text : one->what));
     return unknown.empty() ? text : text + " " + in(words::plan_total_without, joined(unknown, in(words::and_)));
 }
 
@@ -164,10 +160,9 @@ strategy_part chosen_projects(const voice& in, const strategy_plan& plan) {
         part.table.heads.emplace_back(in(head));
     part.table.widths = {5, 42, 19, 15, 19};
     for (const plan_project* one : counted_projects(plan))
-        part.table.rows.push_back(
-            {{in.number(std::uint64_t{part.table.rows.size() + 1}), ""}, cell_or(in, one->what, words::plan_to_fill),
-                cell_or(in, one->lead, words::plan_nobody), cell_or(in, due_text(in, one->by), words::plan_to_fill),
-                cell_or(in, one->cost ? cost_text(in, *one->cost, plan.money) : "", words::plan_to_fill)});
+        part.table.rows.push_back({number_cell(in, *one), cell_or(in, one->what, words::plan_to_fill),
+            cell_or(in, one->lead, words::plan_nobody), cell_or(in, due_text(in, one->by), words::plan_to_fill),
+            cell_or(in, one->cost ? cost_text(in, *one->cost, plan.money) : "", words::plan_to_fill)});
     return part;
 }
 
@@ -186,12 +181,11 @@ strategy_part objective_part(
         return part;
     }
     std::vector<std::string> why;
-    if (const std::string share = share_text(in, one); !share.empty()) why.push_back(in(words::plan_got, share));
-    if (one.people > 0) why.push_back(people_text(in, one));
+    if (std::string support = support_text(in, plan, one); !support.empty()) why.push_back(std::move(support));
     if (one.ideas > 0) why.push_back(in(words::plan_ideas, rational(one.ideas)));
     if (!one.answers.empty()) why.push_back(in(words::plan_answers, joined(lines_in(in, one.answers), " · ")));
     if (!why.empty()) part.paragraphs.push_back(joined(why, " · "));
-    if (!one.tied_with.empty()) part.paragraphs.push_back(tie_break_text(in, one));
+    if (std::string tie = tie_sentence(in, one); !tie.empty()) part.paragraphs.push_back(std::move(tie));
     if (leading(one) == nullptr) {
         part.paragraphs.emplace_back(in(words::plan_no_project));
         return part;
@@ -252,14 +246,13 @@ std::string due_text(const voice& in, std::string_view by) {
     return text + " " + in.digits(by.substr(0, 4));
 }
 
-std::string tie_break_text(const voice& in, const plan_objective& of) {
-    return of.tied_with.empty() ? "" : in(words::plan_tie_break, joined(lines_in(in, of.tied_with), in(words::and_)));
-}
-
 std::string cost_text(const voice& in, const cost_band& cost, const std::string& money) {
     const std::string above = in.number(cost.above), unit = money.empty() ? "" : " " + money;
     if (!cost.upto) return in(words::plan_cost_above, above + unit);
     const std::string upto = in.number(*cost.upto) + unit;
+    // Without an isolate, a Latin currency would turn the amount left to right, unlike the ranges beside it.
+    if (*cost.upto == cost.above)
+        return above + (in.is_right_to_left() && !money.empty() ? " " + isolated(money) : unit);
     return cost.above == 0 ? in(words::plan_cost_upto, upto) : in(words::plan_cost_between, above, upto);
 }
 
@@ -280,6 +273,7 @@ strategy strategy_of(const voice& in, const strategy_record& told, bool with_nam
     all.people = in(words::pair, in(words::people_joined), in.number(told.voters));
     if (told.is_sample) all.sample = in(words::sample);
     if (plan.is_tracked) all.parts.push_back(progress_part(in, plan, told.now));
+    if (!plan.objectives.empty()) all.parts.push_back(written_summary(in, told, plan));
     if (plan.has_chosen) all.parts.push_back(chosen_projects(in, plan));
     all.parts.push_back(objectives(in, plan));
     std::uint64_t number = 0;

@@ -116,10 +116,7 @@ template <class Project> auto free_answers(Project& of) {
 // A month or a day as people write it: "January 2027", "15 February 2027".
 std::string due_text(const voice& in, std::string_view by);
 
-// Why a tied option is an objective; "" unless the facilitator's tie-break adopted it.
-std::string tie_break_text(const voice& in, const plan_objective& of);
-
-// "10,000 to 50,000 EUR"
+// "10,000 to 50,000 EUR", or "35,000 EUR" for an exact amount
 std::string cost_text(const voice& in, const cost_band& cost, const std::string& money);
 
 // As a part of an HTML page, from headings of the second level down.

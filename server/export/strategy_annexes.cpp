@@ -58,8 +58,8 @@ strategy_part original_wording(const voice& in, const minutes& told) {
         project_answers now = answer_texts(in, *as_shown[i], plan.money);
         for (const auto& [question, text] : original_texts(in, one, plan.money))
             if (!text.empty() && text != now[question])
-                part.table.rows.push_back(
-                    {{one.id, ""}, {std::string(in(questions.at(question))), ""}, {text, ""}, {now[question], ""}});
+                part.table.rows.push_back({number_cell(in, one), {std::string(in(questions.at(question))), ""},
+                    {text, ""}, {now[question], ""}});
     }
     return part;
 }
@@ -84,6 +84,7 @@ strategy_table votes_table(const voice& in, const minutes& told, bool is_summary
         table.heads.emplace_back(in(head));
     for (const decision& one : told.decisions) {
         if (!one.speaks || is_by_tables(one.plan) || (is_summary && !told.summarises(one))) continue;
+        if (is_unrelated_poll(told, one.plan)) continue;
         table.rows.push_back({{in.number(std::uint64_t{table.rows.size() + 1}), ""},
             {in.text(one.plan.title), std::string(method_name(in, one.plan.method))}, {came_to(in, one), ""},
             {ballots_text(in, one), ""}, {one.check, ""}});

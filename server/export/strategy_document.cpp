@@ -1,10 +1,12 @@
 // The chapters of the strategy document, in their order. A chapter for which the log has nothing is left out.
 #include "server/export/accent.hpp"
 #include "server/export/chart_text.hpp"
+#include "server/export/history_text.hpp"
 #include "server/export/html.hpp"
 #include "server/export/plan_progress.hpp"
 #include "server/export/sheet_text.hpp"
 #include "server/export/strategy_parts.hpp"
+#include "server/export/swot_analysis.hpp"
 #include "server/export/words.hpp"
 
 #include <algorithm>
@@ -15,7 +17,6 @@ namespace sawt::exporting {
 namespace {
 
 constexpr std::size_t chart_rows_on_page = 20, long_label_rows_on_page = 10, long_label_length = 75;
-constexpr std::size_t groups_in_table = 4;
 
 using document_parts = std::vector<strategy_part>;
 
@@ -28,7 +29,9 @@ strategy_part subsection(strategy_part part) {
 
 document_parts summary_chapter(
     const voice& in, const minutes& told, const strategy_plan& plan, const std::string& people) {
-    document_parts parts{{std::string(in(words::document_summary)), {people}, {}, {}}};
+    document_parts parts{plan.objectives.empty()
+            ? strategy_part{std::string(in(words::document_summary)), {people}, {}, {}}
+            : written_summary(in, told.strategy, plan)};
     strategy_part& summary = parts.front();
     summary.begins_page = true;
     if (told.strategy.omits_progress) summary.paragraphs.emplace_back(in(words::plan_as_adopted_is));
@@ -37,21 +40,11 @@ document_parts summary_chapter(
         if (summary.table.rows.empty()) summary.paragraphs.emplace_back(in(words::plan_none));
         return parts;
     }
-    if (!plan.item.empty())
-        summary.paragraphs.push_back(in(words::document_voted, in.number(plan.ballots), in.number(plan.voters)));
-    if (plan.cost && !plan.has_chosen) summary.paragraphs.push_back(total_text(in, plan));
     parts.push_back(subsection(adopted_priorities(in, plan)));
     if (!plan.has_chosen) return parts;
     parts.push_back(subsection(chosen_projects(in, plan)));
-    parts.back().table.widths = {5, 31, 19, 18, 27};
+    parts.back().table.widths = {7, 29, 19, 18, 27};
     return parts;
-}
-
-std::string merged_groups_text(const voice& in, const minutes& told, const std::vector<group_cut>& groups) {
-    std::vector<std::string> names;
-    for (const group_cut& cut : groups)
-        for (const std::string& id : cut.merged) names.push_back(isolated(group_name(in, told.plan, id)));
-    return names.empty() ? "" : in(words::small_together, joined(names, in(words::and_)));
 }
 
 document_parts participants_chapter(const voice& in, const minutes& told) {
@@ -67,79 +60,21 @@ document_parts participants_chapter(const voice& in, const minutes& told) {
     return {part};
 }
 
-category_board prepared_board(const voice& in, const swot_board& lines) {
-    category_board board{{}, 2};
-    for (const auto& [name, list] :
-        {std::pair{words::strengths, &lines.strengths}, std::pair{words::weaknesses, &lines.weaknesses},
-            std::pair{words::opportunities, &lines.opportunities}, std::pair{words::threats, &lines.threats}}) {
-        board.fields.push_back({"", std::string(in(name))});
-        for (const swot_line& line : *list) board.fields.back().cards.push_back({in.text(line.text), ""});
-    }
-    const bool is_empty = std::ranges::all_of(board.fields, [](const auto& field) { return field.cards.empty(); });
-    return is_empty ? category_board{} : board;
-}
-
-// The prepared SWOT boards, and the boards that participants filled.
-document_parts analysis_chapters(const voice& in, const minutes& told) {
-    document_parts parts;
-    const auto add = [&](const item& of, word source, category_board board) {
+// The SWOT analysis, and the other boards that participants filled.
+document_parts analysis_chapter(const voice& in, const minutes& told) {
+    document_parts parts{{std::string(in(words::document_analysis)), {}, {}, {}}};
+    const auto add = [&](word title, std::vector<std::string> paragraphs, category_board board) {
         if (!board.fields.empty())
-            parts.push_back({isolated(in.text(of.title)), {std::string(in(source))}, {}, {}, false, std::move(board)});
+            parts.push_back(
+                subsection({std::string(in(title)), std::move(paragraphs), {}, {}, false, std::move(board)}));
     };
-    for (const item& one : told.items)
-        if (one.kind == item_kind::swot) add(one, words::document_prepared, prepared_board(in, one.lines));
+    swot_analysis swot = swot_analysis_of(in, told);
+    add(words::document_swot, {swot.source}, std::move(swot.board));
     for (const decision& one : told.decisions)
-        if (has_final_result(one)) add(one.plan, words::document_added, category_board_of(in, one));
-    return parts;
-}
-
-strategy_table group_figures_table(
-    const voice& in, const minutes& told, const decision& of, std::span<const group_cut> groups) {
-    const int width = 16;
-    strategy_table table{
-        {std::string(in(words::option))}, {100 - width * static_cast<int>(groups.size())}, {}, table_layout::figures};
-    std::vector<std::size_t> options;
-    for (const chart_row& row : of.chart.rows)
-        if (const std::size_t number = number_of(of, row.id); number > 0) {
-            options.push_back(number - 1);
-            table.rows.push_back({{(of.adopts(row.id) ? "★ " : "") + isolated(label_of(in, of, row.id)), "", false,
-                of.is_void(row.id)}});
-        }
-    double most = 0;
-    for (const group_cut& cut : of.groups)
-        for (const group_figure& figure : cut.figures) most = std::max(most, figure.fill);
-    for (const group_cut& cut : groups) {
-        table.heads.push_back(group_name(in, told.plan, cut.id));
-        table.widths.push_back(width);
-        std::vector<sheet_cell> cells;
-        cells.reserve(cut.figures.size());
-        for (const group_figure& figure : cut.figures) cells.push_back(figure.value);
-        const auto texts = column_texts(in, of, cells);
-        for (std::size_t row = 0; row < options.size(); ++row)
-            table.rows[row].push_back({.text = texts[options[row]],
-                .beneath = "",
-                .tint = most > 0 ? cut.figures[options[row]].fill / most : 0});
-    }
-    return table;
-}
-
-document_parts group_sections(const voice& in, const minutes& told, const decision& of) {
-    std::vector<group_cut> groups;
-    std::ranges::copy_if(of.groups, std::back_inserter(groups),
-        [](const group_cut& cut) { return cut.ballots > 0 && !cut.figures.empty(); });
-    if (groups.size() < 2 || of.sheet.tables.empty()) return {};
-    document_parts parts{subsection({std::string(in(words::document_groups)), {}, {}, {}})};
-    for (const local_text* text : {&of.why.common, &of.why.divides, &of.why.equal})
-        if (!text->empty()) parts.front().paragraphs.push_back(in.text(*text));
-    for (std::span<const group_cut> left(groups); !left.empty();) {
-        const std::size_t tables = (left.size() + groups_in_table - 1) / groups_in_table,
-                          count = (left.size() + tables - 1) / tables;
-        parts.push_back({"", {}, group_figures_table(in, told, of, left.first(count)), {}});
-        left = left.subspan(count);
-    }
-    parts.back().notes = {merged_groups_text(in, told, of.groups)};
-    if (group_figures_are_places(of.plan)) parts.back().notes.emplace_back(in(words::figures_are_places));
-    return parts;
+        if (has_final_result(one) && !collects_swot(one.plan))
+            add(words::document_room_ideas, {question_text(in, one), std::string(in(words::document_added))},
+                category_board_of(in, one));
+    return parts.size() > 1 ? parts : document_parts{};
 }
 
 strategy_part result_part(
@@ -155,30 +90,41 @@ strategy_part result_part(
     return part;
 }
 
-// The votes that led to a plan with projects are in the plan itself, and its polls are in the annex.
+// A strategy has no polls, and the votes that led to its projects are in the plan itself. A runoff is told with the
+// vote whose tie it settled.
 bool has_own_section(const decision& of, const strategy_plan& plan) {
-    if (!has_final_result(of) || !of.has_result()) return false;
-    if (counted_projects(plan).empty()) return true;
-    const bool is_carried = std::ranges::any_of(of.plan.options, [](const option& one) { return !one.from.empty(); });
-    return decides(of.plan) && !is_carried;
+    if (!has_final_result(of) || !of.has_result() || of.plan.runoff_of) return false;
+    if (plan.objectives.empty()) return true;
+    return decides(of.plan) && (counted_projects(plan).empty() || !has_carried_options(of.plan));
 }
 
 // The vote on the priorities, and then a chapter for each purpose of the other votes.
 document_parts results_chapter(const voice& in, const minutes& told, const strategy_plan& plan) {
     document_parts parts;
     const decision* priorities = told.of(plan.item, plan.round);
+    const std::vector<history_line> history = history_of(in, told);
+    const auto section = [&](const decision& of, std::string title, std::string lead) {
+        strategy_part part = result_part(in, told, of, std::move(title), std::move(lead));
+        for (const history_line& line : history)
+            if (line.vote == &of && line.kind == "runoff" && !of.decided.runoffs.empty())
+                part.paragraphs.push_back(line.text);
+        return part;
+    };
     if (priorities != nullptr) {
-        parts.push_back(result_part(
-            in, told, *priorities, std::string(in(words::document_priorities)), in.text(priorities->plan.title)));
+        parts.push_back(
+            section(*priorities, std::string(in(words::document_priorities)), question_text(in, *priorities)));
         append_parts(parts, group_sections(in, told, *priorities));
     }
+    std::uint64_t decisions = 0;
     for (const auto& [purpose, name] :
         {std::pair{vote_purpose::motion, words::document_resolutions},
             std::pair{vote_purpose::selection, words::decided}, std::pair{vote_purpose::poll, words::document_polls}}) {
         document_parts votes;
         for (const decision& one : told.decisions)
             if (&one != priorities && purpose_of(one.plan) == purpose && has_own_section(one, plan))
-                votes.push_back(subsection(result_part(in, told, one, isolated(in.text(one.plan.title)), "")));
+                votes.push_back(subsection(plan.objectives.empty()
+                        ? section(one, isolated(in.text(one.plan.title)), "")
+                        : section(one, in(words::document_decision, in.number(++decisions)), question_text(in, one))));
         if (!votes.empty()) parts.push_back({std::string(in(name)), {}, {}, {}});
         append_parts(parts, std::move(votes));
     }
@@ -210,7 +156,7 @@ strategy strategy_of(const voice& in, const minutes& told) {
     const std::size_t summary_end = parts.size();
     append_parts(parts, progress_chapter(in, plan, told.strategy.now));
     append_parts(parts, participants_chapter(in, told));
-    append_parts(parts, analysis_chapters(in, told));
+    append_parts(parts, analysis_chapter(in, told));
     append_parts(parts, results_chapter(in, told, plan));
     append_parts(parts, project_chapters(in, told, plan));
     if (in.language() != told.strategy.language) mark_untranslated(in, told.strategy.plan, parts);

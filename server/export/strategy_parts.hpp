@@ -20,10 +20,27 @@ strategy_cell cell_or(const voice& in, std::string text, word missing);
 std::vector<const plan_project*> counted_projects(const strategy_plan& plan);
 
 std::string total_text(const voice& in, const strategy_plan& plan);
-std::string share_text(const voice& in, const plan_objective& of);
-std::string people_text(const voice& in, const plan_objective& of);
+std::string question_text(const voice& in, const decision& of);
 std::string annulment_text(const voice& in, const plan_objective& of);
 std::string helpers_text(const voice& in, const plan_project& of, bool with_names);
+
+// "1.2" for the second project of objective 1, or a dash for a project without an objective.
+strategy_cell number_cell(const voice& in, const plan_project& of);
+
+// Whether its options came from an earlier vote.
+bool has_carried_options(const item& vote);
+
+// Whether the workshop made a strategy and this poll, such as one about lunch, had no part in it.
+bool is_unrelated_poll(const minutes& told, const item& vote);
+
+// Who met and what they adopted, in a few sentences.
+strategy_part written_summary(const voice& in, const strategy_record& told, const strategy_plan& plan);
+
+// Which small groups are combined; "" if none is.
+std::string merged_groups_text(const voice& in, const minutes& told, const std::vector<group_cut>& groups);
+
+// The main differences between the groups, and each group's figures. Empty unless two groups can be compared.
+std::vector<strategy_part> group_sections(const voice& in, const minutes& told, const decision& of);
 
 // The counted projects, with leads, deadlines and costs.
 strategy_part chosen_projects(const voice& in, const strategy_plan& plan);

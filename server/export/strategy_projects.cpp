@@ -1,6 +1,7 @@
 // The strategy document's chapters on objectives and projects.
 #include "server/export/html.hpp"
 #include "server/export/html/report_parts.hpp"
+#include "server/export/objective_text.hpp"
 #include "server/export/plan_progress.hpp"
 #include "server/export/strategy_parts.hpp"
 #include "server/export/words.hpp"
@@ -37,7 +38,7 @@ strategy_part project_sheet(const voice& in, const strategy_plan& plan, const pl
     strategy_part part{"", {}, {}, {}};
     part.table.layout = table_layout::sheet;
     part.table.widths = {15, 40, 15, 30};
-    part.table.rows = {{plain_cell(of.id), title_cell(in, of)},
+    part.table.rows = {{number_cell(in, of), title_cell(in, of)},
         {label(words::plan_lead), cell_or(in, of.lead, words::plan_nobody), label(words::plan_with),
             cell_or(in, of.with, words::plan_nobody)},
         {label(words::plan_first_step), cell_or(in, of.step, words::plan_to_fill), label(words::plan_by),
@@ -91,16 +92,30 @@ template <class Add> void by_objective(const voice& in, const strategy_plan& pla
     }
 }
 
+// The ends of the ranges have a column each, so that a reader can add them up.
 strategy_part budget_part(const voice& in, const strategy_plan& plan) {
-    strategy_part part = table_part(
-        in, words::document_budget, {words::document_objective, words::plan_project, words::plan_cost}, {33, 38, 29});
+    strategy_part part =
+        table_part(in, words::document_budget, {words::number_sign, words::plan_project}, {8, 52, 20, 20});
     if (!plan.cost) return part;
-    by_objective(in, plan, [&](const strategy_cell& objective, const plan_project& one) {
-        part.table.rows.push_back({objective, title_cell(in, one), cost_cell(in, plan, one)});
+    const bool is_exact = plan.cost->upto == plan.cost->above;
+    const std::string unit = plan.money.empty() ? "" : " (" + plan.money + ")";
+    part.table.heads.push_back(std::string(in(is_exact ? words::plan_cost : words::document_at_least)) + unit);
+    if (is_exact)
+        part.table.widths = {8, 62, 30};
+    else
+        part.table.heads.push_back(std::string(in(words::document_at_most)) + unit);
+    const auto add_row = [&](strategy_cell number, strategy_cell name, const std::optional<cost_band>& cost) {
+        auto& row = part.table.rows.emplace_back(std::vector{std::move(number), std::move(name)});
+        row.push_back(cell_or(in, cost ? in.number(cost->above) : "", words::plan_to_fill));
+        if (cost && !is_exact)
+            row.push_back(plain_cell(cost->upto ? in.number(*cost->upto) : std::string(in(words::document_no_limit))));
+        row.resize(part.table.heads.size());
+    };
+    by_objective(in, plan, [&](const strategy_cell&, const plan_project& one) {
+        add_row(number_cell(in, one), title_cell(in, one), one.cost);
     });
     part.table.layout = table_layout::list_with_total;
-    part.table.rows.push_back(
-        {plain_cell(in(words::document_total)), plain_cell(""), plain_cell(cost_text(in, *plan.cost, plan.money))});
+    add_row({}, plain_cell(in(words::document_total)), plan.cost);
     if (plan.projects_without_cost > 0) part.notes.push_back(total_text(in, plan));
     return part;
 }
@@ -120,14 +135,12 @@ strategy_part framework_part(const voice& in, const strategy_plan& plan) {
 
 strategy_part adopted_priorities(const voice& in, const strategy_plan& plan) {
     strategy_part part = table_part(
-        in, words::plan_objectives, {words::number_sign, words::document_objective, words::plan_support}, {5, 68, 27});
+        in, words::plan_objectives, {words::number_sign, words::document_objective, words::plan_support}, {5, 50, 45});
     for (const plan_objective& one : plan.objectives) {
-        std::vector<std::string> support{share_text(in, one), people_text(in, one)};
-        std::erase(support, "");
-        strategy_cell name{in.text(one.text), one.tied_with.empty() ? "" : std::string(in(words::plan_by_tie_break))};
+        strategy_cell name{in.text(one.text), tie_label(in, one)};
         if (!one.annulled.empty()) name = {in.text(one.text), annulment_text(in, one), false, true};
         part.table.rows.push_back({plain_cell(in.number(std::uint64_t{part.table.rows.size() + 1})), name,
-            plain_cell(name.struck ? "" : joined(support, " · "))});
+            plain_cell(name.struck ? "" : support_text(in, plan, one))});
     }
     return part;
 }

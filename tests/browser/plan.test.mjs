@@ -8,6 +8,7 @@ import { test } from 'node:test';
 
 import { compareRounds } from '../../web/recount/compare.js';
 import { replay } from '../../web/recount/replay.js';
+import { eventfulDay } from '../plan/eventful_day.mjs';
 import { hostile, StrategyDay, written } from '../plan/strategy_day.mjs';
 import { unzipped } from '../plan/word_file.mjs';
 import { top } from '../support/packages.mjs';
@@ -96,6 +97,24 @@ inEachEngine(
         () => getComputedStyle(document.querySelector('.cards td[data-head]:last-child'), '::before').content,
       );
       assert.match(label, /\u00a0: "$/, 'French has a space before a colon');
+    });
+
+    test('gives each figure its unit, credits a runoff, and shows costs that add up', async (t) => {
+      const { day } = await eventfulDay(t),
+        stage = await Stage.open(await place.context(t), day.running);
+      await stage.page.viewport(1920, 1080);
+      for (const lang of ['ar', 'en']) {
+        await stage.setsLanguage(lang);
+        await stage.sees('the runoff', () => !!document.querySelector('.objective[data-runoff]'));
+        await settle(stage.page);
+        await stage.page.screenshot(join(folder, `plan-runoff-${lang}.png`));
+      }
+      const text = await stage.page.eval(() => document.querySelector('.plan').textContent.replace(/\p{Cf}/gu, ''));
+      for (const part of [
+        '13% of the points; 10 of 30 people gave it points · chosen by participants in a runoff, by 19 votes to 11',
+        ...['50,000 to 250,000 EUR', 'up to 10,000 EUR', '35,000 EUR', '10,000 to 50,000 EUR', '95,000 to 345,000 EUR'],
+      ])
+        assert.ok(text.includes(part), `${part} in ${text}`);
     });
 
     test('begins with the selected projects, corrected and translated, and the records page has them too', async (t) => {

@@ -218,3 +218,27 @@ TEST_CASE("a wording that changed while people voted is told with the old one, t
     CHECK(amendment_text(voice("en", false), all.decisions[0].amended.front()) ==
         "Edited after 2 people had voted: “\u2068ب\u2069” became “\u2068B, and more\u2069”");
 }
+
+TEST_CASE("the meeting lasts from the first opening to the last close, whatever is edited before or after") {
+    constexpr utc_seconds created = 1795507200, hour = 3600, week = hour * 24 * 7;
+    chronicle all;
+    const auto add = [&](utc_seconds at, event what) {
+        const std::string line = to_line({all.state().last() + 1, at, std::move(what)});
+        REQUIRE(all.add(line, leaf_hash(line)));
+    };
+    const auto command = [](deed what, local_text text = {}) {
+        act done;
+        done.what = what;
+        done.item = "priorities";
+        done.text = std::move(text);
+        return done;
+    };
+    add(created, workshop_made{"482913", tests::small_plan});
+    add(created + week, command(deed::open));
+    add(created + week + hour, command(deed::close));
+    add(created + 2 * week, command(deed::amend, {{{"ar", "أولويات"}, {"en", "Priorities"}}}));
+    const minutes told = minutes_of(all);
+    CHECK(told.began == created + week);
+    CHECK(told.ended == created + week + hour);
+    CHECK(told.until == created + 2 * week);
+}

@@ -49,21 +49,21 @@ std::string whole(const strategy& of) {
 TEST_CASE("what nobody has said yet is marked, and nothing is invented") {
     const strategy plan = told("en", true);
     REQUIRE(plan.parts.size() >= 3);
-    const auto& row = plan.parts.front().table.rows.at(0);
+    const auto& row = plan.parts.at(1).table.rows.at(0);
     CHECK(row[1].text == "Lab <&>");
-    CHECK(row[2].text == "60%");
-    CHECK(row[2].beneath == "1 person");
+    CHECK(row[2].text == "60% of the points");
+    CHECK(row[2].beneath == "1 of 1 people gave it points");
     CHECK(row[3].missing);
     CHECK(row[4].beneath == "15 February 2027");
     CHECK(row[5].text == "10,000 to 50,000 EUR");
     CHECK_FALSE(row[5].missing);
-    CHECK(told("ar", true).parts.front().table.rows.at(0)[4].beneath == "15 شباط 2027");
+    CHECK(told("ar", true).parts.at(1).table.rows.at(0)[4].beneath == "15 شباط 2027");
 }
 
 TEST_CASE("a day that stopped after the vote is worth printing") {
     const strategy plan = told("en", false);
-    CHECK(plan.parts.front().table.rows.size() == 1);
-    CHECK(plan.parts.at(1).paragraphs.back() == "No working group has proposed a project for this yet.");
+    CHECK(plan.parts.at(1).table.rows.size() == 1);
+    CHECK(plan.parts.at(2).paragraphs.back() == "No working group has proposed a project for this yet.");
 }
 
 TEST_CASE("paper has the letterhead that the agenda gives, and room for those who sign") {

@@ -208,7 +208,7 @@ test('in the Word file no run mixes directions, and a project’s sheet stays on
       );
     const sheet = xml
         .match(/<w:tbl>.*?<\/w:tbl>/g)
-        .find((table) => />1-1</.test(table) && !table.includes('<w:tblHeader/>')),
+        .find((table) => />1\.1</.test(table) && !table.includes('<w:tblHeader/>')),
       rows = sheet.split('<w:tr>').slice(1);
     assert.ok(rows[0].includes('ISO 17025'));
     assert.ok(rows.every((row) => row.includes('<w:cantSplit/>')));

@@ -145,7 +145,7 @@ test('the annex has every original value beside the present one', async () => {
   const rows = (await wordTable('fr', 'texte original')).map((row) => [row[0][0], row[2][0], row[3]?.[0]]),
     { what, lead, sign } = written[1][0];
   assert.deepEqual(
-    rows.filter(([id]) => id === '1-1').map(([, was, now]) => [was.replace(/\s/g, ' '), now?.replace(/\s/g, ' ')]),
+    rows.filter(([id]) => id === '1.1').map(([, was, now]) => [was.replace(/\s/g, ' '), now?.replace(/\s/g, ' ')]),
     [
       ['de 10 000 à 50 000 EUR', 'de 50 000 à 250 000 EUR'],
       [lead, 'اتحاد الجلود (مثال)'],
@@ -156,8 +156,8 @@ test('the annex has every original value beside the present one', async () => {
   assert.deepEqual(
     rows.slice(4).map(([id, was]) => [id, was]),
     [
-      ['2-1', 'mars 2027'],
-      ['4-1', 'février 2027'],
+      ['1.2', 'mars 2027'],
+      ['3.1', 'février 2027'],
     ],
   );
 });

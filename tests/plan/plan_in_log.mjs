@@ -78,6 +78,7 @@ export function planIn(log) {
     const all = points.flatMap((one) => Object.values(one)).reduce((a, b) => a + b, 0);
     return {
       text: option.text,
+      ballots: points.length,
       sources: (option.from ?? []).flatMap((source) => source.options),
       share: points.reduce((sum, one) => sum + (one[id] ?? 0), 0) / all,
       people: points.filter((one) => one[id] > 0).length,
@@ -97,6 +98,7 @@ export function planIn(log) {
         projects: chosenFirst(projectsOf(table)),
       });
 
+  objectives.forEach(({ projects }, at) => projects.forEach((one, i) => (one.number = `${at + 1}.${i + 1}`)));
   const projects = objectives.flatMap((one) => one.projects),
     anyChosen = projects.some(({ chosen }) => chosen);
   const counted = projects.filter(({ chosen }) => chosen || !anyChosen);

@@ -147,10 +147,10 @@ export class StrategyDay {
     return day;
   }
 
-  /** A vote from its opening to its result on the wall. @param {string} item @param {object[]} ballots one for each voter who votes */
-  async holds(item, ballots) {
+  /** A vote from its opening to its result on the wall. @param {string} item @param {object[]} ballots one for each voter who votes @param {number} [round] */
+  async holds(item, ballots, round = 1) {
     await this.desk.act('open', { item });
-    ballots.forEach((ballot, at) => this.hall[at].cast(item, ballot));
+    ballots.forEach((ballot, at) => this.hall[at].cast(item, ballot, { round }));
     await Promise.all(this.hall.map((voter) => voter.settled()));
     for (const act of ['close', 'reveal']) await this.desk.act(act, { item });
   }

@@ -52,9 +52,35 @@ function factsOf(plan, lang) {
       cost({ above: total('above'), upto: total('upto') }),
       plan.projects.filter((one) => !one.cost).map(({ what }) => what),
     ],
+    summary: [
+      plan.opened && day(plan.opened).replace(/ \(.*/, ''),
+      plan.objectives.map((one) => pick(one.text)),
+      [
+        plan.voters,
+        plan.objectives[0]?.ballots ?? 0,
+        plan.objectives.length,
+        plan.objectives.flatMap(({ projects }) => projects).length,
+        plan.projects.length,
+      ].map(number),
+    ],
+    /** A strategy leaves out the polls that had no part in it. */
+    votes: plan.votes.filter(({ id }) => plan.objectives.length === 0 || id !== 'trust'),
+    /** The points of the SWOT analysis, by quadrant. A prepared line that participants wrote too appears once. */
+    swot: ['strengths', 'weaknesses', 'opportunities', 'threats'].flatMap((name) => {
+      const prepared = plan.agenda.items
+          .flatMap(({ lines }) => lines?.[name] ?? [])
+          .map(({ text }) => [pick(text), '']),
+        written = plan.votes.flatMap(({ result: { scores, spellings, categories } }) =>
+          Object.keys(scores)
+            .filter((term) => categories?.[term]?.includes(name))
+            .sort((a, b) => scores[b] - scores[a])
+            .map((term) => [spellings?.[term] ?? term, ` (${scores[term]})`]),
+        );
+      return [...new Map([...prepared, ...written])].map((point) => point.join(''));
+    }),
     chosen: plan.projects.filter((one) => one.chosen).sort((a, b) => b.votes - a.votes),
     project: (one) => [
-      one.id,
+      one.number,
       one.what,
       one.lead,
       one.with,
@@ -69,6 +95,7 @@ function factsOf(plan, lang) {
       pick(one.text),
       one.share && percent(one.share),
       number(one.people),
+      one.ballots && number(one.ballots),
       number(one.ideas),
       one.answers.map(pick),
       one.sources,
@@ -165,9 +192,9 @@ function documentHolds(files, plan, lang) {
   );
 
   const priorities = plan.votes.find(({ id }) => id === 'priorities'),
-    votes = plan.votes.map((vote, at) => [number(at + 1), log.vote(vote)]);
+    votes = log.votes.map((vote, at) => [number(at + 1), log.vote(vote)]);
   const summary = under(words.document_summary);
-  saysOnly(proseOf(summary), number(plan.voters), priorities && number(priorities.ballots), log.total);
+  saysOnly(proseOf(summary), log.summary, log.total);
   // Beside decisions, the summary leaves polls out.
   const decisions = plan.votes.filter(({ method, decides = method !== 'words' }) => decides);
   tableHolds(summary, plan.objectives.length > 0 ? [] : decisions.map((vote, at) => [number(at + 1), log.vote(vote)]));
@@ -179,7 +206,7 @@ function documentHolds(files, plan, lang) {
   );
   tableHolds(
     selected,
-    log.chosen.map((one, at) => [number(at + 1), log.project(one), log.cost(one.cost)]),
+    log.chosen.map((one) => [log.project(one), log.cost(one.cost)]),
   );
   saysOnly(proseOf([...objectives, ...selected]), log.total);
 
@@ -192,37 +219,35 @@ function documentHolds(files, plan, lang) {
       : [...groups.map(({ id, name }) => [name, number(joined(id).length)]), number(plan.voters)],
   );
 
-  for (const { title, lines } of plan.agenda.items.filter(({ kind }) => kind === 'swot'))
-    assert.deepEqual(
-      textsOf(under(pick(title)).filter(({ style }) => style === 'ListBullet')),
-      ['strengths', 'weaknesses', 'opportunities', 'threats']
-        .flatMap((name) => lines[name] ?? [])
-        .map(({ text }) => pick(text)),
-    );
-  for (const vote of plan.votes.filter(({ params }) => params?.categories))
-    assert.deepEqual(
-      textsOf(under(pick(vote.title)).filter(({ style }) => style === 'ListBullet')).sort(),
-      [...log.bars(vote)].map(([text, count]) => `${text} (${count})`).sort(),
-    );
+  assert.deepEqual(textsOf(under(words.document_swot).filter(({ style }) => style === 'ListBullet')), log.swot);
 
   // The explanations of a count have tests of their own, so only their numbers are compared here.
   const numbersIn = (paragraphs) =>
     paragraphs.flatMap(({ text }) => text.replace(priorities.check, '').match(/\b\d+\b/g) ?? []).map(Number);
-  const charted =
-      plan.projects.length > 0
-        ? [priorities]
-        : [priorities, ...plan.votes.filter((vote) => vote !== priorities && vote.ballots > 0)].filter(Boolean),
+  const charted = priorities ? [priorities] : [],
     charts = chartsOf(files, 'word');
   assert.equal(charts.length, charted.length);
   charted.forEach((vote, at) => {
     chartHolds(charts[at], log.bars(vote), vote);
-    const texts = under(vote === priorities ? words.document_priorities : pick(vote.title));
+    const texts = under(words.document_priorities);
     saysOnly(texts.slice(0, -1), log.vote(vote));
     for (const n of numbersIn(texts.slice(-1)))
       assert.ok(Object.values(vote.params).includes(n), `${n} is no rule of the vote`);
   });
   const by_group = under(words.document_groups);
-  for (const n of numbersIn(proseOf(by_group))) assert.ok(n <= priorities.options.length, `${n} is no place`);
+  const isDifference = ({ style }) => style === 'ListBullet';
+  // A difference between groups repeats two figures from its option's rows, which are checked below.
+  for (const { text } of by_group.filter(isDifference)) {
+    const rows = rowsOf(by_group).filter(([label]) => text.includes(label.text.replace('★ ', ''))),
+      figures = rows.flatMap(([, ...cells]) => cells.map((cell) => parseFloat(cell.text.replace(',', '.'))));
+    assert.deepEqual(
+      text.match(/\d+(?=\s?%)/g).map((n, at) => Math.abs(n - [Math.max(...figures), Math.min(...figures)][at]) <= 0.5),
+      [true, true],
+      text,
+    );
+  }
+  for (const n of numbersIn(proseOf(by_group).filter((one) => !isDifference(one))))
+    assert.ok(n <= priorities.options.length, `${n} is no place`);
   const heads = by_group.filter(({ row, cell }) => row === 0 && cell > 0);
   assert.deepEqual(
     textsOf(heads),
@@ -254,7 +279,7 @@ function documentHolds(files, plan, lang) {
     for (const idea of one.sources) assert.ok(textsOf(prose).join().includes(idea), idea);
     assert.deepEqual(
       sheets.map(([{ text }]) => text),
-      one.projects.map(({ id }) => id),
+      one.projects.map((each) => each.number),
     );
     one.projects.forEach((each, i) => {
       saysOnly(sheets[i], log.project(each), log.cost(each.cost));
@@ -276,10 +301,16 @@ function documentHolds(files, plan, lang) {
     by_votes.sort((a, b) => Number(dueOf(a) > dueOf(b)) - Number(dueOf(a) < dueOf(b))).map(ofProject),
   );
   tableHolds(under(words.document_framework), plan.projects.map(ofProject));
-  tableHolds(budget, plan.projects.length > 0 ? [...plan.projects.map(ofProject), log.total] : []);
+  tableHolds(
+    budget,
+    plan.projects.length > 0
+      ? [...plan.projects.map((one) => [ofProject(one), one.cost?.above === 0 && '0']), log.total]
+      : [],
+  );
   saysOnly(
     [...proseOf(budget), ...under(words.plan_asked)],
     plan.projects.map((one) => [one.what, one.with]),
+    `(${plan.money})`,
     log.total,
   );
 
@@ -306,9 +337,19 @@ function slidesHold(files, plan, lang) {
   const [cover, ...slides] = slidesOf(files),
     charts = chartsOf(files, 'ppt');
   saysOnly(cover.texts, log.cover);
-  for (const vote of plan.votes.filter(({ status }) => status === 'closed')) {
+  if (plan.objectives.length > 0) saysOnly(slides.shift().texts, log.summary, log.total);
+  assert.deepEqual(
+    slides.shift().texts.filter((text) => text.startsWith('• ')),
+    log.swot.map((text) => `• ${text}`),
+  );
+  const { document_room_ideas, document_priorities, document_selection } = log.words,
+    headings =
+      plan.objectives.length > 0
+        ? { ideas: document_room_ideas, priorities: document_priorities, first: document_selection }
+        : {};
+  for (const vote of log.votes.filter(({ status, params }) => status === 'closed' && !params?.categories)) {
     const { texts, has_chart } = slides.shift();
-    assert.equal(texts[0], log.pick(vote.title));
+    assert.equal(texts[0], headings[vote.id] ?? log.pick(vote.title));
     assert.ok(texts.at(-1).includes(vote.check));
     saysOnly(texts, log.vote(vote), vote.ballots === 0 && '0');
     assert.equal(has_chart, vote.ballots > 0);
@@ -324,7 +365,7 @@ function slidesHold(files, plan, lang) {
   }
   const facts = [
     ...plan.objectives.map((one, at) => [number(at + 1), log.objective(one)]),
-    ...log.chosen.map((one, at) => [number(at + 1), log.project(one), log.cost(one.cost)]),
+    ...log.chosen.map((one) => [log.project(one), log.cost(one.cost)]),
   ];
   const rows = slides.flatMap((slide) => slide.rows);
   assert.equal(rows.length, facts.length);
@@ -354,7 +395,7 @@ test('a whole day: every word and number of the Word file and the slides is in t
   const checkOf = (vote) => plan.votes.find(({ id }) => id === vote).check;
   const changes = [
     ['word/document.xml', '39%', '40%'],
-    ['word/document.xml', '4 people', '5 people'],
+    ['word/document.xml', '4 of 5 people', '3 of 5 people'],
     ['word/document.xml', 'Testing laboratory<', 'A laboratory<'],
     ['word/document.xml', '15 January 2027', '16 January 2027'],
     ['word/document.xml', '10,000 to 50,000 EUR', '10,000 to 60,000 EUR'],
@@ -364,8 +405,8 @@ test('a whole day: every word and number of the Word file and the slides is in t
     ['word/document.xml', checkOf('first'), checkOf('helpers')],
     ['word/charts/chart1.xml', '<c:v>9<', '<c:v>8<'],
     ['ppt/charts/chart2.xml', '<c:v>9<', '<c:v>8<'],
-    ['ppt/slides/slide4.xml', '5 of 5', '4 of 5'],
-    ['ppt/slides/slide7.xml', '39%', '40%'],
+    ['ppt/slides/slide6.xml', '5 of 5', '4 of 5'],
+    ['ppt/slides/slide9.xml', '39%', '40%'],
   ];
   const files = {
     word: unzipped(await day.file('plan.docx?lang=en')),

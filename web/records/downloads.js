@@ -52,11 +52,19 @@ export function createDownloads({ code, key, i18n }) {
 
   return {
     load: request,
-    /** @param {Format} format @param {import('../shared/store.js').State} state @param {Report} [report] @param {boolean} [as_adopted] the plan, where the file has it, without later status and news @returns {Promise<string>} what went wrong, or nothing */
-    async save(format, state, report, as_adopted = false) {
+    /**
+     * @param {Format} format @param {import('../shared/store.js').State} state @param {Report} [report]
+     * @param {{as_adopted?: boolean, has_annex?: boolean}} [choices] the plan without later status and news; the report with its audit annex
+     * @returns {Promise<string>} what went wrong, or nothing
+     */
+    async save(format, state, report, { as_adopted = false, has_annex = true } = {}) {
       const { address: addressIn, ending } = FILES[format],
-        omits_progress = as_adopted && ['report', 'pdf', 'plan'].includes(format);
-      const got = await request(addressIn(i18n.lang) + (omits_progress ? '&as=adopted' : ''), report);
+        omits_progress = as_adopted && ['report', 'pdf', 'plan'].includes(format),
+        omits_annex = !has_annex && ['report', 'pdf'].includes(format);
+      const got = await request(
+        addressIn(i18n.lang) + (omits_progress ? '&as=adopted' : '') + (omits_annex ? '&annex=0' : ''),
+        report,
+      );
       if (typeof got === 'string') return got;
       const name = fileNameOf(
         i18n.pick(state.workshop?.title).text,

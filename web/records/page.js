@@ -58,7 +58,8 @@ export function createPage({ i18n, theme, downloads, checker }) {
   const cards = new WeakMap();
 
   const as_adopted = el('input', { type: 'checkbox', 'data-act': 'as-adopted' }),
-    adopted_choice = el('label', { class: 'take-adopted' }, as_adopted, i18n.t('file_as_adopted'));
+    adopted_choice = el('label', { class: 'take-option' }, as_adopted, i18n.t('file_as_adopted')),
+    with_annex = el('input', { type: 'checkbox', checked: '', 'data-act': 'with-annex' });
   const root = el(
     'div',
     { class: 'records' },
@@ -88,6 +89,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
         { class: 'card take screen-only', 'aria-label': i18n.t('take_home') },
         el('h2', null, i18n.t('take_home')),
         el('div', { class: 'take-files take-first' }, word_file, file('slides'), file('pdf')),
+        el('label', { class: 'take-option' }, with_annex, i18n.t('file_with_annex')),
         adopted_choice,
         open_note,
         failed,
@@ -120,7 +122,11 @@ export function createPage({ i18n, theme, downloads, checker }) {
   function file(format) {
     return fileButton(i18n, format, async (report) => {
       setText(failed, '');
-      if (last) setText(failed, await downloads.save(format, last, report, as_adopted.checked));
+      if (last)
+        setText(
+          failed,
+          await downloads.save(format, last, report, { as_adopted: as_adopted.checked, has_annex: with_annex.checked }),
+        );
     });
   }
 

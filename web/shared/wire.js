@@ -260,9 +260,10 @@ export const BYE = 'bye';
 /** @typedef {ProjectEdit & {base:number, written:Project, translations?:Translations, timeline?:ProjectUpdate[]}} EditableProject */
 /** @typedef {{voter:string, token:string, group:string|null, name?:string|null, remote?:true, outside?:true, entries?:Record<string, number>, left_out?:string[], card?:number, card_group?:true, needs_card?:true, card_problem?:string, too_late?:string[]}} You outside: the door was locked before this voter came; entries: of the ballots that stand, by ITEM/ROUND; left_out: those of them that are not counted */
 /** @typedef {{reason:string, retry_ms:number|null, text:string}} Bye */
-/** @typedef {{above:number, upto?:number}} Cost */
-/** @typedef {Omit<Project, 'cost'> & {item:string, id:string, table:string, cost?:Cost, void?:boolean, chosen?:boolean, votes?:number, helpers?:number, translations?:Translations, status?:ProjectStatus, timeline?:ProjectUpdate[]}} PlanProject */
-/** @typedef {{option:string, text:T, share?:Wire, people?:number, ideas?:number, answers?:T[], void?:T, tied_with?:T[], projects:PlanProject[]}} Objective */
+/** @typedef {{above:number, upto?:number}} Cost both are the same for an exact amount */
+/** @typedef {{item:string, votes?:Wire, over:{text:T, votes?:Wire}[]}} Runoff */
+/** @typedef {Omit<Project, 'cost'> & {item:string, id:string, table:string, number?:string, cost?:Cost, void?:boolean, chosen?:boolean, votes?:number, helpers?:number, translations?:Translations, status?:ProjectStatus, timeline?:ProjectUpdate[]}} PlanProject */
+/** @typedef {{option:string, text:T, share?:Wire, people?:number, ideas?:number, answers?:T[], void?:T, tied_with?:T[], runoff?:Runoff, projects:PlanProject[]}} Objective */
 /** @typedef {{is:string, text:T}} LooseEnd what tomorrow's calls are about */
-/** @typedef {{item:string, round:number, check?:string, ballots:number, voters:number, money?:string, cost?:Cost, uncosted?:number, costed?:number, covers?:'chosen'|'all', equal?:T, tracked?:boolean, objectives:Objective[], not_adopted?:Objective[], open:LooseEnd[]}} Plan the strategy, followed back from the log */
+/** @typedef {{item:string, round:number, check?:string, ballots:number, voters:number, money?:string, cost?:Cost, uncosted?:number, costed?:number, covers?:'chosen'|'all', equal?:T, tracked?:boolean, points?:boolean, objectives:Objective[], not_adopted?:Objective[], open:LooseEnd[]}} Plan the strategy, followed back from the log */
 /** @typedef {{type:string, [member:string]:any}} Message */

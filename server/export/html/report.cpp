@@ -50,16 +50,15 @@ report report_of(const minutes& told, const report_options& options) {
     style += "@page{@bottom-center{content:\"" + in.digits(told.code) + " \\b7  \" counter(page," +
         (in_arab_digits ? "arabic-indic" : "decimal") + ") \" / \" counter(pages," +
         (in_arab_digits ? "arabic-indic" : "decimal") + ")}}";
-    std::string body;
-    body += front_page(in, told) + "\n";
+    const std::vector<history_line> history = history_of(in, told);
+    std::string body = front_page(in, told, history) + "\n";
     if (const strategy_plan& plan = told.strategy.plan; !plan.objectives.empty() || !plan.not_adopted.empty())
         body += strategy_html(strategy_of(in, told.strategy, true));
-    for (const item& one : told.items)
-        if (one.kind == item_kind::swot) body += board(in, told, one) + "\n";
+    body += situation_analysis(in, told);
     for (const decision& one : told.decisions)
-        if (one.speaks && one.status != item_status::waiting) body += vote_sheet(in, told, one) + "\n";
+        if (one.speaks && one.status != item_status::waiting) body += vote_sheet(in, told, history, one) + "\n";
     body += audience_questions(in, told);
-    body += appendix(in, told);
+    if (options.has_annex) body += appendix(in, told);
     return whole_page(in, in.text(told.plan.title) + " · " + std::string(in(words::report)), style, "data:", body);
 }
 

@@ -1,5 +1,5 @@
 // The report: what a workshop decided, as one HTML page that needs nothing but itself, neither script nor network, and
-// prints on A4. Its first page could be the only one; after it come the votes one by one, and an appendix for whoever
+// prints on A4. Its first page could be the only one; after it come the votes one by one, and an annex for whoever
 // audits. All its numbers come from minutes. Pure.
 #pragma once
 
@@ -16,6 +16,7 @@ struct report_options {
     std::string_view font_faces;  // @font-face rules of "cairo", with the fonts in data: addresses; empty: fonts of the
                                   // reader's system
     time_zone zone;
+    bool has_annex = true;
 };
 
 struct report {

@@ -1,9 +1,11 @@
 // The board of strengths, weaknesses, opportunities and threats, with what was adopted for each of its lines.
 #include "server/export/html.hpp"
 #include "server/export/html/report_parts.hpp"
+#include "server/export/swot_analysis.hpp"
 #include "server/export/words.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace sawt::exporting {
 
@@ -47,39 +49,44 @@ bool has_answers(const minutes& told) {
     });
 }
 
-struct field {
-    word name, answered;
-    const std::vector<swot_line>& lines;
+struct quadrant_lines {
+    word answered;
+    std::vector<swot_line> swot_board::*lines;
 };
+constexpr std::array<quadrant_lines, 4> prepared_lines{
+    {{words::strength_used, &swot_board::strengths}, {words::weakness_answered, &swot_board::weaknesses},
+        {words::opportunity_taken, &swot_board::opportunities}, {words::threat_met, &swot_board::threats}}};
 
-std::string field_html(const voice& in, const minutes& told, const field& of, bool with_answers) {
-    std::string html = "<td><h3>" + escaped(in(of.name)) + "</h3><ul>";
-    for (const swot_line& line : of.lines) {
-        html += "<li>" + bdi(in.text(line.text));
-        const std::string answers = with_answers ? answers_to(in, told, line.id) : std::string();
-        if (!answers.empty())
-            html += "<br><small class=\"answered\">" + escaped(in(of.answered)) + " " + answers + "</small>";
-        else if (with_answers)
-            html += "<br><small class=\"unanswered\">" + escaped(in(words::answers_none)) + "</small>";
-        html += "</li>";
-    }
-    return html + "</ul></td>";
+// Options are linked only to prepared lines, so this is "" for a participant's idea.
+std::string answers_html(const voice& in, const minutes& told, const quadrant_lines& of, const std::string& text) {
+    for (const item& one : told.items)
+        for (const swot_line& line : one.lines.*of.lines) {
+            if (in.text(line.text) != text) continue;
+            const std::string answers = answers_to(in, told, line.id);
+            return answers.empty()
+                ? "<br><small class=\"unanswered\">" + escaped(in(words::answers_none)) + "</small>"
+                : "<br><small class=\"answered\">" + escaped(in(of.answered)) + " " + answers + "</small>";
+        }
+    return {};
 }
 
 }  // namespace
 
-std::string board(const voice& in, const minutes& told, const item& of) {
-    const field fields[] = {{words::strengths, words::strength_used, of.lines.strengths},
-        {words::weaknesses, words::weakness_answered, of.lines.weaknesses},
-        {words::opportunities, words::opportunity_taken, of.lines.opportunities},
-        {words::threats, words::threat_met, of.lines.threats}};
+std::string situation_analysis(const voice& in, const minutes& told) {
+    const swot_analysis swot = swot_analysis_of(in, told);
+    if (swot.board.fields.empty()) return {};
     const bool with_answers = has_answers(told);
-    std::string html =
-        "<section class=\"board\"><h2>" + bdi(in.text(of.title)) + "</h2><table class=\"fields\"><tbody>";
-    for (std::size_t i = 0; i < std::size(fields); ++i)
-        html +=
-            (i % 2 == 0 ? "<tr>" : "") + field_html(in, told, fields[i], with_answers) + (i % 2 == 0 ? "" : "</tr>");
-    return html + "</tbody></table></section>";
+    std::string html = "<section class=\"board\"><h2>" + escaped(in(words::document_analysis)) +
+        "</h2><p class=\"soft\">" + escaped(swot.source) + "</p><table class=\"fields\"><tbody>";
+    for (std::size_t i = 0; i < prepared_lines.size(); ++i) {
+        const category_board::field& field = swot.board.fields[i];
+        html += (i % 2 == 0 ? "<tr><td><h3>" : "<td><h3>") + escaped(field.name) + "</h3><ul>";
+        for (const auto& [text, count] : field.cards)
+            html += "<li>" + bdi(text) + (count.empty() ? "" : " (" + count + ")") +
+                (with_answers ? answers_html(in, told, prepared_lines.at(i), text) : "") + "</li>";
+        html += i % 2 == 0 ? "</ul></td>" : "</ul></td></tr>";
+    }
+    return html + "</tbody></table></section>\n";
 }
 
 }  // namespace sawt::exporting

@@ -9,9 +9,9 @@ namespace sawt::exporting {
 namespace {
 
 std::string held(const voice& in, const minutes& told) {
-    const std::string from = in.date(told.began), to = in.date(told.until);
-    if (from != to) return escaped(from) + " – " + escaped(to) + " " + left_to_right("(" + in.zone(told.until) + ")");
-    return escaped(from) + " · " + left_to_right(in.clock_range(told.began, told.until));
+    const std::string from = in.date(told.began), to = in.date(told.ended);
+    if (from != to) return escaped(from) + " – " + escaped(to) + " " + left_to_right("(" + in.zone(told.ended) + ")");
+    return escaped(from) + " · " + left_to_right(in.clock_range(told.began, told.ended));
 }
 
 std::string people(const voice& in, const minutes& told) {
@@ -49,13 +49,24 @@ std::string line(const voice& in, const decision& of, const std::string& outcome
         turnout_text(in, of) + "</td><td>" + (of.check.empty() ? "–" : left_to_right(of.check)) + "</td></tr>";
 }
 
+// Whether a sentence of the verdict says what was adopted, or how, and not what is left open.
+bool is_settled(const decision& of, const sheet_words& says) {
+    const bool is_how = says.key == "tie_runoff" || says.key == "tie_broken" || says.key == "without_late";
+    return !of.decided.options.empty() && (is_how || &says == &of.sheet.says.front());
+}
+
+std::string verdict_part(const voice& in, const decision& of, bool settled) {
+    std::string html;
+    for (const sheet_words& says : of.sheet.says)
+        if (is_settled(of, says) == settled)
+            html += (html.empty() ? "" : escaped(in.sheet("then"))) + prose(said(in, of, says));
+    return html;
+}
+
 // Why a vote has no round that stands, or what is missing in the one that does.
 std::string what_is_open(const voice& in, const decision& of) {
     if (of.status != item_status::closed) return escaped(status_name(in, of.status));
-    std::string html;
-    const std::size_t adopted = of.decided.options.empty() ? 0 : 1;  // its sentence stands among the decisions
-    for (std::size_t i = adopted; i < of.sheet.says.size(); ++i)
-        html += (i > adopted ? escaped(in.sheet("then")) : "") + prose(said(in, of, of.sheet.says[i]));
+    const std::string html = verdict_part(in, of, false);
     return of.is_void() ? in(words::pair, html, bdi(in.text(of.annulled))) : html;
 }
 
@@ -79,7 +90,7 @@ std::string outcomes(const voice& in, const minutes& told) {
             continue;
         }
         if (one.status == item_status::closed && !one.decided.options.empty())
-            adopted += line(in, one, prose(said(in, one, one.sheet.says.front())));
+            adopted += line(in, one, verdict_part(in, one, true));
         if (const std::string missing = what_is_open(in, one); !missing.empty()) open += line(in, one, missing);
     }
     std::string html =
@@ -106,7 +117,7 @@ std::string host_html(const std::string& name, const host_logo& logo, const std:
         logos + bdi(name) + "</p>";
 }
 
-std::string front_page(const voice& in, const minutes& told) {
+std::string front_page(const voice& in, const minutes& told, const std::vector<history_line>& history) {
     std::string html = "<header class=\"front\"><div class=\"letterhead\">" +
         host_html(in.text(told.plan.paper.host), told.plan.paper.logo,
             logos_html(logos_of(in, told.plan.look, told.images))) +
@@ -116,8 +127,8 @@ std::string front_page(const voice& in, const minutes& told) {
     if (told.ends_early)
         html +=
             "<p class=\"warning\" data-ends-early>" + escaped(in(words::ends_early, in.number(told.entries))) + "</p>";
-    return html + people(in, told) + card_counts(in, told) + outcomes(in, told) + signatures(in, told.plan.paper) +
-        "</header>";
+    return html + people(in, told) + card_counts(in, told) + outcomes(in, told) + front_history(in, told, history) +
+        signatures(in, told.plan.paper) + "</header>";
 }
 
 }  // namespace sawt::exporting

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "server/export/category_board.hpp"
+#include "server/export/history_text.hpp"
 #include "server/export/minutes.hpp"
 #include "server/export/html/report.hpp"
 #include "server/export/voice.hpp"
@@ -16,7 +17,15 @@ namespace sawt::exporting {
 extern const std::string_view report_style;
 
 // The page that could be the only one: who met, what was adopted, what stays open, and where to sign.
-std::string front_page(const voice& in, const minutes& told);
+std::string front_page(const voice& in, const minutes& told, const std::vector<history_line>& history);
+
+// What changed the results that the front page lists, and the result of one vote; "" if nothing did.
+std::string front_history(const voice& in, const minutes& told, const std::vector<history_line>& history);
+std::string vote_history(
+    const voice& in, const minutes& told, const std::vector<history_line>& history, const decision& of);
+
+// A time, with its date unless that is the meeting's first day.
+std::string moment_html(const voice& in, const minutes& told, utc_seconds at);
 
 // The name of whoever invited, the letterhead's logo and `logos`, which is HTML; "" where there is none of them.
 std::string host_html(const std::string& name, const host_logo& logo, const std::string& logos);
@@ -40,11 +49,12 @@ std::string audience_questions(const voice& in, const minutes& told);
 report whole_page(const voice& in, std::string_view title, std::string_view style, std::string_view fonts_from,
     std::string_view body);
 
-// A board, with what was adopted for each of its lines.
-std::string board(const voice& in, const minutes& told, const item& of);
+// The SWOT analysis, with what was adopted for each prepared line; "" if it has no findings.
+std::string situation_analysis(const voice& in, const minutes& told);
 
 // All rounds of one vote, the one that stands in full.
-std::string vote_sheet(const voice& in, const minutes& told, const decision& speaking);
+std::string vote_sheet(
+    const voice& in, const minutes& told, const std::vector<history_line>& history, const decision& speaking);
 
 // The tables behind a result, with pictures, and what each stakeholder group said.
 std::string result_tables(const voice& in, const minutes& told, const decision& of);

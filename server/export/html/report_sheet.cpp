@@ -17,11 +17,8 @@ std::string fact(const char* id, std::string_view name, const std::string& html)
     return std::string("<span data-fact=\"") + id + "\">" + escaped(name) + " <b>" + html + "</b></span>";
 }
 
-// With the day where the round was not held on the first one.
 std::string moment(const voice& in, const minutes& told, const std::optional<step>& did) {
-    if (!did) return "–";
-    const bool same_day = in.date(did->at) == in.date(told.began);
-    return left_to_right(same_day ? in.clock(did->at) : in.time(did->at));
+    return did ? moment_html(in, told, did->at) : "–";
 }
 
 std::string facts(const voice& in, const minutes& told, const decision& of) {
@@ -65,8 +62,9 @@ std::string notes(const voice& in, const minutes& told, const decision& of) {
     if (of.status == item_status::open)
         html += "<p class=\"warning\">" + escaped(in(words::still_open, in.number(told.entries))) + "</p>";
     for (const amendment& one : of.amended)
-        html +=
-            "<p class=\"amended\">" + left_to_right(in.clock(one.at)) + " " + prose(amendment_text(in, one)) + "</p>";
+        html += "<p class=\"amended\">" + moment_html(in, told, one.at) + " " + prose(amendment_text(in, one)) + "</p>";
+    if (const std::string text = translations_text(in, of.translations); !text.empty())
+        html += "<p class=\"facts\" data-translated>" + prose(text) + "</p>";
     return html;
 }
 
@@ -162,12 +160,14 @@ std::string channels_text(const voice& in, const channels& by) {
     return text;
 }
 
-std::string vote_sheet(const voice& in, const minutes& told, const decision& of) {
+std::string vote_sheet(
+    const voice& in, const minutes& told, const std::vector<history_line>& history, const decision& of) {
     std::string html = section(of, "sheet") + "<h2><span class=\"n\">" + in.number(of.number) + "</span> " +
         struck_if(of.is_void(), bdi(in.text(of.plan.title))) + "</h2>";
     if (of.rounds > 1) html += "<p class=\"kind\">" + round_name(in, of) + "</p>";
-    html += verdict_html(in, of) + notes(in, told, of) + facts(in, told, of) + option_gallery(in, told, of) +
-        result_tables(in, told, of) + sources(in, told, of) + reasons(in, of) + by_name(in, of) + "</section>";
+    html += verdict_html(in, of) + notes(in, told, of) + facts(in, told, of) + vote_history(in, told, history, of) +
+        option_gallery(in, told, of) + result_tables(in, told, of) + sources(in, told, of) + reasons(in, of) +
+        by_name(in, of) + "</section>";
     for (const decision& one : told.decisions)
         if (one.plan.id == of.plan.id && one.round != of.round) html += other_round(in, told, one);
     return html;

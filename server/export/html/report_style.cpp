@@ -68,6 +68,9 @@ thead .num{white-space:normal}
 .facts bdi{display:inline}
 .void{margin-block-start:4px;color:var(--warn);font-weight:600}
 .amended{margin-block-start:4px}
+.history-title{margin-block-start:18px;break-after:avoid}
+.history{margin-block:4px;padding-inline-start:20px;font-size:.92em}
+.history li{margin-block-start:4px;break-inside:avoid}
 .why{margin-block-start:5px;font-size:12.5px}
 .why b{color:var(--act)}
 .remark{margin-block-start:4px;font-weight:600;font-size:12.5px}

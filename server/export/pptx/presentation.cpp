@@ -8,6 +8,7 @@
 #include "server/export/pptx/slide_master.hpp"
 #include "server/export/sheet_text.hpp"
 #include "server/export/strategy_parts.hpp"
+#include "server/export/swot_analysis.hpp"
 #include "server/export/text_length.hpp"
 #include "server/export/words.hpp"
 
@@ -23,7 +24,10 @@ namespace {
 
 constexpr std::size_t bars_on_slide = 12;
 constexpr std::size_t table_rows_on_slide = 6;
-constexpr std::size_t title_length_max = 900;  // what its box holds in the smallest font
+constexpr std::size_t title_length_max = 900;    // what its box holds in the smallest font
+constexpr std::size_t question_length_max = 70;  // in the note below a chart
+constexpr std::size_t points_in_quadrant = 6, point_length_max = 120;
+constexpr pptx::box slide_text{pptx::margin_mm, 34, pptx::content_width_mm, 140};
 constexpr pptx::box slide_content{pptx::margin_mm, 54, pptx::content_width_mm, 122};
 constexpr pptx::box slide_note{pptx::margin_mm, 176, pptx::content_width_mm, 9};
 
@@ -41,8 +45,34 @@ public:
         add(shapes, links);
     }
 
-    void add_vote(const decision& of) {
-        const std::string title = in_.text(of.plan.title), facts = result_facts(in_, of);
+    void add_summary(const strategy_part& part) {
+        const int points = pptx::fitting_points(part.paragraphs, slide_content, 24);
+        std::string body;
+        for (const std::string& text : part.paragraphs)
+            body += paragraph(text, " sz=\"" + std::to_string(100 * points) + "\"", "222222") + "<a:p/>";
+        add(texts(part.title, {}, "") + pptx::placeholder(3, "body", body, &slide_text), content_links());
+    }
+
+    // Four quadrants, the first where reading begins.
+    void add_swot(const swot_analysis& swot) {
+        if (swot.board.fields.empty()) return;
+        constexpr std::int64_t gap = 4, width = (slide_text.width - gap) / 2, height = (slide_text.height - gap) / 2;
+        std::string shapes = texts(std::string(in_(words::document_analysis)), {}, swot.source);
+        for (std::int64_t i = 0; const category_board::field& field : swot.board.fields) {
+            const std::int64_t column = is_rtl_ ? 1 - i % 2 : i % 2;
+            shapes += quadrant(10 + i, field,
+                {slide_text.x + column * (width + gap), slide_text.y + i / 2 * (height + gap), width, height});
+            ++i;
+        }
+        add(shapes, content_links());
+    }
+
+    // With a heading, the vote's question moves to the note.
+    void add_vote(const decision& of, std::optional<word> heading) {
+        const std::string title = heading ? std::string(in_(*heading)) : in_.text(of.plan.title);
+        const std::string facts =
+            (heading ? quoted_name(in_, shortened(in_.text(of.plan.title), question_length_max)) + " · " : "") +
+            result_facts(in_, of);
         const std::vector<result_chart> charts = result_charts(in_, of, accent_, rows_on_slide(of));
         if (charts.empty()) return add(texts(title, {outcome_text(in_, of)}, facts), content_links());
         const std::vector lead{headline_text(in_, of), joined(chart_remarks(in_, of), ". ")};
@@ -153,6 +183,21 @@ private:
                 "place"_a = pptx::placed(slide_note), "text"_a = paragraph(note, R"( sz="1200")"));
     }
 
+    std::string quadrant(std::int64_t id, const category_board::field& field, const pptx::box& place) const {
+        std::vector<std::string> lines{field.name};
+        for (const auto& [text, count] : std::span(field.cards).first(std::min(field.cards.size(), points_in_quadrant)))
+            lines.push_back(
+                "• " + isolated(shortened(text, point_length_max)) + (count.empty() ? "" : " (" + count + ")"));
+        if (field.cards.size() > points_in_quadrant)
+            lines.push_back(in_(words::and_more, in_.number(field.cards.size() - points_in_quadrant)));
+        return fmt::format(
+            R"(<p:sp><p:nvSpPr><p:cNvPr id="{id}" name="{name}"/><p:cNvSpPr txBox="1"/><p:nvPr/></p:nvSpPr><p:spPr><a:xfrm>{place}</a:xfrm>)"
+            R"(<a:prstGeom prst="rect"><a:avLst/></a:prstGeom><a:solidFill><a:schemeClr val="bg2"/></a:solidFill></p:spPr>)"
+            R"(<p:txBody><a:bodyPr wrap="square" lIns="144000" rIns="144000" tIns="72000"><a:noAutofit/></a:bodyPr>{text}</p:txBody></p:sp>)",
+            "id"_a = id, "name"_a = field.id, "place"_a = pptx::placed(place),
+            "text"_a = fitted(lines, {place.x, place.y, place.width - 4, place.height - 4}, 20, accent_));
+    }
+
     static std::string frame(
         const std::string& title, const std::string& graphic, std::int64_t height = slide_content.height) {
         return fmt::format(
@@ -226,6 +271,20 @@ private:
     std::size_t slides_ = 0, charts_ = 0;
 };
 
+// What a vote is to the strategy; nothing if it is only its own question.
+std::optional<word> strategy_heading(const decision& of, const minutes& told) {
+    const strategy_plan& plan = told.strategy.plan;
+    if (plan.objectives.empty()) return std::nullopt;
+    if (of.plan.id == plan.item) return words::document_priorities;
+    if (of.plan.options.empty()) return words::document_room_ideas;
+    const auto is_project = [&](const option& one) {
+        const decision* source = one.from.empty() ? nullptr : told.of(one.from.front().item);
+        return source != nullptr && is_by_tables(source->plan);
+    };
+    if (decides(of.plan) && std::ranges::any_of(of.plan.options, is_project)) return words::document_selection;
+    return std::nullopt;
+}
+
 }  // namespace
 
 ooxml::package results_presentation(const voice& in, const minutes& told) {
@@ -234,13 +293,19 @@ ooxml::package results_presentation(const voice& in, const minutes& told) {
     if (told.ends_early) about.warning = in(words::ends_early, in.number(told.entries));
     slide_writer slides(in, about);
     slides.add_title();
-    for (const decision& one : told.decisions)
-        if (has_final_result(one)) slides.add_vote(one);
     const strategy_plan plan = plan_in_language(in, told.strategy);
+    const bool is_strategy = !plan.objectives.empty();
+    if (is_strategy) slides.add_summary(written_summary(in, told.strategy, plan));
+    slides.add_swot(swot_analysis_of(in, told));
+    for (const decision& one : told.decisions) {
+        const bool is_left_out =
+            collects_swot(one.plan) || is_unrelated_poll(told, one.plan) || (is_strategy && one.plan.runoff_of);
+        if (has_final_result(one) && !is_left_out) slides.add_vote(one, strategy_heading(one, told));
+    }
     slides.add_table(adopted_priorities(in, plan));
     strategy_part projects = chosen_projects(in, plan);
     projects.title = in(words::plan_title);
-    projects.table.widths = {4, 36, 20, 16, 24};
+    projects.table.widths = {6, 32, 20, 16, 26};
     slides.add_table(projects);
     return std::move(slides).finish();
 }

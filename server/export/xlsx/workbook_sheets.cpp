@@ -2,6 +2,7 @@
 #include "server/export/annulled.hpp"
 #include "server/export/chart_text.hpp"
 #include "server/export/html.hpp"
+#include "server/export/objective_text.hpp"
 #include "server/export/plan_progress.hpp"
 #include "server/export/sheet_text.hpp"
 #include "server/export/strategy.hpp"
@@ -120,7 +121,8 @@ void workbook::inside::write_plan() {
             {{words::report_status, 14}, {words::report_overdue, 11}, {words::report_updated, 17},
                 {words::report_latest_news, 44}});
     const bool has_notes = !plan.not_adopted.empty() ||
-        std::ranges::any_of(plan.objectives, [](const plan_objective& one) { return !one.tied_with.empty(); });
+        std::ranges::any_of(
+            plan.objectives, [](const plan_objective& one) { return !one.tied_with.empty() || one.runoff; });
     if (has_notes) columns.emplace_back(words::plan_note, 44);
     std::vector<std::string> names;
     for (const auto& [name, width] : columns) {
@@ -135,7 +137,7 @@ void workbook::inside::write_plan() {
     std::uint64_t number = 0;
     for_each_priority(plan, [&](const plan_objective& objective) {
         const bool is_objective = ++number <= plan.objectives.size();
-        const std::string note = is_objective ? without_directions(exporting::tie_break_text(in, objective))
+        const std::string note = is_objective ? without_directions(tie_sentence(in, objective))
                                               : std::string(in(words::plan_not_adopted_is));
         const auto begin = [&] {
             ++row;

@@ -83,7 +83,8 @@ std::vector<local_text> answered_lines(const workshop& of, const option& one) {
         for (const auto* part : {&it->plan.lines.strengths, &it->plan.lines.weaknesses, &it->plan.lines.opportunities,
                  &it->plan.lines.threats})
             for (const swot_line& line : *part)
-                if (std::find(one.answers.begin(), one.answers.end(), line.id) != one.answers.end())
+                if (std::find(one.answers.begin(), one.answers.end(), line.id) != one.answers.end() &&
+                    !is_swot_prompt(line.text.in("")))
                     lines.push_back(line.text);
     return lines;
 }
@@ -148,6 +149,7 @@ public:
             for (const plan_project& one : priority.projects)
                 plan_.is_tracked = plan_.is_tracked || (!one.is_void && !one.timeline.empty());
         });
+        number_projects();
         add_costs();
         add_loose_projects();
         if (vote) {
@@ -167,6 +169,7 @@ private:
         plan_.check = vote.round->check;
         plan_.ballots = vote.counted.cast.ballots;
         plan_.voters = of_.could_vote(*vote.it, *vote.round).all;
+        plan_.counts_points = traits_of(vote.it->plan.method)->unit == "points";
         plan_.equal = explain(of_.plan(), vote.it->plan, vote.counted).equal;
         for (const std::string& id : decides(vote.it->plan) ? vote.decided.options : carried_from_poll(of_, vote))
             add_objective(vote, id);
@@ -174,7 +177,9 @@ private:
 
     void leave(plan_loose_end::kind is, local_text text) { plan_.open.push_back({is, std::move(text)}); }
     static local_text name_of(const plan_project& one) {
-        return {{{"", one.what.empty() ? one.step.empty() ? one.id : one.step : one.what}}};
+        for (const std::string* name : {&one.what, &one.step, &one.number})
+            if (!name->empty()) return {{{"", *name}}};
+        return {{{"", one.id}}};
     }
 
     void add_objective(const held_vote& vote, const std::string& id) {
@@ -264,6 +269,14 @@ private:
                 if (!project.is_void) visit(project);
     }
 
+    void number_projects() {
+        for (std::size_t objective = 0; objective < plan_.objectives.size(); ++objective) {
+            std::size_t count = 0;
+            for (plan_project& one : plan_.objectives[objective].projects)
+                if (!one.is_void) one.number = std::to_string(objective + 1) + "." + std::to_string(++count);
+        }
+    }
+
     void add_costs() {
         for (const auto& it : of_.items())
             if (is_by_tables(it->plan)) plan_.money = json::parse(it->plan.params).value("money", std::string{});
@@ -327,14 +340,13 @@ private:
             return std::any_of(options.begin(), options.end(), [](const option& one) { return !one.answers.empty(); });
         });
         if (!is_linked) return;
-        const auto is_prompt = [](std::string_view text) { return text.ends_with('?') || text.ends_with("؟"); };
         std::vector<local_text> answered;
         for (const plan_objective& one : plan_.objectives)
             answered.insert(answered.end(), one.answers.begin(), one.answers.end());
         for (const auto& it : of_.items())
             for (const auto* part : {&it->plan.lines.weaknesses, &it->plan.lines.threats})
                 for (const swot_line& line : *part)
-                    if (!is_prompt(line.text.in("")) &&
+                    if (!is_swot_prompt(line.text.in("")) &&
                         std::find(answered.begin(), answered.end(), line.text) == answered.end())
                         leave(plan_loose_end::kind::unanswered, line.text);
     }
@@ -347,6 +359,8 @@ private:
 };
 
 }  // namespace
+
+bool is_swot_prompt(std::string_view line) { return line.ends_with('?') || line.ends_with("؟"); }
 
 bool is_overdue(const plan_project& project, std::string_view today) {
     const bool is_expected = project.status() != project_status::done && project.status() != project_status::dropped;

@@ -31,6 +31,7 @@ json project_json(const plan_project& one, bool with_names) {
     for (const auto& [name, text] : {std::pair{"what", &one.what}, {"lead", &one.lead}, {"with", &one.with},
              {"step", &one.step}, {"by", &one.by}, {"sign", &one.sign}})
         if (!text->empty()) project[name] = *text;
+    if (!one.number.empty()) project["number"] = one.number;
     if (one.cost) project["cost"] = band_json(*one.cost);
     if (!one.translations.empty()) project["translations"] = one.translations;
     if (!one.timeline.empty())
@@ -77,6 +78,7 @@ json to_json(const strategy_plan& plan, bool with_names) {
     if (plan.cost) told["cost"] = band_json(*plan.cost);
     if (plan.projects_without_cost > 0) told["uncosted"] = plan.projects_without_cost;
     told["covers"] = plan.has_chosen ? "chosen" : "all";
+    if (plan.counts_points) told["points"] = true;
     if (plan.is_tracked) told["tracked"] = true;
     told["costed"] = plan.projects_with_cost;
     if (!plan.equal.empty()) told["equal"] = to_json(plan.equal);

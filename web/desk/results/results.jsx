@@ -9,6 +9,7 @@ import { isCards } from '../../shared/stacks.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { Button, ExternalLink } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
+import { Checkbox } from '../components/fields.jsx';
 import { ProjectorPreview } from '../prepare/preview.jsx';
 import { AgendaList } from '../present/agenda_list.jsx';
 import { currentItem, viewedRound } from '../state/ui.js';
@@ -57,10 +58,11 @@ function Downloads() {
   const desk = useDesk(),
     { t, state } = desk;
   const [busy, setBusy] = useState('');
+  const [has_annex, setAnnex] = useState(true);
   /** @param {import('../../records/downloads.js').Format} format */
   async function save(format) {
     setBusy(format);
-    const problem = await createDownloads(desk).save(format, state);
+    const problem = await createDownloads(desk).save(format, state, undefined, { has_annex });
     setBusy('');
     if (problem) desk.notices.refuse(problem);
   }
@@ -80,6 +82,7 @@ function Downloads() {
           run={() => save(format)}
         />
       ))}
+      <Checkbox act="with-annex" label={t('file_with_annex')} checked={has_annex} onChange={setAnnex} />
       <ExternalLink act="all-results" class="head-link" label={t('page_records')} href={nearby(state.pages?.records)} />
     </section>
   );

@@ -1,12 +1,12 @@
 // The items of the plan's lists: selected projects, deadlines and priorities.
 
 import { costText, dateText } from '../../shared/answers.js';
+import { inDigits } from '../../shared/numbers.js';
 import { isOverdue, latestNews } from '../../shared/project_progress.js';
 import { UserText } from '../components/user_text.jsx';
 import { useProjector } from '../context.js';
-import { percentOf } from '../../shared/chart_text.js';
 import { Answers } from './answers.jsx';
-import { translated } from './plan_summary.js';
+import { runoffText, supportText, translated } from './plan_summary.js';
 
 /** @typedef {import('../../shared/wire.js').PlanProject} PlanProject */
 /** @typedef {{plan: import('../../shared/wire.js').Plan, paging: string}} Listed */
@@ -54,7 +54,7 @@ export function ChosenCard({ chosen: { project, priority }, plan, paging }) {
   if (plan.cost || plan.uncosted) answers.push(['cost', cost && costText(i18n, cost, plan.money)]);
   return (
     <li class={`chosen-card panel ${paging}`} data-project={project.id}>
-      <p class="chosen-head clamped">
+      <p class="chosen-head clamped" data-number={project.number && inDigits(project.number, i18n.digits)}>
         <UserText words={i18n.pick(priority)} />
       </p>
       <h2>
@@ -91,14 +91,19 @@ export function Deadline({ entry: { project, by, at }, plan, paging }) {
   );
 }
 
-/** @param {{project: PlanProject, shows_progress: boolean}} props */
-function Project({ project, shows_progress }) {
+/** @param {{project: PlanProject, money?: string, shows_progress: boolean}} props */
+function Project({ project, money, shows_progress }) {
   const { i18n } = useProjector();
-  const { lead, step, by, helpers, chosen } = translated(project, i18n.lang),
-    answers = Object.entries({ lead, step, by: by && dateText(i18n, by) }).filter(([, text]) => text);
+  const { lead, step, by, cost, helpers, chosen } = translated(project, i18n.lang),
+    answers = Object.entries({
+      lead,
+      step,
+      by: by && dateText(i18n, by),
+      cost: cost && costText(i18n, cost, money),
+    }).filter(([, text]) => text);
   return (
     <li class="project panel" data-chosen={chosen ? '' : undefined}>
-      <p class="project-what">
+      <p class="project-what" data-number={project.number && inDigits(project.number, i18n.digits)}>
         <Name project={project} />
         {chosen && <b class="tag chosen-mark">{i18n.t('plan_selected')}</b>}
         {!!helpers && <span class="tag">{i18n.t('plan_helpers', { n: helpers })}</span>}
@@ -112,10 +117,10 @@ function Project({ project, shows_progress }) {
 /** @param {Listed & {row: ReturnType<Summary['priorityRows']>[number]}} props */
 export function Priority({ row: { objective, projects, number }, plan, paging }) {
   const { i18n } = useProjector();
-  const { option, text, share, people, tied_with, void: annulled } = objective;
+  const { option, text, runoff, tied_with, void: annulled } = objective;
   const support = [
-    share && percentOf(i18n, share, 1),
-    people && i18n.t('plan_people', { n: people }),
+    supportText(i18n, plan, objective),
+    runoff && runoffText(i18n, runoff),
     tied_with && i18n.t('plan_by_tie_break'),
     number === null && i18n.t('plan_not_adopted'),
   ];
@@ -128,6 +133,7 @@ export function Priority({ row: { objective, projects, number }, plan, paging })
       class={`objective ${paging}`}
       data-option={option}
       data-tie-break={tied_with ? '' : undefined}
+      data-runoff={runoff ? '' : undefined}
       data-not-adopted={number === null ? '' : undefined}
       data-void={annulled === undefined ? undefined : ''}
     >
@@ -145,6 +151,7 @@ export function Priority({ row: { objective, projects, number }, plan, paging })
             <Project
               key={`${project.item}/${project.id}`}
               project={project}
+              money={plan.money}
               shows_progress={!!plan.tracked && (number !== null || !!project.status)}
             />
           ))}

@@ -2,6 +2,8 @@
 
 import { translated as translatedAnswers } from '../../shared/projects.js';
 import { costText } from '../../shared/answers.js';
+import { percentOf } from '../../shared/chart_text.js';
+import { toNumber } from '../../shared/numbers.js';
 import { pagesOf } from '../scale.js';
 
 /** @typedef {import('../../shared/wire.js').Plan} Plan */
@@ -39,6 +41,25 @@ export const totalOf = (i18n, { cost, money, covers, uncosted }) => ({
     : '',
   gap: uncosted ? i18n.t(cost ? 'plan_total_without' : 'plan_total_none', { n: uncosted }) : '',
 });
+
+/**
+ * "16% of the points; 22 of 40 people gave it points"
+ * @param {import('../../shared/i18n.js').I18n} i18n @param {Plan} plan @param {import('../../shared/wire.js').Objective} objective
+ */
+export function supportText(i18n, { points, ballots }, { share, people }) {
+  const a = share && i18n.t(points ? 'plan_share_points' : 'plan_share_votes', { a: percentOf(i18n, share, 1) }),
+    b = people && i18n.t(points ? 'plan_gave_points' : 'plan_voted_for', { n: people, a: i18n.number(ballots) });
+  return a && b ? i18n.t('plan_support_both', { a, b }) : a || b || '';
+}
+
+/** @param {import('../../shared/i18n.js').I18n} i18n @param {import('../../shared/wire.js').Runoff} runoff */
+export function runoffText(i18n, { votes, over }) {
+  const b = i18n.t('plan_by_runoff'),
+    against = over.flatMap((rival) => (rival.votes === undefined ? [] : i18n.number(rival.votes)));
+  return votes === undefined || against.length === 0
+    ? b
+    : i18n.t('plan_runoff_votes', { n: toNumber(votes), a: against.join(i18n.t('and')), b });
+}
 
 /** The selected projects that have a deadline, the earliest first; all projects if none is selected. `at` runs from 0 to 1. @param {Plan} plan */
 export function timelineOf(plan) {

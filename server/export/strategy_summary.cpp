@@ -1,0 +1,50 @@
+// The strategy's summary in sentences, and which votes belong in a strategy.
+#include "server/export/sheet_text.hpp"
+#include "server/export/strategy_parts.hpp"
+#include "server/export/swot_analysis.hpp"
+#include "server/export/words.hpp"
+
+#include <algorithm>
+
+namespace sawt::exporting {
+
+strategy_part written_summary(const voice& in, const strategy_record& told, const strategy_plan& plan) {
+    std::vector<std::string> objectives, meeting, projects;
+    std::uint64_t proposed = 0;
+    for (const plan_objective& one : plan.objectives) {
+        if (!one.annulled.empty()) continue;
+        objectives.push_back(quoted_name(in, in.text(one.text)));
+        proposed += one.projects.size();
+    }
+    if (told.held > 0) meeting.push_back(in(words::summary_met, rational(told.voters), in.date(told.held)));
+    if (!plan.item.empty()) meeting.push_back(in(words::summary_voted, rational(plan.ballots)));
+    if (!objectives.empty())
+        meeting.push_back(
+            in(words::summary_objectives, rational(objectives.size()), joined(objectives, in(words::and_))));
+    if (proposed > 0) projects.push_back(in(words::summary_proposed, rational(proposed)));
+    if (plan.has_chosen) projects.push_back(in(words::summary_selected, rational(counted_projects(plan).size())));
+    if (plan.cost && !plan.has_chosen) projects.push_back(total_text(in, plan));  // else their table has it
+    strategy_part part{std::string(in(words::document_summary)), {joined(meeting, " "), joined(projects, " ")}, {}, {}};
+    std::erase(part.paragraphs, "");
+    return part;
+}
+
+std::string question_text(const voice& in, const decision& of) {
+    return in(words::document_question, quoted_name(in, in.text(of.plan.title)));
+}
+
+bool has_carried_options(const item& vote) {
+    return std::ranges::any_of(vote.options, [](const option& one) { return !one.from.empty(); });
+}
+
+bool is_unrelated_poll(const minutes& told, const item& vote) {
+    if (told.strategy.plan.objectives.empty() || decides(vote) || has_carried_options(vote) || collects_swot(vote))
+        return false;
+    return std::ranges::none_of(told.items, [&](const item& later) {
+        return later.carries == vote.id || std::ranges::any_of(later.options, [&](const option& one) {
+            return std::ranges::find(one.from, vote.id, &option_source::item) != one.from.end();
+        });
+    });
+}
+
+}  // namespace sawt::exporting

@@ -1,0 +1,32 @@
+// The exports as the text that people read in them.
+
+import { paragraphsOf, slidesOf, unzipped } from './word_file.mjs';
+
+/** @typedef {import('./strategy_day.mjs').StrategyDay} StrategyDay */
+
+/** Without markup and marks of direction. @param {unknown} html */
+export const textOf = (html) =>
+  String(html)
+    .replace(/<style>.*<\/style>/su, '')
+    .replace(/<\/(p|li|td|th|h\d)>|<br>/gu, '\n')
+    .replace(/<[^>]*>|\p{Cf}/gu, '');
+
+/** @param {StrategyDay} day @param {string} [lang] */
+export const wordOf = async (day, lang = 'en') =>
+  paragraphsOf(String(unzipped(await day.file(`plan.docx?lang=${lang}`)).get('word/document.xml'))).map((one) => ({
+    ...one,
+    text: one.text.replace(/\p{Cf}/gu, ''),
+  }));
+
+/** @param {StrategyDay} day */
+export const slideTextsOf = async (day) => slidesOf(unzipped(await day.file('slides.pptx?lang=en')));
+
+/** The front page of the report, and its events without their times. @param {StrategyDay} day @param {string} [lang] */
+export async function frontOf(day, lang = 'en') {
+  const [html] = String(await day.file(`report.html?lang=${lang}`)).split('</header>');
+  const events = [...html.matchAll(/<li data-event="([^"]+)">.*?<br>(.*?)<\/li>/gu)].map(([, kind, text]) => ({
+    kind,
+    text: textOf(text),
+  }));
+  return { html, events };
+}
