@@ -75,8 +75,9 @@ inEachEngine(
       const records = await Records.open(context, running),
         asked = records.page.raw.waitForRequest(/report\.html/);
       await records.click('[data-act="as-adopted"]');
+      await records.click('[data-act="with-annex"]');
       await records.click('[data-act="download-report"]');
-      assert.match((await asked).url(), /&as=adopted/);
+      assert.match((await asked).url(), /&as=adopted&annex=0/);
     });
 
     test('five workshops are compared without the library, and print on one landscape page', async (t) => {

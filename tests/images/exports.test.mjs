@@ -145,14 +145,15 @@ test('ideas stand in their categories after merging and moving, and options name
   assert.match(all(report, /data-from="p1">(.*?)<\/p>/g)[0][0], /: Cheap imports \(Threats\)$/);
 
   const cards = paragraphsOf(String(unzipped(await day.file('plan.docx')).get('word/document.xml'))).filter(
-    ({ under, style }) => under === 'Analyse the sector' && style === 'ListBullet',
+    ({ under, style }) => under === 'Strengths, weaknesses, opportunities and threats' && style === 'ListBullet',
   );
   assert.deepEqual(
     cards.map(({ row, cell, text }) => [
       row - 1 + cell,
       text.replace(/[\u200e\u202b\u202c]/g, '').replace(/\((\d)\)$/, '$1'),
     ]),
-    Object.values(board).flatMap((texts, field) => texts.map((text) => [field, text])),
+    // The strategy names merged ideas by their first wording.
+    Object.values(board).flatMap((texts, field) => texts.map((text) => [field, text.replace(' = No testing lab', '')])),
   );
 });
 

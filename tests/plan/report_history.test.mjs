@@ -1,8 +1,10 @@
 // The report says what changed each result, and calls translations translations.
 
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
 import { test } from 'node:test';
 
+import { runAsync } from '../support/program.mjs';
 import { frontOf, textOf } from './documents.mjs';
 import { eventfulDay } from './eventful_day.mjs';
 import { StrategyDay } from './strategy_day.mjs';
@@ -50,6 +52,19 @@ test('a reopening, a runoff and new working groups are told in order, and transl
   const short = String(await day.file('report.html?lang=en&annex=0'));
   assert.equal(short, report.replace(/<section class="appendix">.*<\/section>/su, ''));
   assert.doesNotMatch(short, /<pre|sawt verify/u);
+  const { code, folder } = day.running,
+    exported = await runAsync([
+      'export',
+      code,
+      '--data',
+      join(folder, 'data'),
+      '--format',
+      'report',
+      '--lang',
+      'en',
+      '--no-annex',
+    ]);
+  assert.equal(exported.stdout, short);
 });
 
 test('an edit shows the language that changed, and a corrected translation is called one', async (t) => {
