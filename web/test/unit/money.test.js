@@ -27,6 +27,16 @@ test('costs, spending and the remainder have the currency, and counts do not', (
   assert.doesNotMatch(saidText(i18n, vote, { say: 'out_in', n: 2 }), /EUR/);
 });
 
+test('an annulled project is not in the amount allocated', () => {
+  const vote = closedVote('pb_greedy', { params: { budget: 900, costs: { a: 400, b: 250 } } }),
+    rows = [
+      { id: 'a', role: 'adopted' },
+      { id: 'b', role: 'not-adopted' },
+    ];
+  const [remark] = remarkTexts(i18n, vote, { spent: 650 }, { notes: [{ say: 'spent_annulled' }], rows });
+  assert.deepEqual(remark.match(/\d+/g), ['400', '900', '500']);
+});
+
 test('the editor saves a currency of up to 32 bytes, and leaves out an empty one', () => {
   const budget = (money) =>
     edited(null, { question: 'Q', method: 'pb_greedy', list: 'Lab; 50\nMill; 60', rules: { budget: '100', money } });
