@@ -6,10 +6,8 @@ import { createBlackout } from '../shared/blackout.js';
 import { isByTables } from '../shared/projects.js';
 import { standingRound } from '../shared/result.js';
 import { isSealed } from '../shared/secrecy.js';
-import { randomId } from '../shared/random_id.js';
 import { itemsInOrder } from '../shared/store.js';
-import { createBegun } from './editor/begun.js';
-import { ballotOf, beginCarry, isCut, needsCosts, tieBreakOf } from './ideas/carry.js';
+import { createCarrying } from './ideas/carry_commands.js';
 import { upcomingStep } from './present/next_step.js';
 import { COLLECT_SECONDS, isCollecting, promisesToCollect } from './state/collecting.js';
 import { isWaitingForOptions, neighbour, turned } from './state/steps.js';
@@ -129,69 +127,7 @@ export function createCommands(desk, dialogs) {
     desk.sorting.open(item, round);
   }
 
-  /** What was ticked and written there outlives the way back. @param {Item} item */
-  const begunCarry = (item) =>
-    createBegun(['carry', desk.state.workshop?.code, outcomeKey(item)].join('.'), beginCarry(desk.state, item));
-
-  /** Asks what of an outcome goes on the next ballot. @param {Item} item @param {boolean} [meant] */
-  function carry(item, meant = true) {
-    if (isSurvey(desk.state)) return dialogs.useSurvey();
-    const { draft } = begunCarry(item);
-    desk.change({
-      selected: item.id,
-      round: null,
-      armed: null,
-      carry: { ...draft, meant: meant || draft.meant, tried: 0 },
-    });
-  }
-
-  /** Whoever changes something there means it. @param {Partial<import('./ideas/carry.js').Carry>} part */
-  function sayCarry(part) {
-    const { carry: asked } = desk.ui,
-      item = desk.state.items[asked?.item ?? ''];
-    if (!asked || !item) return;
-    const said = { ...asked, meant: true, ...part };
-    begunCarry(item).keep(said);
-    desk.change({ carry: said });
-  }
-
-  /** Whoever does not want it is not asked again. */
-  function passCarry() {
-    const item = desk.state.items[desk.ui.carry?.item ?? ''];
-    desk.change({ selected: null, carry: null, passed: item ? outcomeKey(item) : '' });
-  }
-
-  /** Puts it on the ballot and the ballot on the stage, where it waits to be opened. */
-  async function takeCarry() {
-    const { carry: asked } = desk.ui;
-    if (
-      !asked ||
-      isCut(desk.state, asked) ||
-      desk.pending('replace') ||
-      desk.pending('add') ||
-      desk.pending('tiebreak')
-    )
-      return;
-    const { what, wrong } = ballotOf(desk.state, asked, `vote-${randomId().slice(0, 8)}`, desk.i18n.pick),
-      id = String(what.id);
-    if (wrong.length > 0) return desk.change({ carry: { ...asked, meant: true, tried: asked.tried + 1 } });
-    const is_new = !desk.state.items[asked.into],
-      begun = begunCarry(desk.state.items[asked.item]);
-    const options = tieBreakOf(desk.state, asked, desk.i18n.pick);
-    if (options && !(await desk.perform({ do: 'tiebreak', item: asked.item, round: asked.round, options })).done)
-      return;
-    if (needsCosts(desk.state, asked)) {
-      begun.forget(); // the vote's own form keeps it from here on
-      return dialogs.costs(what, is_new ? asked.item : null);
-    }
-    const answer = await desk.perform(
-      is_new ? { do: 'add', what, after: asked.item } : { do: 'replace', item: id, what },
-    );
-    if (!answer.done) return;
-    begun.forget();
-    desk.change({ carry: null });
-    return show(desk.state.items[id]);
-  }
+  const carrying = createCarrying(desk, dialogs, { show, open });
 
   function step() {
     const of_survey = surveyStep(desk);
@@ -199,8 +135,8 @@ export function createCommands(desk, dialogs) {
     const { state } = desk,
       item = currentItem(state, desk.ui);
     if (isCarrying(state, desk.ui)) {
-      if (desk.ui.carry?.meant) return void takeCarry();
-      passCarry();
+      if (desk.ui.carry?.meant) return void carrying.takeCarry();
+      carrying.passCarry();
     }
     const next = upcomingStep(state, desk.ui, item);
     if (!next || (item?.questions && desk.pending('moderate'))) return;
@@ -209,7 +145,8 @@ export function createCommands(desk, dialogs) {
     if (next.do === 'plan') plan();
     const target = state.items[next.item];
     if (next.do === 'merge') merge(target, standingRound(target));
-    if (next.do === 'carry') carry(target, false);
+    if (next.do === 'carry') carrying.carry(target, false);
+    if (next.do === 'update') carrying.review(target);
     if (next.do === 'open') open(target);
     if (next.do === 'close') close(target);
     if (next.do === 'reveal') reveal(target);
@@ -276,5 +213,5 @@ export function createCommands(desk, dialogs) {
   /** @param {Command} command */
   const run = (command) => void byKey[command]?.(currentItem(desk.state, desk.ui));
 
-  return { run, show, open, reopen, close, closeNow, reveal, skipMerge, carry, sayCarry, passCarry, takeCarry };
+  return { run, show, open, reopen, close, closeNow, reveal, skipMerge, ...carrying };
 }

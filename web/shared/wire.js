@@ -123,6 +123,8 @@ export const BYE = 'bye';
  * @property {string} [in_favour] of a motion: the option that approves it
  * @property {boolean} [implied_motion] `in_favour` follows from the options Yes and No, and is not in the agenda
  * @property {boolean} [priorities] whether the adopted options are the strategy's objectives, if the item says so
+ * @property {{item: string, round: number}} [runoff_of] the round whose tie it settles
+ * @property {Source} [based_on] (facilitator, organiser) the result that its options were made from, as it was then
  * @property {number} [stands] the round whose result is that of the item
  * @property {{word:string, text:T}[]} [covered] words that were taken down, for those who may show them again
  * @property {boolean} [shuffle]
@@ -160,6 +162,7 @@ export const BYE = 'bye';
  * @property {[number, number]} [position] (voter) the number of `item` in the agenda, and the number of items
  * @property {number} [results] (voter) the length of a welcome's `history`; absent if 0
  * @property {number} [questions_taken] questions shown since this item came on
+ * @property {string} [reached] (facilitator, organiser) how far the workshop has come; looking back does not move it
  * @property {string} [next_image] hash of the next slide's image
  * @property {boolean} [corner] false: the way in does not stand beside the views
  */
@@ -203,6 +206,7 @@ export const BYE = 'bye';
  * @property {string} [of]
  * @property {PartedTie[]} [ties]
  * @property {{options: string[], among: string[], places: number}} [tie_break] the facilitator's choice between tied options
+ * @property {{item: string, options: string[], among: string[], places: number}[]} [runoffs] what each runoff chose among them
  */
 /** @typedef {{say:string, [place:string]:any}} Said a text of the words `sheet`; a place takes a number, {text:T} or {options:string[]} */
 /** @typedef {null|Wire|{share:Wire}|{from:Wire, to:Wire, share?:boolean}|{text:T}|Said} Cell nothing is no number, which is not 0 */

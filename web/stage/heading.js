@@ -33,7 +33,8 @@ export function verdictOf(i18n, { item, view, status, tally }) {
 function withoutNames(said, decided) {
   const n = said.options?.options?.length ?? 0;
   if (said.say === 'tied') return { say: 'tied_count', n, places: said.n };
-  if (said.say === 'tie_broken' || said.say === 'tie_runoff') return { say: `${said.say}_short` };
+  if (said.say === 'tie_broken') return { say: 'tie_broken_short' };
+  if (said.say === 'tie_runoff') return { say: 'tie_runoff_short' };
   return said.say.startsWith('adopted') && n > 0 && decided > 1 ? { say: 'adopted_many', n } : said;
 }
 

@@ -6,6 +6,7 @@ import { BOUNCE_MS } from '../../../web/desk/state/keys.js';
 import { until } from '../../support/until.mjs';
 import { entersMode, removesItem } from '../room/editor.mjs';
 import { savesDialog } from '../room/presenting.mjs';
+import { annulRunoff, answerTie, askQuickQuestion, earlyVoters, lookBack, reopenPriorities } from './detours.mjs';
 import { readConsole } from './page_probes.mjs';
 import { keepsSettings } from './settings.mjs';
 import { askQuestions, hideStrayIdea, joinWithPhone, reopenResult, voteOnPhone, voteOnProtocol } from './voting.mjs';
@@ -75,27 +76,12 @@ async function deleteItems({ desk, screens, scenario }) {
   await remove('unwanted');
   if (scenario.survey) return;
   await desk.selects('dependent');
-  await desk.presses('open');
+  await desk.sees(
+    'the console says that it will be skipped',
+    () => !!document.querySelector('[data-warning="no_options"]'),
+  );
   await screens.look('source deleted');
   await remove('dependent');
-}
-
-/** Asks a quick question without closing this vote, and comes back. @param {Workshop} workshop */
-async function openSecondVote(workshop, first) {
-  const { remote, desk, screens } = workshop;
-  await desk.click('[data-act="quick-question"]');
-  await desk.page.raw.fill('dialog textarea', 'هل نأخذ استراحة الآن قبل أن نكمل التصويت؟');
-  await screens.look('quick question');
-  await savesDialog(desk, 'save-open');
-  const second = await until('the quick question is open', async () =>
-    (await workshop.state()).items.find(({ id, status }) => status === 'open' && id !== first.id),
-  );
-  await remote.act('move', { item: second.id }); // out of the way of Space
-  await voteOnProtocol(workshop, second);
-  await screens.look('two open votes', { console: 0.5, phone: 0.2 });
-  await desk.closes();
-  await desk.click('[data-act="show-left"]');
-  await workshop.stage.shows({ item: first.id });
 }
 
 /** The votes in which a mistake happens. @param {Workshop} workshop */
@@ -113,15 +99,22 @@ async function planMistakes(workshop) {
 }
 
 /** @param {Workshop} workshop */
-async function collectBallots(workshop, id, mistakes) {
+async function collectBallots(workshop, key, id, mistakes) {
   const item = await workshop.item(id),
-    half = workshop.crowd.length >> 1;
+    half = workshop.crowd.length >> 1,
+    early = await earlyVoters(workshop, item),
+    { detours, scenario } = workshop;
+  if (item.runoff_of) workshop.model.runoffs.add(id);
+  if (early !== undefined) mistakes.closed_early = { id, early };
   await voteOnProtocol(workshop, item, 0, half);
   if (mistakes.restart === id) await keepsSettings(workshop, 'a restart', () => workshop.restart());
   await voteOnPhone(workshop, item);
-  if (mistakes.second === id && !workshop.scenario.survey) await openSecondVote(workshop, item);
+  const is_group_work = item.method === 'sheets';
+  if (!scenario.survey && (mistakes.second === id || (is_group_work && detours.lunch_poll)))
+    await askQuickQuestion(workshop, key, item);
+  if (is_group_work && detours.look_back) await lookBack(workshop, key, item);
   if (mistakes.late === id) await workshop.addParticipants(1);
-  await voteOnProtocol(workshop, item, half);
+  await voteOnProtocol(workshop, item, half, early);
   await hideStrayIdea(workshop, item);
   // A live result is where an open page is most likely to fall behind.
   const { share } = mistakes,
@@ -153,17 +146,26 @@ async function mergeSuggestions({ desk, screens }) {
 async function leadWithSpace(workshop, key, mistakes) {
   const { desk, screens, model, scenario } = workshop;
   let now = await key.settled();
-  for (let step = 0; now.next !== 'to-records'; step++) {
+  for (let step = 0; now.next !== 'to-records' || now.offers_runoff; step++) {
     assert.ok(step < STEPS_MAX, `Space does not reach the end of the agenda: ${JSON.stringify(now)}`);
     const { item, next } = now,
       is_voted = model.ballots.has(item);
-    if (next === 'close' && !is_voted) await collectBallots(workshop, item, mistakes);
-    else if (is_voted && !['close', 'reveal', 'show'].includes(next) && !model.shown.has(item))
+    const is_group_work = ['open', 'close'].includes(next) && (await workshop.item(item)).method === 'sheets',
+      { closed_early } = mistakes;
+    if (next === 'close' && !is_voted) await collectBallots(workshop, key, item, mistakes);
+    else if (next === 'close' && is_group_work && !now.is_armed)
+      await voteOnProtocol(workshop, await workshop.item(item));
+    else if (is_voted && !['close', 'reveal', 'show'].includes(next) && !model.shown.has(item) && !now.is_carrying) {
       await lookAtResult(workshop, item, mistakes);
-    else await screens.look(`${item} before ${next} ${step}`, { projector: is_voted ? 0 : mistakes.share / 4 });
+      await annulRunoff(workshop, item);
+    } else await screens.look(`${item} before ${next} ${step}`, { projector: is_voted ? 0 : mistakes.share / 4 });
 
-    if (now.asks_about_tie && next === 'carry-take')
-      await desk.click('.next-ballot-row[data-asked] [data-act="carry-tick"]');
+    if (closed_early && is_group_work && (next === 'close' || workshop.detours.reopened === 'before group work')) {
+      mistakes.closed_early = undefined;
+      await reopenPriorities(workshop, closed_early.id, closed_early.early);
+    }
+    if (now.asks_about_tie) await answerTie(workshop, now);
+    if ((await key.settled()).next === 'to-records') break;
     if (now.dialog === 'sort' && !scenario.extra_key) await mergeSuggestions(workshop);
     const was_in_dialog = now.dialog !== undefined;
     now = await key.press();
@@ -184,7 +186,7 @@ async function runSurvey(workshop, key, mistakes) {
   await screens.look('starting the survey');
   await savesDialog(desk, 'survey-start-sure');
   for (const { id, kind } of (await workshop.state()).items) {
-    if (kind === 'vote') await collectBallots(workshop, id, mistakes);
+    if (kind === 'vote') await collectBallots(workshop, key, id, mistakes);
     else await phone.presses('survey-next');
   }
   await key.press();

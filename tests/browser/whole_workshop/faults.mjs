@@ -6,6 +6,8 @@ const INVARIANTS = {
   layout: '3. No text is clipped or covered, and no number is broken',
   settings: '4. Copies and restarts keep every setting',
   completeness: '5. The report has every text, and the plan every project',
+  strategy: '5. The documents have the objectives, groups and projects that the ballots amount to',
+  detours: '6. Next returns to where the day was, and opens nothing that is out of date',
   edits: '6. Next never edits content',
   errors: '6. No page logs an error or shows an empty placeholder',
   progress: 'The workshop can be run to its end',

@@ -11,6 +11,7 @@ import { Records } from '../room/people.mjs';
 import { savesDialog } from '../room/presenting.mjs';
 import { bytes } from '../room/taken_home.mjs';
 import { keepsSettings } from './settings.mjs';
+import { checkStrategy } from './strategy_model.mjs';
 
 /** @typedef {import('./workshop.mjs').Workshop} Workshop */
 
@@ -168,8 +169,12 @@ async function checkExports(workshop, page) {
   if (answers.length === 0) return;
 
   const word = unzipped((await bytes(running, `plan.docx?lang=${lang}`)).body).get('word/document.xml');
-  const paragraphs = paragraphsOf(String(word)).map(({ text }) => text);
-  expectIn('the Word plan', paragraphs.join('\n'), answers);
+  const paragraphs = paragraphsOf(String(word)).map(({ text, style }) => ({ text: plain(text), style }));
+  expectIn('the Word plan', paragraphs.map(({ text }) => text).join('\n'), answers);
+  await checkStrategy(workshop, lang, {
+    word: paragraphs,
+    slides: plain(slides.flatMap(({ texts }) => texts).join('\n')),
+  });
   await page.open(`http://${lanName}:${running.port}/plan/${running.code}?lang=${lang}${search.replace('?', '&')}`);
   expectIn('the plan page', await textOfPage(), answers);
   await screens.lookAt('plan page', page, 'follow-up');

@@ -150,7 +150,8 @@ export function readConsole() {
     is_busy: main?.ariaBusy === 'true',
     is_armed: isShown('[data-act="cancel-close"]'),
     is_carrying: isShown('.next-ballot'),
-    asks_about_tie: isShown('.next-ballot-tie'),
+    asks_about_tie: isShown('.next-ballot-row[data-asked]'),
+    offers_runoff: isShown('[data-act="carry-again"]'),
     dialog: document.querySelector('dialog[open]')?.dataset.dialog,
   };
 }

@@ -44,12 +44,20 @@ function tyingBallot({ method, options, params }, index, is_paired) {
   return method === 'dots' ? { points: Object.fromEntries(chosen.map((id) => [id, 1])) } : { approve: chosen };
 }
 
+/** Most want the last options on the ballot, which would lose a tie by order. */
+function runoffBallot({ method, options, params: { seats = 1 } }, index) {
+  const ids = options.map(({ id }) => id),
+    chosen = index % 4 === 3 ? ids.slice(0, seats) : ids.slice(-seats);
+  return method === 'plurality' ? { choice: chosen[0] } : { approve: chosen };
+}
+
 export const canTie = ({ method, options, params }) =>
   ['plurality', 'approval', 'dots'].includes(method) && options.length > (params?.seats ?? 1);
 
 /** @param {{index: number, group: string | null, is_paired: boolean}} who @param {boolean} tie */
 export function answerOf({ index, group, is_paired }, item, seed, tie) {
   if (tie && canTie(item)) return tyingBallot(item, index, is_paired);
+  if (item.runoff_of) return runoffBallot(item, index);
   const id = item.id.replace(/^vote-\w{8}$/, 'quick'); // a quick question's random id must not change the ballots
   return ballotOf(`${seed}/${index}`, group, { ...item, id }, item.as === 'cards' ? IDEAS : WORDS);
 }

@@ -47,6 +47,19 @@ export function randomOf(seed) {
   return { number, pick: (label, values) => values[Math.floor(number(label) * values.length)] };
 }
 
+/** How the day departs from its plan, where the agenda allows it. Seed 0 has the first value of each. */
+const DETOURS = {
+  ties: ['runoff', 'two runoffs', 'annulled runoff', 'facilitator'],
+  reopened: ['during group work', 'before group work', 'during group work', 'never'],
+  lunch_poll: [true, false],
+  look_back: [true, false],
+};
+
+export const detoursOf = (seed) =>
+  Object.fromEntries(
+    Object.entries(DETOURS).map(([name, values]) => [name, seed === 0 ? values[0] : randomOf(seed).pick(name, values)]),
+  );
+
 const pairKey = (one, other) => JSON.stringify(one[0] < other[0] ? [one, other] : [other, one]);
 
 /** The pairs of values that a mix tries. A survey skips much of the day, so it counts only for its own pairs. */

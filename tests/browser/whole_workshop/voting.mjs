@@ -21,11 +21,21 @@ export async function joinWithPhone(workshop, context) {
   if (has_cards) await phone.sees('the card is claimed', () => !!document.querySelector('main[data-card="1"]'));
 }
 
-function record({ model }, item, ballot) {
+/** @param {Workshop} workshop @param {number} voter's index, which gives the group */
+function record(workshop, item, ballot, voter = 0) {
+  const { model } = workshop;
   model.ballots.set(item.id, [...(model.ballots.get(item.id) ?? []), ballot]);
+  model.weights.set(ballot, workshop.weightOf(voter));
   for (const text of ballot.words ?? []) model.written.add(text);
-  for (const project of ballot.sheets ?? []) model.projects.push(project);
+  for (const project of ballot.sheets ?? []) {
+    model.projects.push(project);
+    model.topics.set(project, item.options.find(({ id }) => id === ballot.table).from[0].options[0]);
+  }
 }
+
+/** A runoff is meant to tie again only if the scenario says so, and only once. @param {Workshop} workshop */
+const isTying = ({ scenario, detours, model }, item) =>
+  item.runoff_of ? detours.ties === 'two runoffs' && [...model.runoffs].indexOf(item.id) === 0 : scenario.tie;
 
 async function writeProjectOnPhone(workshop, item) {
   const { phone } = workshop,
@@ -42,7 +52,7 @@ async function writeProjectOnPhone(workshop, item) {
     (table) => document.querySelector(`[data-table="${table}"]`).dataset.answers === '2',
     item.options[0].id,
   );
-  record(workshop, item, { sheets: [{ what, lead }] });
+  record(workshop, item, { table: item.options[0].id, sheets: [{ what, lead }] });
 }
 
 /** @param {Workshop} workshop */
@@ -57,7 +67,12 @@ export async function voteOnPhone(workshop, item) {
   if (item.secrecy === 'named' && !scenario.cards && !workshop.has_given_name) await phone.givesName(nameOf(0));
   workshop.has_given_name ||= item.secrecy === 'named';
   await phone.seesPaper();
-  const ballot = answerOf({ index: -1, group: workshop.groupOf(0), is_paired: false }, item, seed, scenario.tie);
+  const ballot = answerOf(
+    { index: -1, group: workshop.groupOf(0), is_paired: false },
+    item,
+    seed,
+    isTying(workshop, item),
+  );
   if (ballot.words) ballot.words.length = 1;
   if (ballot.ranking) ballot.ranking = ballot.ranking.flat();
   if (ballot.categories) await phone.page.raw.fill('main [data-category] :is(input, textarea)', ballot.words[0]);
@@ -68,29 +83,31 @@ export async function voteOnPhone(workshop, item) {
   record(workshop, item, ballot);
 }
 
-/** The crowd's ballots, from one index up to another. They arrive a few at a time, as in a room. @param {Workshop} workshop */
-export async function voteOnProtocol(workshop, item, from = 0, to = workshop.crowd.length) {
+/** The crowd's ballots, from one index up to another. They arrive a few at a time, as in a room, and all are `ballot` if that is given. @param {Workshop} workshop */
+export async function voteOnProtocol(workshop, item, from = 0, to = workshop.crowd.length, ballot = undefined) {
   const { crowd, seed, scenario } = workshop;
-  async function cast(participant, ballot) {
-    await participant.send({ type: 'cast', item: item.id, round: item.round, ballot });
-    record(workshop, item, ballot);
+  async function cast(index, answer) {
+    await crowd[index].send({ type: 'cast', item: item.id, round: item.round, ballot: answer });
+    record(workshop, item, answer, index);
   }
   if (item.method === 'sheets') {
-    const tables = item.options.slice(1);
-    for (const [at, { id }] of tables.entries()) {
-      const sheets = [{ ...projectOf(at + 1), by: '2031-06', cost: 'b' }];
-      if (at >= from && at < to && !crowd[at].uses_tablet) await cast(crowd[at], { table: id, after: 0, sheets });
+    const written = (workshop.model.ballots.get(item.id) ?? []).map(({ table }) => table);
+    for (const [at, { id }] of item.options.slice(1).entries()) {
+      const sheets = [{ ...projectOf(Number(id) - 1), by: '2031-06', cost: at === 1 ? '35000' : 'b' }];
+      if (at >= from && at < to && !crowd[at].uses_tablet && !written.includes(id))
+        await cast(at, { table: id, after: 0, sheets });
     }
     return;
   }
   const ballotAt = (index) => {
+    if (ballot) return { ...ballot };
     if (index === 3 && item.as === 'cards' && !item.params.categories) return { words: [HIDDEN_IDEA] };
     const is_paired = (index | 1) < scenario.participants - 1;
-    return answerOf({ index, group: workshop.groupOf(index), is_paired }, item, seed, scenario.tie);
+    return answerOf({ index, group: workshop.groupOf(index), is_paired }, item, seed, isTying(workshop, item));
   };
   const indexes = Array.from({ length: to - from }, (_, at) => from + at);
   for (let size = 1; indexes.length > 0; size *= 2) {
-    await Promise.all(indexes.splice(0, size).map((index) => cast(crowd[index], ballotAt(index))));
+    await Promise.all(indexes.splice(0, size).map((index) => cast(index, ballotAt(index))));
     await workshop.stage.page.eval(() => new Promise((resolve) => requestAnimationFrame(resolve)));
   }
 }

@@ -8,7 +8,7 @@ import { until } from '../../support/until.mjs';
 import { cardCodes } from '../room/audience.mjs';
 import { Faults } from './faults.mjs';
 import { Participant } from './participants.mjs';
-import { randomOf, scenarioOf } from './scenario.mjs';
+import { detoursOf, randomOf, scenarioOf } from './scenario.mjs';
 import { Screens } from './screens.mjs';
 import { GROUPS, nameOf } from './texts.mjs';
 
@@ -26,12 +26,22 @@ export class Workshop {
     written: new Set(),
     hidden: new Set(),
     projects: [],
+    /** @type {Map<object, number>} of each ballot's group */
+    weights: new Map(),
+    /** @type {Map<object, string>} for each project, the priority that its table was given */
+    topics: new Map(),
+    /** @type {Map<string, string>} by item: the option that the facilitator chose */
+    tie_breaks: new Map(),
+    /** @type {Set<string>} their ids, in the order in which they were held */
+    runoffs: new Set(),
+    annulled: new Set(),
   };
 
   constructor(seed) {
     this.seed = seed;
     this.scenario = scenarioOf(seed);
     this.random = randomOf(seed);
+    this.detours = detoursOf(seed);
     this.folder = join(top, `build/screenshots/whole-workshop/${seed}`);
   }
 
@@ -63,6 +73,9 @@ export class Workshop {
 
   /** Neighbours 0 and 1, 2 and 3, and so on share a group, so that their ballots weigh the same. */
   groupOf = (index) => (this.scenario.groups === 'none' ? null : GROUPS[[0, 1, 0, 2, 0, 1, 3][(index >> 1) % 7]].id);
+
+  weightOf = (index) =>
+    this.scenario.groups === 'weighted' ? 1 + (GROUPS.findIndex(({ id }) => id === this.groupOf(index)) % 2) : 1;
 
   /** Card 1 belongs to the phone. */
   async addParticipants(count) {

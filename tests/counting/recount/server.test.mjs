@@ -60,6 +60,7 @@ test('the simulated workshops reach every decision and every kind of correction'
     decisions = ['adopted', 'rejected', 'tied', 'no-quorum', 'void', 'opinion', 'withheld', 'empty'],
     corrections = [
       '"tie_break":',
+      '"tie_runoff"',
       '"void_next"',
       '"without_late"',
       '"merged":[[',

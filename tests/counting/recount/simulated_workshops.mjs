@@ -152,6 +152,47 @@ class Simulation {
     for (let left = this.below(8); left > 0; left--) this.correct(voters);
   }
 
+  /** Runoffs between some of the options, which are often the tied ones, since votes are small. */
+  holdRunoffs() {
+    for (let number = 1; number <= 3; number++) {
+      const item = `runoff-${number}`,
+        ids = this.options.length > 2 && this.oneIn(2) ? this.options.filter(() => !this.oneIn(3)) : this.options;
+      if (ids.length < 2) continue;
+      const what = {
+        ...{ id: item, kind: 'vote', title: 'Sample runoff', method: 'approval', params: { seats: 1 + this.below(2) } },
+        ...{
+          options: ids.map((id) => ({ id, text: id })),
+          runoff_of: { item: 'vote', round: 1 + this.below(this.round) },
+        },
+        results: this.oneOf(['live', 'hidden']),
+      };
+      this.command('add', { item: undefined, what });
+      this.command('open', { item });
+      for (let voter = this.below(4); voter > 0; voter--)
+        this.add('ballot', {
+          item,
+          round: 1,
+          voter: `v${voter}`,
+          id: `ballot-${this.lines.length}`,
+          ballot: { approve: [this.oneOf(ids)] },
+        });
+      this.command('close', { item });
+      for (let left = 1 + this.below(3); left > 0; left--)
+        this.command(this.oneOf(['reveal', 'reveal', 'reveal', 'hide', 'open', 'close', 'void']), {
+          item,
+          text: 'A sample reason',
+        });
+      if (this.oneIn(2)) this.correct([]);
+    }
+  }
+
+  updateTables() {
+    const source = { id: 'source', kind: 'vote', title: 'Sample', method: 'words' },
+      options = [...this.vote.options.filter(() => !this.oneIn(4)), { id: 'added', text: 'Added' }];
+    this.command('add', { item: undefined, what: source });
+    this.command('update', { what: { based_on: { item: 'source', round: 1, options: [] }, options } });
+  }
+
   play() {
     for (let voter = 0; voter < VOTERS; voter++) if (!this.oneIn(6)) this.join(voter);
     this.holdRound(true);
@@ -160,6 +201,8 @@ class Simulation {
       this.round += 1;
       this.holdRound(!this.oneIn(3));
     }
+    if (this.vote.method === 'sheets') this.updateTables();
+    else if (this.oneIn(2)) this.holdRunoffs();
     return this.lines.map((line) => `${line}\n`).join('');
   }
 }

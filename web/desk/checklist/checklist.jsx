@@ -6,6 +6,7 @@ import { useDesk } from '../components/context.js';
 import { Dialog, showDialog, useClose } from '../components/dialog.jsx';
 import { UserText } from '../components/text.jsx';
 import { openTranslations } from '../translations/table.jsx';
+import { rowsOf } from '../prepare/commands.js';
 import { openCleanStart } from './clean_start.jsx';
 import { findingsOf } from './findings.js';
 
@@ -67,7 +68,7 @@ function Checklist() {
               <p>
                 {item && (
                   <b>
-                    {i18n.number(desk.editor.order().indexOf(item) + 1)}.{' '}
+                    {i18n.number(rowsOf(desk).findIndex((ids) => ids.includes(item)) + 1)}.{' '}
                     <UserText text={desk.editor.shown(item)?.title} />
                   </b>
                 )}

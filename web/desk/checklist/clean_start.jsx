@@ -2,6 +2,7 @@
 
 import { itemsInOrder } from '../../shared/store.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
+import { TextList, UserText } from '../components/text.jsx';
 import { askOrThrow } from '../state/ask.js';
 
 /** @param {Desk} desk */
@@ -15,14 +16,24 @@ export function openCleanStart(desk) {
     );
     for (const command of closes) await askOrThrow(desk, command);
     await askOrThrow(desk, { do: 'reset' });
-    desk.change({ selected: null, round: null, carry: null });
+    desk.change({ selected: null, round: null, carry: null, passed: [] });
   }
   showDialog(desk, () => {
     const rounds = itemsInOrder(desk.state).flatMap((item) => item.rounds ?? []);
     const ballots = rounds.reduce((sum, round) => sum + round.ballots, 0);
+    const carried = itemsInOrder(desk.state)
+      .map((item) => ({ item, options: (item.options ?? []).filter(({ from }) => from || item.runoff_of) }))
+      .filter(({ options }) => options.length > 0);
     return (
       <ConfirmDialog name="clean-start" title={t('clean_start')} label={t('clean_start_sure')} tone="danger" run={run}>
         <p class="start-warning">{t('clean_start_clears', { participants: desk.state.room.voters, ballots })}</p>
+        {carried.length > 0 && <p>{t('clean_start_removes')}</p>}
+        {carried.map(({ item, options }) => (
+          <section key={item.id} data-part="removed-options">
+            <UserText as="h3" class="small" text={item.title} />
+            <TextList class="next-ballot-existing" texts={options.map(({ text }) => text)} />
+          </section>
+        ))}
         <p>{t('clean_start_keeps')}</p>
       </ConfirmDialog>
     );

@@ -273,6 +273,11 @@ const inAll = (key) => Object.fromEntries(LANGS.map((lang) => [lang, words[lang]
 /** What a vote on the room's own options asks unless somebody writes another question. */
 export const FIRST_QUESTION = inAll('what_first');
 
+/** @type {Record<string, Record<string, string>>} */
+export const RUNOFF_TITLES = Object.fromEntries(
+  ['repeated', 'one', 'several'].map((name) => [name, /** @type {Record<string, string>} */ (inAll(`runoff_${name}`))]),
+);
+
 /** The options of a new motion. */
 export const YES_AND_NO = ['motion_yes', 'motion_no'].map(inAll);
 

@@ -9,7 +9,7 @@ import { definitionOf } from './item_definition.js';
 export const NOT_INHERITED = {
   always: ['id'],
   question: ['title', 'note', 'speaker_note'],
-  options: ['options', 'carries', 'seats', 'costs', 'in_favour', 'priorities'],
+  options: ['options', 'carries', 'seats', 'costs', 'in_favour', 'priorities', 'based_on', 'runoff_of'],
   // Parameters that only the old method has are left out too.
   method: ['method', 'as', 'decides', 'in_favour'],
   // Time for writing is not time for voting.

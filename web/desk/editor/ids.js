@@ -30,6 +30,16 @@ export function withIds(entries, old, prefix, suffix) {
   return entries.map((entry) => ({ ...entry, id: entry.id || next() }));
 }
 
+/**
+ * The ids of working groups are shown as table numbers, so new groups continue after the highest one.
+ * @template {{id?: string}} Table
+ * @param {Table[]} tables @param {readonly {id?: string}[]} old @returns {(Table & {id: string})[]}
+ */
+export function withTableNumbers(tables, old) {
+  let last = Math.max(0, ...[...old, ...tables].map(({ id }) => Number(id?.match(/\d+/u)?.[0] ?? 0)));
+  return tables.map((table) => ({ ...table, id: table.id || String((last += 1)) }));
+}
+
 /** Whether some language now says something else. Adding or removing a translation does not count. @param {T} before @param {T} after */
 export function changesMeaning(before, after) {
   /** @param {string} a @param {string} b */
@@ -76,7 +86,8 @@ export function withSafeIds(what, saved) {
       : option;
   });
   const suffix = suffixFor(saved),
-    options = suffix ? withIds(cleared, old, 'o', suffix) : cleared, // otherwise the server numbers them
+    numbered = what.method === 'sheets' ? withTableNumbers(cleared, old) : cleared,
+    options = suffix ? withIds(numbered, old, 'o', suffix) : numbered, // otherwise the server numbers them
     costs = what.params?.costs;
   if (!costs || Array.isArray(costs)) return { ...what, options };
   const moved = options.map(({ id }, at) => [id, costs[what.options[at].id]]).filter(([, cost]) => cost !== undefined);

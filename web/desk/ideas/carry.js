@@ -1,38 +1,30 @@
 // From an outcome to the next ballot: what a closed vote came to, as options that can be ticked and reworded, and the vote that takes them.
 // What was decided is ticked already; between equals at the last place the program only asks. Pure.
 
-import { categoriesOf } from '../../shared/categories.js';
+import { isByTables } from '../../shared/projects.js';
 import { standingRound } from '../../shared/result.js';
-import { stacksOf } from '../../shared/stacks.js';
+import { sameForm } from '../../shared/same_form.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { ELECTORATE, FIRST_QUESTION, hasCosts, kindOf } from '../editor/catalogue.js';
 import { OPTIONS_MAX } from '../editor/draft.js';
 import { firstValues, paramsOf, valuesOf } from '../editor/draft_rule.js';
 import { derivedVote } from '../editor/derived_vote.js';
-import { withSafeIds } from '../editor/ids.js';
+import { withSafeIds, withTableNumbers } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
 import { reworded as inOneLanguage } from '../editor/revision.js';
 import { isSameWording, spellingOf } from '../paste/spelling.js';
-import { projectOptions } from '../projects/options.js';
-import { sameForm } from '../../shared/same_form.js';
-import { categoriesOfTerm, categoryLabel } from './categories.js';
 import { isWaitingForOptions } from '../state/steps.js';
-import { currentItem, hasBallots, isCarrying, outcomeKey, roundOf } from '../state/ui.js';
+import { hasBallots } from '../state/ui.js';
+import { withdrawnOptions } from '../state/withdrawn.js';
+import { groupsWithProjects, updateMethod } from './item_update.js';
+import { outcomesOf, sourceRound } from './outcomes.js';
+import { runoffOf } from './runoff.js';
+import { basisOf, changesOf, isAnnulled, keptOptions, optionsFrom, sourceOf } from './source_changes.js';
 
 /** @typedef {import('../../shared/i18n.js').Words} Words */
 /** @typedef {import('../../shared/wire.js').Option} Option */
 /** @typedef {(text: T | undefined) => Words} Pick in the facilitator's language */
-/**
- * @typedef {object} Outcome one thing that may go on
- * @property {string} id of an option, or the text that speaks for its stack
- * @property {string[]} options all that it stands for, as `from` names them
- * @property {Partial<Option> & {text: T}} option what goes along
- * @property {number} [count] ideas in the stack
- * @property {string[]} [said] the texts in the stack, as people wrote them
- * @property {boolean} [proposed] it is a project, on which nothing has been decided
- * @property {boolean} [categorised] its option's detail names its categories
- * @property {'in'|'tied'|'out'} is `tied`: with others for the last places
- */
+/** @typedef {import('./outcomes.js').Outcome} Outcome */
 /**
  * @typedef {object} Carry what the facilitator said by hand; all else follows from the outcome
  * @property {string} item whose outcome goes on
@@ -43,76 +35,18 @@ import { currentItem, hasBallots, isCarrying, outcomeKey, roundOf } from '../sta
  * @property {T} title of a vote that is made, and its rule
  * @property {string} method
  * @property {number | null} seats null: as many as fit the options
+ * @property {boolean} [updating] `into` was made from this outcome, which has changed since
+ * @property {T} [runoff] the title of a runoff, which is made instead
  * @property {boolean} meant somebody asked for it or changed something, or a vote waits for it: the next key puts it on the ballot, and else leads on
  * @property {number} tried how often it was to be put there
  */
 /**
- * @typedef {Outcome & {ticked: boolean, text: T, twice: boolean, own: string[], asked: boolean}} Row `own`: the options on the ballot that it takes the place of; `asked`:
- * whether it comes along is still to be said
+ * @typedef {Outcome & {ticked: boolean, text: T, twice: boolean, own: string[], asked: boolean, locked: boolean}} Row `own`: the options on the ballot that it takes the place of; `asked`:
+ * whether it comes along is still to be said; `locked`: its working group has written something, so it stays
  */
 
-/** Chosen: more than a phone shows with little scrolling is no ballot for a hall. */
-const PLACES = 12;
 /** The server's bound on all that the options of one item came from. */
 const SOURCES_MAX = 200;
-
-/** @param {State} state @param {Item} item @param {number} round @param {string[]} [left_out] categories @returns {{outcomes: Outcome[], places: number}} the first ones first; `places`: for how many the tied ones stand */
-export function outcomesOf(state, item, round, left_out = []) {
-  const result = tallyOf(state, item.id, round)?.result,
-    record = roundOf(item, round);
-  if (!result || record?.status !== 'closed' || record.void !== undefined) return { outcomes: [], places: 0 };
-  if (item.form?.ballot === 'sheets') {
-    const projects = projectOptions(item, result, record.void_options ?? {}, state.workshop);
-    return { outcomes: projects.map((one) => ({ ...one, options: [one.id], is: 'in', proposed: true })), places: 0 };
-  }
-  return item.form?.ballot === 'texts'
-    ? ideasOf(item, result, record.stacks, left_out)
-    : optionsOf(item, result, record);
-}
-
-/** @param {Item} item @param {import('../../shared/wire.js').Result} result @param {string[][] | undefined} joined @param {string[]} left_out */
-function ideasOf(item, result, joined, left_out) {
-  const categorised = categoriesOf(item).length > 0;
-  /** @param {string} term */
-  const chosen = (term) => categoriesOfTerm(item, result, term).filter(({ id }) => !left_out.includes(id));
-  const stacks = stacksOf(result, joined).filter(({ term }) => !categorised || chosen(term).length > 0),
-    last = stacks[PLACES - 1]?.count,
-    is_tied = stacks.length > PLACES && stacks[PLACES].count === last;
-  /** @param {number} count @returns {Outcome['is']} */
-  const fate = (count) => (count < (last ?? 0) ? 'out' : is_tied && count === last ? 'tied' : 'in');
-  const outcomes = stacks.map(({ term, text, count, ideas }) => ({
-    id: term,
-    options: ideas.map((idea) => idea.term),
-    option: categorised ? { text, detail: categoryLabel(chosen(term)) } : { text },
-    ...(categorised && { categorised }),
-    count,
-    said: ideas.map((idea) => idea.text),
-    is: fate(count),
-  }));
-  return { outcomes, places: is_tied ? PLACES - stacks.filter(({ count }) => fate(count) === 'in').length : 0 };
-}
-
-/** @param {Item} item @param {import('../../shared/wire.js').Result} result @param {import('../../shared/wire.js').Round} record */
-function optionsOf(item, { decision, ranking }, { void_options = {} }) {
-  const adopted = decision?.options ?? [],
-    open = decision?.open ?? [];
-  const known = new Map((item.options ?? []).map((option) => [option.id, option]));
-  const order = new Set([...adopted, ...open, ...ranking.flat(), ...known.keys()]);
-  /** @type {Outcome[]} */
-  const outcomes = [...order].flatMap((id) => {
-    const option = known.get(id);
-    if (!option || void_options[id] !== undefined) return [];
-    const { text, detail, image, answers } = option,
-      more = { ...(detail ? { detail } : {}), ...(image ? { image } : {}), ...(answers ? { answers } : {}) };
-    return {
-      id,
-      options: [id],
-      option: { text, ...more },
-      is: adopted.includes(id) ? 'in' : open.includes(id) ? 'tied' : 'out',
-    };
-  });
-  return { outcomes, places: open.length > 0 ? (decision?.places ?? 0) : 0 };
-}
 
 /** The votes that can take options: the one that waits for them first, then those to come. @param {State} state @param {Item} item @returns {Item[]} */
 export function ballotsFor(state, item) {
@@ -124,6 +58,7 @@ export function ballotsFor(state, item) {
       other.status === 'waiting' &&
       other.form?.ballot !== 'texts' &&
       !other.in_favour &&
+      !other.runoff_of &&
       other !== item &&
       !hasBallots(state, other),
   );
@@ -143,17 +78,21 @@ export const isCut = (state, { item, round }) => tallyOf(state, item, round)?.sh
 /** Whether a ballot has options from its outcome. @param {State} state @param {Item} item */
 export function isCarried(state, item) {
   const round = standingRound(item);
-  return itemsInOrder(state).some(({ options = [] }) =>
-    options.some(({ from = [] }) => from.some((source) => source.item === item.id && source.round === round)),
+  /** @param {import('../../shared/wire.js').Source} [source] */
+  const isThis = (source) => source?.item === item.id && source.round === round;
+  return itemsInOrder(state).some(
+    ({ options = [], runoff_of, based_on }) =>
+      !runoff_of && options.some(({ from = [] }) => isThis(based_on) || from.some(isThis)),
   );
 }
 
 /** Whether the next step after a vote is to carry on: something was decided or is to be asked, and no ballot has it yet. @param {State} state @param {Item} item */
 export function isToCarry(state, item) {
-  if (item.kind !== 'vote' || item.status !== 'closed' || state.workshop?.self_paced) return false;
+  if (item.kind !== 'vote' || item.status !== 'closed' || item.runoff_of || state.workshop?.self_paced) return false;
   const round = standingRound(item),
-    votes = itemsInOrder(state);
-  const is_done = isCarried(state, item);
+    votes = itemsInOrder(state).filter(({ runoff_of }) => !runoff_of);
+  const is_done =
+    isCarried(state, item) && !votes.some((vote) => isWaitingForOptions(vote) && vote.carries === item.id);
   if (!is_done && isCut(state, { item: item.id, round })) return true;
   const { outcomes } = is_done ? { outcomes: [] } : outcomesOf(state, item, round);
   const waiting = votes.some(({ carries, status }) => carries === item.id && status === 'waiting');
@@ -163,26 +102,30 @@ export function isToCarry(state, item) {
   return outcomes.filter(({ is }) => is !== 'out').length >= 2 || (waiting && outcomes.length > 0);
 }
 
-/** The same for the next key: what was not wanted is not offered again, unless a vote that has no options asks for it. @param {State} state @param {import('../state/ui.js').Ui} ui */
-export const carriesNext = (state, ui) => (/** @type {Item} */ item) => {
-  const is_here = currentItem(state, ui) === item;
-  return isToCarry(state, item) && !(is_here && (isCarrying(state, ui) || ui.passed === outcomeKey(item)));
-};
-
-/** @param {State} state @param {Item} item @returns {Carry} */
-export function beginCarry(state, item) {
-  const [first] = ballotsFor(state, item);
+/** @param {State} state @param {Item} item @param {Item} [target] the vote that takes it @returns {Carry} */
+export function beginCarry(state, item, target) {
+  const free = ballotsFor(state, item),
+    into = target ?? free.find((other) => other.carries === item.id && isWaitingForOptions(other)) ?? free[0],
+    updating = into !== undefined && changesOf(state, into)?.source === item;
   return {
     item: item.id,
-    round: standingRound(item),
-    into: first?.id ?? '',
+    round: sourceRound(item),
+    into: into?.id ?? '',
     marks: {},
     title: FIRST_QUESTION,
     method: 'dots',
     seats: null,
-    meant: first?.carries === item.id,
+    ...(updating && { updating }),
+    // A stray press must not annul a vote.
+    meant: updating ? updateMethod(state, into) !== 'repeat' : into?.carries === item.id,
     tried: 0,
   };
+}
+
+/** How the outcome has changed since the vote that takes it was made. @param {State} state @param {Carry} carry */
+export function changesIn(state, { item, into }) {
+  const changes = state.items[into] && changesOf(state, state.items[into]);
+  return changes?.source.id === item ? changes : null;
 }
 
 /** @param {State} state @param {Carry} carry @param {Pick} pick @returns {{rows: Row[], places: number}} `places` only while it is to be asked who gets them */
@@ -190,14 +133,15 @@ export function rowsOf(state, carry, pick) {
   const item = state.items[carry.item];
   if (!item) return { rows: [], places: 0 };
   const { outcomes, places } = outcomesOf(state, item, carry.round, carry.left_out),
-    there = state.items[carry.into]?.options ?? [];
-  const came = outcomes.map(({ options }) =>
-    there.filter(({ from = [] }) =>
-      from.some((source) => source.item === item.id && source.options.some((each) => options.includes(each))),
-    ),
-  );
-  const again = came.some((own) => own.length > 0);
-  const is_answered = again || outcomes.some(({ id, is }) => is === 'tied' && carry.marks[id]?.ticked !== undefined);
+    into = state.items[carry.into] ?? null,
+    there = into?.options ?? [],
+    came = outcomes.map((outcome) => optionsFrom(state, there, item, outcome)),
+    again = came.some((own) => own.length > 0),
+    written = groupsWithProjects(state, into),
+    { added = [], removed = [], reworded = [], tied = [] } = changesIn(state, carry) ?? {};
+  const is_answered =
+    (again && tied.length === 0) ||
+    outcomes.some(({ id, is }) => is === 'tied' && carry.marks[id]?.ticked !== undefined);
   const rows = outcomes.map((outcome, index) => {
     const mark = carry.marks[outcome.id] ?? {};
     const same = there.filter(
@@ -205,34 +149,24 @@ export function rowsOf(state, carry, pick) {
         !from && isSameWording(spellingOf(pick(text).text), spellingOf(pick(outcome.option.text).text)),
     );
     const own = came[index].length > 0 ? came[index] : same.slice(0, 1),
-      [first] = own;
+      [first] = own,
+      locked = own.some(({ id }) => written.includes(id)),
+      keeps_text = first && !reworded.includes(first) && !isOlder(outcome, pick(first.text).text, pick);
+    const is_new = added.some(({ id }) => id === outcome.id),
+      // Of a poll, what has moved up takes the place of what has moved down.
+      is_wanted = outcome.is === 'in' ? !again || is_new : is_new && outcome.count === undefined && !outcome.proposed,
+      stays = first && !removed.includes(first) && !tied.some(({ id }) => id === outcome.id);
     return {
       ...outcome,
       own: own.map(({ id }) => id),
-      text: mark.text ?? (first && !isOlder(outcome, pick(first.text).text, pick) ? first.text : outcome.option.text),
-      ticked: mark.ticked ?? (first !== undefined || (!again && outcome.is === 'in')),
+      text: mark.text ?? (keeps_text ? first.text : outcome.option.text),
+      ticked: locked || (mark.ticked ?? (first ? stays : is_wanted)),
       twice: mark.twice === true && own.length === 0,
       asked: !is_answered && outcome.is === 'tied',
+      locked,
     };
   });
   return { rows, places: is_answered ? 0 : places };
-}
-
-/**
- * A vote between the equal ones alone, for the places that are left: the same question again.
- * @param {State} state @param {Carry} carry @param {Pick} pick @returns {Partial<Carry>}
- */
-export function runOff(state, carry, pick) {
-  const { rows, places } = rowsOf(state, carry, pick),
-    { title, params } = state.items[carry.item];
-  return {
-    into: '',
-    title,
-    // Only a single-choice vote can require a majority.
-    method: places > 1 && params?.majority === undefined ? 'approval' : 'plurality',
-    seats: places,
-    marks: Object.fromEntries(rows.map(({ id, asked }) => [id, { ...carry.marks[id], ticked: asked }])),
-  };
 }
 
 /**
@@ -243,10 +177,15 @@ export function runOff(state, carry, pick) {
 export function tieBreakOf(state, carry, pick) {
   const decision = tallyOf(state, carry.item, carry.round)?.result?.decision,
     earlier = decision?.tie_break;
-  if (!decision || (!earlier && decision.is !== 'tied') || !state.items[carry.item]?.options?.length) return null;
+  const { options: ballot = [], runoff_of } = state.items[carry.item] ?? {};
+  if (!decision || (!earlier && decision.is !== 'tied') || ballot.length === 0 || runoff_of || carry.runoff)
+    return null;
+  /** A group that stays because it has written something was not chosen. @param {Row} row */
+  const isChosen = ({ id, ticked, locked }) =>
+    locked ? (carry.marks[id]?.ticked ?? earlier?.options.includes(id)) : ticked;
   const tied = earlier?.among ?? decision.open ?? [],
     { rows } = rowsOf(state, carry, pick),
-    chosen = rows.filter(({ id, ticked }) => ticked && tied.includes(id)).map(({ id }) => id),
+    chosen = rows.filter((row) => tied.includes(row.id) && isChosen(row)).map(({ id }) => id),
     winners = rows.filter(({ id, is }) => is === 'in' && !tied.includes(id));
   if (chosen.length === 0 || chosen.length > (earlier?.places ?? decision.places ?? 0)) return null;
   // A ballot without any clear winner is a runoff, which is still to decide.
@@ -255,7 +194,7 @@ export function tieBreakOf(state, carry, pick) {
   if (earlier && dropped.length === 0 && chosen.length === earlier.options.length) return null;
   // Another vote, such as that of the working groups, may already rest on the earlier choice.
   const isRelied = itemsInOrder(state)
-    .filter(({ id }) => id !== carry.into)
+    .filter((other) => other.id !== carry.into && !other.runoff_of)
     .flatMap(({ options = [] }) => options.flatMap(({ from = [] }) => from))
     .some(({ item, options }) => item === carry.item && options.some((id) => dropped.includes(id)));
   return isRelied ? null : chosen;
@@ -272,18 +211,22 @@ export const reworded = ({ option }, words, pick) => inOneLanguage(option.text, 
 
 /**
  * The options of a ballot after this: those it has keep their ids and places, two that mean the same now are one, and new ones stand at the end.
- * @param {readonly Option[]} there @param {Row[]} rows @param {Carry} carry @returns {Partial<Option>[]}
+ * @param {State} state @param {Row[]} rows @param {Carry} carry @returns {Partial<Option>[]}
  */
-export function carriedOptions(there, rows, { item, round }) {
+function carriedOptions(state, rows, carry) {
+  const { item, round } = carry,
+    into = state.items[carry.into] ?? null,
+    written = groupsWithProjects(state, into),
+    gone = into ? [...withdrawnOptions(state, into), ...(changesIn(state, carry)?.removed ?? [])] : [];
   /** @param {Row} row @param {import('../../shared/wire.js').Source[]} [before] */
   const from = ({ options }, before = []) => [
-    ...before.filter((source) => source.item !== item),
+    ...before.filter((source) => source.item !== item && !isAnnulled(state, source)),
     { item, round, options },
   ];
-  const kept = there.flatMap((option) => {
+  const kept = (into?.options ?? []).flatMap((option) => {
     const row = rows.find(({ own }) => own.includes(option.id));
-    if (!row) return [option];
-    if (row.own[0] !== option.id) return [];
+    if (!row) return gone.includes(option) && !written.includes(option.id) ? [] : [option];
+    if (row.own[0] !== option.id && !isByTables(into)) return [];
     // Lead, cost or category may have been corrected since.
     const detail = row.proposed || row.categorised ? { detail: row.option.detail } : {};
     const image = row.option.image ? { image: row.option.image } : {};
@@ -292,32 +235,55 @@ export function carriedOptions(there, rows, { item, round }) {
   });
   const fresh = rows.filter(({ ticked, own }) => ticked && own.length === 0);
   const option = (/** @type {Row} */ row) => ({ ...row.option, text: row.text, from: from(row) });
-  return [...kept, ...fresh.flatMap((row) => (row.twice ? [option(row), option(row)] : [option(row)]))];
+  const all = [...kept, ...fresh.flatMap((row) => (row.twice ? [option(row), option(row)] : [option(row)]))];
+  if (!into || !isByTables(into)) return all;
+  if (into.settled) return withTableNumbers(all, into.options ?? []);
+  // Nobody has sat down yet, so the tables are numbered in the order of the result.
+  /** @param {Partial<Option>} table */
+  const rankOf = ({ from: sources }) =>
+    rows.findIndex(({ options }) => sources?.some((one) => one.options === options));
+  return all.sort((a, b) => rankOf(a) - rankOf(b)).map((table, at) => ({ ...table, id: String(at + 1) }));
 }
 
 /**
  * What is sent to the server, and what is still to be said before.
  * @param {State} state @param {Carry} carry @param {string} id of a vote that is made @param {Pick} pick
- * @returns {{what: Record<string, unknown> & {options: Partial<Option>[]}, wrong: import('../editor/draft.js').Wrong[]}}
+ * @returns {{what: Record<string, any> & {options: Partial<Option>[]}, wrong: import('../editor/draft.js').Wrong[]}}
  */
 export function ballotOf(state, carry, id, pick) {
+  const source = state.items[carry.item];
+  if (carry.runoff !== undefined) {
+    const wrong = isBare(carry.runoff) ? [{ at: 'question' }] : [];
+    return { what: runoffOf(state, source, { id, title: carry.runoff }), wrong };
+  }
   const { rows, places } = rowsOf(state, carry, pick),
     into = state.items[carry.into] ?? null,
-    options = carriedOptions(into?.options ?? [], rows, carry);
+    options = carriedOptions(state, rows, carry);
   /** @type {import('../editor/draft.js').Wrong[]} */
   const wrong = [];
   if (places > 0) wrong.push({ at: 'tied', key: 'carry_asks_first' });
   const bare = rows.find(({ ticked, text }) => ticked && isBare(text));
   if (bare) wrong.push({ at: bare.id, key: 'wrong_title' });
   // Whoever is asked to help with one project alone can still say so.
-  const least = into?.carries === carry.item ? 1 : 2;
+  const least = carry.updating ? Math.min(1, rows.length) : into?.carries === carry.item ? 1 : 2;
   if (options.length < least) wrong.push({ at: 'ticked', key: 'carry_too_few' });
   if (options.length > OPTIONS_MAX) wrong.push({ at: 'ticked', key: 'wrong_too_many_options' });
   const sources = options.flatMap(({ from = [] }) => from.flatMap((source) => source.options)).length;
   if (sources > SOURCES_MAX)
     wrong.push({ at: 'ticked', key: 'carry_too_many', args: { n: sources, most: SOURCES_MAX } });
   if (into) {
-    const what = { ...definitionOf(into, { params: fittedParams(into, options.length) }), options };
+    const unfit = [...withdrawnOptions(state, into), ...(changesIn(state, carry)?.removed ?? []), ...keptOptions(into)],
+      kept = options.filter(({ id: own }) => unfit.some((other) => other.id === own) && into.settled),
+      has_lost_source = into.carries !== undefined && !state.items[into.carries],
+      is_its_source = has_lost_source || (into.carries ?? source.id) === source.id;
+    /** @type {Partial<Item>} */
+    const changes = {
+      params: fittedParams(into, options.length),
+      ...(is_its_source && { based_on: basisOf(state, source, kept) }),
+      ...((has_lost_source || options.length === 0) && { carries: (sourceOf(state, into) ?? source).id }),
+    };
+    const what = { ...definitionOf(into, changes), options };
+    if (updateMethod(state, into) !== 'replace') return { what, wrong };
     // The vote form gives ids to options that still need costs.
     return { what: needsCosts(state, carry) ? what : /** @type {typeof what} */ (withSafeIds(what, into)), wrong };
   }
@@ -325,12 +291,12 @@ export function ballotOf(state, carry, id, pick) {
   const rule = ruleOf(carry, options.length, pick),
     { seats, ...defaults } = rule.params;
   const vote = derivedVote(
-    state.items[carry.item],
+    source,
     { id, title: carry.title, options, method: carry.method, params: seats ? { seats } : {}, carries: carry.item },
     { groups: state.workshop?.groups, defaults },
   );
   const params = fittedParams({ params: vote.params, form: kindOf(carry.method) }, options.length);
-  return { what: { ...vote, options, params }, wrong: [...wrong, ...rule.wrong] };
+  return { what: { ...vote, options, params, based_on: basisOf(state, source) }, wrong: [...wrong, ...rule.wrong] };
 }
 
 /** A rule that was planned for a longer list must not ask for more than the options allow. @param {{params?: Record<string, any>, form?: {ballot?: string}}} vote @param {number} count of options */
@@ -364,4 +330,5 @@ function ruleOf({ method, seats }, many, pick) {
 export const seatsFor = (many) => Math.max(1, Math.min(5, many >> 1));
 
 /** Costs are typed in the vote's own form. @param {State} state @param {Carry} carry */
-export const needsCosts = (state, { into, method }) => hasCosts(state.items[into]?.form ?? kindOf(method));
+export const needsCosts = (state, { into, method, runoff }) =>
+  runoff === undefined && hasCosts(state.items[into]?.form ?? kindOf(method));

@@ -2,7 +2,8 @@
 
 import { standingRound } from '../../shared/result.js';
 import { isCards } from '../../shared/stacks.js';
-import { isCarried, outcomesOf } from './carry.js';
+import { isCarried } from './carry.js';
+import { outcomesOf } from './outcomes.js';
 import { canSort, isCarrying, outcomeKey } from '../state/ui.js';
 
 /** It is offered once: for revealed ideas that nobody has merged or carried yet. @param {State} state @param {import('../state/ui.js').Ui} ui */

@@ -14,7 +14,11 @@ import { ErrorText, Note, Status, TextList, UserText } from '../components/text.
 import { FAMILIES, hasOptions, kindOf } from '../editor/catalogue.js';
 import { wrongWords } from '../editor/mistakes.js';
 import { isCarrying } from '../state/ui.js';
-import { ballotOf, ballotsFor, reworded, rowsOf, runOff, seatsFor, tieBreakOf } from './carry.js';
+import { ballotOf, ballotsFor, changesIn, reworded, rowsOf, seatsFor, tieBreakOf } from './carry.js';
+import { changeSentences } from './change_text.js';
+import { updateMethod } from './item_update.js';
+import { outcomesOf } from './outcomes.js';
+import { tiedIn } from './runoff.js';
 
 /** @typedef {import('./carry.js').Carry} Choices what the facilitator has chosen so far */
 /** @typedef {import('./carry.js').Row} Row */
@@ -22,7 +26,85 @@ import { ballotOf, ballotsFor, reworded, rowsOf, runOff, seatsFor, tieBreakOf } 
 /** Renders nothing unless this is the current step. */
 export function NextBallot() {
   const { state, ui } = useDesk();
-  return ui.carry && isCarrying(state, ui) && <NextBallotForm key={ui.carry.item} choices={ui.carry} />;
+  if (!ui.carry || !isCarrying(state, ui)) return null;
+  const Form = ui.carry.runoff === undefined ? NextBallotForm : RunoffForm;
+  return <Form key={ui.carry.item} choices={ui.carry} />;
+}
+
+/** The form's frame, whose heading takes the focus. @param {{title: string, tried: number, children: Children}} props */
+function Frame({ title, tried, children }) {
+  const { commands } = useDesk(),
+    form = useFocusInvalid(tried),
+    heading = useRef(/** @type {HTMLHeadingElement | null} */ (null));
+  useLayoutEffect(() => heading.current?.focus(), []);
+  return (
+    <section
+      class="next-ballot field-stack"
+      ref={form}
+      aria-labelledby="next-ballot-title"
+      onKeyDown={({ key }) => key === 'Escape' && commands.passCarry()}
+    >
+      <h3 id="next-ballot-title" tabindex={-1} ref={heading}>
+        {title}
+      </h3>
+      {children}
+    </section>
+  );
+}
+
+/** @param {{choices: Choices}} props */
+function RunoffForm({ choices }) {
+  const { t, i18n, state, commands } = useDesk(),
+    { what, wrong } = ballotOf(state, choices, '', i18n.pick),
+    [typed, setTyped] = useState(/** @type {string | null} */ (null));
+  return (
+    <Frame title={t('carry_again')} tried={choices.tried}>
+      <TextField
+        name="carry-question"
+        label={t('question')}
+        aria-invalid={choices.tried > 0 && wrong.length > 0}
+        value={typed ?? i18n.pick(choices.runoff).text}
+        onChange={(runoff) => {
+          setTyped(runoff);
+          commands.sayCarry({ runoff });
+        }}
+      />
+      <TextList as="ol" class="next-ballot-existing" texts={what.options.map(({ text = '' }) => text)} />
+      <p>{t('runoff_about', { n: what.params.seats ?? 1 })}</p>
+      <Rules vote={/** @type {any} */ (what)} />
+      <ButtonRow
+        list={[{ act: 'carry-back', label: t('runoff_back'), run: () => commands.sayCarry({ runoff: undefined }) }]}
+      />
+    </Frame>
+  );
+}
+
+/** @param {{vote: Item}} props */
+function Rules({ vote }) {
+  const { t, i18n } = useDesk();
+  const rules = [
+    t(`secrecy_${secrecyOf(vote)}`),
+    t(`display_${vote.results !== 'live' ? 'hidden' : vote.batch === 1 ? 'every' : 'batches'}`),
+    ...ruleParts(i18n, { method: vote.method, form: kindOf(vote.method ?? ''), params: vote.params }),
+  ];
+  return <Note data-part="carry-rules" text={`${t('carry_rules')} ${rules.join(' · ')}`} />;
+}
+
+/** What differs, and what an update does with what people have submitted. @param {{choices: Choices}} props */
+function Differences({ choices }) {
+  const { t, i18n, state } = useDesk(),
+    target = state.items[choices.into],
+    changes = changesIn(state, choices);
+  if (!changes) return null;
+  const method = updateMethod(state, target);
+  return (
+    <div class="warning stack gap-1" data-part="differences">
+      {changeSentences(i18n, target, changes).map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+      {method !== 'replace' && <p class="next-ballot-effect">{t(`update_about_${method}`)}</p>}
+    </div>
+  );
 }
 
 /** @param {{choices: Choices}} props */
@@ -32,14 +114,17 @@ function NextBallotForm({ choices }) {
   const source = state.items[choices.item],
     target = state.items[choices.into],
     { left_out = [] } = choices;
-  const { rows, places } = rowsOf(state, choices, i18n.pick),
-    { what, wrong } = ballotOf(state, choices, '', i18n.pick);
+  const { rows } = rowsOf(state, choices, i18n.pick),
+    { what, wrong } = ballotOf(state, choices, '', i18n.pick),
+    { places } = outcomesOf(state, source, choices.round, left_out);
   const mistake = choices.tried ? wrong[0] : undefined,
-    tied = rows.filter(({ asked }) => asked),
-    existing = (target?.options ?? []).filter(({ id }) => !rows.some(({ own }) => own.includes(id)));
-  const form = useFocusInvalid(choices.tried),
-    heading = useRef(/** @type {HTMLHeadingElement | null} */ (null));
-  useLayoutEffect(() => heading.current?.focus(), []);
+    tied = rows.filter(({ is }) => is === 'tied'),
+    existing = (target?.options ?? []).filter(
+      ({ id, text }) => !rows.some(({ own }) => own.includes(id)) && what.options.some((one) => one.text === text),
+    );
+  const title = choices.updating
+    ? t('update_title', { title: i18n.pick(target?.title).text })
+    : t(isByTables(target) ? 'carry_title_tables' : 'carry_title');
 
   // These read `desk.ui` again, because several changes can come before the next render.
   /** @param {Row[]} marked @param {Choices['marks'][string]} change */
@@ -53,35 +138,28 @@ function NextBallotForm({ choices }) {
     const others = (desk.ui.carry?.left_out ?? []).filter((other) => other !== id);
     commands.sayCarry({ left_out: offered ? others : [...others, id] });
   }
-  const voteAgain = () => commands.sayCarry(runOff(state, choices, i18n.pick));
   /** @param {Item} ballot @returns {[string, string]} */
   function ballotOption({ id, title, carries }) {
     const { text } = i18n.pick(title);
     return [id, carries === source.id ? t('carry_waits', { title: text }) : text];
   }
-  /** Its number on the ballot. @param {Row} row */
-  const numberOf = ({ own, options: [first] }) =>
-    1 +
-    what.options.findIndex(({ id, from = [] }) =>
-      own.length > 0 ? id === own[0] : from.some(({ item, options }) => item === source.id && options[0] === first),
+  /** Its number on the ballot, or that of its table. @param {Row} row */
+  function numberOf({ options: [first] }) {
+    const at = what.options.findIndex(({ from = [] }) =>
+      from.some(({ item, options }) => item === source.id && options[0] === first),
     );
+    return (isByTables(target) && Number(what.options[at]?.id)) || at + 1;
+  }
 
   return (
-    <section
-      class="next-ballot field-stack"
-      ref={form}
-      aria-labelledby="next-ballot-title"
-      onKeyDown={({ key }) => key === 'Escape' && commands.passCarry()}
-    >
-      <h3 id="next-ballot-title" tabindex={-1} ref={heading}>
-        {t(isByTables(target) ? 'carry_title_tables' : 'carry_title')}
-      </h3>
-      <div class="next-ballot-target row">
+    <Frame title={title} tried={choices.tried}>
+      <Differences choices={choices} />
+      <div class="next-ballot-target row" hidden={choices.updating && !ballotsFor(state, source).includes(target)}>
         <SelectField
           name="carry-into"
           label={t('carry_into')}
           value={choices.into}
-          onChange={(into) => commands.sayCarry({ into })}
+          onChange={(into) => commands.sayCarry({ into, updating: !!changesIn(state, { ...choices, into }) })}
           options={[...ballotsFor(state, source).map(ballotOption), ['', t('carry_fresh')]]}
         />
         {!target && <NewVoteFields choices={choices} vote={/** @type {any} */ (what)} invalid={mistake?.at} />}
@@ -112,7 +190,11 @@ function NextBallotForm({ choices }) {
           <p>{t('carry_asks', { tied: tied.length, places })}</p>
           <ButtonRow
             list={[
-              source.form?.ballot !== 'texts' && { act: 'carry-again', label: t('carry_again'), run: voteAgain },
+              tiedIn(state, source).length > 0 && {
+                act: 'carry-again',
+                label: t('carry_again'),
+                run: commands.beginRunoff,
+              },
               { act: 'carry-none', label: t('carry_none'), run: () => mark(tied, { ticked: false }) },
               { act: 'carry-all', label: t('carry_all'), run: () => mark(tied, { ticked: true }) },
             ]}
@@ -137,7 +219,7 @@ function NextBallotForm({ choices }) {
           />
         ))}
       </ol>
-    </section>
+    </Frame>
   );
 }
 
@@ -146,11 +228,6 @@ function NewVoteFields({ choices, vote, invalid }) {
   const { t, i18n, commands } = useDesk();
   const [seats, setSeats] = useState(/** @type {string | null} */ (null)); // while they are being typed
   const form = kindOf(choices.method);
-  const rules = [
-    t(`secrecy_${secrecyOf(vote)}`),
-    t(`display_${vote.results !== 'live' ? 'hidden' : vote.batch === 1 ? 'every' : 'batches'}`),
-    ...ruleParts(i18n, { method: vote.method, form, params: vote.params }),
-  ];
   return (
     <>
       <TextField
@@ -188,7 +265,7 @@ function NewVoteFields({ choices, vote, invalid }) {
           }}
         />
       )}
-      <Note data-part="carry-rules" text={`${t('carry_rules')} ${rules.join(' · ')}`} />
+      <Rules vote={vote} />
     </>
   );
 }
@@ -204,7 +281,9 @@ function OptionRow({ row, number, invalid, doubles, onChange }) {
   const facts = [
     row.count !== undefined && !ui.hidden && t('responses', { n: row.count }),
     row.count === undefined && row.is === 'in' && t(row.proposed ? 'is_proposed' : 'is_adopted'),
-    row.asked && t('tie'),
+    row.proposed && row.is === 'out' && t('topic_not_adopted'),
+    row.is === 'tied' && t('tie'),
+    row.locked && t('has_projects'),
   ];
   return (
     <li
@@ -217,7 +296,8 @@ function OptionRow({ row, number, invalid, doubles, onChange }) {
         act="carry-tick"
         label=""
         aria-label={text}
-        checked={row.ticked}
+        checked={row.locked && row.is === 'tied' ? ui.carry?.marks[row.id]?.ticked === true : row.ticked}
+        disabled={row.locked && row.is !== 'tied'}
         onChange={(ticked) => onChange({ ticked })}
       />
       <span class="next-ballot-number num" aria-hidden="true">

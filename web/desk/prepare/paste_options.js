@@ -1,7 +1,7 @@
 // Turns a list that was pasted into an option's row, or into the question, into rows. Pure.
 
 import { hasCosts } from '../editor/catalogue.js';
-import { withIds } from '../editor/ids.js';
+import { withIds, withTableNumbers } from '../editor/ids.js';
 import { firstPurpose, purposeAfterChange, purposeFields } from '../editor/purpose.js';
 import { splitCosts } from '../paste/costs.js';
 import { isChanged, readList } from '../paste/paste.js';
@@ -40,10 +40,10 @@ export const newVote = (method) => ({
  * Rows with new ids.
  * @param {Draft} draft @param {Definition[]} rows the list that they will join @param {string} prefix @param {string[]} texts
  */
-export function newRows({ opened, languages, suffix }, rows, prefix, texts) {
+export function newRows({ opened, value, languages, suffix }, rows, prefix, texts) {
   const old = [...rows, ...(opened?.options ?? []), ...Object.values(opened?.lines ?? {}).flat()];
   const fresh = texts.map((text) => ({ id: '', text: text && withText('', text, languages) }));
-  return withIds(fresh, old, prefix, suffix);
+  return value.method === 'sheets' ? withTableNumbers(fresh, old) : withIds(fresh, old, prefix, suffix);
 }
 
 /** Replaces the empty rows. A heading becomes the question if there is none. @param {Draft} draft @param {Paste} paste @returns {Draft} */

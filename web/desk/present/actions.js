@@ -7,7 +7,11 @@ import { standingRound } from '../../shared/result.js';
 import { isWithheld } from '../../shared/result_status.js';
 import { isSealed } from '../../shared/secrecy.js';
 import { tallyOf } from '../../shared/store.js';
-import { ballotOf, ballotsFor, isCut, needsCosts, outcomesOf } from '../ideas/carry.js';
+import { ballotOf, ballotsFor, changesIn, isCut, needsCosts } from '../ideas/carry.js';
+import { isCarryPending } from '../ideas/carry_commands.js';
+import { canRepeat, reopensForNewGroup, updateMethod } from '../ideas/item_update.js';
+import { outcomesOf } from '../ideas/outcomes.js';
+import { tiedIn } from '../ideas/runoff.js';
 import { hasProgress } from '../projects/progress.js';
 import { isSurvey } from '../survey/survey.js';
 import { surveyStep } from '../survey/survey_step.js';
@@ -45,6 +49,10 @@ function appearanceOf(desk, item, next) {
   if (next.do === 'reveal') return { act: 'reveal', icon: 'eye', label: t(verbOf(target, 'act_reveal')) };
   if (next.do === 'close') return { act: 'close', icon: 'stop', ...closing(desk, target) };
   if (next.do === 'merge') return { act: 'sort-ideas', icon: 'stack', label: t('act_sort') };
+  if (next.do === 'update')
+    return { act: 'review-changes', icon: 'warn', label: t('act_review'), detail: i18n.pick(target.title).text };
+  if (next.do === 'carry' && tiedIn(state, target).length > 0)
+    return { act: 'carry', label: t('act_settle_tie'), detail: i18n.pick(target.title).text };
   if (next.do === 'carry') {
     const detail = t(leadsToTables(state, target) ? 'carry_title_tables' : 'carry_title');
     return { act: 'carry', label: carryLabel(desk, target), detail };
@@ -61,7 +69,8 @@ function appearanceOf(desk, item, next) {
     return { act: 'turn', label: t(ui.seen.story ? 'act_turn_step' : 'act_turn'), detail };
   }
   if (target === item) return { act: 'show', icon: 'wall', label: t('act_show') };
-  return { act: 'next', label: t(target.deck ? 'deck_next' : 'act_next'), detail: i18n.pick(target.title).text };
+  const key = next.why ? `act_next_${next.why}` : target.deck ? 'deck_next' : 'act_next';
+  return { act: 'next', label: t(key), detail: i18n.pick(target.title).text };
 }
 
 /** @param {State} state @param {Item} item */
@@ -98,18 +107,31 @@ export const closeNowButton = ({ i18n, commands, pending }, item) => ({
   run: () => commands.closeNow(item),
 });
 
+/** @param {State} state @param {import('../ideas/carry.js').Carry} carry @param {import('../ideas/item_update.js').Definition} what */
+function takingKey(state, { into, runoff, updating }, what) {
+  const target = state.items[into];
+  if (runoff !== undefined) return 'carry_take_runoff';
+  if (!updating || !target) return isByTables(target) ? 'carry_take_tables' : 'carry_take';
+  const method = updateMethod(state, target);
+  if (method === 'repeat') return 'update_repeat';
+  if (method === 'extend' && reopensForNewGroup(state, target, what)) return 'update_reopen';
+  return isByTables(target) ? 'update_tables' : 'update_options';
+}
+
 /** What was ticked goes on a ballot. @param {Desk} desk @param {import('../ideas/carry.js').Carry} carry @returns {ButtonProps} */
 function taking(desk, carry) {
   const { i18n, state } = desk,
-    { what } = ballotOf(state, carry, '', i18n.pick);
+    { what } = ballotOf(state, carry, '', i18n.pick),
+    key = takingKey(state, carry, what);
   return {
     act: 'carry-take',
     icon: 'vote',
     tone: 'act',
-    label: i18n.t(isByTables(state.items[carry.into]) ? 'carry_take_tables' : 'carry_take', { n: what.options.length }),
-    detail: needsCosts(state, carry) ? i18n.t('carry_costs') : i18n.pick(/** @type {any} */ (what.title)).text,
-    busy: desk.pending('replace') || desk.pending('add'),
+    label: i18n.t(key, { n: what.options.length }),
+    detail: needsCosts(state, carry) ? i18n.t('carry_costs') : i18n.pick(what.title).text,
+    busy: isCarryPending(desk),
     run: desk.commands.takeCarry,
+    ...(key === 'update_repeat' && { detail: undefined, off: !canRepeat(state.items[carry.into], what) }),
     ...(isCut(state, carry) && { busy: true, detail: i18n.t('whole_coming') }),
   };
 }
@@ -124,6 +146,8 @@ export function others(desk, item) {
   const add = (act, label, icon, run, more) => row.push({ act, label, icon, run, ...more });
   if (ui.carry && isCarrying(state, ui)) {
     if (!ui.carry.meant) row.push({ ...taking(desk, ui.carry), tone: 'plain' });
+    const outdated = ui.carry.runoff === undefined && changesIn(state, ui.carry) && state.items[ui.carry.into];
+    if (outdated) add('keep-item', i18n.t('update_keep'), 'check', () => commands.keepAsItIs(outdated));
     add('carry-pass', i18n.t('carry_not_now'), 'cross', commands.passCarry);
     return row;
   }
@@ -136,7 +160,7 @@ export function others(desk, item) {
       id: 'reveal',
       cap: 'R',
       busy: desk.pending(act, item.id),
-      ...(!item.revealed && isSealed(item) && { off: true, detail: i18n.t('secret_reveal') }),
+      ...(!item.revealed && isSealed(item) && { off: true, detail: i18n.t('after_closing') }),
     });
   }
   if (item.status === 'open') {
@@ -159,7 +183,7 @@ export function others(desk, item) {
   // A new round starts with empty sheets, so group work has it only when it cannot be continued.
   if (!is_tracked && (!isByTables(item) || !canReopen(item)))
     add('round', i18n.t('act_round'), 'round', () => desk.dialogs.round(item));
-  if (next !== 'carry' && outcomesOf(state, item, standingRound(item)).outcomes.length > 1)
+  if (next !== 'carry' && !item.runoff_of && outcomesOf(state, item, standingRound(item)).outcomes.length > 1)
     add('carry', carryLabel(desk, item), 'vote', () => commands.carry(item));
   return row;
 }
@@ -208,6 +232,18 @@ export function roundActs(desk, item, round) {
   if (record.status === 'closed' && record.ballots > 0 && !isVoid(item, round) && item.stands !== round)
     acts.push({ ...explained('stands', 'check', choose), busy: desk.pending('stands', item.id) });
   acts.push(change);
+  if (item.secrecy === 'secret' && record.status === 'closed' && !isSurvey(desk.state))
+    acts.push(
+      { ...explained('late', 'lock', () => {}), act: 'late-unavailable', off: true, detail: i18n.t('secret_no_late') },
+      {
+        act: 'reopen-unavailable',
+        icon: 'play',
+        label: i18n.t('open_again'),
+        off: true,
+        detail: i18n.t('secret_no_reopen'),
+        run: () => {},
+      },
+    );
   // Whose the ballots of a secret vote are, nobody knows after its close.
   if (record.status === (item.secrecy === 'secret' ? 'open' : 'closed') && (record.ballots > 0 || record.excluded))
     acts.push(explained('late', 'lock', () => dialogs.latecomers(item)));

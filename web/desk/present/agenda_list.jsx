@@ -11,6 +11,7 @@ import { showDialog } from '../components/dialog.jsx';
 import { joinFacts } from '../components/format.js';
 import { UserText } from '../components/text.jsx';
 import { agendaRows, deckName, pageNumber, pagesOf } from '../deck/decks.js';
+import { changesOf } from '../ideas/source_changes.js';
 import { trackButtons } from '../projects/progress_view.jsx';
 import { isShown, isWaitingForOptions } from '../state/steps.js';
 import { roundOf, selecting } from '../state/ui.js';
@@ -102,6 +103,7 @@ function factsOf({ i18n, state }, item) {
   const n = tallyOf(state, item.id)?.ballots ?? roundOf(item, item.round)?.ballots ?? 0,
     is_waiting = item.status === 'waiting';
   return [
+    changesOf(state, item) && i18n.t('is_outdated'),
     badgeText(i18n, item),
     is_waiting ? ruleParts(i18n, item)[0] : i18n.t(`status_${item.status}`),
     item.round > 1 && i18n.t('round', { n: item.round }),

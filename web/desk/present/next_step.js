@@ -1,12 +1,182 @@
-// What the main button and the next key do. Pure.
+// What the main button and the next key do. From any state, they lead to the end of the agenda without a refusal. Pure.
 
+import { isByTables } from '../../shared/projects.js';
+import { standingRound } from '../../shared/result.js';
 import { itemsInOrder } from '../../shared/store.js';
-import { carriesNext } from '../ideas/carry.js';
+import { isToCarry } from '../ideas/carry.js';
+import { updateMethod } from '../ideas/item_update.js';
 import { mergesNext } from '../ideas/merge_step.js';
-import { nextStep } from '../state/steps.js';
+import { dueRunoff, hasItsTie, isRunoffDue, tiedIn } from '../ideas/runoff.js';
+import { awaitsSource, changesOf, dependantsOf, sourceOf } from '../ideas/source_changes.js';
+import { questionStep } from '../questions/question_step.js';
+import { isShown, isWaitingForOptions, turned } from '../state/steps.js';
+import { isCarrying, outcomeKey } from '../state/ui.js';
 
-/** @param {State} state @param {import('../state/ui.js').Ui} ui @param {Item | null} item the current one */
+/** @typedef {import('../state/steps.js').Step} Step */
+/** @typedef {import('../state/ui.js').Ui} Ui */
+
+/** @param {Item} item @param {Step['why']} [why] @returns {Step} */
+const show = ({ id }, why) => ({ do: 'show', item: id, view: 'item', ...(why && { why }) });
+
+/** Names one state of an item's source, for an update that was put off. @param {State} state @param {Item} item */
+export const updateKey = (state, item) => `${item.id}/update/${sourceOf(state, item)?.check}`;
+
+/** @param {State} state @param {Ui} ui @param {Item | null} item the current one @returns {Step | null} null at the end */
 export function upcomingStep(state, ui, item) {
-  const [carries, merges] = [carriesNext(state, ui), mergesNext(state, ui)];
-  return nextStep(item, state.stage, itemsInOrder(state), ui.seen, carries, merges, state.questions?.list);
+  const { stage } = state,
+    [first] = itemsInOrder(state);
+  if (item === null) return first ? show(first) : null;
+  // The form that is open counts as answered, because the next key leaves it.
+  const passed = isCarrying(state, ui) && ui.carry ? [...ui.passed, passedKey(state, ui.carry)] : ui.passed,
+    day = createDay(state, passed),
+    is_shown = isShown(item, stage);
+  // What the plan hid comes back after its last page, unless all is done.
+  if (stage.view === 'plan' && stage.item === item.id)
+    return turned(stage, ui.seen, 1) ?? (day.onward(item) || item.status === 'open' ? show(item) : null);
+  if (item.questions && is_shown) {
+    const step = questionStep(item, stage, state.questions?.list ?? []),
+      onwards = step.question === undefined ? day.leave(item) : null;
+    if (onwards) return { ...onwards, ...step };
+    return Object.keys(step).length > 0 ? { do: 'question', item: item.id, ...step } : null;
+  }
+  if (item.kind === 'vote') {
+    if (item.status === 'waiting') return day.begin(item);
+    if (item.status === 'open') return { do: 'close', item: item.id };
+    // A later round that changed nothing has nothing to show.
+    if (!item.revealed && standingRound(item) === item.round) return { do: 'reveal', item: item.id };
+  }
+  if (!is_shown) return show(item);
+  if (!day.isDetour(item) && mergesNext(state, ui)(item)) return { do: 'merge', item: item.id };
+  return turned(stage, ui.seen, 1) ?? day.followUp(item) ?? day.leave(item);
+}
+
+/** @param {State} state @param {import('../ideas/carry.js').Carry} carry */
+export const passedKey = (state, { item, into, updating }) =>
+  updating && state.items[into] ? updateKey(state, state.items[into]) : outcomeKey(state.items[item]);
+
+/** @param {State} state @param {string[]} passed the offers that were declined */
+function createDay(state, passed) {
+  const items = itemsInOrder(state),
+    reached = state.items[state.stage.reached ?? ''];
+  /** @param {Item} item @param {Item | undefined} other */
+  const isBefore = (item, other) => other !== undefined && items.indexOf(item) < items.indexOf(other);
+
+  /** Whether it has options or can still get them. @param {Item} item @param {Item[]} [path] @returns {boolean} */
+  function canBeHeld(item, path = []) {
+    if (!isWaitingForOptions(item)) return true;
+    const source = sourceOf(state, item);
+    if (!source || path.includes(item)) return false;
+    return source.status === 'closed' ? isToCarry(state, source) : canBeHeld(source, [...path, item]);
+  }
+
+  /** The step that brings a vote closer to having options. @param {Item} item @returns {Step | null} */
+  function supply(item) {
+    const source = sourceOf(state, item);
+    if (!source || !canBeHeld(item)) return null;
+    if (source.status !== 'closed') return isWaitingForOptions(source) ? supply(source) : show(source, 'source');
+    const runoff = dueRunoff(state, source);
+    return runoff ? show(runoff, 'source') : { do: 'carry', item: source.id };
+  }
+
+  /** What must happen before a vote whose source has changed can open. @param {Item} item @returns {Step | null} */
+  function refresh(item) {
+    const source = sourceOf(state, item);
+    if (!source) return null;
+    if (awaitsSource(state, item)) return show(source, 'source');
+    if (!changesOf(state, item)) return null;
+    const runoff = dueRunoff(state, source);
+    if (runoff) return show(runoff, 'source');
+    const is_declined = updateMethod(state, item) === 'repeat' && passed.includes(updateKey(state, item));
+    return is_declined ? null : { do: 'update', item: item.id };
+  }
+
+  /** For a vote that is waiting. @param {Item} item @returns {Step | null} */
+  function begin(item) {
+    if (isWaitingForOptions(item)) return supply(item) ?? leave(item);
+    if (!item.runoff_of) return refresh(item) ?? { do: 'open', item: item.id };
+    const source = sourceOf(state, item);
+    return hasItsTie(state, item) || !source ? { do: 'open', item: item.id } : show(source, 'source');
+  }
+
+  /** What a result that the room has seen still calls for. @param {Item} item @returns {Step | null} */
+  function followUp(item) {
+    if (item.kind !== 'vote') return null;
+    if (item.runoff_of) {
+      const source = sourceOf(state, item);
+      if (!source) return null;
+      if (source.status !== 'closed') return show(source, 'source');
+      return tiedIn(state, source).length > 0 || isBefore(item, reached) ? followUp(source) : show(source, 'settled');
+    }
+    const runoff = dueRunoff(state, item);
+    if (runoff) return show(runoff);
+    const dependants = dependantsOf(state, item),
+      outdated = dependants.find((other) => changesOf(state, other) && !passed.includes(updateKey(state, other)));
+    if (outdated) return { do: 'update', item: outdated.id };
+    const is_needed = dependants.some(isWaitingForOptions) || tiedIn(state, item).length > 0;
+    const offers = isToCarry(state, item) && !passed.includes(outcomeKey(item)) && (is_needed || !isDetour(item));
+    return offers ? { do: 'carry', item: item.id } : null;
+  }
+
+  /** Whether the agenda stops at it in turn. A vote that waits for a later one comes after that. @param {Item} item */
+  function isInTurn(item) {
+    if (item.runoff_of) return isRunoffDue(state, item);
+    if (!isWaitingForOptions(item)) return true;
+    const source = sourceOf(state, item);
+    return canBeHeld(item) && (source?.status === 'closed' || !isBefore(item, source));
+  }
+
+  /**
+   * Where the day was before a look back. The pages of a deck go on one by one, and no vote is skipped unless a later one was held.
+   * @param {Item} item @returns {Item | undefined}
+   */
+  function returnTarget(item) {
+    if (!isBefore(item, reached)) return undefined;
+    const ahead = items.slice(items.indexOf(item) + 1, items.indexOf(reached) + 1).filter(isInTurn);
+    if (item.deck && ahead[0]?.deck === item.deck) return undefined;
+    const votes = ahead.filter(({ kind }) => kind === 'vote'),
+      begun = votes.filter(({ status }) => status !== 'waiting').pop();
+    return (
+      votes.find(({ status }) => status === 'open') ??
+      votes.find((vote) => vote.status === 'waiting' && !isBefore(vote, begun)) ??
+      ahead[ahead.length - 1]
+    );
+  }
+
+  /** @param {Item} item */
+  const following = (item) => items.slice(items.indexOf(item) + 1).find(isInTurn);
+
+  /** It interrupts something else. @param {Item} item */
+  const isDetour = (item) => returnTarget(item) !== undefined || following(item)?.status === 'open';
+
+  /** The day does not end while a vote is open. @param {Item} item @returns {Step | null} */
+  function onward(item) {
+    const left_open = items.find((other) => other.status === 'open' && other !== item),
+      back = returnTarget(item),
+      target = back ?? following(item) ?? left_open;
+    if (!target) return null;
+    if (isWaitingForOptions(target)) return supply(target);
+    return show(target, (back && back !== following(item)) || target.status === 'open' ? 'return' : undefined);
+  }
+
+  /** Where working groups wrote projects, the day ends with the plan. @param {Item} item @returns {Step | null} */
+  function leave(item) {
+    const has_plan = items.some((each) => isByTables(each) && each.status === 'closed');
+    return onward(item) ?? (has_plan && state.stage.view !== 'plan' ? { do: 'plan', item: item.id } : null);
+  }
+
+  return { begin, followUp, onward, leave, isDetour };
+}
+
+/**
+ * The items that a quick question follows. It goes before one that it interrupts, so that the next step returns there.
+ * @param {State} state @param {Ui} ui @param {Item | null} current
+ */
+export function itemsBeforeQuickQuestion(state, ui, current) {
+  const item = state.items[state.stage.reached ?? ''] ?? current;
+  if (!item) return [];
+  const is_finished =
+    item.kind === 'vote'
+      ? item.status === 'closed' && item.revealed && !createDay(state, ui.passed).followUp(item)
+      : state.stage.item !== null;
+  return state.order.slice(0, state.order.indexOf(item.id) + (is_finished ? 1 : 0));
 }

@@ -10,6 +10,7 @@ import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { TextList, UserText } from '../components/text.jsx';
 import { DeckStrip } from '../deck/deck_strip.jsx';
+import { agendaRows } from '../deck/decks.js';
 import { NextBallot } from '../ideas/next_ballot.jsx';
 import { QuestionSlide } from '../questions/question_slide.jsx';
 import { labelWithPending } from '../questions/questions_panel.jsx';
@@ -123,8 +124,8 @@ function EmptyAgenda() {
 function Notes({ item }) {
   const { t, i18n, state, code, images } = useDesk(),
     items = itemsInOrder(state),
-    at = items.indexOf(item) + 1,
-    next = items[at];
+    next = items[items.indexOf(item) + 1],
+    row = agendaRows(items, ({ deck }) => deck).findIndex((pages) => pages.includes(next));
   return (
     <div class="notes">
       <section tabindex={0} aria-label={t('speaker_note')}>
@@ -134,7 +135,7 @@ function Notes({ item }) {
       <section data-part="slide-next">
         <h3 class="small soft">{t('presenter_next')}</h3>
         <p>
-          {next ? `${i18n.number(at + 1)} · ` : t('agenda_done')}
+          {next ? `${i18n.number(row + 1)} · ` : t('agenda_done')}
           {next && <UserText text={next.title} />}
         </p>
         {next?.image && !images.isMissing(next) && (

@@ -1,4 +1,4 @@
-// Adds a question after the current item and opens it at once.
+// Adds a question to the running agenda, and can open it at once.
 
 import { useState } from 'preact/hooks';
 import { randomId } from '../../shared/random_id.js';
@@ -10,6 +10,7 @@ import { build, createDraft } from '../prepare/item_draft.js';
 import { newVote, pasteOptions } from '../prepare/paste_options.js';
 import { applyOrThrow } from '../state/ask.js';
 import { currentItem } from '../state/ui.js';
+import { itemsBeforeQuickQuestion } from './next_step.js';
 
 const METHODS = ['plurality', 'approval', 'words'];
 
@@ -30,7 +31,9 @@ export function QuickQuestion() {
       draft = createDraft(before, { languages: { lang: usual, usual, all }, suffix: '', cards: false }),
       { what, wrong } = build(pasteOptions(draft, { text: lines.join('\n'), at: 0, before }));
     if (wrong.length > 0) throw new Error(t(wrong[0].key ?? `wrong_${wrong[0].at}`, wrong[0].args));
-    await applyOrThrow(desk, [{ do: 'add', what, after: currentItem(desk.state, desk.ui)?.id }]);
+    const current = currentItem(desk.state, desk.ui),
+      place = opens ? { follows: itemsBeforeQuickQuestion(desk.state, desk.ui, current) } : { after: current?.id };
+    await applyOrThrow(desk, [{ do: 'add', what, ...place }]);
     if (opens) void desk.commands.open(desk.state.items[id]);
     desk.change({ pane: 'now' });
   }

@@ -8,11 +8,9 @@ import { joinFacts } from '../components/format.js';
 import { isSecrecyLocked } from '../editor/draft.js';
 import { withSafeIds } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
-import { fittedParams } from '../ideas/carry.js';
 import { rareWeights } from '../state/rare_weights.js';
 import { currentItem, hasBallots, isArmed, leftOpen } from '../state/ui.js';
 import { warningFor } from '../state/warnings.js';
-import { withdrawnOptions } from '../state/withdrawn.js';
 import { askAgain } from './ask_again.js';
 
 /** @typedef {import('../state/warnings.js').Warning} Found */
@@ -31,17 +29,26 @@ export function Warning() {
   const warning = [...leftOpen(state).filter(({ secrecy }) => secrecy === 'secret'), ...(current ? [current] : [])]
     .map((item) => warningFor(state, item, isArmed(ui, item, desk.clock())))
     .find((each) => each && !dismissed.includes(keyOf(each)));
-  const missing = current && desk.images.isMissing(current) && (
-    <Banner data-part="image-missing" text={t(current.deck ? 'image_missing_deck' : 'image_missing_item')} />
+  const missing = current && (
+    <>
+      {desk.images.isMissing(current) && (
+        <Banner data-part="image-missing" text={t(current.deck ? 'image_missing_deck' : 'image_missing_item')} />
+      )}
+      {desk.editor.stuck(current.id) && (
+        <Banner
+          data-part="unsaved-draft"
+          text={t('warning_unsaved_draft')}
+          list={[{ act: 'finish-draft', label: t('finish_draft'), run: () => desk.dialogs.edit(current) }]}
+        />
+      )}
+    </>
   );
   if (!warning) return missing;
-  const { kind, item } = warning,
-    withdrawn = withdrawnOptions(state, item);
+  const { kind, item } = warning;
   const text = t(`warning_${kind}`, {
     needed: state.workshop?.group_limit ?? 1,
     joined: state.room.voters,
     received: tallyOf(state, item.id)?.ballots ?? 0,
-    options: joinFacts(...withdrawn.map((option) => i18n.number((item.options ?? []).indexOf(option) + 1))),
     groups: joinFacts(...rareWeights(state, item).map(({ name }) => i18n.pick(name).text)),
   });
   /** @param {() => unknown} action */
@@ -69,13 +76,6 @@ function alternatives(desk, { kind, item }, dismiss) {
     desk.perform({ do: 'replace', item: item.id, what: withSafeIds(definitionOf(item, changes), item) });
   /** @param {string} label @returns {Alternative} */
   const again = (label) => ['ask-again', label, () => askAgain(desk, item)];
-  if (kind === 'withdrawn') {
-    const gone = withdrawnOptions(desk.state, item),
-      options = (item.options ?? []).filter((option) => !gone.includes(option)),
-      carries = item.carries ?? (options.length === 0 ? gone[0].from?.[0].item : undefined);
-    const remove = replace({ options, carries, params: fittedParams(item, options.length) });
-    return [['remove-withdrawn', 'remove_withdrawn', remove]];
-  }
   if (kind === 'withheld' || (kind === 'secret_open' && isSecrecyLocked(item))) return [again('ask_again')];
   if (kind === 'secret_open') return [['make-anonymous', 'make_anonymous', replace({ secrecy: 'pseudonymous' })]];
   // "Keep it open" and "Close anyway" are among the usual controls.

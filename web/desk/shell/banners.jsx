@@ -3,6 +3,7 @@
 import { Banner } from '../components/banner.jsx';
 import { useDesk } from '../components/context.js';
 import { lockButton } from '../present/actions.js';
+import { SourceWarning } from '../present/source_warning.jsx';
 import { Warning } from '../present/warning.jsx';
 import { trackButtons } from '../projects/progress_view.jsx';
 import { RehearsalBar } from '../rehearsal/bar.jsx';
@@ -28,6 +29,7 @@ export function Banners() {
           <StillOpen key={item.id} item={item} />
         ))}
         {desk.ui.mode === 'present' && <Warning />}
+        {desk.ui.mode === 'present' && <SourceWarning />}
       </div>
     </section>
   );

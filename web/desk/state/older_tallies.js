@@ -2,6 +2,7 @@
 
 import { tallyOf } from '../../shared/store.js';
 import { TALLY, WELCOME } from '../../shared/wire.js';
+import { sourceOf } from '../ideas/source_changes.js';
 
 /** @typedef {import('../../shared/wire.js').Message} Message */
 
@@ -44,8 +45,8 @@ export function createOlderTallies(fetchTally, dispatch, later = setTimeout) {
   function load(state, shown) {
     retry = () => load(state, shown);
     if (!is_partial || !shown) return;
-    for (const item of [shown, state.items[shown.carries ?? '']])
-      for (const { round } of item?.rounds ?? []) if (!tallyOf(state, item.id, round)) void request(item.id, round);
+    for (const { id, rounds = [] } of [shown, sourceOf(state, shown) ?? shown])
+      for (const { round } of rounds) if (!tallyOf(state, id, round)) void request(id, round);
   }
 
   return {

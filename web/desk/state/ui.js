@@ -21,7 +21,7 @@ import { itemsInOrder, tallyOf } from '../../shared/store.js';
  * @property {boolean} timing the countdown panel is open
  * @property {boolean} counting the fields for raised hands are open
  * @property {import('../ideas/carry.js').Carry | null} carry an outcome on its way to the next ballot
- * @property {string} passed the last one that was not wanted there, by item and round
+ * @property {string[]} passed outcomes that were not wanted there, and updates that were put off
  * @property {string[]} merge_offered ideas for which merging was opened or skipped, by item and round
  * @property {{item: string, until: number} | null} armed a close that waits for its second press
  * @property {import('../../shared/seen.js').Seen} seen what the picture of the wall says of itself
@@ -47,7 +47,7 @@ export function firstUi(storage) {
     counting: false,
     armed: null,
     carry: null,
-    passed: '',
+    passed: [],
     merge_offered: [],
     pane: 'now',
     side: 'turnout',

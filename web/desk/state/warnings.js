@@ -1,16 +1,14 @@
-// Which warning applies to a vote: a secret one whose responses would stay hidden, a live one that could expose a ballot, or one whose
-// options come from something annulled or hidden. Pure.
+// Which warning applies to a vote: a secret one whose responses would stay hidden, or a live one that could expose a ballot. Pure.
 
 import { isByTables } from '../../shared/projects.js';
 import { isWithheld } from '../../shared/result_status.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { rareWeights } from './rare_weights.js';
 import { isWaitingForOptions } from './steps.js';
-import { withdrawnOptions } from './withdrawn.js';
 
 /**
  * @typedef {object} Warning
- * @property {'secret_open'|'secret_close'|'secret_timer'|'withheld'|'live_weight'|'live_small'|'withdrawn'} kind
+ * @property {'secret_open'|'secret_close'|'secret_timer'|'withheld'|'live_weight'|'live_small'} kind
  * @property {Item} item the vote that it is about
  */
 
@@ -32,11 +30,7 @@ export function warningFor(state, item, closing) {
   if (source && needsAskingAgain(state, source)) return { kind: 'withheld', item: source };
   // A survey's respondents come after it opens, and the dialog that ends it has its own warning.
   if (item.kind !== 'vote' || state.workshop?.self_paced) return null;
-  const is_secret = item.secrecy === 'secret',
-    has_withdrawn = item.status === 'waiting' && item.round === 1 && withdrawnOptions(state, item).length > 0;
-  const kind =
-    (is_secret ? secretWarning(state, item, closing) : null) ??
-    (has_withdrawn ? 'withdrawn' : is_secret ? null : liveWarning(state, item));
+  const kind = item.secrecy === 'secret' ? secretWarning(state, item, closing) : liveWarning(state, item);
   return kind && { kind, item };
 }
 

@@ -4,10 +4,11 @@ import { standingRound } from '../../shared/result.js';
 import { isWithheld } from '../../shared/result_status.js';
 import { tallyOf } from '../../shared/store.js';
 import { agendaFields } from '../editor/head_draft.js';
-import { outcomesOf, seatsFor } from '../ideas/carry.js';
+import { seatsFor } from '../ideas/carry.js';
+import { outcomesOf } from '../ideas/outcomes.js';
 import { surveyQuestions } from './survey.js';
 
-/** @typedef {{item: Item, outcomes: import('../ideas/carry.js').Outcome[]}} Source */
+/** @typedef {{item: Item, outcomes: import('../ideas/outcomes.js').Outcome[]}} Source */
 
 /** The questions that give at least two options or ideas, best first. @param {State} state @returns {Source[]} */
 export const surveySources = (state) =>

@@ -55,7 +55,8 @@ export const solidFillOf = (told, id) => SOLID_FILLS[told.row(id).colour];
 export function tieOf(told, id) {
   const { decision } = told.result;
   if (outcomeOf(told, id) === 'undecided') return undefined;
-  if (outcomeOf(told, id) === 'tied' || decision?.tie_break?.among.includes(id)) return 'tie';
+  const settled = decision?.runoffs?.[0] ?? decision?.tie_break;
+  if (outcomeOf(told, id) === 'tied' || settled?.among.includes(id)) return 'tie';
   const lost = decision?.ties?.find(({ option }) => option === id);
   return lost && (lost.by === 'order' ? 'tie_by_order' : 'tie_by_rounds');
 }

@@ -1,17 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import {
-  ballotOf,
-  ballotsFor,
-  beginCarry,
-  carriesNext,
-  isToCarry,
-  reworded,
-  rowsOf,
-  runOff,
-  tieBreakOf,
-} from '../../desk/ideas/carry.js';
+import { ballotOf, ballotsFor, beginCarry, isToCarry, reworded, rowsOf, tieBreakOf } from '../../desk/ideas/carry.js';
+import { runoffTitle } from '../../desk/ideas/runoff.js';
+import { changesOf, keepCommand } from '../../desk/ideas/source_changes.js';
+import { upcomingStep } from '../../desk/present/next_step.js';
 import { isWaitingForOptions } from '../../desk/state/steps.js';
 import { mergesNext } from '../../desk/ideas/merge_step.js';
 import { firstUi } from '../../desk/state/ui.js';
@@ -57,6 +50,7 @@ const begun = (state, more) => ({ ...beginCarry(state, state.items.ideas), title
 const sent = (state, carry) => ballotOf(state, carry, 'new', /** @type {any} */ (pick));
 /** @param {import('../../shared/store.js').State} state @param {import('../../desk/ideas/carry.js').Carry} carry */
 const rows = (state, carry) => rowsOf(state, carry, /** @type {any} */ (pick)).rows;
+const runOff = (state) => ({ runoff: runoffTitle(state, state.items.ideas) });
 /** @param {string} item @param {...string} options */
 const from = (item, ...options) => [{ item, round: 1, options }];
 
@@ -165,13 +159,17 @@ test('of a vote goes on what it adopted, with its languages and what it answers;
   );
   const without = stateOf(decided({ is: 'adopted', options: ['c', 'a'] }, { void_options: { d: 'withdrawn' } }));
   assert.equal(rows(without, begun(without)).length, 3);
-  const between = { ...begun(tied), ...runOff(tied, begun(tied), /** @type {any} */ (pick)) };
+  const between = { ...begun(tied), ...runOff(tied) };
   const last = sent(tied, between);
   assert.deepEqual(last.wrong, []);
   assert.deepEqual(
     [last.what.id, last.what.method, last.what.options.map(({ from: [{ options }] = [{ options: [] }] }) => options)],
     ['new', 'plurality', [['a'], ['b']]],
     'or they vote again between the equal ones alone',
+  );
+  assert.deepEqual(
+    [last.what.runoff_of, last.what.title.en],
+    [{ item: 'ideas', round: 1 }, 'Runoff: which one do you choose?'],
   );
   const two = sent(without, begun(without, { marks: { c: { twice: true } } })).what.options;
   assert.deepEqual(
@@ -240,13 +238,17 @@ test('carrying on is the next step once, and only where there is something to ca
 });
 
 test('what was not wanted is not offered again, unless a vote without options asks for it', () => {
-  const state = /** @type {any} */ ({ ...stateOf(ideas({ lab: 2, export: 1 }), priorities), stage: { item: 'ideas' } });
-  const ui = { ...firstUi({ get: () => undefined }) };
-  const offers = (/** @type {object} */ more) => carriesNext(state, { ...ui, ...more })(state.items.ideas);
-  assert.equal(offers({}), true);
-  assert.equal(offers({ passed: 'ideas/1' }), false);
-  assert.equal(offers({ passed: 'ideas/1', selected: 'priorities' }), true);
-  assert.equal(offers({ carry: begun(state) }), false, 'it is being asked');
+  const { item, tally } = ideas({ lab: 2, export: 1 }),
+    source = { item: { ...item, revealed: true }, tally };
+  const stepIn = (rest, more) => {
+    const state = { ...stateOf(source, ...rest), stage: { view: 'item', item: 'ideas' } };
+    return upcomingStep(state, { ...firstUi({ get: () => undefined }), ...more }, state.items.ideas).do;
+  };
+  const pause = { id: 'pause', kind: 'slide' };
+  assert.equal(stepIn([pause, priorities], {}), 'carry');
+  assert.equal(stepIn([pause, priorities], { passed: ['ideas/1'] }), 'show');
+  assert.equal(stepIn([priorities], { passed: ['ideas/1'] }), 'carry');
+  assert.equal(stepIn([pause], { carry: begun(stateOf(source)) }), 'show', 'it is being asked');
 });
 
 test('what tables wrote goes on as projects, by what each says it does', () => {
@@ -316,7 +318,7 @@ test('a vote that takes options keeps its batch, and a new one follows its sourc
   ]) {
     const state = stateOf(closed(vote('ideas', 'plurality', { options, results, batch }), tie)),
       carry = begun(state);
-    assert.deepEqual(display(state, { ...carry, ...runOff(state, carry, pick) }), [results, batch]);
+    assert.deepEqual(display(state, { ...carry, ...runOff(state) }), [results, batch]);
   }
 });
 
@@ -328,7 +330,7 @@ test('a runoff keeps the rules of the tied vote, also for several places', () =>
     decision: { is: 'tied', options: ['a'], open: ['b', 'c', 'd'], places: 2 },
   };
   const state = stateOf(closed(vote('ideas', 'plurality', { options, params, ...rules }), tie)),
-    { what } = sent(state, { ...begun(state), ...runOff(state, begun(state), pick) });
+    { what } = sent(state, { ...begun(state), ...runOff(state) });
   assert.deepEqual(what, { ...what, ...rules, method: 'plurality', params: { ...params, seats: 2 } });
 });
 
@@ -375,4 +377,49 @@ test('a tie-break is replaced by another choice, unless a different vote rests o
   assert.equal(tieBreakOf(state, begun(state, { into: '' }), pick), null);
   assert.deepEqual(tieBreakOf(state, begun(state, { into: 'tables', marks }), pick), ['c']);
   assert.equal(tieBreakOf(state, begun(state, { into: '', marks }), pick), null);
+});
+
+/** Working groups that were set up from one decision, and the state after it has become another. */
+function groupsAfter(before, after, { marks = {}, sheets } = {}) {
+  const waiting = vote('tables', 'sheets', { carries: 'ideas' }),
+    source = (decision) => {
+      const { item, tally } = decided(decision);
+      return { item: { ...item, decides: true }, tally };
+    },
+    first = stateOf(source(before), waiting),
+    tables = { ...waiting, ...sent(first, begun(first, { marks })).what };
+  return stateOf(source(after), sheets ? closed({ ...tables, settled: true }, { ranking: [], sheets }) : tables);
+}
+const adopting = (...ids) => ({ is: 'adopted', options: ids });
+const tablesOf = (state) =>
+  sent(state, begun(state, beginCarry(state, state.items.ideas, state.items.tables))).what.options.map(
+    ({ id, text }) => `${id} ${text.en}`,
+  );
+
+test('working groups are out of date when the result changes, but not because the facilitator departed from it', () => {
+  const departed = groupsAfter(adopting('a', 'b'), adopting('a', 'b'), {
+    marks: { b: { ticked: false }, d: { ticked: true } },
+  });
+  assert.equal(changesOf(departed, departed.items.tables), null);
+
+  const state = groupsAfter(adopting('a', 'b'), adopting('c', 'a')),
+    changes = changesOf(state, state.items.tables);
+  assert.deepEqual([changes.added.map(({ id }) => id), changes.removed.map(({ text }) => text.en)], [['c'], ['b']]);
+  assert.deepEqual(tablesOf(state), ['1 c', '2 a'], 'tables are numbered by rank until people sit at them');
+  const kept = { ...state.items.tables, ...keepCommand(state, state.items.tables, changes).what };
+  assert.equal(changesOf({ ...state, items: { ...state.items, tables: kept } }, kept), null);
+});
+
+test('an update keeps the groups that have written, and their numbers', () => {
+  const state = groupsAfter(adopting('a', 'b', 'c'), adopting('d', 'a'), { sheets: { '2-1': { what: 'A project' } } });
+  assert.deepEqual(tablesOf(state), ['1 a', '2 b', '4 d']);
+});
+
+test('a new tie is asked about again', () => {
+  const state = groupsAfter(adopting('a', 'b'), { is: 'tied', options: ['a'], open: ['b', 'c'], places: 1 });
+  assert.deepEqual(
+    changesOf(state, state.items.tables).tied.map(({ id }) => id),
+    ['b', 'c'],
+  );
+  assert.equal(sent(state, begun(state)).wrong[0].key, 'carry_asks_first');
 });

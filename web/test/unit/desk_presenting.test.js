@@ -9,9 +9,9 @@ import { definitionOf } from '../../desk/editor/item_definition.js';
 import { mergeEdit } from '../../desk/editor/merge_edit.js';
 import { ballotOf, beginCarry } from '../../desk/ideas/carry.js';
 import { askAgainActs } from '../../desk/present/ask_again.js';
-import { nextStep } from '../../desk/state/steps.js';
 import { empty } from '../../shared/store.js';
 import { edited } from './drafts.js';
+import { nextStep } from './next_step/states.js';
 
 const pick = (text) => (typeof text === 'object' ? text.en : (text ?? ''));
 const words = (text) => ({ text: pick(text) });
@@ -147,7 +147,7 @@ test('on a Q&A slide, Next shows the top question until the limit or the last on
     { question: 7, votes: 4, state: 'approved' },
   ];
   const step = (stage, questions = list, agenda = items) =>
-    nextStep(items[0], { item: 'qa', view: 'questions', ...stage }, agenda, undefined, undefined, undefined, questions);
+    nextStep(items[0], { item: 'qa', view: 'questions', ...stage }, agenda, undefined, questions);
   const onward = { do: 'show', item: 'end', view: 'item' };
   assert.deepEqual(step({ view: 'item' }), { do: 'question', item: 'qa', question: 7 });
   assert.deepEqual(step({ question: 7, questions_taken: 1 }), { do: 'question', item: 'qa', answered: 7, question: 6 });

@@ -1,7 +1,9 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { neighbour, nextStep, turned } from '../../desk/state/steps.js';
+import { itemsBeforeQuickQuestion } from '../../desk/present/next_step.js';
+import { neighbour, turned } from '../../desk/state/steps.js';
 import { NOTHING_SEEN } from '../../shared/seen.js';
+import { nextStep, stateOf } from './next_step/states.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
 
@@ -75,13 +77,40 @@ test('a black stage comes back to the item that it had', () => {
   assert.equal(neighbour(stage('a', 'join'), items, 1), items[0]);
 });
 
-test('an outcome goes on to the next ballot before the agenda does, and a vote without options leads back to it', () => {
-  const ideas = vote('ideas', { status: 'closed', revealed: true }),
-    next = vote('next', { carries: 'ideas', options: [] }),
-    items = [ideas, next];
-  const carries = (/** @type {Item} */ item) => item === ideas;
-  assert.deepEqual(nextStep(ideas, stage('ideas'), items, NOTHING_SEEN, carries), { do: 'carry', item: 'ideas' });
-  assert.deepEqual(nextStep(ideas, stage('ideas'), items), { do: 'show', item: 'next', view: 'item' });
-  assert.deepEqual(nextStep(next, stage('next'), items, NOTHING_SEEN, carries), { do: 'carry', item: 'ideas' });
-  assert.deepEqual(nextStep(next, stage('next'), items), { do: 'open', item: 'next' });
+const finished = { status: 'closed', revealed: true };
+const back = (item) => ({ do: 'show', item, view: 'item', why: 'return' });
+
+test('a vote without options leads to its source, and is skipped if that has none to give', () => {
+  const next = vote('next', { carries: 'ideas', options: [] }),
+    end = slide('end'),
+    step = (ideas) => nextStep(next, stage('next'), [vote('ideas', ideas), next, end]);
+  assert.deepEqual(step({}), { do: 'show', item: 'ideas', view: 'item', why: 'source' });
+  assert.deepEqual(step(finished), { do: 'show', item: 'end', view: 'item' });
+});
+
+test('after a look back, the day goes on where it was', () => {
+  const [start, held, skipped, groups, later] = [
+    slide('start'),
+    vote('held', finished),
+    vote('skipped'),
+    vote('groups', { status: 'open' }),
+    slide('later'),
+  ];
+  const from = (item, reached, items) => nextStep(item, { ...stage(item.id), reached }, items);
+  assert.deepEqual(from(start, 'groups', [start, held, skipped, groups, later]), back('groups'));
+  assert.deepEqual(from(start, 'later', [start, held, later]), back('later'));
+  assert.equal(from(start, 'later', [start, held, skipped, later]).item, 'skipped', 'a look ahead skips no vote');
+  const pages = ['1', '2', '3'].map((id) => ({ ...slide(id), deck: 'deck' }));
+  assert.equal(from(pages[0], '3', pages).item, '2');
+  assert.deepEqual(from(later, 'later', [groups, later]), back('groups'), 'the day does not end with an open vote');
+});
+
+test('a quick question goes before what it interrupts, and after what is finished', () => {
+  const before = (item) => {
+    const state = stateOf([slide('start'), item, slide('end')], { ...stage('start'), reached: item.id });
+    return itemsBeforeQuickQuestion(state, { passed: [] }, state.items.start);
+  };
+  for (const unfinished of [{}, { status: 'open' }, { status: 'closed' }])
+    assert.deepEqual(before(vote('v', unfinished)), ['start']);
+  for (const item of [vote('v', finished), slide('v')]) assert.deepEqual(before(item), ['start', 'v']);
 });

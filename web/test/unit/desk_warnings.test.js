@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { changesOf } from '../../desk/ideas/source_changes.js';
 import { askAgainActs } from '../../desk/present/ask_again.js';
 import { warningFor } from '../../desk/state/warnings.js';
 import { withdrawnOptions } from '../../desk/state/withdrawn.js';
@@ -98,5 +99,5 @@ test('a waiting vote warns of options whose source was annulled or hidden after 
     withdrawnOptions(state, next).map(({ id }) => id),
     [...withdrawn, 'hidden idea'],
   );
-  assert.equal(warningFor(state, next, false).kind, 'withdrawn');
+  assert.deepEqual(changesOf(state, next).removed, withdrawnOptions(state, next));
 });

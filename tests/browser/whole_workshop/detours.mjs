@@ -1,0 +1,99 @@
+// The ways in which the day departs from its plan. After each one, Space alone must find the way on.
+
+import { until } from '../../support/until.mjs';
+import { savesDialog } from '../room/presenting.mjs';
+import { voteOnProtocol } from './voting.mjs';
+
+/** @typedef {import('./workshop.mjs').Workshop} Workshop */
+/** @typedef {{press: () => Promise<object>, settled: () => Promise<object>}} NextKey */
+
+/** @param {Workshop} workshop @param {NextKey} key @param {string} away the item of the detour @param {string} id where the day was */
+async function returnsTo({ faults, stage }, key, away, id) {
+  let now = await key.settled();
+  for (let presses = 0; now.item === away && presses < 8; presses++) now = await key.press();
+  faults.compare('detours', `the item after ${away}`, now.item, id);
+  await stage.shows({ item: id });
+}
+
+/** Asks a quick question without closing this vote. @param {Workshop} workshop @param {NextKey} key */
+export async function askQuickQuestion(workshop, key, interrupted) {
+  const { desk, screens } = workshop;
+  await desk.click('[data-act="quick-question"]');
+  await desk.page.raw.fill('dialog textarea', 'هل نأخذ استراحة الآن قبل أن نكمل التصويت؟');
+  await screens.look('quick question');
+  await savesDialog(desk, 'save-open');
+  const quick = await until('the quick question is open', async () =>
+    (await workshop.state()).items.find(({ id, status }) => status === 'open' && id !== interrupted.id),
+  );
+  await voteOnProtocol(workshop, quick);
+  await screens.look('two open votes', { console: 0.5, phone: 0.2 });
+  await desk.page.eval(() => document.activeElement.blur());
+  await returnsTo(workshop, key, quick.id, interrupted.id);
+}
+
+/** Shows the first item again while a vote is open. @param {Workshop} workshop @param {NextKey} key */
+export async function lookBack(workshop, key, { id }) {
+  const earlier = (await workshop.state()).items.find(({ deck, questions }) => !deck && !questions);
+  if (earlier.id === id) return;
+  await workshop.remote.act('show', { item: earlier.id, view: 'item' });
+  await workshop.desk.sees(
+    'the console follows',
+    (wanted) => !!document.querySelector(`[data-item-now="${wanted}"]`),
+    earlier.id,
+  );
+  await returnsTo(workshop, key, earlier.id, id);
+}
+
+/** How many of the crowd vote before the priorities are closed too early; undefined if they are not. @param {Workshop} workshop */
+export async function earlyVoters(workshop, item) {
+  const { detours, scenario } = workshop,
+    has_groups = (await workshop.state()).items.some(
+      ({ method, carries }) => method === 'sheets' && carries === item.id,
+    );
+  const applies = has_groups && detours.reopened !== 'never' && item.secrecy !== 'secret' && scenario.participants > 1;
+  // An even number, because neighbours tie in pairs.
+  return applies ? 2 * Math.floor(scenario.participants / 3) : undefined;
+}
+
+/** The others vote after all, for the option that came last. @param {Workshop} workshop @param {string} id @param {number} from */
+export async function reopenPriorities(workshop, id, from) {
+  const { desk, model, screens } = workshop,
+    { ranking } = (await workshop.running.results()).items.find((item) => item.id === id).rounds[0].result;
+  await desk.selects(id);
+  await desk.presses('open-again');
+  await desk.click('[data-act="reopen-sure"]');
+  await desk.seesStatus('open');
+  await voteOnProtocol(workshop, await workshop.item(id), from, workshop.crowd.length, {
+    points: { [ranking.flat().at(-1)]: 3 },
+  });
+  model.shown.delete(id);
+  model.tie_breaks.delete(id);
+  await screens.look('reopened', { console: 0.5, phone: 0.2 });
+  await desk.page.eval(() => document.activeElement.blur());
+}
+
+/** Holds a runoff, or chooses a tied option. @param {Workshop} workshop @param {object} now the console */
+export async function answerTie(workshop, now) {
+  const { desk, model, detours, screens } = workshop,
+    held = (await workshop.state()).items.filter(({ runoff_of }) => runoff_of?.item === now.item).length;
+  if (now.offers_runoff && detours.ties !== 'facilitator' && held < 3) {
+    await desk.click('[data-act="carry-again"]');
+    await screens.look('the runoff form');
+  } else if (now.next === 'carry-take') {
+    const row = '.next-ballot-row[data-asked]';
+    model.tie_breaks.set(
+      now.item,
+      await desk.page.eval((selector) => document.querySelector(selector).dataset.option, row),
+    );
+    await desk.click(`${row} [data-act="carry-tick"]`);
+  }
+  await desk.page.eval(() => document.activeElement.blur());
+}
+
+/** The first runoff's result is annulled once the room has seen it. @param {Workshop} workshop @param {string} id */
+export async function annulRunoff({ detours, model, remote, desk }, id) {
+  if (detours.ties !== 'annulled runoff' || [...model.runoffs].indexOf(id) !== 0) return;
+  const { entry } = await remote.act('void', { item: id, text: 'خطأ في طرح السؤال' });
+  await until('the console knows', async () => (await desk.entry()) >= entry);
+  model.annulled.add(id);
+}

@@ -1,0 +1,106 @@
+// What a closed vote came to, as options that can go on another ballot. Pure.
+
+import { categoriesOf } from '../../shared/categories.js';
+import { stacksOf } from '../../shared/stacks.js';
+import { tallyOf } from '../../shared/store.js';
+import { projectOptions } from '../projects/options.js';
+import { roundOf } from '../state/ui.js';
+import { categoriesOfTerm, categoryLabel } from './categories.js';
+
+/** @typedef {import('../../shared/wire.js').Option} Option */
+/**
+ * @typedef {object} Outcome one thing that may go on
+ * @property {string} id of an option, or the text that speaks for its stack
+ * @property {string[]} options all that it stands for, as `from` names them
+ * @property {Partial<Option> & {text: T}} option what goes along
+ * @property {number} [count] ideas in the stack
+ * @property {string[]} [said] the texts in the stack, as people wrote them
+ * @property {boolean} [proposed] it is a project, on which nothing has been decided
+ * @property {boolean} [categorised] its option's detail names its categories
+ * @property {'in'|'tied'|'out'} is `tied`: with others for the last places
+ */
+
+/** Chosen: more than a phone shows with little scrolling is no ballot for a hall. */
+const PLACES = 12;
+
+/** The round that other items are made from. @param {Item} item */
+export const sourceRound = ({ stands, round }) => stands ?? round;
+
+/** @param {State} state @param {Item} item */
+export const decisionOf = (state, item) => tallyOf(state, item.id, sourceRound(item))?.result?.decision;
+
+/** Whether a working group's topic came from a decision that does not adopt it now. @param {State} state @param {Item} item @param {string} project */
+function hasLostItsTopic(state, item, project) {
+  const { from = [] } = item.options?.find(({ id }) => project.startsWith(`${id}-`)) ?? {};
+  /** @param {import('../../shared/wire.js').Source} source */
+  function isLost({ item: id, options }) {
+    const { options: adopted = [], open = [] } = (state.items[id] && decisionOf(state, state.items[id])) ?? {};
+    return adopted.length + open.length > 0 && !options.some((each) => [...adopted, ...open].includes(each));
+  }
+  return from.length > 0 && from.every(isLost);
+}
+
+/** @param {State} state @param {Item} item @param {number} round @param {string[]} [left_out] categories @returns {{outcomes: Outcome[], places: number}} the first ones first; `places`: for how many the tied ones stand */
+export function outcomesOf(state, item, round, left_out = []) {
+  const result = tallyOf(state, item.id, round)?.result,
+    record = roundOf(item, round);
+  if (!result || record?.status !== 'closed' || record.void !== undefined) return { outcomes: [], places: 0 };
+  if (item.form?.ballot === 'sheets') {
+    const projects = projectOptions(item, result, record.void_options ?? {}, state.workshop);
+    /** @type {Outcome[]} */
+    const outcomes = projects.map((one) => ({
+      ...one,
+      options: [one.id],
+      is: hasLostItsTopic(state, item, one.id) ? 'out' : 'in',
+      proposed: true,
+    }));
+    return { outcomes, places: 0 };
+  }
+  return item.form?.ballot === 'texts'
+    ? ideasOf(item, result, record.stacks, left_out)
+    : optionsOf(item, result, record);
+}
+
+/** @param {Item} item @param {import('../../shared/wire.js').Result} result @param {string[][] | undefined} joined @param {string[]} left_out */
+function ideasOf(item, result, joined, left_out) {
+  const categorised = categoriesOf(item).length > 0;
+  /** @param {string} term */
+  const chosen = (term) => categoriesOfTerm(item, result, term).filter(({ id }) => !left_out.includes(id));
+  const stacks = stacksOf(result, joined).filter(({ term }) => !categorised || chosen(term).length > 0),
+    last = stacks[PLACES - 1]?.count,
+    is_tied = stacks.length > PLACES && stacks[PLACES].count === last;
+  /** @param {number} count @returns {Outcome['is']} */
+  const fate = (count) => (count < (last ?? 0) ? 'out' : is_tied && count === last ? 'tied' : 'in');
+  const outcomes = stacks.map(({ term, text, count, ideas }) => ({
+    id: term,
+    options: ideas.map((idea) => idea.term),
+    option: categorised ? { text, detail: categoryLabel(chosen(term)) } : { text },
+    ...(categorised && { categorised }),
+    count,
+    said: ideas.map((idea) => idea.text),
+    is: fate(count),
+  }));
+  return { outcomes, places: is_tied ? PLACES - stacks.filter(({ count }) => fate(count) === 'in').length : 0 };
+}
+
+/** @param {Item} item @param {import('../../shared/wire.js').Result} result @param {import('../../shared/wire.js').Round} record */
+function optionsOf(item, { decision, ranking }, { void_options = {} }) {
+  const adopted = decision?.options ?? [],
+    open = decision?.open ?? [];
+  const known = new Map((item.options ?? []).map((option) => [option.id, option]));
+  const order = new Set([...adopted, ...open, ...ranking.flat(), ...known.keys()]);
+  /** @type {Outcome[]} */
+  const outcomes = [...order].flatMap((id) => {
+    const option = known.get(id);
+    if (!option || void_options[id] !== undefined) return [];
+    const { text, detail, image, answers } = option,
+      more = { ...(detail ? { detail } : {}), ...(image ? { image } : {}), ...(answers ? { answers } : {}) };
+    return {
+      id,
+      options: [id],
+      option: { text, ...more },
+      is: adopted.includes(id) ? 'in' : open.includes(id) ? 'tied' : 'out',
+    };
+  });
+  return { outcomes, places: open.length > 0 ? (decision?.places ?? 0) : 0 };
+}
