@@ -22,7 +22,7 @@
 //                 merge-skip; project-add, project-hide, project-show, project-save, project-restore, project-translate,
 //                 project-hide-answer, project-mine, project-theirs; links; conflict-mine, conflict-theirs, dismiss-wake,
 //                 remove-withdrawn, review-changes, review-item, keep-item, carry-again (a runoff), carry-back, remove-runoff, enter-options,
-//                 finish-draft;
+//                 finish-draft, details;
 //                 the start page: a template's id (quick-poll, cluster-day, blank, …), new-workshop, agenda-file, unlock, enter, rehearse,
 //                 duplicate, download-agenda, archive, unarchive, delete; a rehearsal: add-simulated, stop-simulated, keep-edits, discard-rehearsal;
 //                 decks: import-deck, deck-choose, deck-save, deck-replace, deck-remove, select-page, vote-after; images:

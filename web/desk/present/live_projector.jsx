@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { LANGUAGES } from '../../shared/i18n.js';
 import { nearby } from '../../shared/page_keys.js';
-import { ExternalLink, Segmented } from '../components/button.jsx';
+import { Buttons, ExternalLink, Segmented } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { SelectField } from '../components/fields.jsx';
 import { Menu } from '../components/menu.jsx';
@@ -60,14 +60,13 @@ export function ProjectorTools({ item }) {
   const desk = useDesk(),
     { i18n, state } = desk,
     languages = state.workshop?.languages ?? [];
-  const { faces, switches } = lookButtons(desk),
+  const { faces, of_result, switches } = lookButtons(desk),
     { page, pages, story } = desk.ui.seen;
   return (
     <div class="projector-tools">
       <Segmented label={i18n.t('stage_shows')} list={viewButtons(desk, item)} />
       <span class="wall-page small soft num">{pages > 1 && i18n.t(story ? 'step' : 'page', { page, pages })}</span>
       <Menu label={i18n.t('projector_options')} list={switches}>
-        <Segmented label={i18n.t('wall_face')} list={faces} />
         {languages.length > 1 && (
           <SelectField
             data-act="wall-language"
@@ -77,6 +76,9 @@ export function ProjectorTools({ item }) {
             onChange={(lang) => desk.perform({ do: 'show', lang })}
           />
         )}
+        {/* These wait for the preview, so they come last and move nothing when they appear. */}
+        <Buttons list={of_result.map((button) => ({ tone: 'quiet', ...button }))} />
+        <Segmented label={i18n.t('wall_face')} list={faces} />
       </Menu>
     </div>
   );

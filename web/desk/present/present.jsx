@@ -31,6 +31,7 @@ const FIELDS = /** @type {(keyof typeof QUARTERS)[]} */ (Object.keys(QUARTERS));
 /** Whether the facilitator has something to read or do that the projector does not show. @param {Desk} desk @param {Item} item */
 function needsCentre({ state, ui }, item) {
   if (isSurvey(state) || isCarrying(state, ui) || (ui.selected !== null && item.id !== state.stage.item)) return true;
+  if (ui.details) return true;
   if (item.kind !== 'vote' || item.status === 'waiting') return false;
   if (ui.round !== null || (ui.counting && takesHands(state, item))) return true;
   const is_hidden = !item.revealed && !isSealed(item) && (tallyOf(state, item.id)?.ballots ?? 0) > 0;
@@ -66,6 +67,7 @@ function CurrentItem({ item }) {
     projected = state.items[state.stage.item ?? ''];
   const is_ahead =
     projected && projected !== item && !surveyStep(desk) && ['item', 'groups', 'questions'].includes(state.stage.view);
+  const has_details = item.kind !== 'slide';
   const goBack = () => desk.change({ selected: null, round: null, armed: null });
   return (
     <div class="now-body stack gap-2" data-carrying={isCarrying(state, ui) || undefined}>
@@ -78,6 +80,17 @@ function CurrentItem({ item }) {
       )}
       {isSurvey(state) && <SurveyPanel />}
       <ItemHeading item={item} round={viewedRound(item, ui)} />
+      {has_details && (ui.details || !needsCentre(desk, item)) && (
+        <div class="now-details">
+          <Button
+            act="details"
+            label={t('item_details')}
+            tone="quiet"
+            on={ui.details}
+            run={() => desk.change({ details: !ui.details })}
+          />
+        </div>
+      )}
       <NextBallot />
       <DeckStrip />
       {item.questions && <QuestionSlide item={item} />}
@@ -124,7 +137,7 @@ function EmptyAgenda() {
 function Notes({ item }) {
   const { t, i18n, state, code, images } = useDesk(),
     items = itemsInOrder(state),
-    next = items[items.indexOf(item) + 1],
+    next = items.slice(items.indexOf(item) + 1).find((one) => !one.runoff_of || one.status !== 'closed'),
     row = agendaRows(items, ({ deck }) => deck).findIndex((pages) => pages.includes(next));
   return (
     <div class="notes">

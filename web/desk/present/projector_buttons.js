@@ -36,7 +36,7 @@ export function viewButtons(desk, item) {
   ];
 }
 
-/** How a result is told, and the switches of the wall. Each is offered only while it applies. @param {Desk} desk @returns {{faces: ButtonProps[], switches: ButtonProps[]}} */
+/** How a result is told, and the switches of the wall. Each is offered only while it applies. @param {Desk} desk @returns {Record<'faces' | 'of_result' | 'switches', ButtonProps[]>} */
 export function lookButtons(desk) {
   const { i18n, state, commands } = desk,
     { stage } = state,
@@ -70,7 +70,7 @@ export function lookButtons(desk) {
   }
   const freeze = toggle('freeze', 'stage_freeze', 'freeze', stage.frozen, () => commands.run('freeze'));
   /** @type {ButtonProps[]} */
-  const switches = [
+  const of_result = [
     {
       act: 'wall-chart',
       label: i18n.t('wall_chart', { chart: i18n.t(`chart_${item?.chart ?? 'automatic'}`) }),
@@ -79,6 +79,9 @@ export function lookButtons(desk) {
       run: () => desk.perform({ do: 'chart', item: item.id, chart: charts[charts.indexOf(item.chart ?? '') + 1] }),
     },
     { ...toggle('wall-sorted', 'sorted', 'list', sorted, show({ order: sorted ? 'paper' : 'ranked' })), off: !results },
+  ];
+  /** @type {ButtonProps[]} */
+  const switches = [
     { ...toggle('qr', 'stage_qr', 'qr', stage.qr, () => commands.run('qr')), cap: 'Q' },
     { ...freeze, cap: 'Z', off: item?.kind !== 'vote' },
     toggle('wall-corner', 'wall_corner', 'corner', stage.corner !== false, show({ corner: stage.corner === false })),
@@ -87,6 +90,7 @@ export function lookButtons(desk) {
   ];
   return {
     faces: there.map(([name, key]) => toggle(`face-${name}`, key, undefined, face === name, show({ face: name }))),
+    of_result: of_result.filter(({ off }) => !off),
     switches: switches.filter(({ off }) => !off),
   };
 }

@@ -148,7 +148,7 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
   function followProjector() {
     const { item } = store.state.stage;
     if (item !== stage_item && stage_item !== null && ui.selected === null)
-      ui = { ...ui, round: ui.sent === null ? null : ui.round, timing: false, counting: false };
+      ui = { ...ui, round: ui.sent === null ? null : ui.round, timing: false, counting: false, details: false };
     if (item !== stage_item && ui.sent !== null) ui = { ...ui, sent: null };
     stage_item = item;
     if (ui.selected !== null && !store.state.items[ui.selected]) ui = { ...ui, selected: null };

@@ -19,6 +19,7 @@ import { itemsInOrder, tallyOf } from '../../shared/store.js';
  * @property {'ranked' | 'paper'} [order] of the bars, if the facilitator chose one
  * @property {boolean} singles single-character keys act
  * @property {boolean} timing the countdown panel is open
+ * @property {boolean} details the item has the middle of Present, even where the projector would
  * @property {boolean} counting the fields for raised hands are open
  * @property {import('../ideas/carry.js').Carry | null} carry an outcome on its way to the next ballot
  * @property {string[]} passed outcomes that were not wanted there, and updates that were put off
@@ -44,6 +45,7 @@ export function firstUi(storage) {
     round: null,
     cut: 'all',
     timing: false,
+    details: false,
     counting: false,
     armed: null,
     carry: null,

@@ -55,8 +55,8 @@ export const solidFillOf = (told, id) => SOLID_FILLS[told.row(id).colour];
 export function tieOf(told, id) {
   const { decision } = told.result;
   if (outcomeOf(told, id) === 'undecided') return undefined;
-  const settled = decision?.runoffs?.[0] ?? decision?.tie_break;
-  if (outcomeOf(told, id) === 'tied' || settled?.among.includes(id)) return 'tie';
+  if (outcomeOf(told, id) === 'tied' || decision?.tie_break?.among.includes(id)) return 'tie';
+  if (decision?.runoffs?.[0].among.includes(id)) return decision.options?.includes(id) ? 'won_runoff' : 'lost_runoff';
   const lost = decision?.ties?.find(({ option }) => option === id);
   return lost && (lost.by === 'order' ? 'tie_by_order' : 'tie_by_rounds');
 }
