@@ -235,7 +235,8 @@ private:
 
     void extra_step() {
         static constexpr std::array commands{"tiebreak", "tiebreak", "categorise", "questions", "moderate", "ask",
-            "ask", "upvote", "cards", "reissue", "revoke", "refused", "show", "project", "chart", "amend", "reset"};
+            "ask", "upvote", "cards", "reissue", "revoke", "refused", "show", "project", "chart", "amend", "reset",
+            "update", "add"};
         const std::string name = extras_.one_of(commands), item = extras_.one_of(std::array{"one", "two", "three"});
         const auto& questions = hall_.state().questions().all();
         const entry_number question = questions.empty() ? 1 : extras_.one_of(questions).id;
@@ -245,6 +246,16 @@ private:
                     {"text", extras_.one_of(std::array{"Why?", "لماذا؟", " "})}});
         json asked{{"type", "act"}, {"id", new_id()}, {"do", name}};
         if (name == "tiebreak" || name == "categorise") asked.update({{"item", item}, {"options", some_results(item)}});
+        if (name == "update" || name == "add") {
+            json options = json::array();
+            for (const json& id : some_results(item)) options.push_back({{"id", id}, {"text", "x"}});
+            const json source{{"item", extras_.one_of(std::array{"one", "two"})}, {"options", json::array()}};
+            if (name == "update") asked.update({{"item", item}, {"what", {{"based_on", source}}}});
+            if (name == "add")
+                asked["what"] = {{"id", "three"}, {"kind", "vote"}, {"title", "Runoff"}, {"method", "plurality"},
+                    {"runoff_of", {{"item", item}}}};
+            if (name == "add" || extras_.one_in(2)) asked["what"]["options"] = std::move(options);
+        }
         if (name == "chart")
             asked.update({{"item", item}, {"chart", extras_.one_of(std::array{"bars", "donut", "x"})}});
         if (name == "reset" && !extras_.one_in(3)) return;  // it renames the votes that later steps are about
