@@ -123,9 +123,9 @@ inEachEngine('the comparison of workshops', (place) => {
     await page.click('[data-act=match]');
     assert.deepEqual((await table(page, 'themes'))[0].slice(0, 4), [
       'Testing laboratory Matched by hand',
-      '1 ★ · 60%',
-      '2 · 30% −30 (A)',
-      '1 · 50%',
+      '1 ★ · 60% Testing laboratory',
+      '2 · 30% −30 (A) testing laboratory.',
+      '1 · 50% A testing laboratory',
     ]);
     await page.click('[data-act=separate]');
     assert.equal((await table(page, 'themes')).length, 6);
@@ -148,6 +148,35 @@ inEachEngine('the comparison of workshops', (place) => {
       [],
     );
     assert.deepEqual(page.errors ?? [], []);
+  });
+
+  test('keeps a question and an option that were typed over apart until one click confirms each', async (t) => {
+    const same = [
+        ['مختبر فحص', 2],
+        ['تدريب مهني', 1],
+      ],
+      logs = [madeLog(1, [['مركز تصميم مشترك', 5], ...same]), madeLog(2, [['مكافحة سوسة النخيل', 7], ...same])].map(
+        ({ text }, at) => saved(`copy-${at}.jsonl`, at ? text.replace('"Priorities"', '"What first?"') : text),
+      ),
+      page = await openOffline(place, t, await server(t, null), '#compare');
+    await page.upload('input[type=file]', logs);
+    await reaches(page, 'unproven unproven');
+    assert.equal((await table(page, 'themes')).length, 6);
+    await page.click('[data-act=match-question]');
+    assert.deepEqual((await table(page, 'themes')).slice(2), [
+      ['مركز تصميم مشترك', '1 ★ · 63%', ''],
+      ['مكافحة سوسة النخيل', '', '1 ★ · 70%'],
+    ]);
+    await page.click('[data-act=match]');
+    assert.deepEqual((await table(page, 'themes'))[0].slice(1), [
+      '1 ★ · 63% مركز تصميم مشترك',
+      '1 ★ · 70% +7.5 (A) مكافحة سوسة النخيل',
+    ]);
+    assert.deepEqual(await violationsWherePossible(page), []);
+    await page.click('[data-act=separate]');
+    assert.equal((await table(page, 'themes')).length, 4);
+    await page.click('[data-act=separate-question]');
+    assert.equal((await table(page, 'themes')).length, 6);
   });
 
   test('shows the change in a repeat vote, and the first workshop’s plan as it stands', async (t) => {

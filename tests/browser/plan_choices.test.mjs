@@ -96,6 +96,8 @@ inEachEngine(
       const page = await opened,
         count = (/** @type {string} */ selector) => page.locator(selector).count();
       await until('all are compared', async () => (await count('[data-source][data-state="served"]')) === 5);
+      assert.equal(await count('[data-compare=themes] tbody tr'), 5, 'the reworded option has a row of its own');
+      await page.click('[data-act="match"]');
       assert.deepEqual(
         await Promise.all(['[data-compare=themes] tbody tr', '[data-annulled]', '[data-open-vote]'].map(count)),
         [4, 1, 1],

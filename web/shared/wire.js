@@ -118,6 +118,7 @@ export const BYE = 'bye';
  * @property {Params} [params]
  * @property {Form} [form] what its method asks for and what its result looks like; pages know these and never a method
  * @property {'cards'} [as] how the texts of a vote are shown; a cloud if absent
+ * @property {{item: string, round: number}} [runoff_of] the tied round that this vote settles
  * @property {string} [carries] the vote whose outcome its options come from; for those who plan
  * @property {boolean} [decides] whether it adopts anything once it is closed
  * @property {string} [in_favour] of a motion: the option that approves it
@@ -190,7 +191,7 @@ export const BYE = 'bye';
 /** @typedef {{size:number, path:string}} Qr */
 /** @typedef {{url:string, host:string, qr:Qr, plan?:{url:string, qr:Qr}, wifi?:{name:string, password?:string, qr:Qr}, alone?:true, online?:{url:string, host:string, qr:Qr, down?:true}}} Join `alone`: no phone can reach it */
 /** @typedef {{host:string, adapter:string, by:string}} Host an address of the server, and by which adapter it is reached */
-/** @typedef {{phone:string, stage:string, desk:string, records:string, tablet?:{url:string, qr:Qr}, hosts?:Host[]}} Pages `tablet`: for one that goes round */
+/** @typedef {{phone:string, stage:string, desk:string, records:string, tablet?:{url:string, qr:Qr}, desk_qr?:Qr, hosts?:Host[]}} Pages `tablet`: for one that goes round */
 /** @typedef {{option:string, with:string[], by:'order'|'backward', round?:number}} PartedTie who lost to an equal by the rule's own order */
 /**
  * @typedef {object} Decision what a round decided; while it is open, how it would end now

@@ -80,7 +80,7 @@ export function createComparePage({ i18n, theme, comparison }) {
     ),
     matching = el(
       'section',
-      { class: 'card screen-only' },
+      { class: 'card screen-only', 'data-compare': 'matching' },
       el('h2', null, i18n.t('compare_matching')),
       controls,
       el('p', null, saveMatches),
@@ -113,7 +113,7 @@ export function createComparePage({ i18n, theme, comparison }) {
         refusals,
         list,
       ),
-      ...[actions, excluded, tables, matching],
+      ...[actions, excluded, tables],
     ),
   );
   drop.acceptIn(root);
@@ -141,16 +141,20 @@ export function createComparePage({ i18n, theme, comparison }) {
       );
       setShown(excluded, left_out.length > 0);
       setShown(actions, columns.length > 0);
-      tables.replaceChildren(...comparisonTables(i18n, columns, themes));
+      tables.replaceChildren(...comparisonTables(i18n, columns, themes, matching));
       const can_match = columns.filter(({ vote }) => vote).length > 1;
       setShown(matching, can_match);
       setShown(saveMatches, matches.length > 0);
       if (!can_match) return;
       controls.replaceChildren(
-        ...matchingControls(i18n, columns, themes, {
-          add: (match) => comparison.setMatches([...matches, match]),
-          remove: (gone) => comparison.setMatches(matches.filter((match) => !gone.includes(match))),
-        }),
+        ...matchingControls(
+          i18n,
+          { columns, themes, matches },
+          {
+            add: (match) => comparison.setMatches([...matches, match]),
+            remove: (gone) => comparison.setMatches(matches.filter((match) => !gone.includes(match))),
+          },
+        ),
       );
     },
   };

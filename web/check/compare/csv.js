@@ -3,6 +3,7 @@
 import { toNumber } from '../../shared/numbers.js';
 import { STATUSES, verificationOf } from './summary.js';
 import { baselinesOf, changeOf, optionsOf } from './themes.js';
+import { isSameWording } from './wording.js';
 
 /** @typedef {string | number | null | undefined} Cell */
 /** @typedef {import('../../shared/i18n.js').I18n} I18n */
@@ -15,6 +16,17 @@ export const statusName = (i18n, status) => i18n.t(`compare_${status.replace('-'
 
 /** @param {I18n} i18n @param {import('./themes.js').Theme} theme */
 export const themeName = (i18n, theme) => i18n.pick(optionsOf(theme)[0].text).text;
+
+/** Whether the texts do not all read the same in the page's language. @param {I18n} i18n @param {import('../../shared/wire.js').T[]} texts */
+export const readDifferently = (i18n, texts) =>
+  texts.some((text) => !isSameWording(i18n.pick(text).text, i18n.pick(texts[0]).text));
+
+/** @param {I18n} i18n @param {import('./themes.js').Theme} theme */
+export const hasSeveralWordings = (i18n, theme) =>
+  readDifferently(
+    i18n,
+    optionsOf(theme).map(({ text }) => text),
+  );
 
 /**
  * As in the server's CSV files, an apostrophe keeps text from running as a formula, wherever a program could begin a cell.
@@ -73,6 +85,11 @@ export function comparisonCsv(i18n, columns, themes) {
         row('change_points', (_, at) => changeOf(theme, at, baselines[at]), name),
       ];
     }),
+    ...themes
+      .filter((theme) => hasSeveralWordings(i18n, theme))
+      .map((theme) =>
+        row('wording', (_, at) => theme.cells[at] && i18n.pick(theme.cells[at].text).text, themeName(i18n, theme)),
+      ),
   ];
   const decimal_comma = i18n.lang === 'fr' || i18n.lang === 'es';
   return `\ufeff${rows.map((cells) => `${cells.map((cell) => field(cell, decimal_comma)).join(decimal_comma ? ';' : ',')}\r\n`).join('')}`;

@@ -125,7 +125,8 @@ export function summarise({ end, finding, workshop, tallies, verdicts }, readPla
     is_proven: finding.verdict === 'sound',
     unproven_updates: finding.unproven_updates ?? 0,
     participants: finding.voters ?? 0,
-    votes: workshop.items.flatMap((item) => voteOf(item, tallies)),
+    // The winner of a runoff is already adopted in the vote that it settles.
+    votes: workshop.items.filter(({ runoff_of }) => !runoff_of).flatMap((item) => voteOf(item, tallies)),
     open_votes: workshop.items.filter(({ status }) => status === 'open').map(({ title }) => title),
     priorities: plan.item ?? '',
     projects: projectsOf(plan, today),

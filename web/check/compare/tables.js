@@ -4,9 +4,9 @@ import { costText, dateText } from '../../shared/answers.js';
 import { el } from '../../shared/dom.js';
 import { inDigits, toNumber } from '../../shared/numbers.js';
 import { methodName } from '../../shared/rules.js';
-import { dayOf, statusName, themeName } from './csv.js';
+import { dayOf, hasSeveralWordings, readDifferently, statusName, themeName } from './csv.js';
 import { STATUSES, verificationOf } from './summary.js';
-import { baselinesOf, changeOf, isReworded } from './themes.js';
+import { baselinesOf, changeOf } from './themes.js';
 
 /** @typedef {import('../../shared/i18n.js').I18n} I18n */
 /** @typedef {import('./themes.js').Column} Column */
@@ -17,9 +17,12 @@ const TITLED_COLUMNS_MAX = 5; // more leave room for their letters only
 /** Workshops have letters, because numbers are ranks here. @param {I18n} i18n @param {number} at */
 const letterOf = (i18n, at) => i18n.t('compare_letters').split(' ')[at];
 
+/** @param {I18n} i18n @param {number} at */
+export const letterBadge = (i18n, at) => el('span', { class: 'letter' }, letterOf(i18n, at));
+
 /** @param {I18n} i18n @param {Column} column @param {number} at @param {boolean} [with_title] @returns {Child[]} */
 const workshopName = (i18n, { workshop }, at, with_title = true) => [
-  el('span', { class: 'letter' }, letterOf(i18n, at)),
+  letterBadge(i18n, at),
   ' ',
   el('bdi', { class: with_title ? null : 'visually-hidden' }, i18n.pick(workshop.title).text),
 ];
@@ -135,16 +138,22 @@ function themeTable(i18n, columns, themes) {
         ),
     ];
   }
-  const heads = columns.map((column, at) => workshopName(i18n, column, at, columns.length <= TITLED_COLUMNS_MAX)),
+  /** @param {import('../../shared/wire.js').T | undefined} text as it stood on one workshop's ballot */
+  const wording = (text) =>
+    text !== undefined && el('div', { class: 'small', 'data-wording': true }, el('bdi', null, i18n.pick(text).text));
+  const has_titles = columns.length <= TITLED_COLUMNS_MAX,
+    questions_differ = readDifferently(
+      i18n,
+      columns.flatMap(({ vote }) => vote?.title ?? []),
+    );
+  const heads = columns.map((column, at) => [
+      ...workshopName(i18n, column, at, has_titles),
+      has_titles && questions_differ && wording(column.vote?.title),
+    ]),
     rows = themes.map((theme) =>
       row(
-        [
-          el('bdi', null, themeName(i18n, theme)),
-          theme.matches.length > 0
-            ? note(i18n.t('compare_matched'))
-            : isReworded(theme) && note(i18n.t('compare_reworded')),
-        ],
-        columns.map((_, at) => cellOf(theme, at)),
+        [el('bdi', null, themeName(i18n, theme)), theme.matches.length > 0 && note(i18n.t('compare_matched'))],
+        theme.cells.map((cell, at) => [...cellOf(theme, at), hasSeveralWordings(i18n, theme) && wording(cell?.text)]),
       ),
     );
   return section(
@@ -208,9 +217,14 @@ function projectTable(i18n, columns) {
   );
 }
 
-/** @param {I18n} i18n @param {Column[]} columns @param {import('./themes.js').Theme[]} themes @returns {HTMLElement[]} */
-export const comparisonTables = (i18n, columns, themes) => [
+/**
+ * @param {I18n} i18n @param {Column[]} columns @param {import('./themes.js').Theme[]} themes
+ * @param {HTMLElement} matching the controls, which stand above the table that they change
+ * @returns {HTMLElement[]}
+ */
+export const comparisonTables = (i18n, columns, themes, matching) => [
   ...(columns.length > 0 ? [workshopTable(i18n, columns)] : []),
+  matching,
   ...(themes.length > 0 ? [themeTable(i18n, columns, themes)] : []),
   ...(columns.some(({ workshop }) => workshop.projects.count > 0) ? [projectTable(i18n, columns)] : []),
 ];

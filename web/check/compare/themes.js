@@ -1,8 +1,9 @@
-// Which options of different workshops are the same theme. Equal texts match by themselves, and so do equal ids in a
-// duplicated vote. Texts that are only similar match once the user confirms them. Pure.
+// Which options of different workshops are the same theme. Only equal texts match by themselves. Similar texts, and options that
+// were typed over in a duplicated vote, are suggested, and match once the user confirms them. Pure.
 
 import { likenessAmong } from '../../desk/ideas/likeness.js';
 import { sameForm } from '../../shared/same_form.js';
+import { rewordedQuestions, wordingsOf } from './wording.js';
 
 /** @typedef {import('./summary.js').Standing} Standing */
 /** @typedef {{workshop: import('./summary.js').Summary, vote: import('./summary.js').Vote | null}} Column */
@@ -17,7 +18,7 @@ const RANDOM_VOTE_ID = /^(vote|i)-(?=.*[\dA-Z])[\w-]{8}$/;
 const POSITION_ID = /^([a-z]|[a-z]?\d+)$/i;
 
 /** @param {Standing} option @returns {string[]} in all its languages */
-const textsOf = ({ text }) => (typeof text === 'string' ? [text] : Object.values(text));
+const textsOf = ({ text }) => wordingsOf(text);
 
 /** @param {Theme} theme @returns {Standing[]} */
 export const optionsOf = ({ cells }) => cells.flatMap((cell) => cell ?? []);
@@ -29,10 +30,24 @@ export const canJoin = (a, b) => a.cells.every((cell, i) => !cell || !b.cells[i]
 export const placesOf = (columns, { cells }) =>
   cells.flatMap((cell, i) => (cell ? [[columns[i].workshop.code, columns[i].vote?.id ?? '', cell.id]] : []));
 
-/** @param {Theme[]} themes @param {Theme[]} same @returns {Theme | undefined} what they became */
-function join(themes, [first, ...others]) {
+/**
+ * @param {Column[]} columns @param {Match[]} matches
+ * @returns {typeof canJoin} which also refuses themes of a question that was reworded and is not confirmed
+ */
+function canJoinUnasked(columns, matches) {
+  const apart = rewordedQuestions(columns, matches).flatMap(([one, other]) => [
+    [one, other],
+    [other, one],
+  ]);
+  return (a, b) =>
+    canJoin(a, b) &&
+    !apart.some(([one, other]) => one.columns.some((at) => a.cells[at]) && other.columns.some((at) => b.cells[at]));
+}
+
+/** @param {Theme[]} themes @param {Theme[]} same @param {typeof canJoin} isAllowed @returns {Theme | undefined} what they became */
+function join(themes, [first, ...others], isAllowed) {
   for (const other of others.filter((one) => themes.includes(one))) {
-    if (!canJoin(first, other)) continue;
+    if (!isAllowed(first, other)) continue;
     first.cells = first.cells.map((cell, i) => cell ?? other.cells[i]);
     first.matches.push(...other.matches);
     themes.splice(themes.indexOf(other), 1);
@@ -41,7 +56,7 @@ function join(themes, [first, ...others]) {
 }
 
 /**
- * The options that are the same in a vote and its duplicate. A log does not say what it was copied from, and unrelated workshops from one
+ * The options that have the same id in a vote and its duplicate. A log does not say what it was copied from, and unrelated workshops from one
  * template share ids. So a vote counts as a duplicate only if its own id is random, or if most options with the same id are recognisable.
  * @param {import('./summary.js').Vote | null} a @param {import('./summary.js').Vote | null} b @returns {Standing[][]} pairs
  */
@@ -64,12 +79,6 @@ function duplicatedOptions(a, b) {
   return 2 * recognisable.length > pairs.length ? pairs : [];
 }
 
-/** Whether its options have different texts in every language. @param {Theme} theme */
-export function isReworded(theme) {
-  const [first, ...others] = optionsOf(theme).map((option) => textsOf(option).map(sameForm));
-  return others.some((forms) => !forms.some((form) => first.includes(form)));
-}
-
 /** @param {Column[]} columns @param {Match[]} matches @returns {Theme[]} those in most workshops first, then by mean rank */
 export function themesOf(columns, matches) {
   /** @type {Theme[]} */
@@ -82,19 +91,17 @@ export function themesOf(columns, matches) {
       for (const form of new Set(textsOf(option).map(sameForm)))
         by_form.set(form, [...(by_form.get(form) ?? []), option]);
     }
-  const by_id = columns.flatMap(({ vote }, at) =>
-    columns.slice(0, at).flatMap((earlier) => duplicatedOptions(earlier.vote, vote)),
-  );
-  for (const options of [...by_form.values(), ...by_id])
-    if (options.length > 1)
-      join(
-        themes,
-        themes.filter(({ cells }) => options.some((one) => cells.includes(one))),
-      );
+  const isAllowed = canJoinUnasked(columns, matches);
+  for (const options of by_form.values()) {
+    if (options.length < 2) continue;
+    const same = themes.filter(({ cells }) => options.some((one) => cells.includes(one)));
+    // Those that cannot join the first may still join each other.
+    for (const [at, theme] of same.entries()) if (themes.includes(theme)) join(themes, same.slice(at), isAllowed);
+  }
   for (const match of matches) {
     const wanted = new Set(match.of.map(String)),
       same = themes.filter((theme) => placesOf(columns, theme).some((place) => wanted.has(String(place))));
-    if (same.length > 1) join(themes, same)?.matches.push(match);
+    if (same.length > 1) join(themes, same, canJoin)?.matches.push(match);
   }
   /** @param {Theme} theme */
   function meanRank(theme) {
@@ -104,21 +111,38 @@ export function themesOf(columns, matches) {
   return themes.sort((a, b) => optionsOf(b).length - optionsOf(a).length || meanRank(a) - meanRank(b));
 }
 
-/** @param {Theme[]} themes @returns {[Theme, Theme][]} pairs that may be the same, the most similar first */
-export function suggestionsAmong(themes) {
+/**
+ * @param {Column[]} columns @param {Theme[]} themes @param {Match[]} matches
+ * @returns {{pair: [Theme, Theme], is_reworded: boolean}[]} themes that may be the same: all that were typed over in a copy, then
+ *   the most similar
+ */
+export function suggestionsAmong(columns, themes, matches) {
   const texts = themes.map((theme) => [...new Set(optionsOf(theme).flatMap(textsOf))]),
-    likeness = likenessAmong(texts.flat());
-  return themes
+    likeness = likenessAmong(texts.flat()),
+    isAllowed = canJoinUnasked(columns, matches),
+    duplicated = columns.flatMap(({ vote }, at) =>
+      columns.slice(0, at).flatMap((earlier) => duplicatedOptions(earlier.vote, vote)),
+    );
+  const found = themes
     .flatMap((a, i) =>
       themes.slice(0, i).flatMap((b, k) => {
-        if (!canJoin(a, b)) return [];
-        const score = Math.max(...texts[i].flatMap((one) => texts[k].map((other) => likeness(one, other))));
-        return score < LIKENESS_MIN ? [] : [{ a, b, score }];
+        if (!isAllowed(a, b)) return [];
+        const both = [...optionsOf(a), ...optionsOf(b)],
+          is_reworded = duplicated.some(
+            ([one, other]) =>
+              both.includes(one) && both.includes(other) && a.cells.includes(one) !== a.cells.includes(other),
+          ),
+          score = Math.max(...texts[i].flatMap((one) => texts[k].map((other) => likeness(one, other))));
+        /** @type {[Theme, Theme]} */
+        const pair = a.cells.findIndex(Boolean) < b.cells.findIndex(Boolean) ? [a, b] : [b, a];
+        return is_reworded || score >= LIKENESS_MIN ? [{ pair, is_reworded, score }] : [];
       }),
     )
-    .sort((one, other) => other.score - one.score)
-    .slice(0, SUGGESTIONS_MAX)
-    .map(({ a, b }) => [b, a]);
+    .sort((one, other) => other.score - one.score);
+  return [
+    ...found.filter(({ is_reworded }) => is_reworded),
+    ...found.filter(({ is_reworded }) => !is_reworded).slice(0, SUGGESTIONS_MAX),
+  ];
 }
 
 /**

@@ -2,7 +2,8 @@ import test from 'node:test';
 import assert from 'node:assert/strict';
 import { comparisonCsv } from '../../check/compare/csv.js';
 import { summarise, withoutRepeats } from '../../check/compare/summary.js';
-import { baselinesOf, changeOf, readMatches, themesOf } from '../../check/compare/themes.js';
+import { baselinesOf, changeOf, readMatches, suggestionsAmong, themesOf } from '../../check/compare/themes.js';
+import { rewordedQuestions } from '../../check/compare/wording.js';
 
 /** @param {string} code @param {[any, number][]} themes text and share @param {string} [rules] @returns {any} */
 const column = (code, themes, rules = 'dots') => ({
@@ -94,30 +95,91 @@ function ballotColumn(code, texts, more) {
   return made;
 }
 
-test('the options of a duplicated vote match by id, and those of an unrelated vote with the same ids do not', () => {
+/** @param {any[]} columns @param {any[]} [matches] */
+const suggestedIn = (columns, matches = []) =>
+  suggestionsAmong(columns, themesOf(columns, matches), matches).map(({ pair }) =>
+    pair.map(({ cells }) => cells.find(Boolean)?.text).join(' = '),
+  );
+
+test('an option that was typed over in a copy is suggested, but not one of an unrelated vote with the same ids', () => {
   const texts = ['Laboratory', 'Training', 'Water'],
     reworded = ['Laboratory', 'Training', 'Effluent'],
-    carried = { is_carried: true };
-  assert.deepEqual(idsOf([ballotColumn('1', texts, carried), ballotColumn('2', reworded)]), ['00', '11', '22']);
-  assert.equal(idsOf([ballotColumn('1', texts, carried), ballotColumn('2', reworded, carried)]).length, 4);
+    carried = { is_carried: true },
+    copies = [ballotColumn('1', texts, carried), ballotColumn('2', reworded)];
+  assert.deepEqual(idsOf(copies), ['00', '11', '2-', '-2']);
+  assert.deepEqual(suggestedIn(copies), ['Water = Effluent']);
+  assert.deepEqual(suggestedIn([ballotColumn('1', texts, carried), ballotColumn('2', reworded, carried)]), []);
   const unrelated = [ballotColumn('1', texts), ballotColumn('2', ['Laboratory', 'Exports', 'Fair'])];
-  assert.equal(idsOf(unrelated).length, 5);
+  assert.deepEqual(suggestedIn(unrelated), []);
   for (const { vote } of unrelated) vote.id = 'vote-x7Kq2m0a';
-  assert.equal(idsOf(unrelated).length, 3);
+  assert.equal(idsOf(unrelated).length, 5);
+  assert.deepEqual(suggestedIn(unrelated), ['Training = Exports', 'Water = Fair']);
+});
+
+test('the CSV file has separate rows until a match is confirmed, and then each workshop’s wording', () => {
+  const columns = [ballotColumn('1', ['Lab', 'Water']), ballotColumn('2', ['LAB', 'Effluent'])],
+    match = { theme: 'Water', of: ['1', '2'].map((code) => [code, 'v', '1']) };
+  /** @type {any} */
+  const i18n = { lang: 'en', t: (/** @type {string} */ key) => key, pick: (/** @type {string} */ text) => ({ text }) };
+  const linesWith = (/** @type {any[]} */ matches) =>
+    comparisonCsv(i18n, columns, themesOf(columns, matches))
+      .split('\r\n')
+      .filter((line) => /_rank|_wording/.test(line));
+  assert.deepEqual(linesWith([]), [
+    '"Lab","compare_rank",1,1',
+    '"Water","compare_rank",2,',
+    '"Effluent","compare_rank",,2',
+  ]);
+  assert.deepEqual(linesWith([match]).slice(1), [
+    '"Water","compare_rank",2,2',
+    '"Water","compare_wording","Water","Effluent"',
+  ]);
+});
+
+test('a question that was typed over keeps its options apart until it is confirmed', () => {
+  const titles = [{ ar: 'ماذا نموّل؟', en: 'What to fund?' }, 'ماذا نوقف؟', 'ماذا  نمول', { ar: 'ماذا نوقف؟' }],
+    columns = titles.map((title, at) => {
+      const made = ballotColumn(String(at), ['Lab', 'Water']);
+      made.vote.title = title;
+      return made;
+    });
+  assert.deepEqual(idsOf(columns), ['0-0-', '-0-0', '1-1-', '-1-1']);
+  assert.deepEqual(baselinesOf(columns, themesOf(columns, [])), [-1, -1, 0, 1]);
+  assert.deepEqual(suggestedIn(columns), []);
+  assert.deepEqual(
+    rewordedQuestions(columns, []).map((pair) => pair.map((one) => one.columns)),
+    [
+      [
+        [0, 2],
+        [1, 3],
+      ],
+    ],
+  );
+  /** @type {any[]} */
+  const confirmed = [{ theme: '', of: ['0', '1'].map((code) => [code, 'v', '']) }];
+  assert.deepEqual(idsOf(columns, confirmed), ['0000', '1111']);
+  assert.deepEqual(rewordedQuestions(columns, confirmed), []);
 });
 
 /** @param {string} code @param {Record<string, number>} scores @param {object} [round] @returns {any} */
 function summaryOf(code, scores, round) {
   const options = Object.keys(scores).map((id) => ({ id, text: id })),
     rounds = [{ round: 1, status: 'closed', ...round }],
-    result = { scores, ranking: Object.keys(scores), base: { value: 10 }, turnout: { counted: 10 } };
+    result = {
+      scores,
+      decision: { options: ['A'] },
+      ranking: Object.keys(scores),
+      base: { value: 10 },
+      turnout: { counted: 10 },
+    };
   /** @type {any} */
   const examined = {
-    ...{ end: 'done', finding: {}, verdicts: [], tallies: [{ item: 'v', round: 1, result }] },
+    ...{ end: 'done', finding: {}, verdicts: [], tallies: ['v', 'runoff'].map((item) => ({ item, round: 1, result })) },
     workshop: {
       code,
       items: [
-        { id: 'v', round: 1, rounds, options, form: { shares: true } },
+        { id: 'v', title: 'V', round: 1, rounds, options, form: { shares: true } },
+        { id: 'runoff', title: 'Runoff', round: 1, rounds, options, runoff_of: { item: 'v', round: 1 } },
         { id: 'later', title: 'Later', status: 'open' },
       ],
     },
@@ -139,6 +201,14 @@ test('an annulled option stays in the comparison, and the others keep their chan
       ['B', null, null],
       ['C', 2, -10],
     ],
+  );
+});
+
+test('a runoff is not a vote to compare, and its winner is adopted in the vote that it settles', () => {
+  const { votes } = summaryOf('1', { A: 5, B: 5 });
+  assert.deepEqual(
+    votes.map((/** @type {any} */ { id, options }) => [id, options[0].adopted]),
+    [['v', true]],
   );
 });
 
