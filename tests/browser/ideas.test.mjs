@@ -43,7 +43,7 @@ async function written(t, place, texts = ideas) {
     byWire = await facilitator(t, running),
     stage = await Stage.open(await place.context(t), running);
   await byWire.act('open', { item: 'ideas' });
-  const crowd = await voters(t, running, Array(people).fill(null));
+  const crowd = await voters(t, running, Array(Math.min(people, texts.length / 2)).fill(null));
   crowd.forEach((voter, at) => voter.cast('ideas', { words: texts.slice(2 * at, 2 * at + 2) }));
   await Promise.all(crowd.map((voter) => voter.settled()));
   return { running, byWire, stage };
@@ -152,6 +152,37 @@ inEachEngine(
         for (const person of [desk, stage]) await isClean(person, lang);
         await desk.page.press('Escape');
       }
+    });
+
+    test('sees merged cards fill the screen in large type, with each badge below its text', async (t) => {
+      const { byWire, stage } = await written(
+        t,
+        place,
+        FREELY_WORDED.slice(0, 6).flatMap((same) => same.slice(0, 2)),
+      );
+      await stage.page.viewport(1920, 1080);
+      for (const act of ['close', 'reveal']) await byWire.act(act, { item: 'ideas' });
+      await stage.sees('12 cards', () => document.querySelectorAll('.card').length === 12);
+      const terms = await stage.page.eval(() =>
+        [...document.querySelectorAll('.card')].map(({ dataset }) => dataset.option),
+      );
+      // Each merge arrives while the cards still slide after the one before.
+      for (let merged = 1; merged <= 6; merged += 1) {
+        await byWire.act('merge', { item: 'ideas', round: 1, options: terms.splice(0, 2) });
+        await stage.sees('one more stack', (n) => document.querySelectorAll('[data-pile]').length === n, merged);
+      }
+      await settle(stage.page);
+      const seen = await stage.page.eval(() => {
+        const cards = [...document.querySelectorAll('.card')],
+          boxOf = (node, selector) => node.querySelector(selector).getBoundingClientRect(),
+          height = cards.at(-1).getBoundingClientRect().bottom - cards[0].getBoundingClientRect().top;
+        return {
+          badges_below: cards.every((card) => boxOf(card, '.card-count').top >= boxOf(card, '.card-text').bottom),
+          large: parseFloat(getComputedStyle(cards[0]).fontSize) >= 48,
+          fills: height > 0.9 * boxOf(document, '.fit').height,
+        };
+      });
+      assert.deepEqual(seen, { badges_below: true, large: true, fills: true });
     });
 
     test('reads sixty long ideas whole on any wall, and one press takes one off it', async (t) => {

@@ -55,12 +55,14 @@ function fit(root, layouts, is_whole) {
   };
   const pagesWith = (/** @type {Layout} */ layout) =>
     apply(layout).reduce((pages, { starts, is_cut }) => (is_cut ? Infinity : pages + starts.length - 1), 1);
+  root.toggleAttribute('data-measuring', true);
   for (const node of hidden) node.classList.remove('visually-hidden');
   // A word is broken only if it is too long even in the smallest legible type.
   root.toggleAttribute('data-whole-words', true);
   root.toggleAttribute('data-whole-words', pagesWith(layouts.filter(isLegible).reverse()[0]) < Infinity);
   const starts = apply(bestLayout(layouts, pagesWith, is_whole)).map((box) => box.starts);
   for (const node of hidden) node.classList.add('visually-hidden');
+  root.toggleAttribute('data-measuring', false);
   return starts;
 }
 

@@ -7,6 +7,8 @@ export const ENVELOPES_MAX = 600;
 /** The grid grows in these steps, so that envelopes seldom move. */
 const CAPACITIES = [3, 8, 12, 21, 32, 45, 60, 84, 112, 150, 200, 260, 330, 450, ENVELOPES_MAX];
 const COLUMNS_PER_ROW = 2.2;
+/** In units of --u. Narrower cards break short ideas into so many lines that fewer of them fit. */
+const CARD_WIDTH_MIN = 34;
 
 /** @param {number} people who have answered, or could */
 export function envelopeGrid(people) {
@@ -32,5 +34,5 @@ export function cardLayouts(texts) {
   const lengths = texts.map(({ length }) => length).sort((a, b) => a - b),
     typical = lengths[Math.floor(lengths.length * 0.75)] ?? 0,
     width = typical > 70 ? 16 : typical > 35 ? 12 : 9;
-  return sizesFrom(6.2).map(({ size }) => ({ size, 'card-width': width }));
+  return sizesFrom(8).map(({ size }) => ({ size, 'card-width': Math.max(width, CARD_WIDTH_MIN / size) }));
 }

@@ -22,15 +22,17 @@ function Card({ stack, paging, brief = false }) {
       data-pile={ideas.length > 1 ? Math.min(ideas.length, 3) : undefined}
     >
       <p class="card-text" dir="auto">
-        <span>{text}</span>{' '}
-        {count > 1 && (
-          <bdi class="card-count num">{brief ? `×${i18n.number(count)}` : i18n.t('ideas', { n: count })}</bdi>
-        )}
+        <span>{text}</span>
       </p>
-      {!brief && ideas.length > 1 && (
-        <p class="card-rest fit-exempt" dir="auto">
-          {othersIn(stack).join(' · ')}
-        </p>
+      {count > 1 && (
+        <div class="card-footer">
+          <bdi class="card-count num">{brief ? `×${i18n.number(count)}` : i18n.t('ideas', { n: count })}</bdi>
+          {!brief && ideas.length > 1 && (
+            <p class="card-rest fit-exempt" dir="auto">
+              {othersIn(stack).join(' · ')}
+            </p>
+          )}
+        </div>
       )}
     </li>
   );
