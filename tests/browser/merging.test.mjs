@@ -99,6 +99,12 @@ inEachEngine(
           [...row.querySelectorAll('input')].map(({ dataset }) => dataset.suggested),
         ),
       );
+      await desk.sees('weak matches start unticked', () => !!document.querySelector('[data-suggested]:not(:checked)'));
+      for (const at of offered.keys()) {
+        const button = `.merge-suggestions li:nth-child(${at + 1}) [data-act="sort-tick-all"]`;
+        if (await page.eval((it) => !document.querySelector(it).ariaDisabled, button)) await desk.click(button);
+      }
+      await desk.sees('every idea is ticked', () => !document.querySelector('[data-suggested]:not(:checked)'));
       const unticked = offered.find(({ length }) => length > 2)[2];
       await desk.click(`[data-suggested="${unticked}"]`);
       const merged = await groupsAfter(

@@ -6,6 +6,7 @@ import { tallyOf } from '../../shared/store.js';
 import { categoriesOfTerm } from './categories.js';
 import { likenessAmong } from './likeness.js';
 import { matching } from '../merge/search.js';
+import { strongMatchesIn } from '../merge/strong_match.js';
 import { suggestGroups } from '../merge/suggestions.js';
 import { undoOf } from '../merge/undo.js';
 import { afterAct, inOrder, laidBeside, nextAlone, progressOf, rowsOf, stackWith } from './sorting.js';
@@ -41,7 +42,7 @@ export function createHand(desk, item, round, looked, onChange) {
   let query = '',
     merged = /** @type {string[][]} */ ([]),
     suggestions = /** @type {string[][]} */ ([]);
-  const unticked = /** @type {Set<string>} */ (new Set());
+  let ticked = /** @type {Set<string>} */ (new Set());
   /** @type {{acts: Joining[], held: string|null}[]} how to take back each step, the newest last */
   let history = [];
 
@@ -87,6 +88,7 @@ export function createHand(desk, item, round, looked, onChange) {
     likeness = (one, other) => (isApart(one, other) ? 0 : among(texts.get(one) ?? '', texts.get(other) ?? ''));
     order = inOrder([...texts.keys()], likeness);
     suggestions = suggestGroups([...alone().keys()], likeness);
+    ticked = new Set(suggestions.flatMap((terms) => strongMatchesIn(terms, (term) => texts.get(term) ?? '')));
     // Another desk has begun: this one begins at the other end, and they meet.
     if (looked.size === 0 && stacks.some(({ ideas }) => ideas.length > 1)) order.reverse();
     take(nextAlone(order, stacks, looked));
@@ -129,7 +131,7 @@ export function createHand(desk, item, round, looked, onChange) {
         ideas: terms
           .flatMap((term) => free.get(term) ?? [])
           .sort((a, b) => b.count - a.count) // the first names the topic; among equals it is the most typical
-          .map((idea) => ({ ...idea, ticked: !unticked.has(idea.term) })),
+          .map((idea) => ({ ...idea, ticked: ticked.has(idea.term) })),
       }))
       .filter(({ ideas }) => ideas.length > 1);
   }
@@ -225,14 +227,19 @@ export function createHand(desk, item, round, looked, onChange) {
     },
     /** Ticks or unticks an idea of a suggested group. @param {string} term */
     tick(term) {
-      if (!unticked.delete(term)) unticked.add(term);
+      if (!ticked.delete(term)) ticked.add(term);
+      onChange();
+    },
+    /** Ticks every idea of a suggested group. @param {string} id */
+    tickAll(id) {
+      for (const term of suggestions.find(([first]) => first === id) ?? []) ticked.add(term);
       onChange();
     },
     /** Merges the ticked ideas of a suggested group. @param {string} [id] every group unless named */
     accept(id) {
       const groups = suggested()
         .filter((group) => id === undefined || group.id === id)
-        .map(({ ideas }) => ideas.filter(({ ticked }) => ticked).map(({ term }) => term))
+        .map(({ ideas }) => ideas.map(({ term }) => term).filter((term) => ticked.has(term)))
         .filter((terms) => terms.length > 1);
       if (groups.length === 0) return;
       void send(...groups.map((options) => /** @type {Joining} */ ({ do: 'merge', options })));

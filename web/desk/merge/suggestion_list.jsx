@@ -3,11 +3,12 @@ import { useI18n } from '../components/context.js';
 import { Checkbox } from '../components/fields.jsx';
 
 /**
- * Groups of ideas that probably mean the same. Each idea can be unticked, and nothing is merged until the facilitator says so.
+ * Groups of ideas that probably mean the same. Only strong matches start ticked, and nothing is merged until the facilitator says so.
  * @param {import('./merge_dialog.jsx').PartProps} props
  */
 export function Suggestions({ session, now: { suggested }, perform }) {
   const { t } = useI18n();
+  const canMerge = (/** @type {{ticked: boolean}[]} */ ideas) => ideas.filter(({ ticked }) => ticked).length > 1;
   return (
     <section class="merge-suggested">
       <header>
@@ -16,6 +17,7 @@ export function Suggestions({ session, now: { suggested }, perform }) {
           act="sort-accept-all"
           label={t('sort_accept_all')}
           cap="Ctrl+Enter"
+          off={!suggested.some(({ ideas }) => canMerge(ideas))}
           run={() => perform(() => session.accept())}
         />
       </header>
@@ -34,10 +36,17 @@ export function Suggestions({ session, now: { suggested }, perform }) {
               ))}
             </div>
             <Button
+              act="sort-tick-all"
+              label={t('sort_tick_all')}
+              tone="quiet"
+              off={ideas.every(({ ticked }) => ticked)}
+              run={() => session.tickAll(id)}
+            />
+            <Button
               act="sort-accept"
               label={t('sort_join')}
               tone="quiet"
-              off={ideas.filter(({ ticked }) => ticked).length < 2}
+              off={!canMerge(ideas)}
               run={() => perform(() => session.accept(id))}
             />
           </li>

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { createHand } from '../../desk/ideas/hand.js';
 import { afterAct } from '../../desk/ideas/sorting.js';
 import { mergeCommand } from '../../desk/merge/keys.js';
+import { isStrongMatch, strongMatchesIn } from '../../desk/merge/strong_match.js';
 import { FREELY_WORDED, LIKE_WORDED } from './sample_ideas.js';
 
 const SIXTY = [...FREELY_WORDED, ['حضانة لأطفال العاملات', 'مكان آمن للأطفال وقت الدوام', 'روضة قرب المصانع']];
@@ -54,16 +55,19 @@ async function pressesToMerge(answers, mouse) {
     run();
   };
   const { suggested } = hand.now;
-  const stops = suggested.flatMap(({ ideas }) => [...ideas.map(({ term }) => term), '']);
-  const wrong = suggested.flatMap(({ ideas }) => {
+  presses += Math.floor(suggested.length / 3);
+  if (!mouse) presses += suggested.reduce((stops, { ideas }) => stops + ideas.length + 2, 1); // Shift+Tab from the list
+  for (const { id, ideas } of suggested) {
     const terms = ideas.map(({ term }) => term),
       shared = (/** @type {string} */ one) => terms.filter((term) => groupOf(one).includes(term));
-    const [right] = terms.map(shared).sort((a, b) => b.length - a.length);
-    return terms.filter((term) => !right.includes(term));
-  });
-  presses += Math.floor(suggested.length / 3);
-  if (!mouse && wrong.length > 0) presses += 1 + stops.length - stops.indexOf(wrong[0]); // Shift+Tab from the list
-  for (const term of wrong) press(() => hand.tick(term));
+    const [most] = terms.map(shared).sort((a, b) => b.length - a.length),
+      right = most.length > 1 ? most : [],
+      wrong = terms.filter((term) => !right.includes(term)),
+      to_change = ideas.filter(({ term, ticked }) => ticked !== right.includes(term)).map(({ term }) => term),
+      ticks_all = 1 + wrong.length < to_change.length;
+    if (ticks_all) press(() => hand.tickAll(id));
+    for (const term of ticks_all ? wrong : to_change) press(() => hand.tick(term));
+  }
   press(hand.accept);
   await answered();
 
@@ -110,6 +114,45 @@ test('a suggestion is merged only when confirmed, and without the idea that was 
   await answered();
   assert.deepEqual(sorted(server.stacks), [['a test lab', 'test lab']]);
   assert.equal(hand.now.suggested.length, 1);
+});
+
+test('ideas that only share a subject are suggested unticked, and merged only after a tick', async () => {
+  for (const opposites of [
+    ['Stop imports', 'ease imports'],
+    ['وقف الاستيراد', 'تسهيل الاستيراد'],
+  ]) {
+    const { hand, server } = dialogWith([...opposites, 'young people', 'the young people']);
+    hand.accept();
+    await answered();
+    assert.deepEqual(sorted(server.stacks), [['the young people', 'young people']]);
+    const [{ id, ideas }] = hand.now.suggested;
+    assert.deepEqual(
+      ideas.map(({ ticked }) => ticked),
+      [false, false],
+    );
+    hand.tickAll(id);
+    hand.accept();
+    await answered();
+    assert.equal(server.stacks.length, 2);
+  }
+});
+
+test('a strong match has the same words, or adds detail that does not negate them', () => {
+  for (const [one, other, wanted] of /** @type {[string, string, boolean][]} */ ([
+    ['مختبر لفحص الجلود', 'إنشاء مختبر فحص للجلود والأحذية', true],
+    ['مركز تصميم', 'مركز للتصميم', true],
+    ['We need a testing lab', 'testing labs', true],
+    ['stop imports of cheap leather shoes', 'ease imports of cheap leather shoes', false],
+    ['استيراد الأحذية', 'منع استيراد الأحذية', false],
+    ['استيراد الأحذية', 'استيراد الأحذية ممنوع', false],
+    ['قروض بفوائد', 'قروض بدون فوائد', false],
+    ['Chinese imports', 'Chinese imports must stop', false],
+    ['imports', 'imports ruin us', false],
+    ['exports before imports', 'imports before exports', false],
+    ['fee of 10', 'fee of 20', false],
+  ]))
+    assert.equal(isStrongMatch(one, other), wanted, `${one} / ${other}`);
+  assert.equal(strongMatchesIn(['import tax', 'import tax up', 'import tax down'], (text) => text).length, 2);
 });
 
 test('a topic is named after the wording that most people used', async () => {
