@@ -61,7 +61,7 @@ export function AddButtons({ prefix = '' }) {
 function badgesOf({ i18n, editor, state, images }, row, rows) {
   const item = editor.shown(row[0]),
     source = rows.findIndex(([id]) => id === item.carries) + 1,
-    outdated = [...new Set(row.flatMap((id) => outdatedLanguages(editor.shown(id))))];
+    outdated = [...new Set(row.flatMap((id) => outdatedLanguages(editor.shown(id), state.workshop?.languages ?? [])))];
   /** @type {[string, string | false][]} */
   const badges = [
     ['draft', row.some(editor.stuck) && i18n.t('badge_draft')],

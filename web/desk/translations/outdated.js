@@ -33,10 +33,13 @@ export function outdatedOf(owner, { path, text }) {
   return Object.fromEntries(Object.entries(owner.outdated?.[path] ?? {}).filter(([lang]) => !(lang in text)));
 }
 
-/** @param {Owner} owner @returns {string[]} the languages in which some text is outdated */
-export function outdatedLanguages(owner) {
-  if (!owner.outdated) return [];
-  return [...new Set(textsOf(owner).flatMap((located) => Object.keys(outdatedOf(owner, located))))];
+/**
+ * A language that the workshop no longer has keeps its old wording, in case it returns, but is not reported.
+ * @param {Owner} owner @param {readonly string[]} languages of the workshop @returns {string[]} those in which some text is outdated
+ */
+export function outdatedLanguages(owner, languages) {
+  const texts = owner.outdated ? textsOf(owner) : [];
+  return languages.filter((lang) => texts.some((located) => lang in outdatedOf(owner, located)));
 }
 
 /**

@@ -22,9 +22,10 @@ test('changing a text takes its other languages out, whichever language changed'
     title: { ar: 'متى نلتقي؟' },
     outdated: { title: { en: title.en, fr: title.fr } },
   });
-  assert.deepEqual(outdatedLanguages(arabic), ['en', 'fr']);
+  assert.deepEqual(outdatedLanguages(arabic, ['ar', 'en', 'fr']), ['en', 'fr']);
+  assert.deepEqual(outdatedLanguages(arabic, ['ar', 'en']), ['en'], 'a language that was removed has no mark');
   const english = retitled(vote, { en: 'When?' });
-  assert.deepEqual([english.title, outdatedLanguages(english)], [{ en: 'When?' }, ['ar', 'fr']]);
+  assert.deepEqual([english.title, outdatedLanguages(english, ['ar', 'en', 'fr'])], [{ en: 'When?' }, ['ar', 'fr']]);
   assert.deepEqual(vote.title, title, 'the argument is not modified');
 });
 
