@@ -9,6 +9,7 @@ import { SelectField } from '../components/fields.jsx';
 import { joinCode } from '../components/format.js';
 import { Menu } from '../components/menu.jsx';
 import { changeKeys } from './new_keys.js';
+import { RemoteCode } from './remote_code.jsx';
 
 export function LinksDialog() {
   const desk = useDesk(),
@@ -76,6 +77,7 @@ export function LinksDialog() {
               <ExternalLink act={`visit-${name}`} label={t('visit')} href={nearby(url)} />
             </li>
           ))}
+          <RemoteCode />
         </ul>
       </div>
       <p class="soft small">{t('keys_copied')}</p>
