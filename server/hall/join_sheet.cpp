@@ -91,7 +91,8 @@ std::vector<room::way_in> ways_in(const std::vector<entrance>& all, const std::s
         }
         ways.push_back({host_of(one.url), join.dump(),
             json{{"phone", pages.phone}, {"stage", pages.stage}, {"desk", pages.desk}, {"records", pages.records},
-                {"tablet", {{"url", tablet}, {"qr", qr_json(tablet)}}}, {"hosts", hosts}}
+                {"tablet", {{"url", tablet}, {"qr", qr_json(tablet)}}}, {"desk_qr", qr_json(pages.desk)},
+                {"hosts", hosts}}
                 .dump()});
     }
     return ways;

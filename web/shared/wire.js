@@ -118,7 +118,6 @@ export const BYE = 'bye';
  * @property {Params} [params]
  * @property {Form} [form] what its method asks for and what its result looks like; pages know these and never a method
  * @property {'cards'} [as] how the texts of a vote are shown; a cloud if absent
- * @property {{item: string, round: number}} [runoff_of] the tied round that this vote settles
  * @property {string} [carries] the vote whose outcome its options come from; for those who plan
  * @property {boolean} [decides] whether it adopts anything once it is closed
  * @property {string} [in_favour] of a motion: the option that approves it

@@ -137,7 +137,11 @@ async function lookAtResult(workshop, id, { share }) {
 
 /** @param {Workshop} workshop */
 async function mergeSuggestions({ desk, screens }) {
-  if (await desk.page.raw.isVisible('[data-act="sort-accept-all"]')) await desk.click('[data-act="sort-accept-all"]');
+  if (await desk.page.raw.isVisible('[data-act="sort-accept-all"]')) {
+    for (const button of await desk.page.raw.locator('[data-act="sort-tick-all"]').all())
+      await button.click({ force: true });
+    await desk.click('[data-act="sort-accept-all"]');
+  }
   await screens.look('merged');
   await desk.page.press('Escape');
 }
