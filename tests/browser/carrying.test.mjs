@@ -30,9 +30,8 @@ inEachEngine(
       const { goesOn, closes, reveals, asksWhat } = byKeys(desk, stage);
 
       await desk.selects('priorities');
-      await desk.presses('open');
-      await desk.sees('the desk says where the options come from', () =>
-        document.querySelector('.notice-refused')?.textContent.includes('ما الذي ينقص قطاعنا؟'),
+      await desk.sees('the main button leads to where the options come from', () =>
+        document.querySelector('.acts-main [data-act="next"]')?.textContent.includes('ما الذي ينقص قطاعنا؟'),
       );
       await desk.selects('welcome');
       for (const item of ['welcome', 'swot', 'questions', 'room-swot']) await goesOn({ item });

@@ -6,6 +6,7 @@ import { test } from 'node:test';
 
 import { agenda } from './room/agenda.mjs';
 import { settle, violations } from './room/axe.mjs';
+import { editsItem } from './room/editor.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
@@ -80,6 +81,48 @@ inEachEngine(
           () => !!document.querySelector('.wall-picture').contentDocument.querySelector('[data-same]'),
         ),
       );
+    });
+
+    test('on a small laptop the whole card is in view, and Present and the clean start say what is at stake', async (t) => {
+      const base = agenda(),
+        pages = [1, 2].map((page) => ({ id: `page-${page}`, kind: 'slide', title: `Page ${page}`, deck: 'deck' })),
+        running = await server(t, { ...base, items: [...pages, ...base.items] }),
+        desk = await Desk.open(await place.context(t), running),
+        remote = await facilitator(t, running);
+      await desk.setsLanguage('en');
+      await desk.page.viewport(1366, 768);
+      await remote.act('open', { item: 'one' });
+      const crowd = await voters(t, running, ['tanneries', 'designers']);
+      for (const voter of crowd) voter.cast('one', { choice: 'lab' });
+      await Promise.all(crowd.map((voter) => voter.settled()));
+      for (const command of ['close', 'reveal']) await remote.act(command, { item: 'one' });
+      await desk.sees('the card, with Hide numbers and the common ground, needs no scrolling', () => {
+        const main = document.querySelector('[data-centre="projector"] .now-main'),
+          isShown = (selector) => main.querySelector(selector)?.checkVisibility();
+        return (
+          main && main.scrollHeight <= main.clientHeight && isShown('[data-act="privacy"]') && isShown('.common-ground')
+        );
+      });
+      assert.match(await desk.page.raw.innerText('[data-part="slide-next"] p'), /^4 · /, 'a deck has one number');
+      await desk.click('[data-act="details"]');
+      await seesCentre(desk, 'item');
+
+      await desk.switchesTo('prepare');
+      await editsItem(desk, 'several');
+      await desk.page.raw.fill('[data-field="question"]', '');
+      await desk.switchesTo('present');
+      await desk.selects('several');
+      await desk.sees(
+        'Present warns of the unsaved draft',
+        () => !!document.querySelector('[data-part="unsaved-draft"]'),
+      );
+
+      const options = [{ id: 'a', text: 'A carried option', from: [{ item: 'one', options: ['lab'] }] }];
+      await remote.act('add', { what: { id: 'next', kind: 'vote', title: 'Next', method: 'approval', options } });
+      await desk.switchesTo('prepare');
+      await desk.click('[data-act="checklist"]');
+      await desk.click('[data-act="clean-start"]');
+      assert.match(await desk.page.raw.innerText('[data-part="removed-options"]'), /^Next\s+A carried option$/);
     });
 
     test('Space does nothing in Prepare, a reload keeps the mode, and the clicker returns to Present', async (t) => {
