@@ -107,18 +107,18 @@ inEachEngine(
       await desk.click('[data-act="details"]');
       await seesCentre(desk, 'item');
 
+      const options = [{ id: 'a', text: 'A carried option', from: [{ item: 'one', options: ['lab'] }] }];
+      await remote.act('add', { what: { id: 'next', kind: 'vote', title: 'Next', method: 'approval', options } });
       await desk.switchesTo('prepare');
-      await editsItem(desk, 'several');
+      await editsItem(desk, 'next');
       await desk.page.raw.fill('[data-field="question"]', '');
       await desk.switchesTo('present');
-      await desk.selects('several');
+      await desk.selects('next');
       await desk.sees(
         'Present warns of the unsaved draft',
         () => !!document.querySelector('[data-part="unsaved-draft"]'),
       );
 
-      const options = [{ id: 'a', text: 'A carried option', from: [{ item: 'one', options: ['lab'] }] }];
-      await remote.act('add', { what: { id: 'next', kind: 'vote', title: 'Next', method: 'approval', options } });
       await desk.switchesTo('prepare');
       await desk.click('[data-act="checklist"]');
       await desk.click('[data-act="clean-start"]');

@@ -138,7 +138,7 @@ function Notes({ item }) {
   const { t, i18n, state, code, images } = useDesk(),
     items = itemsInOrder(state),
     next = items.slice(items.indexOf(item) + 1).find((one) => !one.runoff_of || one.status !== 'closed'),
-    row = agendaRows(items, ({ deck }) => deck).findIndex((pages) => pages.includes(next));
+    row = agendaRows(items, ({ deck }) => deck).findIndex((pages) => pages.some((page) => page === next));
   return (
     <div class="notes">
       <section tabindex={0} aria-label={t('speaker_note')}>
