@@ -10,6 +10,7 @@ import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { TextList, UserText } from '../components/text.jsx';
 import { DeckStrip } from '../deck/deck_strip.jsx';
+import { agendaRows } from '../deck/decks.js';
 import { NextBallot } from '../ideas/next_ballot.jsx';
 import { QuestionSlide } from '../questions/question_slide.jsx';
 import { labelWithPending } from '../questions/questions_panel.jsx';
@@ -30,6 +31,7 @@ const FIELDS = /** @type {(keyof typeof QUARTERS)[]} */ (Object.keys(QUARTERS));
 /** Whether the facilitator has something to read or do that the projector does not show. @param {Desk} desk @param {Item} item */
 function needsCentre({ state, ui }, item) {
   if (isSurvey(state) || isCarrying(state, ui) || (ui.selected !== null && item.id !== state.stage.item)) return true;
+  if (ui.details) return true;
   if (item.kind !== 'vote' || item.status === 'waiting') return false;
   if (ui.round !== null || (ui.counting && takesHands(state, item))) return true;
   const is_hidden = !item.revealed && !isSealed(item) && (tallyOf(state, item.id)?.ballots ?? 0) > 0;
@@ -65,6 +67,7 @@ function CurrentItem({ item }) {
     projected = state.items[state.stage.item ?? ''];
   const is_ahead =
     projected && projected !== item && !surveyStep(desk) && ['item', 'groups', 'questions'].includes(state.stage.view);
+  const has_details = item.kind !== 'slide';
   const goBack = () => desk.change({ selected: null, round: null, armed: null });
   return (
     <div class="now-body stack gap-2" data-carrying={isCarrying(state, ui) || undefined}>
@@ -77,6 +80,17 @@ function CurrentItem({ item }) {
       )}
       {isSurvey(state) && <SurveyPanel />}
       <ItemHeading item={item} round={viewedRound(item, ui)} />
+      {has_details && (ui.details || !needsCentre(desk, item)) && (
+        <div class="now-details">
+          <Button
+            act="details"
+            label={t('item_details')}
+            tone="quiet"
+            on={ui.details}
+            run={() => desk.change({ details: !ui.details })}
+          />
+        </div>
+      )}
       <NextBallot />
       <DeckStrip />
       {item.questions && <QuestionSlide item={item} />}
@@ -123,8 +137,8 @@ function EmptyAgenda() {
 function Notes({ item }) {
   const { t, i18n, state, code, images } = useDesk(),
     items = itemsInOrder(state),
-    at = items.indexOf(item) + 1,
-    next = items[at];
+    next = items.slice(items.indexOf(item) + 1).find((one) => !one.runoff_of || one.status !== 'closed'),
+    row = agendaRows(items, ({ deck }) => deck).findIndex((pages) => pages.some((page) => page === next));
   return (
     <div class="notes">
       <section tabindex={0} aria-label={t('speaker_note')}>
@@ -134,7 +148,7 @@ function Notes({ item }) {
       <section data-part="slide-next">
         <h3 class="small soft">{t('presenter_next')}</h3>
         <p>
-          {next ? `${i18n.number(at + 1)} · ` : t('agenda_done')}
+          {next ? `${i18n.number(row + 1)} · ` : t('agenda_done')}
           {next && <UserText text={next.title} />}
         </p>
         {next?.image && !images.isMissing(next) && (

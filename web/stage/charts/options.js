@@ -56,6 +56,7 @@ export function tieOf(told, id) {
   const { decision } = told.result;
   if (outcomeOf(told, id) === 'undecided') return undefined;
   if (outcomeOf(told, id) === 'tied' || decision?.tie_break?.among.includes(id)) return 'tie';
+  if (decision?.runoffs?.[0].among.includes(id)) return decision.options?.includes(id) ? 'won_runoff' : 'lost_runoff';
   const lost = decision?.ties?.find(({ option }) => option === id);
   return lost && (lost.by === 'order' ? 'tie_by_order' : 'tie_by_rounds');
 }
