@@ -30,7 +30,7 @@ strategy_cell number_cell(const voice& in, const plan_project& of);
 // Whether its options came from an earlier vote.
 bool has_carried_options(const item& vote);
 
-// Whether the workshop made a strategy and this poll, such as one about lunch, had no part in it.
+// Whether this poll, such as one about lunch, was added during a meeting that made a strategy, and had no part in it.
 bool is_unrelated_poll(const minutes& told, const item& vote);
 
 // Who met and what they adopted, in a few sentences.

@@ -40,6 +40,11 @@ bool has_carried_options(const item& vote) {
 bool is_unrelated_poll(const minutes& told, const item& vote) {
     if (told.strategy.plan.objectives.empty() || decides(vote) || has_carried_options(vote) || collects_swot(vote))
         return false;
+    const auto added =
+        std::ranges::find_if(told.steps, [&](const step& one) { return one.what == deed::add && one.item == vote.id; });
+    const auto is_opening = [](const step& one) { return one.what == deed::open || one.what == deed::reset; };
+    const auto before = std::find_if(std::make_reverse_iterator(added), told.steps.rend(), is_opening);
+    if (added == told.steps.end() || before == told.steps.rend() || before->what != deed::open) return false;
     return std::ranges::none_of(told.items, [&](const item& later) {
         return later.carries == vote.id || std::ranges::any_of(later.options, [&](const option& one) {
             return std::ranges::find(one.from, vote.id, &option_source::item) != one.from.end();

@@ -59,10 +59,6 @@ export async function eventfulDay(t) {
       params: { dots: 5, seats: 3 },
       options: Object.keys(THEMES).map(option),
     }),
-    vote('lunch', { ar: 'ماذا نتغدى؟', en: 'What shall we have for lunch?' }, 'plurality', {
-      decides: false,
-      options: lunch,
-    }),
   ];
   const members = Array.from({ length: 30 }, (_, at) => groups[at < 10 ? 0 : 1 + (at % 2)].id),
     day = await StrategyDay.open(t, { languages: ['ar', 'en'], groups, items }, members),
@@ -92,7 +88,7 @@ export async function eventfulDay(t) {
       options: first_groups,
       based_on: basis('lab', 'school', 'shop'),
     }),
-    'lunch',
+    'priorities',
   );
   await day.holds('priorities', ballots);
 
@@ -114,6 +110,13 @@ export async function eventfulDay(t) {
   });
   await day.desk.act('update', { item: 'tables', what: { based_on } });
 
+  await day.add(
+    vote('lunch', { ar: 'ماذا نتغدى؟', en: 'What shall we have for lunch?' }, 'plurality', {
+      decides: false,
+      options: lunch,
+    }),
+    'priorities',
+  );
   await day.holds(
     'lunch',
     everyone((at) => ({ choice: lunch[at % 3 === 0 ? 0 : 1].id })),

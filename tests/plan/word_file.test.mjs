@@ -63,8 +63,6 @@ function factsOf(plan, lang) {
         plan.projects.length,
       ].map(number),
     ],
-    /** A strategy leaves out the polls that had no part in it. */
-    votes: plan.votes.filter(({ id }) => plan.objectives.length === 0 || id !== 'trust'),
     /** The points of the SWOT analysis, by quadrant. A prepared line that participants wrote too appears once. */
     swot: ['strengths', 'weaknesses', 'opportunities', 'threats'].flatMap((name) => {
       const prepared = plan.agenda.items
@@ -192,7 +190,7 @@ function documentHolds(files, plan, lang) {
   );
 
   const priorities = plan.votes.find(({ id }) => id === 'priorities'),
-    votes = log.votes.map((vote, at) => [number(at + 1), log.vote(vote)]);
+    votes = plan.votes.map((vote, at) => [number(at + 1), log.vote(vote)]);
   const summary = under(words.document_summary);
   saysOnly(proseOf(summary), log.summary, log.total);
   // Beside decisions, the summary leaves polls out.
