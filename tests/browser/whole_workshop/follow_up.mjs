@@ -156,11 +156,14 @@ async function checkExports(workshop, page) {
   const textOfPage = () => page.eval(() => document.body.textContent);
 
   const report = join(running.folder, 'report.html');
-  writeFileSync(report, await workshop.get(`report.html?lang=${lang}`));
+  writeFileSync(report, await workshop.get(`report.html?lang=${lang}&annex=${random.pick('annex', [0, 1])}`));
   await page.open(`file://${report}`);
   expectIn('the report', await textOfPage(), [...model.written, ...answers]);
   const slides = slidesOf(unzipped((await bytes(running, `slides.pptx?lang=${lang}`)).body)),
-    votes = (await workshop.state()).items.filter(({ method }) => method !== 'sheets');
+    // The SWOT slide has no check code, and a runoff is shown with the vote that it settled.
+    votes = (await workshop.state()).items.filter(
+      ({ method, params, runoff_of }) => method !== 'sheets' && !params?.categories && !runoff_of,
+    );
   expectIn(
     'the slides',
     slides.flatMap(({ texts }) => texts).join('\n'),
