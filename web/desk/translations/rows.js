@@ -19,8 +19,11 @@ export const rowsOf = (owner, languages) =>
     outdated: outdatedOf(owner, located),
   }));
 
+/** @param {string} path */
+export const isOptionText = (path) => /^options\/[^/]+\/text$/u.test(path);
+
 /** Whether `amend` can change this text, which it can also once people have voted. @param {string} path */
-export const isAmendable = (path) => /^(?:title|options\/[^/]+\/text)$/u.test(path);
+export const isAmendable = (path) => path === 'title' || isOptionText(path);
 
 /**
  * @typedef {object} CellEdit
@@ -54,4 +57,25 @@ export function commandFor(edited, path, is_locked) {
   if (!is_locked) return { do: 'replace', item: edited.id, what: edited };
   const text = textsOf(edited).find((located) => located.path === path)?.text;
   return { do: 'amend', item: edited.id, ...(option && { option }), text, what: { outdated: outdated ?? {} } };
+}
+
+/**
+ * Options are carried from vote to vote. This gives the translation of one to the others that read the same.
+ * @param {Owner} owner an item @param {Record<string, string>} was the translated option before the change
+ * @param {CellEdit} edit @param {{languages: readonly string[], is_locked: boolean, skip?: string}} how `skip`: a path to leave alone
+ * @returns {Act[]}
+ */
+export function commandsForCopies(owner, was, edit, { languages, is_locked, skip }) {
+  /** @param {Record<string, string>} text */
+  const isCopy = (text) =>
+    text[edit.lang] === was[edit.lang] &&
+    Object.entries(text).some(([lang, words]) => lang !== edit.lang && was[lang] === words);
+  const copies = rowsOf(owner, languages).filter(
+    ({ path, current }) => path !== skip && isOptionText(path) && isCopy(current),
+  );
+  let edited = owner;
+  return copies.map(({ path }) => {
+    edited = withCell(edited, { ...edit, path, is_translation: true }, languages) ?? edited;
+    return commandFor(edited, path, is_locked);
+  });
 }

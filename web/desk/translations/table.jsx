@@ -12,7 +12,7 @@ import { TableHead } from '../components/table.jsx';
 import { ErrorText, UserText } from '../components/text.jsx';
 import { definitionOf } from '../editor/item_definition.js';
 import { isLocked } from '../prepare/undo.js';
-import { commandFor, isAmendable, rowsOf, withCell } from './rows.js';
+import { commandFor, commandsForCopies, isAmendable, isOptionText, rowsOf, withCell } from './rows.js';
 
 /** @typedef {ReturnType<typeof rowsOf>[number]} Row */
 
@@ -78,7 +78,22 @@ function TranslationTable({ only_outdated = false, item: wanted }) {
       // After a change to the original, this cell is the original.
       if (edited && !visited.translations.has(cell))
         for (const other of languages) visited.translations.delete(`${id}/${path}/${other}`);
-      return edited ? [commandFor(edited, path, isLocked(desk.state, desk.state.items[id]))] : [];
+      if (!edited) return [];
+      const own = commandFor(edited, path, isLocked(desk.state, desk.state.items[id]));
+      if (!visited.translations.has(cell) || !isOptionText(path)) return [own];
+      const copies = itemsInOrder(desk.state).flatMap((item) =>
+        commandsForCopies(
+          item.id === id ? edited : definitionOf(item),
+          current,
+          { path, lang, words },
+          {
+            languages,
+            is_locked: isLocked(desk.state, item),
+            skip: item.id === id ? path : undefined,
+          },
+        ),
+      );
+      return [own, ...copies];
     });
     problem ||= answer.done ? '' : (answer.text ?? t('no_answer'));
     if (problem && !table.current) desk.notices.refuse(problem); // the dialog has closed

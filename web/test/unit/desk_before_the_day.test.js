@@ -5,7 +5,7 @@ import { test } from 'node:test';
 
 import { findingsOf } from '../../desk/checklist/findings.js';
 import { searchWorkshops } from '../../desk/start/search.js';
-import { commandFor, rowsOf, withCell } from '../../desk/translations/rows.js';
+import { commandFor, commandsForCopies, rowsOf, withCell } from '../../desk/translations/rows.js';
 
 const languages = ['ar', 'en'];
 const options = ['a', 'b'].map((id) => ({ id, text: id }));
@@ -117,4 +117,25 @@ test('the search ignores spelling variants, case, word order and the kind of dig
   for (const query of ['الاولويات', 'صناعه وَرشة', 'PRIORITES', '٤٨٢ ٩١٣'])
     assert.deepEqual(found(query), ['482913'], query);
   assert.deepEqual([found(' ').length, found('annual budget'), found('meet')], [2, [], ['100200']]);
+});
+
+test('a translation goes to the options that read the same, unless they have another translation', () => {
+  const texts = ['ري', { ar: 'ري' }, { ar: 'ري', en: 'Watering' }, { ar: 'مختبر' }],
+    runoff = { id: 'r', kind: 'vote', title: 'ري', options: texts.map((text, at) => ({ id: `o${at}`, text })) },
+    change = { path: 'options/x/text', lang: 'en', words: 'Irrigation' },
+    both = { ar: 'ري', en: 'Irrigation' };
+  const copies = (how) => commandsForCopies(runoff, { ar: 'ري' }, change, { languages, ...how });
+  assert.deepEqual(
+    copies({ is_locked: true }).map(({ option, text }) => [option, text]),
+    [
+      ['o0', both],
+      ['o1', both],
+    ],
+  );
+  const { options: replaced } = copies({ is_locked: false }).pop().what;
+  assert.deepEqual(
+    replaced.map(({ text }) => text),
+    [both, both, ...texts.slice(2)],
+  );
+  assert.equal(copies({ is_locked: true, skip: 'options/o0/text' }).length, 1);
 });
