@@ -1,6 +1,7 @@
 // What a closed vote came to, as options that can go on another ballot. Pure.
 
 import { categoriesOf } from '../../shared/categories.js';
+import { hasDroppedTopic } from '../../shared/dropped_topics.js';
 import { stacksOf } from '../../shared/stacks.js';
 import { tallyOf } from '../../shared/store.js';
 import { projectOptions } from '../projects/options.js';
@@ -29,17 +30,6 @@ export const sourceRound = ({ stands, round }) => stands ?? round;
 /** @param {State} state @param {Item} item */
 export const decisionOf = (state, item) => tallyOf(state, item.id, sourceRound(item))?.result?.decision;
 
-/** Whether a working group's topic came from a decision that does not adopt it now. @param {State} state @param {Item} item @param {string} project */
-function hasLostItsTopic(state, item, project) {
-  const { from = [] } = item.options?.find(({ id }) => project.startsWith(`${id}-`)) ?? {};
-  /** @param {import('../../shared/wire.js').Source} source */
-  function isLost({ item: id, options }) {
-    const { options: adopted = [], open = [] } = (state.items[id] && decisionOf(state, state.items[id])) ?? {};
-    return adopted.length + open.length > 0 && !options.some((each) => [...adopted, ...open].includes(each));
-  }
-  return from.length > 0 && from.every(isLost);
-}
-
 /** @param {State} state @param {Item} item @param {number} round @param {string[]} [left_out] categories @returns {{outcomes: Outcome[], places: number}} the first ones first; `places`: for how many the tied ones stand */
 export function outcomesOf(state, item, round, left_out = []) {
   const result = tallyOf(state, item.id, round)?.result,
@@ -51,7 +41,12 @@ export function outcomesOf(state, item, round, left_out = []) {
     const outcomes = projects.map((one) => ({
       ...one,
       options: [one.id],
-      is: hasLostItsTopic(state, item, one.id) ? 'out' : 'in',
+      is: hasDroppedTopic(
+        state,
+        item.options?.find(({ id }) => one.id.startsWith(`${id}-`)),
+      )
+        ? 'out'
+        : 'in',
       proposed: true,
     }));
     return { outcomes, places: 0 };

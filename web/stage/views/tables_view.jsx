@@ -2,6 +2,7 @@
 
 import { useRef } from 'preact/hooks';
 
+import { hasDroppedTopic } from '../../shared/dropped_topics.js';
 import { inDigits } from '../../shared/numbers.js';
 import { FitList } from '../components/fit_list.jsx';
 import { Screen } from '../components/screen.jsx';
@@ -19,16 +20,22 @@ const LAYOUTS = [
   ...sizesFrom(3.3).map(({ size }) => ({ size, 'project-lines': 1 })),
 ];
 
-/** @param {{tile: ReturnType<typeof tilesOf>[number], paging: string, has_begun: boolean}} props */
-function Tile({ tile: { id, theme, what, project, answers }, paging, has_begun }) {
+/** @param {{tile: ReturnType<typeof tilesOf>[number], paging: string, has_begun: boolean, is_dropped: boolean}} props */
+function Tile({ tile: { id, theme, what, project, answers }, paging, has_begun, is_dropped }) {
   const { i18n } = useProjector();
   const answered = answers.filter(({ is }) => is).length;
   return (
-    <li class={`tile panel ${paging}`} data-table={id} data-answers={answered}>
+    <li
+      class={`tile panel ${paging}`}
+      data-table={id}
+      data-answers={answered}
+      data-not-adopted={is_dropped ? '' : undefined}
+    >
       <p class="tile-head">
         <b class="badge num">{inDigits(id, i18n.digits)}</b>
         <span class="clamped fit-lines">
           <UserText class="tile-theme" words={i18n.pick(theme)} />
+          {is_dropped && <span class="tile-dropped">{i18n.t('plan_not_adopted')}</span>}
         </span>
       </p>
       {has_begun && (
@@ -59,19 +66,28 @@ export function TablesView(props) {
   const result = useRef(tally?.result);
   result.current = tally?.result ?? result.current;
   const tiles = item ? tilesOf(item, result.current, i18n.lang) : [],
+    dropped = (item?.options ?? []).filter((table) => hasDroppedTopic(state, table)).map(({ id }) => id),
     has_begun = status !== 'waiting',
     layouts = LAYOUTS.map((layout) => ({
       ...layout,
       columns: columnsOf(tiles.length),
       'narrow-columns': columnsOf(tiles.length, true),
     })),
-    fit = useFit([item?.options, has_begun], layouts, true),
+    fit = useFit([item?.options, has_begun, dropped.join()], layouts, true),
     page = usePage(fit.pages);
   const heading = status === 'closed' ? undefined : <Briefing scene={scene} state={state} />;
   return (
     <Screen class="vote-tables" {...props} heading={heading}>
       <FitList class="tables" fit={fit} page={page} items={tiles}>
-        {(tile, paging) => <Tile key={tile.id} tile={tile} paging={paging} has_begun={has_begun} />}
+        {(tile, paging) => (
+          <Tile
+            key={tile.id}
+            tile={tile}
+            paging={paging}
+            has_begun={has_begun}
+            is_dropped={dropped.includes(tile.id)}
+          />
+        )}
       </FitList>
     </Screen>
   );

@@ -1,0 +1,18 @@
+// Working groups keep their table when a changed result drops their topic. Pure.
+
+import { tallyOf } from './store.js';
+
+/**
+ * Whether a working group's topic came from a decision that does not adopt it now.
+ * @param {import('./store.js').State} state @param {import('./wire.js').Option | undefined} table
+ */
+export function hasDroppedTopic(state, table) {
+  /** @param {import('./wire.js').Source} source */
+  function isDropped({ item, options }) {
+    const vote = state.items[item],
+      tally = vote && tallyOf(state, item, vote.stands ?? vote.round),
+      { options: adopted = [], open = [] } = tally?.result?.decision ?? {};
+    return adopted.length + open.length > 0 && !options.some((each) => [...adopted, ...open].includes(each));
+  }
+  return !!table?.from?.length && table.from.every(isDropped);
+}
