@@ -10,7 +10,9 @@ export function changeSentences(i18n, item, { source, added, removed, reworded, 
   function sentence(key, texts) {
     const names = texts.slice(0, NAMED_MAX).map((text) => i18n.t('quoted', { text: i18n.pick(text).text })),
       more = texts.length > NAMED_MAX ? [i18n.t('and_more', { n: texts.length - NAMED_MAX })] : [];
-    return texts.length > 0 ? [i18n.t(key, { options: [...names, ...more].join(i18n.t('list_comma')) })] : [];
+    // Every name is isolated, so only a direction mark can give the list its direction.
+    const options = (i18n.dir === 'rtl' ? '\u200f' : '') + [...names, ...more].join(i18n.t('list_comma'));
+    return texts.length > 0 ? [i18n.t(key, { options })] : [];
   }
   const is_decision = source.decides && source.form?.ballot !== 'texts',
     now_in = is_decision ? (isByTables(item) ? 'changed_no_group' : 'changed_adopted') : 'changed_added';

@@ -193,6 +193,7 @@ function NextBallotForm({ choices }) {
               tiedIn(state, source).length > 0 && {
                 act: 'carry-again',
                 label: t('carry_again'),
+                tone: 'act',
                 run: commands.beginRunoff,
               },
               { act: 'carry-none', label: t('carry_none'), run: () => mark(tied, { ticked: false }) },

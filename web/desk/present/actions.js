@@ -12,6 +12,7 @@ import { isCarryPending } from '../ideas/carry_commands.js';
 import { canRepeat, reopensForNewGroup, updateMethod } from '../ideas/item_update.js';
 import { outcomesOf } from '../ideas/outcomes.js';
 import { tiedIn } from '../ideas/runoff.js';
+import { sourceOf } from '../ideas/source_changes.js';
 import { hasProgress } from '../projects/progress.js';
 import { isSurvey } from '../survey/survey.js';
 import { surveyStep } from '../survey/survey_step.js';
@@ -49,8 +50,12 @@ function appearanceOf(desk, item, next) {
   if (next.do === 'reveal') return { act: 'reveal', icon: 'eye', label: t(verbOf(target, 'act_reveal')) };
   if (next.do === 'close') return { act: 'close', icon: 'stop', ...closing(desk, target) };
   if (next.do === 'merge') return { act: 'sort-ideas', icon: 'stack', label: t('act_sort') };
-  if (next.do === 'update')
-    return { act: 'review-changes', icon: 'warn', label: t('act_review'), detail: i18n.pick(target.title).text };
+  if (next.do === 'update') {
+    const source = sourceOf(state, target),
+      is_tied = source && tiedIn(state, source).length > 0,
+      detail = i18n.pick((is_tied ? source : target).title).text;
+    return { act: 'review-changes', icon: 'warn', label: t(is_tied ? 'act_settle_tie' : 'act_review'), detail };
+  }
   if (next.do === 'carry' && tiedIn(state, target).length > 0)
     return { act: 'carry', label: t('act_settle_tie'), detail: i18n.pick(target.title).text };
   if (next.do === 'carry') {
@@ -121,7 +126,7 @@ function takingKey(state, { into, runoff, updating }, what) {
 /** What was ticked goes on a ballot. @param {Desk} desk @param {import('../ideas/carry.js').Carry} carry @returns {ButtonProps} */
 function taking(desk, carry) {
   const { i18n, state } = desk,
-    { what } = ballotOf(state, carry, '', i18n.pick),
+    { what, wrong } = ballotOf(state, carry, '', i18n.pick),
     key = takingKey(state, carry, what);
   return {
     act: 'carry-take',
@@ -132,6 +137,7 @@ function taking(desk, carry) {
     busy: isCarryPending(desk),
     run: desk.commands.takeCarry,
     ...(key === 'update_repeat' && { detail: undefined, off: !canRepeat(state.items[carry.into], what) }),
+    ...(wrong[0]?.at === 'tied' && { label: i18n.t('tie_comes_first'), detail: undefined }),
     ...(isCut(state, carry) && { busy: true, detail: i18n.t('whole_coming') }),
   };
 }

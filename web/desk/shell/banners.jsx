@@ -11,6 +11,7 @@ import { closeNowButton } from '../present/actions.js';
 import { isCollecting } from '../state/collecting.js';
 import { missingWords, turnoutOf } from '../state/turnout.js';
 import { canLock, isArmed, leftOpen } from '../state/ui.js';
+import { verbOf } from '../state/verbs.js';
 
 export function Banners() {
   const desk = useDesk(),
@@ -82,9 +83,9 @@ function StillOpen({ item }) {
       list={[
         {
           act: 'close-left',
-          label: t(collects ? 'collecting' : sure ? 'act_close_sure' : 'close_it'),
+          label: t(collects ? 'collecting' : sure ? 'act_close_sure' : verbOf(item, 'act_close')),
           detail: sure ? missingWords(i18n, item, turnoutOf(state, item)) : undefined,
-          tone: sure ? 'warn' : 'act',
+          tone: sure ? 'warn' : 'plain',
           busy: collects || pending('close', item.id),
           run: () => commands.close(item),
         },
