@@ -206,6 +206,7 @@ strategy_part support_requested(const voice& in, const strategy_plan& plan) {
             if (!one.is_void && !one.with.empty() && (one.is_chosen || !plan.has_chosen))
                 part.points.push_back(in(words::plan_ask, isolated(one.with),
                     isolated(one.what.empty() ? in.text(objective.text) : one.what)));
+    if (!part.points.empty()) part.paragraphs.emplace_back(in(words::plan_asked_about));
     if (plan.cost && !plan.has_chosen) part.points.push_back(total_text(in, plan));
     return part;
 }

@@ -85,9 +85,9 @@ strategy_table votes_table(const voice& in, const minutes& told, bool is_summary
     for (const decision& one : told.decisions) {
         if (!one.speaks || is_by_tables(one.plan) || (is_summary && !told.summarises(one))) continue;
         if (is_unrelated_poll(told, one.plan)) continue;
-        table.rows.push_back({{in.number(std::uint64_t{table.rows.size() + 1}), ""},
-            {in.text(one.plan.title), std::string(method_name(in, one.plan.method))}, {came_to(in, one), ""},
-            {ballots_text(in, one), ""}, {one.check, ""}});
+        table.rows.push_back(
+            {{in.number(one.number), ""}, {in.text(one.plan.title), std::string(method_name(in, one.plan.method))},
+                {came_to(in, one), ""}, {ballots_text(in, one), ""}, {one.check, ""}});
     }
     return table;
 }

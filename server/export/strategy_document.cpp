@@ -78,8 +78,9 @@ document_parts analysis_chapter(const voice& in, const minutes& told) {
 }
 
 strategy_part result_part(
-    const voice& in, const minutes& told, const decision& of, std::string title, std::string lead) {
-    strategy_part part{std::move(title), {std::move(lead), headline_text(in, of)}, {}, {}};
+    const voice& in, const minutes& told, const decision& of, std::string title, std::vector<std::string> lead) {
+    strategy_part part{std::move(title), std::move(lead), {}, {}};
+    part.paragraphs.push_back(headline_text(in, of));
     std::ranges::move(chart_remarks(in, of), std::back_inserter(part.paragraphs));
     std::erase(part.paragraphs, "");
     const bool has_long_labels = longest_chart_label(in, of) > long_label_length;
@@ -98,13 +99,24 @@ bool has_own_section(const decision& of, const strategy_plan& plan) {
     return decides(of.plan) && (counted_projects(plan).empty() || !has_carried_options(of.plan));
 }
 
+// Whoever signs needs to know that the vote had another result first. "" if it had none.
+std::string earlier_results(const voice& in, const std::vector<history_line>& history, const decision& of) {
+    std::vector<std::string> sentences;
+    for (const history_line& line : history)
+        if (line.vote == &of && (line.kind == "reopened" || line.kind == "new-round" || line.kind == "official-round"))
+            sentences.push_back(line.text);
+    if (!sentences.empty()) sentences.emplace_back(in(words::document_final_result));
+    return joined(sentences, " ");
+}
+
 // The vote on the priorities, and then a chapter for each purpose of the other votes.
 document_parts results_chapter(const voice& in, const minutes& told, const strategy_plan& plan) {
     document_parts parts;
     const decision* priorities = told.of(plan.item, plan.round);
     const std::vector<history_line> history = history_of(in, told);
     const auto section = [&](const decision& of, std::string title, std::string lead) {
-        strategy_part part = result_part(in, told, of, std::move(title), std::move(lead));
+        strategy_part part =
+            result_part(in, told, of, std::move(title), {std::move(lead), earlier_results(in, history, of)});
         for (const history_line& line : history)
             if (line.vote == &of && line.kind == "runoff" && !of.decided.runoffs.empty())
                 part.paragraphs.push_back(line.text);
@@ -138,6 +150,17 @@ document_parts progress_chapter(const voice& in, const strategy_plan& plan, utc_
     return {progress_part(in, plan, now), std::move(updates)};
 }
 
+// The open issues, with the objectives whose projects all lost the vote on where to start.
+strategy_part all_open_issues(const voice& in, const strategy_plan& plan) {
+    strategy_part part = open_issues(in, plan);
+    const auto is_proposed = [](const plan_project& one) { return !one.is_void; };
+    for (const plan_objective& one : plan.objectives)
+        if (plan.has_chosen && one.annulled.empty() && std::ranges::any_of(one.projects, is_proposed) &&
+            std::ranges::none_of(one.projects, &plan_project::is_chosen))
+            part.points.push_back(in(words::document_none_selected, quoted_name(in, in.text(one.text))));
+    return part;
+}
+
 strategy_part signatures_part(const voice& in, const std::vector<std::string>& names) {
     const std::vector<int> widths(names.size(), static_cast<int>(100 / names.size()));
     return {std::string(in(words::document_signatures)), {}, {names, widths, {}, table_layout::signatures}, {}};
@@ -160,9 +183,10 @@ strategy strategy_of(const voice& in, const minutes& told) {
     append_parts(parts, results_chapter(in, told, plan));
     append_parts(parts, project_chapters(in, told, plan));
     if (in.language() != told.strategy.language) mark_untranslated(in, told.strategy.plan, parts);
-    for (const auto make : {&support_requested, &open_issues})
+    for (const auto make : {&support_requested, &all_open_issues})
         if (strategy_part part = make(in, plan); !part.points.empty()) parts.push_back(std::move(part));
     parts.push_back(signatures_part(in, all.signatures));
+    if (!plan.objectives.empty()) parts.back().paragraphs.emplace_back(in(words::document_approval));
     append_parts(parts, strategy_annexes(in, told, all.proof));
     parts[summary_end].begins_page = plan.has_chosen;  // that summary can be handed on alone
     for (strategy_part& part : parts) std::erase(part.notes, "");

@@ -22,7 +22,8 @@ std::string groups_like(const voice& in, const minutes& told, const decision& of
     std::size_t option, const group_figure& like) {
     std::vector<std::string> names;
     for (const group_cut& cut : groups)
-        if (cut.figures[option].fill == like.fill) names.push_back(quoted_name(in, group_name(in, told.plan, cut.id)));
+        if (cut.figures[option].fill == like.fill)
+            names.push_back(in(words::difference_group, quoted_name(in, group_name(in, told.plan, cut.id))));
     std::string text = names.size() > named_groups_max ? in(words::difference_groups, rational(names.size()))
                                                        : joined(names, in(words::and_));
     if (const auto* share = std::get_if<sheet_share>(&like.value))
@@ -109,7 +110,7 @@ std::vector<strategy_part> group_sections(const voice& in, const minutes& told, 
     std::vector<strategy_part> parts{{std::string(in(words::document_groups)), {}, {}, {}}};
     parts.front().level = 2;
     parts.front().points = main_differences(in, told, of, groups);
-    for (const local_text* text : {&of.why.common, &of.why.equal})
+    for (const local_text* text : {&of.why.common, &of.why.equal, &of.why.robust})
         if (!text->empty()) parts.front().paragraphs.push_back(in.text(*text));
     for (std::span<const group_cut> left(groups); !left.empty();) {
         const std::size_t tables = (left.size() + groups_in_table - 1) / groups_in_table,

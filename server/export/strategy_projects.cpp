@@ -24,10 +24,25 @@ strategy_cell deadline_cell(const voice& in, const plan_project& of) {
 
 strategy_cell title_cell(const voice& in, const plan_project& of) { return cell_or(in, of.what, words::plan_to_fill); }
 
+word selection_word(const strategy_plan& plan, const plan_project& of) {
+    if (of.is_chosen) return words::document_selected;
+    const auto has_it = [&](const plan_objective& priority) {
+        return std::ranges::any_of(priority.projects, [&](const plan_project& one) { return &one == &of; });
+    };
+    if (std::ranges::any_of(plan.not_adopted, has_it)) return words::document_set_aside;
+    return plan.has_chosen ? words::document_not_selected : words::document_proposed;
+}
+
+std::string volunteer_names(const voice& in, const plan_project& of) {
+    std::vector<std::string> names;
+    names.reserve(of.helpers.size());
+    for (const std::string& name : of.helpers) names.push_back(isolated(name));
+    return joined(names, in(words::and_));
+}
+
 strategy_cell project_state(const voice& in, const strategy_plan& plan, const plan_project& of, utc_seconds now) {
     const std::string votes = of.votes > 0 ? in(words::pair, in(words::plan_votes), in.number(of.votes)) : "";
-    if (!is_followed(plan, of))
-        return {std::string(in(of.is_chosen ? words::document_selected : words::document_proposed)), votes};
+    if (!is_followed(plan, of)) return {std::string(in(selection_word(plan, of))), votes};
     strategy_cell cell{std::string(project_status_name(in, of.status())), votes};
     if (is_overdue(of, local_day(in, now))) cell.note = in(words::report_overdue);
     return cell;
@@ -48,7 +63,7 @@ strategy_part project_sheet(const voice& in, const strategy_plan& plan, const pl
         {label(words::report_status), project_state(in, plan, of, now)}};
     if (!of.helpers.empty())
         part.table.rows.back().insert(
-            part.table.rows.back().end(), {label(words::document_volunteers), plain_cell(helpers_text(in, of, true))});
+            part.table.rows.back().end(), {label(words::document_volunteers), plain_cell(volunteer_names(in, of))});
     return part;
 }
 
@@ -159,8 +174,11 @@ std::vector<strategy_part> project_chapters(const voice& in, const minutes& told
     std::uint64_t number = 0;
     for (const plan_objective& one : plan.objectives) add(objective_part(in, plan, one, ++number, true), one);
     for (const plan_objective& one : plan.not_adopted) add(not_adopted_part(in, plan, one, true), one);
-    for (const auto make : {&deadlines_part, &budget_part, &framework_part})
-        if (strategy_part part = make(in, plan); !part.table.rows.empty()) parts.push_back(std::move(part));
+    for (const auto make : {&deadlines_part, &budget_part, &framework_part}) {
+        strategy_part part = make(in, plan);
+        if (plan.has_chosen) part.paragraphs.emplace_back(in(words::document_selected_only));
+        if (!part.table.rows.empty()) parts.push_back(std::move(part));
+    }
     return parts;
 }
 

@@ -137,6 +137,12 @@ export function planIn(log) {
     taken,
     votes: [...votes]
       .filter(([id]) => items.get(id).method !== 'sheets')
-      .map(([id, vote]) => ({ ...vote, ...items.get(id), check: proven.check(id), adopted: adopted(id) })),
+      .map(([id, vote]) => ({
+        ...vote,
+        ...items.get(id),
+        number: [...votes.keys()].indexOf(id) + 1,
+        check: proven.check(id),
+        adopted: adopted(id),
+      })),
   };
 }

@@ -76,6 +76,15 @@ test('the strategy of an eventful day', async (t) => {
     assert.deepEqual(swot.texts.slice(4, 7), ['Weaknesses', '• Old machinery', '• ضعف التسويق (8)']);
   });
 
+  await t.test('the reader learns of the reopening, and of three places although four options led', async () => {
+    const report = String(await day.file('report.html?lang=en'));
+    assert.match(under('Priorities').join(' '), /closed after 10 people had voted, and then reopened/u);
+    assert.match(textOf(report), /Participants settled the tie in a runoff, in favour of “Wastewater treatment”/u);
+    for (const text of [outputs.word, textOf(report)]) assert.doesNotMatch(text, /top 4 places/u);
+    assert.match(report, /<p hidden class="terms" data-from="1">/u);
+    assert.doesNotMatch(report, /Ideas behind the options/u);
+  });
+
   await t.test('three differences between the groups are named', () => {
     const sentences = under('Where the groups agree and differ').filter((text) => text.includes('most support'));
     assert.equal(sentences.length, 3);

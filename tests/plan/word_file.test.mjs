@@ -86,7 +86,6 @@ function factsOf(plan, lang) {
       one.by && due(one.by),
       one.sign,
       one.votes && number(one.votes),
-      one.helpers.length && number(one.helpers.length),
       one.helpers,
     ],
     objective: (one) => [
@@ -190,12 +189,12 @@ function documentHolds(files, plan, lang) {
   );
 
   const priorities = plan.votes.find(({ id }) => id === 'priorities'),
-    votes = plan.votes.map((vote, at) => [number(at + 1), log.vote(vote)]);
+    votes = plan.votes.map((vote) => [number(vote.number), log.vote(vote)]);
   const summary = under(words.document_summary);
   saysOnly(proseOf(summary), log.summary, log.total);
   // Beside decisions, the summary leaves polls out.
   const decisions = plan.votes.filter(({ method, decides = method !== 'words' }) => decides);
-  tableHolds(summary, plan.objectives.length > 0 ? [] : decisions.map((vote, at) => [number(at + 1), log.vote(vote)]));
+  tableHolds(summary, plan.objectives.length > 0 ? [] : decisions.map((vote) => [number(vote.number), log.vote(vote)]));
   const objectives = under(words.plan_objectives),
     selected = under(words.plan_selected);
   tableHolds(
@@ -312,9 +311,16 @@ function documentHolds(files, plan, lang) {
     log.total,
   );
 
+  const filled = (key, text) => plain(words[key]).replace('{a}', () => text),
+    passed_over = plan.objectives.filter(
+      ({ projects }) => log.chosen.length > 0 && projects.length > 0 && !projects.some(({ chosen }) => chosen),
+    );
   assert.deepEqual(
     textsOf(under(words.part_open)).sort(),
-    plan.open.map(([key, text]) => plain(words[`plan_open_${key}`]).replace('{a}', () => pick(text))).sort(),
+    [
+      ...plan.open.map(([key, text]) => filled(`plan_open_${key}`, pick(text))),
+      ...passed_over.map(({ text }) => filled('document_none_selected', filled('quoted', pick(text)))),
+    ].sort(),
   );
   saysOnly(under(words.document_signatures), (plan.agenda.letterhead?.signs ?? []).map(pick));
   const taken = new Set([...plan.taken].map(termOf));
@@ -345,7 +351,7 @@ function slidesHold(files, plan, lang) {
       plan.objectives.length > 0
         ? { ideas: document_room_ideas, priorities: document_priorities, first: document_selection }
         : {};
-  for (const vote of log.votes.filter(({ status, params }) => status === 'closed' && !params?.categories)) {
+  for (const vote of plan.votes.filter(({ status, params }) => status === 'closed' && !params?.categories)) {
     const { texts, has_chart } = slides.shift();
     assert.equal(texts[0], headings[vote.id] ?? log.pick(vote.title));
     assert.ok(texts.at(-1).includes(vote.check));

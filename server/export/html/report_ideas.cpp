@@ -36,6 +36,11 @@ std::string line(const std::string& where, const std::string& head, const std::s
     return "<p class=\"terms\" data-into=\"" + escaped(where) + "\">" + head + list + "</p>";
 }
 
+bool repeats(const option& of, std::string_view text) {
+    const auto& wordings = of.text.by_language;
+    return std::ranges::any_of(wordings, [&](const auto& wording) { return wording.second == text; });
+}
+
 }  // namespace
 
 std::string ideas(const voice& in, const minutes& told, const decision& of) {
@@ -111,29 +116,39 @@ std::vector<std::string> ideas_behind(const voice& in, const minutes& told, cons
         for (const std::string& text : source.options)
             if (!is_covered(earlier->plan, text)) texts.push_back(label_of(in, *earlier, term_in(earlier->plan, text)));
     }
+    if (texts.size() == 1 && repeats(of, texts.front())) texts.clear();
     return texts;
 }
 
+// A line that only repeats its option is hidden, and stays for programs that read `data-from`.
 std::string sources(const voice& in, const minutes& told, const decision& of) {
     std::string html;
+    bool has_visible_line = false;
     for (std::size_t place = 0; place < of.plan.options.size(); ++place) {
+        const option& carried = of.plan.options[place];
         std::string list;
-        for (const option_source& source : of.plan.options[place].from) {
+        bool adds_something = false;
+        for (const option_source& source : carried.from) {
             const decision* earlier = told.of(source.item, source.round);
             if (earlier == nullptr) continue;
             for (const std::string& one : source.options) {
                 const bool is_text = earlier->plan.options.empty();
                 if (is_text && is_covered(earlier->plan, one)) continue;
-                const std::string name = is_text ? term_in(earlier->plan, one) : one;
-                list +=
-                    (list.empty() ? "" : " · ") + bdi(label_of(in, *earlier, name)) + category_note(in, *earlier, name);
+                const std::string name = is_text ? term_in(earlier->plan, one) : one,
+                                  label = label_of(in, *earlier, name), category = category_note(in, *earlier, name);
+                const std::size_t number = number_of(*earlier, name);
+                const bool is_same = repeats(carried, label) ||
+                    (number > 0 && repeats(earlier->plan.options[number - 1], in.text(carried.text)));
+                adds_something |= !is_by_tables(earlier->plan) && (!is_same || !category.empty());
+                list += (list.empty() ? "" : " · ") + bdi(label) + category;
             }
         }
-        if (!list.empty())
-            html += "<p class=\"terms\" data-from=\"" + escaped(of.plan.options[place].id) + "\">" +
-                in(words::pair, option_html(in, of.plan, place), list) + "</p>";
+        if (list.empty()) continue;
+        has_visible_line |= adds_something;
+        html += std::string(adds_something ? "<p" : "<p hidden") + " class=\"terms\" data-from=\"" +
+            escaped(carried.id) + "\">" + in(words::pair, option_html(in, of.plan, place), list) + "</p>";
     }
-    return html.empty() ? html : "<h3>" + escaped(in(words::grew_from)) + "</h3>" + html;
+    return has_visible_line ? "<h3>" + escaped(in(words::grew_from)) + "</h3>" + html : html;
 }
 
 }  // namespace sawt::exporting

@@ -107,7 +107,8 @@ std::string reasons(const voice& in, const decision& of) {
     if (of.has_result()) tell("decided", words::what_decided, sentence(of.why.decided));
     if (of.decided.is == verdict::kind::adopted || of.decided.is == verdict::kind::tied) {
         tell("margin", words::margin, sentence(of.why.margin));
-        if (of.decided.is == verdict::kind::tied || !of.decided.ties.empty() || of.decided.tie_break)
+        if (of.decided.is == verdict::kind::tied || !of.decided.ties.empty() || of.decided.tie_break ||
+            !of.decided.runoffs.empty())
             tell("tie", words::tie, sentence(of.why.tie));
         tell("robust", words::robust, sentence(of.why.robust));
         tell("equal", words::equal_voices, sentence(of.why.equal));

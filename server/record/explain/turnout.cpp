@@ -68,6 +68,12 @@ void tell_quorum(const facts& f, telling& t) {
     t.decided.push_back({cast >= needed ? say::quorum_met : say::quorum_missed, {of, n, {"needed", needed}}});
 }
 
+// A tie leaves more winners than places.
+argument places_filled(const facts& f) {
+    const std::size_t filled = std::min<std::size_t>(f.total().winners.size(), f.seats());
+    return {"n", rational(std::max<std::size_t>(1, filled))};
+}
+
 void tell_equal_voices(const facts& f, telling& t) {
     const auto& others = f.result().with_equal_voices;
     if (!others) return;
@@ -77,8 +83,7 @@ void tell_equal_voices(const facts& f, telling& t) {
     else if (as_set)
         t.equal.push_back({say::equal_as_set, {}});
     else
-        t.equal.push_back(
-            {say::equal, {{"n", rational(std::max<std::size_t>(1, f.total().winners.size()))}}, "first_places"});
+        t.equal.push_back({say::equal, {places_filled(f)}, "first_places"});
 }
 
 }  // namespace
@@ -101,7 +106,7 @@ void tell_groups(const facts& f, telling& t) {
     tell_equal_voices(f, t);
     const auto& swayed_by = f.result().swayed_by;
     const bool as_set = f.total().as_set;
-    const argument n{"n", rational(std::max<std::size_t>(1, f.total().winners.size()))};
+    const argument n = places_filled(f);
     if (!swayed_by) return;
     if (swayed_by->empty()) {
         if (as_set)

@@ -80,6 +80,10 @@ export async function checkStrategy(workshop, lang, { word, slides }) {
     [...new Set(worked_on)].filter((id) => !adopted.includes(id)).flatMap(projectsOf),
   );
 
+  const proposed = /proposed (\d+) projects?\./u.exec(word.map(({ text }) => text).join(' '));
+  if (lang === 'en' && objectives.length > 0 && model.projects.length > 0)
+    faults.compare('strategy', 'the projects in the summary', Number(proposed?.[1]), model.projects.length);
+
   const headings = word.filter(({ style }) => style.startsWith('Heading')).map(({ text }) => text);
   for (const { id, text } of priorities.options) {
     const name = text[lang] ?? text,
