@@ -76,6 +76,8 @@ std::string came_to(const voice& in, const decision& of) {
     return of.is_void() ? in(words::pair, text, isolated(in.text(of.annulled))) : text;
 }
 
+bool is_listed(const minutes& told, const item& vote) { return !is_by_tables(vote) && !is_unrelated_poll(told, vote); }
+
 }  // namespace
 
 strategy_table votes_table(const voice& in, const minutes& told, bool is_summary) {
@@ -83,8 +85,7 @@ strategy_table votes_table(const voice& in, const minutes& told, bool is_summary
     for (const word head : {words::number_sign, words::question, words::result, words::ballots, words::check_code})
         table.heads.emplace_back(in(head));
     for (const decision& one : told.decisions) {
-        if (!one.speaks || is_by_tables(one.plan) || (is_summary && !told.summarises(one))) continue;
-        if (is_unrelated_poll(told, one.plan)) continue;
+        if (!one.speaks || !is_listed(told, one.plan) || (is_summary && !told.summarises(one))) continue;
         table.rows.push_back(
             {{in.number(one.number), ""}, {in.text(one.plan.title), std::string(method_name(in, one.plan.method))},
                 {came_to(in, one), ""}, {ballots_text(in, one), ""}, {one.check, ""}});
@@ -94,7 +95,10 @@ strategy_table votes_table(const voice& in, const minutes& told, bool is_summary
 
 std::vector<strategy_part> strategy_annexes(const voice& in, const minutes& told, const std::string& proof) {
     std::vector<strategy_part> parts{{std::string(in(words::plan_decided)), {}, votes_table(in, told), {}}};
-    parts.front().notes = {proof};
+    const auto is_left_out = [&](const decision& one) { return !is_listed(told, one.plan); };
+    if (std::ranges::any_of(told.decisions, is_left_out))
+        parts.front().notes.emplace_back(in(words::document_numbering));
+    parts.front().notes.push_back(proof);
     if (strategy_part part = also_said(in, told); !part.points.empty()) parts.push_back(std::move(part));
     if (strategy_part part = original_wording(in, told); !part.table.rows.empty()) parts.push_back(std::move(part));
     return parts;

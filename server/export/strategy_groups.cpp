@@ -110,8 +110,11 @@ std::vector<strategy_part> group_sections(const voice& in, const minutes& told, 
     std::vector<strategy_part> parts{{std::string(in(words::document_groups)), {}, {}, {}}};
     parts.front().level = 2;
     parts.front().points = main_differences(in, told, of, groups);
+    // What other weights would do is worked out from the ballots alone, which misleads once a tie was settled.
+    const bool is_settled_tie = !of.decided.runoffs.empty() || of.decided.tie_break;
     for (const local_text* text : {&of.why.common, &of.why.equal, &of.why.robust})
-        if (!text->empty()) parts.front().paragraphs.push_back(in.text(*text));
+        if (!text->empty() && (text == &of.why.common || !is_settled_tie))
+            parts.front().paragraphs.push_back(in.text(*text));
     for (std::span<const group_cut> left(groups); !left.empty();) {
         const std::size_t tables = (left.size() + groups_in_table - 1) / groups_in_table,
                           count = (left.size() + tables - 1) / tables;

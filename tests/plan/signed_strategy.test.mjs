@@ -80,7 +80,9 @@ test('the strategy of an eventful day', async (t) => {
     const report = String(await day.file('report.html?lang=en'));
     assert.match(under('Priorities').join(' '), /closed after 10 people had voted, and then reopened/u);
     assert.match(textOf(report), /Participants settled the tie in a runoff, in favour of “Wastewater treatment”/u);
-    for (const text of [outputs.word, textOf(report)]) assert.doesNotMatch(text, /top 4 places/u);
+    assert.doesNotMatch(textOf(report), /top 4 places/u);
+    assert.doesNotMatch(outputs.word, /would (?:not )?change/u);
+    assert.match(outputs.word, /The numbers are those of the workshop report/u);
     assert.match(report, /<p hidden class="terms" data-from="1">/u);
     assert.doesNotMatch(report, /Ideas behind the options/u);
   });
