@@ -107,7 +107,7 @@ function deskWith(item) {
   const desk = /** @type {any} */ ({
     i18n,
     state: { ...stateWith(item), workshop: { groups: [{ id: 'a', name: 'A' }] } },
-    ui: { selected: null, round: null, armed: null },
+    ui: { selected: null, round: null, armed: null, carry: null, passed: [] },
     clock: () => 0,
     pending: () => false,
     change() {},
@@ -126,7 +126,7 @@ test('desk: an open secret vote is not revealed, by button or key, and the reaso
   const reveal = (item) => others(deskWith(item).desk, item).find(({ act }) => act === 'reveal');
   assert.deepEqual(
     [reveal(vote({ secrecy: 'secret' }))?.off, reveal(vote({ secrecy: 'secret' }))?.detail],
-    [true, 'secret_reveal'],
+    [true, 'after_closing'],
   );
   assert.equal(reveal(vote({ secrecy: 'named' }))?.off, undefined);
   const secret = deskWith(vote({ secrecy: 'secret' }));

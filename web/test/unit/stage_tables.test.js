@@ -1,6 +1,6 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { nextStep, turned } from '../../desk/state/steps.js';
+import { turned } from '../../desk/state/steps.js';
 import { dateText } from '../../shared/answers.js';
 import { costOf, posterBeside, projectsOf, questionsOf } from '../../shared/projects.js';
 import { NOTHING_SEEN } from '../../shared/seen.js';
@@ -10,6 +10,7 @@ import { postersOf, sceneOf } from '../../stage/scene.js';
 import { Pager } from '../../stage/pager.js';
 import { columnsOf, tilesOf } from '../../stage/views/tiles.js';
 import { turnOf } from '../../stage/turns.js';
+import { nextStep } from './next_step/states.js';
 
 const item = /** @type {any} */ ({
   id: 'tables',
