@@ -2,6 +2,8 @@
 
 import { execFileSync } from 'node:child_process';
 
+import { replay } from '../../../web/recount/replay.js';
+import { describeVotes } from '../../../web/recount/results.js';
 import { canonical } from '../../../web/test/unit/sealed_log.js';
 import { runCommand } from '../../support/program.mjs';
 
@@ -152,28 +154,40 @@ class Simulation {
     for (let left = this.below(8); left > 0; left--) this.correct(voters);
   }
 
-  /** Runoffs between some of the options, which are often the tied ones, since votes are small. */
+  get log() {
+    return this.lines.map((line) => `${line}\n`).join('');
+  }
+
+  /** A round that is tied now, with its decision. */
+  findTie() {
+    const { rounds } = describeVotes(replay(this.log)).find(({ id }) => id === 'vote') ?? { rounds: [] },
+      at = rounds.findIndex(({ result }) => result?.decision?.is === 'tied');
+    return at < 0 ? undefined : { round: at + 1, ...rounds[at].result.decision };
+  }
+
+  /** Most runoffs are between the tied options. The others must settle nothing. */
   holdRunoffs() {
     for (let number = 1; number <= 3; number++) {
       const item = `runoff-${number}`,
-        ids = this.options.length > 2 && this.oneIn(2) ? this.options.filter(() => !this.oneIn(3)) : this.options;
-      if (ids.length < 2) continue;
+        tie = this.oneIn(6) ? undefined : this.findTie(),
+        ids = tie?.open ?? this.options.filter(() => !this.oneIn(3));
+      if (ids.length < 2 || (!tie && !this.oneIn(4))) continue;
       const what = {
-        ...{ id: item, kind: 'vote', title: 'Sample runoff', method: 'approval', params: { seats: 1 + this.below(2) } },
-        ...{
-          options: ids.map((id) => ({ id, text: id })),
-          runoff_of: { item: 'vote', round: 1 + this.below(this.round) },
-        },
+        ...{ id: item, kind: 'vote', title: 'Sample runoff', method: 'approval' },
+        params: { seats: tie && !this.oneIn(4) ? tie.places : 1 + this.below(2) },
+        options: ids.map((id) => ({ id, text: id })),
+        runoff_of: { item: 'vote', round: tie?.round ?? 1 + this.below(this.round) },
         results: this.oneOf(['live', 'hidden']),
       };
       this.command('add', { item: undefined, what });
       this.command('open', { item });
-      for (let voter = this.below(4); voter > 0; voter--)
+      for (let voter = this.below(7); voter > 0; voter--)
         this.add('ballot', {
           item,
           round: 1,
           voter: `v${voter}`,
           id: `ballot-${this.lines.length}`,
+          channel: 'phone',
           ballot: { approve: [this.oneOf(ids)] },
         });
       this.command('close', { item });
@@ -202,8 +216,8 @@ class Simulation {
       this.holdRound(!this.oneIn(3));
     }
     if (this.vote.method === 'sheets') this.updateTables();
-    else if (this.oneIn(2)) this.holdRunoffs();
-    return this.lines.map((line) => `${line}\n`).join('');
+    else this.holdRunoffs();
+    return this.log;
   }
 }
 
