@@ -161,6 +161,8 @@ inEachEngine(
         );
       for (const { id, title, is, says: wanted } of votes) {
         await desk.act('show', { item: id });
+        await cockpit.sees('the console follows', (now) => !!document.querySelector(`[data-item-now="${now}"]`), id);
+        await cockpit.page.eval(() => document.querySelector('[data-act="details"]')?.click());
         for (const [where, page] of Object.entries(pages)) {
           await says(page, `the ${where} (${id})`, is === 'opinion' ? title : wanted);
           // A poll has no headline.

@@ -85,7 +85,7 @@ export const closeReasons = () =>
 /** The allowed fields of each kind of object in an agenda. */
 export const agendaObjects = () =>
   find(
-    read('server/record/state/agenda.cpp') + read('server/record/state/agenda_pictures.cpp'),
+    ['agenda', 'agenda_pictures', 'agenda_links'].map((name) => read(`server/record/state/${name}.cpp`)).join(''),
     /(?:is_object_of\(\s*|agenda_members = )\{([^}]+)\}/g,
   ).map(strings);
 

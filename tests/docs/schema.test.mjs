@@ -75,7 +75,7 @@ function closedObjects(node) {
 }
 
 test("has the program's fields", () => {
-  const sorted = (objects) => objects.map((fields) => [...fields].sort().join(' ')).sort();
+  const sorted = (objects) => [...new Set(objects.map((fields) => [...fields].sort().join(' ')))].sort();
   assert.deepEqual(sorted(closedObjects(schema)), sorted(sawt.agendaObjects()));
 });
 
