@@ -40,7 +40,7 @@ inEachEngine(
 
       const slides = await downloads(records, '[data-act="download-slides"]');
       assert.equal(slides.name, `${TITLE} - Diapositives - fr.pptx`);
-      assert.equal(slidesOf(unzipped(slides.bytes))[4].texts[0], 'Quelles sont nos priorités ?');
+      assert.equal(slidesOf(unzipped(slides.bytes))[5].texts[0], 'Priorités');
       assert.equal((await downloads(records, '[data-act="download-csv"]')).name, `${TITLE} - CSV - fr.csv`);
 
       const showsChart = (text) =>
