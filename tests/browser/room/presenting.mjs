@@ -93,9 +93,16 @@ export const pixelsOf = (page, url, points = []) =>
       const image = Object.assign(new Image(), { src });
       await image.decode();
       const { width, height } = image;
-      const context = Object.assign(document.createElement('canvas'), { width, height }).getContext('2d');
-      context.drawImage(image, 0, 0);
-      const { data } = context.getImageData(0, 0, width, height);
+      const canvas = Object.assign(document.createElement('canvas'), { width, height });
+      const context = canvas.getContext('2d', { willReadFrequently: true });
+      let data = [];
+      // On a busy machine, WebKit sometimes draws nothing right after decode().
+      for (let tries = 0; !data.some((byte) => byte !== 0); tries++) {
+        if (tries === 100) throw new Error('the image draws nothing');
+        if (tries > 0) await new Promise((done) => setTimeout(done, 100));
+        context.drawImage(image, 0, 0);
+        ({ data } = context.getImageData(0, 0, width, height));
+      }
       let sum = 0;
       for (let at = 1; at < data.length; at += 4) sum += data[at];
       const colours = wanted.map(([x, y]) => [...context.getImageData(x * width, y * height, 1, 1).data.slice(0, 3)]);
