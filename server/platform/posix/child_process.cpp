@@ -1,10 +1,10 @@
 #include "server/platform/child_process.hpp"
 
+#include "server/platform/posix/exec.hpp"
 #include "server/platform/socket_wait.hpp"
 
 #include <fcntl.h>
 #include <spawn.h>
-#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -76,9 +76,7 @@ int spawn(std::vector<std::string>& words, int input, int output, pid_t& started
     ::setpgid(0, 0);
     ::dup2(lifeline, STDIN_FILENO);
 #ifdef __APPLE__
-    rlimit limit{};
-    ::getrlimit(RLIMIT_NOFILE, &limit);
-    for (rlim_t file = 1; file < limit.rlim_cur; ++file) ::close(static_cast<int>(file));
+    for (int file = 1, end = descriptor_end(); file < end; ++file) ::close(file);
 #else
     ::closefrom(1);
 #endif

@@ -18,6 +18,8 @@ namespace sawt::platform {
 
 namespace {
 
+constexpr int descriptors_max = 1 << 20;
+
 std::atomic<int> exit_status;
 std::atomic<const char*> exit_message;
 void (*crash_handler)() = nullptr;
@@ -31,12 +33,14 @@ void set_environment(const char* name, const std::string& value) { ::setenv(name
 std::optional<std::uint64_t> raise_open_file_limit() {
     rlimit limit{};
     if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return std::nullopt;
-    // macOS refuses its own hard limit, which is infinite, but allows the second value.
-    for (const rlim_t wanted : {limit.rlim_max, std::min<rlim_t>(limit.rlim_max, 10'240)}) {
+    // macOS accepts its infinite hard limit, and then reports a number that no process can open.
+    constexpr rlim_t most = descriptors_max;
+    const rlim_t allowed = limit.rlim_max == RLIM_INFINITY ? 10'240 : std::min(limit.rlim_max, most);
+    for (const rlim_t wanted : {allowed, std::min<rlim_t>(allowed, 10'240)}) {
         const rlimit raised{wanted, limit.rlim_max};
         if (wanted > limit.rlim_cur && ::setrlimit(RLIMIT_NOFILE, &raised) == 0) return wanted;
     }
-    return limit.rlim_cur;
+    return std::min(limit.rlim_cur, most);
 }
 
 bool is_terminal(stream which) {
@@ -104,10 +108,10 @@ bool append_durably(const char* file, std::string_view text) noexcept {
     return written;
 }
 
+int descriptor_end() noexcept { return std::clamp(::getdtablesize(), 1024, descriptors_max); }
+
 void close_all_on_exec() noexcept {
-    rlimit limit{};
-    ::getrlimit(RLIMIT_NOFILE, &limit);
-    for (rlim_t file = 3; file < limit.rlim_cur; ++file) ::fcntl(static_cast<int>(file), F_SETFD, FD_CLOEXEC);
+    for (int file = 3, end = descriptor_end(); file < end; ++file) ::fcntl(file, F_SETFD, FD_CLOEXEC);
 }
 
 void replace_process(const char* program, char* const* arguments) noexcept {
