@@ -24,8 +24,9 @@ jobs:
     env:
       SAWT_STRICT_SKIPS: '1'
     steps:
-      - name: Install git
-        run: apt-get update -qq && apt-get install -qq -y --no-install-recommends git ca-certificates
+      # Packaging refuses libraries for which Debian has published a fix.
+      - name: Upgrade the image and install git
+        run: apt-get update -qq && apt-get upgrade -qq -y && apt-get install -qq -y --no-install-recommends git ca-certificates
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
           persist-credentials: false
@@ -45,8 +46,9 @@ jobs:
     env:
       SAWT_STRICT_SKIPS: '1'
     steps:
-      - name: Install git
-        run: apt-get update -qq && apt-get install -qq -y --no-install-recommends git ca-certificates
+      # Packaging refuses libraries for which Debian has published a fix.
+      - name: Upgrade the image and install git
+        run: apt-get update -qq && apt-get upgrade -qq -y && apt-get install -qq -y --no-install-recommends git ca-certificates
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
           persist-credentials: false
