@@ -138,6 +138,7 @@ std::optional<open_problem> copy_workshops(const event_log& from, opened_log to)
 }
 
 std::optional<open_problem> copy_state_files(const fs::path& folder, const fs::path& into) {
+    if (auto why = refuse_links(folder)) return why;
     for (const char* name : state_files) {
         std::error_code failed;
         if (!fs::exists(folder / name, failed) && !failed) continue;  // each is created when it is first needed

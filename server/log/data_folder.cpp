@@ -1,6 +1,7 @@
 #include "server/log/data_folder.hpp"
 
 #include "server/log/advice.hpp"
+#include "server/log/deleted_codes.hpp"
 #include "server/platform/process.hpp"
 #include "server/platform/rename.hpp"
 
@@ -41,7 +42,16 @@ std::optional<open_problem> sync_names(const fs::path& folder) {
     return std::nullopt;
 }
 
+std::optional<open_problem> refuse_links(const fs::path& folder) {
+    for (const char* name : {"sawt.lock", "agendas", "left-out", deleted_codes_file, "online.json", "workshop-index"})
+        if (std::error_code unknown; fs::is_symlink(folder / name, unknown))
+            return open_problem{
+                (folder / name).string() + " is a symbolic link, which could lead to any of your files: remove it"};
+    return std::nullopt;
+}
+
 std::optional<open_problem> folder_lock::take(const fs::path& folder) {
+    if (auto why = refuse_links(folder)) return why;
     // The file stays when the server ends: taking it away would let a third server lock another file of the same name.
     auto file = platform::file::open(folder / "sawt.lock", platform::file::mode::open_or_create);
     if (!file) return problem("cannot write into the data folder " + folder.string(), file.error());
@@ -86,6 +96,7 @@ std::optional<open_problem> make_private_file(const fs::path& file) {
 std::optional<open_problem> write_private_file(const fs::path& file, std::string_view text) {
     const fs::path fresh = file.string() + ".new";
     const std::string what = "cannot write " + file.string();
+    if (std::error_code unknown; fs::is_symlink(fresh, unknown)) fs::remove(fresh, unknown);
     if (auto made = platform::file::open(fresh, platform::file::mode::overwrite)) {
         made->write(text);
         if (const auto failed = made->sync()) return problem(what, failed);

@@ -38,4 +38,7 @@ std::optional<open_problem> make_private_file(const std::filesystem::path& file)
 // it returns.
 std::optional<open_problem> write_private_file(const std::filesystem::path& file, std::string_view text);
 
+// A folder may come from someone else. Only the log and the two keys, whose contents are checked, may be links.
+std::optional<open_problem> refuse_links(const std::filesystem::path& folder);
+
 }  // namespace sawt::log

@@ -47,6 +47,8 @@ boost::system::result<child_process> child_process::start(std::vector<std::strin
     startup.lpAttributeList = static_cast<LPPROC_THREAD_ATTRIBUTE_LIST>(static_cast<void*>(list.data()));
     if (!::InitializeProcThreadAttributeList(startup.lpAttributeList, 1, 0, &list_bytes)) return last_error();
 
+    // Otherwise Windows looks for the program in the working folder, which may be a data folder from someone else.
+    ::SetEnvironmentVariableW(L"NoDefaultCurrentDirectoryInExePath", L"1");
     std::wstring line;
     for (const std::string& argument : arguments) append_argument(line, to_wide(argument));
     PROCESS_INFORMATION process{};
