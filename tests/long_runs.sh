@@ -115,9 +115,9 @@ bench() {
         SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt generate_workshops
         exec node tests/bench/growth.mjs "${@:2}"
     fi
-    if [ "${1:-}" = audience ]; then
+    if [ "${1:-}" = audience ] || [ "${1:-}" = import ]; then
         SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
-        exec node tests/bench/audience.mjs "${@:2}"
+        exec node "tests/bench/$1.mjs" "${@:2}"
     fi
     if [ "${1:-}" = verify ]; then
         install_chromium

@@ -99,7 +99,9 @@ void api::import_file(const net::request& asked, room_host* /*unused*/, const an
         files_.erase(upload_id(asked));
         const auto& result = std::get<transfer::import_result>(imported);
         spdlog::info("workshop {} was imported from a file: {}", result.code, to_text(result.outcome));
-        const std::string body = nlohmann::json{{"code", result.code}, {"outcome", to_text(result.outcome)}}.dump();
+        nlohmann::json told{{"code", result.code}, {"outcome", to_text(result.outcome)}};
+        if (result.has_new_keys) told["new_keys"] = true;
+        const std::string body = told.dump();
         const auto host = rooms_.find(result.code);
         if (host == nullptr || host->has_stopped()) return done(error(503, "workshop-stopped", asked));
         host->query([done, body](room_queries&) { done(json_response(body)); });  // once the room has the new entries

@@ -54,14 +54,19 @@ int import_workshop(const import_options& with) {
     if (const auto key = log_key_of(with.data); const auto* why = std::get_if<key_problem>(&key))
         return fail(1, why->text);
     const auto now = std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now().time_since_epoch());
-    const auto imported = transfer::import_file(*std::get<std::unique_ptr<log::event_log>>(opened), file,
-        {with.as_copy, log::deleted_codes(with.data), now.count()});
+    log::event_log& into = *std::get<std::unique_ptr<log::event_log>>(opened);
+    transfer::import_options options{with.as_copy, log::deleted_codes(with.data), now.count()};
+    const auto deleted = into.deleted_workshops();
+    if (!deleted) return fail(1, with.file + ": " + problem_text(transfer::storage_problem(deleted.error())));
+    options.deleted_codes.insert(deleted->begin(), deleted->end());
+    const auto imported = transfer::import_file(into, file, options);
     if (const auto* why = std::get_if<transfer::file_problem>(&imported))
         return fail(1, with.file + ": " + problem_text(*why));
     const auto& result = std::get<transfer::import_result>(imported);
     constexpr std::array texts{
         "was added", "was brought up to date", "already has everything in this file; nothing changed", "was created"};
     std::cout << "workshop " << result.code << " " << texts.at(static_cast<std::size_t>(result.outcome)) << "\n";
+    if (result.has_new_keys) std::cout << "its access keys were reset elsewhere: `sawt keys` prints the new links\n";
     if (result.outcome == transfer::import_outcome::created && !file.is_template() &&
         file.replayed->state().has_cards())
         std::cout << "its voting cards have new digits: print them again\n";

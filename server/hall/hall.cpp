@@ -3,6 +3,7 @@
 #include "server/log/advice.hpp"
 #include "server/log/deleted_codes.hpp"
 #include "server/log/postgres_log.hpp"
+#include "server/transfer/key_generation.hpp"
 
 #include <sawt/canonical.hpp>
 #include <sawt/checkpoint.hpp>
@@ -246,7 +247,7 @@ std::variant<bool, problem> hall::change_keys(
         changed = log_.change_secrets(code, [&](const std::string& stored) {
             const auto keys = core::read_keys(stored);
             is_first = keys && keys->facilitator == old;
-            return is_first ? core::with_page_keys(stored, fresh) : stored;
+            return is_first ? transfer::with_reset_keys(stored, fresh, now_ms()) : stored;
         });
     });
     if (!changed)

@@ -14,7 +14,6 @@ boost::system::result<log::news> news_of(const log::event_log& from, const trans
     if (!records) return records.error();
     for (const log::workshop_record& one : *records)
         if (one.code == imported.code) heard.secrets = one.secrets;
-    if (imported.after == 0) return heard;  // a new room reads the log itself
     const auto read = from.follow(
         imported.code, imported.after + 1, std::numeric_limits<std::int64_t>::max(), [&](log::stored_entry&& one) {
             entry added = std::get<entry>(read_entry(one.line));
@@ -28,17 +27,45 @@ boost::system::result<log::news> news_of(const log::event_log& from, const trans
 
 std::variant<transfer::import_result, transfer::file_problem> hall::import_file(
     const transfer::checked_file& file, bool as_copy) {
-    std::variant<transfer::import_result, transfer::file_problem> outcome = transfer::file_problem{"file-try-again"};
-    writer_.run([&] {
-        outcome = transfer::import_file(log_, file, {as_copy, deleted_codes_, now_ms() / 1000});
-        const auto* imported = std::get_if<transfer::import_result>(&outcome);
-        if (imported == nullptr || imported->outcome == transfer::import_outcome::unchanged) return;
-        images_.forget(imported->code);
-        if (log_.shared() != nullptr) return;  // it has told the news
-        if (auto heard = news_of(log_, *imported)) return take_news(*std::move(heard));
-        if (const auto behind = find(imported->code)) behind->shut_down("workshop-stopped");
-    });
+    transfer::import_options options{as_copy, {}, now_ms() / 1000};
+    writer_.run([&] { options.deleted_codes = deleted_codes_; });
+    const bool is_shared = log_.shared() != nullptr;  // then the log itself tells the news
+    options.finish = [&](const transfer::import_options::step& last, const transfer::import_result& imported) {
+        boost::system::error_code failed = make_error_code(boost::system::errc::operation_canceled);
+        writer_.run([&] {
+            failed = last();
+            if (failed) return;
+            images_.forget(imported.code);
+            if (is_shared || imported.after == 0) return;
+            if (auto heard = news_of(log_, imported)) return take_news(*std::move(heard));
+            if (const auto behind = find(imported.code)) behind->shut_down("workshop-stopped");
+        });
+        return failed;
+    };
+    auto outcome = transfer::import_file(log_, file, options);
+    if (const auto* imported = std::get_if<transfer::import_result>(&outcome))
+        if (!is_shared && imported->after == 0) open_imported(imported->code);
     return outcome;
+}
+
+// Replays on this thread, so that a long log delays no vote in another workshop.
+void hall::open_imported(const std::string& code) {
+    std::shared_ptr<room_host> host;
+    prepared agenda;
+    std::optional<problem> why = problem{"its keys cannot be read"};
+    try {
+        const auto records = log_.workshops();
+        for (const log::workshop_record& record : records.value())
+            if (auto keys = record.code == code ? core::read_keys(record.secrets) : std::nullopt)
+                host = make_host(record, *std::move(keys));
+        if (host != nullptr) why = replay_log(*host, code, {}, agenda);
+    } catch (const std::exception& fault) {
+        why = problem{fault.what()};
+    }
+    writer_.run([&] {
+        if (why) return leave_out(code, why->text);
+        add_room(host, std::move(agenda));
+    });
 }
 
 }  // namespace sawt::hall

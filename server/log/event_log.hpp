@@ -86,10 +86,15 @@ struct workshop_import {
     using blob_sink = std::function<void(const std::string& name, const std::optional<std::string>& bytes)>;
 
     std::string code;
-    entry_number after = 0;  // the newest entry that this log must have; 0 for a new workshop
-    std::function<std::string(const std::string& stored)> secrets;        // `stored` is "" for a new workshop
+    entry_number after = 0;      // the newest entry that this log must have; 0 for a new workshop
+    std::string secrets_before;  // that this log must have; "" for a new workshop
+    std::string secrets;
     std::function<boost::system::error_code(const entry_sink&)> entries;  // gives those after `after`, in order
     std::function<boost::system::error_code(const blob_sink&)> blobs;     // a blob without bytes is erased
+
+    // Runs the last step, in which the import takes effect, on the log's thread.
+    using step = std::function<boost::system::error_code()>;
+    std::function<boost::system::error_code(const step&)> finish = [](const step& last) { return last(); };
 };
 
 // What a log that several nodes share has beside the rest. Nothing leaves it, as news or by `follow`, until a write of
@@ -160,8 +165,9 @@ public:
     // The codes of the workshops that were deleted from a shared log. Other logs leave them to deleted_codes.hpp.
     virtual boost::system::result<std::vector<std::string>> deleted_workshops() { return std::vector<std::string>{}; }
 
-    // Stores entries byte for byte, with secrets and blobs, in one transaction. errc::file_exists if the workshop's log
-    // does not end at `after`. Fails otherwise as `append` does.
+    // Stores entries byte for byte, with secrets and blobs: all or nothing. Any thread may call it, one at a time, and
+    // appends go on meanwhile. errc::file_exists if the workshop's log does not end at `after`, or its secrets have
+    // changed. Fails otherwise as `append` does.
     virtual boost::system::error_code import_workshop(const workshop_import& from) = 0;
 
     // Gives the entries from position `from` on, in order, at most `most` of them, each once; returns how many. A

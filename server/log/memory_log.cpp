@@ -81,7 +81,14 @@ public:
     }
 
     boost::system::error_code import_workshop(const workshop_import& from) override {
+        return from.finish([&] { return store(from); });
+    }
+
+    boost::system::error_code store(const workshop_import& from) {
         const std::scoped_lock lock(mutex_);
+        const auto record = std::ranges::find(records_, from.code, &workshop_record::code);
+        if (record != records_.end() && record->secrets != from.secrets_before)
+            return errc::make_error_code(errc::file_exists);
         const auto known = logs_.find(from.code);
         one_log grown = known == logs_.end() ? one_log{} : known->second;
         if (grown.entries.size() != from.after) return errc::make_error_code(errc::file_exists);
@@ -98,8 +105,7 @@ public:
             });
         if (failed) return failed;
         if (known == logs_.end()) records_.push_back({from.code, ""});
-        std::string& secrets = std::ranges::find(records_, from.code, &workshop_record::code)->secrets;
-        secrets = from.secrets(secrets);
+        std::ranges::find(records_, from.code, &workshop_record::code)->secrets = from.secrets;
         logs_[from.code] = std::move(grown);
         return {};
     }

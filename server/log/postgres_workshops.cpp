@@ -62,7 +62,8 @@ boost::system::error_code insert_blobs(connection& in, const workshop_import& fr
 // Within a transaction, which the caller commits on success.
 boost::system::error_code insert_workshop(connection& in, const workshop_import& from, const key_seed& log_key) {
     const auto conflict = make_error_code(boost::system::errc::file_exists);
-    std::string stored;
+    // First, because the lock on the workshop's row makes its ballots wait, and with them those of other workshops.
+    if (const auto failed = insert_blobs(in, from)) return failed;
     if (from.after == 0) {
         const rows made = in.ask(
             "insert into workshop (code, secrets, last) values ($1::text, '', 0) on conflict do nothing returning code",
@@ -72,14 +73,13 @@ boost::system::error_code insert_workshop(connection& in, const workshop_import&
         const rows old =
             in.ask("select last, secrets from workshop where code = $1::text for no key update", {from.code});
         if (old.size() == 0 || old.number(0, 0) != from.after) return conflict;
-        stored = unsealed(old.bytes(0, 1), from.code, log_key);
+        if (unsealed(old.bytes(0, 1), from.code, log_key) != from.secrets_before) return conflict;
     }
     const auto last = insert_entries(in, from);
     if (!last) return last.error();
-    if (const auto failed = insert_blobs(in, from)) return failed;
     in.ask(
         "update workshop set last = $2::text::bigint, secrets = $3::bytea, edition = edition + 1 where code = $1::text",
-        {from.code, std::to_string(*last), sealed(from.secrets(stored), from.code, log_key)});
+        {from.code, std::to_string(*last), sealed(from.secrets, from.code, log_key)});
     return {};
 }
 
@@ -108,17 +108,22 @@ void finish_deletion(connection& in, const std::string& workshop) {
 
 boost::system::error_code node::import_workshop(const workshop_import& from) {
     if (how_ != access::write) return make_error_code(boost::system::errc::read_only_file_system);
-    boost::system::error_code refused;
-    const auto failed = attempt([&] {
-        connection importing(link_->to(), name_ + " imports", where_.schema);
+    std::unique_lock knows(knowing_);
+    const server at = primary_;
+    knows.unlock();
+    try {
+        connection importing(at, name_ + " imports", where_.schema);
         importing.be_patient();
         importing.ask("begin");
         need_two_disks(importing.ask("show synchronous_standby_names").bytes(0, 0));
-        refused = insert_workshop(importing, from, where_.log_key);
-        if (!refused) importing.ask("commit");
-        catch_up(true);
-    });
-    return failed ? failed : refused;
+        if (const auto refused = insert_workshop(importing, from, where_.log_key)) return refused;
+        importing.ask("commit");
+    } catch (const failure& fault) {
+        return fault.why;
+    } catch (const std::bad_alloc&) {
+        return make_error_code(boost::system::errc::not_enough_memory);
+    }
+    return from.finish([&] { return attempt([&] { catch_up(true); }); });
 }
 
 boost::system::error_code node::delete_everywhere(const std::string& workshop) {

@@ -10,9 +10,9 @@ create table blob(workshop text not null, name text not null, bytes blob not nul
 pragma user_version = 3;
 )";
 
-bool has_blob_table(sqlite3* in, int& result) { return number(in, "pragma user_version", result) >= format_with_blobs; }
-
 }  // namespace
+
+bool has_blob_table(sqlite3* in, int& result) { return number(in, "pragma user_version", result) >= format_with_blobs; }
 
 int read_blob(sqlite3* in, const std::string& workshop, const std::string& name, blob_state& into) {
     int result = SQLITE_OK;

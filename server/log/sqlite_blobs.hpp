@@ -21,4 +21,6 @@ int write_blob(
 
 int erase_blobs(sqlite3* in, const std::string& workshop);
 
+bool has_blob_table(sqlite3* in, int& result);
+
 }  // namespace sawt::log::sqlite

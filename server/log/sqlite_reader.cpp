@@ -28,10 +28,11 @@ std::optional<open_problem> sqlite_reader::open(const std::filesystem::path& fil
             entries_.prepare(file_.get(), R"(select entry, leaf, body from entry where workshop = ?1 and entry <= ?3
               and entry >= ifnull((select max(entry) from entry where workshop = ?1 and entry <= ?2), ?2) order by entry)");
     // From one workshop's entries to the next one's by the index, so that it takes no longer for long logs.
+    // Those of "import" are being staged (sqlite_import.cpp).
     if (result == SQLITE_OK)
         result = orphans_.prepare(file_.get(), R"(with recursive codes(code) as (select min(workshop) from entry
               union all select (select min(workshop) from entry where workshop > codes.code) from codes where codes.code is not null)
-            select 1 from codes where code is not null and code not in (select code from workshop) limit 1)");
+            select 1 from codes where code is not null and code <> 'import' and code not in (select code from workshop) limit 1)");
     if (result != SQLITE_OK) return trouble(file_, file, errno);
     return std::nullopt;
 }

@@ -53,6 +53,7 @@ std::optional<open_problem> sqlite_writer::open(const std::filesystem::path& fil
         return SQLITE_OK;
     };
     sqlite3_wal_hook(file_.get(), note, &pages_in_wal_);
+    (void)drop_staged();  // of an import that was killed; on a full disk, the next import tries again
     return std::nullopt;
 }
 
@@ -184,6 +185,7 @@ boost::system::result<std::vector<placed>> sqlite_writer::append(std::span<const
     if (const auto why = refusal(batch)) return why;
     std::vector<placed> places;
     if (batch.empty()) return places;
+    last_append_ = std::chrono::steady_clock::now();
     std::vector<heads::value_type*> moved;
     const std::size_t row_bytes = batch.size() < crowd ? 0 : row_bytes_most;
 

@@ -52,8 +52,11 @@ private:
     int put(const proposal& p, head& at, std::size_t row_bytes, placed& into);
     int find_leaf(const std::string& workshop, const head& in, place& of);
     int put_row(const std::string& workshop, head& of);
-    boost::system::error_code import_content(const workshop_import& from, head& grown);
-    int import_secrets(const workshop_import& from);
+    boost::system::error_code stage(const std::function<int()>& write);
+    boost::system::error_code stage_import(const workshop_import& from, head& grown, std::vector<std::string>& erased);
+    boost::system::error_code drop_staged();
+    boost::system::error_code publish_import(
+        const workshop_import& from, entry_number last, const std::vector<std::string>& erased);
     void forget(std::span<heads::value_type*> moved);
     int begin() { return begin_.run(); }
     boost::system::error_code give_up(int result);
@@ -65,8 +68,10 @@ private:
     sqlite::connection file_;
     sqlite::statement begin_, commit_, rollback_, insert_, entries_, row_of_, move_head_, insert_workshop_, secrets_of_,
         replace_secrets_;
+    sqlite::connection checkpoints_;  // only the thread that imports uses it, without the mutex
     heads heads_;
     int pages_in_wal_ = 0;
+    std::chrono::steady_clock::time_point last_append_;
     std::optional<std::chrono::steady_clock::time_point>
         remembering_;        // since this last try the write-ahead log may hold secrets that were replaced
     bool refusing_ = false;  // since a write or sync failed; only a new start finds out what is on disk

@@ -3,6 +3,7 @@
 #include "server/core/identity.hpp"
 #include "server/downloads/transfer_notes.hpp"
 #include "server/log/stored_images.hpp"
+#include "server/transfer/key_generation.hpp"
 #include "server/transfer/manifest.hpp"
 #include "server/transfer/passphrase.hpp"
 #include "server/transfer/zip_members.hpp"
@@ -151,7 +152,8 @@ private:
                 std::string::npos;
         };
         return keys && is_key(keys->facilitator) && is_key(keys->stage) && is_key(keys->organiser) &&
-            is_key(keys->secret) && (keys->long_code.empty() || is_key(keys->long_code));
+            is_key(keys->secret) && (keys->long_code.empty() || is_key(keys->long_code)) &&
+            key_generation(into_.secrets) <= key_generation_max;
     }
 
     manifest missing_;

@@ -4,6 +4,7 @@
 #include "server/downloads/roster_store.hpp"
 #include "server/downloads/transfer_notes.hpp"
 #include "server/log/stored_images.hpp"
+#include "server/transfer/key_generation.hpp"
 
 #include <sawt/agenda_json.hpp>
 #include <sawt/canonical.hpp>
@@ -46,11 +47,13 @@ std::string with_roster_of(const std::string& secrets, const std::string& from) 
     return merged.dump();
 }
 
-import_answer store(log::event_log& into, const workshop_import& work, import_outcome outcome) {
+import_answer store(
+    log::event_log& into, workshop_import work, const import_result& result, const import_options& with) {
+    work.finish = [&](const workshop_import::step& last) { return with.finish(last, result); };
     const auto failed = into.import_workshop(work);
     if (failed == boost::system::errc::file_exists) return file_problem{"file-try-again"};
     if (failed) return storage_problem(failed);
-    return import_result{outcome, work.code, work.after};
+    return result;
 }
 
 // The commands that issue cards with the same numbers and groups.
@@ -97,9 +100,7 @@ import_answer create_workshop(log::event_log& into, const checked_file& file,
     if (has_cards)
         for (act& command : card_commands(file.replayed->state())) events.emplace_back(std::move(command));
 
-    work.secrets = [&](const std::string&) {
-        return has_cards ? with_roster_of(core::to_json_text(keys), file.secrets) : core::to_json_text(keys);
-    };
+    work.secrets = has_cards ? with_roster_of(core::to_json_text(keys), file.secrets) : core::to_json_text(keys);
     work.entries = [&](const workshop_import::entry_sink& to) {
         for (entry_number number = 1; number <= events.size(); ++number) {
             const std::string line = to_line({number, whole_minute(with.now), events[number - 1]});
@@ -112,7 +113,7 @@ import_answer create_workshop(log::event_log& into, const checked_file& file,
         if (has_cards && file.roster) to(hall::roster_blob, file.roster);
         return file.give_images(images, to);
     };
-    return store(into, work, import_outcome::created);
+    return store(into, work, {import_outcome::created, work.code}, with);
 }
 
 // Nothing if the shorter of the two logs is the beginning of the other.
@@ -125,39 +126,42 @@ std::optional<file_problem> compare_logs(const log::event_log& stored, const wor
 }
 
 // `stored` is null if the log has no workshop with that code.
-import_answer continue_workshop(log::event_log& into, const checked_file& file, const log::workshop_record* stored) {
+import_answer continue_workshop(
+    log::event_log& into, const checked_file& file, const log::workshop_record* stored, const import_options& with) {
     const workshop& state = file.replayed->state();
-    const core::workshop_keys keys = core::read_keys(file.secrets).value_or(core::workshop_keys{});
-    bool takes_roster = true;
+    import_result result{import_outcome::added, state.code()};
+    workshop_import work;
+    work.code = state.code();
+    work.secrets = file.secrets;
+    bool takes_content = true, takes_roster = true;
     std::set<std::string> images = file.images;
     if (stored != nullptr) {
-        const auto own = core::read_keys(stored->secrets);
-        if (!own || own->secret != keys.secret) return file_problem{"file-code-taken"};
+        const auto own = core::read_keys(stored->secrets), theirs = core::read_keys(file.secrets);
+        if (!own || !theirs || own->secret != theirs->secret) return file_problem{"file-code-taken"};
         if (auto why = compare_logs(into, state)) return *std::move(why);
-        // The participant list is edited without entries in the log.
+        // The participant list is edited, and the keys are reset, without entries in the log.
         const std::uint64_t here = roster_edition(stored->secrets), there = roster_edition(file.secrets);
-        if (stored->last > state.last() || (stored->last == state.last() && there <= here))
-            return import_result{import_outcome::unchanged, state.code(), stored->last};
-        takes_roster = there >= here;
+        takes_content = stored->last < state.last() || (stored->last == state.last() && there > here);
+        takes_roster = takes_content && there >= here;
+        work.after = stored->last;
+        work.secrets_before = stored->secrets;
+        work.secrets = with_newer_keys(stored->secrets, file.secrets);
+        result = {import_outcome::updated, work.code, work.after, work.secrets != stored->secrets};
+        if (!takes_content && !result.has_new_keys)
+            return import_result{import_outcome::unchanged, work.code, work.after};
+        if (takes_roster) work.secrets = with_roster_of(work.secrets, file.secrets);
         const auto present = log::list_images(into, state.code());
         if (!present) return storage_problem(present.error());
         for (const log::blob_info& one : *present) images.erase(one.name);
     }
-    workshop_import work;
-    work.code = state.code();
-    work.after = stored == nullptr ? 0 : stored->last;
-    work.secrets = [&](const std::string& before) {
-        if (before.empty()) return file.secrets;
-        const std::string merged = takes_roster ? with_roster_of(before, file.secrets) : before;
-        return keys.changed ? core::with_page_keys(merged, {keys.facilitator, keys.stage, keys.organiser}) : merged;
-    };
-    work.entries = [&](const workshop_import::entry_sink& to) { return file.give_entries(work.after, to); };
+    work.entries = [&](const workshop_import::entry_sink& to) { return file.give_entries(result.after, to); };
     work.blobs = [&](const workshop_import::blob_sink& to) {
+        if (!takes_content) return boost::system::error_code{};
         to(hall::transfers_blob, hall::transfers_json(file.transfers));
         if (takes_roster) to(hall::roster_blob, file.roster);
         return file.give_images(images, to);
     };
-    return store(into, work, stored == nullptr ? import_outcome::added : import_outcome::updated);
+    return store(into, work, result, with);
 }
 
 }  // namespace
@@ -171,16 +175,12 @@ std::variant<import_result, file_problem> import_file(
     log::event_log& into, const checked_file& file, const import_options& with) {
     const auto records = into.workshops();
     if (!records) return storage_problem(records.error());
-    const auto deleted = into.deleted_workshops();
-    if (!deleted) return storage_problem(deleted.error());
-    import_options known = with;
-    known.deleted_codes.insert(deleted->begin(), deleted->end());
-    if (file.is_template() || with.as_copy) return create_workshop(into, file, *records, known);
+    if (file.is_template() || with.as_copy) return create_workshop(into, file, *records, with);
     const std::string& code = file.replayed->state().code();
     const auto stored = std::ranges::find(*records, code, &log::workshop_record::code);
-    if (stored != records->end()) return continue_workshop(into, file, &*stored);
-    if (known.deleted_codes.contains(code)) return file_problem{"file-code-deleted"};
-    return continue_workshop(into, file, nullptr);
+    if (stored != records->end()) return continue_workshop(into, file, &*stored, with);
+    if (with.deleted_codes.contains(code)) return file_problem{"file-code-deleted"};
+    return continue_workshop(into, file, nullptr, with);
 }
 
 }  // namespace sawt::transfer

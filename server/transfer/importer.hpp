@@ -1,4 +1,4 @@
-// Adds a checked workshop file to a log in one transaction, or says why not. Call it on the thread that writes the log.
+// Adds a checked workshop file to a log as a whole, or says why not. Blocks; one import at a time.
 #pragma once
 
 #include "server/transfer/file_reader.hpp"
@@ -7,19 +7,25 @@
 
 namespace sawt::transfer {
 
-struct import_options {
-    bool as_copy = false;  // a new workshop with the file's agenda, images, participant list and new cards
-    std::set<std::string> deleted_codes;
-    utc_seconds now = 0;
-};
-
 enum class import_outcome : std::uint8_t { added, updated, unchanged, created };
 std::string_view to_text(import_outcome outcome);
 
 struct import_result {
     import_outcome outcome = import_outcome::added;
     std::string code;
-    entry_number after = 0;  // the newest entry that the log had before
+    entry_number after = 0;     // the newest entry that the log had before
+    bool has_new_keys = false;  // the file's access keys have replaced the stored ones
+};
+
+struct import_options {
+    bool as_copy = false;  // a new workshop with the file's agenda, images, participant list and new cards
+    std::set<std::string> deleted_codes;  // with those of a shared log
+    utc_seconds now = 0;
+
+    // See workshop_import::finish. It gets the result that the step will have if it succeeds.
+    using step = log::workshop_import::step;
+    std::function<boost::system::error_code(const step&, const import_result&)> finish =
+        [](const step& last, const import_result& /*result*/) { return last(); };
 };
 
 std::variant<import_result, file_problem> import_file(

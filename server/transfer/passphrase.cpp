@@ -1,9 +1,11 @@
 #include "server/transfer/passphrase.hpp"
 
+#include <boost/algorithm/string/replace.hpp>
 #include <boost/algorithm/string/trim.hpp>
 #include <sodium.h>
 #include <utf8proc.h>
 
+#include <algorithm>
 #include <array>
 #include <cstdlib>
 #include <memory>
@@ -57,6 +59,30 @@ std::optional<stream_key> derive_key(const std::string& passphrase, const stream
     return key;
 }
 
+// The zeros of Western, Arabic-Indic and Persian digits.
+constexpr std::array<utf8proc_int32_t, 3> zeros{0x30, 0x660, 0x6f0};
+
+std::string digit_text(utf8proc_int32_t code_point) {
+    std::array<utf8proc_uint8_t, 4> bytes{};
+    return {bytes.begin(), bytes.begin() + utf8proc_encode_char(code_point, bytes.data())};
+}
+
+std::string with_digits(std::string passphrase, utf8proc_int32_t wanted_zero) {
+    for (const utf8proc_int32_t zero : zeros)
+        for (int digit = 0; digit < 10; ++digit)
+            boost::replace_all(passphrase, digit_text(zero + digit), digit_text(wanted_zero + digit));
+    return passphrase;
+}
+
+// Files are encrypted under Western digits. Version 0.4.0 used the digits as they were typed.
+std::vector<std::string> spellings_of(const std::string& passphrase) {
+    std::vector<std::string> spellings;
+    for (const std::string& one : {with_digits(passphrase, zeros[0]), passphrase, with_digits(passphrase, zeros[1]),
+             with_digits(passphrase, zeros[2])})
+        if (std::ranges::find(spellings, one) == spellings.end()) spellings.push_back(one);
+    return spellings;
+}
+
 file_problem no_key() { return storage_problem(make_error_code(boost::system::errc::not_enough_memory)); }
 
 file_or_problem finished(platform::file made) {
@@ -76,7 +102,7 @@ bool is_encrypted(const platform::file& bytes) {
 file_or_problem encrypt_file(const platform::file& plain, const std::string& passphrase) {
     stream_bytes salt(salt_bytes), header(stream_header_bytes);
     randombytes_buf(salt.data(), salt.size());
-    const auto key = derive_key(passphrase, salt);
+    const auto key = derive_key(with_digits(passphrase, zeros[0]), salt);
     if (!key) return no_key();
     auto made = platform::file::scratch();
     if (!made) return storage_problem(made.error());
@@ -106,12 +132,9 @@ file_or_problem decrypt_file(const platform::file& encrypted, const std::string&
     const stream_bytes salt = read_next(encrypted, offset, salt_bytes);
     const stream_bytes header = read_next(encrypted, offset, stream_header_bytes);
     if (offset + overhead_bytes > encrypted.size()) return damaged_file("it ends too early");
-    const auto key = derive_key(passphrase, salt);
-    if (!key) return no_key();
     auto made = platform::file::scratch();
     if (!made) return storage_problem(made.error());
     stream_state state{};
-    if (crypto_secretstream_xchacha20poly1305_init_pull(&state, header.data(), key->data()) != 0) return no_key();
     unsigned char tag = 0;
     const auto pull = [&](std::size_t most) {
         const stream_bytes cipher = read_next(encrypted, offset, most + overhead_bytes);
@@ -124,7 +147,17 @@ file_or_problem decrypt_file(const platform::file& encrypted, const std::string&
         write_bytes(*made, message);
         return true;
     };
-    if (!pull(0)) return file_problem{"wrong-passphrase"};
+    const std::uint64_t first_message = offset;
+    bool is_open = false;
+    for (const std::string& spelling : spellings_of(passphrase)) {
+        const auto key = derive_key(spelling, salt);
+        if (!key || crypto_secretstream_xchacha20poly1305_init_pull(&state, header.data(), key->data()) != 0)
+            return no_key();
+        offset = first_message;
+        is_open = pull(0);
+        if (is_open) break;
+    }
+    if (!is_open) return file_problem{"wrong-passphrase"};
     while (tag != final_tag)
         if (!pull(message_bytes)) return damaged_file("its encrypted content is incomplete or was changed");
     if (offset != encrypted.size()) return damaged_file("it has bytes after its end");

@@ -13,28 +13,12 @@ import { hashOf, jpeg } from '../images/jpeg.mjs';
 import { Facilitator } from '../support/client.mjs';
 import { admin, call, readJson } from '../support/http.mjs';
 import { program, runAsync, scratchFolder } from '../support/program.mjs';
+import { changed, manifestWith, textOf, withImages } from './altered_files.mjs';
 import { membersOf, repeated, zipOf } from './archives.mjs';
 import * as sample from './workshops.mjs';
 
 const { emptyServer, fileWith, listed, logOf, open, prepare, save, workshopAt } = sample;
 const MEGABYTE = 1024 * 1024;
-
-/** The file with members replaced, or removed if they are null. */
-const changed = (file, changes) =>
-  zipOf(Object.entries({ ...Object.fromEntries(membersOf(file)), ...changes }).filter(([, bytes]) => bytes !== null));
-
-const textOf = (file, name) => membersOf(file).get(name).toString();
-const manifestWith = (file, change) => {
-  const manifest = JSON.parse(textOf(file, 'manifest.json'));
-  return JSON.stringify({ ...manifest, ...change(manifest) });
-};
-
-function withImages(file, count) {
-  const added = Array.from({ length: count }, (_, at) => jpeg(100 + at, { bytes: 700 * 1024 }));
-  const manifest = manifestWith(file, ({ images }) => ({ images: [...images, ...added.map(hashOf)] }));
-  const members = Object.fromEntries(added.map((bytes) => [`images/${hashOf(bytes)}`, bytes]));
-  return { added, bytes: changed(file, { ...members, 'manifest.json': manifest }) };
-}
 
 async function savedWorkshop(t) {
   const source = await emptyServer(t),
@@ -116,26 +100,35 @@ test('a diverged workshop, a deleted code and a taken code are refused, and can 
   assert.equal((await call(copy, 'report.html')).status, 200);
 });
 
-test('a kill during an import leaves nothing of it, and the import can be repeated', async (t) => {
-  const { workshop, file } = await savedWorkshop(t),
-    { added, bytes } = withImages(file, 60),
-    path = fileWith(bytes),
-    hall = await emptyServer(t);
-  await hall.server.end('SIGTERM');
-  const importing = spawn(program, ['import', path, '--data', hall.data], { stdio: 'ignore' }),
-    ended = once(importing, 'exit');
-  const written = () => statSync(join(hall.data, 'sawt.db-wal'), { throwIfNoEntry: false })?.size ?? 0;
-  while (written() < 2 * MEGABYTE && importing.exitCode === null) await nextTurn();
-  importing.kill('SIGKILL');
-  await ended;
-  // The kill comes early in a transaction of 42 MB. On a very busy machine it may come after it.
-  const left = (await runAsync(['keys', '--data', hall.data])).stdout.includes(workshop.code);
-  t.diagnostic(left ? 'killed after the commit' : 'killed before the commit');
-  assert.match((await runAsync(['import', path, '--data', hall.data])).stdout, left ? /nothing changed/ : /was added/);
-  const imported = await workshopAt((await emptyServer(t, hall.data)).ready, workshop.code);
-  await sample.assertComplete(imported);
-  await assertServes(imported, ...added);
-});
+for (const kind of ['a new workshop', 'an update'])
+  test(`a kill during the import of ${kind} leaves nothing of it, and the import can be repeated`, async (t) => {
+    const { ready, workshop, desk, file: earlier } = await savedWorkshop(t),
+      hall = await emptyServer(t);
+    if (kind === 'an update') await open(hall.ready, earlier);
+    await desk.act('open', { item: 'priorities' });
+    const { added, bytes } = withImages(await save(ready, workshop.code), 40),
+      path = fileWith(bytes);
+    await hall.server.end('SIGTERM');
+    const contents = async () =>
+        (await runAsync(['backup', join(scratchFolder().path, 'copy'), '--data', hall.data])).stdout.match(
+          /\d+ (?:workshop|entr|image)/g,
+        ),
+      before = await contents(),
+      importing = spawn(program, ['import', path, '--data', hall.data], { stdio: 'ignore' }),
+      ended = once(importing, 'exit');
+    while (statSync(join(hall.data, 'sawt.db')).size < 4 * MEGABYTE && importing.exitCode === null) await nextTurn();
+    importing.kill('SIGKILL');
+    await ended;
+    const after = await contents(),
+      again = (await runAsync(['import', path, '--data', hall.data])).stdout,
+      was_complete = again.includes('nothing changed'); // on a very busy machine the kill may come too late
+    t.diagnostic(`killed ${was_complete ? 'after' : 'before'} the commit, with ${after}`);
+    assert.ok(before.length >= 2);
+    assert.deepEqual(after, was_complete ? await contents() : before);
+    const imported = await workshopAt((await emptyServer(t, hall.data)).ready, workshop.code);
+    await sample.assertComplete(imported);
+    await assertServes(imported, ...added);
+  });
 
 /** Imports with at most so much memory. The address sanitizer reserves terabytes, so it enforces the cap itself. */
 function importWithin(megabytes, bytes) {

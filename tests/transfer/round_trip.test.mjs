@@ -170,3 +170,17 @@ test('the command line saves and imports a workshop, with a passphrase file as N
   assert.deepEqual((await readJson(hall, 'cards')).cards, cards);
   assert.match((await importing(...notepad)).stderr, /start page/);
 });
+
+test('a passphrase works with any kind of digits, also for a file that was encrypted under Arabic-Indic ones', async (t) => {
+  const { ready } = await emptyServer(t),
+    { code } = await create(ready, { sawt: 1, title: 'Sample', languages: ['en'], items: [] }),
+    files = [
+      await save(ready, code, { template: true, passphrase: 'ورشة ٢٠٢٧' }),
+      readFileSync(new URL('arabic_digits.sawt', import.meta.url)), // encrypted as 0.4.0 does, under the same passphrase
+    ];
+  for (const file of files) {
+    for (const passphrase of ['ورشة 2027', 'ورشة ۲۰۲۷'])
+      assert.equal((await open(ready, file, { passphrase })).outcome, 'created');
+    assert.equal((await open(ready, file, { passphrase: 'ورشة 2028' })).error.reason, 'wrong-passphrase');
+  }
+});

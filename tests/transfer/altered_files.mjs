@@ -1,0 +1,25 @@
+// Workshop files with other members than they were saved with.
+
+import { randomBytes } from 'node:crypto';
+
+import { hashOf, jpeg } from '../images/jpeg.mjs';
+import { membersOf, zipOf } from './archives.mjs';
+
+/** The file with members replaced, or removed if they are null. */
+export const changed = (file, changes) =>
+  zipOf(Object.entries({ ...Object.fromEntries(membersOf(file)), ...changes }).filter(([, bytes]) => bytes !== null));
+
+export const textOf = (file, name) => membersOf(file).get(name).toString();
+export const manifestWith = (file, change) => {
+  const manifest = JSON.parse(textOf(file, 'manifest.json'));
+  return JSON.stringify({ ...manifest, ...change(manifest) });
+};
+
+/** Random images do not compress, like real ones, but cannot be displayed. */
+export function withImages(file, count, { is_random = false } = {}) {
+  const bytes = 700 * 1024,
+    added = Array.from({ length: count }, (_, at) => (is_random ? randomBytes(bytes) : jpeg(100 + at, { bytes })));
+  const manifest = manifestWith(file, ({ images }) => ({ images: [...images, ...added.map(hashOf)] }));
+  const members = Object.fromEntries(added.map((image) => [`images/${hashOf(image)}`, image]));
+  return { added, bytes: changed(file, { ...members, 'manifest.json': manifest }) };
+}
