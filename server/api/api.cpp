@@ -328,7 +328,7 @@ std::unique_ptr<net::conversation> api::connected(const net::request& asked, net
     const auto is_online = asked.is_remote ? online_->admits(code) : nullptr;
     if (asked.is_remote && (is_online == nullptr || !has_online_code(asked, code)))
         return std::make_unique<session>(socket, nullptr, static_cast<std::uint32_t>(core),
-            session::terms{.bye = "wrong-long-code", .lang = language_of(asked)});
+            session::terms{.bye = remote_refusal(asked, code), .lang = language_of(asked)});
     auto host = rooms_.find(code);
     const bool has_stopped = host == nullptr ? rooms_.is_left_out(code) : host->has_stopped();
     const std::string_view bye = !may_ask(asked, code, host != nullptr || has_stopped) ? "too-many-codes"

@@ -71,6 +71,7 @@ private:
     void serve_plain(const net::request& asked, const answer& done);
 
     bool has_online_code(const net::request& asked, const std::string& code) const;
+    std::string_view remote_refusal(const net::request& asked, const std::string& code) const;
     bool answer_remote(const net::request& asked, const answer& done);
     void take_offline(const std::string& code);
 
@@ -94,7 +95,6 @@ private:
     const net::http_server& server_;
     desktop::app* app_;
     online::access* online_;
-    const std::string online_test_code_ = core::to_text(random_16());
     upload_store files_;  // on the background thread
 };
 

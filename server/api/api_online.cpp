@@ -3,6 +3,7 @@
 
 #include "server/api/api_requests.hpp"
 #include "server/log/stored_images.hpp"
+#include "server/net/http_head.hpp"
 #include "server/net/static_site.hpp"
 #include "server/plain/connection_page.hpp"
 #include "server/plain/errand.hpp"
@@ -13,24 +14,43 @@
 
 namespace sawt::hall {
 
+namespace {
+
+bool shows_online_code(const net::request& asked, const room_host* host) {
+    return host != nullptr &&
+        core::same_key(net::query_value(asked.query, "long").value_or(""), online_code(host->identities()->keys()));
+}
+
+}  // namespace
+
 bool api::has_online_code(const net::request& asked, const std::string& code) const {
-    const auto host = online_->admits(code) == nullptr ? nullptr : rooms_.find(code);
-    if (host == nullptr ||
-        !core::same_key(net::query_value(asked.query, "long").value_or(""), online_code(host->identities()->keys())))
-        return false;
-    online_->note_request();
+    if (online_->admits(code) == nullptr || !shows_online_code(asked, rooms_.find(code).get())) return false;
+    online_->note_participant();
     return true;
+}
+
+// A phone with the right link keeps trying, because online access may be turned on again.
+std::string_view api::remote_refusal(const net::request& asked, const std::string& code) const {
+    return shows_online_code(asked, rooms_.find(code).get()) ? "online-off" : "wrong-long-code";
 }
 
 // False if the request may go on to its usual handler. Every refusal is the same, so none reveals a workshop or a
 // route.
 bool api::answer_remote(const net::request& asked, const answer& done) {
     const std::string& path = asked.path;
-    if (path == "/test" && core::same_key(net::query_value(asked.query, "long").value_or(""), online_test_code_)) {
-        online_->note_request();
+    if (path == "/test" && online_->note_test(net::query_value(asked.query, "long").value_or(""))) {
         done(plain_form::connection_page(asked, true));
         return true;
     }
+    if (path == net::online_check_path) {
+        if (auto expected = online_->answer_check(net::query_value(asked.query, "question").value_or(""))) {
+            net::response checked = text_response(*std::move(expected));
+            checked.headers.emplace_back("Cache-Control", "no-store");
+            done(std::move(checked));
+            return true;
+        }
+    }
+    if (path == plain_form::style_path) return false;
     if (net::response file; (path.starts_with("/m/") || path.starts_with("/fonts/") || path == "/favicon.ico") &&
         net::serve_page(asked, file)) {
         done(std::move(file));
@@ -45,7 +65,8 @@ bool api::answer_remote(const net::request& asked, const answer& done) {
         const bool is_image = match.row->handle == &api::image && log::is_image_hash(path.substr(path.rfind('/') + 1));
         if (is_image && online_->admits(*match.code) != nullptr) return false;
     }
-    done(error(404, "not-found", asked));
+    const bool wants_page = asked.accepts_html && !path.starts_with("/api/");
+    done(wants_page ? plain_form::dead_link_page(asked) : error(404, "not-found", asked));
     return true;
 }
 
@@ -53,12 +74,18 @@ void api::online_status(const net::request& asked, room_host* /*unused*/, const 
     if (online_ == nullptr) return no_route(asked, nullptr, done);
     const online::access_status now = online_->status();
     nlohmann::json status = online::to_json(now.chosen);
-    status.update({{"state", online::to_text(now.state)}, {"address", now.address}, {"message", now.message},
-        {"port", now.port}, {"reached", now.is_reached}, {"has_program", !now.chosen.program.empty()},
+    const online::address_status& reach = now.reach;
+    status.update({{"state", online::to_text(reach.state)}, {"cause", reach.cause}, {"address", reach.address},
+        {"new_address", reach.new_address}, {"message", reach.message}, {"output", now.output}, {"port", now.port},
+        {"reached", now.is_reached}, {"has_program", !now.chosen.program.empty()},
         {"can_choose_program", is_desktop_client(asked)}});
-    if (!is_desktop_client(asked)) status.erase("command");  // it may hold a token
-    if (!now.address.empty()) {
-        const std::string url = now.address + "/test?long=" + online_test_code_;
+    if (!now.chosen.unconfirmed.empty()) status["unconfirmed_program"] = online::to_json(now.chosen.unconfirmed);
+    if (!is_desktop_client(asked)) {  // a command may hold a token
+        status.erase("command");
+        if (status.contains("unconfirmed_program")) status["unconfirmed_program"].erase("command");
+    }
+    if (!reach.address.empty()) {
+        const std::string url = reach.address + "/test?long=" + now.test_code;
         status["test"] = {{"url", url}, {"qr", qr_json(url)}};
     }
     done(json_response(status.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)));

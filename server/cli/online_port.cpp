@@ -24,16 +24,19 @@ std::optional<std::string> online_option_problem(const serve_options& with) {
 }
 
 online_port::online_port(const serve_options& with, std::vector<boost::asio::io_context*> cores, net::site& site,
-    std::size_t connections_max)
+    std::size_t connections_max, std::filesystem::path program_file)
     : with_(with),
       cores_(std::move(cores)),
       site_(site),
-      access_(with.log == "memory" ? "" : with.data,
+      access_({with.log == "memory" ? "" : with.data, std::move(program_file)},
           {[this] { return open(); },
               [this](const online::access_status& now) {
-                  rooms_->set_online({now.address, now.state != online::access_state::connected, now.chosen.workshops});
+                  const online::access_state state = now.reach.state;
+                  rooms_->set_online({now.reach.published, state != online::access_state::connected,
+                      now.chosen.workshops, state == online::access_state::unconfirmed});
               }}) {
     limits_.connections_max = std::min<std::size_t>(connections_max / 10, 2000);
+    limits_.socket_silence_s = 12;  // a tunnel keeps its connections open when the internet goes silent
     limits_.tunnel_origin = [this] { return access_.address(); };
 }
 

@@ -16,8 +16,9 @@ std::optional<std::string> online_option_problem(const serve_options& with);
 class online_port {
 public:
     // `connections_max` is the main server's. Remote participants get a tenth as many, and at most 2,000.
+    // Only the desktop app has a `program_file`.
     online_port(const serve_options& with, std::vector<boost::asio::io_context*> cores, net::site& site,
-        std::size_t connections_max);
+        std::size_t connections_max, std::filesystem::path program_file);
 
     online::access& access() { return access_; }
 

@@ -13,9 +13,13 @@ enum class request : std::uint8_t { none, quit, restore };
 
 struct app {
     explicit app(const std::filesystem::path& folder)
-        : data_folder(folder / "data"), link(folder / "start-link"), saved(folder, data_folder) {}
+        : data_folder(folder / "data"),
+          tunnel_file(folder / "tunnel.json"),
+          link(folder / "start-link"),
+          saved(folder, data_folder) {}
 
     const std::filesystem::path data_folder;
+    const std::filesystem::path tunnel_file;  // names the tunnel program, so it is outside the data folder
     start_link link;
     backups saved;  // while the server runs, only its background thread may use this
 

@@ -88,6 +88,7 @@ std::vector<room::way_in> ways_in(const std::vector<entrance>& all, const std::s
             const std::string url = online.url + "/" + code + "?long=" + online_code(keys);
             join["online"] = {{"url", url}, {"host", host_of(online.url)}, {"qr", qr_json(url)}};
             if (online.is_down) join["online"]["down"] = true;
+            if (online.is_unconfirmed) join["online"]["unconfirmed"] = true;
         }
         ways.push_back({host_of(one.url), join.dump(),
             json{{"phone", pages.phone}, {"stage", pages.stage}, {"desk", pages.desk}, {"records", pages.records},

@@ -32,6 +32,7 @@ struct online_entrance {
     std::string url;  // "" until it is known
     bool is_down = false;
     std::set<std::string> workshops;
+    bool is_unconfirmed = false;  // it counts as down until a phone has tested it
 };
 
 // What a link must have as `long` to enter through the public address: the workshop's long code, or else one that is

@@ -17,6 +17,7 @@ constexpr int late_hello_within_s = 3;  // where places are few
 
 constexpr goodbye goodbyes[] = {
     {"stopping", 1001, true},
+    {"online-off", 1001, true},
     {"unknown-workshop", 4404, false},
     {"workshop-stopped", 4500, false},
     {"archived", 4410, false},
@@ -116,7 +117,7 @@ void session::on_behind() {
 void session::on_look(net::moment now) {
     const auto within = std::chrono::seconds(late_ ? late_hello_within_s : hello_within_s);
     if (!greeted_ && now - window_.began >= within) say_bye("hello-late");
-    if (is_online_ != nullptr && !*is_online_) say_bye("stopping");
+    if (is_online_ != nullptr && !*is_online_) say_bye("online-off");
 }
 
 void session::say_bye(std::string_view reason, core::language in) {

@@ -34,6 +34,9 @@ bool is_own_host(std::string_view host, std::string_view public_origin);
 // public or need a key.
 bool is_monitoring_path(std::string_view path);
 
+// The server asks itself for this path through a public address that it does not use yet, so any Host will do.
+inline constexpr std::string_view online_check_path = "/online-check";
+
 // Sends a plain HTTP request to the same path and query over HTTPS: at the public origin, or else at its own Host.
 response redirect_to_https(const request& asked);
 

@@ -1,45 +1,70 @@
 #include "server/online/access.hpp"
 
 #include <nlohmann/json.hpp>
+#include <sodium.h>
 #include <spdlog/spdlog.h>
 
-#include <array>
+#include <algorithm>
 #include <stdexcept>
 
 namespace sawt::online {
 
-std::string_view to_text(access_state state) {
-    constexpr std::array<std::string_view, 4> names{"off", "connecting", "connected", "down"};
-    return names.at(static_cast<std::size_t>(state));
+namespace {
+
+constexpr std::size_t output_lines_max = 8;
+
+// Without the escape sequences for colours, and other control characters.
+std::string printable(std::string_view line) {
+    std::string text;
+    for (std::size_t at = 0; at < line.size(); ++at) {
+        if (line.substr(at).starts_with("\x1b["))
+            at = std::min(line.find_first_not_of("0123456789;?", at + 2), line.size());
+        else if (static_cast<unsigned char>(line[at]) >= ' ')
+            text += line[at];
+        else
+            text += ' ';
+    }
+    return text;
 }
+
+}  // namespace
 
 void access::start(const tunnel_program& program, const std::string& url) {
     const std::scoped_lock changes(changing_);
-    settings chosen = folder_.empty() ? settings{} : read_settings(folder_);
-    has_program_option_ = !program.empty();
-    if (has_program_option_) chosen.program = program;
+    settings chosen = read_settings(files_);
+    if (!program.empty()) chosen.program = program;
     if (!url.empty()) chosen.url = url;
+    if (!chosen.unconfirmed.empty() && chosen.program.empty())
+        spdlog::warn("online.json in the data folder names a tunnel program, which is not run; if you trust it, {}",
+            files_.program_file.empty() ? "pass it with --tunnel-ssh or --tunnel-command"
+                                        : "confirm it under Online access on the start page");
     apply(chosen);
 }
 
 void access::stop() {
     const std::scoped_lock changes(changing_);
     is_stopped_ = true;
-    tunnel_.reset();
+    end_tunnel();
 }
 
 std::optional<std::string> access::change(const nlohmann::json& changes) {
     const std::scoped_lock guard(changing_);
     if (is_stopped_) return "the server is stopping";
-    const auto changed = with_changes(status().chosen, changes);
+    const settings before = status().chosen;
+    const auto changed = with_changes(before, changes);
     if (const auto* why = std::get_if<std::string>(&changed)) return *why;
     const auto& chosen = std::get<settings>(changed);
-    if (!chosen.workshops.empty() && chosen.url.empty() && chosen.program.empty())
+    // Workshops that wait for a program to be confirmed can still be taken offline one by one.
+    const bool only_removes = !before.unconfirmed.empty() && std::ranges::includes(before.workshops, chosen.workshops);
+    if (!chosen.workshops.empty() && chosen.url.empty() && chosen.program.empty() && !only_removes)
         return "give a public address, or a tunnel program that prints one";
-    settings stored = chosen;
-    if (has_program_option_) stored.program = {};  // or it would still run once the option is removed
-    if (!folder_.empty())
-        if (auto why = write_settings(folder_, stored)) return why;
+    if (const auto address = changes.find("accept_address"); address != changes.end()) {
+        bool is_accepted = false;
+        if (const auto running = watch(); running && address->is_string())
+            running->tell([&](reachability& state, auto) { is_accepted = state.accept(address->get<std::string>()); });
+        if (!is_accepted) return "accept_address is not the tunnel's new address";
+    }
+    if (auto why = write_settings(files_, chosen)) return why;
     apply(chosen);
     return std::nullopt;
 }
@@ -47,57 +72,118 @@ std::optional<std::string> access::change(const nlohmann::json& changes) {
 void access::apply(const settings& chosen) {
     access_status now = status();
     // Another workshop does not restart the tunnel, which might change its address.
-    const bool keeps_tunnel = tunnel_ != nullptr && !chosen.workshops.empty() && now.chosen.url == chosen.url &&
+    const bool keeps_tunnel = watch() != nullptr && !chosen.workshops.empty() && now.chosen.url == chosen.url &&
         now.chosen.program == chosen.program;
-    if (!keeps_tunnel) tunnel_.reset();
-    std::string failure;
+    if (!keeps_tunnel) end_tunnel();
+    address_status idle;
+    if (!chosen.workshops.empty()) idle = {access_state::down, "no-program", chosen.url, chosen.url, "", ""};
     try {
         if (now.port.empty() && !chosen.workshops.empty()) now.port = hooks_.open_port();
     } catch (const std::runtime_error& why) {
-        failure = why.what();
+        idle.cause = "no-port";
+        idle.message = why.what();
     }
-    {
-        const std::scoped_lock reports(reporting_);
-        {
-            const std::scoped_lock guard(lock_);
-            status_.chosen = chosen;
-            status_.port = now.port;
-            for (const auto& [code, is_online] : admitted_) *is_online = chosen.workshops.contains(code);
-            std::erase_if(admitted_, [](const auto& one) { return !*one.second; });
-            for (const std::string& code : chosen.workshops)
-                admitted_.try_emplace(code, std::make_shared<std::atomic<bool>>(true));
-        }
-        if (keeps_tunnel) return hooks_.changed(status());
-    }
-    update({chosen.program.empty() && !chosen.url.empty() && failure.empty(), "", failure});
-    if (!chosen.workshops.empty() && !chosen.program.empty() && failure.empty())
-        tunnel_ = std::make_unique<tunnel>(
-            chosen.program, now.port, !chosen.url.empty(), [this](const tunnel_status& told) { update(told); });
-}
-
-void access::update(const tunnel_status& now) {
-    const std::scoped_lock reports(reporting_);
     {
         const std::scoped_lock guard(lock_);
-        status_.state = now.message.empty() ? access_state::connecting : access_state::down;
-        if (now.is_connected) status_.state = access_state::connected;
-        status_.address = status_.chosen.url.empty() ? now.address : status_.chosen.url;
-        status_.message = now.message;
-        if (status_.chosen.workshops.empty()) status_ = {status_.chosen, access_state::off, "", "", status_.port};
-        address_ = *addresses_.insert(status_.address).first;
-        is_reached_ = false;
+        if (!keeps_tunnel) status_ = {{}, idle, {}, random_code(), now.port, false};
+        status_.chosen = chosen;
+        for (const auto& [code, is_online] : admitted_) *is_online = chosen.workshops.contains(code);
+        std::erase_if(admitted_, [](const auto& one) { return !*one.second; });
+        for (const std::string& code : chosen.workshops)
+            admitted_.try_emplace(code, std::make_shared<std::atomic<bool>>(true));
+    }
+    const bool has_address = !chosen.url.empty() || !chosen.program.empty();
+    if (!keeps_tunnel && !chosen.workshops.empty() && !now.port.empty() && has_address) start_tunnel(chosen, now.port);
+    report();
+}
+
+void access::end_tunnel() {
+    tunnel_.reset();
+    if (const auto running = watch()) running->stop();
+    const std::scoped_lock guard(lock_);
+    watch_.reset();
+}
+
+void access::start_tunnel(const settings& chosen, const std::string& port) {
+    const auto started = std::make_shared<address_watch>(chosen.url, [this] { report(); });
+    {
+        const std::scoped_lock guard(lock_);
+        watch_ = started;
+    }
+    if (chosen.program.empty()) return;
+    tunnel::listener told{
+        [started] { started->tell([](reachability& state, reachability::time now) { state.program_started(now); }); },
+        [this](const std::string& line) { take_line(printable(line)); },
+        [started](const std::string& why) {
+            started->tell([&](reachability& state, auto) { state.program_ended(printable(why)); });
+        }};
+    tunnel_ = std::make_unique<tunnel>(arguments_of(chosen.program, port, !chosen.url.empty()), std::move(told));
+}
+
+void access::take_line(const std::string& line) {
+    {
+        const std::scoped_lock guard(lock_);
+        std::erase(status_.output, line);  // a program that keeps failing repeats itself
+        status_.output.push_back(line);
+        if (status_.output.size() > output_lines_max) status_.output.pop_front();
+    }
+    if (const std::string address = address_in(line); !address.empty())
+        watch()->tell([&](reachability& state, reachability::time now) { state.program_printed(address, now); });
+}
+
+void access::report() {
+    const std::scoped_lock reports(reporting_);
+    access_state before{};
+    {
+        const std::scoped_lock guard(lock_);
+        before = status_.reach.state;
+        const address_status now = watch_ ? watch_->status() : status_.reach;
+        if (now.address != status_.reach.address) status_.test_code = random_code();
+        if (now.state != access_state::connected) status_.is_reached = false;
+        status_.reach = now;
+        address_ = *addresses_.insert(now.address).first;
     }
     const access_status told = status();
-    if (told.state == access_state::connected) spdlog::info("online access is at {}", told.address);
-    if (told.state == access_state::down) spdlog::warn("online access is down; the start page shows why");
+    if (told.reach.state != before) {
+        if (told.reach.state == access_state::connected) spdlog::info("online access is at {}", told.reach.address);
+        if (told.reach.state == access_state::down) spdlog::warn("online access is down; the start page shows why");
+        if (told.reach.state == access_state::unconfirmed)
+            spdlog::warn("online access is not confirmed; test it with a phone from the start page");
+    }
     hooks_.changed(told);
+}
+
+void access::note_participant() {
+    if (const auto running = watch()) running->tell([](reachability& state, auto) { state.participant_arrived(); });
+    const std::scoped_lock guard(lock_);
+    status_.is_reached = status_.reach.state == access_state::connected;
+}
+
+bool access::note_test(std::string_view code) {
+    const access_status now = status();
+    if (now.reach.address.empty() || code.size() != now.test_code.size() ||
+        sodium_memcmp(code.data(), now.test_code.data(), code.size()) != 0)
+        return false;
+    if (const auto running = watch())
+        running->tell([&](reachability& state, auto) { state.tested(now.reach.address); });
+    const std::scoped_lock guard(lock_);
+    status_.is_reached = status_.reach.state == access_state::connected;
+    return true;
+}
+
+std::optional<std::string> access::answer_check(std::string_view question) const {
+    const auto running = watch();
+    return running ? running->answer_to(question) : std::nullopt;
+}
+
+std::shared_ptr<address_watch> access::watch() const {
+    const std::scoped_lock guard(lock_);
+    return watch_;
 }
 
 access_status access::status() const {
     const std::scoped_lock guard(lock_);
-    access_status now = status_;
-    now.is_reached = is_reached_;
-    return now;
+    return status_;
 }
 
 std::string_view access::address() const {

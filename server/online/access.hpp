@@ -2,26 +2,24 @@
 // is opened and the tunnel runs only while a workshop is online. Thread-safe.
 #pragma once
 
+#include "server/online/address_watch.hpp"
 #include "server/online/settings.hpp"
 #include "server/online/tunnel.hpp"
 
-#include <cstdint>
+#include <deque>
 #include <map>
 #include <memory>
 #include <mutex>
 
 namespace sawt::online {
 
-enum class access_state : std::uint8_t { off, connecting, connected, down };
-std::string_view to_text(access_state state);
-
 struct access_status {
     settings chosen;
-    access_state state = access_state::off;
-    std::string address;      // "" until it is known
-    std::string message;      // why it is down
-    std::string port;         // for participants; "" until it is open
-    bool is_reached = false;  // a request has come through it since the tunnel last connected
+    address_status reach;
+    std::deque<std::string> output;  // the program's last lines
+    std::string test_code;           // of the test link for `reach.address`
+    std::string port;                // for participants; "" until it is open
+    bool is_reached = false;         // a phone has come through the tunnel since it last connected
 };
 
 class access {
@@ -32,8 +30,7 @@ public:
         std::function<void(const access_status&)> changed;  // on any thread, one call at a time
     };
 
-    // `folder` is empty if nothing is stored.
-    access(std::filesystem::path folder, hooks to) : folder_(std::move(folder)), hooks_(std::move(to)) {}
+    access(settings_files files, hooks to) : files_(std::move(files)), hooks_(std::move(to)) {}
     ~access() { stop(); }
 
     // Continues with the stored settings. A program or an address from the command line replaces the stored one.
@@ -50,25 +47,32 @@ public:
 
     // Null unless the workshop is online. Its value becomes false when that ends.
     std::shared_ptr<const std::atomic<bool>> admits(const std::string& code) const;
-    void note_request() { is_reached_ = true; }
+
+    // What has arrived through the port. note_test is false if the code is wrong.
+    void note_participant();
+    bool note_test(std::string_view code);
+    std::optional<std::string> answer_check(std::string_view question) const;
 
 private:
     void apply(const settings& chosen);
-    void update(const tunnel_status& now);
+    void end_tunnel();
+    void start_tunnel(const settings& chosen, const std::string& port);
+    void take_line(const std::string& line);
+    std::shared_ptr<address_watch> watch() const;
+    void report();
 
-    const std::filesystem::path folder_;
+    const settings_files files_;
     const hooks hooks_;
-    std::atomic<bool> is_reached_ = false;
 
-    std::mutex changing_;  // guards the next three; taken before the other mutexes
+    std::mutex changing_;  // guards the next two; taken before the other mutexes
     bool is_stopped_ = false;
-    bool has_program_option_ = false;
     std::unique_ptr<tunnel> tunnel_;
 
     std::mutex reporting_;
 
     mutable std::mutex lock_;  // guards the rest
     access_status status_;
+    std::shared_ptr<address_watch> watch_;  // null while there is nothing to check
     std::map<std::string, std::shared_ptr<std::atomic<bool>>> admitted_;
     std::set<std::string> addresses_;  // all that it has had, because requests refer to them
     std::string_view address_;

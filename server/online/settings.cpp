@@ -6,16 +6,36 @@
 #include <nlohmann/json.hpp>
 
 #include <fstream>
+#include <utility>
 
 namespace sawt::online {
 
 namespace {
+
 constexpr const char* settings_file = "online.json";
+
+settings read_file(const std::filesystem::path& name) {
+    std::ifstream file(name, std::ios::binary);
+    const auto read = with_changes({}, nlohmann::json::parse(file, nullptr, false));
+    return read.index() == 0 ? std::get<settings>(read) : settings{};
+}
+
+std::optional<std::string> write_file(const std::filesystem::path& name, const nlohmann::json& content) {
+    const auto why =
+        log::write_private_file(name, content.dump(1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
+    return why ? std::optional(why->text) : std::nullopt;
+}
+
+}  // namespace
+
+nlohmann::json to_json(const tunnel_program& program) {
+    return {{"ssh", program.ssh}, {"remote_port", program.remote_port}, {"command", program.command}};
 }
 
 nlohmann::json to_json(const settings& chosen) {
-    return {{"workshops", chosen.workshops}, {"url", chosen.url}, {"ssh", chosen.program.ssh},
-        {"remote_port", chosen.program.remote_port}, {"command", chosen.program.command}};
+    nlohmann::json all = to_json(chosen.program);
+    all.update({{"workshops", chosen.workshops}, {"url", chosen.url}});
+    return all;
 }
 
 std::variant<settings, std::string> with_changes(settings before, const nlohmann::json& changes) {
@@ -24,6 +44,7 @@ std::variant<settings, std::string> with_changes(settings before, const nlohmann
         before.url = changes.value("url", before.url);
         before.program = {changes.value("ssh", before.program.ssh),
             changes.value("remote_port", before.program.remote_port), changes.value("command", before.program.command)};
+        if (changes.contains("ssh") || changes.contains("command")) before.unconfirmed = {};
     } catch (const nlohmann::json::exception&) {
         return "workshops must be a list of codes, remote_port a number, and url, ssh and command texts";
     }
@@ -36,16 +57,20 @@ std::variant<settings, std::string> with_changes(settings before, const nlohmann
     return before;
 }
 
-settings read_settings(const std::filesystem::path& folder) {
-    std::ifstream file(folder / settings_file, std::ios::binary);
-    const auto read = with_changes({}, nlohmann::json::parse(file, nullptr, false));
-    return read.index() == 0 ? std::get<settings>(read) : settings{};
+settings read_settings(const settings_files& from) {
+    settings read = from.data_folder.empty() ? settings{} : read_file(from.data_folder / settings_file);
+    read.unconfirmed = std::exchange(read.program, {});
+    if (!from.program_file.empty()) read.program = read_file(from.program_file).program;
+    if (read.unconfirmed == read.program) read.unconfirmed = {};
+    return read;
 }
 
-std::optional<std::string> write_settings(const std::filesystem::path& folder, const settings& chosen) {
-    const std::string text = to_json(chosen).dump(1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
-    const auto why = log::write_private_file(folder / settings_file, text);
-    return why ? std::optional(why->text) : std::nullopt;
+std::optional<std::string> write_settings(const settings_files& to, const settings& chosen) {
+    if (!to.program_file.empty())
+        if (auto why = write_file(to.program_file, to_json(chosen.program))) return why;
+    if (to.data_folder.empty()) return std::nullopt;
+    return write_file(
+        to.data_folder / settings_file, to_json(settings{chosen.workshops, chosen.url, chosen.unconfirmed, {}}));
 }
 
 }  // namespace sawt::online

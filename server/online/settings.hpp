@@ -1,4 +1,5 @@
-// The settings of online access, and their file `online.json` in the data folder.
+// The settings of online access, and their files. A data folder may come from someone else, so a program that its file
+// names is never run. The desktop app keeps the program in a file of the user's own, outside that folder.
 #pragma once
 
 #include "server/online/tunnel_program.hpp"
@@ -15,15 +16,23 @@ struct settings {
     std::set<std::string> workshops;  // the codes of those that are online
     std::string url;                  // "" takes the address from the program's output
     tunnel_program program;
+    tunnel_program unconfirmed;  // what the data folder names; only shown
 };
 
+nlohmann::json to_json(const tunnel_program& program);
 nlohmann::json to_json(const settings& chosen);
 
 // `before` with the members that `changes` has, or what is wrong with them.
 std::variant<settings, std::string> with_changes(settings before, const nlohmann::json& changes);
 
-// The defaults, with which nothing is online, if the file is missing or damaged.
-settings read_settings(const std::filesystem::path& folder);
-std::optional<std::string> write_settings(const std::filesystem::path& folder, const settings& chosen);
+// Either may be empty, and is then neither read nor written.
+struct settings_files {
+    std::filesystem::path data_folder;
+    std::filesystem::path program_file;
+};
+
+// The defaults, with which nothing is online, where a file is missing or damaged.
+settings read_settings(const settings_files& from);
+std::optional<std::string> write_settings(const settings_files& to, const settings& chosen);
 
 }  // namespace sawt::online

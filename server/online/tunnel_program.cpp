@@ -29,6 +29,13 @@ std::vector<std::string> split_command(std::string_view command) {
     return words;
 }
 
+// The first space or unescaped quotation mark after `at`.
+std::size_t end_of_url(std::string_view line, std::size_t at) {
+    for (; at < line.size() && line[at] != ' ' && line[at] != '\t' && line[at] != '"'; ++at)
+        if (line[at] == '\\') ++at;
+    return at;
+}
+
 }  // namespace
 
 std::optional<std::string> problem_with(const tunnel_program& program) {
@@ -44,10 +51,8 @@ std::optional<std::string> problem_with(const tunnel_program& program) {
 std::vector<std::string> arguments_of(const tunnel_program& program, const std::string& port, bool has_url) {
     if (program.ssh.empty()) return split_command(boost::replace_all_copy(program.command, "{port}", port));
     std::vector<std::string> words{"ssh", has_url ? "-NT" : "-T"};
-    // Only the debug output says when the forwarding works.
-    for (const char* option :
-        {"BatchMode=yes", "StrictHostKeyChecking=yes", "ExitOnForwardFailure=yes", "ConnectTimeout=10",
-            "ServerAliveInterval=3", "ServerAliveCountMax=2", "ControlPath=none", "LogLevel=DEBUG1"})
+    for (const char* option : {"BatchMode=yes", "StrictHostKeyChecking=yes", "ExitOnForwardFailure=yes",
+             "ConnectTimeout=10", "ServerAliveInterval=3", "ServerAliveCountMax=2", "ControlPath=none"})
         words.insert(words.end(), {"-o", option});
     words.insert(words.end(), {"-R", std::to_string(program.remote_port) + ":127.0.0.1:" + port, "--", program.ssh});
     return words;
@@ -55,8 +60,14 @@ std::vector<std::string> arguments_of(const tunnel_program& program, const std::
 
 std::string address_in(std::string_view line) {
     std::string found;
-    for (auto at = line.find("https://"); at != std::string_view::npos; at = line.find("https://", at + 1)) {
-        std::string_view url = line.substr(at, line.find_first_of(" \t\r\"',|<>\x1b", at) - at);
+    for (auto at = line.find("://"); at != std::string_view::npos; at = line.find("://", end_of_url(line, at))) {
+        constexpr std::string_view scheme = "https";
+        const std::string_view before = line.substr(0, at);
+        // A path before it means that it is part of a request, as in GET /join?next=https://HOST.
+        const std::string_view word = before.substr(before.find_last_of(" \t\"") + 1);
+        if (!word.ends_with(scheme) || word.find_first_of("/?") != std::string_view::npos) continue;
+        std::string_view url = line.substr(at - scheme.size());
+        url = url.substr(0, url.find_first_of(" \t\r\"',|<>\x1b"));
         if (url.ends_with('.')) url.remove_suffix(1);
         found = net::read_origin(url).value_or(found);
     }

@@ -24,7 +24,7 @@ std::optional<std::string> problem_with(const tunnel_program& program);
 // Without `has_url`, ssh opens a session, in which tunnel services print the address.
 std::vector<std::string> arguments_of(const tunnel_program& program, const std::string& port, bool has_url);
 
-// The last https:// address without a path in a line of output, or "".
+// The last https:// address without a path in a line of output, or "". One inside another URL does not count.
 std::string address_in(std::string_view line);
 
 }  // namespace sawt::online

@@ -7,6 +7,9 @@
 
 namespace sawt::plain_form {
 
+// A file of its own: browsers that know a policy but no hashes in it would refuse a style sheet in the page.
+inline constexpr std::string_view style_path = "/plain/style.css";
+
 bool has_address(std::string_view path);
 
 // The six digits of "/plain/482913"; empty for any other path.

@@ -12,8 +12,6 @@ namespace sawt::plain_form {
 
 namespace {
 
-// A file of its own: browsers that know a policy but no hashes in it would refuse a style sheet in the page.
-constexpr std::string_view style_path = "/plain/style.css";
 constexpr std::string_view policy =
     "default-src 'none'; style-src 'self'; img-src 'self' data:; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 

@@ -310,6 +310,17 @@ void member_registry::count_cut_off() {
     }
 }
 
+// While no online participant is connected, the cause is probably the tunnel, so the next votes keep the warning.
+void member_registry::forget_cut_off() {
+    constexpr unsigned closes_max = 3;
+    const auto is_remote = [](const auto& one) { return one.second.is_remote && !one.second.visiting; };
+    if (!cut_off_.empty() && ++closes_while_cut_off_ < closes_max &&
+        std::none_of(members_.begin(), members_.end(), is_remote))
+        return;
+    cut_off_.clear();
+    closes_while_cut_off_ = 0;
+}
+
 void member_registry::mark_voted(const core::pseudonym& participant) {
     if (const auto found = connected_.find(participant); found != connected_.end()) set_missing(found->second, false);
 }

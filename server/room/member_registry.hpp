@@ -55,9 +55,10 @@ public:
     const item_state* watch(bool anew = false);
     event with_heads(event decided);
 
-    // Online participants count as cut off from losing their connection until they return or a vote closes.
+    // Online participants count as cut off from losing their connection until they return, or until a vote closes
+    // and they seem to have left.
     void count_cut_off();
-    void forget_cut_off() { cut_off_.clear(); }
+    void forget_cut_off();
 
     // These keep the counts in step with the log.
     void find_caster(flight& of_another);
@@ -98,6 +99,7 @@ private:
     std::unordered_set<std::string> unjoined_;
     static constexpr std::size_t cut_off_max = 2000;  // they are counted once a second
     std::unordered_map<core::pseudonym, member, key_hash> cut_off_;
+    unsigned closes_while_cut_off_ = 0;
     std::map<member_id, core::screen_size> walls_;
     std::size_t full_voters_ = 0;
     core::presence here_;  // participants

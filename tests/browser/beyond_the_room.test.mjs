@@ -8,20 +8,20 @@ import { test } from 'node:test';
 import { computer } from '../cli/desktop_app.mjs';
 import { upload } from '../images/client.mjs';
 import { imageOf, jpeg } from '../images/jpeg.mjs';
+import { standIn } from '../online/laptop.mjs';
+import { startService } from '../online/mock_service.mjs';
 import { agendaOf, vote } from '../releases/client.mjs';
 import { Connection } from '../support/client.mjs';
 import { admin } from '../support/http.mjs';
 import { top } from '../support/packages.mjs';
-import { scratchFolder } from '../support/program.mjs';
 import { until } from '../support/until.mjs';
-import { listed, prepare } from '../transfer/workshops.mjs';
+import { agenda, listed, prepare } from '../transfer/workshops.mjs';
 import { violations } from './room/axe.mjs';
 import { Desk, Stage } from './room/people.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
 import { readPage, whenDrawn } from './whole_workshop/page_probes.mjs';
 
 const folder = join(top, 'build/screenshots/beyond-the-room');
-const url = 'https://vote.example.org';
 
 const seesText = (person, selector, text = '') =>
   person.sees(
@@ -65,13 +65,16 @@ inEachEngine(
       await office.desk.click('[data-act="archive-source"]');
       await office.desk.click('[data-act="save-file-sure"]');
       await seesText(office.desk, 'dialog', 'The two passphrases differ');
+      await seesText(office.desk, '[data-part="file-reveals"]', 'All files (ZIP)');
+      await office.desk.click('[data-act="show-passphrase"]');
+      await office.desk.sees('it is shown', () => document.querySelector('[data-field="passphrase"]').type === 'text');
       await checkPage(office.desk, 'save-en');
       await office.fill('again', 'سر');
       const [download] = await Promise.all([
         office.desk.page.raw.waitForEvent('download'),
         office.desk.click('[data-act="save-file-sure"]'),
       ]);
-      assert.equal(download.suggestedFilename(), `sawt-${workshop.code}.sawt`);
+      assert.equal(download.suggestedFilename(), `${agenda.title} - ${workshop.code}.sawt`);
       assert.equal((await listed(office.ready))[0].archived, true);
       const bytes = readFileSync(await download.path());
 
@@ -111,7 +114,8 @@ inEachEngine(
 
     test('the desktop app starts a tunnel program, shows its address and tests it', async (t) => {
       const { desk, ready, show, fill } = await startPage(t, 'ar', [1366, 768]),
-        standIn = join(top, 'tests/online/stand_in_tunnel.mjs');
+        service = await startService(t, { host: 'localhost' }),
+        program = standIn(service.url);
       await prepare(ready);
       await show();
       await desk.click('[data-act="online"]');
@@ -121,14 +125,32 @@ inEachEngine(
       await seesText(desk, '[data-part="tunnel-message"]', 'cannot run ssh');
       await desk.click('[data-act="online-off"]');
       await desk.page.raw.selectOption('[data-field="program"]', 'command');
-      await fill('command', `"${process.execPath}" "${standIn}" "${join(scratchFolder().path, 'record')}"`);
+      await fill('command', program.command);
       await desk.click('[data-act="online-on"]');
+      const {
+        address,
+        port,
+        test: probe,
+      } = await until('it has an address', async () => {
+        const status = await (await admin(ready, 'online')).json();
+        return status.address && status;
+      });
+      service.to = port;
+      await seesText(desk, 'dialog [data-online="connected"]');
       await seesText(desk, 'dialog [data-connection="untested"]');
-      const { address, port, test: probe } = await (await admin(ready, 'online')).json();
       await seesText(desk, 'dialog', address);
       await fetch(probe.url.replace(address, `http://127.0.0.1:${port}`));
       await seesText(desk, 'dialog [data-connection="reached"]');
       await checkPage(desk, 'online-on-ar');
+
+      const moved = Object.assign(await startService(t, { host: 'localhost' }), { to: port });
+      service.to = 0;
+      program.startsWith(moved.url);
+      process.kill(program.runs()[0].pid);
+      await seesText(desk, '[data-cause="address-changed"]');
+      await checkPage(desk, 'online-moved-ar');
+      await desk.click('[data-act="accept-address"]');
+      await seesText(desk, 'dialog [data-online="connected"]');
     });
 
     test('the projector offers both ways in, a remote phone follows the slides, and the console counts who is cut off', async (t) => {
@@ -145,7 +167,9 @@ inEachEngine(
         stage = await Stage.open(context, running),
         remote = await facilitator(t, running);
       await upload({ ...running, listen: running.ready.listen }, image);
-      const { port } = await (await admin(running.ready, 'online', { workshops: [running.code], url })).json();
+      const service = await startService(t, { host: 'localhost' }),
+        { port } = await (await admin(running.ready, 'online', { workshops: [running.code], url: service.url })).json();
+      service.to = port;
       await seesText(stage, '.join-online');
       for (const [lang, width, height] of [
         ['ar', 1920, 1080],

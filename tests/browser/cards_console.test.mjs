@@ -90,14 +90,14 @@ inEachEngine(
     test('are printed for the public address of online access, if that is chosen', async (t) => {
       const running = await server(t, meeting());
       await (await facilitator(t, running)).act('cards', { count: 1 });
-      await admin(running.ready, 'online', { workshops: [running.code], url: 'https://vote.example.org' });
+      await admin(running.ready, 'online', { workshops: [running.code], url: 'https://localhost:1' });
       const desk = await openCards(await place.context(t), running);
       await press(desk, 'cards', 'print-cards');
       await press(desk, 'print-cards', 'cards-online');
       await press(desk, 'print-cards', 'print');
       assert.match(
         qrCodesByPage(await printout(desk, running.folder))[0][0],
-        new RegExp(`^https://vote.example.org/${running.code}\\?long=[\\w-]{16}#card=\\d{16}$`),
+        new RegExp(`^https://localhost:1/${running.code}\\?long=[\\w-]{16}#card=\\d{16}$`),
       );
     });
 

@@ -1,6 +1,8 @@
 // A server with online access, as its start page sees it.
 
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 
 import { agendaOf, vote } from '../releases/client.mjs';
 import { writeAgenda } from '../support/agenda.mjs';
@@ -22,5 +24,21 @@ export async function startLaptop(t, words, { listen, folder = scratchFolder().p
       until(what, () => online().then((status) => fits(status) && status), { timeoutMs: 60_000 }),
     /** The participants' link, as the console gets it. */
     link: async () => new URL((await Facilitator.open(workshop)).welcome.join.online.url),
+  };
+}
+
+/** A tunnel program that prints these lines at each start, and later what `prints` is given. */
+export function standIn(...lines) {
+  const record = join(scratchFolder().path, 'started programs'),
+    script = fileURLToPath(new URL('stand_in_tunnel.mjs', import.meta.url)),
+    startsWith = (...first) => writeFileSync(`${record}.lines`, first.map((line) => `${line}\n`).join(''));
+  startsWith(...lines);
+  writeFileSync(record, '');
+  return {
+    command: `"${process.execPath}" "${script}" "${record}" {port}`,
+    startsWith,
+    prints: (line) => appendFileSync(`${record}.lines`, `${line}\n`),
+    /** @returns {{pid: number, words: string[]}[]} */
+    runs: () => readFileSync(record, 'utf8').split('\n').slice(0, -1).map(JSON.parse),
   };
 }

@@ -10,6 +10,9 @@ import { agendaOf, vote } from '../releases/client.mjs';
 import { connect, Connection, Facilitator } from '../support/client.mjs';
 import { create } from '../support/http.mjs';
 import { startLaptop } from './laptop.mjs';
+import { useOwnNetwork } from './mock_service.mjs';
+
+useOwnNetwork();
 
 const url = 'https://vote.example.org';
 
@@ -44,6 +47,7 @@ test('of the whole route table, only the routes of participants answer, whatever
     '/healthz',
     '/readyz',
     '/generate_204',
+    '/online-check',
   ];
   const paths = new Set([...routes.map(({ path }) => path), ...pages]);
   async function answering(code, search) {
@@ -104,9 +108,26 @@ test('guesses from outside use up nothing of the room, and turning it off ends t
 
   const voter = await connect({ listen, code: workshop.code }, {}, { search: query });
   assert.equal((await online({ workshops: [] })).state, 'off');
-  await voter.next(({ type }) => type === 'bye');
+  assert.equal((await voter.next(({ type }) => type === 'bye')).reason, 'online-off');
+  const again = (search) => firstMessage({ listen, code: workshop.code }, search, { role: 'voter' });
+  assert.ok((await again(query)).retry_ms > 0, 'a phone with the right link keeps trying');
+  assert.equal((await again('?long=guess')).reason, 'wrong-long-code');
   assert.ok(await isRefused(await fetch(`http://${listen}/${workshop.code}${query}`)));
   assert.equal((await Facilitator.open(workshop)).welcome.join.online, undefined);
+});
+
+test('pages get their style sheet, and every dead link gets the same page', async (t) => {
+  const { workshop, listen, query } = await onlineLaptop(t),
+    get = (path) => fetch(`http://${listen}${path}`, { headers: { accept: 'text/html', 'accept-language': 'en' } }),
+    [, sheet] = /href="([^"]+\.css[^"]*)"/.exec(await (await get(`/plain/${workshop.code}${query}`)).text());
+  assert.match((await get(sheet)).headers.get('content-type'), /^text\/css/);
+  const pages = [];
+  for (const code of [workshop.code, '000000']) {
+    const answer = await get(`/${code}`);
+    pages.push(`${answer.status} ${(await answer.text()).replaceAll(code, 'CODE')}`);
+  }
+  assert.match(pages[0], /^404 [^]*This link does not work/);
+  assert.equal(pages[1], pages[0]);
 });
 
 test('wrong settings are refused with the cause, and a page cannot choose the program of a server', async (t) => {

@@ -1,16 +1,19 @@
-// Sawt starts the tunnel program, reads its address, restarts it, and never leaves it running.
+// Sawt starts the tunnel program, restarts it, never leaves it running, and never takes it from a data folder.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 
+import { computer } from '../cli/desktop_app.mjs';
+import { agendaOf, vote } from '../releases/client.mjs';
+import { admin, create } from '../support/http.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
 import { until } from '../support/until.mjs';
-import { startLaptop } from './laptop.mjs';
+import { standIn, startLaptop } from './laptop.mjs';
+import { useOwnNetwork } from './mock_service.mjs';
 
-const standIn = fileURLToPath(new URL('stand_in_tunnel.mjs', import.meta.url));
+useOwnNetwork();
 
 /** A process that nobody has waited for yet is a zombie. */
 function isRunning(pid) {
@@ -23,22 +26,13 @@ function isRunning(pid) {
 
 test('the program runs without a shell while a workshop is online, and ends with Sawt', async (t) => {
   const folder = scratchFolder().path,
-    record = join(folder, 'started programs'),
-    words = ['--tunnel-command', `"${process.execPath}" "${standIn}" "${record}" {port} "$HOME; two words"`];
-  let previous = '';
+    program = standIn(),
+    words = ['--tunnel-command', `${program.command} "$HOME; two words"`];
+  let runs = 0;
   async function nextProgram(laptop) {
-    const status = await laptop.reaches(
-        'a new tunnel',
-        ({ state, address }) => state === 'connected' && address !== previous,
-      ),
-      started = JSON.parse(readFileSync(record, 'utf8').trim().split('\n').at(-1));
-    previous = status.address;
-    assert.equal(status.address, `https://tunnel-${started.pid}.example.org`);
-    assert.deepEqual(started.words, [status.port, '$HOME; two words']);
-    await until(
-      'the console has the address',
-      async () => (await laptop.link().catch(() => null))?.origin === previous,
-    );
+    const started = await until('a new tunnel', () => program.runs()[runs]);
+    runs += 1;
+    assert.deepEqual(started.words, [(await laptop.online()).port, '$HOME; two words']);
     return started.pid;
   }
   const ends = (pid) => until('the program has ended', () => !isRunning(pid));
@@ -78,4 +72,62 @@ test('a program that cannot start, and wrong options, are reported', async (t) =
     assert.equal(code, 2);
     assert.match(stderr, pattern);
   }
+});
+
+test('a program that the data folder names is kept, and does not run', async (t) => {
+  const first = await startLaptop(t, []),
+    { command, runs } = standIn(),
+    file = join(first.folder, 'data/online.json');
+  await first.server.end();
+  writeFileSync(file, JSON.stringify({ workshops: [first.workshop.code], command }));
+  const laptop = await startLaptop(t, [], { folder: first.folder }),
+    { state, cause, has_program, unconfirmed_program } = await laptop.online();
+  assert.deepEqual([state, cause, has_program], ['down', 'no-program', false]);
+  assert.deepEqual(unconfirmed_program, { ssh: '', remote_port: 8081 });
+  assert.match(laptop.server.stderr, /online\.json .* is not run/);
+  await laptop.online({ workshops: [] });
+  assert.equal(JSON.parse(readFileSync(file)).command, command);
+  assert.deepEqual(runs(), []);
+});
+
+test('the desktop app runs a program of 0.4.0 once it is confirmed, and then keeps it outside the data folder', async (t) => {
+  const machine = computer(t),
+    { command, runs } = standIn(),
+    file = join(machine.folder, 'data/online.json');
+  let app = await machine.open();
+  const online = async (changes) => (await admin(app.ready, 'online', changes)).json(),
+    workshops = [(await create(app.ready, agendaOf([vote('poll')]))).code];
+  async function restart(change) {
+    app.child.kill();
+    await app.ended;
+    change?.();
+    app = await machine.open();
+  }
+  await restart(() => writeFileSync(file, JSON.stringify({ workshops, command })));
+  const { unconfirmed_program } = await online();
+  assert.deepEqual([unconfirmed_program.command, runs()], [command, []]);
+  assert.equal((await online(unconfirmed_program)).unconfirmed_program, undefined);
+  await until('it runs', () => runs().length === 1);
+  assert.equal(JSON.parse(readFileSync(file)).command, '');
+
+  const foreign = standIn();
+  await restart(() => writeFileSync(file, JSON.stringify({ workshops, command: foreign.command })));
+  await until('the confirmed one runs again', () => runs().length === 2);
+  assert.deepEqual(foreign.runs(), []);
+});
+
+test('a link in a data folder cannot make the server write to another file', async (t) => {
+  const { path } = scratchFolder(),
+    victim = join(path, 'notes');
+  writeFileSync(victim, 'mine');
+  for (const name of ['sawt.lock', 'left-out']) {
+    const data = scratchFolder().path;
+    symlinkSync(victim, join(data, name));
+    const { code, stderr } = await runAsync(['serve', '--data', data, '--listen', '127.0.0.1:0']);
+    assert.deepEqual([code, stderr.includes(`${name} is a symbolic link`)], [2, true]);
+  }
+  const laptop = await startLaptop(t, []);
+  symlinkSync(victim, join(laptop.folder, 'data/online.json.new'));
+  assert.equal((await laptop.online({ url: 'https://vote.example.test' })).url, 'https://vote.example.test');
+  assert.equal(readFileSync(victim, 'utf8'), 'mine');
 });

@@ -104,7 +104,7 @@ export async function startPublicHost() {
       const helpers = { SshdSessionPath: 'sshd-session', SshdAuthPath: 'sshd-auth' }; // of newer versions
       const settings = [
         ...[`HostKey ${FOLDER}/host`, `AuthorizedKeysFile ${FOLDER}/allowed`, 'StrictModes no', 'PidFile none'],
-        ...['AllowTcpForwarding remote', 'ClientAliveInterval 3', 'ClientAliveCountMax 2'],
+        ...['AllowTcpForwarding remote', 'PermitListen 8081', 'ClientAliveInterval 3', 'ClientAliveCountMax 2'],
         ...Object.entries(helpers)
           .map(([name, file]) => [name, `${programs}/lib/openssh/${file}`])
           .flatMap(([name, path]) => (existsSync(path) ? `${name} ${path}` : [])),

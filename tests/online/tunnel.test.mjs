@@ -55,6 +55,7 @@ const haveAnswers = (phones, item) =>
 
 test('30 phones vote in the room and 30 through a tunnel that is cut and returns', async (t) => {
   host.startSshd();
+  process.env.SSL_CERT_FILE = `${FOLDER}/root.pem`;
   const caddy = host.startCaddy(join(service, 'Caddyfile'), { SAWT_DOMAIN: DOMAIN, SAWT_UPSTREAM: '127.0.0.1:8081' });
   t.after(() => (caddy.kill('SIGKILL'), once(caddy, 'exit')));
   const words = ['--tunnel-ssh', `tunnel@${SSH_ADDRESS}`, '--online-url', `https://${DOMAIN}`],

@@ -62,7 +62,7 @@ function CutOff() {
     return group ? `${i18n.pick(group.name).text}: ${i18n.number(people)}` : [];
   });
   const sentences = [
-    is_down && t('online_is_down'),
+    is_down && t(state.join?.online?.unconfirmed ? 'online_is_unconfirmed' : 'online_is_down'),
     count > 0 && t('online_cut_off', { count }),
     groups.length > 0 && `(${groups.join(' · ')})`,
     is_voting && t('online_keep_open'),

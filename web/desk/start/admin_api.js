@@ -1,6 +1,7 @@
 // The start page's HTTP requests: workshops, the connection check and the desktop app. Each rejects with an ApiError
 // whose message is in the page's language.
 
+import { fileNameOf } from '../../shared/file_name.js';
 import { nearby } from '../../shared/page_keys.js';
 import { callWalls } from '../../shared/remote.js';
 import { saveFile } from '../../shared/save_file.js';
@@ -13,10 +14,14 @@ import { fetchWith, unveiled } from '../../shared/shown_key.js';
 /** @typedef {string | Uint8Array<ArrayBuffer>} Body */
 /** @typedef {ReturnType<typeof createAdminApi>} AdminApi */
 /** @typedef {{workshops: Listed[], desktop_app?: boolean, connection_check?: boolean, online_access?: boolean}} Overview */
-/** @typedef {{workshops?: string[], url?: string, ssh?: string, remote_port?: number, command?: string}} OnlineSettings */
+/** @typedef {{workshops?: string[], url?: string, ssh?: string, remote_port?: number, command?: string, accept_address?: string}} OnlineSettings */
 /**
  * @typedef {object} OnlineState
- * @property {'off' | 'connecting' | 'connected' | 'down'} state
+ * @property {'off' | 'connecting' | 'connected' | 'down' | 'unconfirmed'} state
+ * @property {string} cause
+ * @property {string} new_address
+ * @property {string[]} output
+ * @property {OnlineSettings} [unconfirmed_program]
  * @property {string[]} workshops
  * @property {string} address
  * @property {string} message
@@ -104,8 +109,12 @@ export function createAdminApi(i18n, admin_key) {
     online: () => readStatus('/online'),
     /** @param {OnlineSettings} changes @returns {Promise<Online>} */
     changeOnline: async (changes) => (await call(admin_key, '/online', JSON.stringify(changes))).json(),
-    /** @param {string} code @param {{template?: boolean, passphrase?: string}} options */
-    saveToFile: async (code, options) => saveAnswer(await request(admin_key, `/${code}/file`, JSON.stringify(options))),
+    /** @param {Listed} workshop @param {{template?: boolean, passphrase?: string}} options */
+    async saveToFile({ code, title }, options) {
+      const answer = await request(admin_key, `/${code}/file`, JSON.stringify(options)),
+        name = fileNameOf(i18n.pick(title).text, options.template ? i18n.t('file_name_template') : code);
+      saveFile(await answer.blob(), `${name}.sawt`);
+    },
     /** @param {'upload' | 'apply' | 'cancel'} step @param {string} query @param {Body} body */
     importStep: (step, query, body) => call(admin_key, `/import/${step}?${query}`, body),
     app: {

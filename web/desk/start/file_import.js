@@ -2,7 +2,7 @@
 
 import { randomId } from '../../shared/random_id.js';
 
-/** @typedef {{code: string, outcome: 'added' | 'updated' | 'unchanged' | 'created'}} Imported */
+/** @typedef {{code: string, outcome: 'added' | 'updated' | 'unchanged' | 'created', new_keys?: true}} Imported */
 
 /** The server's limit for one request. */
 export const PIECE_BYTES = 1024 * 1024;

@@ -3,15 +3,17 @@
 import { useState } from 'preact/hooks';
 import { cleanPasted } from '../../shared/text_input.js';
 import { QrCode } from '../../stage/components/qr_code.jsx';
-import { ExternalLink } from '../components/button.jsx';
+import { Button, ExternalLink } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
 import { Dialog, showDialog } from '../components/dialog.jsx';
 import { SelectField, TextField } from '../components/fields.jsx';
-import { Chip, Note } from '../components/text.jsx';
+import { Chip, ErrorText, Note } from '../components/text.jsx';
 
 /** @typedef {import('./admin_api.js').Online} Online */
 
-const STATE_CLASS = { off: '', connecting: '', connected: 'chip-counted', down: 'chip-kept' };
+const STATE_CLASS = { off: '', connecting: '', connected: 'chip-counted', down: 'chip-kept', unconfirmed: 'chip-kept' };
+/** A phone may get through where this computer does not. */
+const TESTABLE_CAUSES = ['', 'no-answer', 'wrong-answer', 'certificate'];
 
 /** @param {StartPage} page @param {{code: string}} workshop */
 export const openOnlineDialog = (page, { code }) =>
@@ -51,6 +53,15 @@ function OnlineDialog({ page, code, online }) {
   );
   /** @param {import('./admin_api.js').OnlineSettings} changes */
   const apply = async (changes) => (page.change({ online: await api.changeOnline(changes) }), false);
+  const [problem, setProblem] = useState('');
+  /** @param {import('./admin_api.js').OnlineSettings} changes */
+  async function answer(changes) {
+    setProblem('');
+    await apply(changes).catch(({ message }) => setProblem(message));
+    const { ssh = '', command = '', remote_port } = changes;
+    if (ssh || command)
+      setDraft({ ...draft, kind: command ? 'command' : 'ssh', ssh, command, remote_port: String(remote_port) });
+  }
   function turnOn() {
     const url = cleanPasted(draft.url).replace(/^(?!https?:|$)/i, 'https://');
     const program = {
@@ -73,8 +84,12 @@ function OnlineDialog({ page, code, online }) {
         { id: 'switch', ...action },
       ]}
     >
+      {online.unconfirmed_program && !online.has_program && (
+        <UnconfirmedProgram online={online} program={online.unconfirmed_program} onAnswer={answer} />
+      )}
+      <ErrorText>{problem}</ErrorText>
       {is_on ? (
-        <OnlineState online={online} code={code} />
+        <OnlineState online={online} code={code} onAccept={() => answer({ accept_address: online.new_address })} />
       ) : (
         <>
           <p>{t('online_about')}</p>
@@ -106,25 +121,62 @@ function OnlineDialog({ page, code, online }) {
   );
 }
 
-/** @param {{online: Online, code: string}} props */
-function OnlineState({ online, code }) {
+/**
+ * A program that the data folder names. The folder may have come from someone else.
+ * @param {{online: Online, program: import('./admin_api.js').OnlineSettings, onAnswer: (changes: import('./admin_api.js').OnlineSettings) => unknown}} props
+ */
+function UnconfirmedProgram({ online, program, onAnswer }) {
   const { t } = useI18n(),
-    { address, message, port, reached, state, test } = online;
+    forget = () => onAnswer({ ssh: '', command: '', ...(!online.url && { workshops: [] }) });
+  return (
+    <div class="stack" data-part="unconfirmed-program">
+      <p class="start-warning">{t(online.can_choose_program ? 'online_program_confirm' : 'online_program_not_run')}</p>
+      <Note class="start-path" lang="en" dir="ltr" text={program.ssh ? `ssh ${program.ssh}` : program.command} />
+      {online.can_choose_program && (
+        <div class="row">
+          <Button act="forget-program" label={t('online_program_forget')} run={forget} />
+          <Button act="confirm-program" label={t('online_program_allow')} run={() => onAnswer(program)} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** @param {{online: Online, code: string, onAccept: () => unknown}} props */
+function OnlineState({ online, code, onAccept }) {
+  const { t } = useI18n(),
+    { address, cause, message, output, port, reached, state, test } = online;
+  const lines = state === 'connected' ? [] : [...output.filter((line) => line !== message), message].filter(Boolean),
+    can_test = state !== 'connecting' && TESTABLE_CAUSES.includes(cause);
   return (
     <>
       <p class="row" role="status">
         <OnlineChip online={online} code={code} />
         <bdi dir="ltr">{address}</bdi>
       </p>
-      <Note class="start-path" lang="en" dir="ltr" data-part="tunnel-message" text={message} />
-      {state === 'down' && <p>{t('online_retrying')}</p>}
+      {cause && (
+        <p data-cause={cause}>
+          {t(
+            state === 'down' && cause === 'no-answer' ? 'online_cause_cut' : `online_cause_${cause.replace('-', '_')}`,
+          )}
+        </p>
+      )}
+      {online.new_address && <Button act="accept-address" label={t('online_accept')} tone="act" run={onAccept} />}
+      {lines.length > 0 && (
+        <figure class="online-output">
+          <figcaption class="soft small">{t('online_output')}</figcaption>
+          <pre lang="en" dir="ltr" data-part="tunnel-message">
+            {lines.join('\n')}
+          </pre>
+        </figure>
+      )}
       {!online.has_program && port && (
         <p>
           {t('online_own_tunnel')} <bdi dir="ltr">127.0.0.1:{port}</bdi>
         </p>
       )}
-      {!online.url && <p class="start-warning">{t('online_address_changes')}</p>}
-      {test && state === 'connected' && (
+      {!online.url && state === 'connected' && <p class="start-warning">{t('online_address_changes')}</p>}
+      {test && can_test && (
         <div class="online-test">
           <QrCode qr={test.qr} label={t('conn_qr')} />
           <div class="start-list stack">
@@ -132,7 +184,7 @@ function OnlineState({ online, code }) {
               {t(reached ? 'online_reached' : 'online_test')}
             </p>
             <ExternalLink act="test-online" label={t('online_test_here')} href={test.url} />
-            <p class="soft small">{t('online_link_where')}</p>
+            {state === 'connected' && <p class="soft small">{t('online_link_where')}</p>}
           </div>
         </div>
       )}

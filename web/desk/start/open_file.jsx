@@ -1,8 +1,9 @@
 // Opens a workshop file that was chosen or dropped on the start page, and says what became of it.
 
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useI18n } from '../components/context.js';
 import { Dialog, showDialog } from '../components/dialog.jsx';
-import { TextField } from '../components/fields.jsx';
+import { Checkbox, TextField } from '../components/fields.jsx';
 import { FileButton } from '../components/file_button.jsx';
 import { ErrorText, Progress, UserText } from '../components/text.jsx';
 import { openWorkshop, prepareWorkshop } from './admin_api.js';
@@ -90,6 +91,7 @@ function ImportDialog({ page, file }) {
         {imported && t(`file_outcome_${imported.outcome}`)}
         {error?.reason === 'passphrase-needed' && error.message}
       </p>
+      {imported?.new_keys && <p data-part="new-keys">{t('file_new_keys')}</p>}
       <ErrorText>{error?.reason !== 'passphrase-needed' && error?.message}</ErrorText>
       {can_copy && <p>{t('file_copy_about')}</p>}
       {needs_passphrase && <PassphraseField label={t('file_passphrase')} value={passphrase} onChange={setPassphrase} />}
@@ -99,6 +101,13 @@ function ImportDialog({ page, file }) {
 
 /** It appears after the dialog has opened, so it takes the focus itself. @param {Parameters<typeof TextField>[0]} props */
 function PassphraseField(props) {
+  const { t } = useI18n();
+  const [is_shown, setShown] = useState(false);
   useEffect(() => /** @type {HTMLElement} */ (document.querySelector('[data-field="passphrase"]')).focus(), []);
-  return <TextField {...props} type="password" name="passphrase" />;
+  return (
+    <>
+      <TextField {...props} type={is_shown ? 'text' : 'password'} spellcheck={false} name="passphrase" />
+      <Checkbox act="show-passphrase" label={t('file_passphrase_show')} checked={is_shown} onChange={setShown} />
+    </>
+  );
 }
