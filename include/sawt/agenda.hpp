@@ -66,6 +66,13 @@ std::string_view to_text(secrecy how);
 // Only the console reads them, to have them updated or confirmed.
 using outdated_texts = std::map<std::string, local_text>;
 
+// The language in which each text was first written, by its path. Only the console reads them.
+using original_languages = std::map<std::string, std::string>;
+
+// Translations for documents, by the wording that they translate. They serve texts that cannot hold their own, such as
+// participants' ideas.
+using text_translations = std::map<std::string, local_text, std::less<>>;
+
 struct item {
     std::string id;
     item_kind kind = item_kind::slide;
@@ -103,6 +110,7 @@ struct item {
     std::uint32_t questions = 0;         // of a slide: how many audience questions the clicker steps through
     std::string chart{};                 // of a vote: "columns", "bars" or "donut"; "" for automatic
     outdated_texts outdated{};
+    original_languages originals{};
 
     // See purpose.hpp.
     std::string in_favour{};           // of a motion: the id of the option that approves it; "" for other votes
@@ -169,6 +177,8 @@ struct agenda {
     std::string rehearsal_of;  // the code of the workshop that this one is a practice copy of; implies `sample`
     branding look{};
     outdated_texts outdated{};  // of the title, the groups and the letterhead
+    original_languages originals{};
+    text_translations translations{};
 
     bool has_group(std::string_view id) const;
 };
@@ -230,6 +240,7 @@ nlohmann::json to_json(const stakeholder_group& group);
 nlohmann::json to_json(const picture_ref& picture);
 nlohmann::json to_json(const branding& look);
 nlohmann::json outdated_json(const outdated_texts& texts);
+nlohmann::json translations_json(const text_translations& texts);
 
 // Reads a T; `path` is used for the problem.
 std::variant<local_text, agenda_problem> read_text(const nlohmann::json& value, const std::string& path);

@@ -177,6 +177,7 @@ json item_view(const visible_item& it) {
     if (content.speaker_note != nullptr && !content.speaker_note->empty())
         view["speaker_note"] = to_json(*content.speaker_note);
     if (content.outdated != nullptr && !content.outdated->empty()) view["outdated"] = outdated_json(*content.outdated);
+    if (content.originals != nullptr && !content.originals->empty()) view["originals"] = *content.originals;
     if (content.image) view["image"] = to_json(*content.image);
     if (!content.deck.empty()) view["deck"] = content.deck;
     if (content.questions != 0) view["questions"] = content.questions;
@@ -258,6 +259,9 @@ json head_view(const visible_workshop& of) {
     if (head.is_archived) view["archived"] = true;
     if (head.paper != nullptr && !head.paper->empty()) view["letterhead"] = to_json(*head.paper);
     if (head.outdated != nullptr && !head.outdated->empty()) view["outdated"] = outdated_json(*head.outdated);
+    if (head.originals != nullptr && !head.originals->empty()) view["originals"] = *head.originals;
+    if (head.translations != nullptr && !head.translations->empty())
+        view["translations"] = translations_json(*head.translations);
     return view;
 }
 

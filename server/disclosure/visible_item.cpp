@@ -25,7 +25,8 @@ std::vector<option_source> visible_sources(const workshop& state, const option& 
 item_content visible_item::content() const {
     const item& plan = item_->plan;
     return {plan.kind, plan.title, plan.note, is_staff(who_) ? &plan.speaker_note : nullptr, plan.image, plan.deck,
-        plan.questions, plan.lines, is_staff(who_) ? &plan.outdated : nullptr};
+        plan.questions, plan.lines, is_staff(who_) ? &plan.outdated : nullptr,
+        is_staff(who_) ? &plan.originals : nullptr};
 }
 
 bool visible_item::is_current() const {

@@ -16,7 +16,8 @@ struct item_content {
     std::string_view deck;
     std::uint32_t questions = 0;
     const swot_board& lines;
-    const outdated_texts* outdated = nullptr;  // staff only
+    const outdated_texts* outdated = nullptr;       // staff only
+    const original_languages* originals = nullptr;  // staff only
 };
 
 // The members are those of `item` and `item_state`.

@@ -75,6 +75,8 @@ workshop_heading visible_workshop::heading() const {
     if (is_staff(who_)) {
         heading.paper = &plan.paper;
         heading.outdated = &plan.outdated;
+        heading.originals = &plan.originals;
+        heading.translations = &plan.translations;
     }
     return heading;
 }
@@ -191,7 +193,7 @@ std::optional<plan_heading> visible_workshop::published_plan() const {
     for (const auto& it : state_->items())
         for (const vote_round& round : it->rounds)
             if (round.opened != 0 && (held == 0 || round.opened_at < held)) held = round.opened_at;
-    return plan_heading{state_->plan().paper, held, state_->voters()};
+    return plan_heading{state_->plan().paper, held, state_->voters(), &state_->plan().translations};
 }
 
 }  // namespace sawt::disclosure

@@ -29,6 +29,8 @@ struct workshop_heading {
     std::string_view rehearsal_of{};           // the real workshop's join code; facilitator only
     const letterhead* paper = nullptr;         // staff only
     const outdated_texts* outdated = nullptr;  // staff only
+    const original_languages* originals = nullptr;    // staff only
+    const text_translations* translations = nullptr;  // staff only
 };
 
 // The members are those of stage_state.
@@ -97,6 +99,7 @@ struct plan_heading {
     const letterhead& paper;
     utc_seconds held = 0;  // when the first vote opened; 0 if none has
     std::uint64_t voters = 0;
+    const text_translations* translations = nullptr;  // only to look up the texts that the plan shows
 };
 
 // Which items a list has, of those that the reader may know.

@@ -123,7 +123,8 @@ std::string report_html(const exporting::minutes& told, std::string_view languag
 
 // The public plan page as a file.
 std::string plan_html(const exporting::minutes& told, std::string_view language) {
-    const exporting::voice in(language, told.plan.rules.digits == "arab", &platform::local_offset);
+    const exporting::voice in(
+        language, told.plan.rules.digits == "arab", &platform::local_offset, &told.plan.translations);
     exporting::strategy plan = exporting::strategy_of(in, told.strategy, false);
     plan.logos = exporting::logos_of(in, told.plan.look, told.images);
     return exporting::strategy_file(in, plan, font_faces()).html;
@@ -132,8 +133,8 @@ std::string plan_html(const exporting::minutes& told, std::string_view language)
 // The strategy as a Word file, or the results as a PowerPoint file.
 boost::system::result<platform::file> make_document(
     const exporting::minutes& told, download_format format, std::string_view language) {
-    const exporting::voice in(
-        exporting::report_language(told.plan, language), told.plan.rules.digits == "arab", &platform::local_offset);
+    const exporting::voice in(exporting::report_language(told.plan, language), told.plan.rules.digits == "arab",
+        &platform::local_offset, &told.plan.translations);
     auto archive = zip_archive::make(told.until);
     if (!archive) return archive.error();
     const exporting::ooxml::package package = format == download_format::slides

@@ -78,7 +78,8 @@ std::string_view project_status_name(const voice& in, project_status status) {
 
 std::string news_text(const voice& in, const project_update& update) {
     if (update.news.empty()) return {};
-    return has_language(update.news, in.language()) ? in.text(update.news) : update.news.by_language.front().second;
+    return has_language(update.news, in.language()) ? in.text(update.news)
+                                                    : in.translation(update.news.by_language.front().second);
 }
 
 std::string latest_news_text(const voice& in, const plan_project& project) {

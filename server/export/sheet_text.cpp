@@ -45,7 +45,7 @@ std::size_t number_of(const decision& of, std::string_view option) {
 std::string label_of(const voice& in, const decision& of, std::string_view option) {
     if (const std::size_t number = number_of(of, option); number > 0) return in.text(of.plan.options[number - 1].text);
     const auto& spelling = at(of.result, {"spellings", option});
-    return spelling.is_string() ? spelling.get<std::string>() : std::string(option);
+    return in.translation(spelling.is_string() ? spelling.get<std::string>() : std::string(option));
 }
 
 std::string names_of(const voice& in, const decision& of, std::span<const std::string> options) {

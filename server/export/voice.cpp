@@ -26,11 +26,28 @@ template <class InHole> std::string filled(std::string_view words, InHole in_hol
 
 }  // namespace
 
-voice::voice(std::string_view code, bool arabic_indic_digits, time_zone zone)
+voice::voice(std::string_view code, bool arabic_indic_digits, time_zone zone, const text_translations* translations)
     : code_(code),
       in_(find_language(code).value_or(sawt::language{})),
       style_(style_of(code, arabic_indic_digits)),
-      zone_(std::move(zone)) {}
+      zone_(std::move(zone)),
+      translations_(translations) {}
+
+std::string voice::text(const local_text& written) const {
+    for (const auto& [language, wording] : written.by_language)
+        if (language == code_) return wording;
+    for (const auto& [language, wording] : written.by_language)
+        if (std::string found = translation(wording); found != wording) return found;
+    return std::string(written.in(code_));
+}
+
+std::string voice::translation(std::string_view wording) const {
+    if (translations_ == nullptr) return std::string(wording);
+    if (const auto found = translations_->find(wording); found != translations_->end())
+        for (const auto& [language, translated] : found->second.by_language)
+            if (language == code_) return translated;
+    return std::string(wording);
+}
 
 std::string voice::operator()(word what, std::string_view a, std::string_view b) const {
     return filled((*this)(what), [&](std::string_view hole) { return hole == "b" ? b : a; });

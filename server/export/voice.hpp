@@ -46,7 +46,9 @@ using time_zone = std::function<std::int64_t(utc_seconds)>;
 class voice {
 public:
     // A language that has no words here speaks the first one, and shows the texts of the workshop in its own.
-    voice(std::string_view code, bool arabic_indic_digits, time_zone zone = nullptr);
+    // `translations` must outlive it.
+    voice(std::string_view code, bool arabic_indic_digits, time_zone zone = nullptr,
+        const text_translations* translations = nullptr);
 
     std::string_view language() const { return code_; }
     bool is_right_to_left() const { return facts_of(in_).is_right_to_left; }
@@ -64,7 +66,11 @@ public:
     using filling = std::vector<std::pair<std::string_view, std::string>>;
     std::string sheet(std::string_view key, const filling& with = {}, const rational& n = 0) const;
 
-    std::string text(const local_text& written) const { return std::string(written.in(code_)); }
+    std::string text(const local_text& written) const;
+
+    // The workshop's translation of this wording, or else the wording itself.
+    std::string translation(std::string_view wording) const;
+
     std::string number(const rational& value) const;
     std::string number(std::uint64_t value) const { return number(rational(value)); }
     std::string percent(const decimal& share) const;
@@ -84,6 +90,7 @@ private:
     sawt::language in_;
     number_style style_;
     time_zone zone_;
+    const text_translations* translations_;
 };
 
 // The name of a stakeholder group of a cut: its own, "other groups" or "no group".

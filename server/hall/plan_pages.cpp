@@ -25,7 +25,8 @@ std::optional<exporting::report> plan_pages::page(
     std::string language(facts_of(in).code);
     if (!head.languages.empty() && std::ranges::count(head.languages, language) == 0) language = first_language;
     kept& last = pages_[language + version.other_url];
-    const exporting::voice says(language, head.rules.digits == "arab", &platform::local_offset);
+    const exporting::voice says(
+        language, head.rules.digits == "arab", &platform::local_offset, published->translations);
     // The system's calendar, as in downloads.
     const auto now =
         std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now().time_since_epoch()).count();

@@ -57,7 +57,8 @@ json whole_agenda(json file) {
     file.emplace("letterhead", json::object());
     file.emplace("sample", false);
     if (file.value("branding", json::object()).empty()) file.erase("branding");
-    if (file.value("outdated", json::object()).empty()) file.erase("outdated");
+    for (const char* member : {"outdated", "originals"})
+        if (file.value(member, json::object()).empty()) file.erase(member);
     if (file["settings"].value("admission", "") == "open") file["settings"].erase("admission");
     if (!file["settings"].value("self_paced", false)) file["settings"].erase("self_paced");
     return file;
@@ -67,6 +68,7 @@ std::string agenda_replacement(json file, const agenda& current) {
     file = whole_agenda(std::move(file));
     if (!current.look.empty()) file.emplace("branding", json::object());
     if (!current.outdated.empty()) file.emplace("outdated", json::object());
+    if (!current.originals.empty()) file.emplace("originals", json::object());
     if (current.rules.cards) file["settings"].emplace("admission", "open");
     if (current.rules.self_paced) file["settings"].emplace("self_paced", false);
     return canonical(file).value();
@@ -94,7 +96,7 @@ std::vector<std::string> prepared::differences(const json& file) const {
     std::vector<std::string> all;
     for (const char* member : {"title", "languages", "groups", "settings", "letterhead", "sample"})
         if (before[member] != now[member]) all.emplace_back(member);
-    for (const char* member : {"branding", "outdated"})
+    for (const char* member : {"branding", "outdated", "originals", "translations"})
         if (before.value(member, json()) != now.value(member, json())) all.emplace_back(member);
     compare_items(before["items"], now["items"], all);
     if (all.empty() && before != now) all.emplace_back("order of items");

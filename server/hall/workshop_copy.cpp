@@ -29,7 +29,8 @@ std::string agenda_for_copy(const workshop& source, const copy_request& wanted) 
     if (wanted.title) {
         file["title"] = to_json(*wanted.title);
         // They are translations of another title.
-        if (file.contains("outdated")) file["outdated"].erase("title");
+        for (const char* member : {"outdated", "originals"})
+            if (file.contains(member)) file[member].erase("title");
     }
     if (wanted.rehearsal) {
         file.update({{"sample", true}, {"rehearsal_of", source.code()}});

@@ -20,7 +20,7 @@ const is_full = process.env.SAWT_FULL === '1';
 
 /**
  * The facilitator can get all that the others can. Unless the run is full, a case has only the `parts` of the day that concern it.
- * @type {{secrets: import('./workshop_day.mjs').Secret[], audiences: string[], parts?: string[], has_cards?: boolean}[]}
+ * @type {{secrets: import('./workshop_day.mjs').Secret[], audiences: string[], parts?: string[], has_cards?: boolean, shares_template?: boolean}[]}
  */
 const CASES = [
   {
@@ -33,6 +33,12 @@ const CASES = [
   { secrets: ['name behind a ballot'], audiences: ['facilitator'], parts: ['priorities'] },
   { secrets: ['secret ballots'], audiences: ['organiser', 'facilitator'], parts: ['election'] },
   { secrets: ['unrevealed projects'], audiences: ['public', 'voter', 'tablet'], parts: ['projects'] },
+  {
+    secrets: ['unrevealed ballots', 'pending questions', 'hidden answers', 'names'],
+    audiences: ['public'],
+    parts: ['ideas', 'projects', 'questions'],
+    shares_template: true,
+  },
 ];
 
 const servers = [],
@@ -60,14 +66,31 @@ before(async () => {
 });
 after(() => Promise.all(servers.map((server) => server.stop())));
 
+/** A template has the speaker notes, but nothing that came from participants. @returns {import('./audiences.mjs').Probe[]} */
+function templateProbes() {
+  const probe = (method, path, keyOf, body) => ({
+    name: path,
+    async ask(world) {
+      const answer = await world.http(method, `/api/workshops/CODE/${path}`, { key: keyOf(world), body });
+      assert.match(answer.text, /Sample carried/);
+      return answer;
+    },
+  });
+  return [
+    probe('POST', 'file', () => servers[0].ready.admin_key, { template: true }),
+    probe('GET', 'agenda.json?as=template', ({ keys }) => keys.organiser),
+  ];
+}
+
 describe(`with SAWT_SEED=${seed}, two workshops look the same although they differ in`, { concurrency: true }, () => {
-  for (const [index, { secrets, audiences, parts, has_cards = false }] of CASES.entries())
+  for (const [index, { secrets, audiences, parts, has_cards = false, shares_template }] of CASES.entries())
     test(secrets.join(', '), async (t) => {
       const random = chances(seed * 100 + index),
         worlds = servers.map(({ port }, at) => new World(at, port, structuredClone(workshops[index]))),
         twins = new Twins(worlds, audiences, random.in(0.5));
       t.after(() => worlds.forEach((world) => world.close()));
       await new WorkshopDay(twins, secrets, has_cards, random).run(is_full ? undefined : parts);
+      if (shares_template) for (const probe of templateProbes()) await twins.compare('whoever gets a template', probe);
       try {
         await twins.finish();
       } finally {

@@ -320,7 +320,14 @@ export class WorkshopDay {
       options: order.map((at) => ['idea 0', 'idea 1', rude(world)][at]),
     }));
     const carried = (world) => [{ id: 'one', text: 'Sample', from: from(item, rude(world)) }, options[0]];
-    await this.#must((world) => ({ do: 'add', what: vote('carried', 'plurality', { options: carried(world) }) }));
+    await this.#must((world) => ({
+      do: 'add',
+      what: vote('carried', 'plurality', {
+        options: carried(world),
+        outdated: { 'options/one/text': { fr: rude(world) } },
+      }),
+    }));
+    await this.#must((world) => ({ do: 'agenda', what: { translations: { [rude(world)]: { en: 'Sample' } } } }));
     await this.#must({ do: 'show', item: 'carried' });
     await this.twins.glance();
     await this.#must((world) => ({ do: 'cover', item, word: rude(world), text: 'Sample reason' }));

@@ -40,7 +40,7 @@ report whole_page(const voice& in, std::string_view title, std::string_view styl
 
 report report_of(const minutes& told, const report_options& options) {
     const std::string language = report_language(told.plan, options.language);
-    const voice in(language, told.plan.rules.digits == "arab", options.zone);
+    const voice in(language, told.plan.rules.digits == "arab", options.zone, &told.plan.translations);
     const bool in_arab_digits = in.style().arabic_indic;
     std::string style(options.font_faces);
     style += report_style;

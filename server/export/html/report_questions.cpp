@@ -14,8 +14,8 @@ std::string question_table(const voice& in, const std::vector<public_question>& 
         R"(</th><th scope="col" class="num w15">)" + escaped(in(words::report_answered)) + "</th></tr></thead><tbody>";
     for (const public_question& one : questions)
         html += std::string("<tr data-question=\"") + (one.is_answered ? "answered" : "approved") +
-            R"("><th scope="row">)" + bdi(one.text) + R"(</th><td class="num">)" + in.number(one.votes) +
-            R"(</td><td class="num">)" + (one.is_answered ? "✓" : "") + "</td></tr>";
+            R"("><th scope="row">)" + bdi(in.translation(one.text)) + R"(</th><td class="num">)" +
+            in.number(one.votes) + R"(</td><td class="num">)" + (one.is_answered ? "✓" : "") + "</td></tr>";
     return html + "</tbody></table>";
 }
 

@@ -34,8 +34,9 @@ struct workbook::inside {
     inside(const exporting::minutes& of, const exporting::log_table& rows, std::string_view language,
         std::int64_t utc_offset)
         : told(of),
-          in(exporting::report_language(told.plan, language), told.plan.rules.digits == "arab",
-              [utc_offset](utc_seconds) { return utc_offset; }),
+          in(
+              exporting::report_language(told.plan, language), told.plan.rules.digits == "arab",
+              [utc_offset](utc_seconds) { return utc_offset; }, &told.plan.translations),
           table(rows) {}
 
     bool open();

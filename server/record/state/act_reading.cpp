@@ -15,13 +15,15 @@ std::variant<item, agenda_problem> item_of(const act& done, const std::vector<st
     return read_item(*file, groups);
 }
 
-std::variant<outdated_texts, agenda_problem> outdated_of(const act& amend) {
+std::variant<amended_marks, agenda_problem> marks_of(const act& amend) {
     const nlohmann::json what =
         parse_json(amend.body, {.bytes_max = agenda_bytes_max, .depth_max = 16}).value_or(nullptr);
     try {
         const agenda_file::node from{what, "what"};
-        from.is_object_of({"outdated"});
-        return agenda_file::read_outdated(from.at("outdated"));
+        from.is_object_of({"outdated", "originals"});
+        amended_marks marks{agenda_file::read_outdated(from.at("outdated")), std::nullopt};
+        if (const auto originals = from.maybe("originals")) marks.originals = agenda_file::read_originals(*originals);
+        return marks;
     } catch (agenda_problem& problem) {
         return std::move(problem);
     }

@@ -14,8 +14,12 @@ namespace sawt {
 // The item that an act brings.
 std::variant<item, agenda_problem> item_of(const act& done, const std::vector<stakeholder_group>& groups);
 
-// The outdated translations that an `amend` with a `what` gives its item.
-std::variant<outdated_texts, agenda_problem> outdated_of(const act& amend);
+// What an `amend` with a `what` gives its item.
+struct amended_marks {
+    outdated_texts outdated;
+    std::optional<original_languages> originals;
+};
+std::variant<amended_marks, agenda_problem> marks_of(const act& amend);
 
 // The term under which a text is counted; "" where the item takes no texts, or the text is none.
 std::string term_in(const item& vote, const std::optional<std::string>& text);

@@ -219,13 +219,14 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
     if (kind == "vote") {
         from.is_object_of({"id", "kind", "title", "note", "options", "method", "params", "secrecy", "results",
             "decides", "shuffle", "seconds", "then", "as", "carries", "batch", "speaker_note", "chart", "outdated",
-            "in_favour", "priorities", "runoff_of", "based_on"});
+            "in_favour", "priorities", "runoff_of", "based_on", "originals"});
         it.kind = item_kind::vote;
     } else if (kind == "swot") {
-        from.is_object_of({"id", "kind", "title", "note", "lines", "speaker_note", "outdated"});
+        from.is_object_of({"id", "kind", "title", "note", "lines", "speaker_note", "outdated", "originals"});
         it.kind = item_kind::swot;
     } else {
-        from.is_object_of({"id", "kind", "title", "note", "speaker_note", "image", "deck", "questions", "outdated"});
+        from.is_object_of(
+            {"id", "kind", "title", "note", "speaker_note", "image", "deck", "questions", "outdated", "originals"});
         if (const auto image = from.maybe("image")) it.image = read_picture(*image);
         if (const auto deck = from.maybe("deck")) it.deck = deck->id();
         if (const auto count = from.maybe("questions")) it.questions = static_cast<std::uint32_t>(count->whole(1, 20));
@@ -235,6 +236,7 @@ item read_one(const node& from, const std::vector<stakeholder_group>& all_groups
     it.note = text_or_empty(from.maybe("note"));
     it.speaker_note = text_or_empty(from.maybe("speaker_note"));
     if (const auto texts = from.maybe("outdated")) it.outdated = read_outdated(*texts);
+    if (const auto texts = from.maybe("originals")) it.originals = read_originals(*texts);
     if (it.kind == item_kind::swot) it.lines = swot(from.at("lines"));
     if (it.kind != item_kind::vote) return it;
     read_vote(from, all_groups, it);
@@ -294,7 +296,7 @@ std::vector<std::string> read_languages(const node& list) {
 enum class source : std::uint8_t { people, log };
 
 const std::initializer_list<std::string_view> agenda_members = {"sawt", "title", "languages", "sample", "groups",
-    "settings", "letterhead", "items", "rehearsal_of", "branding", "outdated"};
+    "settings", "letterhead", "items", "rehearsal_of", "branding", "outdated", "originals", "translations"};
 
 std::vector<item> read_items(const node& list, const agenda& head, source of) {
     std::vector<item> all;
@@ -345,6 +347,8 @@ agenda read_whole(const node& from, source of) {
     if (const auto paper = from.maybe("letterhead")) all.paper = read_letterhead(*paper);
     if (const auto look = from.maybe("branding")) all.look = read_branding(*look);
     if (const auto texts = from.maybe("outdated")) all.outdated = read_outdated(*texts);
+    if (const auto texts = from.maybe("originals")) all.originals = read_originals(*texts);
+    if (const auto texts = from.maybe("translations")) change_translations(*texts, all.translations);
     if (of == source::people) check_weights(all.groups);
     all.items = read_items(from.at("items"), all, of);
     if (auto problem = survey_problem(all)) throw *std::move(problem);
@@ -375,6 +379,8 @@ agenda read_changed(const node& from, agenda all) {
     if (const auto paper = from.maybe("letterhead")) all.paper = read_letterhead(*paper);
     if (const auto look = from.maybe("branding")) all.look = read_branding(*look);
     if (const auto texts = from.maybe("outdated")) all.outdated = read_outdated(*texts);
+    if (const auto texts = from.maybe("originals")) all.originals = read_originals(*texts);
+    if (const auto texts = from.maybe("translations")) change_translations(*texts, all.translations);
     check_weights(all.groups);
     if (const auto list = from.maybe("items")) all.items = read_items(*list, all, source::people);
     return all;

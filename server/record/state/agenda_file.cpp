@@ -71,20 +71,59 @@ local_text text(const node& from) {
 
 local_text text_or_empty(const std::optional<node>& from) { return from ? text(*from) : local_text{}; }
 
-outdated_texts read_outdated(const node& from) {
+namespace {
+
+void check_text_paths(const node& from) {
     constexpr std::size_t texts_max = 1000;  // 200 options with three texts each, or four lists of 200 lines
     constexpr std::size_t path_bytes_max = 200;
     if (!from.value.is_object() || from.value.size() > texts_max)
         refuse(from.path, "must be an object {…} with at most " + std::to_string(texts_max) + " texts");
-    outdated_texts all;
-    for (const auto& member : from.value.items()) {
-        const std::string& path = member.key();
-        if (path.empty() || path.size() > path_bytes_max)
+    for (const auto& member : from.value.items())
+        if (member.key().empty() || member.key().size() > path_bytes_max)
             refuse(from.path, R"(must name each text by a path of at most 200 bytes, such as "options/2/text")");
-        if (!member.value().is_object()) refuse(from.inside(path), R"(must be texts by language: {"en":"…"})");
-        all.emplace(path, text({member.value(), from.inside(path)}));
+}
+
+local_text text_by_language(const node& from) {
+    if (!from.value.is_object()) refuse(from.path, R"(must be texts by language: {"en":"…"})");
+    return text(from);
+}
+
+}  // namespace
+
+outdated_texts read_outdated(const node& from) {
+    check_text_paths(from);
+    outdated_texts all;
+    for (const auto& member : from.value.items())
+        all.emplace(member.key(), text_by_language({member.value(), from.inside(member.key())}));
+    return all;
+}
+
+original_languages read_originals(const node& from) {
+    constexpr std::size_t code_bytes_max = 35;
+    check_text_paths(from);
+    original_languages all;
+    for (const auto& member : from.value.items()) {
+        const auto* code = member.value().get_ptr<const std::string*>();
+        if (code == nullptr || !is_id(*code) || code->size() > code_bytes_max)
+            refuse(from.inside(member.key()), R"(must be a language code such as "ar")");
+        all.emplace(member.key(), *code);
     }
     return all;
+}
+
+void change_translations(const node& from, text_translations& all) {
+    constexpr std::size_t wordings_max = 10'000, wording_bytes_max = 4000;
+    if (!from.value.is_object()) refuse(from.path, "must be an object {…} of translations by the original wording");
+    for (const auto& member : from.value.items()) {
+        const std::string& wording = member.key();
+        if (wording.empty() || wording.size() > wording_bytes_max)
+            refuse(from.path, "must name each text by its wording, of at most 4000 bytes");
+        if (member.value() == nlohmann::json::object())
+            all.erase(wording);
+        else
+            all[wording] = text_by_language({member.value(), from.inside(wording)});
+    }
+    if (all.size() > wordings_max) refuse(from.path, "can have at most " + std::to_string(wordings_max) + " texts");
 }
 
 std::string workshop_code(const node& from) {

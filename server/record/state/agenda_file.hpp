@@ -86,6 +86,10 @@ std::string one_text(const node& from);
 local_text text(const node& from);
 local_text text_or_empty(const std::optional<node>& from);
 outdated_texts read_outdated(const node& from);
+original_languages read_originals(const node& from);
+
+// Replaces the translations of each wording that `from` has. An empty object removes them.
+void change_translations(const node& from, text_translations& all);
 
 // Six digits, as text.
 std::string workshop_code(const node& from);

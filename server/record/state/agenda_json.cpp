@@ -96,11 +96,28 @@ void drop_impossible_parameters(json& file, const std::vector<stakeholder_group>
     }
 }
 
+// `member` is keyed by the paths of texts. Those of an option that was left out may quote a participant.
+void forget_missing_options(json& file, const char* member) {
+    if (!file.contains(member)) return;
+    const json options = file.value("options", json::array());
+    json kept = json::object();
+    for (const auto& one : file[member].items()) {
+        const auto names_it = [&](const json& option) {
+            return one.key().starts_with("options/" + option["id"].get<std::string>() + "/");
+        };
+        if (!one.key().starts_with("options/") || std::any_of(options.begin(), options.end(), names_it))
+            kept[one.key()] = one.value();
+    }
+    file.erase(member);
+    if (!kept.empty()) file[member] = std::move(kept);
+}
+
 json item_json(const workshop& of, const item& one, agenda_copy as) {
     json file{{"id", one.id}, {"kind", "slide"}, {"title", to_json(one.title)}};
     if (!one.note.empty()) file["note"] = to_json(one.note);
     if (!one.speaker_note.empty()) file["speaker_note"] = to_json(one.speaker_note);
     if (!one.outdated.empty()) file["outdated"] = outdated_json(one.outdated);
+    if (!one.originals.empty()) file["originals"] = one.originals;
     if (one.image) file["image"] = to_json(*one.image);
     if (!one.deck.empty()) file["deck"] = one.deck;
     if (one.questions != 0) file["questions"] = one.questions;
@@ -125,8 +142,9 @@ json item_json(const workshop& of, const item& one, agenda_copy as) {
     if (awaits_options(one) && !file.contains("carries")) {
         item slide = one;
         slide.kind = item_kind::slide;
-        return item_json(of, slide, as);
+        file = item_json(of, slide, as);
     }
+    for (const char* member : {"outdated", "originals"}) forget_missing_options(file, member);
     return file;
 }
 
@@ -153,6 +171,8 @@ json outdated_json(const outdated_texts& texts) {
     return file;
 }
 
+json translations_json(const text_translations& texts) { return outdated_json({texts.begin(), texts.end()}); }
+
 std::optional<agenda_copy> agenda_copy_named(std::string_view name) {
     if (name == "template") return agenda_copy::as_template;
     if (name == "repeat") return agenda_copy::as_repeat;
@@ -169,6 +189,7 @@ json agenda_json(const workshop& of, agenda_copy as) {
     if (plan.rules.self_paced) file["settings"]["self_paced"] = true;
     if (!plan.look.empty()) file["branding"] = to_json(plan.look);
     if (!plan.outdated.empty()) file["outdated"] = outdated_json(plan.outdated);
+    if (!plan.originals.empty()) file["originals"] = plan.originals;
     if (plan.sample) file["sample"] = true;
     if (!plan.paper.empty()) file["letterhead"] = to_json(plan.paper);
     for (const stakeholder_group& group : plan.groups) file["groups"].push_back(to_json(group));

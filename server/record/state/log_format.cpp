@@ -44,7 +44,7 @@ bool needs_version_4(const nlohmann::json& item) {
 }
 
 bool needs_version_6(const nlohmann::json& item) {
-    for (const char* name : {"in_favour", "priorities", "runoff_of", "based_on"})
+    for (const char* name : {"in_favour", "priorities", "runoff_of", "based_on", "originals"})
         if (item.contains(name)) return true;
     const auto params = item.find("params");
     if (params == item.end()) return false;
@@ -73,6 +73,7 @@ bool agenda_item_needs_version_5(const nlohmann::json& item) {
 }
 
 std::uint32_t format_for_agenda(const nlohmann::json& file) {
+    if (file.contains("originals") || file.contains("translations")) return 6;
     if (const auto items = file.find("items"); items != file.end())
         if (std::any_of(items->begin(), items->end(), needs_version_6)) return 6;
     if (has_logo_with_backdrop(file) || file.contains("outdated")) return 5;
@@ -107,7 +108,9 @@ std::uint32_t format_for_project(const nlohmann::json& set) {
 // The version that a command's members need, apart from the command itself.
 std::uint32_t format_for_content(const act& command) {
     switch (command.what) {
-        case deed::amend: return command.body.empty() ? 1 : 5;
+        case deed::amend:
+            if (command.body.empty()) return 1;
+            return parse_agenda_part(command.body).contains("originals") ? 6 : 5;
         case deed::show:
             if (command.look.face == "adopted" || command.look.theme == "contrast") return 5;
             return command.view == "questions" ? 4 : 1;
@@ -153,7 +156,7 @@ std::string unknown_agenda_field(const event& what) {
     const auto* command = std::get_if<act>(&what);
     if (command == nullptr || command->body.empty() || command->what == deed::update) return {};
     const nlohmann::json body = parse_agenda_part(command->body);
-    if (command->what == deed::amend) return unknown_path(outdated_of(*command));
+    if (command->what == deed::amend) return unknown_path(marks_of(*command));
     return command->what == deed::agenda || command->what == deed::reset ? unknown_path(read_changed_agenda(body, {}))
                                                                          : unknown_path(read_item(body, {}));
 }

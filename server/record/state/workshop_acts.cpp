@@ -126,7 +126,10 @@ void workshop::take_amend(item_state& it, const act& done, const moment& at) {
             {at.number, at.at, done.option.value_or(""), *text, done.text, voted->number, voted->ballots_kept()});
     }
     *text = done.text;
-    if (!done.body.empty()) it.plan.outdated = std::get<outdated_texts>(outdated_of(done));
+    if (done.body.empty()) return;
+    amended_marks marks = std::get<amended_marks>(marks_of(done));
+    it.plan.outdated = std::move(marks.outdated);
+    if (marks.originals) it.plan.originals = *std::move(marks.originals);
 }
 
 void workshop::take_show(const act& done) {

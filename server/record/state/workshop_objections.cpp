@@ -417,7 +417,7 @@ std::optional<refusal> workshop::objection_to(const act& done) const {
             if (done.option && !has_option(it->plan, *done.option))
                 return refuse_command("no-such-option", "the item has no such option");
             if (done.body.empty()) return std::nullopt;
-            const auto read = outdated_of(done);
+            const auto read = marks_of(done);
             if (const auto* problem = std::get_if<agenda_problem>(&read))
                 return refusal{reason::bad_agenda, "", problem->path + " " + problem->problem};
             return std::nullopt;
