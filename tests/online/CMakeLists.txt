@@ -8,7 +8,7 @@ add_test(NAME online_tunnel COMMAND ${in_namespaces} ${CMAKE_CURRENT_SOURCE_DIR}
 set_tests_properties(online online_tunnel PROPERTIES TIMEOUT 600 ENVIRONMENT SAWT_PROGRAM=$<TARGET_FILE:sawt>)
 
 # The linker replaces the system's limits with those of a Mac.
-add_executable(online_tests reachability_test.cpp open_file_limit_test.cpp)
+add_executable(online_tests reachability_test.cpp open_file_limit_test.cpp ../net/fake_pages.cpp)
 target_link_libraries(online_tests PRIVATE sawt_online sawt_catch sawt_options)
 target_link_options(online_tests PRIVATE LINKER:--wrap=getrlimit,--wrap=setrlimit,--wrap=getdtablesize)
 sawt_precompile(online_tests REUSE_FROM sawt_test_headers)
