@@ -37,13 +37,24 @@ export function headingForm(text) {
 
 const HEADINGS = new Map(FIELDS.map((field) => [field, headingsOf(field)]));
 const GIVEN_NAMES = headingsOf('given');
+/** A family name in some countries, and a title or nickname in others. */
+const FAMILY_OR_TITLE = headingsOf('family_or_title');
 const TOTALS = headingsOf('total');
 
 /** A row that sums up the list. @param {string} cell */
 export const isTotal = (cell) => TOTALS.has(headingForm(cell).replace(/\d+/gu, '').trim());
 
-/** @param {string[]} cells @returns {Omit<Header, 'row'>} */
-export function columnsOf(cells) {
+/** Whether most cells of a column hold one name. "Abd" and "Abu" begin a name of two words. @param {string[][]} rows @param {number} column @param {number} most words */
+function holdsNames(rows, column, most) {
+  const cells = rows.map((row) => row[column] ?? '').filter(Boolean),
+    isName = (/** @type {string} */ cell) =>
+      /^[\p{L}\p{M}\s'’.-]+$/u.test(cell) &&
+      cell.replace(/^(?:عبد|[أا]بو|[أا]م|[آا]ل)\s/u, '').split(/\s+/u).length <= most;
+  return 2 * cells.filter(isName).length > cells.length;
+}
+
+/** @param {string[]} cells @param {string[][]} [below] the rows below them @returns {Omit<Header, 'row'>} */
+export function columnsOf(cells, below = []) {
   // A bilingual heading has its languages on both sides of a slash or dash, or in brackets.
   const forms = cells.map((cell) => [cell, ...cell.split(/[/|()\u2013]| - /u)].map(headingForm));
   /** @param {Set<string> | undefined} known */
@@ -59,11 +70,17 @@ export function columnsOf(cells) {
   // A heading such as "Surname in passport" may or may not be the participant's, so the organiser is asked.
   const known = [...given, ...family, ...[...found.values()].flat()],
     mentionsFamily = (/** @type {string} */ form) => form.split(' ').some((word) => HEADINGS.get('family')?.has(word)),
+    [name = NaN] = found.get('name') ?? [],
+    // Whatever its heading, a column of words beside single names may hold the rest of them.
+    has_neighbour =
+      holdsNames(below, name, 1) && [name - 1, name + 1].some((at) => !known.includes(at) && holdsNames(below, at, 3)),
     is_family_unclear =
       family.length === 0 &&
       found.get('name')?.length === 1 &&
       found.get('family')?.length === 0 &&
-      forms.some(([form], at) => !known.includes(at) && mentionsFamily(form));
+      (has_neighbour ||
+        (holdsNames(below, name, 2) && where(FAMILY_OR_TITLE).length > 0) ||
+        forms.some(([form], at) => !known.includes(at) && mentionsFamily(form)));
   if (found.get('family')?.length === 0 && !is_family_unclear) for (const field of FURTHER_NAMES) found.delete(field);
   /** @type {Omit<Header, 'row'>} */
   const header = { matches: 0, columns: {}, ambiguous: [] };

@@ -14,7 +14,8 @@ const CARDS_MAX = 2000;
 
 /** The choices that follow from a sheet and its header row, which is found unless given. @param {Table} table @param {number} sheet @param {number} [header] */
 export function sheetChoices({ sheets }, sheet, header = findHeader(sheets[sheet].rows)?.row ?? -1) {
-  const { columns, ambiguous } = columnsOf(sheets[sheet].rows[header] ?? []);
+  const { rows } = sheets[sheet],
+    { columns, ambiguous } = columnsOf(rows[header] ?? [], rows.slice(header + 1));
   return { sheet, header, columns, ambiguous, ticks: new Map() };
 }
 

@@ -6,6 +6,7 @@ import { strToU8, zipSync } from 'fflate';
 import { attendeesOf, findAttendees } from '../../desk/cards/attendees.js';
 import { containsWords, nameWords } from '../../desk/cards/name_form.js';
 import { findHeader } from '../../desk/roster/columns.js';
+import { firstChoices } from '../../desk/roster/import_plan.js';
 import { LEFT_OUT, assignCards, peopleIn } from '../../desk/roster/people.js';
 import { readTableFile, readText } from '../../desk/roster/table_file.js';
 import { csvOf, encoded, xlsxOf } from './spreadsheets.js';
@@ -304,4 +305,18 @@ test('check-in finds a card by its number in any digits, and people by name or g
   });
   const found = (query) => findAttendees(attendees, query, (id) => id ?? '').map(({ card }) => card);
   assert.deepEqual(['', '٢', 'sample', 'makers', 'nobody'].map(found), [[1, 2, 12], [2], [12], [2], []]);
+});
+
+test('a column beside given names is read as family names, or asked about', () => {
+  function familyColumn(heading, name = 'عبد الله', cell = 'النموذجي') {
+    const { columns, ambiguous } = firstChoices(
+      readText(`الاسم,${heading},الفئة\n${name},${cell},أ\n${name},${cell},ب`),
+    );
+    return ambiguous.includes('family') ? 'asks' : columns.family;
+  }
+  for (const heading of ['اسم الأسرة', 'النسب', 'اسم الشهرة', 'لقب العائلة'])
+    assert.equal(familyColumn(heading), 1, heading);
+  for (const heading of ['اللقب', 'الكنية', 'العشيرة', '']) assert.equal(familyColumn(heading), 'asks', heading);
+  assert.equal(familyColumn('الهاتف', 'عضو', '0791'), undefined);
+  assert.equal(familyColumn('اللقب', 'عضو نموذجي أول', 'مهندس'), undefined, 'beside whole names, it is a title');
 });
