@@ -15,6 +15,9 @@ const ENTRIES = {
   'pdf-worker': 'deck/pdf_worker.js',
   pdf: 'deck/pdf.js',
   roster: 'roster/roster.jsx',
+  spreadsheets: 'files/spreadsheets.js',
+  word: 'files/word.js',
+  html: 'files/html.js',
   cards: 'cards/cards.jsx',
   phone: '../phone/preview.js',
 };
@@ -58,6 +61,16 @@ const onDemand = (urls) => ({
   },
 });
 
+/** write-excel-file would compress large sheets in a worker, which the page's policy forbids. @type {import('esbuild').Plugin} */
+const zipWithoutWorkers = {
+  name: 'zip-without-workers',
+  setup(build) {
+    build.onLoad({ filter: /write-excel-file.*zipToArrayBuffer\.js$/ }, () => ({
+      contents: `import zip from './zipToArrayBufferSync.js'; export default async (files) => zip(files);`,
+    }));
+  },
+};
+
 /** The npm packages that these files belong to. @param {string[]} sources */
 export const packagesOf = (sources) => [
   ...new Set(sources.flatMap((path) => /.*node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(path)?.[1] ?? [])),
@@ -90,7 +103,7 @@ export async function deskBundles(web) {
     const sheet = entry.replace(/\.jsx?$/, '.css');
     const style = name === 'phone' ? await bundle(web, `@import './desk/${sheet}';`, 'css', sheet) : undefined;
     const code = `export * from './desk/${entry}';${style ? `export const css = ${JSON.stringify(style.text)};` : ''}`;
-    const built = await bundle(web, code, 'js', `desk/${entry}`, [plugin, pageWords()]);
+    const built = await bundle(web, code, 'js', `desk/${entry}`, [plugin, pageWords(), zipWithoutWorkers]);
     const plain = Buffer.from(withHashedNames(built.text, hashedNames));
     const hashed = `m/desk-${name}-${shortHash([plain])}.js`;
     const scriptHash = name.endsWith('-worker') ? WORKER_SCRIPTS : '';

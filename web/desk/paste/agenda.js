@@ -1,55 +1,271 @@
-// A pasted agenda becomes items: questions, each followed by its options, as lines of text or as rows of a spreadsheet.
-// Whatever is left out is reported, for the console to show. Pure.
+// A document becomes items. Its structure is read block by block, and whatever is left out is reported, for the console to show. Pure.
 
+import { westernDigits } from '../../shared/numbers.js';
+import { blocksOf, isFilled, isMark } from './agenda_blocks.js';
+import { readLine } from './agenda_line.js';
 import { sectionsOfLines } from './agenda_lines.js';
-import { isQuestion } from './agenda_marks.js';
-import { sectionsOfTable } from './agenda_table.js';
+import {
+  isNegative,
+  isQuestion,
+  mentionsChoice,
+  mentionsRanking,
+  mentionsScale,
+  mentionsSeveral,
+  mentionsWriting,
+} from './agenda_marks.js';
+import { readTable } from './agenda_table.js';
 import { headingOf, readList } from './paste.js';
 
-/** @typedef {{title: string, lines: string[], is_row?: boolean}} Section a question or heading, and the lines below it */
-/** @typedef {'plurality' | 'approval' | 'words' | 'slide'} PastedKind a voting method, or a slide */
-/** @typedef {{title: string, kind: PastedKind, options: string[]}} PastedItem */
+/** @typedef {import('./agenda_line.js').Line} Line */
+/** @typedef {'plurality' | 'approval' | 'borda' | 'rating' | 'words' | 'slide'} PastedKind */
+/**
+ * @typedef {object} Section a question or heading, and what is below it
+ * @property {Line} head
+ * @property {Line[]} lines
+ * @property {string[]} notes
+ * @property {string[]} hints what was written in the room for the answer
+ * @property {boolean} has_blank
+ * @property {object} [list] the same for all sections of one list
+ * @property {boolean} [is_row] of a table
+ * @property {boolean} [takes_title] from the line above its table
+ * @property {string[]} [scale]
+ * @property {PastedKind} [kind]
+ */
+/** @typedef {{title: string, kind: PastedKind, options: string[], notes?: string[], scale?: string[]}} PastedItem a slide's `options` are its text; `scale` is worst first */
 
 /** In the order in which they are tried. */
 const SEPARATORS = [/\n/u, /[;؛|]/u, /\s\/\s/u, /[,،]\s/u];
+const RANGE = /(?<![\d.])([01])\s*(?:\([^()]*\)|=[^\d]*?)?\s*(?:[-–—,،]|to|[àa]|al|إلى|الى)\s*(10|[3-9])(?!\d)/u;
 
-/** Without control characters and Markdown's fences, and with tabs in Markdown's tables. @param {string} text */
-const cleaned = (text) =>
-  text
-    .replace(/[^\P{Cc}\s\u0085]/gu, '')
-    .replace(/\u00a0(?=\p{L})/gu, ' ')
-    .replace(/^(?:```\w*|\|[-:| ]+\|)[ \t]*$/gmu, '')
-    .replace(/^\|(.+)\|[ \t]*$/gmu, (_, cells) => cells.split('|').join('\t'));
-
-/** @param {string} pasted @returns {{items: PastedItem[], skipped: string[]}} */
-export function readAgenda(pasted) {
-  const text = cleaned(pasted);
-  const { sections, skipped } = sectionsOfTable(text) ?? { sections: sectionsOfLines(text), skipped: [] };
-  const items = sections.map((section) => {
-    const { lines } = readList(optionLines(section).join('\n'), { titled: true });
-    skipped.push(...lines.filter(({ left }) => left === 'twin').map((line) => line.text));
-    const options = lines.filter(({ left }) => left !== 'twin' && left !== 'signs').map((line) => line.text);
-    /** @type {PastedKind} */
-    const kind = options.length > 1 ? 'plurality' : isQuestion(section.title) ? 'words' : 'slide';
-    return { title: headingOf(section.title) || section.title, kind, options };
+/** A table that only lays out text. An empty cell beside a label is room for an answer. @param {string[][]} rows @returns {Line[]} */
+const linesOfLayout = (rows) =>
+  rows.flatMap((row) => {
+    const [first, ...others] = row.filter(isFilled),
+      cells = isMark(first) && others.length > 0 ? [`${first}\t${others[0]}`, ...others.slice(1)] : [first, ...others];
+    const lines = cells.flatMap((cell) => cell.split('\n').map((text) => readLine(text, 0)));
+    return lines.length === 1 && row.length <= 3 && row[row.length - 1] === ''
+      ? [{ ...lines[0], has_blank: true }]
+      : lines;
   });
-  return { items, skipped };
+
+/** @param {string} pasted @returns {{sections: Section[], skipped: string[]}} */
+function sectionsOf(pasted) {
+  const { blocks, skipped } = blocksOf(pasted);
+  /** @type {Section[]} */
+  const sections = [];
+  /** @type {Line[]} */
+  let run = [];
+  for (const block of blocks) {
+    const above = run[run.length - 1],
+      has_question = !!above && above.options.length === 0 && !above.is_heading,
+      table = 'rows' in block ? readTable(block.rows, has_question) : null;
+    if (!table) {
+      run = run.concat('rows' in block ? linesOfLayout(block.rows) : block.lines);
+      continue;
+    }
+    const [first] = table.sections,
+      before = sectionsOfLines(run, !!first?.takes_title),
+      lead = before[before.length - 1];
+    if (first?.takes_title && lead?.lines.length === 0 && lead.head.options.length === 0) {
+      skipped.push(first.head.text);
+      Object.assign(first, { ...before.pop(), lines: first.lines });
+    }
+    sections.push(...before, ...table.sections);
+    skipped.push(...table.skipped);
+    run = [];
+  }
+  return { sections: sections.concat(sectionsOfLines(run, false)), skipped };
 }
 
 /** A question's only line may hold all its options: "Yes / No". @param {Section} section */
-function optionLines({ title, lines, is_row }) {
-  const separator = lines.length === 1 && (is_row || isQuestion(title)) && SEPARATORS.find((one) => one.test(lines[0]));
-  return (separator ? lines[0].split(separator) : lines).map((line) => line.replace(/\n/gu, ' '));
+function optionsOf({ head, lines, is_row }) {
+  const texts = [
+      ...head.options,
+      ...lines.flatMap(({ text, options, time, whole }) => (time ? whole : [text, ...options])),
+    ].filter(Boolean),
+    may_split = texts.length === 1 && (is_row || isQuestion(head.text)) && !/\.$/u.test(texts[0]),
+    separator = may_split && SEPARATORS.find((one) => one.test(texts[0]));
+  // "Poor 1 2 3 4 5 Excellent"
+  const [, low, points, high] =
+    (texts.length === 1 &&
+      /^(\P{Nd}*)((?:\p{Nd}{1,2}[\s|–-]+){2,}\p{Nd}{1,2})(\P{Nd}*)$/u.exec(lines[0]?.whole ?? '')) ||
+    [];
+  if (points)
+    return points
+      .split(/[\s|–-]+/u)
+      .map((point, at, all) => `${point} ${(at === 0 ? low : at === all.length - 1 ? high : '').trim()}`.trim());
+  return (separator ? texts[0].split(separator) : texts).map((text) => text.replace(/\n/gu, ' '));
 }
 
+/** "On a scale of 1 to 5", or only "1–5" in the room for the answer. @param {string[]} texts @returns {string[] | undefined} */
+function rangeIn(texts) {
+  const ranges = texts
+    .map(westernDigits)
+    .filter((text) => mentionsScale(text) || /(?:^|[([])\s*[01]\s?[-–]\s?\d+\s*(?:$|[)\]])/u.test(text));
+  const [, from, to] = ranges.map((text) => RANGE.exec(text)).find(Boolean) ?? [];
+  return to ? Array.from({ length: Number(to) - Number(from) + 1 }, (_, at) => String(Number(from) + at)) : undefined;
+}
+
+/** @param {string[]} scale as the document has it */
+function worstFirst(scale) {
+  const [first, last] = [scale[0], scale[scale.length - 1]],
+    [from, to] = [first, last].map((grade) => parseInt(westernDigits(grade)));
+  const is_best_first = isNegative(first) !== isNegative(last) ? isNegative(last) : from > to;
+  return is_best_first ? [...scale].reverse() : scale;
+}
+
+/** "Rate these (Poor, Fair, Good)" @param {string} text */
+function gradesIn(text) {
+  const grades = /\(([^()]+)\)\W*$/u.exec(text)?.[1].split(/\s*[,،;/]\s*/u) ?? [];
+  return grades.length > 2 && isNegative(grades[0]) !== isNegative(grades[grades.length - 1]) ? grades : undefined;
+}
+
+/** @param {string[]} texts */
+const areSentences = (texts) =>
+  2 * texts.filter((text) => text.length > 70 || (text.length > 25 && /[.!]$/u.test(text))).length > texts.length;
+
 /**
- * An item without options keeps the lines below it as its note.
- * @param {PastedItem} item @param {string} id @param {boolean} is_survey whose results cannot be live
+ * @param {Section} section @param {string[]} options
+ * @param {{has_round_boxes: boolean, is_among_questions: boolean, scale?: string[]}} context `scale` was explained earlier
+ * @returns {Pick<PastedItem, 'kind' | 'scale'> & {options?: string[]}}
  */
-export function definitionOfPasted({ title, kind, options }, id, is_survey) {
-  const note = options.length > 0 && { note: options.join('\n') };
-  if (kind === 'slide') return { id, kind, title, ...note };
-  const vote = { id, kind: 'vote', title, method: kind, ...(!is_survey && { results: 'live', batch: 1 }) };
-  if (kind === 'words') return { ...vote, ...note, params: { max_words: 3 } };
-  return { ...vote, decides: false, options: options.map((text, at) => ({ id: String(at + 1), text })) };
+function kindOf({ head, lines, notes, hints, has_blank, is_row, scale, kind }, options, context) {
+  const told = [head.text, ...notes].join('\n'),
+    range = rangeIn([head.text, ...notes, ...hints]),
+    is_question = isQuestion(head.text) || head.text.endsWith(':');
+  if (scale)
+    return options.length > 1 ? { kind: 'rating', scale: worstFirst(scale) } : { kind: 'plurality', options: scale };
+  if (kind) return { kind };
+  if (head.time) return { kind: 'slide' };
+  if (options.length < 2) {
+    if (range && !head.is_heading) return { kind: 'plurality', options: range };
+    const is_field = head.text.endsWith(':') && head.text.length < 60 && !head.is_heading && options.length === 0;
+    return {
+      kind:
+        isQuestion(head.text) ||
+        has_blank ||
+        is_field ||
+        context.is_among_questions ||
+        (!head.is_heading && head.text.length < 120 && mentionsWriting(told) && !!head.style)
+          ? 'words'
+          : 'slide',
+    };
+  }
+  const boxes = [head, ...lines].flatMap(({ style, box }) => [style, box]),
+    is_boxed = boxes.includes('square') || boxes.includes('round') || head.options.length > 0;
+  const is_own_scale =
+    options.every((text) => /^\p{Nd}/u.test(text)) || isNegative(options[0]) || isNegative(options[options.length - 1]);
+  if (mentionsRanking(told)) return { kind: 'borda' };
+  if (range && !is_own_scale && !is_boxed) return { kind: 'rating', scale: range };
+  const grades = !is_own_scale && gradesIn(told);
+  if (grades) return { kind: 'rating', scale: worstFirst(grades) };
+  if (context.scale && !is_question && !is_boxed && areSentences(options))
+    return { kind: 'rating', scale: worstFirst(context.scale) };
+  if (mentionsSeveral(told) || (context.has_round_boxes && boxes.includes('square'))) return { kind: 'approval' };
+  const is_text =
+    (head.is_heading && head.style === '') ||
+    head.text.length > 150 ||
+    (!head.style && !is_question && lines.some(({ text }) => /:\s/u.test(text))) ||
+    areSentences(options) ||
+    lines.some(({ time }) => time);
+  const is_choice =
+    isQuestion(head.text) ||
+    is_row ||
+    is_boxed ||
+    boxes.includes('letter') ||
+    mentionsChoice(told) ||
+    context.is_among_questions;
+  return { kind: is_choice || !is_text ? 'plurality' : 'slide' };
+}
+
+/** Lines such as "Clarity: [1-5]" below one heading are one rating, and paragraphs without a heading join the slide above. @param {(PastedItem & {section: Section})[]} items @returns {PastedItem[]} */
+function combined(items) {
+  /** @type {PastedItem[]} */
+  const all = [];
+  for (const [at, { section, ...item }] of items.entries()) {
+    const last = all[all.length - 1],
+      scaleOf = (/** @type {Section | undefined} */ of) =>
+        of?.lines.length === 0 && !isQuestion(of.head.text) && rangeIn(of.hints)?.join(),
+      scale = scaleOf(section),
+      { style, is_heading, is_bold, time, text } = section.head;
+    if (scale && last?.kind === 'slide' && scaleOf(items[at + 1]?.section) === scale)
+      all[all.length - 1] = {
+        title: last.title,
+        kind: 'rating',
+        notes: [...(last.notes ?? []), ...last.options],
+        options: [item.title],
+        scale: item.options,
+      };
+    else if (scale && last?.kind === 'rating' && scaleOf(items[at - 1].section) === scale)
+      last.options.push(item.title);
+    else if (
+      item.kind === 'slide' &&
+      last?.kind === 'slide' &&
+      !section.is_row &&
+      !style &&
+      !is_heading &&
+      !is_bold &&
+      !time &&
+      text.length > 80
+    )
+      last.options.push(item.title, ...(item.notes ?? []), ...item.options);
+    else all.push(item);
+  }
+  return all;
+}
+
+/** @param {string} pasted @returns {{items: PastedItem[], skipped: string[]}} */
+export function readAgenda(pasted) {
+  const { sections, skipped } = sectionsOf(pasted),
+    has_round_boxes = sections.some(({ head, lines }) =>
+      [head, ...lines].some(({ style, box }) => style === 'round' || box === 'round'),
+    );
+  /** For each list, by how many its questions outnumber its other lines. @type {Map<object | undefined, number>} */
+  const margins = new Map();
+  for (const { list, head, lines, has_blank } of sections)
+    if (list)
+      margins.set(
+        list,
+        (margins.get(list) ?? 0) +
+          (isQuestion(head.text) || has_blank || lines.length + head.options.length > 1 ? 1 : -1),
+      );
+  /** @type {string[] | undefined} */
+  let scale;
+  const items = sections.flatMap(
+    /** @returns {(PastedItem & {section: Section}) | []} */ (section) => {
+      const { head, notes, hints, list } = section,
+        texts = optionsOf(section),
+        is_among_questions = (margins.get(list) ?? 0) > 0 && !head.is_heading;
+      const found = kindOf(section, texts, { has_round_boxes, is_among_questions, scale });
+      skipped.push(...hints);
+      if (found.kind === 'slide' || found.kind === 'words') {
+        const title = headingOf(head.text) || head.text || texts.shift();
+        return title ? { section, title, kind: found.kind, options: [head.time, ...texts].filter(Boolean), notes } : [];
+      }
+      // Marks were taken off each line, unless it came from a cell.
+      const { lines } = readList((found.options ?? texts).join('\n'), { titled: true });
+      skipped.push(...lines.filter(({ left }) => left === 'twin').map((line) => line.text));
+      const options = lines.filter(({ left }) => left !== 'twin' && left !== 'signs').map((line) => line.text),
+        is_single_row = found.options && texts.length === 1 && section.scale;
+      // A legend explains the scale of the statements that follow it.
+      if (
+        !isQuestion(head.text) &&
+        found.kind === 'plurality' &&
+        options.length > 2 &&
+        options.some(isNegative) &&
+        !list
+      )
+        scale = options;
+      const title = is_single_row ? texts[0] : headingOf(head.text) || head.text || options.join(' · ').slice(0, 100);
+      return {
+        section,
+        title,
+        kind: options.length > 1 ? found.kind : 'words',
+        options,
+        scale: found.scale,
+        notes: [...(is_single_row ? [head.text] : found.options ? texts : []), ...notes].filter(Boolean),
+      };
+    },
+  );
+  return { items: combined(items), skipped: skipped.filter(Boolean) };
 }

@@ -1,66 +1,86 @@
-// Adds a whole pasted agenda, after showing what was understood.
+// Adds a whole pasted or opened document, after showing what was understood.
 
 import { useMemo, useState } from 'preact/hooks';
 import { randomId } from '../../shared/random_id.js';
 import { useDesk } from '../components/context.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
-import { Select, TextField } from '../components/fields.jsx';
-import { Note } from '../components/text.jsx';
-import { joinFacts } from '../components/format.js';
+import { TextField } from '../components/fields.jsx';
+import { FileButton } from '../components/file_button.jsx';
 import { ITEMS_MAX } from '../deck/decks.js';
-import { OPTIONS_MAX } from '../editor/draft.js';
+import { textOfClipboard, textOfDocument } from '../files/document_file.js';
 import { applyOrThrow } from '../state/ask.js';
-import { definitionOfPasted, readAgenda } from './agenda.js';
+import { readAgenda } from './agenda.js';
+import { AgendaPreview } from './agenda_preview.jsx';
+import { corrected, definitionOfPasted, problemOf, wantedItems } from './pasted_items.js';
 
-/** @typedef {import('./agenda.js').PastedItem} PastedItem */
-/** @typedef {import('./agenda.js').PastedKind | 'skip'} Treatment */
-
-/** The server's limit. */
-const TEXT_BYTES_MAX = 4000;
 /** Ten times what 200 items are likely to need. */
-const PASTED_MAX = 500_000;
+const CHARACTERS_MAX = 500_000;
+const LINES_MAX = 10_000;
 
 /** @param {Desk} desk @param {string | null} after the item that the new ones follow; null for the end */
 export const openPasteAgenda = (desk, after) => showDialog(desk, () => <PasteAgenda after={after} />);
 
-/** @param {PastedItem} item @returns {string | undefined} the key of why the server would refuse it */
-function problemOf({ title, kind, options }) {
-  const is_list = kind === 'plurality' || kind === 'approval';
-  if (is_list && options.length > OPTIONS_MAX) return 'wrong_too_many_options';
-  const texts = [title, ...(is_list ? options : [options.join('\n')])];
-  return texts.some((text) => new TextEncoder().encode(text).length > TEXT_BYTES_MAX) ? 'paste_too_long' : undefined;
-}
+/** @param {string} text */
+const isTooLong = (text) => text.length > CHARACTERS_MAX || text.split(/[\r\n]+/u).length > LINES_MAX;
 
 /** @param {{after: string | null}} props */
 function PasteAgenda({ after }) {
   const desk = useDesk(),
-    { t, state } = desk;
+    { t, i18n, state } = desk;
   const [text, setText] = useState('');
-  const [choices, setChoices] = useState(/** @type {Record<string, Treatment>} */ ({}));
-  // The same ids for every attempt, so that a retry adds only what is missing.
-  const [prefix] = useState(() => `p-${randomId().slice(0, 8)}`);
-  const { items, skipped } = useMemo(() => readAgenda(text.length > PASTED_MAX ? '' : text), [text]);
-  const rows = items.map((item, at) => {
-    const key = `${at}/${item.title}`,
-      choice = choices[key] ?? item.kind,
-      fits = item.options.length > 1 || (choice !== 'plurality' && choice !== 'approval');
-    return { item, key, id: `${prefix}-${at + 1}`, choice: fits ? choice : item.kind };
-  });
-  const wanted = rows.flatMap(({ item, id, choice }) => (choice === 'skip' ? [] : { ...item, id, kind: choice })),
-    missing = wanted.filter(({ id }) => !state.items[id]);
-  const is_too_much = text.length > PASTED_MAX || state.order.length + missing.length > ITEMS_MAX;
+  const [file, setFile] = useState({ is_loading: false, problem: '' });
+  const [corrections, setCorrections] = useState(
+    /** @type {import('./pasted_items.js').Corrections} */ ({ starts: {}, kinds: {}, reversed: {} }),
+  );
+  // An item has the same id at every attempt, so that a retry adds only what is missing.
+  const [{ prefix, ids }] = useState(() => ({ prefix: `p-${randomId().slice(0, 8)}`, ids: new Map() }));
+  const read = useMemo(() => (isTooLong(text) ? null : readAgenda(text)), [text]),
+    items = useMemo(() => corrected(read?.items ?? [], corrections), [read, corrections]);
+  const wanted = wantedItems(items),
+    missing = wanted.filter(({ key }) => !state.items[ids.get(key)]),
+    is_full = state.order.length + missing.length > ITEMS_MAX;
+
+  /** @param {string} more @returns {string} why it was not inserted */
+  const refusalOf = (more) => (isTooLong(more) ? t('paste_too_much') : '');
+
+  /** @param {ClipboardEvent & {currentTarget: HTMLTextAreaElement}} event */
+  async function paste(event) {
+    const { clipboardData, currentTarget: field } = event,
+      [html = '', plain = ''] = ['text/html', 'text/plain'].map((type) => clipboardData?.getData(type));
+    setFile({ is_loading: false, problem: '' });
+    if (html === '' && !isTooLong(plain)) return;
+    event.preventDefault();
+    const pasted = await textOfClipboard(html, plain);
+    if (refusalOf(pasted)) return setFile({ is_loading: false, problem: refusalOf(pasted) });
+    field.setRangeText(pasted, field.selectionStart, field.selectionEnd, 'end');
+    setText(field.value);
+  }
+
+  /** Its text follows what is already there. @param {File} chosen */
+  async function open(chosen) {
+    setFile({ is_loading: true, problem: '' });
+    try {
+      const more = await textOfDocument(i18n, chosen);
+      if (!refusalOf(more))
+        setText((old) => (old.trim() === '' || old === more ? more : `${old.trimEnd()}\n\n${more}`));
+      setFile({ is_loading: false, problem: refusalOf(more) });
+    } catch (error) {
+      setFile({ is_loading: false, problem: /** @type {Error} */ (error).message });
+    }
+  }
 
   async function add() {
-    const is_survey = state.workshop?.self_paced === true;
-    const first = after !== null && state.items[after] ? after : undefined;
+    for (const { key } of wanted) if (!ids.has(key)) ids.set(key, `${prefix}-${ids.size + 1}`);
+    const is_survey = state.workshop?.self_paced === true,
+      first = after !== null && state.items[after] ? after : undefined;
     /** @type {Act[]} */
     const additions = missing.map((item) => ({
       do: 'add',
-      what: definitionOfPasted(item, item.id, is_survey),
-      after: wanted[wanted.indexOf(item) - 1]?.id ?? first,
+      what: definitionOfPasted(item, ids.get(item.key), is_survey),
+      after: ids.get(wanted[wanted.indexOf(item) - 1]?.key) ?? first,
     }));
     await applyOrThrow(desk, additions);
-    desk.editor.select(wanted[0].id);
+    desk.editor.select(ids.get(wanted[0].key));
   }
 
   return (
@@ -69,69 +89,39 @@ function PasteAgenda({ after }) {
       title={t('add_pasted')}
       wide
       label={t('paste_add', { n: missing.length })}
-      off={missing.length === 0 || is_too_much || wanted.some(problemOf)}
+      off={missing.length === 0 || is_full || wanted.some(problemOf)}
       run={add}
+      footer={
+        <FileButton
+          act="open-agenda-file"
+          name="agenda-file"
+          label={t('paste_open')}
+          accept=".docx,.xlsx,.csv,.txt,.md,.html,.htm"
+          busy={file.is_loading}
+          onFile={open}
+        />
+      }
     >
       <div class="paste-agenda">
         <TextField
           label={t('paste_field')}
           name="agenda"
           hint={t('paste_hint')}
-          error={is_too_much && t('agenda_full', { most: ITEMS_MAX })}
+          error={file.problem || (!read && t('paste_too_much')) || (is_full && t('agenda_full', { most: ITEMS_MAX }))}
           placeholder={t('paste_example').split('|').join('\n')}
-          rows={13}
+          rows={15}
           autofocus
           value={text}
           onChange={setText}
+          onPaste={paste}
         />
-        <section class="field" aria-label={t('paste_understood')}>
-          <b>{t('paste_understood')}</b>
-          <ol class="paste-items stack gap-2">
-            {rows.map(({ item, key, choice }) => (
-              <Understood
-                key={key}
-                {...{ item, choice }}
-                onChange={(kind) => setChoices({ ...choices, [key]: kind })}
-              />
-            ))}
-          </ol>
-          {skipped.length > 0 && (
-            <Note data-fact="skipped" text={t('paste_skipped', { texts: joinFacts(...new Set(skipped)) })} />
-          )}
-        </section>
+        <AgendaPreview
+          items={items.length > 2 * ITEMS_MAX ? [] : items}
+          skipped={read?.skipped ?? []}
+          correct={(what, key, value) => setCorrections((old) => ({ ...old, [what]: { ...old[what], [key]: value } }))}
+          reversed={corrections.reversed}
+        />
       </div>
     </ConfirmDialog>
-  );
-}
-
-/** @param {{item: PastedItem, choice: Treatment, onChange: (choice: Treatment) => void}} props */
-function Understood({ item, choice, onChange }) {
-  const { t } = useDesk(),
-    problem = choice !== 'skip' && problemOf({ ...item, kind: choice });
-  const kinds = [...(item.options.length > 1 ? ['plurality', 'approval'] : []), 'words', 'slide', 'skip'];
-  return (
-    <li class="card" data-pasted={choice}>
-      <b>
-        <bdi>{item.title}</bdi>
-      </b>
-      <Select
-        class="input"
-        data-act="pasted-kind"
-        aria-label={t('paste_kind', { title: item.title })}
-        value={choice}
-        options={kinds.map((kind) => [kind, t(`paste_as_${kind}`)])}
-        onChange={(kind) => onChange(/** @type {Treatment} */ (kind))}
-      />
-      {item.options.length > 0 && (
-        <ul>
-          {item.options.map((option, at) => (
-            <li key={at} class="chip" dir="auto">
-              {option}
-            </li>
-          ))}
-        </ul>
-      )}
-      {problem && <p class="wrong">{t(problem)}</p>}
-    </li>
   );
 }

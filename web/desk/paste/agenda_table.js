@@ -1,53 +1,137 @@
-// A pasted agenda from a spreadsheet: a row for each question, a row for each option, or a column for each question.
-// Pure.
+// What one table of a document is: questions with their options, a timetable, a rating grid, or only a layout. Pure.
 
-import { isOptionLabel, isQuestion, isQuestionLabel, markOf } from './agenda_marks.js';
-import { rowsIn } from './cells.js';
+import { isFilled, isHeader, isMark } from './agenda_blocks.js';
+import { readLine, splitOptions } from './agenda_line.js';
+import { BOX, TIME, isOptionLabel, isQuestion, isQuestionLabel, markOf, mentionsSession } from './agenda_marks.js';
 
 /** @typedef {import('./agenda.js').Section} Section */
+/** @typedef {{sections: Section[], skipped: string[]}} Read */
 
-/** Keeps the line breaks of a cell, which `rowsIn` would turn into spaces. */
-const BREAK = '\u001f';
-
-/** With tabs between cells, also if it was CSV, and without the quotation marks around cells. @param {string} text */
-function withTabs(text) {
-  const delimiter = text.includes('\t') ? '\t' : csvDelimiter(text);
-  if (!delimiter) return '';
-  // A spreadsheet's clipboard quotes only the cells that need it, so other quotation marks belong to the text.
-  const is_file = delimiter !== '\t' || /"\t"/u.test(text);
-  return text.replace(
-    new RegExp(`(?:"((?:[^"]|"")*)"|([^${delimiter}\\r\\n]*))(${delimiter}|\\r\\n?|\\n|$)`, 'gu'),
-    (all, quoted, plain, end) => {
-      const is_text = quoted !== undefined && !is_file && !/["\t\r\n]/u.test(quoted);
-      const cell = is_text
-        ? `"${quoted}"`
-        : (plain ??
-          quoted
-            .trim()
-            .replace(/""/gu, '"')
-            .replace(/\t/gu, ' ')
-            .replace(/\s*[\r\n]\s*/gu, BREAK));
-      return all && cell + (end === delimiter ? '\t' : end);
-    },
+/** @param {string} cell */
+const oneLine = (cell) => cell.replace(/\n/gu, ' ');
+/** @param {string[]} row */
+const rowText = (row) => row.filter(isFilled).map(oneLine).join(' · ');
+/** @param {string} cell */
+const hasWords = (cell) => /\p{L}{2}/u.test(cell);
+/** Empty, or only a box, a tick or a dotted line. @param {string} [cell] */
+const isTickable = (cell = '') => /^[\s_.…✓✔xXoO•●-]*$/u.test(cell.replace(BOX, ''));
+/** @param {string} cell */
+const isTime = (cell) =>
+  TIME.test(cell) &&
+  !hasWords(
+    oneLine(cell)
+      .replace(TIME, '')
+      .replace(/[()\d\s]|min\w*/gu, ''),
   );
+
+/** A cell's text as it is. @param {string} text @returns {import('./agenda_line.js').Line} */
+const cellLine = (text) => ({ ...readLine('', 0), text, whole: text });
+
+/** @param {string} title @param {string[]} texts @param {Partial<Section>} [more] @returns {Section} */
+const sectionOf = (title, texts, more) => ({
+  ...{ head: cellLine(oneLine(markOf(title).rest || title)), lines: texts.map(cellLine), notes: [], hints: [] },
+  ...{ has_blank: false, is_row: true, ...more },
+});
+
+/** @param {string[][]} rows @returns {Read | null} */
+function readTimetable(rows) {
+  const timed = rows.filter((row) => row.some(isTime));
+  if (
+    timed.length < 2 ||
+    3 * timed.length < rows.length ||
+    2 * timed.filter((row) => row.some(isQuestion)).length > timed.length
+  )
+    return null;
+  const header = rows.slice(0, rows.indexOf(timed[0])).find((row) => row.filter(isFilled).length > 1) ?? [],
+    named = header.findIndex((cell) => mentionsSession(cell));
+  const sections = rows.flatMap((row) => {
+    const cell =
+      hasWords(row[named] ?? '') && !isTime(row[named]) ? named : row.findIndex((one) => hasWords(one) && !isTime(one));
+    if (row === header || cell < 0) return [];
+    const [title, ...details] = row[cell].split('\n'),
+      others = row.filter((one, at) => at !== cell && hasWords(one) && !isTime(one));
+    const times = [...new Set(row.filter(isTime).map(oneLine))].join(' – '),
+      lines = [times, ...details, ...others.flatMap((one) => one.split('\n'))].filter(Boolean);
+    return sectionOf(title, lines, { kind: 'slide' });
+  });
+  const isSession = (/** @type {string[]} */ row) => row !== header && row.some((one) => hasWords(one) && !isTime(one));
+  return {
+    sections,
+    skipped: rows.map((row) => rowText(isSession(row) ? row.filter((one) => !hasWords(one) && !isTime(one)) : row)),
+  };
 }
 
-/** A comma or semicolon that follows question marks, or a column heading. @param {string} text */
-function csvDelimiter(text) {
-  const lines = text.split(/[\r\n]+/u);
-  return [';', ','].find((sign) =>
-    lines.some((line) => {
-      const cells = line.split(sign).map((cell) => cell.replace(/"/gu, '').trim());
-      return isHeader(cells) || (cells.length > 2 && /[?؟]$/u.test(cells[0]));
-    }),
+/** Statements with one scale, which is in the headings or in every row. @param {string[][]} rows @returns {Read | null} */
+function readGrid(rows) {
+  const statementAt = (/** @type {string[]} */ row) => row.findIndex((cell) => hasWords(cell) && !isMark(cell));
+  const isPoint = (/** @type {string} */ cell) =>
+    isTickable(cell) || /^\p{Nd}{1,2}$/u.test(cell.replace(BOX, '').trim());
+  /** @param {string[]} row */
+  function isStatement(row) {
+    const at = statementAt(row),
+      [before, after] = [row.slice(0, Math.max(0, at)), row.slice(at + 1)];
+    return at >= 0 && (after.length > 1 ? after.every(isPoint) : before.length > 2 && before.every(isPoint));
+  }
+  const numbersOf = (/** @type {string[]} */ row) =>
+    row
+      .slice(statementAt(row) + 1)
+      .map((cell) => cell.replace(BOX, '').trim())
+      .filter((cell) => /^\p{Nd}+$/u.test(cell));
+  // A heading such as "Statement 1 2 3 4 5" looks like a row, unless the rows below have no numbers.
+  const first = rows.findIndex(
+    (row, at) =>
+      isStatement(row) &&
+      !(
+        numbersOf(row).length > 1 &&
+        rows[at + 1] &&
+        isStatement(rows[at + 1]) &&
+        numbersOf(rows[at + 1]).length === 0
+      ) &&
+      !(at === 0 && numbersOf(row).length === 0 && rows[1] && !isStatement(rows[1])),
   );
+  const statements = rows.slice(Math.max(0, first)).filter(isStatement);
+  if (first < 0 || 2 * statements.length < rows.length - first) return null;
+  // A question among others, whose options happen to be numbers.
+  if (first === 0 && rows.some((row) => !isStatement(row) && row.some(isQuestion))) return null;
+  // Subheadings begin in the column of the rows' numbers.
+  const column = statements.reduce(
+      (most, row) => Math.max(most, isMark(row[0]) || /^\p{Nd}+$/u.test(row[0]) ? statementAt(row) : 0),
+      statementAt(statements[0]),
+    ),
+    isScale = (/** @type {number} */ at) => (statements[0].length - column > 2 ? at > column : at < column);
+  const scaleOf = (/** @type {string[]} */ row) => row.filter((cell, at) => isScale(at) && cell !== '').map(oneLine);
+  const headers = rows.slice(0, first),
+    [header = []] = [...headers].sort(
+      (a, b) =>
+        scaleOf(b).length - scaleOf(a).length ||
+        Number(hasWords(scaleOf(b).join())) - Number(hasWords(scaleOf(a).join())),
+    );
+  const own = numbersOf(statements[0]),
+    scale = scaleOf(header).length >= Math.max(2, own.length) ? scaleOf(header) : own;
+  if (scale.length < 2) return null;
+  const skipped = headers.map((row) =>
+    rowText(row === header && scale !== own ? row.filter((_, at) => !isScale(at) && at !== column) : row),
+  );
+  const sections = [sectionOf(header[column] ?? '', [], { scale, takes_title: true })];
+  for (const row of rows.slice(first)) {
+    const last = sections[sections.length - 1],
+      text = row[statementAt(row)] ?? '';
+    const is_subheading = statementAt(row) < column && row.filter(isFilled).length === 1;
+    if (isStatement(row) && !is_subheading) last.lines.push(cellLine(oneLine(markOf(text).rest || text)));
+    else if (row.filter(isFilled).length === 1 || scaleOf(row).join() === scale.join())
+      sections.push({ ...sectionOf('', [], { scale }), head: cellLine(oneLine(text)) });
+    else skipped.push(rowText(row));
+  }
+  skipped.push(...sections.filter(({ lines }) => lines.length === 0).map(({ head }) => head.text));
+  return { sections: sections.filter(({ lines }) => lines.length > 0), skipped };
 }
 
-/** @param {string[]} cells */
-const isHeader = (cells) => cells.some(isQuestionLabel) && cells.some(isOptionLabel);
-const isFilled = (/** @type {string} */ cell) => cell !== '';
-/** Word puts a tab after a list's number or bullet. @param {string} cell */
-const isMark = (cell) => cell !== '' && markOf(`${cell}\tx`).rest === 'x';
+/** The one in which most rows have a question mark, or else the first with words. @param {string[][]} rows */
+function questionColumn(rows) {
+  const first = rows.reduce((least, row) => Math.min(least, row.findIndex(isFilled)), Infinity),
+    asking = rows[0].findIndex((_, at) => 2 * rows.filter((row) => isQuestion(row[at] ?? '')).length > rows.length);
+  return asking < 0 ? first : asking;
+}
 
 /** @param {string[]} row @returns {string[]} */
 function withoutMark(row) {
@@ -57,55 +141,88 @@ function withoutMark(row) {
     : row;
 }
 
-/** The one in which most rows have a question mark, or else the first. @param {string[][]} rows */
-function questionColumn(rows) {
-  const first = Math.min(...rows.map((row) => row.findIndex(isFilled))),
-    asking = rows[0].findIndex((_, at) => 2 * rows.filter((row) => isQuestion(row[at] ?? '')).length > rows.length);
-  return asking < 0 ? first : asking;
+/** @param {string[][]} rows @param {string[]} titles the row that has the questions @returns {Read} */
+function byColumns(rows, titles) {
+  const top = rows.indexOf(titles);
+  const sections = titles
+    .map((_, at) => rows.slice(top).map((row) => oneLine(row[at] ?? '')))
+    .filter(([title]) => title !== '')
+    .map(([title, ...lines]) => sectionOf(title, lines.filter(isFilled)));
+  return { sections, skipped: rows.slice(0, top).map(rowText) };
 }
 
-/** @param {string} text @returns {{sections: Section[], skipped: string[]} | null} null if it is not a table */
-export function sectionsOfTable(text) {
-  const all = rowsIn(withTabs(text)),
-    header_at = all.findIndex(isHeader),
+/** A row for each question, a row for each option, or a column for each question. @param {string[][]} all @returns {Read | null} */
+function readQuestions(all) {
+  const header_at = all.findIndex(isHeader),
     header = all[header_at];
   const rows = all.slice(header_at + 1).map((row) => (header ? row : withoutMark(row))),
-    wide = rows.filter((row) => row.filter(isFilled).length > 1);
-  // A stray tab in a list does not make it a table, nor does a time before each heading.
-  if (!header && (wide.length === 0 || !wide.some((row) => row.filter(isFilled).length > 2 || row.some(isQuestion))))
-    return null;
-  const skipped = all.slice(0, header_at + 1).map((row) => row.filter(isFilled).join(' · '));
-  const first = header ? header.findIndex(isQuestionLabel) : questionColumn(wide);
+    wide = rows.filter((row) => row.filter((cell) => !isTickable(cell)).length > 1);
+  if (!header && wide.length === 0) return null;
+  const skipped = all.slice(0, header_at + 1).map(rowText),
+    first = header ? header.findIndex(isQuestionLabel) : questionColumn(wide);
   if (!header && wide[0].filter(isFilled).every(isQuestion)) return byColumns(rows, wide[0]);
-
-  const is_last =
-    !header &&
-    wide.every((row) => !row.slice(first + 1).some(isFilled)) &&
-    wide.some((row) => row.filter(isFilled).length > 2);
+  const is_last = !header && wide.every((row) => !row.slice(first + 1).some(isFilled));
+  const isOption = (/** @type {number} */ at) =>
+    header?.[at] ? isOptionLabel(header[at]) : at > first || (is_last && at < first);
   /** @type {Section[]} */
   const sections = [];
   for (const row of rows) {
-    const isOption = (/** @type {number} */ at) =>
-      header?.[at] ? isOptionLabel(header[at]) : at > first || (is_last && at < first);
-    const cell = row[first] ?? '',
-      title = (markOf(cell).rest || cell).split(BREAK).join(' '),
-      lines = row.filter((one, at) => one !== '' && isOption(at)).map((one) => one.split(BREAK).join('\n')),
+    const cells = row.filter((cell, at) => isOption(at) && !isTickable(cell));
+    const texts = cells.flatMap(
+      (cell) => (cells.length === 1 && splitOptions(oneLine(cell))?.options) || cell.replace(BOX, '').trim(),
+    );
+    const section = sectionOf(row[first] ?? '', texts, {
+        has_blank: texts.length === 0 && row.length > first + 1 && !header,
+      }),
+      title = section.head.text,
       last = sections[sections.length - 1];
-    const others = row.filter((one, at) => at !== first && one !== '' && !isOption(at) && !isMark(one));
-    skipped.push(...others, ...(title === '' && !last ? lines : []));
-    if (title === '' || (title === last?.title && lines.length === 1)) last?.lines.push(...lines);
-    else sections.push({ title, lines, is_row: true });
+    skipped.push(
+      ...row.filter((cell, at) => at !== first && cell !== '' && !isOption(at) && !isMark(cell)).map(oneLine),
+    );
+    if (title === '' && !last) skipped.push(...texts);
+    else if (title === '' || (title === last?.head.text && texts.length === 1)) last.lines.push(...section.lines);
+    else sections.push(section);
   }
-  return { sections, skipped: skipped.map((one) => one.split(BREAK).join(' ')) };
+  return { sections, skipped };
 }
 
-/** @param {string[][]} rows @param {string[]} titles the row that has the questions */
-function byColumns(rows, titles) {
-  const top = rows.indexOf(titles),
-    column = (/** @type {number} */ at) => rows.slice(top).map((row) => (row[at] ?? '').split(BREAK).join(' '));
-  const sections = titles
-    .map((_, at) => column(at))
-    .filter(([title]) => title !== '')
-    .map(([title, ...lines]) => ({ title: markOf(title).rest || title, lines: lines.filter(isFilled) }));
-  return { sections, skipped: rows.slice(0, top).flat().filter(isFilled) };
+/**
+ * Answers with a cell to tick beside each, or in one row, below the question that they answer.
+ * @param {string[][]} rows @returns {Read | null}
+ */
+function readAnswers(rows) {
+  const textsOf = (/** @type {string[]} */ row) => withoutMark(row).filter((cell) => !isTickable(cell));
+  const has_heading =
+      rows.length > 2 &&
+      isTickable(rows[0][0]) &&
+      rows.slice(1).every((row) => !isTickable(row[0]) && isTickable(row[1])),
+    body = rows.slice(Number(has_heading)),
+    texts = body.flatMap(textsOf);
+  const alternates = body.every(
+    (row) => textsOf(row).length <= Math.ceil(row.length / 2) || textsOf(row).every((cell) => cell.search(BOX) >= 0),
+  );
+  const is_one_row = body.filter((row) => textsOf(row).length > 0).length === 1;
+  if (
+    texts.length < 2 ||
+    !(alternates || is_one_row) ||
+    2 * texts.filter((cell) => isQuestion(cell) || cell.endsWith(':')).length >= texts.length ||
+    isQuestion(texts[0])
+  )
+    return null;
+  const options = texts.map((cell) => oneLine(cell.replace(BOX, '')).trim());
+  // A column such as "True/False" is filled in for each row.
+  const kind = has_heading && rowText(rows[0]).includes('/') ? 'approval' : undefined;
+  return {
+    sections: [sectionOf('', options, { takes_title: true, kind })],
+    skipped: has_heading ? [rowText(rows[0])] : [],
+  };
+}
+
+/**
+ * @param {string[][]} rows @param {boolean} has_question whether the line above waits for its answers
+ * @returns {Read | null} null if the table only lays out text
+ */
+export function readTable(rows, has_question) {
+  if (rows.some(isHeader) && rows.find(isHeader)?.filter(isFilled).length !== 2) return readQuestions(rows);
+  return readTimetable(rows) ?? readGrid(rows) ?? (has_question ? readAnswers(rows) : null) ?? readQuestions(rows);
 }

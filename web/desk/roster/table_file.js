@@ -1,10 +1,10 @@
 // Reads a participant list as people save it (XLSX, CSV in any usual encoding, or pasted cells) into rows of text.
 
-import { unzipSync, zipSync } from 'fflate';
 import Papa from 'papaparse';
 import readXlsx from 'read-excel-file/universal';
 
 import { decodeText, detectEncoding } from '../../shared/text_input.js';
+import { storedArchive, xmlParts } from '../files/office_archive.js';
 import { trimmed } from '../paste/cells.js';
 import { findHeader } from './columns.js';
 import { shownSheet } from './shown_sheet.js';
@@ -17,22 +17,27 @@ import { worksheetLayouts } from './workbook_layout.js';
  * @property {boolean} [hidden]
  * @property {Map<number, import('./shown_sheet.js').RowMarks>} [marks] by row, from 0
  */
-/** @typedef {{encoding?: string, delimiter?: string}} TextChoices */
+/** @typedef {{encoding?: string, delimiter?: string, keeps_lines?: boolean}} TextChoices */
 /** @typedef {{sheets: Sheet[]} & TextChoices} Table `encoding` is set only if it was not Unicode, and `delimiter` only for text */
 /** @typedef {{problem: 'too_big' | 'not_xlsx' | 'damaged' | 'not_a_table' | 'empty' | 'quotes', row?: number}} Unreadable */
 
 export const FILE_BYTES_MAX = 5_000_000;
-const UNPACKED_BYTES_MAX = 20_000_000;
 export const DELIMITERS = ['\t', ';', ',', '|', '\u061b', '\u060c'];
 export const ENCODINGS = ['windows-1256', 'windows-1252'];
 
-/** A number that is too large for its date format is shown as in a spreadsheet. @param {Date} date */
-const dayText = (date) => (date.getUTCFullYear() <= 9999 ? date.toISOString().slice(0, 10) : '####');
+/** A time of day has no date. A number that is too large for its date format is shown as in a spreadsheet. @param {Date} date */
+function dateText(date) {
+  if (date.getUTCFullYear() < 1900) return new Date(date.getTime() + 30_000).toISOString().slice(11, 16);
+  return date.getUTCFullYear() <= 9999 ? date.toISOString().slice(0, 10) : '####';
+}
 
-/** @param {unknown} value */
-function cellText(value) {
-  const text = value instanceof Date ? dayText(value) : String(value ?? '');
-  return trimmed(text.replace(/[\s\p{Cc}]+/gu, ' ').replace(/[\u202a-\u202e\u2066-\u2069]/gu, '')).normalize('NFC');
+/** @param {unknown} value @param {boolean} [keeps_lines] */
+function cellText(value, keeps_lines) {
+  const text = value instanceof Date ? dateText(value) : String(value ?? '');
+  const lines = (keeps_lines ? text.split(/\r\n?|\n/u) : [text]).map((line) =>
+    trimmed(line.replace(/[\s\p{Cc}]+/gu, ' ').replace(/[\u202a-\u202e\u2066-\u2069]/gu, '')),
+  );
+  return lines.join('\n').trim().normalize('NFC');
 }
 
 /** @param {string[]} row */
@@ -41,23 +46,18 @@ export const isFilled = (row) => row.some((cell) => cell !== '');
 /** @param {Uint8Array} bytes @param {number[]} signature */
 const startsWith = (bytes, signature) => signature.every((byte, at) => bytes[at] === byte);
 
-/** @param {Uint8Array} bytes @returns {Promise<Table | Unreadable>} */
-async function readWorkbook(bytes) {
-  let unpacked = 0;
+/** @param {Uint8Array} bytes @param {TextChoices} choices @returns {Promise<Table | Unreadable>} */
+async function readWorkbook(bytes, { keeps_lines }) {
   try {
-    const parts = unzipSync(bytes, {
-      filter: ({ name, originalSize }) =>
-        /\.(xml|rels)$/.test(name) && (unpacked += originalSize) <= UNPACKED_BYTES_MAX,
-    });
-    if (unpacked > UNPACKED_BYTES_MAX) return { problem: 'too_big' };
+    const parts = xmlParts(bytes);
+    if (!parts) return { problem: 'too_big' };
     if (!parts['xl/workbook.xml']) return { problem: 'not_xlsx' };
-    // Stored without compression, because the library would inflate large parts in a worker that the page's policy forbids.
-    const stored = /** @type {ArrayBuffer} */ (zipSync(parts, { level: 0 }).buffer);
+    const stored = storedArchive(parts);
     const layouts = worksheetLayouts(parts),
       options = { parseNumber: String, sheets: layouts.map(({ number }) => number) };
     const sheets = (await readXlsx(stored, options))
       .map(({ sheet, data }, at) => {
-        const values = data.map((row) => row.map(cellText));
+        const values = data.map((row) => row.map((cell) => cellText(cell, keeps_lines)));
         return { name: sheet, hidden: layouts[at].hidden, ...shownSheet(values, layouts[at]) };
       })
       .filter(({ rows }) => rows.some(isFilled));
@@ -75,10 +75,10 @@ function guessEncoding(bytes) {
   return mixed > arabic ? 'windows-1252' : 'windows-1256';
 }
 
-/** @param {string} text @param {string} delimiter */
-function parse(text, delimiter) {
+/** @param {string} text @param {string} delimiter @param {boolean} [keeps_lines] */
+function parse(text, delimiter, keeps_lines) {
   const { data, errors } = Papa.parse(text, { delimiter, newline: '\n' });
-  return { rows: data.map((row) => row.map(cellText)), errors };
+  return { rows: data.map((row) => row.map((cell) => cellText(cell, keeps_lines))), errors };
 }
 
 /** The one that reveals the most headings, or else the one that splits most rows alike. @param {string} text */
@@ -99,23 +99,31 @@ function guessDelimiter(text) {
 export function readText(whole, choices = {}) {
   const [, declared, text] = /^(?:"?sep=([^\n])"?[^\n]*)?([^]*)$/iu.exec(whole.replace(/\r\n?/g, '\n')) ?? [];
   const delimiter = choices.delimiter ?? declared ?? guessDelimiter(text),
-    { rows, errors } = parse(text, delimiter);
+    { rows, errors } = parse(text, delimiter, choices.keeps_lines);
   // A stray quotation mark would swallow the rows that follow it.
   if (errors.length > 0) return { problem: 'quotes', row: (errors[0].row ?? 0) + 1 };
   return rows.some(isFilled) ? { sheets: [{ name: '', rows }], delimiter } : { problem: 'empty' };
 }
 
-/** @param {Uint8Array} bytes @param {TextChoices} [choices] @returns {Promise<Table | Unreadable>} */
-export async function readTableFile(bytes, choices = {}) {
-  if (bytes.length > FILE_BYTES_MAX) return { problem: 'too_big' };
-  if (startsWith(bytes, [0x50, 0x4b, 0x03, 0x04])) return readWorkbook(bytes);
+/** @param {Uint8Array} bytes @param {string} [chosen] the encoding, if it is not Unicode @returns {{text: string, encoding?: string} | Unreadable} */
+export function decodeAnyText(bytes, chosen) {
   if (startsWith(bytes, [0xd0, 0xcf, 0x11, 0xe0])) return { problem: 'not_xlsx' }; // .xls, or a workbook with a password
   if (startsWith(bytes, [0x25, 0x50, 0x44, 0x46])) return { problem: 'not_a_table' }; // a PDF can be all text
   const unicode = decodeText(bytes);
-  if ('text' in unicode) return readText(unicode.text, choices);
+  if ('text' in unicode) return { text: unicode.text };
   if (detectEncoding(bytes) !== 'utf-8' || startsWith(bytes, [0xef, 0xbb, 0xbf])) return { problem: 'damaged' };
   if (bytes.includes(0)) return { problem: 'not_a_table' };
-  const encoding = choices.encoding ?? guessEncoding(bytes),
-    table = readText(new TextDecoder(encoding).decode(bytes), choices);
-  return 'problem' in table ? table : { ...table, encoding };
+  const encoding = chosen ?? guessEncoding(bytes);
+  return { text: new TextDecoder(encoding).decode(bytes), encoding };
+}
+
+/** @param {Uint8Array} bytes @param {TextChoices} [choices] @returns {Promise<Table | Unreadable>} */
+export async function readTableFile(bytes, choices = {}) {
+  if (bytes.length > FILE_BYTES_MAX) return { problem: 'too_big' };
+  if (startsWith(bytes, [0x50, 0x4b, 0x03, 0x04])) return readWorkbook(bytes, choices);
+  const decoded = decodeAnyText(bytes, choices.encoding);
+  if ('problem' in decoded) return decoded;
+  const { text, encoding } = decoded,
+    table = readText(text, choices);
+  return 'problem' in table || !encoding ? table : { ...table, encoding };
 }

@@ -1,8 +1,7 @@
 // What an XLSX workbook shows besides its cell values: which sheets hold cells, and what is hidden, merged, crossed out
 // or an error. read-excel-file reports none of it. Pure.
 
-import { strFromU8 } from 'fflate';
-import { Parser } from 'saxen';
+import { scanXml } from '../files/xml.js';
 
 /** @typedef {Record<string, Uint8Array>} Parts the workbook's files, by path */
 /** @typedef {{row: number, column: number}} Place both from 0 */
@@ -16,27 +15,8 @@ import { Parser } from 'saxen';
  * @property {(Place & {text: string})[]} errors
  */
 
-/** @param {string} name */
-const withoutPrefix = (name) => name.slice(name.indexOf(':') + 1);
-
 /** @param {string | undefined} value */
 const isTrue = (value) => value === '1' || value === 'true';
-
-/**
- * @param {Uint8Array | undefined} xml
- * @param {(name: string, attributes: Record<string, string>) => void} onTag names are without their namespace prefix
- * @param {(text: string) => void} [onText]
- */
-function scan(xml, onTag, onText = () => {}) {
-  if (!xml) return;
-  const parser = new Parser();
-  parser.on('openTag', (name, attributes, decode) => {
-    const pairs = Object.entries(attributes()).map(([key, value]) => [withoutPrefix(key), decode(value)]);
-    onTag(withoutPrefix(name), Object.fromEntries(pairs));
-  });
-  parser.on('text', onText);
-  parser.parse(strFromU8(xml));
-}
 
 /** @param {string} address such as "B7" @returns {Place} */
 function placeOf(address = '') {
@@ -52,7 +32,7 @@ function struckStyles(xml) {
   /** @type {boolean[]} */
   const styles = [];
   let section = '';
-  scan(xml, (name, { val = '1', fontId = '0' }) => {
+  scanXml(xml, (name, { val = '1', fontId = '0' }) => {
     if (['fonts', 'cellStyleXfs', 'cellXfs', 'dxfs'].includes(name)) section = name;
     else if (section === 'fonts' && name === 'font') fonts.push(false);
     else if (section === 'fonts' && name === 'strike') fonts[fonts.length - 1] = isTrue(val);
@@ -69,7 +49,7 @@ function cellLayout(xml, struck_styles) {
   let tag = '';
   /** @type {Place | null} */
   let error = null;
-  scan(
+  scanXml(
     xml,
     (name, { r, s, t, hidden, ht, ref = '' }) => {
       tag = name;
@@ -97,7 +77,7 @@ export function worksheetLayouts(parts) {
   const worksheets = new Map();
   /** @type {boolean[]} */
   let struck_styles = [];
-  scan(parts['xl/_rels/workbook.xml.rels'], (_, { Id, Type = '', Target = '' }) => {
+  scanXml(parts['xl/_rels/workbook.xml.rels'], (_, { Id, Type = '', Target = '' }) => {
     const xml = parts[Target.startsWith('/') ? Target.slice(1) : `xl/${Target}`];
     if (Type.endsWith('/worksheet')) worksheets.set(Id, xml);
     if (Type.endsWith('/styles')) struck_styles = struckStyles(xml);
@@ -105,7 +85,7 @@ export function worksheetLayouts(parts) {
   /** @type {SheetLayout[]} */
   const layouts = [];
   let number = 0;
-  scan(parts['xl/workbook.xml'], (tag, { name, id, state = 'visible' }) => {
+  scanXml(parts['xl/workbook.xml'], (tag, { name, id, state = 'visible' }) => {
     if (tag !== 'sheet' || !name) return;
     number += 1;
     if (!worksheets.has(id)) return;

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { definitionOfPasted, readAgenda } from '../../desk/paste/agenda.js';
+import { readAgenda } from '../../desk/paste/agenda.js';
+import { definitionOfPasted } from '../../desk/paste/pasted_items.js';
 
 /** @param {string} text each item as "kind: title | option | …" */
 const read = (text) =>
@@ -111,9 +112,8 @@ test('what is left out is reported', () => {
     'No.\tType\tQuestion\tOption A\tOption B\tOption C',
     '1\tPoll\tWhere?\tHall\tOnline\thall',
   );
-  assert.deepEqual(read(text), [TWO[0]]);
+  assert.deepEqual(read(text), ['slide: Sample plan', TWO[0]]);
   assert.deepEqual(readAgenda(text).skipped, [
-    'Sample plan',
     'No. · Type · Question · Option A · Option B · Option C',
     'Poll',
     'hall',

@@ -3,7 +3,8 @@ import { test } from 'node:test';
 
 import { definitionOf } from '../../desk/editor/item_definition.js';
 import { purposeFields, purposeIn, purposesFor } from '../../desk/editor/purpose.js';
-import { definitionOfPasted, readAgenda } from '../../desk/paste/agenda.js';
+import { readAgenda } from '../../desk/paste/agenda.js';
+import { definitionOfPasted } from '../../desk/paste/pasted_items.js';
 import { build, createDraft, withOptionIds, withValue } from '../../desk/prepare/item_draft.js';
 import { newVote, pasteOptions, withMethod } from '../../desk/prepare/paste_options.js';
 

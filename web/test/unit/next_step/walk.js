@@ -12,21 +12,13 @@ import { itemsBeforeQuickQuestion, updateKey } from '../../../desk/present/next_
 import { isWaitingForOptions } from '../../../desk/state/steps.js';
 import { currentItem, firstUi, isCarrying, selecting } from '../../../desk/state/ui.js';
 import { itemsInOrder, tallyOf } from '../../../shared/store.js';
+import { seeded } from '../seeded.js';
 
 export const VOTERS = 4;
 /** Each walk goes to the end this often, from a new state each time. */
 export const STATES_PER_WALK = 5;
 const PRESSES_MAX = 200;
 const IDEAS = ['lab', 'school', 'brand', 'store', 'fair', 'bank'];
-
-function seeded(seed) {
-  let state = Math.imul(seed + 1, 0x9e3779b1);
-  const below = (n) => {
-    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
-    return Math.floor((state / 2 ** 32) * n);
-  };
-  return { below, chance: (percent) => below(100) < percent, oneOf: (list) => list[below(list.length)] };
-}
 
 const vote = (id, method, more) => ({ id, kind: 'vote', title: id, method, ...more });
 const optionsOf = (ids) => ids.map((id) => ({ id, text: id }));
