@@ -3,9 +3,19 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { docxOf, paragraph } from '../../web/test/unit/word_files.js';
 import { violations } from './room/axe.mjs';
-import { cellOf, fillsCell, makesCleanStart, opensInPrepare, seesFindings } from './room/before_the_day.mjs';
-import { choosesInAddMenu } from './room/editor.mjs';
+import {
+  cellOf,
+  downloadsSheet,
+  fillsCell,
+  makesCleanStart,
+  opensInPrepare,
+  returnsSheet,
+  savesSheet,
+  seesFindings,
+} from './room/before_the_day.mjs';
+import { choosesInAddMenu, pastes } from './room/editor.mjs';
 import { Desk, Phone, Stage } from './room/people.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
 
@@ -70,8 +80,70 @@ inEachEngine(
       await seesCount(desk, '.thumb', 1);
     });
 
-    test('the room reads a changed text until its translation is updated or confirmed', async (t) => {
+    test('a Word file and the clipboard’s HTML are read, and their items split and joined', async (t) => {
       const { running, desk } = await open(t, agendaOf(poll));
+      const opens = (buffer) =>
+        desk.page.raw.setInputFiles('[data-field="agenda-file"]', {
+          name: 'a.docx',
+          mimeType: 'application/zip',
+          buffer,
+        });
+      await choosesInAddMenu(desk, 'paste-agenda');
+      await opens(Buffer.alloc(26e6));
+      await seesText(desk, 'The file is too big');
+      await pastes(
+        desk,
+        '[data-field="agenda"]',
+        '<h2>Why?</h2><h2>Cost</h2><h2>Time</h2><img src="/x" onerror="document.body.remove()">',
+      );
+      await seesCount(desk, '[data-pasted]', 3);
+      await opens(
+        Buffer.from(
+          docxOf(
+            paragraph('Where?', 0),
+            ...['Hall', 'Online', 'Days', 'Monday', 'Friday'].map((text) => paragraph(text, 1)),
+          ),
+        ),
+      );
+      await seesCount(desk, '[data-pasted]', 4);
+      await desk.click('[data-act="split-pasted"] >> text=Days');
+      for (const count of [4, 3]) {
+        await desk.click('[data-pasted]:nth-child(2) [data-act="join-pasted"]');
+        await seesCount(desk, '[data-pasted]', count);
+      }
+      await desk.click('[data-act="paste-agenda-sure"]');
+      await seesCount(desk, 'dialog[open]', 0);
+      assert.deepEqual(
+        (await saved(running)).items
+          .slice(1)
+          .map(({ title, options }) => [title, ...options.map(({ text }) => text)].join()),
+        ['Why?,Cost,Time', 'Where?,Hall,Online', 'Days,Monday,Friday'],
+      );
+    });
+
+    test('a returned spreadsheet is saved as one undo step, except for a row that changed meanwhile', async (t) => {
+      const { running, desk } = await open(t, agendaOf(poll)),
+        english = async () => (await saved(running)).items[0].options.map(({ text }) => text.en);
+      await opensInPrepare(desk, 'translations');
+      const rows = await downloadsSheet(desk);
+      await fillsCell(desk, cellOf('poll', 'options/a/text', 'en'), 'Theatre');
+      await returnsSheet(
+        desk,
+        rows.map((row) => row.map((cell) => ({ Indoors: 'Stage', Garden: '=Park' })[cell] ?? cell)),
+      );
+      await seesCount(desk, '[data-change="meanwhile"]', 1);
+      assert.deepEqual(await violations(desk.page), []);
+      await savesSheet(desk);
+      assert.deepEqual(await english(), ['Theatre', '=Park']);
+      await desk.click('[data-act="done"]');
+      await desk.click('[data-act="undo"]');
+      await desk.sees('it can be redone', () => !document.querySelector('[data-act="redo"]').disabled);
+      assert.deepEqual(await english(), ['Theatre', 'Garden']);
+    });
+
+    test('the room reads a changed original until its translation is updated or confirmed', async (t) => {
+      const originals = { title: 'en', 'options/a/text': 'en' },
+        { running, desk } = await open(t, agendaOf({ ...poll, originals }));
       await opensInPrepare(desk, 'translations');
       await fillsCell(desk, cellOf('poll', 'title', 'en'), 'When do we meet?');
       await desk.page.raw.fill(`${cellOf('poll', 'options/a/text', 'en')} textarea`, 'Inside');

@@ -84,12 +84,12 @@ inEachEngine(
 
     test('a sentence reaches the preview, is a few log entries and one undo step, and outdates its translations', async (t) => {
       const { running, desk } = await open(t);
-      const sentence = 'Where should we hold the next meeting?';
+      const sentence = 'أين نعقد اجتماعنا القادم في الربيع؟';
       await editsItem(desk, 'one');
       await desk.page.raw.fill(QUESTION, '');
       await desk.page.raw.keyboard.type(sentence);
       await seesInPreview(desk, sentence);
-      await hasSaved('a pause saves it', running, 'one', ({ title }) => title.en === sentence);
+      await hasSaved('a pause saves it', running, 'one', ({ title }) => title.ar === sentence);
       const replaced = (await running.log('jsonl')).split('\n').filter((line) => line.includes('"replace"'));
       assert.ok(replaced.length <= 4, `${replaced.length} entries for ${sentence.length} keys`);
       await desk.sees('the badge', () =>
@@ -98,12 +98,12 @@ inEachEngine(
       await desk.click('[data-act="edit-in-fr"]');
       await desk.page.type(QUESTION, 'Où ?');
       await saves(desk);
-      assert.deepEqual((await savedItem(running, 'one')).title, { en: sentence, fr: 'Où ?' });
+      assert.deepEqual((await savedItem(running, 'one')).title, { ar: sentence, fr: 'Où ?' });
       for (const key of ['Control+z', 'Control+z', 'Control+y', 'Control+Shift+z', 'Control+z', 'Control+z'])
         await desk.page.press(key);
       await seesSaveStatus(desk, 'saved');
       assert.deepEqual((await savedItem(running, 'one')).title, agenda().items[1].title);
-      assert.deepEqual(await valuesOf(desk, QUESTION), [agenda().items[1].title.fr]);
+      assert.deepEqual(await valuesOf(desk, QUESTION), [agenda().items[1].title.ar], 'Undo shows what it changed');
     });
 
     test('a half-written vote stays a marked draft over a reload, and typing outlives a lost connection', async (t) => {
@@ -218,15 +218,15 @@ inEachEngine(
         'dialog [data-option="lab"][data-lang="en"]',
         'Testing Laboratory (ISO 17025) for leather',
       );
-      await desk.page.raw.fill('dialog [data-option="design"][data-lang="en"]', 'Something else');
+      await desk.page.raw.fill('dialog [data-option="design"][data-lang="ar"]', 'شيء آخر');
       await desk.sees('it warns', () => !!document.querySelector('dialog .draft-notice'));
       assert.deepEqual(await violations(desk.page), []);
       await savesDialog(desk);
       const { options } = await savedItem(running, 'one');
       assert.deepEqual(
         options.map(({ text }) => Object.keys(text).join()),
-        ['ar,en,fr', 'en'],
-        'a corrected spelling outdates nothing',
+        ['ar,en,fr', 'ar'],
+        'only a changed original outdates translations',
       );
       await desk.click('[data-act="discard"]');
       await seesSaveStatus(desk, 'saved');

@@ -15,7 +15,8 @@ const text = (en) => ({ en, ar: `نموذج ${en}` });
 const image = imageOf(jpeg(1), jpeg(2), { alt: text('Image') });
 const png_head = Buffer.from('\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\0\x10\0\0\0\x10'.padEnd(100, '\0'), 'latin1');
 const outdated = { title: { fr: 'Ancien titre' } };
-const texts = { title: text('Title'), note: text('Note'), speaker_note: text('Speaker'), outdated };
+const originals = { title: 'en' };
+const texts = { title: text('Title'), note: text('Note'), speaker_note: text('Speaker'), outdated, originals };
 const line = (id) => [{ id, text: text(id) }];
 const counted = { secrecy: 'named', results: 'hidden' };
 
@@ -24,6 +25,7 @@ const workshop = {
   sawt: 1,
   title: text('Sample'),
   outdated,
+  originals,
   languages: ['ar', 'en'],
   groups: [{ id: 'makers', name: text('Makers'), weight: '3/2' }],
   settings: { digits: 'arab', group_limit: 3, group_required: false, long_code: true, admission: 'cards' },

@@ -13,7 +13,7 @@ test('phones and exports get the changed text, also when it is not in the main l
   const server = await Server.start(agendaOf([poll]));
   t.after(() => server.stop());
   const desk = await Facilitator.open(server);
-  const what = markOutdated(poll, { ...poll, title: { ...poll.title, fr: 'Nouvelle question' } });
+  const what = markOutdated(poll, { ...poll, title: { ...poll.title, fr: 'Nouvelle question' } }, ['fr', 'en']);
   await desk.act('replace', { item: 'poll', what });
   await desk.act('open', { item: 'poll' });
   const voter = await connect(server, { lang: 'en', compact: true });
@@ -34,4 +34,27 @@ test('phones and exports get the changed text, also when it is not in the main l
   );
   await desk.act('amend', { item: 'poll', text, what: { outdated: {} } });
   assert.equal(await outdated(), undefined);
+});
+
+test('the workshop’s translations reach documents and the console only, and need log version 6', async (t) => {
+  const server = await Server.start(
+    agendaOf([vote('ideas', 'words', { options: undefined })], { languages: ['ar', 'en'] }),
+  );
+  t.after(() => server.stop());
+  const desk = await Facilitator.open(server);
+  await desk.act('open', { item: 'ideas' });
+  await (await connect(server, { lang: 'ar' })).cast('ideas', { texts: ['مختبر'] });
+  await desk.act('close', { item: 'ideas' });
+  const translate = (translations) => desk.act('agenda', { what: { translations } });
+  await translate({ مختبر: { en: '<Laboratory>' } });
+  await translate({ آخر: { en: 'Another' } });
+  await assert.rejects(translate({ مختبر: 'Lab' }), /translations/);
+
+  assert.match(await server.read('report.html?lang=en'), /&lt;Laboratory&gt;/);
+  assert.match(await server.read('log.jsonl'), /"type":"format","version":6\}\n[^\n]*"type":"agenda"/);
+  const voter = await connect(server, { lang: 'en' });
+  for (const text of [JSON.stringify(voter.welcome), await server.read('agenda.json')])
+    assert.doesNotMatch(text, /Laboratory/);
+  await translate({ مختبر: {} });
+  assert.deepEqual((await Facilitator.open(server)).welcome.workshop.translations, { آخر: { en: 'Another' } });
 });

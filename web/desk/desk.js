@@ -13,7 +13,8 @@
 //                 mode-NAME, select, quick-question, method-NAME, save, save-open, edit, amend, ask-again, make-anonymous;
 //                 Prepare: add, add-KIND (first-add-KIND in an empty agenda), paste-agenda, undo, redo, duplicate-item, remove, remove-sure,
 //                 setting-NAME, results-NAME, option-details, toggle-shuffle, toggle-plain, discard, preview-projector, preview-phone,
-//                 edit-in-LANG, translations, confirm-translation, checklist, clean-start;
+//                 edit-in-LANG, translations, confirm-translation, same-meaning, make-original, save-translations, open-translations,
+//                 open-agenda-file, pasted-kind, split-pasted, join-pasted, reverse-scale, checklist, clean-start;
 //                 Results: download-FORMAT, chart-png, chart-svg, chart-copy; cut-all, cut-groups, round-NUMBER, show-round, sort, privacy;
 //                 addresses, copy-PAGE, visit-PAGE, open-stage, open-records, language, theme, full, keys, toggle-singles, dismiss, pane-NAME;
 //                 door-lock, door-unlock, late, late-sure, late-back, cover (with data-word), uncover, undo-cover;

@@ -109,6 +109,7 @@ export const BYE = 'bye';
  * @property {T} [note]
  * @property {T} [speaker_note] (facilitator, organiser)
  * @property {Outdated} [outdated] (facilitator, organiser)
+ * @property {Record<string, string>} [originals] (facilitator, organiser) each text's original language, by path
  * @property {Image} [image] of a slide
  * @property {string} [deck] the deck that a slide is a page of
  * @property {number} [questions] a Q&A slide: how many questions the clicker steps through
@@ -185,6 +186,8 @@ export const BYE = 'bye';
  * @property {'open'|'cards'} [admission]
  * @property {Letterhead} [letterhead] (facilitator, organiser)
  * @property {Outdated} [outdated] (facilitator, organiser)
+ * @property {Record<string, string>} [originals] (facilitator, organiser) each text's original language, by path
+ * @property {Record<string, Record<string, string>>} [translations] (facilitator, organiser) for documents, by wording and language
  * @property {BallotForm[]} [ballots] of all votes of the agenda, also of those that were not shown yet
  * @property {Digits} digits
  * @property {Item[]} items

@@ -80,6 +80,7 @@ export async function agendaOf(scenario, random, draw) {
       kind: 'slide',
       title: { ar: 'أسئلتكم', en: 'Questions' },
       outdated: { title: { fr: 'Ancien titre' } },
+      originals: { title: 'ar' },
       questions: 3,
     });
   if (scenario.questions === 'off') agenda.items = agenda.items.filter(({ questions }) => !questions);

@@ -1,5 +1,6 @@
-// The organiser tries the workshop out and clears the test, then rewords a text and leaves its translations outdated.
+// The organiser tries the workshop out and clears the test, then rewords a text, which outdates its translations if it is the original.
 
+import { until } from '../../support/until.mjs';
 import { cellOf, fillsCell, makesCleanStart, opensInPrepare } from '../room/before_the_day.mjs';
 import { yesOrNo } from './agenda.mjs';
 import { keepsSettings } from './settings.mjs';
@@ -29,9 +30,13 @@ async function reword(workshop, desk) {
   await opensInPrepare(desk, 'translations');
   const words = `${item.title[lang]} (2)`;
   await fillsCell(desk, cellOf(item.id, 'title', lang), words);
-  await desk.sees('a translation is outdated', () => !!document.querySelector('[data-dialog] [data-outdated]'));
+  const is_original = lang === (item.originals?.title ?? languages[0]),
+    expected = { ...(!is_original && item.title), [lang]: words };
+  await until('the text is saved', async () => (await workshop.item(item.id)).title[lang] === words);
+  if (is_original)
+    await desk.sees('a translation is outdated', () => !!document.querySelector('[data-dialog] [data-outdated]'));
   await workshop.screens.lookAt('console', desk.page, 'translations');
-  workshop.faults.compare('settings', 'after rewording, ', (await workshop.item(item.id)).title, { [lang]: words });
+  workshop.faults.compare('settings', 'after rewording, ', (await workshop.item(item.id)).title, expected);
 }
 
 /** @param {import('./workshop.mjs').Workshop} workshop @param {import('../room/people.mjs').Desk} desk */

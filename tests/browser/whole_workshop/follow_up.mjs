@@ -1,4 +1,4 @@
-// The days after: the plan is updated, the workshop moves to a restored backup or through its file, and everything is verified and exported.
+// The days after: the plan is updated, the workshop moves to a restored backup or through its file, and everything is verified, exported and translated.
 
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,6 +12,7 @@ import { savesDialog } from '../room/presenting.mjs';
 import { bytes } from '../room/taken_home.mjs';
 import { keepsSettings } from './settings.mjs';
 import { checkStrategy } from './strategy_model.mjs';
+import { translateEverything } from './translating.mjs';
 
 /** @typedef {import('./workshop.mjs').Workshop} Workshop */
 
@@ -197,4 +198,7 @@ export async function followUp(workshop, context) {
   writeFileSync(log, text);
   verifyWithCommand(workshop, log, key);
   await checkExports(workshop, await verifyInBrowser(workshop, context, log, key));
+  await translateEverything(workshop);
+  writeFileSync(log, await workshop.get('log.jsonl'));
+  verifyWithCommand(workshop, log, key);
 }

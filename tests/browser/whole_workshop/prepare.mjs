@@ -1,9 +1,10 @@
 // The days before: the workshop is created, edited, duplicated and rehearsed, and the rehearsal's edits are kept.
 
 import { call, create } from '../../support/http.mjs';
-import { addsVote, editsItem, removesItem, saves, thumbnailIds } from '../room/editor.mjs';
+import { addsVote, choosesInAddMenu, editsItem, removesItem, saves, thumbnailIds } from '../room/editor.mjs';
 import { Images } from '../room/images.mjs';
 import { Desk } from '../room/people.mjs';
+import { savesDialog } from '../room/presenting.mjs';
 import { arrivesInConsole, backToStart, pressesOnRow } from '../room/start_page.mjs';
 import { agendaOf } from './agenda.mjs';
 import { checkBeforeTheDay } from './before_the_day.mjs';
@@ -18,6 +19,8 @@ const NOT_IN_A_REHEARSAL = [
   ...['sample', 'rehearsal_of', 'rehearsal', 'admission'].map((path) => `state.${path}`),
 ];
 const EDITED_NOTE = 'ملاحظة للميسّر وحده، بعد تعديلها';
+const QUESTIONNAIRE =
+  'رتب الأولويات حسب الأهمية:\n- التدريب\n- التمويل\n\nالعبارة\tموافق\tغير موافق\nالقاعة مناسبة\t☐\t☐\nالوقت كاف\t☐\t☐';
 const EDITED_TITLE = 'عنوان صُحح في البروفة';
 
 async function createWorkshop(workshop, page) {
@@ -35,7 +38,7 @@ async function createWorkshop(workshop, page) {
   await call(created, 'roster', { edition: 0, rows });
 }
 
-/** Rewrites each item's speaker note in Prepare. Then adds, moves and deletes items, and undoes that. */
+/** Rewrites each item's speaker note in Prepare. Then pastes, adds, moves and deletes items, and undoes that. */
 async function editAgenda(workshop, desk) {
   await desk.page.open(workshop.running.address('desk').replace('#', '?mode=prepare#'));
   await desk.sees('the agenda is shown', () => !!document.querySelector('.thumb'));
@@ -50,10 +53,15 @@ async function editAgenda(workshop, desk) {
       items.find((item) => item.id === id).speaker_note = EDITED_NOTE;
   }
   await workshop.screens.lookAt('console', desk.page, 'prepare');
+  await choosesInAddMenu(desk, 'paste-agenda');
+  await desk.page.raw.fill('[data-field="agenda"]', QUESTIONNAIRE);
+  await workshop.screens.lookAt('console', desk.page, 'paste an agenda');
+  await savesDialog(desk, 'paste-agenda-sure');
   await addsVote(desk, { list: 'هل نمدد الجلسة؟\n- نعم\n- لا' });
   await desk.click('[data-act="move-up"]');
   await removesItem(desk, last);
-  for (let step = 0; step < 3; step++) await desk.click('[data-act="undo"]');
+  // The new vote took two steps: adding it, and pasting its list.
+  for (let step = 0; step < 5; step++) await desk.click('[data-act="undo"]');
   await saves(desk);
   workshop.faults.compare('settings', 'after editing and undoing, ', await settingsOf(workshop), expected);
 }

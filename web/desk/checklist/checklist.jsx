@@ -29,7 +29,7 @@ export function ChecklistButton() {
 }
 
 /** @param {Desk} desk @param {import('./findings.js').Finding} finding @returns {[act: string, label: string, run: () => unknown] | null} */
-function remedyFor(desk, { kind, item }) {
+function remedyFor(desk, { kind, item, languages }) {
   const { t } = desk;
   if (kind === 'tested') return ['clean-start', t('clean_start'), () => openCleanStart(desk)];
   if (kind === 'outdated')
@@ -38,6 +38,8 @@ function remedyFor(desk, { kind, item }) {
       t('translations'),
       () => openTranslations(desk, { only_outdated: true, item: item ?? '' }),
     ];
+  if (kind === 'untranslated')
+    return ['add-translations', t('translations'), () => openTranslations(desk, { only_missing: languages })];
   if (kind === 'no_cards') return ['make-cards', t('voting_cards'), () => desk.dialogs.cards()];
   if (kind === 'logo') return ['edit-logos', t('checklist_settings'), () => desk.dialogs.workshop()];
   if (kind === 'locked') return ['allow-joining', t('checklist_unlock'), () => desk.perform({ do: 'unlock' })];

@@ -1,19 +1,23 @@
 // What would go wrong if the workshop began now. Pure.
 
 import { itemsInOrder } from '../../shared/store.js';
-import { hasBallots } from '../state/ui.js';
-import { isAmendable } from '../translations/rows.js';
-import { outdatedOf, textsOf } from '../translations/outdated.js';
+import { incompleteLanguages, printedRows } from '../translations/printed.js';
 
 /**
  * @typedef {object} Finding
- * @property {'empty'|'unsaved'|'options'|'source'|'source_later'|'image'|'logo'|'outdated'|'no_cards'|'locked'|'tested'} kind
+ * @property {'empty'|'unsaved'|'options'|'source'|'source_later'|'image'|'logo'|'outdated'|'untranslated'|'no_cards'|'locked'|'tested'} kind
  * @property {string} [item]
- * @property {string[]} [languages] that are outdated
+ * @property {string[]} [languages] that are outdated or incomplete
  */
 
 /** The server's limit: a workshop that more people took part in cannot be cleared. */
 const TEST_PARTICIPANTS_MAX = 10;
+
+/** The button asks at every keystroke in the editor. @type {WeakMap<State, ReturnType<typeof printedRows>>} */
+const known_rows = new WeakMap();
+
+/** @param {State} state */
+const rowsOf = (state) => known_rows.get(state) ?? known_rows.set(state, printedRows(state)).get(state) ?? [];
 
 /** Whether somebody has joined, or a vote was opened, and a clean start can still clear that. @param {State} state */
 export function isTested(state) {
@@ -41,11 +45,13 @@ function voteProblem({ items, order }, { id, form, options = [], carries }) {
 export function findingsOf(state, { lacksImage, unsaved }) {
   const { workshop, room } = state;
   if (!workshop) return [];
-  /** @param {import('../translations/outdated.js').Owner} owner @param {boolean} [is_locked] @returns {Finding | false} */
-  function outdated(owner, is_locked) {
-    const texts = owner.outdated ? textsOf(owner).filter(({ path }) => !is_locked || isAmendable(path)) : [];
-    const languages = workshop?.languages.filter((lang) => texts.some((text) => lang in outdatedOf(owner, text))) ?? [];
-    return languages.length > 0 && { kind: 'outdated', item: owner.id, languages };
+  const rows = rowsOf(state),
+    incomplete = incompleteLanguages(rows, workshop.languages);
+  /** @param {string} id of an item, or '' @returns {Finding | false} */
+  function outdated(id) {
+    const languages =
+      workshop?.languages.filter((lang) => rows.some((row) => row.item === id && lang in row.outdated)) ?? [];
+    return languages.length > 0 && { kind: 'outdated', item: id || undefined, languages };
   }
   /** @param {Finding['kind'] | null | false} kind @param {string} [item] @returns {Finding | false} */
   const finding = (kind, item) => !!kind && { kind, item };
@@ -55,12 +61,13 @@ export function findingsOf(state, { lacksImage, unsaved }) {
     finding(workshop.admission === 'cards' && room.cards?.issued === room.cards?.revoked && 'no_cards'),
     finding(state.order.length + unsaved.length === 0 && 'empty'),
     finding((workshop.branding?.logos ?? []).some((image) => lacksImage({ image })) && 'logo'),
-    outdated(workshop),
+    outdated(''),
+    incomplete.length > 0 && { kind: /** @type {const} */ ('untranslated'), languages: incomplete },
     ...unsaved.map((id) => finding('unsaved', id)),
     ...itemsInOrder(state).flatMap((item) => [
       finding(item.kind === 'vote' && item.status === 'waiting' && voteProblem(state, item), item.id),
       finding(lacksImage(item) && 'image', item.id),
-      outdated(item, hasBallots(state, item)),
+      outdated(item.id),
     ]),
   ].flatMap((one) => one || []);
 }

@@ -10,6 +10,8 @@ import { withNewIds } from '../prepare/item_draft.js';
 import { tidy } from '../prepare/texts.js';
 import { isLocked, savedDefinition } from '../prepare/undo.js';
 import { hasBallots } from '../state/ui.js';
+import { marksCommand } from '../translations/edits.js';
+import { byLanguage, titleLanguages } from '../translations/languages.js';
 import { markOutdated } from '../translations/outdated.js';
 import { Conflicts } from './conflicts.jsx';
 import { changesMeaning } from './ids.js';
@@ -34,11 +36,11 @@ const withTexts = (vote, [title, ...texts]) => ({
 
 /** One command for each changed text. @param {State} state @param {Definition} wanted @param {Definition} current @returns {Act[]} */
 function commandsFor(state, wanted, current) {
-  const { id: item, outdated = {} } = wanted,
+  const { id: item } = wanted,
     { what, renamed } = withNewIds(wanted, state.items[item]);
   if (renamed.size > 0 && !isLocked(state, state.items[item])) return [{ do: 'replace', item, what }];
   const before = textsIn(current),
-    marks = !isEqual(outdated, current.outdated ?? {}) && { what: { outdated } };
+    marks = marksCommand(wanted, current);
   return textsIn(wanted).flatMap((text, at) =>
     isEqual(text, before[at]) ? [] : [{ do: 'amend', item, option: wanted.options?.[at - 1]?.id, text, ...marks }],
   );
@@ -55,9 +57,10 @@ function AmendForm({ item }) {
     [error, setError] = useState(''),
     [asked, setAsked] = useState(/** @type {import('./merge_edit.js').Conflict[]} */ ([]));
   // One nameless language where nothing has been translated yet.
-  const langs = before.every((text) => typeof text === 'string') ? [''] : (desk.state.workshop?.languages ?? []);
+  const all = desk.state.workshop?.languages ?? [],
+    langs = before.every((text) => typeof text === 'string') ? [''] : all;
   const nameOf = (/** @type {string} */ lang) => (lang ? LANGUAGES[lang].name : t('any_language')),
-    byLanguage = (/** @type {T} */ text) => (typeof text === 'string' ? { [langs[0]]: text } : text);
+    wordings = (/** @type {T} */ text) => byLanguage(text, langs, titleLanguages(opened, langs));
   const tidied = texts.map((text, at) => (text === before[at] ? text : (tidy(text) ?? '')));
 
   /** @param {import('./merge_edit.js').Side} [winner] @returns {Promise<boolean>} whether it is saved */
@@ -72,7 +75,7 @@ function AmendForm({ item }) {
         opened,
         before.map((text, at) => (changesMeaning(text, tidied[at]) ? text : tidied[at])),
       ),
-      edited = markOutdated(reworded, withTexts(opened, tidied));
+      edited = markOutdated(reworded, withTexts(opened, tidied), all);
     const { value, conflicts } = mergeEdit({ opened, untouched: opened, edited, current }, winner);
     // An answer holds only for the conflicts that were shown.
     if (conflicts.length > 0 && !(winner && isEqual(conflicts, asked))) return (setAsked(conflicts), false);
@@ -83,7 +86,7 @@ function AmendForm({ item }) {
 
   /** @param {T} text @param {number} at @param {string} lang */
   function cell(text, at, lang) {
-    const change = (/** @type {string} */ typed) => (lang ? { ...byLanguage(text), [lang]: typed } : typed);
+    const change = (/** @type {string} */ typed) => (lang ? { ...wordings(text), [lang]: typed } : typed);
     return (
       <td key={lang}>
         <input
@@ -94,7 +97,7 @@ function AmendForm({ item }) {
           aria-label={`${at ? i18n.number(at) : t('question')} · ${nameOf(lang)}`}
           data-option={item.options?.[at - 1]?.id}
           data-lang={lang || undefined}
-          value={byLanguage(text)[lang] ?? ''}
+          value={lang ? (wordings(text)[lang] ?? '') : String(text)}
           onInput={({ currentTarget: { value } }) =>
             setTexts((all) => all.map((old, row) => (row === at ? change(value) : old)))
           }

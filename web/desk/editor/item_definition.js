@@ -6,7 +6,7 @@ import { kindOf } from './catalogue.js';
 const MEMBERS = new Set([
   ...['id', 'kind', 'title', 'note', 'lines', 'options', 'method', 'params', 'secrecy', 'results', 'batch', 'decides'],
   ...['shuffle', 'seconds', 'then', 'as', 'carries', 'image', 'deck', 'speaker_note', 'questions', 'chart'],
-  ...['outdated', 'in_favour', 'priorities', 'runoff_of', 'based_on'],
+  ...['outdated', 'originals', 'in_favour', 'priorities', 'runoff_of', 'based_on'],
 ]);
 
 /** @param {Item} item @param {Partial<Item>} [changes] an undefined value removes the member @returns {Record<string, any>} */

@@ -11,6 +11,9 @@
 /** @typedef {{path: string[], theirs: any}} Conflict both consoles changed this part, differently */
 /** @typedef {'mine'|'theirs'} Side */
 
+/** Members that hold something for each text, and are left out while they are empty. */
+const MARKS = ['outdated', 'originals'];
+
 /** @param {any} value */
 const isObject = (value) => typeof value === 'object' && value !== null && !Array.isArray(value);
 /** @param {any} value */
@@ -61,6 +64,13 @@ export function mergeEdit(versions, winner = 'mine') {
       is_whole = path.length === 0 && new Set(Object.values(rules).map(({ method }) => method)).size > 1;
     const rule = !is_whole ? {} : isEqual(rules.untouched, rules.edited) ? rules.current : choose(rules, ['method']);
     const members = Object.keys({ ...all.current, ...all.edited }).map((name) => {
+      if (path.length === 0 && MARKS.includes(name)) {
+        const marks = merge(
+          partOf(all, (value) => value?.[name] ?? {}),
+          [name],
+        );
+        return [name, Object.keys(marks).length > 0 ? marks : undefined];
+      }
       const member = partOf(all, (value) => value?.[name]);
       return [name, Object.keys(rule).includes(name) ? rule[name] : merge(member, [...path, name])];
     });

@@ -75,5 +75,6 @@ export function runoffOf(state, item, own) {
   );
   delete vote.params.min;
   delete vote.outdated;
+  delete vote.originals;
   return { ...vote, options };
 }

@@ -8,20 +8,21 @@ import { randomSuffix, suffixFor } from '../editor/ids.js';
 import { definitionOf } from '../editor/item_definition.js';
 import { isEqual, mergeEdit } from '../editor/merge_edit.js';
 import { currentItem } from '../state/ui.js';
+import { titleLanguages } from '../translations/languages.js';
+import { createHistory } from './history.js';
 import { build, createDraft, inLanguage, isDirty, withNewIds, withOptionIds } from './item_draft.js';
+import { ownTitle, tidy } from './texts.js';
 import { commandsOf, isLocked, obstacleTo, savedDefinition, send } from './undo.js';
 
 /** @typedef {import('./item_draft.js').Draft} Draft */
 /** @typedef {import('./item_draft.js').Definition} Definition */
 /** @typedef {import('./undo.js').Command} Command */
 /** @typedef {import('../state/acts.js').Answer} Answer */
-/** @typedef {{id: string, draft: Draft | undefined, burst?: string}} DraftStep reverses an edit that was never saved */
-/** @typedef {import('./undo.js').Step | DraftStep} Step */
+/** @typedef {import('./history.js').DraftStep} DraftStep */
 /** @typedef {ReturnType<typeof createEditor>} Editor */
 
 /** Typing is saved after a pause of this length. */
 export const PAUSE_MS = 1200;
-const STEPS_MAX = 200;
 
 /** @param {import('../state/context.js').Desk} desk @param {import('../../shared/storage.js').Storage} [storage] */
 export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
@@ -31,15 +32,13 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
   const fresh = new WeakMap();
   /** @type {Set<() => void>} */
   const listeners = new Set();
-  /** @type {Record<'undo' | 'redo', Step[]>} */
-  const history = { undo: [], redo: [] };
+  const history = createHistory();
   let queue = /** @type {Promise<unknown>} */ (Promise.resolve());
   let timer = /** @type {ReturnType<typeof setTimeout> | undefined} */ (undefined);
   let code = '',
     chosen_lang = '',
     selected_draft = '',
     waiting = 0,
-    bursts = 0,
     version = 0,
     was_online = false;
 
@@ -61,10 +60,17 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
     return result;
   }
 
-  function languages() {
+  /**
+   * Until the facilitator chooses a language, each item is edited in that of its title.
+   * @param {Definition} [value] @param {string} [current] stays while the title is empty @returns {import('./texts.js').Languages}
+   */
+  function languages(value = {}, current = '') {
     const all = desk.state.workshop?.languages ?? [],
-      usual = all.includes(desk.i18n.lang) ? desk.i18n.lang : all[0];
-    return { lang: all.includes(chosen_lang) ? chosen_lang : usual, usual, all };
+      near = titleLanguages(value, all),
+      follows_title = !all.includes(chosen_lang),
+      is_blank = !!value.title && !tidy(ownTitle(value.title, { lang: current, all, follows_title }));
+    const wanted = [chosen_lang, is_blank ? current : '', ...near, current];
+    return { lang: wanted.find((lang) => all.includes(lang)) ?? all[0], all, near, follows_title };
   }
 
   /** Other tabs keep their drafts under the same key, so only this one's entry is written. @param {string} id @param {Draft | undefined} draft */
@@ -80,7 +86,7 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
   /** @param {Definition} value @param {Partial<Draft>} more */
   function newDraft(value, more) {
     const cards = desk.state.workshop?.admission === 'cards' || value.params?.eligible === 'cards';
-    return createDraft(withoutLostSource(value), { languages: languages(), suffix: '', cards, ...more });
+    return createDraft(withoutLostSource(value), { languages: languages(value), suffix: '', cards, ...more });
   }
 
   /** The server refuses a vote that takes its options from a deleted one. @param {Definition} what */
@@ -92,9 +98,10 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
   function draftOf(id) {
     const item = desk.state.items[id],
       own = drafts.get(id);
-    if (own) return /** @type {Draft} */ (drafts.set(id, inLanguage(own, languages())).get(id));
+    if (own)
+      return /** @type {Draft} */ (drafts.set(id, inLanguage(own, languages(own.value, own.languages.lang))).get(id));
     if (!item) return undefined;
-    if (!isEqual(fresh.get(item)?.languages, languages())) {
+    if (!isEqual(fresh.get(item)?.languages, languages(item))) {
       const opened = definitionOf(item),
         suffix = suffixFor(item.lines ? { ...item, settled: true } : item),
         draft = newDraft(opened, { opened, suffix });
@@ -111,14 +118,8 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
       const is_taken = !draft.opened && !draft.sent && id in desk.state.items;
       if (!is_taken && (isDirty(draft) || (is_current && id === selected()))) continue;
       drafts.delete(id);
-      forgetDraftSteps(id);
+      history.forgetUnsaved(id);
     }
-  }
-
-  /** @param {string} id */
-  function forgetDraftSteps(id) {
-    for (const name of /** @type {const} */ (['undo', 'redo']))
-      history[name] = history[name].filter((step) => !('id' in step) || step.id !== id || !step.draft?.opened);
   }
 
   /** The ids of the agenda, with unsaved items in their places. */
@@ -147,18 +148,10 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
     notify();
   }
 
-  /** @param {Step} step */
-  function record(step) {
-    history.undo = [...history.undo.slice(1 - STEPS_MAX), step];
-    history.redo = [];
-  }
-
   /** Replaces a draft as an edit that can be undone. @param {string} id @param {Draft | undefined} draft @param {string} [field] that is being typed in */
   function setDraft(id, draft, field) {
-    const burst = field && `${bursts}/${id}/${field}`,
-      last = history.undo[history.undo.length - 1];
-    if (!(burst && last && 'id' in last && last.burst === burst)) record({ id, draft: draftOf(id), burst });
-    put(id, draft && { ...draft, burst }, !!field);
+    history.recordEdit({ id, draft: draftOf(id) }, field);
+    put(id, draft, !!field);
     clearTimeout(timer);
     if (field) timer = setTimeout(saveAll, PAUSE_MS);
     else void saveAll();
@@ -167,6 +160,7 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
 
   function saveAll() {
     clearTimeout(timer);
+    history.endStep();
     return enqueue(async () => {
       for (const id of [...drafts.keys()]) await save(id);
     });
@@ -204,10 +198,10 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
         value.secrecy === 'secret' ? { ...value, results: 'hidden', batch: undefined } : value,
       ),
       { what, renamed } = withNewIds(merged, item, draft.origin.options),
-      steps = history.undo.filter((step) => 'id' in step && step.id === id),
       ids = order();
     put(id, { ...draft, sent: edited, conflicts: undefined });
-    const { answer, step } = await send(desk, [
+    history.endStep();
+    const { answer } = await send(desk, [
       item ? { do: 'replace', item: id, what } : { do: 'add', what, follows: ids.slice(0, ids.indexOf(id)) },
     ]);
     const latest = drafts.get(id);
@@ -217,51 +211,61 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
       return;
     }
     const is_behind = draft.is_behind || (!!opened && !isEqual(opened, current));
-    recordSave({ ...step, burst: draft.burst }, steps, !isEqual(opened, current));
     const saved = { opened: savedDefinition(desk.state, id), untouched: build(withOptionIds(draft, renamed)).what };
     /** @param {Draft} old @returns {Draft} */
-    const rebase = (old) => ({ ...withOptionIds(old, renamed), ...saved, is_behind, sent: undefined });
-    if (latest) put(id, rebase(latest));
-    for (const later of history.undo)
-      if ('id' in later && later.id === id && later.draft) later.draft = rebase(later.draft);
+    const rebase = (old) => ({ ...old, ...saved, is_behind, sent: undefined });
+    // Earlier drafts keep their ids, so that an old wording returns with its own.
+    if (latest) put(id, rebase(withOptionIds(latest, renamed)));
+    history.rebase(typed, saved.opened, rebase);
     if (selected() === id && !item) select(id);
-  }
-
-  /** A save takes the place of its draft's steps. @param {import('./undo.js').Step} step @param {Step[]} steps @param {boolean} is_apart */
-  function recordSave(step, steps, is_apart) {
-    const { burst } = step,
-      at = steps.length > 0 ? history.undo.indexOf(steps[steps.length - 1]) : history.undo.length,
-      earlier = history.undo.slice(0, Math.max(0, at)).filter((each) => !steps.includes(each)),
-      last = earlier[earlier.length - 1];
-    if (burst && !is_apart && last && 'commands' in last && last.burst === burst) last.items = step.items;
-    else earlier.push(step);
-    history.undo = [...earlier, ...history.undo.slice(at + 1)];
   }
 
   /** Saves what is being typed, and ends its undo step. */
   async function flush() {
-    bursts += 1;
+    history.endStep();
     if (waiting > 0 || [...drafts.values()].some(isDirty)) await saveAll();
+  }
+
+  /** Refuses aloud, and keeps the step if only the connection is missing. @param {'undo' | 'redo'} from @param {import('./history.js').Step} step @param {import('./undo.js').Step} effect */
+  function isBlocked(from, step, effect) {
+    const { i18n, notices, state } = desk,
+      obstacle = isOnline() ? obstacleTo(state, effect) : { key: 'undo_offline' };
+    if (!isOnline()) history.push(from, step);
+    if (obstacle)
+      notices.refuse(i18n.t(obstacle.key, { title: i18n.pick(state.items[obstacle.item ?? '']?.title).text }));
+    return !!obstacle;
+  }
+
+  /** Returns to an earlier or later draft, and saves it. @param {DraftStep} step @param {'undo' | 'redo'} from @param {'undo' | 'redo'} to */
+  async function restoreDraft(step, from, to) {
+    const { id, draft, saved } = step,
+      now = draftOf(id),
+      removes = !draft && !!saved;
+    /** @type {Command[]} */
+    const commands = [{ do: removes ? 'remove' : 'replace', item: id }];
+    if (saved && isBlocked(from, step, { commands, items: { [id]: saved }, settings: {} })) return;
+    const ids = order(),
+      after = ids[ids.indexOf(id) - 1] ?? null,
+      { answer } = removes ? await send(desk, commands) : { answer: /** @type {Answer} */ ({ done: true }) };
+    if (!answer.done) return desk.notices.refuse(answer.text ?? desk.i18n.t('no_answer'));
+    history.push(to, { id, draft: now, saved: saved && savedDefinition(desk.state, id) });
+    if (removes) history.unsave(id, after);
+    put(id, draft);
+    if (!draft) return;
+    chosen_lang = draft.languages.follows_title ? '' : draft.languages.lang; // so that the change is seen
+    select(id);
+    await save(id);
   }
 
   /** @param {'undo' | 'redo'} from @param {'undo' | 'redo'} to */
   async function travel(from, to) {
-    const step = history[from].pop();
+    const step = history.pop(from);
     if (!step) return;
-    if ('id' in step) {
-      history[to].push({ id: step.id, draft: draftOf(step.id) });
-      put(step.id, step.draft);
-      if (step.draft) select(step.id);
-      await save(step.id);
-      return;
-    }
-    const { i18n, notices, state } = desk,
-      obstacle = isOnline() ? obstacleTo(state, step) : { key: 'undo_offline' };
-    if (!isOnline()) history[from].push(step);
-    if (obstacle)
-      return notices.refuse(i18n.t(obstacle.key, { title: i18n.pick(state.items[obstacle.item ?? '']?.title).text }));
+    if ('id' in step) return restoreDraft(step, from, to);
+    if (isBlocked(from, step, step)) return;
+    const { i18n, notices, state } = desk;
     const { answer, step: back, rest } = await send(desk, commandsOf(state, step));
-    if (back.commands.length > 0) history[to].push(back);
+    if (back.commands.length > 0) history.push(to, back);
     // A deleted item that the server will not take back returns as a draft.
     for (const { what, follows } of rest)
       if (follows && what) put(what.id, newDraft(what, { after: follows[follows.length - 1] ?? null }));
@@ -316,9 +320,11 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
       return dirty.length > 0 ? 'draft' : 'saved';
     },
     /** @param {'undo' | 'redo'} name */
-    can: (name) => history[name].length > 0,
+    can: (name) => !!history.last(name),
     /** What Undo would reverse. */
-    lastStep: () => history.undo[history.undo.length - 1],
+    lastStep: () => history.last('undo'),
+    /** The next keystroke begins a new undo step. */
+    endStep: history.endStep,
     undo: () => flush().then(() => enqueue(() => travel('undo', 'redo'))),
     redo: () => flush().then(() => enqueue(() => travel('redo', 'undo'))),
     /** @param {import('../../shared/wire.js').Lang} lang of the preview and the fields */
@@ -357,7 +363,7 @@ export function createEditor(desk, storage = openStorage('sawt.desk.drafts.')) {
       void flush();
       return enqueue(async () => {
         const { answer, step } = await send(desk, typeof commands === 'function' ? commands() : commands);
-        if (step.commands.length > 0) record(step);
+        if (step.commands.length > 0) history.record(step);
         return answer;
       });
     },

@@ -11,7 +11,7 @@ import { isEqual } from '../editor/merge_edit.js';
 import { purposeIn } from '../editor/purpose.js';
 import { createReviser } from '../editor/revision.js';
 import { isOpen, readAmount, wireCost } from '../paste/costs.js';
-import { markOutdated } from '../translations/outdated.js';
+import { markOutdated, withoutDeleted } from '../translations/outdated.js';
 import { tidy, withText } from './texts.js';
 
 /** @typedef {Record<string, any>} Definition an item as an agenda file has it */
@@ -36,7 +36,6 @@ import { tidy, withText } from './texts.js';
  * @property {Definition} [sent] what it gave for a save that was never answered
  * @property {boolean} [is_behind] the saved item has changes from elsewhere that the draft lacks
  * @property {Record<string, string>} [keys] the first id of each option that was given a new one, to keep its row
- * @property {string} [burst] the run of typing that changed it last
  * @property {string} [refusal] why the server did not save it
  * @property {import('../editor/merge_edit.js').Conflict[]} [conflicts]
  * @property {import('./paste_options.js').Paste} [paste] the last edit, if that was a paste
@@ -77,15 +76,26 @@ export const rulesOf = (draft) => draft.rules[draft.method] ?? firstValues(kindO
 /** @param {Draft} draft @param {Definition} changes @returns {Draft} */
 export const withValue = (draft, changes) => ({ ...draft, value: { ...draft.value, ...changes } });
 
-/** The draft for editing another language. What was typed so far becomes its origin. @param {Draft} draft @param {Languages} languages @returns {Draft} */
-export function inLanguage(draft, languages) {
-  if (isEqual(draft.languages, languages)) return draft;
-  const { method } = draft,
+/**
+ * What was typed so far becomes the draft's origin, with its outdated translations marked.
+ * @param {Draft} draft @param {Languages} languages @param {(value: Definition) => Definition} [change] @returns {Draft}
+ */
+export function settled(draft, languages, change = (value) => value) {
+  const { method, origin } = draft,
+    { all } = languages,
     { params } = build(draft).what,
-    value = markOutdated(draft.origin, { ...draft.value, ...(params && { method, params }) });
+    typed = withoutDeleted(origin, draft.value, all),
+    value = change(markOutdated(origin, { ...typed, ...(params && { method, params }) }, all));
   const worded = kindOfDraft(draft).fields.filter(({ type }) => ['text', 'lines', 'axes', 'categories'].includes(type));
   const rules = { [method]: { ...rulesOf(draft), ...valuesOf({ fields: worded }, params, pickIn(languages)) } };
   return { ...draft, languages, value, origin: value, rules };
+}
+
+/** The draft for editing another language. @param {Draft} draft @param {Languages} languages @returns {Draft} */
+export function inLanguage(draft, languages) {
+  if (isEqual(draft.languages, languages)) return draft;
+  const is_same = draft.languages.lang === languages.lang && isEqual(draft.languages.all, languages.all);
+  return is_same ? { ...draft, languages } : settled(draft, languages);
 }
 
 /**
@@ -103,13 +113,14 @@ export function withNewIds(what, saved, earlier = []) {
 }
 
 /** The members that name options. @param {Definition} what @param {Map<string, string>} renamed */
-function referencesWith({ outdated, in_favour }, renamed) {
+function referencesWith({ outdated, originals, in_favour }, renamed) {
   const pathOf = (/** @type {string} */ path) =>
     path.replace(/^options\/([^/]+)/, (_, id) => `options/${renamed.get(id) ?? id}`);
+  const moved = (/** @type {object} */ marks) =>
+    Object.fromEntries(Object.entries(marks).map(([path, mark]) => [pathOf(path), mark]));
   return {
-    ...(outdated && {
-      outdated: Object.fromEntries(Object.entries(outdated).map(([path, old]) => [pathOf(path), old])),
-    }),
+    ...(outdated && { outdated: moved(outdated) }),
+    ...(originals && { originals: moved(originals) }),
     ...(in_favour && { in_favour: renamed.get(in_favour) ?? in_favour }),
   };
 }
@@ -163,7 +174,8 @@ const built = new WeakMap();
 export function build(draft) {
   const known = built.get(draft);
   if (known) return known;
-  const { value } = draft,
+  const { all } = draft.languages,
+    value = withoutDeleted(draft.origin, draft.value, all),
     is_vote = value.kind === 'vote',
     title = tidy(value.title);
   /** @type {Wrong[]} */
@@ -174,9 +186,9 @@ export function build(draft) {
     note: tidy(value.note),
     speaker_note: tidy(value.speaker_note),
     image: tidyImage(value.image),
-    ...(is_vote ? voteFields(draft, wrong) : slideFields(value, wrong)),
+    ...(is_vote ? voteFields({ ...draft, value }, wrong) : slideFields(value, wrong)),
   });
-  const result = { what: markOutdated(draft.origin, what), wrong };
+  const result = { what: markOutdated(draft.origin, what, all), wrong };
   built.set(draft, result);
   return result;
 }

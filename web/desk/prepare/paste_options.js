@@ -3,10 +3,12 @@
 import { hasCosts } from '../editor/catalogue.js';
 import { withIds, withTableNumbers } from '../editor/ids.js';
 import { firstPurpose, purposeAfterChange, purposeFields } from '../editor/purpose.js';
+import { linesIn } from '../paste/cells.js';
 import { splitCosts } from '../paste/costs.js';
 import { isChanged, readList } from '../paste/paste.js';
+import { byLanguage, originalOf, titleLanguages } from '../translations/languages.js';
 import { kindOfDraft, withValue } from './item_draft.js';
-import { ownText, tidy, withText } from './texts.js';
+import { ownText, tidy, withText, withTitle } from './texts.js';
 
 /** @typedef {import('./item_draft.js').Draft} Draft */
 /**
@@ -14,6 +16,7 @@ import { ownText, tidy, withText } from './texts.js';
  * @property {string} text
  * @property {number} at the position of its first row
  * @property {Definition} before the draft's value
+ * @property {string} [list] the options, unless it names a quarter of a SWOT board
  * @property {boolean} [plain] lines are taken as they are
  * @property {import('../paste/costs.js').Point} [point] the decimal separator, if the facilitator was asked
  * @property {boolean} [is_changed] reading it plainly would give other rows
@@ -56,15 +59,18 @@ export function pasteOptions(draft, paste) {
   const [head, tail] = [before.options.slice(0, at), before.options.slice(at)].map((rows) =>
     rows.filter((/** @type {Definition} */ row) => tidy(row.text) || row.image),
   );
-  const kept = lines.filter(({ left }) => left === '');
+  const kept = lines.filter(({ left }) => left === ''),
+    title = question ? withTitle('', question, draft.languages) : before.title;
+  // A pasted question chooses the language of its options, as a typed one does.
+  const near = titleLanguages({ ...before, title }, draft.languages.all),
+    lang = (draft.languages.follows_title && near[0]) || draft.languages.lang;
   const rows = newRows(
-    draft,
+    { ...draft, languages: { ...draft.languages, lang, near } },
     [...head, ...tail],
     optionPrefix(draft.method),
     kept.map((line) => line.text),
   );
   const costs = Object.fromEntries(rows.map(({ id }, row) => [id, kept[row].cost ?? kept[row].amount ?? '']));
-  const title = question ? withText('', question, draft.languages) : before.title;
   return {
     ...withValue(draft, { title, options: [...head, ...rows, ...tail] }),
     costs: { ...draft.costs, ...costs },
@@ -75,6 +81,41 @@ export function pasteOptions(draft, paste) {
       ambiguous: paste.ambiguous ?? lines.find(({ open }) => open)?.amount,
     },
   };
+}
+
+/** Whether the row was written in another language than is being edited. @param {Draft} draft @param {Definition} row */
+export function isTranslating({ value, languages: { lang, all, near } }, { id, text }) {
+  const written = tidy(text);
+  return !!written && originalOf(value, `options/${id}/text`, byLanguage(written, all, near), all) !== lang;
+}
+
+/** Each line translates one row, from `at` on. It never adds a row. @param {Draft} draft @param {string} list @param {number} at @param {string} text @returns {Draft} */
+export function pasteTranslations(draft, list, at, text) {
+  const { value, languages } = draft,
+    is_options = list === 'options',
+    lines = readList(text, { titled: true }).lines.filter(({ left }) => left !== 'signs');
+  /** @type {Definition[]} */
+  const old = is_options ? value.options : value.lines[list];
+  const rows = old.map((row, index) =>
+    lines[index - at] ? { ...row, text: withText(row.text, lines[index - at].text, languages) } : row,
+  );
+  const skipped = lines.slice(old.length - at).map((line) => ({ ...line, left: 'extra' }));
+  return {
+    ...withValue(draft, is_options ? { options: rows } : { lines: { ...value.lines, [list]: rows } }),
+    paste: { text, at, list, before: value, skipped },
+  };
+}
+
+/**
+ * Whether lines that were pasted into the question are a question with its options. That takes a vote without either, and
+ * lines that are not one sentence, wrapped.
+ * @param {Draft} draft @param {string} text
+ */
+export function isWholeVote({ value }, text) {
+  const lines = linesIn(text),
+    is_empty = !tidy(value.title) && !value.options?.some((/** @type {Definition} */ row) => tidy(row.text));
+  const asks = (/** @type {string} */ line) => /[?؟:]$/u.test(line);
+  return is_empty && lines.length > 2 && (asks(lines[0]) || !lines.some(asks));
 }
 
 /** When a vote becomes a budget, options such as "Laboratory; 120000" give up their costs. @param {Draft} draft @param {string} method @returns {Draft} */

@@ -41,8 +41,15 @@ export function Prepare() {
       void desk.editor.flush();
     };
   }, [desk]);
+  /** A paste or a cut is an undo step by itself, and typing over a selection begins one. @param {Event} event */
+  function separateSteps(event) {
+    const { inputType = '', type } = /** @type {InputEvent} */ (event),
+      { selectionStart, selectionEnd } = /** @type {HTMLTextAreaElement} */ (event.target);
+    if (/Paste|Drop|Cut|Replacement/.test(inputType) || (type === 'beforeinput' && selectionStart !== selectionEnd))
+      editor.endStep();
+  }
   return (
-    <main class="prepare" onFocusOut={editor.flush}>
+    <main class="prepare" onFocusOut={editor.flush} onBeforeInput={separateSteps} onInput={separateSteps}>
       <Thumbnails />
       {draft ? (
         <>

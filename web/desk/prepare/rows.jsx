@@ -12,15 +12,16 @@ import { hasCosts } from '../editor/catalogue.js';
 import { ImageField } from '../images/image_field.jsx';
 import { linesIn } from '../paste/cells.js';
 import { kindOfDraft, withValue } from './item_draft.js';
-import { newRows, optionPrefix, pasteOptions } from './paste_options.js';
+import { isTranslating, newRows, optionPrefix, pasteOptions, pasteTranslations } from './paste_options.js';
 import { textAttributes, useDraft } from './text_field.jsx';
 import { ownText, tidy, withText } from './texts.js';
+import { TranslationNote, notesOf } from './translation_note.jsx';
 import { useReorder } from './use_reorder.js';
 
 /** @typedef {import('./item_draft.js').Draft} Draft */
 
 /** @param {ClipboardEvent} event @returns {string} the pasted text, if it has several lines or cells; the event is then taken */
-export function pastedList(event) {
+function pastedList(event) {
   const text = event.clipboardData?.getData('text') ?? '';
   if (linesIn(text).length < 2 && !text.trim().includes('\t')) return '';
   event.preventDefault();
@@ -61,6 +62,7 @@ function OptionDetails({ draft, row, change }) {
         {...textAttributes(draft, row.detail)}
         onChange={(typed) => change({ detail: withText(row.detail, typed, draft.languages) }, 'detail')}
       />
+      <TranslationNote draft={draft} path={`options/${row.id}/detail`} />
       <DraftImage draft={draft} use="option" image={row.image} onChange={(image, field) => change({ image }, field)} />
       {lines.length > 0 && (
         <fieldset class="field plain">
@@ -133,6 +135,7 @@ export function Rows({ draft, list, label }) {
   const focus = useRef('');
   /** @param {Draft} from @returns {Definition[]} */
   const rowsIn = ({ value }) => (is_options ? value.options : value.lines[list]) ?? [];
+  const pathOf = (/** @type {Definition} */ { id }) => (is_options ? `options/${id}/text` : `lines/${list}/${id}/text`);
   const rows = rowsIn(draft),
     accent = useDesk().state.workshop?.branding?.accent,
     is_coloured = is_options && rows.length <= SERIES_COUNT && draft.value.chart === 'donut';
@@ -196,7 +199,8 @@ export function Rows({ draft, list, label }) {
     /** @param {ClipboardEvent} event */
     function onPaste(event) {
       const text = pastedList(event);
-      if (text && is_options) edit((now) => pasteOptions(now, { text, at: at + 1, before: now.value }));
+      if (text && isTranslating(draft, row)) edit((now) => pasteTranslations(now, list, at, text));
+      else if (text && is_options) edit((now) => pasteOptions(now, { text, at: at + 1, before: now.value }));
       else if (text) insert(tidy(row.text) ? at + 1 : at, linesIn(text));
     }
     return (
@@ -237,6 +241,7 @@ export function Rows({ draft, list, label }) {
           )}
           <IconButton act="remove-row" label={t('row_remove', { name })} icon="cross" run={() => remove(at)} />
         </div>
+        <TranslationNote draft={draft} path={pathOf(row)} />
         {has_costs && (
           <div class="inline-field">
             <TextField
@@ -262,6 +267,7 @@ export function Rows({ draft, list, label }) {
       colours[at],
       i18n.lang,
       draft.languages,
+      notesOf(draft).get(pathOf(row)),
       has_costs && [draft.costs[row.id], invalid(`cost-${row.id}`)],
     ]);
     if (expanded === row.id) drawn.delete(row);
@@ -275,7 +281,7 @@ export function Rows({ draft, list, label }) {
       <ol class="rows stack" data-list={list} {...reorder}>
         {nodes}
       </ol>
-      {is_options && draft.paste && <PasteNotes draft={draft} paste={draft.paste} />}
+      {draft.paste && (draft.paste.list ?? 'options') === list && <PasteNotes draft={draft} paste={draft.paste} />}
       <Button
         act={`add-row-${list}`}
         label={t(is_options ? 'option_add' : 'line_add')}

@@ -5,7 +5,8 @@ import { westernDigits } from '../../shared/numbers.js';
 import { useDesk } from '../components/context.js';
 import { TextField } from '../components/fields.jsx';
 import { build, pickIn, withValue } from './item_draft.js';
-import { ownText, withText } from './texts.js';
+import { ownText, ownTitle, withText, withTitle } from './texts.js';
+import { TranslationNote } from './translation_note.jsx';
 
 /** @typedef {import('./item_draft.js').Draft} Draft */
 
@@ -34,10 +35,22 @@ export function textAttributes({ languages }, text, hint = ' ') {
 
 /** One of an item's own texts. @param {{draft: Draft, member: string, name: string, label: string, placeholder?: string} & Record<string, any>} props */
 export function ItemText({ draft, member, placeholder, ...rest }) {
-  const { edit } = useDraft(draft);
+  const { edit } = useDraft(draft),
+    text = draft.value[member],
+    write = member === 'title' ? withTitle : withText;
   const onChange = (/** @type {string} */ typed) =>
-    edit((now) => withValue(now, { [member]: withText(now.value[member], typed, now.languages) }), member);
-  return <TextField {...textAttributes(draft, draft.value[member], placeholder)} {...rest} onChange={onChange} />;
+    edit((now) => withValue(now, { [member]: write(now.value[member], typed, now.languages) }), member);
+  return (
+    <>
+      <TextField
+        {...textAttributes(draft, text, placeholder)}
+        {...(member === 'title' && { value: ownTitle(text, draft.languages) })}
+        {...rest}
+        onChange={onChange}
+      />
+      {!rest.readOnly && <TranslationNote draft={draft} path={member} />}
+    </>
+  );
 }
 
 /** @param {string} typed @returns {number | null} null if it is empty, NaN if it is not a whole number */

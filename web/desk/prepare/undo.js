@@ -12,7 +12,6 @@ import { hasBallots } from '../state/ui.js';
  * @property {Command[]} commands
  * @property {Record<string, object | undefined>} items their definitions after the edit; undefined if it removed them
  * @property {Record<string, unknown>} settings the workshop's fields that it set
- * @property {string} [burst] names a run of typing, whose later saves join this step
  */
 
 /** @param {State} state @param {string} id */
@@ -28,10 +27,19 @@ function settingsOf({ workshop }, names) {
   const all = {
     ...fields,
     settings: { ...fields.settings, admission: workshop?.admission ?? 'open' },
-    outdated: /** @type {{outdated?: object} | null} */ (workshop)?.outdated ?? {},
+    outdated: workshop?.outdated ?? {},
+    originals: workshop?.originals ?? {},
   };
   return Object.fromEntries(names.filter((name) => name in all).map((name) => [name, all[name]]));
 }
+
+/** @param {State} state @param {Command} command */
+const projectOf = (state, { item, round, option }) => state.projects[`${item}/${round}`]?.[String(option)];
+
+/** The entry of this console's last edit of each project, which the state has only a moment later. @type {Map<string, number>} */
+const project_entries = new Map();
+/** @param {Command} command */
+const projectKey = ({ item, round, option }) => `${item}/${round}/${option}`;
 
 /** @param {State} before @param {Command} command @param {string} item @returns {Command[]} */
 function inverseOf(before, command, item) {
@@ -50,11 +58,28 @@ function inverseOf(before, command, item) {
       return [{ do: 'chart', item, chart: what?.chart }];
     case 'amend': {
       const option = before.items[item].options?.find(({ id }) => id === command.option);
-      const outdated = command.what && { what: { outdated: what?.outdated ?? {} } };
-      return [{ ...command, text: option?.text ?? what?.title, ...outdated }];
+      const marks = Object.keys(command.what ?? {}).map((name) => [name, what?.[name] ?? {}]);
+      return [
+        { ...command, text: option?.text ?? what?.title, ...(command.what && { what: Object.fromEntries(marks) }) },
+      ];
     }
-    case 'agenda':
-      return [{ do: 'agenda', what: settingsOf(before, Object.keys(command.what)) }];
+    case 'agenda': {
+      const wordings = Object.keys(command.what.translations ?? {}),
+        old = wordings.map((wording) => [wording, before.workshop?.translations?.[wording] ?? {}]);
+      const translations = wordings.length > 0 && { translations: Object.fromEntries(old) };
+      return [{ do: 'agenda', what: { ...settingsOf(before, Object.keys(command.what)), ...translations } }];
+    }
+    case 'project': {
+      // Only translations come this way.
+      const { translations } = projectOf(before, command) ?? {};
+      const set = Object.entries(/** @type {Record<string, object>} */ (command.set)).map(([name, texts]) => [
+        name,
+        Object.fromEntries(
+          Object.keys(texts).map((lang) => [lang, /** @type {any} */ (translations)?.[name]?.[lang] ?? '']),
+        ),
+      ]);
+      return [{ ...command, set: Object.fromEntries(set) }];
+    }
     default:
       return [];
   }
@@ -62,6 +87,10 @@ function inverseOf(before, command, item) {
 
 /** The commands to send for one of a step, now. @param {State} state @param {Command} command @returns {Command[]} */
 function resolve(state, { follows, ...command }) {
+  if (command.do === 'project') {
+    const base = Math.max(projectOf(state, command)?.base ?? 0, project_entries.get(projectKey(command)) ?? 0);
+    return [{ ...command, base }];
+  }
   if (!follows || (command.do !== 'add' && command.do !== 'move')) return [command];
   const after = follows.filter((id) => state.items[id]).pop();
   if (after) return [{ ...command, after }];
@@ -88,6 +117,7 @@ export async function send(desk, commands) {
       const item = command.item ?? command.what?.id ?? answer.item ?? '';
       step.commands.unshift(...inverseOf(before, command, item));
       if (command.do === 'agenda') Object.assign(step.settings, settingsOf(desk.state, Object.keys(command.what)));
+      else if (command.do === 'project') project_entries.set(projectKey(command), answer.entry ?? 0);
       else if (command.do !== 'move') step.items[item] = savedDefinition(desk.state, item);
     }
   return { answer, step, rest: [] };

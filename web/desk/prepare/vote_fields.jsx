@@ -10,15 +10,18 @@ import { ELECTORATE, FAMILIES, METHODS, hasOptions } from '../editor/catalogue.j
 import { chartsFor } from '../editor/chart_types.js';
 import { BATCH_SIZES, isSecrecyLocked } from '../editor/draft.js';
 import { purposeIn } from '../editor/purpose.js';
+import { oneLine } from '../editor/revision.js';
+import { linesIn } from '../paste/cells.js';
 import { isSurvey } from '../survey/survey.js';
 import { Cached } from './cached.jsx';
-import { build, kindOfDraft, pickIn, rulesOf } from './item_draft.js';
+import { build, kindOfDraft, pickIn, rulesOf, withValue } from './item_draft.js';
 import { COMMON_METHODS, kindName } from './kinds.jsx';
-import { pasteOptions, withMethod } from './paste_options.js';
+import { isWholeVote, pasteOptions, withMethod } from './paste_options.js';
 import { PurposeField } from './purpose_field.jsx';
-import { Rows, pastedList } from './rows.jsx';
+import { Rows } from './rows.jsx';
 import { RuleField, summaryOf } from './rule_fields.jsx';
 import { ItemText, NumberField, useDraft } from './text_field.jsx';
+import { withTitle } from './texts.js';
 
 /** @typedef {{draft: import('./item_draft.js').Draft}} Props */
 
@@ -295,13 +298,19 @@ export function VoteFields({ draft }) {
     { value, method, rules, electorate, languages } = draft,
     has_options = hasOptions(kindOfDraft(draft));
   const settings = JSON.stringify([
-    { ...value, title: 0, options: 0, speaker_note: 0, outdated: 0 },
+    { ...value, title: 0, options: 0, speaker_note: 0, outdated: 0, originals: 0 },
     build(draft).wrong,
   ]);
   /** @param {ClipboardEvent} event */
   function onPaste(event) {
-    const text = has_options && pastedList(event);
-    if (text) edit((now) => pasteOptions(now, { text, at: Infinity, before: { options: [], ...now.value } }));
+    const text = event.clipboardData?.getData('text') ?? '',
+      field = /** @type {HTMLTextAreaElement} */ (event.currentTarget);
+    if (linesIn(text).length < 2) return;
+    event.preventDefault();
+    if (has_options && isWholeVote(draft, text))
+      return edit((now) => pasteOptions(now, { text, at: Infinity, before: { options: [], ...now.value } }));
+    field.setRangeText(oneLine(text), field.selectionStart, field.selectionEnd, 'end');
+    edit((now) => withValue(now, { title: withTitle(now.value.title, field.value, now.languages) }));
   }
   return (
     <>

@@ -11,6 +11,7 @@ import { newVote, pasteOptions } from '../prepare/paste_options.js';
 import { applyOrThrow } from '../state/ask.js';
 import { currentItem } from '../state/ui.js';
 import { itemsBeforeQuickQuestion } from './next_step.js';
+import { languageOf } from '../translations/languages.js';
 
 const METHODS = ['plurality', 'approval', 'words'];
 
@@ -26,9 +27,9 @@ export function QuickQuestion() {
   async function add(opens) {
     // Without options, the question is one of yes or no.
     const lines = options.some((line) => line.trim()) ? options : [t('quick_yes'), t('quick_no')];
-    const { usual, all } = desk.editor.languages(),
+    const { all } = desk.editor.languages(),
       before = { ...newVote(method), id, title: question },
-      draft = createDraft(before, { languages: { lang: usual, usual, all }, suffix: '', cards: false }),
+      draft = createDraft(before, { languages: { lang: languageOf(question, all), all }, suffix: '', cards: false }),
       { what, wrong } = build(pasteOptions(draft, { text: lines.join('\n'), at: 0, before }));
     if (wrong.length > 0) throw new Error(t(wrong[0].key ?? `wrong_${wrong[0].at}`, wrong[0].args));
     const current = currentItem(desk.state, desk.ui),

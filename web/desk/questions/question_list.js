@@ -10,6 +10,19 @@ const REFRESH_MS = 500;
 const RETRY_MS = 3000;
 const FETCH_WITHIN_MS = 20_000;
 
+/** All of them, by id. @param {I18n} i18n @param {{code: string, key: string}} workshop */
+export async function fetchQuestions(i18n, { code, key }) {
+  const timeout = AbortSignal.timeout(FETCH_WITHIN_MS);
+  /** @type {Question[]} */
+  const all = [];
+  for (;;) {
+    const path = `/workshops/${code}/questions?after=${all[all.length - 1]?.question ?? 0}`;
+    const { list, more } = await (await callApi(i18n, key, path, undefined, timeout)).json();
+    all.push(...list);
+    if (!more || list.length === 0) return all;
+  }
+}
+
 /**
  * @param {I18n} i18n
  * @param {{code: string, key: string}} workshop
@@ -21,18 +34,6 @@ export function createQuestionList(i18n, { code, key }, onChange) {
   let problem = '',
     is_busy = false,
     fetched_for = /** @type {object | null} */ (null);
-
-  async function fetchAll() {
-    const timeout = AbortSignal.timeout(FETCH_WITHIN_MS);
-    /** @type {Question[]} */
-    const all = [];
-    for (;;) {
-      const path = `/workshops/${code}/questions?after=${all[all.length - 1]?.question ?? 0}`;
-      const { list, more } = await (await callApi(i18n, key, path, undefined, timeout)).json();
-      all.push(...list);
-      if (!more || list.length === 0) return all;
-    }
-  }
 
   return {
     /** By id. */
@@ -48,7 +49,7 @@ export function createQuestionList(i18n, { code, key }, onChange) {
       if (is_busy || snapshot === null || snapshot === fetched_for) return;
       is_busy = true;
       try {
-        questions = await fetchAll();
+        questions = await fetchQuestions(i18n, { code, key });
         fetched_for = snapshot;
         problem = '';
       } catch {

@@ -23,7 +23,7 @@ export function openWorkshopForm(desk) {
   if (!opened) return;
   const kept = createBegun(
       `workshop.${opened.code}`,
-      headDraft(opened, (text) => desk.i18n.pick(text).text),
+      headDraft(opened, (text) => desk.i18n.pick(text, opened.languages[0]).text),
     ),
     suffix = randomSuffix();
   showDialog(desk, () => <SettingsDialog opened={opened} kept={kept} suffix={suffix} />);
@@ -58,7 +58,7 @@ function SettingsDialog({ opened, kept, suffix }) {
   function save(winner) {
     if (form.current?.querySelector('[aria-busy]')) return false; // a logo is still being uploaded
     const { mistake, conflicts, commands } = settingsEdit(
-      { opened, draft, suffix, pick },
+      { opened, draft, suffix, pick: (text) => pick(text, opened.languages[0]) },
       desk.state.workshop ?? opened,
       winner,
     );

@@ -12,7 +12,7 @@ import { markOutdated } from '../translations/outdated.js';
  * @param {import('../editor/head_draft.js').HeadDraft} edit.draft
  * @param {string} edit.suffix of new groups' ids
  * @param {I18n['pick']} edit.pick
- * @param {Workshop & {outdated?: object}} current
+ * @param {Workshop & {outdated?: object, originals?: object}} current
  * @param {import('../editor/merge_edit.js').Side} [winner] of each conflict
  */
 export function settingsEdit({ opened, draft, suffix, pick }, current, winner) {
@@ -31,7 +31,16 @@ export function settingsEdit({ opened, draft, suffix, pick }, current, winner) {
   /** @type {Act[]} */
   const commands =
     Object.keys(what).length > 0
-      ? [{ do: 'agenda', what: markOutdated({ ...now, outdated: current.outdated }, what) }]
+      ? [
+          {
+            do: 'agenda',
+            what: markOutdated(
+              { ...now, outdated: current.outdated, originals: current.originals },
+              what,
+              current.languages,
+            ),
+          },
+        ]
       : [];
   return { mistake: wrong[0], conflicts, commands };
 }

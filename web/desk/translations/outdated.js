@@ -1,8 +1,10 @@
-// Outdated translations. When a text changes in one language, its other languages move to the `outdated` field of its
-// item or workshop, which only the console reads. Everyone else then falls back to the current text. Pure.
+// Outdated translations. When a text's original changes, its translations move to the `outdated` field of its item or
+// workshop, which only the console reads. Everyone else then falls back to the original. Pure.
 
-/** @typedef {Record<string, string>} ByLanguage */
-/** @typedef {Record<string, any>} Owner an item or the workshop's own fields, as in an agenda file */
+import { byLanguage, originalOf, titleLanguages } from './languages.js';
+
+/** @typedef {import('./languages.js').ByLanguage} ByLanguage */
+/** @typedef {import('./languages.js').Owner} Owner */
 /** @typedef {{path: string, text: T, holder: any, key: string | number}} Located the text is `holder[key]` */
 
 /** Where texts are. A star stands for each entry of a list, which a path names by its id or else its index. */
@@ -42,48 +44,112 @@ export function outdatedLanguages(owner, languages) {
   return languages.filter((lang) => texts.some((located) => lang in outdatedOf(owner, located)));
 }
 
-/**
- * Takes the untouched languages out of a text that changed. A language that is added, removed or updated from an
- * outdated wording changes nothing else. If the change was typed back, the translations return.
- * @param {ByLanguage} before @param {ByLanguage} text @param {ByLanguage} outdated both are modified
- */
-function compare(before, text, outdated) {
-  const common = Object.keys(before).filter((lang) => lang in text);
-  const same = common.filter((lang) => before[lang].trim() === text[lang].trim());
-  if (same.length < common.length) {
-    for (const lang of same) {
-      outdated[lang] = text[lang];
-      delete text[lang];
-    }
-  } else if (common.length > 0) {
-    for (const lang of Object.keys(before)) if (outdated[lang] === before[lang]) text[lang] ??= before[lang];
-  }
+/** @template Value @param {Value} value @returns {Value} */
+export const copyOf = (value) => JSON.parse(JSON.stringify(value));
+
+/** @param {Owner} owner @param {readonly string[]} languages @returns {Map<string, {text: ByLanguage, original: string}>} by path */
+export function wordingsOf(owner, languages) {
+  const near = titleLanguages(owner, languages);
+  return new Map(
+    textsOf(owner).map((located) => {
+      const text = byLanguage(located.text, languages, near);
+      return [located.path, { text, original: originalOf(owner, located.path, text, languages) }];
+    }),
+  );
 }
 
 /**
+ * Takes the untouched translations out of a text whose original changed. If the change was typed back, they return.
+ * @param {ByLanguage} before @param {string} original @param {ByLanguage} text @param {ByLanguage} outdated both are modified
+ */
+function compare(before, original, text, outdated) {
+  if (!(original in before && original in text)) return;
+  const isSame = (/** @type {string} */ lang) => before[lang].trim() === text[lang]?.trim();
+  for (const lang of Object.keys(before))
+    if (isSame(original)) {
+      if (outdated[lang] === before[lang]) text[lang] ??= before[lang];
+    } else if (isSame(lang) && text[lang].trim() !== '') {
+      outdated[lang] = text[lang];
+      delete text[lang];
+    }
+}
+
+/**
+ * Also records the original of each text that was edited and has translations.
  * @template {Owner} Edited
- * @param {Owner} before as it was when the edit began, so that typing a translation never outdates its original
+ * @param {Owner} before as it was when the edit began
  * @param {Edited} after an item's whole definition, or those of the workshop's own fields that changed
+ * @param {readonly string[]} languages of the workshop
  * @returns {Edited} what to send instead of `after`
  */
-export function markOutdated(before, after) {
-  const result = /** @type {Owner} */ (JSON.parse(JSON.stringify(after)));
-  const is_item = 'kind' in after;
-  const earlier = new Map(textsOf(before).map(({ path, text }) => [path, text]));
-  const known = after.outdated ?? before.outdated ?? {};
-  /** @type {Record<string, ByLanguage>} */
-  const all = {};
+export function markOutdated(before, after, languages) {
+  const result = /** @type {Owner} */ (copyOf(after));
+  const is_item = 'kind' in after,
+    earlier = wordingsOf(before, languages);
+  const known = after.outdated ?? before.outdated ?? {},
+    recorded = after.originals ?? before.originals ?? {};
+  /** @type {Record<'outdated' | 'originals', Record<string, unknown>>} */
+  const marks = { outdated: {}, originals: {} };
   for (const located of textsOf(is_item ? result : { ...before, ...result })) {
-    const { path, text } = located;
-    const outdated = { ...known[path] },
+    if (typeof located.text === 'string') continue;
+    const { path } = located,
+      text = /** @type {ByLanguage} */ (located.text),
+      outdated = { ...known[path] },
       old = earlier.get(path);
-    if (typeof text === 'object' && typeof old === 'object' && old !== text)
-      compare(/** @type {ByLanguage} */ (old), /** @type {ByLanguage} */ (text), outdated);
-    const left = outdatedOf({ outdated: { [path]: outdated } }, located);
-    if (Object.keys(left).length > 0) all[path] = left;
+    if (old && old.text !== text) compare(old.text, old.original, text, outdated);
+    const left = outdatedOf({ outdated: { [path]: outdated } }, located),
+      translated = Object.keys({ ...text, ...left }).length > 1;
+    if (Object.keys(left).length > 0) marks.outdated[path] = left;
+    // A text of 0.4.0 may have lost its original to `outdated`, and then that language's return must not make it a translation.
+    const gains_language =
+      old && Object.keys(text).some((lang) => !(lang in old.text) && !(lang in (before.outdated?.[path] ?? {})));
+    const original = recorded[path] ?? (gains_language ? old.original : undefined);
+    if (translated && original in text) marks.originals[path] = original;
   }
   // The `agenda` command keeps a field that it is not given.
-  if (Object.keys(all).length > 0 || (!is_item && before.outdated)) result.outdated = all;
-  else delete result.outdated;
+  for (const [name, paths] of Object.entries(marks))
+    if (Object.keys(paths).length > 0 || (!is_item && before[name])) result[name] = paths;
+    else delete result[name];
   return /** @type {Edited} */ (result);
+}
+
+/**
+ * A text whose original was deleted is gone, or its translation would take its place.
+ * @template {Owner} Edited
+ * @param {Owner} before @param {Edited} typed with empty wordings @param {readonly string[]} languages @returns {Edited}
+ */
+export function withoutDeleted(before, typed, languages) {
+  const hasBlank = (/** @type {Located} */ { text }) =>
+    typeof text === 'object' && Object.values(text).some((words) => !words?.trim());
+  if (!textsOf(typed).some(hasBlank)) return typed;
+  const result = copyOf(typed),
+    earlier = wordingsOf(before, languages);
+  for (const { path, text, holder, key } of textsOf(result).filter(hasBlank)) {
+    const { text: old = {}, original = '' } = earlier.get(path) ?? {};
+    if (old[original]?.trim() && /** @type {ByLanguage} */ (text)[original]?.trim() === '') holder[key] = '';
+  }
+  return result;
+}
+
+/** The original's meaning is unchanged, so its translations return. @param {Owner} owner @param {string} path @returns {Owner} */
+export function withConfirmed(owner, path) {
+  const result = copyOf(owner),
+    located = textsOf(result).find((one) => one.path === path);
+  if (!located || typeof located.text === 'string') return result;
+  located.holder[located.key] = { ...located.text, ...outdatedOf(owner, located) };
+  delete result.outdated?.[path];
+  return result;
+}
+
+/** A translation was given a new meaning, so it becomes the original. @param {Owner} owner @param {string} path @param {string} lang @returns {Owner} */
+export function withNewOriginal(owner, path, lang) {
+  const result = copyOf(owner),
+    located = textsOf(result).find((one) => one.path === path);
+  if (!located || typeof located.text === 'string') return result;
+  const { [lang]: words, ...others } = located.text,
+    outdated = Object.fromEntries(Object.entries(others).filter(([, old]) => old?.trim()));
+  located.holder[located.key] = { [lang]: words };
+  result.outdated = { ...result.outdated, [path]: { ...result.outdated?.[path], ...outdated } };
+  result.originals = { ...result.originals, [path]: lang };
+  return result;
 }

@@ -1,61 +1,47 @@
-// All texts of a workshop, with their languages side by side. A cell saves itself when it loses the focus.
+// Everything that is printed, with its languages side by side. A cell saves itself when it loses the focus.
 
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { LANGUAGES, direction } from '../../shared/i18n.js';
-import { itemsInOrder } from '../../shared/store.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog } from '../components/dialog.jsx';
 import { Checkbox } from '../components/fields.jsx';
+import { FileButton } from '../components/file_button.jsx';
 import { joinFacts } from '../components/format.js';
 import { TableHead } from '../components/table.jsx';
 import { ErrorText, UserText } from '../components/text.jsx';
-import { definitionOf } from '../editor/item_definition.js';
 import { isLocked } from '../prepare/undo.js';
-import { commandFor, commandsForCopies, isAmendable, isOptionText, rowsOf, withCell } from './rows.js';
+import { fetchQuestions } from '../questions/question_list.js';
+import { callApi } from '../start/admin_api.js';
+import { commandsFor, problemOf } from './edits.js';
+import { lacks, printedRows } from './printed.js';
+import { openSheet, saveSheet } from './sheet_dialog.jsx';
 
-/** @typedef {ReturnType<typeof rowsOf>[number]} Row */
+/** @typedef {import('./printed.js').Row} Row */
+/** @typedef {{only_outdated?: boolean, only_missing?: string[], item?: string}} Start `only_missing`: languages; `item` is scrolled to */
 
-/** The catalogue key that names a text, by the last named step of its path. @type {Record<string, string>} */
-const LABELS = {
-  ...{ title: 'text_title', note: 'text_note', speaker_note: 'speaker_note', alt: 'text_alt', detail: 'text_detail' },
-  ...{
-    options: 'text_option',
-    lines: 'text_line',
-    grades: 'text_grade',
-    categories: 'text_category',
-    groups: 'text_group',
-  },
-  ...{ axes: 'axis_field_name', low: 'axis_field_low', high: 'axis_field_high', signs: 'text_signatory' },
-  ...{ host: 'letterhead_host', place: 'letterhead_place' },
-};
-
-/** @param {string} path */
-function labelOf(path) {
-  const steps = path.split('/');
-  return LABELS[steps[steps.length - 1]] ?? LABELS[steps[0]] ?? LABELS[steps[1]];
-}
-
-/** @param {Desk} desk @param {{only_outdated?: boolean, item?: string}} [start] `item` is scrolled to */
+/** @param {Desk} desk @param {Start} [start] */
 export function openTranslations(desk, start = {}) {
   void desk.editor.flush();
   showDialog(desk, () => <TranslationTable {...start} />);
 }
 
-/** @param {Desk['state']} state @param {string} id '' for the workshop's own texts */
-function ownerOf({ workshop, items }, id) {
-  const { title, groups, letterhead, branding, outdated } = workshop ?? {};
-  return id === '' ? { title, groups, letterhead, branding, outdated } : items[id] && definitionOf(items[id]);
+/** @param {Desk} desk @returns {Promise<import('./printed.js').Written>} */
+async function fetchWritten({ i18n, code, key }) {
+  const { tallies } = await (await callApi(i18n, key, `/workshops/${code}/comparison.json`)).json();
+  return { tallies, questions: await fetchQuestions(i18n, { code, key }) };
 }
 
-/** @param {{only_outdated?: boolean, item?: string}} props */
-function TranslationTable({ only_outdated = false, item: wanted }) {
+/** @param {Start} props */
+function TranslationTable({ only_outdated = false, only_missing, item: wanted }) {
   const desk = useDesk(),
     { t, i18n, state } = desk,
     languages = state.workshop?.languages ?? [];
-  const [is_filtered, setFiltered] = useState(only_outdated);
-  // Rows stay while they are worked on, and correcting a translation made here does not outdate its original.
-  const { current: visited } = useRef({ rows: new Set(), translations: new Set() });
+  const [filter, setFilter] = useState({ outdated: only_outdated, missing: !!only_missing });
+  const [written, setWritten] = useState(/** @type {import('./printed.js').Written | undefined} */ (undefined));
+  const [problem, setProblem] = useState('');
+  /** Rows stay while they are worked on. */
+  const { current: visited } = useRef(new Set());
   const table = useRef(/** @type {HTMLTableElement | null} */ (null));
   useLayoutEffect(() => {
     const section = table.current?.querySelector(`[data-texts="${wanted}"]`);
@@ -63,138 +49,183 @@ function TranslationTable({ only_outdated = false, item: wanted }) {
       section?.querySelector('[data-outdated] textarea') ?? section?.querySelector('textarea')
     )?.focus();
   }, [wanted]);
+  useEffect(() => void fetchWritten(desk).then(setWritten, ({ message }) => setProblem(message)), [desk]);
+  const rows = useMemo(() => printedRows(state, written), [state, written]);
 
-  /** @param {string} id @param {Row} row @param {string} lang @param {string} words @returns {Promise<string>} why it was not saved */
-  async function save(id, { path, current }, lang, words) {
-    const cell = `${id}/${path}/${lang}`;
-    visited.rows.add(`${id}/${path}`);
-    if (!(lang in current)) visited.translations.add(cell);
-    let problem = '';
-    const answer = await desk.editor.apply(() => {
-      const owner = ownerOf(desk.state, id),
-        edited =
-          owner && withCell(owner, { path, lang, words, is_translation: visited.translations.has(cell) }, languages);
-      if (!edited) problem = t('texts_one_needed');
-      // After a change to the original, this cell is the original.
-      if (edited && !visited.translations.has(cell))
-        for (const other of languages) visited.translations.delete(`${id}/${path}/${other}`);
-      if (!edited) return [];
-      const own = commandFor(edited, path, isLocked(desk.state, desk.state.items[id]));
-      if (!visited.translations.has(cell) || !isOptionText(path)) return [own];
-      const copies = itemsInOrder(desk.state).flatMap((item) =>
-        commandsForCopies(
-          item.id === id ? edited : definitionOf(item),
-          current,
-          { path, lang, words },
-          {
-            languages,
-            is_locked: isLocked(desk.state, item),
-            skip: item.id === id ? path : undefined,
-          },
-        ),
-      );
-      return [own, ...copies];
-    });
-    problem ||= answer.done ? '' : (answer.text ?? t('no_answer'));
-    if (problem && !table.current) desk.notices.refuse(problem); // the dialog has closed
-    return problem;
+  /** @param {(written: import('./printed.js').Written) => Promise<void>} use gets what participants have written until now */
+  async function withWritten(use) {
+    setProblem('');
+    try {
+      await desk.editor.flush();
+      const fetched = await fetchWritten(desk);
+      setWritten(fetched);
+      await use(fetched);
+    } catch (error) {
+      setProblem(/** @type {Error} */ (error).message);
+    }
   }
 
-  const sections = [undefined, ...itemsInOrder(state)].map((item, at) => {
-    const id = item?.id ?? '';
-    const rows = rowsOf(ownerOf(state, id), languages).filter(
-      ({ path, outdated }) =>
-        !is_filtered || visited.rows.has(`${id}/${path}`) || languages.some((lang) => lang in outdated),
-    );
-    return { id, at, item, rows, is_locked: isLocked(state, item) };
-  });
+  /** @param {string} key of a row @param {Record<string, string>} cells by language @returns {Promise<string>} why it was not saved */
+  async function save(key, cells) {
+    visited.add(key);
+    let refusal = '';
+    const answer = await desk.editor.apply(() => {
+      const now = printedRows(desk.state, written),
+        row = now.find((one) => one.key === key),
+        edits = row ? Object.entries(cells).map(([lang, words]) => ({ row, lang, words })) : [];
+      const reason = row ? edits.map(problemOf).find(Boolean) : 'conflict_removed';
+      if (reason) refusal = t(reason);
+      return reason ? [] : commandsFor(desk.state, now, edits);
+    });
+    refusal ||= answer.done ? '' : (answer.text ?? t('no_answer'));
+    if (refusal && !table.current) desk.notices.refuse(refusal); // the dialog has closed
+    return refusal;
+  }
+
+  const isShown = (/** @type {Row} */ row) =>
+    visited.has(row.key) ||
+    (!row.is_copy &&
+      ((!filter.outdated && !filter.missing) ||
+        (filter.outdated && languages.some((lang) => lang in row.outdated)) ||
+        (filter.missing && (only_missing ?? languages).some((lang) => lacks(row, lang)))));
+  const shown = rows.filter(isShown);
+  const footer = (
+    <>
+      <Checkbox
+        act="only-outdated"
+        label={t('texts_only_outdated')}
+        checked={filter.outdated}
+        onChange={(outdated) => setFilter({ ...filter, outdated })}
+      />
+      <Checkbox
+        act="only-missing"
+        label={t('texts_only_missing')}
+        checked={filter.missing}
+        onChange={(missing) => setFilter({ ...filter, missing })}
+      />
+      <ErrorText>{problem}</ErrorText>
+      <Button
+        act="save-translations"
+        label={t('texts_sheet_save')}
+        run={() => withWritten((now) => saveSheet(desk, printedRows(desk.state, now)))}
+      />
+      <FileButton
+        act="open-translations"
+        label={t('texts_sheet_open')}
+        name="translations-file"
+        accept=".xlsx,.csv"
+        onFile={(file) => withWritten((now) => openSheet(desk, file, () => printedRows(desk.state, now)))}
+      />
+    </>
+  );
   return (
     <Dialog
       name="translations"
       title={t('translations')}
       wide
-      footer={
-        <Checkbox act="only-outdated" label={t('texts_only_outdated')} checked={is_filtered} onChange={setFiltered} />
-      }
+      footer={footer}
       actions={[{ act: 'done', label: t('app_ok'), tone: 'act' }]}
     >
-      <p class="soft">{t(sections.some(({ rows }) => rows.length > 0) ? 'texts_about' : 'texts_all_current')}</p>
-      <table class="texts table" ref={table}>
+      <p class="soft">
+        {t(shown.length > 0 ? 'texts_about' : filter.missing ? 'texts_all_translated' : 'texts_all_current')}
+      </p>
+      <table class="texts table" ref={table} data-complete={written ? '' : undefined}>
         <TableHead headings={[null, ...languages.map((lang) => <span lang={lang}>{LANGUAGES[lang].name}</span>)]} />
-        {sections.map(
-          ({ id, at, item, rows, is_locked }) =>
-            rows.length > 0 && (
-              <tbody key={id} data-texts={id}>
-                <tr>
-                  <th scope="rowgroup" colSpan={languages.length + 1}>
-                    {item ? `${i18n.number(at)}. ` : ''}
-                    <UserText text={item?.title ?? t('texts_workshop')} />
-                    {is_locked && <p class="small soft">{t('texts_locked')}</p>}
-                  </th>
+        {[...new Set(shown.map(({ item }) => item))].map((id) => (
+          <tbody key={id} data-texts={id}>
+            <tr>
+              <th scope="rowgroup" colSpan={languages.length + 1}>
+                {id ? `${i18n.number(state.order.indexOf(id) + 1)}. ` : ''}
+                <UserText text={state.items[id]?.title ?? t('texts_workshop')} />
+                {isLocked(state, state.items[id]) && <p class="small soft">{t('texts_locked')}</p>}
+              </th>
+            </tr>
+            {shown
+              .filter(({ item }) => item === id)
+              .map((row) => (
+                <tr key={row.key} data-path={row.path} data-text={row.label}>
+                  <th scope="row">{joinFacts(t(row.label), row.project?.option)}</th>
+                  {languages.map((lang) => (
+                    <Cell key={lang} {...{ row, lang, languages }} save={(cells) => save(row.key, cells)} />
+                  ))}
                 </tr>
-                {rows.map((row) => (
-                  <tr key={row.path} data-path={row.path}>
-                    <th scope="row">{t(labelOf(row.path))}</th>
-                    {languages.map((lang) => (
-                      <Cell
-                        key={lang}
-                        {...{ row, lang }}
-                        is_fixed={is_locked && !isAmendable(row.path)}
-                        save={(words) => save(id, row, lang, words)}
-                      />
-                    ))}
-                  </tr>
-                ))}
-              </tbody>
-            ),
-        )}
+              ))}
+          </tbody>
+        ))}
       </table>
     </Dialog>
   );
 }
 
-/** @param {{row: Row, lang: string, is_fixed: boolean, save: (words: string) => Promise<string>}} props */
-function Cell({ row, lang, is_fixed, save }) {
+/** @param {{row: Row, lang: string, languages: readonly string[], save: (cells: Record<string, string>) => Promise<string>}} props */
+function Cell({ row, lang, languages, save }) {
   const { t } = useDesk(),
     field = useRef(/** @type {HTMLTextAreaElement | null} */ (null));
   const [typed, setTyped] = useState(/** @type {string | null} */ (null));
   const [problem, setProblem] = useState('');
   const is_outdated = lang in row.outdated,
+    is_original = lang === row.original,
+    outdated = Object.entries(row.outdated).filter(([other]) => languages.includes(other)),
     saved = row.current[lang] ?? row.outdated[lang] ?? '',
     { name } = LANGUAGES[lang];
 
   /** @param {string} words */
   async function submit(words) {
-    const refusal = await save(words.trim());
+    const refusal = await save({ [lang]: words.trim() });
     setProblem(refusal);
     if (!refusal) setTyped((now) => (now === words ? null : now));
   }
   /** @param {string} words */
   const leave = (words) => (words.trim() === saved.trim() ? (setTyped(null), setProblem('')) : submit(words));
-  function confirm() {
+  /** @param {Record<string, string>} cells */
+  async function confirm(cells) {
     field.current?.focus(); // the button is about to go
-    return submit(saved);
+    setProblem(await save(cells));
   }
   return (
-    <td data-lang={lang} data-name={name} data-outdated={is_outdated || undefined}>
+    <td
+      data-lang={lang}
+      data-name={name}
+      data-outdated={is_outdated || undefined}
+      data-original={is_original || undefined}
+    >
       <textarea
         ref={field}
         class="input"
         rows={Math.min(4, Math.ceil(saved.length / 28) || 1)}
         lang={lang}
         dir={/** @type {'auto'} */ (direction(lang))}
-        readOnly={is_fixed}
-        aria-label={joinFacts(t(labelOf(row.path)), name, is_outdated && t('texts_outdated'))}
+        readOnly={row.fixed.includes(lang)}
+        aria-label={joinFacts(
+          t(row.label),
+          name,
+          is_original && t('texts_original'),
+          is_outdated && t('texts_outdated'),
+        )}
         aria-invalid={problem ? 'true' : undefined}
         value={typed ?? saved}
         onInput={({ currentTarget }) => setTyped(currentTarget.value)}
         onBlur={({ currentTarget }) => typed !== null && leave(currentTarget.value)}
       />
+      {is_original && outdated.length > 0 && (
+        <Button
+          act="same-meaning"
+          label={t('texts_same_meaning')}
+          tone="quiet"
+          run={() => confirm(Object.fromEntries(outdated))}
+        />
+      )}
       {is_outdated && (
         <div class="row small">
           <b>{t('texts_outdated')}</b>
-          {!is_fixed && typed === null && (
-            <Button act="confirm-translation" label={t('texts_confirm')} icon="check" tone="quiet" run={confirm} />
+          {typed === null && (
+            <Button
+              act="confirm-translation"
+              label={t('texts_confirm')}
+              icon="check"
+              tone="quiet"
+              run={() => confirm({ [lang]: saved })}
+            />
           )}
         </div>
       )}

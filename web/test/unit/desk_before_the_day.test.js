@@ -5,7 +5,6 @@ import { test } from 'node:test';
 
 import { findingsOf } from '../../desk/checklist/findings.js';
 import { searchWorkshops } from '../../desk/start/search.js';
-import { commandFor, commandsForCopies, rowsOf, withCell } from '../../desk/translations/rows.js';
 
 const languages = ['ar', 'en'];
 const options = ['a', 'b'].map((id) => ({ id, text: id }));
@@ -23,6 +22,7 @@ function findings(items, { workshop, room, unsaved = [] } = {}) {
     order: items.map(({ id }) => id),
     room: { voters: 0, ...room },
     tallies: {},
+    projects: {},
   };
   return findingsOf(state, { lacksImage: ({ image }) => image === 'lost', unsaved }).map((one) =>
     [one.kind, one.item, ...(one.languages ?? [])].filter(Boolean).join(' '),
@@ -70,42 +70,10 @@ test('a clean start is offered after a test, and not after a real workshop', () 
   assert.deepEqual(findings([vote('v', held(11))]), []);
 });
 
-const item = { id: 'v', kind: 'vote', title: { ar: 'جديد' }, options, outdated: { title: { en: 'Old' } } };
-const edit = (owner, path, lang, words, is_translation) =>
-  withCell(owner, { path, lang, words, is_translation }, languages);
-
-test('a cell updates, confirms or drops an outdated translation without touching the original', () => {
-  assert.deepEqual(rowsOf(item, languages)[0], { path: 'title', current: item.title, outdated: { en: 'Old' } });
-  for (const words of ['New', 'Old', '']) {
-    const { title, outdated } = edit(item, 'title', 'en', words);
-    assert.deepEqual([title, outdated], [{ ar: 'جديد', ...(words && { en: words }) }, undefined]);
-  }
-  assert.equal(edit(item, 'title', 'ar', ''), null);
-  assert.equal(edit(item, 'options/gone/text', 'ar', 'x'), null);
-});
-
-test('a cell outdates the other languages, unless it corrects a translation', () => {
-  const both = edit(item, 'title', 'en', 'Nwe');
-  assert.deepEqual(edit(both, 'title', 'en', 'New').outdated, { title: { ar: 'جديد' } });
-  assert.deepEqual(edit(both, 'title', 'en', 'New', true).title, { ar: 'جديد', en: 'New' });
-});
-
-test('a text without a language gets the one of its script, and a vote with ballots is amended', () => {
-  const edited = edit(item, 'options/a/text', 'ar', 'أ'),
-    text = { en: 'a', ar: 'أ' };
-  assert.deepEqual(commandFor(edited, 'options/a/text', false), { do: 'replace', item: 'v', what: edited });
-  assert.deepEqual(commandFor(edited, 'options/a/text', true), {
-    do: 'amend',
-    item: 'v',
-    option: 'a',
-    text,
-    what: { outdated: item.outdated },
-  });
-  const head = edit({ title: text, groups: [] }, 'title', 'en', 'b');
-  assert.deepEqual(commandFor(head, 'title', false), {
-    do: 'agenda',
-    what: { title: { en: 'b' }, outdated: { title: { ar: 'أ' } } },
-  });
+test('a language that is partly translated is reported, and an unused one is not', () => {
+  const arabic = vote('v', { title: 'سؤال', options: ['أ', 'ب'].map((text) => ({ id: text, text })) }),
+    named = (title) => findings([arabic], { workshop: { title } });
+  assert.deepEqual([named('نموذج'), named({ ar: 'نموذج', en: 'Sample' })], [[], ['untranslated en']]);
 });
 
 test('the search ignores spelling variants, case, word order and the kind of digits', () => {
@@ -117,25 +85,4 @@ test('the search ignores spelling variants, case, word order and the kind of dig
   for (const query of ['الاولويات', 'صناعه وَرشة', 'PRIORITES', '٤٨٢ ٩١٣'])
     assert.deepEqual(found(query), ['482913'], query);
   assert.deepEqual([found(' ').length, found('annual budget'), found('meet')], [2, [], ['100200']]);
-});
-
-test('a translation goes to the options that read the same, unless they have another translation', () => {
-  const texts = ['ري', { ar: 'ري' }, { ar: 'ري', en: 'Watering' }, { ar: 'مختبر' }],
-    runoff = { id: 'r', kind: 'vote', title: 'ري', options: texts.map((text, at) => ({ id: `o${at}`, text })) },
-    change = { path: 'options/x/text', lang: 'en', words: 'Irrigation' },
-    both = { ar: 'ري', en: 'Irrigation' };
-  const copies = (how) => commandsForCopies(runoff, { ar: 'ري' }, change, { languages, ...how });
-  assert.deepEqual(
-    copies({ is_locked: true }).map(({ option, text }) => [option, text]),
-    [
-      ['o0', both],
-      ['o1', both],
-    ],
-  );
-  const { options: replaced } = copies({ is_locked: false }).pop().what;
-  assert.deepEqual(
-    replaced.map(({ text }) => text),
-    [both, both, ...texts.slice(2)],
-  );
-  assert.equal(copies({ is_locked: true, skip: 'options/o0/text' }).length, 1);
 });

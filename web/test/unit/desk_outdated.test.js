@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { markOutdated, outdatedLanguages, textsOf } from '../../desk/translations/outdated.js';
+import * as marks from '../../desk/translations/outdated.js';
 
+const { outdatedLanguages, textsOf, withConfirmed, withNewOriginal } = marks;
+const markOutdated = (before, after) => marks.markOutdated(before, after, ['ar', 'en', 'fr', 'es']);
 const title = { ar: 'أين نلتقي؟', en: 'Where do we meet?', fr: 'Où nous retrouver ?' };
 const vote = {
   id: 'v',
@@ -15,7 +17,7 @@ const vote = {
 };
 const retitled = (item, words) => markOutdated(item, { ...item, title: { ...item.title, ...words } });
 
-test('changing a text takes its other languages out, whichever language changed', () => {
+test('changing the original takes its translations out', () => {
   const arabic = retitled(vote, { ar: 'متى نلتقي؟' });
   assert.deepEqual(arabic, {
     ...vote,
@@ -24,9 +26,26 @@ test('changing a text takes its other languages out, whichever language changed'
   });
   assert.deepEqual(outdatedLanguages(arabic, ['ar', 'en', 'fr']), ['en', 'fr']);
   assert.deepEqual(outdatedLanguages(arabic, ['ar', 'en']), ['en'], 'a language that was removed has no mark');
-  const english = retitled(vote, { en: 'When?' });
-  assert.deepEqual([english.title, outdatedLanguages(english, ['ar', 'en', 'fr'])], [{ en: 'When?' }, ['ar', 'fr']]);
   assert.deepEqual(vote.title, title, 'the argument is not modified');
+  assert.deepEqual(withConfirmed(arabic, 'title').title, { ...title, ar: 'متى نلتقي؟' });
+});
+
+test('changing a translation changes nothing else, until it is made the original', () => {
+  const english = retitled(vote, { en: 'When?' });
+  assert.deepEqual(english, { ...vote, title: { ...title, en: 'When?' } });
+  const { title: alone, outdated, originals } = withNewOriginal(english, 'title', 'en');
+  assert.deepEqual(
+    [alone, outdated, originals],
+    [{ en: 'When?' }, { title: { ar: title.ar, fr: title.fr } }, { title: 'en' }],
+  );
+});
+
+test('a text that was written in English stays the original of its Arabic translation', () => {
+  const first = { ...vote, title: 'Where?' },
+    both = markOutdated(first, { ...first, title: { en: 'Where?', ar: 'اين' } });
+  assert.deepEqual(both.originals, { title: 'en' });
+  assert.deepEqual(retitled(both, { ar: 'أين؟' }).title, { en: 'Where?', ar: 'أين؟' });
+  assert.deepEqual(retitled(both, { en: 'When?' }).outdated, { title: { ar: 'اين' } });
 });
 
 test('updating or adding a translation leaves the text that it translates alone', () => {

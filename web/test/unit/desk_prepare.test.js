@@ -11,7 +11,7 @@ import { formOf } from '../../desk/prepare/sample.js';
 import { ownText, withText } from '../../desk/prepare/texts.js';
 import { forms } from './forms.js';
 
-const writing = (lang, usual = 'ar') => ({ lang, usual, all: ['ar', 'en'] });
+const writing = (lang, near) => ({ lang, near, all: ['ar', 'en'] });
 const options = ['a', 'b'].map((id) => ({ id, text: id }));
 const vote = (more) => ({ id: 'v', kind: 'vote', title: 'Q', method: 'plurality', options, ...more });
 const draftOf = (value, more) => createDraft(value, { languages: writing('ar'), suffix: '', cards: false, ...more });
@@ -21,8 +21,9 @@ const typed = (draft, text) => withValue(draft, { title: withText(draft.value.ti
 test('typing in another language translates a plain text, and never replaces it', () => {
   assert.equal(ownText('سؤال', writing('en')), '');
   assert.deepEqual(withText('سؤال', 'Q', writing('en')), { ar: 'سؤال', en: 'Q' });
-  assert.equal(withText('سؤال', 'سؤالي', writing('ar', 'en')), 'سؤالي');
-  assert.equal(withText('Zoom', 'Zoom 2', writing('ar')), 'Zoom 2');
+  assert.equal(withText('سؤال', 'سؤالي', writing('ar', ['en'])), 'سؤالي');
+  assert.equal(withText('Zoom', 'Zoom 2', writing('ar', ['ar'])), 'Zoom 2', 'a Latin name in an Arabic item');
+  assert.deepEqual(withText('Zoom', 'زوم', writing('ar')), { en: 'Zoom', ar: 'زوم' });
   assert.equal(ownText(withText('Zoom', '', writing('en')), writing('en')), '');
 });
 
@@ -86,7 +87,8 @@ test('a secret vote is saved without live results', () => {
 });
 
 test('a pasted list loses its numbering, heading and duplicates, unless it is taken as typed', () => {
-  const draft = draftOf(vote({ title: '', options: [{ id: 'o1', text: '' }] })),
+  const languages = { ...writing('ar'), follows_title: true },
+    draft = draftOf(vote({ title: '', options: [{ id: 'o1', text: '' }] }), { languages }),
     pasted = pasteOptions(draft, { text: 'Which?\n1. Lab\n2. Fair\n3. Lab', at: 1, before: draft.value });
   const texts = (of) => [build(of).what.title, ...build(of).what.options.map(({ text }) => text)];
   assert.deepEqual(texts(pasted), ['Which?', 'Lab', 'Fair']);

@@ -22,10 +22,15 @@ test('an untouched form sends nothing, whatever another console has changed', ()
   assert.deepEqual(save({}, { title: 'Theirs', digits: 'arab' }).commands, []);
 });
 
-test('a changed title marks its other language as outdated', () => {
+test('a changed title outdates its other language only if it is the original', () => {
   assert.deepEqual(save({ title: 'Assembly' }).commands, [
-    { do: 'agenda', what: { title: { en: 'Assembly' }, outdated: { title: { ar: 'ورشة' } } } },
+    { do: 'agenda', what: { title: { ar: 'ورشة', en: 'Assembly' } } },
   ]);
+  assert.deepEqual(save({ title: 'Assembly' }, { originals: { title: 'en' } }).commands[0].what, {
+    title: { en: 'Assembly' },
+    outdated: { title: { ar: 'ورشة' } },
+    originals: { title: 'en' },
+  });
 });
 
 test('a setting keeps what another console set beside it, and does not name the survey setting', () => {

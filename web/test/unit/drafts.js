@@ -5,7 +5,7 @@ import { build, createDraft, rulesOf, withValue } from '../../desk/prepare/item_
 import { newVote, pasteOptions, withMethod } from '../../desk/prepare/paste_options.js';
 import { withText } from '../../desk/prepare/texts.js';
 
-const languages = { lang: 'en', usual: 'en', all: ['ar', 'en'] };
+const languages = { lang: 'en', all: ['en', 'ar'] };
 
 /**
  * @param {object | null} item the saved vote; null for a new one

@@ -1,0 +1,34 @@
+// A translator fills the spreadsheet, after which the Word file has nothing left in Arabic.
+
+import { readFileSync } from 'node:fs';
+
+import { paragraphsOf, unzipped } from '../../plan/word_file.mjs';
+import { downloadsSheet, opensInPrepare, returnsSheet, savesSheet } from '../room/before_the_day.mjs';
+import { bytes } from '../room/taken_home.mjs';
+
+const ARABIC = /(?=\p{L})\p{Script=Arabic}/u;
+
+/** @param {import('./workshop.mjs').Workshop} workshop */
+export async function translateEverything(workshop) {
+  const { desk, screens, faults, running, model } = workshop,
+    lang = (await workshop.state()).languages.find((one) => one !== 'ar');
+  if (!lang || model.projects.length === 0) return;
+  await opensInPrepare(desk, 'translations');
+  const rows = await downloadsSheet(desk),
+    column = rows[0].findIndex((heading) => heading.endsWith(`(${lang})`));
+  await returnsSheet(
+    desk,
+    rows.map((row, at) => (at === 0 || row[column] ? row : row.with(column, `Translation ${at}`))),
+  );
+  await screens.lookAt('console', desk.page, 'returned translations');
+  await savesSheet(desk);
+
+  const words = JSON.parse(readFileSync(new URL(`../../../web/words/${lang}.json`, import.meta.url), 'utf8')),
+    { report_untranslated } = Object.values(words).find((section) => section.report_untranslated);
+  const word = String(unzipped((await bytes(running, `plan.docx?lang=${lang}`)).body).get('word/document.xml')),
+    texts = paragraphsOf(word).map(({ text }) => text);
+  // The annex has each answer's original on purpose.
+  const originals = new Set(model.projects.flatMap(Object.values)),
+    left = texts.filter((text) => text.includes(report_untranslated) || (ARABIC.test(text) && !originals.has(text)));
+  for (const text of left) faults.add('completeness', `the translated Word file has "${text}"`);
+}

@@ -1,0 +1,187 @@
+// Every text that a screen or a document prints, as rows with their languages. Pure.
+
+import { itemsInOrder } from '../../shared/store.js';
+import { definitionOf } from '../editor/item_definition.js';
+import { isLocked } from '../prepare/undo.js';
+import { projectAt } from '../projects/model.js';
+import { byLanguage, hasLetters, languageOf, originalOf } from './languages.js';
+import { outdatedOf, textsOf, wordingsOf } from './outdated.js';
+
+/** @typedef {import('./languages.js').ByLanguage} ByLanguage */
+/**
+ * @typedef {object} Row
+ * @property {string} key the same for as long as the text exists
+ * @property {string} item '' for the workshop itself
+ * @property {string} label a key of the catalogue
+ * @property {string} original its language
+ * @property {ByLanguage} current
+ * @property {ByLanguage} outdated
+ * @property {string[]} fixed the languages that cannot be changed here
+ * @property {string} [path] in its item or the workshop, if it is on the agenda
+ * @property {{round: number, option: string, answer: string}} [project] whose answer it is
+ * @property {boolean} [is_external] its translations are in the workshop's `translations`, which only documents use
+ * @property {boolean} [can_be_carried] it may return as an option of a later vote
+ * @property {boolean} [is_copy] an earlier row reads the same in every language, and is translated in its place
+ */
+/** @typedef {{tallies: import('../../shared/wire.js').Tally[], questions: {text: string, state: string}[]}} Written what the console's state has only in part */
+
+/** The catalogue key that names a text, by the last named step of its path. @type {Record<string, string>} */
+const LABELS = {
+  ...{ title: 'text_title', note: 'text_note', speaker_note: 'speaker_note', alt: 'text_alt', detail: 'text_detail' },
+  ...{ options: 'text_option', lines: 'text_line', grades: 'text_grade', categories: 'text_category' },
+  ...{ axes: 'axis_field_name', low: 'axis_field_low', high: 'axis_field_high', signs: 'text_signatory' },
+  ...{ host: 'letterhead_host', place: 'letterhead_place', groups: 'text_group' },
+};
+const FREE_ANSWERS = ['what', 'lead', 'with', 'step', 'sign'];
+
+/** @param {string} path */
+function labelOf(path) {
+  const steps = path.split('/');
+  return LABELS[steps[steps.length - 1]] ?? LABELS[steps[0]] ?? LABELS[steps[1]];
+}
+
+/** A participant may write "constructor". @template Value @param {Record<string, Value>} object @param {string} key */
+const own = (object, key) => (Object.prototype.hasOwnProperty.call(object, key) ? object[key] : undefined);
+
+/** @param {string} path */
+const isOptionText = (path) => /^options\/[^/]+\/text$/u.test(path);
+
+/** @param {State} state @param {string} id '' for the workshop's own texts @returns {import('./languages.js').Owner} */
+export function ownerOf({ workshop, items }, id) {
+  const { title, groups, letterhead, branding, outdated, originals } = workshop ?? {};
+  return id === '' ? { title, groups, letterhead, branding, outdated, originals } : definitionOf(items[id]);
+}
+
+/** @param {Row} row */
+export const wordingOf = ({ current, original }) => current[original];
+
+/** @param {State} state @param {Row} row with the text's own languages, which cannot be changed @returns {Row} */
+function external({ workshop }, row) {
+  const known = workshop?.translations ?? {},
+    wording = wordingOf(row);
+  const current = { ...own(known, wording), ...row.current };
+  return { ...row, current, outdated: {}, fixed: Object.keys(row.current), is_external: true };
+}
+
+/** @param {State} state @param {string} id @returns {Row[]} */
+function agendaRows(state, id) {
+  const owner = ownerOf(state, id),
+    wordings = wordingsOf(owner, state.workshop?.languages ?? []),
+    is_locked = isLocked(state, state.items[id]);
+  return textsOf(owner).map((located) => {
+    const { path } = located,
+      { text: current = {}, original = '' } = wordings.get(path) ?? {};
+    const outdated = outdatedOf(owner, located),
+      can_be_carried = isOptionText(path),
+      row = {
+        key: `${id}/${path}`,
+        item: id,
+        path,
+        label: labelOf(path),
+        original,
+        current,
+        outdated,
+        fixed: [],
+        can_be_carried,
+      };
+    // Once people have voted, the server amends only these.
+    return !is_locked || path === 'title' || can_be_carried ? row : external(state, row);
+  });
+}
+
+/** A text that is not on the agenda. @param {State} state @param {string} item @param {string} label @param {T} text @returns {Row} */
+function writtenRow(state, item, label, text) {
+  const all = state.workshop?.languages ?? [],
+    current = byLanguage(text, all),
+    original = originalOf({}, '', current, all);
+  const key = `${item}/${label}/${current[original]}`;
+  return external(state, { key, item, label, original, current, outdated: {}, fixed: [], can_be_carried: true });
+}
+
+/** @param {State} state @param {Item} item @returns {Row[]} */
+function projectRows(state, { id: item, rounds = [] }) {
+  const all = state.workshop?.languages ?? [];
+  return rounds.flatMap(({ round }) =>
+    Object.keys(state.projects[`${item}/${round}`] ?? {}).flatMap((option) => {
+      const { answers, hidden, timeline } = projectAt(state, { item, round, project: option });
+      if (hidden) return [];
+      const rows = answers
+        .filter((one) => FREE_ANSWERS.includes(one.name) && one.text && !one.hidden)
+        .map(({ name: answer, text, translations }) => {
+          const untranslated = all.filter((lang) => !(lang in translations)),
+            original = languageOf(text, untranslated.length > 0 ? untranslated : all);
+          return {
+            ...{ key: `${item}/${round}/${option}/${answer}`, item, project: { round, option, answer } },
+            label: answer === 'what' ? 'project_what' : `plan_${answer}`,
+            ...{
+              original,
+              current: { ...translations, [original]: text },
+              outdated: {},
+              fixed: [original],
+              can_be_carried: true,
+            },
+          };
+        });
+      const news = timeline.flatMap(({ news: text, translations }) => {
+        if (!text) return [];
+        const row = writtenRow(state, item, 'text_news', text);
+        return {
+          ...row,
+          current: { ...row.current, ...translations },
+          fixed: [...row.fixed, ...Object.keys(translations ?? {})],
+        };
+      });
+      return [...rows, ...news];
+    }),
+  );
+}
+
+/** The ideas of a vote, and the reasons for its annulments. @param {State} state @param {Item} item @param {Written} written @returns {Row[]} */
+function resultRows(state, { id, form, rounds = [] }, { tallies }) {
+  const { scores = {}, spellings = {} } =
+    (form?.ballot === 'texts' && tallies.find(({ item }) => item === id)?.result) || {};
+  const reasons = rounds.flatMap((round) => [round.void ?? [], Object.values(round.void_options ?? {})].flat());
+  return [
+    ...Object.keys(scores).map((term) => writtenRow(state, id, 'text_idea', own(spellings, term) ?? term)),
+    ...reasons.map((reason) => writtenRow(state, id, 'text_reason', reason)),
+  ];
+}
+
+/** @param {State} state @param {Written} [written] @returns {Row[]} in the agenda's order */
+export function printedRows(state, written = { tallies: [], questions: [] }) {
+  const all = state.workshop?.languages ?? [],
+    questions = written.questions.filter((one) => one.state === 'approved' || one.state === 'answered');
+  const rows = [
+    ...agendaRows(state, ''),
+    ...questions.map(({ text }) => writtenRow(state, '', 'text_question', text)),
+    ...itemsInOrder(state).flatMap((item) => [
+      ...agendaRows(state, item.id),
+      ...resultRows(state, item, written),
+      ...projectRows(state, item),
+    ]),
+  ];
+  const seen = new Set();
+  return [...new Map(rows.map((row) => [row.key, row])).values()].map((row) => {
+    if (!row.can_be_carried) return row;
+    const { options = [], runoff_of } = state.items[row.item] ?? {},
+      is_typed = row.path && !runoff_of && !options.find(({ id }) => row.path === `options/${id}/text`)?.from;
+    const reading = JSON.stringify(all.map((lang) => [row.current[lang], row.outdated[lang]])),
+      is_copy = !is_typed && seen.has(reading);
+    seen.add(reading);
+    return { ...row, is_copy };
+  });
+}
+
+/** Whether readers of this language would get another. Numbers need no translation. @param {Row} row @param {string} lang */
+export const lacks = (row, lang) => !(lang in row.current) && hasLetters(wordingOf(row));
+
+/**
+ * A language into which nothing is translated is not in use, and speaker notes are not printed.
+ * @param {Row[]} rows @param {readonly string[]} languages @returns {string[]} those that some text lacks
+ */
+export const incompleteLanguages = (rows, languages) =>
+  languages.filter(
+    (lang) =>
+      rows.some(({ current, original }) => lang !== original && lang in current) &&
+      rows.some((row) => row.path !== 'speaker_note' && lacks(row, lang) && !(lang in row.outdated)),
+  );
