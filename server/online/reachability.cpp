@@ -133,6 +133,7 @@ address_status reachability::status(time now) const {
         told.new_address = told.address;
     } else if (!is_running_ || (is_starting && !failure_.empty())) {
         told.cause = "program-ended";
+        told.address = published_;  // a program that keeps failing prints only its greeting
         told.message = failure_;
     } else if (is_starting) {
         told.state = access_state::connecting;

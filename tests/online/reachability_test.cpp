@@ -84,3 +84,12 @@ TEST_CASE("a restart at another address waits for the user") {
     CHECK(state.accept(other));
     CHECK(state.status(began + 3s) == address_status{access_state::connected, "", other, other, "", ""});
 }
+
+TEST_CASE("the greeting of a program that keeps failing is never the address") {
+    reachability state("", began);
+    state.program_ended("Permission denied");
+    state.program_started(began + 1s);
+    state.program_printed(other, began + 1s);
+    CHECK(state.status(began + 2s) ==
+        address_status{access_state::down, "program-ended", "", "", "", "Permission denied"});
+}
