@@ -120,6 +120,7 @@ document_parts results_chapter(const voice& in, const minutes& told, const strat
         for (const history_line& line : history)
             if (line.vote == &of && line.kind == "runoff" && !of.decided.runoffs.empty())
                 part.paragraphs.push_back(line.text);
+        for (const amendment& edit : of.amended) part.paragraphs.push_back(amendment_text(in, edit));
         return part;
     };
     if (priorities != nullptr) {

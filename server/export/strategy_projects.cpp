@@ -73,7 +73,8 @@ std::string ideas_text(const voice& in, const minutes& told, const plan_objectiv
     const auto found = std::ranges::find(vote->plan.options, of.option, &option::id);
     if (found == vote->plan.options.end()) return {};
     std::vector<std::string> ideas;
-    for (std::string& idea : ideas_behind(in, told, *found)) ideas.push_back(isolated(std::move(idea)));
+    for (const std::string& idea : ideas_behind(in, told, *found))  // two spellings may have one translation
+        if (std::ranges::count(ideas, isolated(idea)) == 0) ideas.push_back(isolated(idea));
     return ideas.empty() ? "" : in(words::pair, in(words::document_ideas), joined(ideas, " · "));
 }
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { runAsync } from '../support/program.mjs';
-import { frontOf, textOf } from './documents.mjs';
+import { frontOf, textOf, wordOf } from './documents.mjs';
 import { eventfulDay } from './eventful_day.mjs';
 import { StrategyDay } from './strategy_day.mjs';
 
@@ -74,6 +74,8 @@ test('an edit shows the language that changed, and a corrected translation is ca
   await day.desk.act('amend', { item: 'v', option: 'b', text: { en: 'B', fr: 'La b' } });
   const english = textOf(await day.file('report.html?lang=en'));
   assert.deepEqual(english.match(/Edited after.*/gu), ['Edited after 3 people had voted: “A” became “Z”']);
+  const signed = (await wordOf(day)).map(({ text }) => text).join('\n');
+  assert.deepEqual(signed.match(/Edited after.*/gu), english.match(/Edited after.*/gu));
   assert.match(english, /\(French\)\. The translation “Le b” is now “La b”\./u);
   assert.match(textOf(await day.file('report.html?lang=fr')), /«\sA\s» remplacé par «\sZ\s»/u);
 });
