@@ -79,6 +79,27 @@ async function groupWork(t, place, ...sheets) {
 inEachEngine(
   'the project grid',
   (place) => {
+    test('a corrected answer keeps its translation only if its meaning is the same', async (t) => {
+      const { desk, fills, saves, result, has } = await groupWork(t, place, { what: 'A shop in the north' }),
+        french = async () => (await result()).translations?.['1-1']?.what?.fr;
+      await desk.closes();
+      await desk.click(cell('1-1', 'what'));
+      await desk.click('[data-act="project-translate"]');
+      await fills('[data-field="project-fr"]', 'Un magasin au nord');
+      await saves();
+      for (const [text, is_same] of [
+        ['A northern store', true],
+        ['A market in the south', false],
+      ]) {
+        await desk.click(cell('1-1', 'what'));
+        await fills(ANSWER, text);
+        if (is_same) await desk.click('[data-act="same-meaning"]');
+        await saves();
+        await has('1-1', 'what', text);
+        assert.equal(await french(), is_same ? 'Un magasin au nord' : undefined);
+      }
+    });
+
     test('corrects, completes, translates and hides answers, and group work continues with all of them', async (t) => {
       const { desk, reads, fills, saves, result, has } = await groupWork(
         t,

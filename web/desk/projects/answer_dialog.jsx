@@ -6,8 +6,9 @@ import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog } from '../components/dialog.jsx';
 import { Checkbox, Disclosure, SelectField, TextField } from '../components/fields.jsx';
+import { changesMeaning } from '../editor/ids.js';
 import { answerChoices, answerLabel, answerText } from './answer_text.js';
-import { changesOf, commandFor, conflicts, projectCommand } from './changes.js';
+import { changesOf, commandFor, conflicts, outdatedIn, projectCommand } from './changes.js';
 import {
   LimitedText,
   ProjectText,
@@ -46,7 +47,11 @@ export function AnswerDialog({ place, name, title }) {
   const [has_conflict, setConflict] = useState(false);
   // `opened` tells what the facilitator changed, and `seen` whether somebody else did.
   const known = useRef({ opened: now, seen: now }).current;
-  const changes = changesOf(known.opened, draft),
+  const [is_same_meaning, setSameMeaning] = useState(/** @type {boolean | null} */ (null));
+  const outdated = outdatedIn(known.opened, draft),
+    keeps_translations = is_same_meaning ?? !changesMeaning(known.opened.text, draft.text),
+    removed = Object.fromEntries(keeps_translations ? [] : outdated.map((lang) => [lang, '']));
+  const changes = changesOf(known.opened, { ...draft, translations: { ...draft.translations, ...removed } }),
     choices = answerChoices(item, name, desk.clock());
   const display = (/** @type {string} */ value) => (value ? answerText(i18n, item, name, value) : t('plan_missing'));
   /** @param {string} text */
@@ -118,6 +123,17 @@ export function AnswerDialog({ place, name, title }) {
         <SelectField {...field} options={offered.map((value) => [value, display(value)])} />
       ) : (
         <LimitedText {...field} />
+      )}
+      {outdated.length > 0 && (
+        <div data-translation="outdated">
+          <Checkbox
+            act="same-meaning"
+            label={t('texts_same_meaning')}
+            checked={keeps_translations}
+            onChange={setSameMeaning}
+          />
+          {!keeps_translations && <p class="small soft">{t('project_outdated')}</p>}
+        </div>
       )}
       {name === 'by' && (
         <TextField type="date" max="9999-12-31" label={t('project_day')} value={day} onChange={chooseDay} />

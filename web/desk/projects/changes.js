@@ -31,6 +31,12 @@ export function changesOf(opened, draft) {
   };
 }
 
+/** The languages whose translation was left as it is, although the answer changed. @param {Answer} opened @param {Draft} draft */
+export function outdatedIn(opened, draft) {
+  const { text, translations = {} } = changesOf(opened, draft);
+  return text === undefined ? [] : Object.keys(opened.translations).filter((lang) => !(lang in translations));
+}
+
 /** Whether somebody else changed what these changes replace or translate. @param {Answer} seen @param {Answer} now @param {Changes} changes */
 export function conflicts(seen, now, { text, translations }) {
   if (text === undefined && translations === undefined) return false;
