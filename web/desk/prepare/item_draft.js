@@ -214,7 +214,16 @@ function reviserIn(languages) {
   /** @param {T | undefined} old @param {string} typed */
   const text = (old, typed) =>
     typed.trim() === pick(old) ? (old ?? '') : typed.trim() && withText(old, typed.trim(), languages);
-  return { ...createReviser(pick), text };
+  /** Each changed line translates the grade in its place, counted from the top of the field. @param {readonly T[]} old @param {string[]} lines */
+  function translated(old, lines) {
+    const free = old.filter((grade) => !lines.includes(pick(grade)));
+    return [...lines]
+      .reverse()
+      .map((line) => old.find((grade) => pick(grade) === line) ?? text(free.pop(), line))
+      .reverse();
+  }
+  const [original = languages.lang] = languages.near ?? [];
+  return { ...createReviser(pick), text, ...(original !== languages.lang && { texts: translated }) };
 }
 
 /** @param {Draft} draft @param {Wrong[]} wrong */

@@ -52,6 +52,17 @@ test('the labels of a scale are edited in one language, translated in another, a
   assert.deepEqual(build(labelled(opened, { low: '', high: ' ' })).what.params, { min: 1, max: 5 });
 });
 
+test('grades that are typed over in another language are translated', () => {
+  const item = vote({ title: 'سؤال', method: 'majority_judgment', params: { grades: ['ضعيف', 'مقبول', 'جيد'] } }),
+    draft = draftOf(item, { languages: writing('en', ['ar']) }),
+    rules = { majority_judgment: { ...rulesOf(draft), grades: 'Good\nمقبول\nPoor' } };
+  assert.deepEqual(build({ ...draft, rules }).what.params.grades, [
+    { ar: 'ضعيف', en: 'Poor' },
+    'مقبول',
+    { ar: 'جيد', en: 'Good' },
+  ]);
+});
+
 test('every item of the templates and the counting agendas can be edited, and keeps everything else', () => {
   const folders = ['server/agendas', 'tests/counting/agendas'].map(
     (path) => new URL(`../../../${path}/`, import.meta.url),
