@@ -63,6 +63,8 @@ inEachEngine(
       await seesCount(desk, '[data-pasted]', 3);
       await desk.picks('[data-pasted="slide"] select', 'skip');
       await desk.picks('[data-pasted="plurality"] select', 'approval');
+      await desk.page.press('Escape'); // loses nothing
+      await choosesInAddMenu(desk, 'paste-agenda');
       await seesText(desk, 'Add 2 items');
       assert.deepEqual(await violations(desk.page), []);
       await desk.click('[data-act="paste-agenda-sure"]');

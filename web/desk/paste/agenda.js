@@ -7,7 +7,9 @@ import { sectionsOfLines } from './agenda_lines.js';
 import {
   isNegative,
   isQuestion,
+  limitIn,
   mentionsChoice,
+  mentionsPersonal,
   mentionsRanking,
   mentionsScale,
   mentionsSeveral,
@@ -31,7 +33,8 @@ import { headingOf, readList } from './paste.js';
  * @property {string[]} [scale]
  * @property {PastedKind} [kind]
  */
-/** @typedef {{title: string, kind: PastedKind, options: string[], notes?: string[], scale?: string[]}} PastedItem a slide's `options` are its text; `scale` is worst first */
+/** @typedef {{title: string, kind: PastedKind, options: string[], notes?: string[], scale?: string[], max?: number, is_personal?: boolean}} PastedItem
+ *   A slide's `options` are its text, `scale` is worst first, and `max` options may be chosen. */
 
 /** In the order in which they are tried. */
 const SEPARATORS = [/\n/u, /[;؛|]/u, /\s\/\s/u, /[,،]\s/u];
@@ -127,7 +130,7 @@ const areSentences = (texts) =>
 /**
  * @param {Section} section @param {string[]} options
  * @param {{has_round_boxes: boolean, is_among_questions: boolean, scale?: string[]}} context `scale` was explained earlier
- * @returns {Pick<PastedItem, 'kind' | 'scale'> & {options?: string[]}}
+ * @returns {Pick<PastedItem, 'kind' | 'scale' | 'max'> & {options?: string[]}}
  */
 function kindOf({ head, lines, notes, hints, has_blank, is_row, scale, kind }, options, context) {
   const told = [head.text, ...notes].join('\n'),
@@ -161,7 +164,10 @@ function kindOf({ head, lines, notes, hints, has_blank, is_row, scale, kind }, o
   if (grades) return { kind: 'rating', scale: worstFirst(grades) };
   if (context.scale && !is_question && !is_boxed && areSentences(options))
     return { kind: 'rating', scale: worstFirst(context.scale) };
-  if (mentionsSeveral(told) || (context.has_round_boxes && boxes.includes('square'))) return { kind: 'approval' };
+  const max = limitIn(told) ?? Infinity;
+  if (max < options.length) return { kind: 'approval', max };
+  if (mentionsSeveral(told) || (context.has_round_boxes && boxes.includes('square') && options.length > 2))
+    return { kind: 'approval' };
   const is_text =
     (head.is_heading && head.style === '') ||
     head.text.length > 150 ||
@@ -217,9 +223,8 @@ function combined(items) {
 /** @param {string} pasted @returns {{items: PastedItem[], skipped: string[]}} */
 export function readAgenda(pasted) {
   const { sections, skipped } = sectionsOf(pasted),
-    has_round_boxes = sections.some(({ head, lines }) =>
-      [head, ...lines].some(({ style, box }) => style === 'round' || box === 'round'),
-    );
+    // A form with both shapes means "several" by a square. Brackets are only room for a mark or a rank.
+    has_round_boxes = /[◯○⚪⭕❍🔘]/u.test(pasted);
   /** For each list, by how many its questions outnumber its other lines. @type {Map<object | undefined, number>} */
   const margins = new Map();
   for (const { list, head, lines, has_blank } of sections)
@@ -239,8 +244,11 @@ export function readAgenda(pasted) {
       const found = kindOf(section, texts, { has_round_boxes, is_among_questions, scale });
       skipped.push(...hints);
       if (found.kind === 'slide' || found.kind === 'words') {
-        const title = headingOf(head.text) || head.text || texts.shift();
-        return title ? { section, title, kind: found.kind, options: [head.time, ...texts].filter(Boolean), notes } : [];
+        const title = headingOf(head.text) || head.text || texts.shift(),
+          is_personal = found.kind === 'words' && head.text.length < 45 && mentionsPersonal(head.text);
+        return title
+          ? { section, title, kind: found.kind, options: [head.time, ...texts].filter(Boolean), notes, is_personal }
+          : [];
       }
       // Marks were taken off each line, unless it came from a cell.
       const { lines } = readList((found.options ?? texts).join('\n'), { titled: true });
@@ -263,6 +271,7 @@ export function readAgenda(pasted) {
         kind: options.length > 1 ? found.kind : 'words',
         options,
         scale: found.scale,
+        max: found.max,
         notes: [...(is_single_row ? [head.text] : found.options ? texts : []), ...notes].filter(Boolean),
       };
     },

@@ -1,6 +1,6 @@
 // Adds a whole pasted or opened document, after showing what was understood.
 
-import { useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { randomId } from '../../shared/random_id.js';
 import { useDesk } from '../components/context.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
@@ -13,9 +13,14 @@ import { readAgenda } from './agenda.js';
 import { AgendaPreview } from './agenda_preview.jsx';
 import { corrected, definitionOfPasted, problemOf, wantedItems } from './pasted_items.js';
 
+/** @typedef {import('./pasted_items.js').Corrections} Corrections */
+
 /** Ten times what 200 items are likely to need. */
 const CHARACTERS_MAX = 500_000;
 const LINES_MAX = 10_000;
+
+/** What was in the dialog when it was closed without adding. @type {WeakMap<Desk, {text: string, corrections: Corrections}>} */
+const unfinished = new WeakMap();
 
 /** @param {Desk} desk @param {string | null} after the item that the new ones follow; null for the end */
 export const openPasteAgenda = (desk, after) => showDialog(desk, () => <PasteAgenda after={after} />);
@@ -27,11 +32,12 @@ const isTooLong = (text) => text.length > CHARACTERS_MAX || text.split(/[\r\n]+/
 function PasteAgenda({ after }) {
   const desk = useDesk(),
     { t, i18n, state } = desk;
-  const [text, setText] = useState('');
+  const [text, setText] = useState(unfinished.get(desk)?.text ?? '');
   const [file, setFile] = useState({ is_loading: false, problem: '' });
   const [corrections, setCorrections] = useState(
-    /** @type {import('./pasted_items.js').Corrections} */ ({ starts: {}, kinds: {}, reversed: {} }),
+    unfinished.get(desk)?.corrections ?? { starts: {}, kinds: {}, reversed: {} },
   );
+  useLayoutEffect(() => void unfinished.set(desk, { text, corrections }), [desk, text, corrections]);
   // An item has the same id at every attempt, so that a retry adds only what is missing.
   const [{ prefix, ids }] = useState(() => ({ prefix: `p-${randomId().slice(0, 8)}`, ids: new Map() }));
   const read = useMemo(() => (isTooLong(text) ? null : readAgenda(text)), [text]),
@@ -80,6 +86,7 @@ function PasteAgenda({ after }) {
       after: ids.get(wanted[wanted.indexOf(item) - 1]?.key) ?? first,
     }));
     await applyOrThrow(desk, additions);
+    unfinished.delete(desk);
     desk.editor.select(ids.get(wanted[0].key));
   }
 

@@ -22,12 +22,16 @@ const plainForm = (text) =>
     .replace(/[^\p{L}\p{N}]+/gu, ' ')
     .trim()} `;
 
+/** @param {string} key @returns {string[]} its phrases between bars, in all languages */
+const phrasesOf = (key) =>
+  LANGS.flatMap((lang) => String(words[lang][key]).split('|')).map((one) => plainForm(one).trim());
+
 /** @param {string} key of phrases between bars @returns {(text: string) => boolean} whether a text has one, in any language */
 function mentions(key) {
-  const phrases = LANGS.flatMap((lang) => String(words[lang][key]).split('|')).map(plainForm);
+  const phrases = phrasesOf(key);
   return (text) => {
     const form = plainForm(text);
-    return phrases.some((phrase) => form.includes(phrase));
+    return phrases.some((phrase) => form.includes(` ${phrase} `));
   };
 }
 
@@ -39,6 +43,23 @@ export const mentionsWriting = mentions('writing_phrases');
 export const mentionsOther = mentions('other_phrases');
 export const mentionsSession = mentions('session_phrases');
 export const isNegative = mentions('negative_phrases');
+export const mentionsPersonal = mentions('personal_phrases');
+
+const LIMIT = phrasesOf('limit_phrases').join('|');
+/** Each language names 2 to 5. */
+const COUNTS = new Map(
+  phrasesOf('counts').flatMap((names, at) => names.split(' ').map((name) => [name, 2 + (at % 4)])),
+);
+const COUNT = [...COUNTS.keys(), '[2-9]'].join('|');
+/** Arabic says "two" with a noun's ending. */
+const LIMITED = new RegExp(` (?:${LIMIT}) (${COUNT}|\\p{Script=Arabic}{3,}تين) | (${COUNT}) (?:${LIMIT}) `, 'u');
+
+/** "Choose the top three" @param {string} text @returns {number | undefined} how many options may be chosen */
+export function limitIn(text) {
+  const [, after, before] = LIMITED.exec(plainForm(text)) ?? [],
+    count = after ?? before;
+  return count === undefined ? undefined : (COUNTS.get(count) ?? (Number(count) || 2));
+}
 
 /** Whether it is one of these words, alone or with a number or letter, and perhaps a remark: "Option 2 (optional)". @param {string[]} all @param {string} text */
 function isLabel(all, text) {

@@ -93,6 +93,8 @@ function PreviewItem({ item, is_first, is_reversed, correct }) {
           />
         </p>
       )}
+      {kind === 'approval' && item.max && <p class="small">{t('paste_max', { most: item.max })}</p>}
+      {item.is_personal && <p class="small">{t('paste_personal')}</p>}
       {problem && <p class="wrong">{t(problem)}</p>}
     </li>
   );

@@ -49,7 +49,7 @@ function readTimetable(rows) {
       hasWords(row[named] ?? '') && !isTime(row[named]) ? named : row.findIndex((one) => hasWords(one) && !isTime(one));
     if (row === header || cell < 0) return [];
     const [title, ...details] = row[cell].split('\n'),
-      others = row.filter((one, at) => at !== cell && hasWords(one) && !isTime(one));
+      others = row.filter((one, at) => at !== cell && /\p{L}/u.test(one) && !isTime(one));
     const times = [...new Set(row.filter(isTime).map(oneLine))].join(' – '),
       lines = [times, ...details, ...others.flatMap((one) => one.split('\n'))].filter(Boolean);
     return sectionOf(title, lines, { kind: 'slide' });
@@ -57,7 +57,9 @@ function readTimetable(rows) {
   const isSession = (/** @type {string[]} */ row) => row !== header && row.some((one) => hasWords(one) && !isTime(one));
   return {
     sections,
-    skipped: rows.map((row) => rowText(isSession(row) ? row.filter((one) => !hasWords(one) && !isTime(one)) : row)),
+    skipped: rows.map((row) =>
+      rowText(isSession(row) ? row.filter((one) => !/\p{L}/u.test(one) && !isTime(one)) : row),
+    ),
   };
 }
 

@@ -43,6 +43,7 @@ export function corrected(items, { starts, kinds, reversed }) {
           title: text,
           kind: item.kind,
           scale: item.scale,
+          ...(at === 0 && { max: item.max, is_personal: item.is_personal }),
           notes,
           options: [],
           option_keys: [],
@@ -61,6 +62,7 @@ export function corrected(items, { starts, kinds, reversed }) {
     /** @type {Treatment[]} */
     const wanted = [
       kinds[item.key],
+      ...(item.is_personal && !is_changed ? /** @type {const} */ (['skip']) : []),
       is_changed && is_text ? 'plurality' : item.kind,
       isQuestion(item.title) ? 'words' : 'slide',
     ];
@@ -82,14 +84,20 @@ function ratingOf(scale) {
  * An item without options keeps the lines below it as its note.
  * @param {PastedItem} item @param {string} id @param {boolean} is_survey whose results cannot be live
  */
-export function definitionOfPasted({ title, kind, options, notes = [], scale = FIRST_SCALE }, id, is_survey) {
+export function definitionOfPasted({ title, kind, options, notes = [], scale = FIRST_SCALE, max }, id, is_survey) {
   const lines = kind === 'slide' || kind === 'words' ? [...notes, ...options] : notes,
     note = lines.length > 0 && { note: lines.join('\n') };
   if (kind === 'slide') return { id, kind, title, ...note };
   const vote = { id, kind: 'vote', title, ...note, method: kind, ...(!is_survey && { results: 'live', batch: 1 }) };
   if (kind === 'words') return { ...vote, as: 'cards', params: { max_words: 3 } };
   const rows = options.map((text, at) => ({ id: String(at + 1), text }));
-  return { ...vote, decides: false, options: rows, ...(kind === 'rating' && ratingOf(scale)) };
+  return {
+    ...vote,
+    decides: false,
+    options: rows,
+    ...(kind === 'approval' && max && max < rows.length && { params: { max } }),
+    ...(kind === 'rating' && ratingOf(scale)),
+  };
 }
 
 /** @param {Corrected[]} items @returns {(PastedItem & {key: string})[]} those to add */

@@ -37,6 +37,28 @@ const BLOCKS = {
 for (const [text, expected] of Object.entries(BLOCKS))
   test(`reads ${expected[0]}`, () => assert.deepEqual(read(text), expected));
 
+test('a stated limit becomes the most options that can be chosen', () => {
+  const paramsOf = (question) =>
+    definitionOfPasted(readAgenda(`${question}\n☐ aa\n☐ bb\n☐ cc\n☐ dd`).items[0], 'x', false).params;
+  for (const question of [
+    'اختر أهم ثلاث دورات',
+    'الدورات (٣ كحد أقصى)',
+    'Pick your top three',
+    'Lesquels ? (3 choix maximum)',
+  ])
+    assert.deepEqual(paramsOf(question), { max: 3 }, question);
+  assert.deepEqual([paramsOf('اختر أهم دورتين'), paramsOf('Plans for the next 3 years?')], [{ max: 2 }, undefined]);
+});
+
+test('square boxes mean several answers only beside round ones, and personal details start left out', () => {
+  const kinds = (text) =>
+      corrected(readAgenda(text).items, { starts: {}, kinds: {}, reversed: {} }).map(({ kind }) => kind),
+    squares = '1. Which?\n☐ Bus\n☐ Car\n☐ Bike\n';
+  assert.deepEqual(kinds(`${squares}2. Rank these:\n( ) Price\n( ) Speed`), ['plurality', 'borda']);
+  assert.deepEqual(kinds(`${squares}2. Ready?\n◯ Yes\n◯ No`), ['approval', 'plurality']);
+  assert.deepEqual(kinds('اسم المنشأة: ...... رقم الهاتف: ......\nاقتراحاتك: ......'), ['skip', 'words']);
+});
+
 test('no word disappears, in whichever order blocks and lines come', () => {
   const wordsOf = (text) => text.toLowerCase().match(/\p{L}{3,}/gu) ?? [];
   for (let seed = 0; seed < 500; seed++) {
