@@ -43,8 +43,8 @@ test('the workshop’s translations reach documents and the console only, and ne
   t.after(() => server.stop());
   const desk = await Facilitator.open(server);
   await desk.act('open', { item: 'ideas' });
-  await (await connect(server, { lang: 'ar' })).cast('ideas', { texts: ['مختبر'] });
-  await desk.act('close', { item: 'ideas' });
+  await (await connect(server, { lang: 'ar' })).cast('ideas', { words: ['مختبر'] });
+  for (const command of ['close', 'reveal']) await desk.act(command, { item: 'ideas' });
   const translate = (translations) => desk.act('agenda', { what: { translations } });
   await translate({ مختبر: { en: '<Laboratory>' } });
   await translate({ آخر: { en: 'Another' } });

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { paragraphsOf, unzipped } from '../../plan/word_file.mjs';
 import { downloadsSheet, opensInPrepare, returnsSheet, savesSheet } from '../room/before_the_day.mjs';
 import { bytes } from '../room/taken_home.mjs';
+import { nameOf } from './texts.mjs';
 
 const ARABIC = /(?=\p{L})\p{Script=Arabic}/u;
 
@@ -26,8 +27,9 @@ export async function translateEverything(workshop) {
   const words = JSON.parse(readFileSync(new URL(`../../../web/words/${lang}.json`, import.meta.url), 'utf8')),
     { report_untranslated } = Object.values(words).find((section) => section.report_untranslated);
   const word = String(unzipped((await bytes(running, `plan.docx?lang=${lang}`)).body).get('word/document.xml')),
-    texts = paragraphsOf(word).map(({ text }) => text);
-  // The annex has each answer's original on purpose.
+    names = Array.from({ length: workshop.scenario.participants + 3 }, (_, at) => nameOf(at)),
+    texts = paragraphsOf(word).map(({ text }) => names.reduce((rest, name) => rest.replaceAll(name, ''), text));
+  // People's names are not translated, and the annex has each answer's original on purpose.
   const originals = new Set(model.projects.flatMap(Object.values)),
     left = texts.filter((text) => text.includes(report_untranslated) || (ARABIC.test(text) && !originals.has(text)));
   for (const text of left) faults.add('completeness', `the translated Word file has "${text}"`);

@@ -52,14 +52,14 @@ function TranslationTable({ only_outdated = false, only_missing, item: wanted })
   useEffect(() => void fetchWritten(desk).then(setWritten, ({ message }) => setProblem(message)), [desk]);
   const rows = useMemo(() => printedRows(state, written), [state, written]);
 
-  /** @param {(written: import('./printed.js').Written) => Promise<void>} use gets what participants have written until now */
-  async function withWritten(use) {
+  /** @param {(written: import('./printed.js').Written) => Promise<void>} task gets what participants have written until now */
+  async function withWritten(task) {
     setProblem('');
     try {
       await desk.editor.flush();
       const fetched = await fetchWritten(desk);
       setWritten(fetched);
-      await use(fetched);
+      await task(fetched);
     } catch (error) {
       setProblem(/** @type {Error} */ (error).message);
     }
@@ -144,7 +144,7 @@ function TranslationTable({ only_outdated = false, only_missing, item: wanted })
               .filter(({ item }) => item === id)
               .map((row) => (
                 <tr key={row.key} data-path={row.path} data-text={row.label}>
-                  <th scope="row">{joinFacts(t(row.label), row.project?.option)}</th>
+                  <th scope="row">{joinFacts(t(row.label), row.project && `\u2066${row.project.option}\u2069`)}</th>
                   {languages.map((lang) => (
                     <Cell key={lang} {...{ row, lang, languages }} save={(cells) => save(row.key, cells)} />
                   ))}
