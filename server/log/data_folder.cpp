@@ -43,7 +43,8 @@ std::optional<open_problem> sync_names(const fs::path& folder) {
 }
 
 std::optional<open_problem> refuse_links(const fs::path& folder) {
-    for (const char* name : {"sawt.lock", "agendas", "left-out", deleted_codes_file, "online.json", "workshop-index"})
+    for (const char* name : {"sawt.lock", "agendas", "left-out", deleted_codes_file, "online.json",
+             "online-address.json", "workshop-index"})
         if (std::error_code unknown; fs::is_symlink(folder / name, unknown))
             return open_problem{
                 (folder / name).string() + " is a symbolic link, which could lead to any of your files: remove it"};

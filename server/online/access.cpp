@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <stdexcept>
+#include <utility>
 
 namespace sawt::online {
 
@@ -105,7 +106,7 @@ void access::end_tunnel() {
 }
 
 void access::start_tunnel(const settings& chosen, const std::string& port) {
-    const auto started = std::make_shared<address_watch>(chosen.url, [this] { report(); });
+    const auto started = std::make_shared<address_watch>(chosen.url, earlier_address(chosen), [this] { report(); });
     {
         const std::scoped_lock guard(lock_);
         watch_ = started;
@@ -150,7 +151,23 @@ void access::report() {
         if (told.reach.state == access_state::unconfirmed)
             spdlog::warn("online access is not confirmed; test it with a phone from the start page");
     }
+    remember_address(told);
     hooks_.changed(told);
+}
+
+// Links with it may have been sent out, also before the tunnel was turned off or the server restarted.
+std::string access::earlier_address(const settings& chosen) {
+    const std::scoped_lock reports(reporting_);
+    const auto is_online = [&](const std::string& code) { return chosen.workshops.contains(code); };
+    return std::ranges::any_of(published_.workshops, is_online) ? published_.url : "";
+}
+
+void access::remember_address(const access_status& now) {
+    if (now.reach.state != access_state::connected) return;
+    const auto address =
+        now.chosen.url.empty() ? published_address{now.reach.published, now.chosen.workshops} : published_address{};
+    if (std::exchange(published_, address) == address) return;
+    if (const auto why = write_published(files_, address)) spdlog::warn("the public address is not stored: {}", *why);
 }
 
 void access::note_participant() {

@@ -60,6 +60,8 @@ private:
     void take_line(const std::string& line);
     std::shared_ptr<address_watch> watch() const;
     void report();
+    std::string earlier_address(const settings& chosen);
+    void remember_address(const access_status& now);
 
     const settings_files files_;
     const hooks hooks_;
@@ -68,7 +70,8 @@ private:
     bool is_stopped_ = false;
     std::unique_ptr<tunnel> tunnel_;
 
-    std::mutex reporting_;
+    std::mutex reporting_;  // also guards the next
+    published_address published_ = read_published(files_);
 
     mutable std::mutex lock_;  // guards the rest
     access_status status_;

@@ -28,9 +28,10 @@ std::string random_code() {
     return to_hex(bytes);
 }
 
-address_watch::address_watch(const std::string& fixed_url, std::function<void()> changed)
+address_watch::address_watch(
+    const std::string& fixed_url, const std::string& earlier_url, std::function<void()> changed)
     : changed_(std::move(changed)),
-      state_(fixed_url, std::chrono::steady_clock::now()),
+      state_(fixed_url, std::chrono::steady_clock::now(), earlier_url),
       told_(state_.status(std::chrono::steady_clock::now())),
       thread_([this] { keep_checking(); }) {}
 

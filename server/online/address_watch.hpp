@@ -14,7 +14,7 @@ namespace sawt::online {
 class address_watch {
 public:
     // `changed` is called on any thread, with no lock held, whenever the status may have changed.
-    address_watch(const std::string& fixed_url, std::function<void()> changed);
+    address_watch(const std::string& fixed_url, const std::string& earlier_url, std::function<void()> changed);
     ~address_watch() { stop(); }
     void stop();
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <utility>
 
 namespace sawt::online {
 
@@ -30,8 +29,8 @@ std::string_view to_text(access_state state) {
     return names.at(static_cast<std::size_t>(state));
 }
 
-reachability::reachability(std::string fixed_url, time now)
-    : is_fixed_(!fixed_url.empty()), published_(std::move(fixed_url)), started_(now) {
+reachability::reachability(const std::string& fixed_url, time now, const std::string& earlier_url)
+    : is_fixed_(!fixed_url.empty()), published_(is_fixed_ ? fixed_url : earlier_url), started_(now) {
     program_started(now);
 }
 

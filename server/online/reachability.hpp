@@ -35,8 +35,8 @@ class reachability {
 public:
     using time = std::chrono::steady_clock::time_point;
 
-    // Without `fixed_url`, the address comes from the program's output.
-    reachability(std::string fixed_url, time now);
+    // Without `fixed_url`, the address comes from the program's output, and replaces `earlier_url` only when accepted.
+    reachability(const std::string& fixed_url, time now, const std::string& earlier_url = "");
 
     void program_started(time now);
     void program_printed(const std::string& address, time now);

@@ -13,6 +13,7 @@ namespace sawt::online {
 namespace {
 
 constexpr const char* settings_file = "online.json";
+constexpr const char* address_file = "online-address.json";
 
 settings read_file(const std::filesystem::path& name) {
     std::ifstream file(name, std::ios::binary);
@@ -71,6 +72,16 @@ std::optional<std::string> write_settings(const settings_files& to, const settin
     if (to.data_folder.empty()) return std::nullopt;
     return write_file(
         to.data_folder / settings_file, to_json(settings{chosen.workshops, chosen.url, chosen.unconfirmed, {}}));
+}
+
+published_address read_published(const settings_files& from) {
+    const settings read = from.data_folder.empty() ? settings{} : read_file(from.data_folder / address_file);
+    return {read.url, read.workshops};
+}
+
+std::optional<std::string> write_published(const settings_files& to, const published_address& address) {
+    if (to.data_folder.empty()) return std::nullopt;
+    return write_file(to.data_folder / address_file, {{"url", address.url}, {"workshops", address.workshops}});
 }
 
 }  // namespace sawt::online

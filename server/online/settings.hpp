@@ -35,4 +35,14 @@ struct settings_files {
 settings read_settings(const settings_files& from);
 std::optional<std::string> write_settings(const settings_files& to, const settings& chosen);
 
+// The address that a tunnel program printed, and the workshops whose links have it.
+struct published_address {
+    std::string url;
+    std::set<std::string> workshops;
+    friend bool operator==(const published_address&, const published_address&) = default;
+};
+
+published_address read_published(const settings_files& from);
+std::optional<std::string> write_published(const settings_files& to, const published_address& address);
+
 }  // namespace sawt::online

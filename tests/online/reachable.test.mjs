@@ -1,6 +1,8 @@
 // "Online" means that the public address leads back to this server.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, test } from 'node:test';
 
 import { Connection, Facilitator } from '../support/client.mjs';
@@ -51,6 +53,28 @@ describe('online access', { concurrency: true }, () => {
         request,
         /^GET \/online-check\?question=[\da-f]{32} HTTP\/1\.1\r\nHost: \S+\r\nUser-Agent: Sawt\r\nConnection: close\r\n\r\n$/,
       );
+  });
+
+  test('also asks about a new address after it was turned off and on', async (t) => {
+    const [first, second] = await Promise.all(
+        ['vote', 'second'].map((name) => startService(t, { host: `${name}.example.test` })),
+      ),
+      program = standIn(first.url),
+      laptop = await goOnline(t, first, { program });
+    await reachesState(laptop, 'connected');
+    await laptop.online({ workshops: [] });
+    [first.to, second.to] = [0, first.to];
+    program.startsWith(second.url);
+    await laptop.online({ workshops: [laptop.workshop.code] });
+    const { state, new_address } = await laptop.reaches(
+      'the address has changed',
+      ({ cause }) => cause === 'address-changed',
+    );
+    assert.deepEqual([state, new_address], ['down', second.url]);
+    const stored = () => JSON.parse(readFileSync(join(laptop.folder, 'data/online-address.json'), 'utf8')).url;
+    assert.equal(stored(), first.url);
+    await laptop.online({ accept_address: second.url });
+    assert.equal(stored(), second.url);
   });
 
   test('follows no redirect, even to this server', async (t) => {

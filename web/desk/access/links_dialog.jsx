@@ -69,12 +69,13 @@ export function LinksDialog() {
             <li key={name} class="address row">
               <p>
                 <b>{t(`page_${name}`)}</b> <span class="small soft">{t(`page_${name}_is`)}</span>
+                {name === 'online' && join.online?.down && <span class="small wrong"> {t('online_is_down')}</span>}
                 <bdi class="address-url" dir="ltr">
                   {url.split('#')[0]}
                 </bdi>
               </p>
               <CopyButton name={name} text={url} />
-              <ExternalLink act={`visit-${name}`} label={t('visit')} href={nearby(url)} />
+              <ExternalLink act={`visit-${name}`} label={t('visit')} href={name === 'online' ? url : nearby(url)} />
             </li>
           ))}
           <RemoteCode />

@@ -23,7 +23,8 @@ export const openOnlineDialog = (page, { code }) =>
 export function OnlineChip({ online, code }) {
   const { t } = useI18n();
   if (!online?.workshops.includes(code)) return null;
-  return <Chip class={STATE_CLASS[online.state]} data-online={online.state} text={t(`online_state_${online.state}`)} />;
+  const text = t(`online_state_${online.new_address ? 'new_address' : online.state}`);
+  return <Chip class={STATE_CLASS[online.state]} data-online={online.state} text={text} />;
 }
 
 /** @param {{page: StartPage, code: string, online: Online}} props */
