@@ -5,6 +5,8 @@ import { openStorage } from './storage.js';
 import { cleanPasted } from './text_input.js';
 
 const kept = openStorage('sawt.key.');
+/** The keys that this page has stored for its links. Another tab may have reset them since. */
+const offered = new Set();
 
 /** @param {string} path */
 const placeOf = (path) => path.replace(/\/$/, '');
@@ -36,7 +38,8 @@ export function nearby(address) {
   const { pathname, search, hash } = new URL(address, location.href),
     key = new URLSearchParams(hash.slice(1)).get('key'),
     place = placeOf(pathname);
-  if (key && key !== kept.get(place)) kept.set(place, key);
+  if (key && key !== kept.get(place) && !(offered.has(key) && kept.get(place))) kept.set(place, key);
+  offered.add(key);
   return pathname + search + (kept.durable ? '' : hash);
 }
 
