@@ -1,7 +1,8 @@
 // What one line of a document shows by itself: its mark, its emphasis, its time, options beside it, room for an answer. Pure.
 
 import { westernDigits } from '../../shared/numbers.js';
-import { BOX, TIME, isQuestion, isSquare, markOf, mentionsChoice, mentionsWriting } from './agenda_marks.js';
+import { sameForm } from '../../shared/same_form.js';
+import { BOX, SEQUENCES, TIME, isQuestion, isSquare, markOf, mentionsChoice, mentionsWriting } from './agenda_marks.js';
 import { trimmed } from './cells.js';
 
 /**
@@ -24,7 +25,6 @@ import { trimmed } from './cells.js';
 
 const BLANK = /\s*(?:(?:\\?_){3,}|\.{4,}|…{2,}|ـ{6,}|(?:\. ){4,})[_.…\\/ ـ]*/gu;
 const PLACEHOLDER = /(?:^|(?<=[:?؟])\s*)\[([^[\]]{2,80})\]$/u;
-const SEQUENCES = ['abcdefghijkl', 'ابجدهوزحط', 'ابتثجحخد', '123456789'];
 
 /** Without Markdown's emphasis, links and escapes. @param {string} text */
 export const withoutMarkup = (text) =>
@@ -56,7 +56,7 @@ function splitAtBoxes(text) {
 /** "(a) Radio (b) Friends" @param {string} text */
 function splitAtLetters(text) {
   const marks = [...text.matchAll(/(?<=^|[\s?؟:,])[([]?([\p{L}\p{Nd}])ـ?\s?(?:[)\]]|[.-](?=\s|\p{Script=Arabic}))/gu)];
-  const signOf = (/** @type {RegExpMatchArray} */ mark) => westernDigits(mark[1].toLowerCase().replace(/[أإ]/u, 'ا'));
+  const signOf = (/** @type {RegExpMatchArray} */ mark) => sameForm(westernDigits(mark[1]));
   for (const sequence of SEQUENCES) {
     let next = 0;
     const found = marks.filter((mark) => signOf(mark) === sequence[next] && ++next);

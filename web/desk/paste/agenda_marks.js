@@ -11,6 +11,12 @@ const QUESTION_WORDS = vocabulary('question_words'),
   OPTION_WORDS = vocabulary('option_words'),
   ORDINALS = vocabulary('ordinals');
 
+/** The letters or digits that number a list, in order. */
+export const SEQUENCES = [
+  ...LANGS.flatMap((lang) => String(words[lang].numbering).split(' | ')),
+  '1 2 3 4 5 6 7 8 9',
+].map((signs) => signs.split(' ').map(sameForm));
+
 /** Without accents and signs, and with a space at each end. @param {string} text */
 const plainForm = (text) =>
   ` ${sameForm(

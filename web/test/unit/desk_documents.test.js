@@ -20,6 +20,7 @@ const BLOCKS = {
   'Which do you use?\n(tick all that apply)\n☐ Bus ☐ Car\n☐ Bike': ['approval: Which do you use? | Bus | Car | Bike'],
   'Your sector?\no Leather\no Textiles': ['plurality: Your sector? | Leather | Textiles'],
   'الجنس: ذكر ( ) أنثى ( )': ['plurality: الجنس | ذكر | أنثى'],
+  'القطاع؟ أ) جلود ب) أحذية ج) أثاث': ['plurality: القطاع؟ | جلود | أحذية | أثاث'],
   'Comments\n__________': ['words: Comments'],
   'How was it?\nPoor 1 2 3 Excellent': ['plurality: How was it? | 1 Poor | 2 | 3 Excellent'],
   'Rate these (Agree, Neutral, Disagree)\n- Fees\n- Hours': [
