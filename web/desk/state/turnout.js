@@ -6,7 +6,7 @@ import { tallyOf } from '../../shared/store.js';
 import { progressOf } from '../projects/model.js';
 import { verbOf } from './verbs.js';
 
-/** @typedef {{voted: number, of: number, here: boolean, present?: number, incomplete?: number, channels?: import('../../shared/wire.js').Channels}} Turnout here: of those who are here now; present: how many those are, where `of` is a fixed electorate; incomplete: projects with gaps */
+/** @typedef {{voted: number, of: number, here: boolean, present?: number, incomplete?: number, cut_off?: number, channels?: import('../../shared/wire.js').Channels}} Turnout here: of those who are here now; present: how many those are, where `of` is a fixed electorate; incomplete: projects with gaps; cut_off: online participants who cannot vote */
 
 /** @param {State} state @param {Item} item @param {number} [round] the current one if absent @returns {Turnout} */
 export function turnoutOf(state, item, round = item.round) {
@@ -26,13 +26,15 @@ export function turnoutOf(state, item, round = item.round) {
   const could = is_growing && round === item.round ? room.voters : (tally?.voters ?? room.voters);
   const entitled = item.status !== 'closed' && round === item.round ? electorateOf(state, item) : null,
     of = Math.max(voted, entitled ?? (here ? (room.here ?? 0) : could));
-  const { incomplete } = progressOf(state, item, round);
+  const { incomplete } = progressOf(state, item, round),
+    cut_off = here ? Object.values(room.cut_off ?? {}).reduce((sum, people) => sum + people, 0) : 0;
   return {
     voted,
     of,
     here: here && entitled === null,
     ...(here && entitled !== null ? { present: room.here } : {}),
     ...(incomplete > 0 ? { incomplete } : {}),
+    ...(cut_off > 0 ? { cut_off } : {}),
     ...(tally?.channels ? { channels: tally.channels } : {}),
   };
 }
@@ -42,9 +44,13 @@ export const turnoutWords = (i18n, item, { voted, of, here }) =>
   i18n.t(verbOf(item, here ? 'voted_here' : 'voted_of'), { voted, voters: of });
 
 /** How many are still missing, in words. @param {I18n} i18n @param {Item} item @param {Turnout} turnout */
-export function missingWords(i18n, item, { voted, of: all, present, incomplete }) {
+export function missingWords(i18n, item, { voted, of: all, present, incomplete, cut_off }) {
   const of = present ?? all; // nobody waits for those who stayed away
-  if (of > voted) return i18n.t(verbOf(item, 'not_yet'), { n: of - voted });
+  const waiting = [
+    of > voted && i18n.t(verbOf(item, 'not_yet'), { n: of - voted }),
+    cut_off && i18n.t('online_waiting', { count: cut_off }),
+  ].filter(Boolean);
+  if (waiting.length > 0) return waiting.join(' · ');
   if (incomplete) return i18n.t('projects_incomplete', { n: incomplete });
   return of > 0 ? i18n.t(verbOf(item, 'all_voted')) : i18n.t('nobody_here');
 }

@@ -142,6 +142,7 @@ test('turnout is of those who are here while voting is open, and fixed afterward
     ['Voted: 80 of 80 present', 'Everyone has voted'],
     'the room lags',
   );
+  assert.equal(words_of(state({ here: 80, cut_off: { a: 1, b: 2 } }), open)[1], 'Cut off online: 3');
   assert.deepEqual(words_of(state({ here: 0 }, { ballots: 0 }), open)[1], 'No participants yet');
   assert.deepEqual(words_of(state({ here: 82 }), vote())[0], 'Voted: 80 of 84');
   assert.deepEqual(
