@@ -74,7 +74,7 @@ inEachEngine(
         office.desk.page.raw.waitForEvent('download'),
         office.desk.click('[data-act="save-file-sure"]'),
       ]);
-      assert.equal(download.suggestedFilename(), `${agenda.title} - ${workshop.code}.sawt`);
+      assert.equal(download.suggestedFilename(), `Sample - ${workshop.code}.sawt`);
       assert.equal((await listed(office.ready))[0].archived, true);
       const bytes = readFileSync(await download.path());
 

@@ -111,7 +111,8 @@ inEachEngine('the desk', (place) => {
     assert.equal(what.title, 'Which projects?');
     assert.deepEqual(
       what.options.map(({ text }) => text),
-      ['Lab', 'ورشة', 'Brand'],
+      ['Lab', { en: 'ورشة' }, 'Brand'],
+      'an option belongs to its question’s language, whatever its script',
     );
     assert.equal(what.method, 'pb_mes');
     assert.equal(what.params.budget, 150000);
@@ -261,7 +262,7 @@ inEachEngine(
         [
           what.title,
           what.options.find(({ id }) => id === 'lab').text,
-          what.options.some(({ text }) => text === 'Fair'),
+          what.options.some(({ text }) => text.ar === 'Fair'),
         ],
         ['Their question', 'Their lab', true],
       );

@@ -15,12 +15,20 @@ rlimit injected{256, RLIM_INFINITY};
 }
 
 // NOLINTBEGIN(bugprone-reserved-identifier,readability-identifier-naming): the linker chooses these names
-extern "C" int __wrap_getrlimit(int /*resource*/, rlimit* into) {
+extern "C" int __real_getrlimit(int resource, rlimit* into);
+extern "C" int __real_setrlimit(int resource, const rlimit* wanted);
+
+// The sanitizers call these two for other limits, before they can check any code.
+extern "C" __attribute__((no_sanitize("address", "thread", "undefined"))) int __wrap_getrlimit(
+    int resource, rlimit* into) {
+    if (resource != RLIMIT_NOFILE) return __real_getrlimit(resource, into);
     *into = injected;
     return 0;
 }
 
-extern "C" int __wrap_setrlimit(int /*resource*/, const rlimit* wanted) {
+extern "C" __attribute__((no_sanitize("address", "thread", "undefined"))) int __wrap_setrlimit(
+    int resource, const rlimit* wanted) {
+    if (resource != RLIMIT_NOFILE) return __real_setrlimit(resource, wanted);
     injected = *wanted;
     return 0;
 }

@@ -45,6 +45,8 @@ async function editAgenda(workshop, desk) {
   const expected = await settingsOf(workshop),
     ids = await thumbnailIds(desk),
     last = ids.at(-1);
+  // The notes are Arabic, whichever language the titles have.
+  if (workshop.scenario.languages.length > 1) await desk.click('[data-act="edit-in-ar"]');
   for (const id of ids) {
     await editsItem(desk, id);
     await desk.page.raw.fill('[data-field="speaker-note"]', EDITED_NOTE);
