@@ -10,6 +10,7 @@
 #include <cerrno>
 #include <new>
 #include <thread>
+#include <tuple>
 #include <utility>
 
 namespace sawt::log {
@@ -35,6 +36,19 @@ template <class... Values> int run_once(sqlite3* in, const std::string& sql, con
 std::vector<std::string> tables_of_rows(sqlite3* in, int& result) {
     if (sqlite::has_blob_table(in, result)) return {"entry", "blob"};
     return {"entry"};
+}
+
+// Gives the staged rows to the workshop, inside the caller's transaction.
+int adopt_staged_rows(sqlite3* file, const std::string& code, const std::vector<std::string>& erased) {
+    int result = SQLITE_OK;
+    for (const std::string& name : erased)
+        if (result == SQLITE_OK) result = sqlite::write_blob(file, code, name, std::nullopt);
+    if (result != SQLITE_OK) return result;
+    for (const std::string& table : tables_of_rows(file, result))
+        if (result == SQLITE_OK)
+            result = run_once(file, "update or replace " + table + " set workshop = ?1 where workshop = ?2", code,
+                std::string_view(staging_code));
+    return result == SQLITE_OK ? sqlite::erase_blobs(file, marker_code) : result;
 }
 
 }  // namespace
@@ -150,15 +164,7 @@ boost::system::error_code sqlite_writer::publish_import(
         int result = begin();
         if (result == SQLITE_OK)
             result = (from.after == 0 ? insert_workshop_ : replace_secrets_).run(from.code, from.secrets);
-        for (const std::string& name : erased)
-            if (result == SQLITE_OK) result = sqlite::write_blob(file_.get(), from.code, name, std::nullopt);
-        if (result == SQLITE_OK)
-            for (const std::string& table : tables_of_rows(file_.get(), result))
-                if (result == SQLITE_OK)
-                    result =
-                        run_once(file_.get(), "update or replace " + table + " set workshop = ?1 where workshop = ?2",
-                            from.code, std::string_view(staging_code));
-        if (result == SQLITE_OK) result = sqlite::erase_blobs(file_.get(), marker_code);
+        if (result == SQLITE_OK) result = adopt_staged_rows(file_.get(), from.code, erased);
         if (result == SQLITE_OK) result = move_head_.run(from.code, static_cast<std::int64_t>(last));
         if (result == SQLITE_OK) result = commit_.run();
         if (result != SQLITE_OK) failed = give_up(result);
@@ -188,7 +194,7 @@ boost::system::error_code sqlite_writer::import_workshop(const workshop_import& 
             result = sqlite::run(checkpoints_.get(), "pragma synchronous = full; pragma user_version");
         failed = result == SQLITE_OK ? stage_import(from, grown, erased) : meaning(result);
         if (!failed) failed = from.finish([&] { return publish_import(from, grown.last, erased); });
-        if (failed) (void)drop_staged();
+        if (failed) std::ignore = drop_staged();
     } catch (const std::bad_alloc&) {
         failed = make_error_code(boost::system::errc::not_enough_memory);
     }

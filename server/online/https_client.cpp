@@ -35,6 +35,7 @@ constexpr std::size_t answer_bytes_max = 4096;
 
 bool has_authorities() {
     std::error_code failed;
+    // NOLINTNEXTLINE(concurrency-mt-unsafe): nothing changes the environment once threads run
     return std::getenv(X509_get_default_cert_file_env()) != nullptr ||
         std::filesystem::exists(X509_get_default_cert_file(), failed);
 }
