@@ -15,7 +15,7 @@ import { Connection } from '../support/client.mjs';
 import { admin } from '../support/http.mjs';
 import { top } from '../support/packages.mjs';
 import { until } from '../support/until.mjs';
-import { agenda, listed, prepare } from '../transfer/workshops.mjs';
+import { listed, prepare } from '../transfer/workshops.mjs';
 import { violations } from './room/axe.mjs';
 import { Desk, Stage } from './room/people.mjs';
 import { facilitator, inEachEngine, server } from './room/suite.mjs';
