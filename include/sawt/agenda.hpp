@@ -166,6 +166,19 @@ struct branding {
     bool empty() const { return accent.empty() && logos.empty(); }
 };
 
+// How the same group ranked its priorities at its last workshop.
+struct previous_ranking {
+    struct line {
+        local_text text;
+        std::uint32_t rank = 0;  // from 1; equal options share one
+    };
+    std::string item;  // the vote of this agenda that asks again
+    std::string date;  // as "2026-11-24"
+    std::vector<line> lines;
+
+    bool empty() const { return lines.empty(); }
+};
+
 struct agenda {
     local_text title;
     std::vector<std::string> languages;
@@ -179,6 +192,7 @@ struct agenda {
     outdated_texts outdated{};  // of the title, the groups and the letterhead
     original_languages originals{};
     text_translations translations{};
+    previous_ranking previous{};
 
     bool has_group(std::string_view id) const;
 };
@@ -239,6 +253,7 @@ nlohmann::json to_json(const letterhead& paper);
 nlohmann::json to_json(const stakeholder_group& group);
 nlohmann::json to_json(const picture_ref& picture);
 nlohmann::json to_json(const branding& look);
+nlohmann::json to_json(const previous_ranking& previous);
 nlohmann::json outdated_json(const outdated_texts& texts);
 nlohmann::json translations_json(const text_translations& texts);
 

@@ -15,9 +15,13 @@ namespace sawt {
 enum class agenda_copy : std::uint8_t {
     as_template,  // they are removed, and the vote waits for its source again
     as_repeat,    // they become ordinary options, so that the same vote can be held again
+
+    // Both also leave out quick questions and the working groups of a workshop that was held.
+    same_group,     // otherwise like as_repeat
+    another_group,  // like as_template, and also without SWOT findings, the place and the signatories
 };
 
-// "template" or "repeat"; nothing for any other name.
+// "template", "repeat", "same-group" or "another-group"; nothing for any other name.
 std::optional<agenda_copy> agenda_copy_named(std::string_view name);
 
 nlohmann::json agenda_json(const workshop& of, agenda_copy as);

@@ -44,6 +44,12 @@ struct plan_project {
     // For readers: "1.2" is the second project of objective 1. "" if it is void or its priority was not adopted.
     std::string number{};
 
+    std::optional<std::uint64_t> spent{};
+    std::optional<std::string> adopted_by{};  // if `by` was moved during the work; "" if it had no deadline
+
+    // The `base` of the next `project` command. Absent if the table has since replaced this project with another.
+    std::optional<entry_number> edit_base{};
+
     project_status status() const { return timeline.empty() ? project_status::not_started : timeline.back().status; }
 };
 

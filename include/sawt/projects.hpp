@@ -6,6 +6,7 @@
 
 #include <array>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -48,6 +49,10 @@ struct project_edit {
     std::set<std::string> hidden_answers;
     bool is_hidden = false;
     std::vector<project_update> timeline{};  // oldest first
+    std::optional<std::uint64_t> spent{};    // so far, in the currency of its cost
+
+    // The deadline before it was first moved together with a status. One that is set without a status is a correction.
+    std::optional<std::string> adopted_by{};
 };
 
 // By project id: "3-1" is the first project of table 3.

@@ -33,6 +33,9 @@ nlohmann::json to_json(const local_text& text);
 std::string to_iso(utc_seconds at);
 utc_seconds from_iso(std::string_view text);
 
+// Whether it is a real day, written as "2026-11-24".
+bool is_iso_date(std::string_view text);
+
 // 1 to 64 characters a-z A-Z 0-9 - _
 bool is_id(std::string_view text);
 

@@ -184,6 +184,7 @@ struct item_state {
     round_number named = 0;  // the round that stands because the facilitator said so; 0 where nothing was said
     std::vector<amendment> amended;
     std::map<std::string, carried_project> carried;  // the projects that its options came from, by "ITEM/ROUND/PROJECT"
+    entry_number added = 0;                          // the `add` command that made it, unless it was replaced since
 
     // The round whose verdict is that of the item: the one that was named, else the last closed one with counted
     // ballots; never a void one. Null until there is one. A round that was opened by mistake and got no ballot changes

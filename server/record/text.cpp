@@ -51,6 +51,8 @@ utc_seconds from_iso(std::string_view text) {
     return to_iso(at) == text ? at : -1;  // times of day out of range do not come back the same
 }
 
+bool is_iso_date(std::string_view text) { return from_iso(std::string(text) + "T00:00:00Z") >= 0; }
+
 bool is_id(std::string_view text) {
     const auto allowed = [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '_';

@@ -20,7 +20,7 @@ export function correctProject(item, entry) {
         QUESTIONS.includes(name) && text !== (/[^ \t\r\n]/.test(sheet?.[name] ?? '') ? sheet[name] : ''),
     );
   if (isStale || (entry.base ?? 0) !== (round.corrected.get(entry.option) ?? 0)) return 'overtaken';
-  if (entry.set?.status !== undefined || entry.set?.news !== undefined) {
+  if (['status', 'news', 'spent'].some((name) => entry.set?.[name] !== undefined)) {
     if (round.status !== 'closed' || item.rounds[item.rounds.length - 1].status === 'open') return 'bad-act';
     item.has_progress = true;
   }

@@ -374,7 +374,14 @@ strategy_plan plan_of(const workshop& of) { return plan_of(of, {}); }
 strategy_plan without_progress(strategy_plan plan) {
     plan.is_tracked = false;
     for_each_priority(plan, [](plan_objective& priority) {
-        for (plan_project& one : priority.projects) one.timeline.clear();
+        for (plan_project& one : priority.projects) {
+            one.timeline.clear();
+            if (!one.adopted_by) continue;
+            one.by = *one.adopted_by;
+            one.adopted_by.reset();
+            if (const auto own = one.original.find("by"); own != one.original.end() && own->second == one.by)
+                one.original.erase(own);
+        }
     });
     return plan;
 }

@@ -36,6 +36,7 @@ json project_json(const plan_project& one, bool with_names) {
     if (!one.translations.empty()) project["translations"] = one.translations;
     if (!one.timeline.empty())
         project.update({{"status", to_text(one.status())}, {"timeline", timeline_json(one.timeline)}});
+    if (one.adopted_by) project["adopted_by"] = *one.adopted_by;
     if (one.is_void) project["void"] = true;
     if (one.is_chosen) project["chosen"] = true;
     if (one.votes > 0) project["votes"] = one.votes;

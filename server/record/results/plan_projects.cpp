@@ -133,8 +133,15 @@ private:
         plan_project project = make(id, shown);
         project.translations = shown_translations(round, id, shown);
         project.round = round.number;
-        if (is_edited) project.timeline = edit->second.timeline;
-        if (is_edited) project.original = original_answers(edit->second, written, shown);
+        project.edit_base = 0;
+        if (is_edited) {
+            project.edit_base = edit->second.entry;
+            project.timeline = edit->second.timeline;
+            project.spent = edit->second.spent;
+            if (!edit->second.hidden_answers.contains("by") && edit->second.adopted_by != project.by)
+                project.adopted_by = edit->second.adopted_by;
+            project.original = original_answers(edit->second, written, shown);
+        }
         project.original_cost = cost_range(it_.plan, answer_to(project.original, "cost"));
         const bool keeps_title = is_retitled &&
             (!shown.contains("what") || same.empty() || edit->second.title_entry > same.back().carried->entry);

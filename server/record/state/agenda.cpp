@@ -296,7 +296,7 @@ std::vector<std::string> read_languages(const node& list) {
 enum class source : std::uint8_t { people, log };
 
 const std::initializer_list<std::string_view> agenda_members = {"sawt", "title", "languages", "sample", "groups",
-    "settings", "letterhead", "items", "rehearsal_of", "branding", "outdated", "originals", "translations"};
+    "settings", "letterhead", "items", "rehearsal_of", "branding", "outdated", "originals", "translations", "previous"};
 
 std::vector<item> read_items(const node& list, const agenda& head, source of) {
     std::vector<item> all;
@@ -349,6 +349,7 @@ agenda read_whole(const node& from, source of) {
     if (const auto texts = from.maybe("outdated")) all.outdated = read_outdated(*texts);
     if (const auto texts = from.maybe("originals")) all.originals = read_originals(*texts);
     if (const auto texts = from.maybe("translations")) change_translations(*texts, all.translations);
+    if (const auto ranking = from.maybe("previous")) all.previous = read_previous(*ranking);
     if (of == source::people) check_weights(all.groups);
     all.items = read_items(from.at("items"), all, of);
     if (auto problem = survey_problem(all)) throw *std::move(problem);
@@ -381,6 +382,7 @@ agenda read_changed(const node& from, agenda all) {
     if (const auto texts = from.maybe("outdated")) all.outdated = read_outdated(*texts);
     if (const auto texts = from.maybe("originals")) all.originals = read_originals(*texts);
     if (const auto texts = from.maybe("translations")) change_translations(*texts, all.translations);
+    if (const auto ranking = from.maybe("previous")) all.previous = read_previous(*ranking);
     check_weights(all.groups);
     if (const auto list = from.maybe("items")) all.items = read_items(*list, all, source::people);
     return all;

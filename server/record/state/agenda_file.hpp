@@ -100,6 +100,9 @@ host_logo read_logo(const node& from);
 picture_ref read_picture(const node& from);
 branding read_branding(const node& from);
 
+// An empty object gives an empty ranking.
+previous_ranking read_previous(const node& from);
+
 // Sets `runoff_of` and `based_on`.
 void read_links(const node& from, item& vote);
 

@@ -1,5 +1,8 @@
 #include <sawt/agenda_json.hpp>
 
+#include <sawt/plan.hpp>
+#include <sawt/purpose.hpp>
+
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
@@ -10,20 +13,29 @@ namespace {
 
 using nlohmann::json;
 
-json swot_json(const swot_board& board) {
-    const auto list = [](const std::vector<swot_line>& lines) {
+bool is_for_next_workshop(agenda_copy as) { return as == agenda_copy::same_group || as == agenda_copy::another_group; }
+
+json swot_json(const swot_board& board, agenda_copy as) {
+    const auto list = [as](const std::vector<swot_line>& lines) {
         json all = json::array();
-        for (const swot_line& line : lines) all.push_back({{"id", line.id}, {"text", to_json(line.text)}});
+        for (const swot_line& line : lines)
+            if (as != agenda_copy::another_group || is_swot_prompt(line.text.in("")))
+                all.push_back({{"id", line.id}, {"text", to_json(line.text)}});
         return all;
     };
     return {{"strengths", list(board.strengths)}, {"weaknesses", list(board.weaknesses)},
         {"opportunities", list(board.opportunities)}, {"threats", list(board.threats)}};
 }
 
-json option_json(const option& one) {
+void write_swot(const item& one, agenda_copy as, json& file) {
+    file.update({{"kind", "swot"}, {"lines", swot_json(one.lines, as)}});
+    if (as == agenda_copy::another_group) file.erase("outdated");  // it may quote a finding
+}
+
+json option_json(const option& one, agenda_copy as) {
     json file{{"id", one.id}, {"text", to_json(one.text)}};
     if (!one.detail.empty()) file["detail"] = to_json(one.detail);
-    if (!one.answers.empty()) file["answers"] = one.answers;
+    if (!one.answers.empty() && as != agenda_copy::another_group) file["answers"] = one.answers;
     if (one.image) file["image"] = to_json(*one.image);
     return file;
 }
@@ -42,12 +54,36 @@ std::string source_vote(const workshop& of, const item& vote) {
     return {};
 }
 
+// The console marks a quick question by its id. Earlier releases did not, so a simple poll that was opened as soon as
+// it was added counts too. One that supplies another vote's options has become part of the agenda.
+bool is_quick_question(const workshop& of, const item_state& it) {
+    constexpr entry_number entries_until_opening_max = 2;
+    const item& vote = it.plan;
+    if (it.rounds.empty() || !source_vote(of, vote).empty() || sets_priorities(vote)) return false;
+    const entry_number opened = it.rounds.front().opened;
+    const bool is_simple = vote.method == "plurality" || vote.method == "approval" || vote.method == "words";
+    const bool was_opened_at_once = it.added != 0 && opened != 0 && opened <= it.added + entries_until_opening_max;
+    if (!vote.id.starts_with("quick-") && !(is_simple && was_opened_at_once)) return false;
+    return std::none_of(of.items().begin(), of.items().end(),
+        [&](const auto& other) { return !other->plan.runoff_of && source_vote(of, other->plan) == vote.id; });
+}
+
+// The last vote on priorities before this one; empty if there is none.
+std::string priorities_before(const workshop& of, const item& vote) {
+    std::string found;
+    for (const auto& other : of.items()) {
+        if (other->plan.id == vote.id) break;
+        if (sets_priorities(other->plan)) found = other->plan.id;
+    }
+    return found;
+}
+
 // For a vote without options whose source was removed: the vote before it, or else the first one after it.
 std::string nearest_vote(const workshop& of, const item& vote) {
     std::string nearest;
     for (const auto& other : of.items()) {
         if (other->plan.id == vote.id && !nearest.empty()) break;
-        if (is_other_vote(other.get(), vote)) nearest = other->plan.id;
+        if (is_other_vote(other.get(), vote) && !is_quick_question(of, *other)) nearest = other->plan.id;
     }
     return nearest;
 }
@@ -60,18 +96,31 @@ bool follows_a_decision(const workshop& of, const item& vote, int votes_between 
         (votes_between > 0 && follows_a_decision(of, source->plan, votes_between - 1));
 }
 
+// The vote that must supply all of this one's options in the copy, also those that were typed; empty if they stay.
+std::string new_source(const workshop& of, const item& vote, agenda_copy as) {
+    // A copy for the same group has their options before it is held.
+    const bool has_inherited = as == agenda_copy::another_group && !of.plan().previous.empty();
+    if (!is_for_next_workshop(as) || !(of.find(vote.id)->settled || has_inherited)) return {};
+    std::string source = source_vote(of, vote);
+    if (source.empty()) return is_by_tables(vote) ? priorities_before(of, vote) : source;
+    return as == agenda_copy::another_group || follows_a_decision(of, vote) ? source : std::string{};
+}
+
 void write_options(const workshop& of, const item& vote, agenda_copy as, json& file) {
-    if (follows_a_decision(of, vote)) as = agenda_copy::as_template;
+    const bool keeps_carried =
+        (as == agenda_copy::as_repeat || as == agenda_copy::same_group) && !follows_a_decision(of, vote);
+    std::string source = new_source(of, vote, as);
     json params = json::parse(vote.params);
     bool has_carried = false;
     for (const option& one : vote.options) {
         has_carried = has_carried || !one.from.empty();
-        if (one.from.empty() || as == agenda_copy::as_repeat)
-            file["options"].push_back(option_json(one));
+        if (source.empty() && (one.from.empty() || keeps_carried))
+            file["options"].push_back(option_json(one, as));
         else if (params.contains("costs") && params["costs"].is_object())
             params["costs"].erase(one.id);
     }
-    std::string source = as == agenda_copy::as_repeat && has_carried ? std::string{} : source_vote(of, vote);
+    if (source.empty() && !(as == agenda_copy::as_repeat && keeps_carried && has_carried))
+        source = source_vote(of, vote);
     const bool needs_options = !file.contains("options") && (has_carried || awaits_options(vote));
     if (source.empty() && needs_options) source = nearest_vote(of, vote);
     if (!source.empty()) file["carries"] = source;
@@ -121,7 +170,7 @@ json item_json(const workshop& of, const item& one, agenda_copy as) {
     if (one.image) file["image"] = to_json(*one.image);
     if (!one.deck.empty()) file["deck"] = one.deck;
     if (one.questions != 0) file["questions"] = one.questions;
-    if (one.kind == item_kind::swot) file.update({{"kind", "swot"}, {"lines", swot_json(one.lines)}});
+    if (one.kind == item_kind::swot) write_swot(one, as, file);
     if (one.kind != item_kind::vote) return file;
 
     file.update({{"kind", "vote"}, {"method", one.method}, {"secrecy", to_text(one.ballots)},
@@ -176,6 +225,8 @@ json translations_json(const text_translations& texts) { return outdated_json({t
 std::optional<agenda_copy> agenda_copy_named(std::string_view name) {
     if (name == "template") return agenda_copy::as_template;
     if (name == "repeat") return agenda_copy::as_repeat;
+    if (name == "same-group") return agenda_copy::same_group;
+    if (name == "another-group") return agenda_copy::another_group;
     return std::nullopt;
 }
 
@@ -188,13 +239,16 @@ json agenda_json(const workshop& of, agenda_copy as) {
     if (plan.rules.cards) file["settings"]["admission"] = "cards";
     if (plan.rules.self_paced) file["settings"]["self_paced"] = true;
     if (!plan.look.empty()) file["branding"] = to_json(plan.look);
-    if (!plan.outdated.empty()) file["outdated"] = outdated_json(plan.outdated);
+    if (!plan.outdated.empty() && as != agenda_copy::another_group) file["outdated"] = outdated_json(plan.outdated);
     if (!plan.originals.empty()) file["originals"] = plan.originals;
     if (plan.sample) file["sample"] = true;
-    if (!plan.paper.empty()) file["letterhead"] = to_json(plan.paper);
+    const letterhead paper =
+        as == agenda_copy::another_group ? letterhead{plan.paper.host, {}, {}, plan.paper.logo} : plan.paper;
+    if (!paper.empty()) file["letterhead"] = to_json(paper);
     for (const stakeholder_group& group : plan.groups) file["groups"].push_back(to_json(group));
     for (const auto& it : of.items())
-        if (!it->plan.runoff_of) file["items"].push_back(item_json(of, it->plan, as));
+        if (!it->plan.runoff_of && !(is_for_next_workshop(as) && is_quick_question(of, *it)))
+            file["items"].push_back(item_json(of, it->plan, as));
     return file;
 }
 

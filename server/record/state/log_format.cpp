@@ -73,7 +73,7 @@ bool agenda_item_needs_version_5(const nlohmann::json& item) {
 }
 
 std::uint32_t format_for_agenda(const nlohmann::json& file) {
-    if (file.contains("originals") || file.contains("translations")) return 6;
+    if (file.contains("originals") || file.contains("translations") || file.contains("previous")) return 6;
     if (const auto items = file.find("items"); items != file.end())
         if (std::any_of(items->begin(), items->end(), needs_version_6)) return 6;
     if (has_logo_with_backdrop(file) || file.contains("outdated")) return 5;
@@ -101,7 +101,7 @@ std::uint32_t format_for_ballot(const ballot_cast& cast) {
 }
 
 std::uint32_t format_for_project(const nlohmann::json& set) {
-    if (has_exact_cost(set)) return 6;
+    if (has_exact_cost(set) || set.contains("spent")) return 6;
     return sets_progress(set) ? 4 : 1;
 }
 

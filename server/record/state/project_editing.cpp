@@ -83,7 +83,7 @@ std::string answer_problem(const std::string& question, const json& value, const
 std::string set_problem(const json& set, const item& vote, const agenda& plan) {
     if (!set.is_object() || set.empty()) return "set must name at least one answer";
     for (const auto& [name, value] : set.items()) {
-        if (name == "status" || name == "news") continue;  // see check_progress
+        if (name == "status" || name == "news" || name == "spent") continue;  // see check_progress
         if (name != "hidden" && !is_project_question(name)) return "set has an unknown member";
         const std::string problem = name == "hidden" ? hidden_problem(value) : answer_problem(name, value, vote, plan);
         if (!problem.empty()) return std::string("set.").append(name).append(" ").append(problem);
@@ -151,10 +151,16 @@ std::optional<refusal> check_project_edit(const act& command, const item_state& 
 }
 
 void apply_project_edit(const act& command, entry_number entry, utc_seconds at, item_state& it) {
-    project_edit& edit = it.rounds[command.round.value_or(it.now().number) - 1].edits[command.option.value_or("")];
+    vote_round& round = it.rounds[command.round.value_or(it.now().number) - 1];
+    const std::string project = command.option.value_or("");
+    project_edit& edit = round.edits[project];
     edit.entry = entry;
     ++edit.commands;
     const json set = json::parse(command.set);
+    if (set.contains("by") && !set.contains("status"))
+        edit.adopted_by.reset();
+    else if (set.contains("by") && !edit.adopted_by)
+        edit.adopted_by = shown_answers(round, project, written_projects(round)[project])["by"];
     if (sets_progress(set)) apply_progress(edit, set, entry, at);
     for (const auto& [name, value] : set.items()) {
         if (is_project_question(name)) set_answer(edit, name, value);

@@ -1,5 +1,6 @@
 #include "server/record/state/project_progress.hpp"
 
+#include "server/record/counting/exact_cost.hpp"
 #include "server/record/state/command_refusal.hpp"
 
 #include <sawt/content.hpp>
@@ -28,6 +29,10 @@ bool has_words(const nlohmann::json& text) {
 
 bool fits_news(const nlohmann::json& text) {
     return text.is_string() && text.get_ref<const std::string&>().size() <= project_edit_bytes_max;
+}
+
+std::optional<std::uint64_t> amount_spent(const nlohmann::json& value) {
+    return value.is_string() ? exact_cost(value.get_ref<const std::string&>()) : std::nullopt;
 }
 
 template <class Timeline> auto latest_news(Timeline& timeline) {
@@ -71,7 +76,9 @@ std::optional<refusal> check_news(
 
 std::string_view to_text(project_status status) { return status_names[static_cast<std::size_t>(status)]; }
 
-bool sets_progress(const nlohmann::json& set) { return set.contains("status") || set.contains("news"); }
+bool sets_progress(const nlohmann::json& set) {
+    return set.contains("status") || set.contains("news") || set.contains("spent");
+}
 
 std::optional<refusal> check_progress(const workshop& state, const item_state& it, const vote_round& round,
     const std::string& project, const nlohmann::json& set) {
@@ -84,6 +91,8 @@ std::optional<refusal> check_progress(const workshop& state, const item_state& i
             return refuse_command("priority-annulled", "the project's priority is annulled");
     if (set.contains("status") && !status_named(set["status"]))
         return malformed_command("set.status must be not-started, in-progress, done or dropped");
+    if (set.contains("spent") && !set["spent"].is_null() && !amount_spent(set["spent"]))
+        return malformed_command("set.spent must be a string of digits, or null");
     if (!set.contains("news")) return std::nullopt;
     const auto edit = round.edits.find(project);
     return check_news(
@@ -91,6 +100,7 @@ std::optional<refusal> check_progress(const workshop& state, const item_state& i
 }
 
 void apply_progress(project_edit& edit, const nlohmann::json& set, entry_number entry, utc_seconds at) {
+    if (set.contains("spent")) edit.spent = amount_spent(set["spent"]);
     std::vector<project_update>& timeline = edit.timeline;
     const auto news = set.find("news");
     const bool has_new_text = news != set.end() && news->is_string();

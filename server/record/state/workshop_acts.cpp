@@ -344,7 +344,12 @@ void workshop::take_deed(const act& done, const moment& at, applied& into) {
             break;
         }
         case deed::add:
-        case deed::replace: take_item(done, at.number, into); break;
+        case deed::replace:
+            take_item(done, at.number, into);
+            for (const auto& one : items_)
+                if (!into.items.empty() && one->plan.id == into.items.front())
+                    one->added = done.what == deed::add ? at.number : 0;
+            break;
         case deed::agenda: take_agenda(done, into); break;
         case deed::reset: apply_reset(done, at.number, into); break;
         case deed::update: apply_update(done, *it); break;
