@@ -118,11 +118,19 @@ std::optional<open_problem> read_keyed_blobs(
     return std::nullopt;
 }
 
+boost::system::result<void> copy_directory(const event_log& from, event_log& to) {
+    const auto text = from.directory();
+    if (!text) return text.error();
+    return to.change_directory([&](const std::string& /*empty*/) { return *text; });
+}
+
 std::optional<open_problem> copy_workshops(const event_log& from, opened_log to) {
     if (auto* why = std::get_if<open_problem>(&to)) return std::move(*why);
     const auto records = from.workshops();
     if (!records) return open_problem{sentence("the list of workshops cannot be read", records.error())};
     event_log& copy = *std::get<std::unique_ptr<event_log>>(to);
+    if (const auto copied = copy_directory(from, copy); !copied)
+        return open_problem{sentence("the workspaces and access links cannot be copied", copied.error())};
     std::vector<held_blob> keyed_blobs;
     for (const workshop_record& one : *records)
         if (auto why = read_keyed_blobs(from, one, keyed_blobs)) return why;

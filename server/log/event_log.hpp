@@ -105,6 +105,9 @@ public:
         std::function<void(news&&)> told{};
         std::function<void(std::int64_t ms)> clock{};  // the time that all nodes go by, since 1970, at each connection
         std::function<bool(const std::string& workshop)> is_dormant{};  // not worth preparing for writes at the start
+
+        // The directory as it is now. It comes before any news of secrets that were changed after it.
+        std::function<void(const std::string& text)> directory{};
     };
 
     // From now on every call that writes, and `look`, tells what came before it, and then returns. So whoever makes
@@ -175,6 +178,13 @@ public:
     // ones before it.
     virtual boost::system::result<std::uint64_t> follow(const std::string& workshop, entry_number from,
         std::uint64_t most, const std::function<void(stored_entry&&)>& give) const = 0;
+
+    // The directory of workspaces and access links: one text that the log does not look into, "" until it is first
+    // changed. Storing it raises the format, so that no earlier version serves or backs up the data without it.
+    // `change_directory` works like `change_secrets`.
+    virtual boost::system::result<std::string> directory() const = 0;
+    virtual boost::system::result<void> change_directory(
+        const std::function<std::string(const std::string&)>& change) = 0;
 
     // Null where nobody else writes into this log.
     virtual shared_log* shared() { return nullptr; }

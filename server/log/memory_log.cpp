@@ -155,6 +155,18 @@ public:
         return all;
     }
 
+    boost::system::result<std::string> directory() const override {
+        const std::scoped_lock lock(mutex_);
+        return directory_;
+    }
+
+    boost::system::result<void> change_directory(
+        const std::function<std::string(const std::string&)>& change) override {
+        const std::scoped_lock lock(mutex_);
+        directory_ = change(directory_);
+        return {};
+    }
+
 private:
     static constexpr std::size_t line_bytes = 320;  // of most ballots
 
@@ -208,6 +220,7 @@ private:
     mutable std::mutex mutex_;
     std::map<std::string, one_log> logs_;
     std::vector<workshop_record> records_;
+    std::string directory_;
 };
 
 }  // namespace

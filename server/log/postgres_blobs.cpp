@@ -18,12 +18,6 @@ failure unknown_workshop(const std::string& code) {
     return {boost::system::errc::no_such_file_or_directory, "there is no workshop " + code};
 }
 
-// Of nodes that migrate at once, one updates the row. The others wait for its commit, and then match nothing.
-void migrate_for_blobs(connection& in) {
-    if (has_blob_table(in)) return;
-    if (in.ask("update log set format = 2 where format < 2 returning format").size() == 1) in.run(add_blob_table);
-}
-
 // Both parts come from one statement, and so from one snapshot.
 blob_state read_blob(connection& in, const std::string& workshop, const std::string& name, const key_seed& log_key) {
     const rows plain = in.ask("select secrets, format from workshop, log where code = $1::text", {workshop});
@@ -40,8 +34,14 @@ blob_state read_blob(connection& in, const std::string& workshop, const std::str
 
 }  // namespace
 
+// Of nodes that migrate at once, one updates the row. The others wait for its commit, and then match nothing.
+void ensure_blob_table(connection& in) {
+    if (has_blob_table(in)) return;
+    if (in.ask("update log set format = 2 where format < 2 returning format").size() == 1) in.run(add_blob_table);
+}
+
 void write_blob(connection& in, const std::string& workshop, const std::string& name, std::string_view bytes) {
-    migrate_for_blobs(in);
+    ensure_blob_table(in);
     in.ask(R"(insert into blob values ($1::text, $2::text, $3::bytea)
         on conflict (workshop, name) do update set bytes = excluded.bytes where blob.bytes <> excluded.bytes)",
         {workshop, name, bytes});

@@ -17,7 +17,7 @@
 
 namespace sawt::log {
 
-constexpr std::uint64_t postgres_format = 2;  // the highest format of the tables that this program can use
+constexpr std::uint64_t postgres_format = 3;  // the highest format of the tables that this program can use
 
 inline bool is_database(std::string_view address) {
     return address.starts_with("postgres://") || address.starts_with("postgresql://");

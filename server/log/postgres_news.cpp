@@ -3,6 +3,7 @@
 
 #include <sodium.h>
 
+#include <algorithm>
 #include <utility>
 
 namespace sawt::log::postgres {
@@ -159,6 +160,7 @@ void node::listen(listener to) {
 
 boost::system::error_code node::look(bool confirm) {
     return attempt([&] {
+        if (confirm) report_directory();
         catch_up(confirm);
         exchange_present();
         if (clock::now() - inspected_at_ > inspect_every) inspect_primary();
@@ -237,6 +239,9 @@ void node::need_two_disks(std::string_view standby_names) const {
 // Whoever empties the setting lets all commits go that waited, without a word: so it is read after them as well.
 void node::after_commit(steps done) {
     if (!where_.one_copy) need_two_disks(link_->ask("show synchronous_standby_names").bytes(0, 0));
+    // A revoked manager must not be given the keys that replaced theirs.
+    if (std::ranges::any_of(done, [](const auto& one) { return one.second.heard.secrets.has_value(); }))
+        report_directory();
     {
         const std::scoped_lock knows(knowing_);
         for (auto& [workshop, one] : done) heads_[workshop] = std::move(one.to);

@@ -1,6 +1,7 @@
 // One node's side of a shared log (postgres_log.hpp): how far it has come in each workshop, and its one connection.
 // postgres_log.cpp has what it writes, postgres_news.cpp how it connects and what it hears of the others, and
-// postgres_blobs.cpp its blobs. postgres_workshops.cpp imports and deletes whole workshops.
+// postgres_blobs.cpp its blobs. postgres_workshops.cpp imports and deletes whole workshops, and postgres_directory.cpp
+// stores the directory.
 #pragma once
 
 #include "server/log/postgres_log.hpp"
@@ -34,6 +35,8 @@ public:
         const std::string& workshop, const std::string& name, std::string_view bytes) override;
     boost::system::result<blob_state> get_blob(const std::string& workshop, const std::string& name) const override;
     boost::system::result<std::vector<blob_info>> list_blobs(const std::string& workshop) const override;
+    boost::system::result<std::string> directory() const override;
+    boost::system::result<void> change_directory(const std::function<std::string(const std::string&)>& change) override;
     shared_log* shared() override { return this; }
 
 private:
@@ -69,6 +72,7 @@ private:
     void after_commit(steps done);
     void forget_deleted(const std::vector<std::string>& workshops);
     void exchange_present();
+    void report_directory();
     void read_firsts(const std::string& workshop);
     placed put(const proposal& what, step& into);
     boost::system::result<void> write_confirmed(const std::function<void(connection&)>& write);
@@ -87,6 +91,7 @@ private:
     clock::time_point said_at_{};
     clock::time_point inspected_at_{};
     std::map<std::string, std::vector<std::string>> elsewhere_;
+    std::uint64_t directory_edition_ = 0;  // that the listener has
 
     mutable std::mutex reading_blobs_;  // guards the next two; never held together with another mutex
     mutable std::optional<connection> blob_link_;

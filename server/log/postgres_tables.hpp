@@ -12,7 +12,8 @@ namespace sawt::log::postgres {
 bool has_tables(connection& in);
 bool has_blob_table(connection& in);
 
-// Within a transaction. Creates the table of blobs if it is missing.
+// Within a transaction. Both create the table of blobs if it is missing.
+void ensure_blob_table(connection& in);
 void write_blob(connection& in, const std::string& workshop, const std::string& name, std::string_view bytes);
 
 // Within the transaction that deletes a workshop's row: removes the rest, and records the code in the table `deleted`,

@@ -14,6 +14,11 @@ pragma user_version = 3;
 
 bool has_blob_table(sqlite3* in, int& result) { return number(in, "pragma user_version", result) >= format_with_blobs; }
 
+int ensure_blob_table(sqlite3* in) {
+    int result = SQLITE_OK;
+    return !has_blob_table(in, result) && result == SQLITE_OK ? run(in, add_blob_table) : result;
+}
+
 int read_blob(sqlite3* in, const std::string& workshop, const std::string& name, blob_state& into) {
     int result = SQLITE_OK;
     const char* const sql = has_blob_table(in, result)
@@ -44,8 +49,7 @@ int list_blobs(sqlite3* in, const std::string& workshop, std::vector<blob_info>&
 
 int write_blob(
     sqlite3* in, const std::string& workshop, const std::string& name, const std::optional<std::string>& bytes) {
-    int result = SQLITE_OK;
-    if (!has_blob_table(in, result) && result == SQLITE_OK) result = run(in, add_blob_table);
+    int result = ensure_blob_table(in);
     const char* const sql = bytes ? "insert or replace into blob(workshop, name, bytes) values (?1, ?2, ?3)"
                                   : "delete from blob where workshop = ?1 and name = ?2";
     statement change;

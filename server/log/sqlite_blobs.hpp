@@ -22,5 +22,6 @@ int write_blob(
 int erase_blobs(sqlite3* in, const std::string& workshop);
 
 bool has_blob_table(sqlite3* in, int& result);
+int ensure_blob_table(sqlite3* in);
 
 }  // namespace sawt::log::sqlite

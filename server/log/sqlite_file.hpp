@@ -6,6 +6,7 @@
 //                                              their lines with line feeds between, `leaf` the hashes of these lines,
 //                                              32 bytes each
 //   blob(workshop, name, bytes)                from format 3 on (sqlite_blobs.hpp)
+//   directory(body)                            from format 4 on (sqlite_directory.hpp)
 //
 // `last` moves in the transaction that adds the entries. It is the second witness to where a log ends, so that a tail
 // lost to a damaged page is found like any other damage. In a file of format 1 each entry has a row of its own, and

@@ -111,6 +111,18 @@ public:
         return from->list_blobs(workshop);
     }
 
+    boost::system::result<std::string> directory() const override {
+        const auto from = reader();
+        if (!from) return errc::make_error_code(errc::io_error);
+        return from->directory();
+    }
+
+    boost::system::result<void> change_directory(
+        const std::function<std::string(const std::string&)>& change) override {
+        if (!writer_) return errc::make_error_code(errc::read_only_file_system);
+        return writer_->change_directory(change);
+    }
+
 private:
     struct hand_back {
         const sqlite_log* to;

@@ -9,7 +9,7 @@
 
 namespace sawt::log {
 
-constexpr std::int64_t sqlite_format = 3;  // the highest user_version that this program can open
+constexpr std::int64_t sqlite_format = 4;  // the highest user_version that this program can open
 
 enum class access : std::uint8_t { write, read_only };
 

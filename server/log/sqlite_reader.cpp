@@ -1,6 +1,7 @@
 #include "server/log/sqlite_reader.hpp"
 
 #include "server/log/sqlite_blobs.hpp"
+#include "server/log/sqlite_directory.hpp"
 
 #include <algorithm>
 #include <cerrno>
@@ -51,6 +52,12 @@ boost::system::result<std::vector<workshop_record>> sqlite_reader::workshops() {
     if (result == SQLITE_ROW) return errc::make_error_code(errc::illegal_byte_sequence);
     if (result != SQLITE_DONE) return meaning(result);
     return all;
+}
+
+boost::system::result<std::string> sqlite_reader::directory() {
+    std::string text;
+    if (const auto failed = meaning(sqlite::read_directory(file_.get(), text))) return failed;
+    return text;
 }
 
 boost::system::result<std::uint64_t> sqlite_reader::follow(const std::string& workshop, entry_number from,

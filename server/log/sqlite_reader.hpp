@@ -16,6 +16,7 @@ public:
         const std::function<void(stored_entry&&)>& give);
     boost::system::result<blob_state> get_blob(const std::string& workshop, const std::string& name);
     boost::system::result<std::vector<blob_info>> list_blobs(const std::string& workshop);
+    boost::system::result<std::string> directory();
 
 private:
     // Where a log ends by both witnesses; they differ only in a damaged file.

@@ -1,6 +1,7 @@
 #include "server/log/sqlite_writer.hpp"
 
 #include "server/log/sqlite_blobs.hpp"
+#include "server/log/sqlite_directory.hpp"
 
 #include <algorithm>
 #include <cerrno>
@@ -177,6 +178,26 @@ boost::system::result<void> sqlite_writer::change_blob(
         forget_replaced();
     else
         checkpoint_if_due();
+    return {};
+}
+
+boost::system::result<void> sqlite_writer::change_directory(
+    const std::function<std::string(const std::string&)>& change) {
+    const std::scoped_lock lock(mutex_);
+    if (refusing_) return errc::make_error_code(errc::io_error);
+    std::string before, after;
+    int result = begin();
+    try {
+        if (result == SQLITE_OK) result = sqlite::read_directory(file_.get(), before);
+        if (result == SQLITE_OK) after = change(before);
+    } catch (const std::bad_alloc&) {
+        roll_back();
+        return errc::make_error_code(errc::not_enough_memory);
+    }
+    if (result == SQLITE_OK && after != before) result = sqlite::write_directory(file_.get(), after);
+    if (result == SQLITE_OK) result = commit_.run();
+    if (result != SQLITE_OK) return give_up(result);
+    if (after != before) forget_replaced();
     return {};
 }
 

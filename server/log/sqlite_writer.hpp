@@ -27,6 +27,7 @@ public:
     boost::system::result<std::vector<placed>> append(std::span<const proposal> batch);
     boost::system::result<void> change_blob(
         const std::string& workshop, const std::string& name, const blob_store::blob_change& change);
+    boost::system::result<void> change_directory(const std::function<std::string(const std::string&)>& change);
     boost::system::error_code take_out(const std::string& workshop);
     boost::system::error_code import_workshop(const workshop_import& from);
 

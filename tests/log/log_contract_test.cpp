@@ -114,6 +114,21 @@ TEST_CASE("of two who change the secrets at once neither loses what the other wr
     REQUIRE(std::count(both.begin(), both.end(), 'b') == 50);
 }
 
+TEST_CASE("the directory starts empty, and concurrent changes to it are all kept") {
+    const log_under_test log;
+    REQUIRE(log->directory().value().empty());
+    const auto add = [&](char mine) {
+        for (int i = 0; i < 10; ++i)
+            log->change_directory([mine](const std::string& before) { return before + mine; }).value();
+    };
+    std::thread one(add, 'a'), two(add, 'b');
+    one.join();
+    two.join();
+    const std::string both = log->directory().value();
+    REQUIRE(std::count(both.begin(), both.end(), 'a') == 10);
+    REQUIRE(std::count(both.begin(), both.end(), 'b') == 10);
+}
+
 TEST_CASE("entries get the positions 2, 3, 4 without gaps, in the order of the batch") {
     log_under_test log;
     log->found({"482913", "{}"}, sample_workshop("482913"), morning).value();

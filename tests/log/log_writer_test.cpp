@@ -51,6 +51,12 @@ public:
         return inside_->follow(workshop, from, most, give);
     }
 
+    boost::system::result<std::string> directory() const override { return inside_->directory(); }
+    boost::system::result<void> change_directory(
+        const std::function<std::string(const std::string&)>& change) override {
+        return inside_->change_directory(change);
+    }
+
     boost::system::result<void> change_blob(
         const std::string& workshop, const std::string& name, const blob_change& change) override {
         return inside_->change_blob(workshop, name, change);

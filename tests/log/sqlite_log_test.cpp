@@ -232,10 +232,10 @@ TEST_CASE("folders that hold no log of ours are refused in a sentence that says 
     }
     SECTION("a newer version wrote it") {
         fill(*opened(folder.path), "482913", 3);
-        run_sql(folder.path, "pragma user_version = 4");
+        run_sql(folder.path, "pragma user_version = 5");
         for (const auto how : {access::write, access::read_only})
             REQUIRE(problem_of(folder.path, how) ==
-                name + " was written by a newer version of Sawt (format 4, this one supports 3): run that version");
+                name + " was written by a newer version of Sawt (format 5, this one supports 4): run that version");
         run_sql(folder.path, "pragma user_version = 2");
         REQUIRE(entries(*opened(folder.path), "482913").size() == 4);
     }
