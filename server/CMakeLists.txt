@@ -14,6 +14,6 @@ function(sawt_layer name)
 endfunction()
 
 # Lowest first. tests/lint/layers.mjs checks that includes follow this order.
-foreach(layer disclosure core export formats platform assets export/xlsx auth log downloads transfer desktop room net online plain hall api cli)
+foreach(layer disclosure core export formats platform assets export/xlsx auth log downloads transfer workspaces desktop room net online plain hall api cli)
   add_subdirectory(${layer})
 endforeach()

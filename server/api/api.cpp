@@ -21,10 +21,6 @@ using nlohmann::json;
 
 constexpr std::string_view socket_path = "/ws/";
 
-json keys_json(const core::workshop_keys& keys) {
-    return {{"facilitator", keys.facilitator}, {"stage", keys.stage}, {"organiser", keys.organiser}};
-}
-
 core::round_id round_in(std::string_view query) {
     const auto round = std::min<entry_number>(number_in(query, "round").value_or(1), 0xffffffffu);
     return {net::query_value(query, "item").value_or(""), static_cast<round_number>(round)};
@@ -55,17 +51,14 @@ bool api::shows(const net::request& asked, const std::function<bool(const core::
     const std::string number = asked.bearer.substr(0, cut);
     const std::string question = number + "\n" + asked.method + "\n" + asked.path +
         (asked.query.empty() ? "" : "?" + asked.query) + (asked.body.empty() ? "" : "\n" + asked.body);
-    return numbers_.is_good(number, now_ms()) && fits({{}, question, asked.bearer.substr(cut + 1)}) &&
+    std::string_view proof = std::string_view(asked.bearer).substr(cut + 1);
+    if (const auto prefixed = workspaces::split_link_prefix(proof)) proof = prefixed->rest;
+    return numbers_.is_good(number, now_ms()) && fits({{}, question, std::string(proof)}) &&
         numbers_.use(number, now_ms());
 }
 
 bool api::opens(const net::request& asked, const room_host& host, core::role as) {
     return shows(asked, [&](const core::shown_key& key) { return host.identities()->opens(as, key); });
-}
-
-net::response api::with_keys(const net::request& asked, std::string body, unsigned status) {
-    if (asked.bearer.find('.') == std::string::npos) return json_response(std::move(body), status);
-    return json_response(core::veiled_json(body, admin_key_, core::to_text(random_16())), status);
 }
 
 std::vector<route> api::route_table() {
@@ -76,14 +69,21 @@ std::vector<route> api::route_table() {
         {any, "/api/number", anyone, &api::number, {.online = true}},
         {get, "/metrics", admin, &api::metrics},
         {get, "/plan/CODE", long_code, &api::plan, {.method_first = true, .online = true}},
-        {get, "/api/workshops", admin, &api::list_workshops},
-        {post, "/api/workshops", admin, &api::found},
+        {get, "/api/workshops", viewer, &api::list_workshops},
+        {post, "/api/workshops", manager, &api::found},
+        {get, "/api/projects", viewer, &api::list_projects},
+        {get, "/api/access", admin, &api::list_access},
+        {post, "/api/workspaces", admin, &api::save_workspace},
+        {post, "/api/workspaces/delete", admin, &api::delete_workspace},
+        {post, "/api/links", admin, &api::add_link},
+        {post, "/api/links/revoke", admin, &api::revoke_link},
+        {get, "/api/watch/*", watcher, &api::image, {.online = true}},
         {get, "/api/connection", admin, &api::connection_status},
         {get, "/api/online", admin, &api::online_status},
         {post, "/api/online", admin, &api::change_online},
-        {post, "/api/import/upload", admin, &api::upload_file},
-        {post, "/api/import/apply", admin, &api::import_file},
-        {post, "/api/import/cancel", admin, &api::cancel_import},
+        {post, "/api/import/upload", manager, &api::upload_file},
+        {post, "/api/import/apply", manager, &api::import_file},
+        {post, "/api/import/cancel", manager, &api::cancel_import},
         {get, "/test", anyone, &api::connection_test},
         {get, "/api/app", admin, &api::app_status, {.desktop_only = true}},
         {get, "/api/app/open", anyone, &api::app_open, {.desktop_only = true}},
@@ -93,8 +93,15 @@ std::vector<route> api::route_table() {
         {post, "/api/app/restore/check", admin, &api::app_check, {.desktop_only = true}},
         {post, "/api/app/restore/apply", admin, &api::app_restore, {.desktop_only = true}},
         {post, "/api/app/restore/cancel", admin, &api::app_cancel, {.desktop_only = true}},
-        {post, workshop + "delete", admin, &api::delete_workshop, {.when_stopped = true}},
-        {post, workshop + "file", admin, &api::save_file, {.when_stopped = true}},
+        {post, workshop + "delete", manager, &api::delete_workshop, {.when_stopped = true}},
+        {post, workshop + "file", manager, &api::save_file, {.when_stopped = true}},
+        {post, workshop + "details", manager, &api::change_details, {.when_stopped = true}},
+        {get, workshop + "projects", reader, &api::list_projects},
+        {post, workshop + "projects", editor, &api::update_project},
+        {get, workshop + "revealed", reader, &api::revealed_results},
+        {get, workshop + "watch-links", editor, &api::list_watch_links},
+        {post, workshop + "watch-links", editor, &api::add_watch_link},
+        {post, workshop + "watch-links/revoke", editor, &api::revoke_watch_link},
         {post, workshop + "agenda.json", facilitator, &api::replace_agenda, {.when_stopped = true}},
         {post, workshop + "archive", facilitator, &api::set_archived, {.when_stopped = true}},
         {post, workshop + "unarchive", facilitator, &api::set_archived, {.when_stopped = true}},
@@ -140,7 +147,7 @@ void api::serve(net::request asked, std::function<void(net::response)> done) {
     if (match.row == nullptr) return no_route(asked, nullptr, done);
     const route& row = *match.row;
     if (row.options.desktop_only && !is_desktop_client(asked)) return no_route(asked, nullptr, done);
-    const auto host = match.code ? rooms_.find(*match.code) : nullptr;
+    const auto host = match.code ? rooms_.find(*match.code) : rooms_.find_watched(watch_token_in(asked.path));
     if (match.code) {
         const bool is_known = host != nullptr || rooms_.is_left_out(*match.code);
         if (!may_ask(asked, *match.code, is_known)) return slow_down(asked, done);
@@ -157,9 +164,12 @@ void api::serve(net::request asked, std::function<void(net::response)> done) {
 std::optional<net::response> api::check_role(route_role role, const net::request& asked, const room_host* host) {
     using enum route_role;
     if (role == anyone || (role == onlooker && !asked.bearer.empty())) return std::nullopt;
-    if (role == admin || role == facilitator || role == organiser) {
-        const auto as = role == facilitator ? core::role::facilitator : core::role::organiser;
-        if (role == admin ? shows(asked, admin_key_) : opens(asked, *host, as)) return std::nullopt;
+    if (role == watcher) return host == nullptr ? std::optional(error(401, "wrong-key", asked)) : std::nullopt;
+    if (role == reader || role == editor || role == viewer || role == manager || role == admin)
+        return check_access(role, asked, host);
+    if (role == facilitator || role == organiser) {
+        if (opens(asked, *host, role == facilitator ? core::role::facilitator : core::role::organiser))
+            return std::nullopt;
         return error(401, "wrong-key", asked);
     }
     if (lacks_long_code(asked, *host) && (role == long_code || !opens(asked, *host)))
@@ -189,43 +199,6 @@ void api::metrics(const net::request&, room_host*, const answer& done) {
         r.body += figures::text(shared->condition(), rooms_.writer().unconfirmed_for());
     r.type = "text/plain; version=0.0.4; charset=utf-8";
     done(std::move(r));
-}
-
-void api::list_workshops(const net::request& asked, room_host*, const answer& done) {
-    json list = json::array();
-    for (const auto& host : rooms_.all()) {
-        const room_host::label named = host->named();
-        list.push_back({{"code", host->code()}, {"title", to_json(named.title)}, {"sample", named.sample},
-            {"archived", named.archived}, {"created", named.created_at * 1000},
-            {"keys", keys_json(host->identities()->keys())},
-            {"state", state_name(named.activity, named.archived, now_ms() / 1000)},
-            {"participants", named.activity.participants}});
-        if (named.activity.held_at != 0) list.back()["held"] = named.activity.held_at * 1000;
-        if (!named.rehearsal_of.empty()) list.back()["rehearsal_of"] = named.rehearsal_of;
-    }
-    const json listed{{"workshops", std::move(list)}, {"desktop_app", is_desktop_client(asked)},
-        {"connection_check", asked.public_origin.empty()}, {"online_access", online_ != nullptr}};
-    done(with_keys(asked, listed.dump(), 200));
-}
-
-void api::found(const net::request& asked, room_host*, const answer& done) {
-    rooms_.in_background("", [this, asked, done] {
-        if (const auto body = parse_json(asked.body, agenda_limits); body && is_copy_request(*body))
-            return duplicate(asked, *body, done);
-        answer_created(asked, rooms_.found(asked.body, false), done);
-    });
-}
-
-void api::answer_created(const net::request& asked, const hall::founding& made, const answer& done) {
-    if (const auto* why = std::get_if<agenda_problem>(&made))
-        return done(error(400, "bad-agenda", asked, why->path + " " + why->problem));
-    if (const auto* why = std::get_if<problem>(&made)) {
-        spdlog::error("{}", why->text);
-        return done(error(503, "not-saving", asked));
-    }
-    const auto& host = std::get<std::shared_ptr<room_host>>(made);
-    const json told{{"code", host->code()}, {"keys", keys_json(host->identities()->keys())}};
-    done(with_keys(asked, told.dump(), 201));
 }
 
 // Checks the key itself, because the change must be conditional on the very key that was shown.
@@ -316,12 +289,14 @@ void api::prove_growth(const net::request& asked, room_host* host, const answer&
 }
 
 bool api::takes_sockets(std::string_view path) const {
+    if (path.starts_with("/ws/watch/")) return true;
     if (!path.starts_with(socket_path) || path.size() != socket_path.size() + 6) return false;
     const std::string_view code = path.substr(socket_path.size());
     return std::all_of(code.begin(), code.end(), [](char c) { return c >= '0' && c <= '9'; });
 }
 
 std::unique_ptr<net::conversation> api::connected(const net::request& asked, net::websocket& socket, std::size_t core) {
+    if (asked.path.starts_with("/ws/watch/")) return connect_watcher(asked, socket, core);
     if (asked.public_origin.empty()) rooms_.connection().note_visit(asked.host, asked.from);
     // A wrong code is answered on the socket, since a browser tells a page nothing of a refused upgrade.
     const std::string code = asked.path.substr(socket_path.size());

@@ -47,7 +47,17 @@ private:
     // The key of that role in a workshop, or its facilitator's.
     bool opens(const net::request& asked, const room_host& host, core::role as = core::role::organiser);
 
-    // An answer with keys in it, which whoever asked by a ticket reads with the key of the administrator.
+    // Whoever sent a request that has passed its route's check. The admin key and a workshop's own keys give the role
+    // `admin`, limited by that check. Nothing if the link has been revoked since.
+    std::optional<workspaces::access_link> caller_of(const net::request& asked) const;
+    bool may_reach(const net::request& asked, const room_host& host) const;
+    std::optional<net::response> check_access(route_role role, const net::request& asked, const room_host* host);
+
+    // Where a new workshop goes and when it is planned, from the query. `source` is the one that it is copied from.
+    std::variant<core::workshop_metadata, net::response> placement_of(
+        const net::request& asked, const room_host* source = nullptr) const;
+
+    // An answer with keys in it. Whoever asked with a key proof decrypts it with their own key.
     net::response with_keys(const net::request& asked, std::string body, unsigned status);
 
     static std::vector<route> route_table();
@@ -61,8 +71,15 @@ private:
     route::handler list_questions, post_question, list_cards;
     route::handler connection_status, connection_test, online_status, change_online;
     route::handler save_file, upload_file, import_file, cancel_import, list_transfers;
+    route::handler list_access, save_workspace, delete_workspace, add_link, revoke_link, change_details;
+    route::handler list_projects, update_project, revealed_results;
+    route::handler list_watch_links, add_watch_link, revoke_watch_link;
     route::handler app_open, app_status, app_quit, app_backup, app_upload, app_check, app_restore, app_cancel;
 
+    std::string workshop_list(const net::request& asked, const workspaces::access_link& caller) const;
+    std::shared_ptr<room_host> watched_online(const net::request& asked) const;
+    std::unique_ptr<net::conversation> connect_watcher(
+        const net::request& asked, net::websocket& socket, std::size_t core);
     void answer_created(const net::request& asked, const hall::founding& made, const answer& done);
     void duplicate(const net::request& asked, const nlohmann::json& body, const answer& done);
     bool serve_first_page(const net::request& asked, const answer& done);

@@ -28,7 +28,7 @@ void api::download(const net::request& asked, room_host* host, const answer& don
     const auto as = kind.format == download_format::agenda
         ? agenda_copy_named(net::query_value(asked.query, "as").value_or("template"))
         : agenda_copy::as_template;
-    if (!as) return done(error(400, "bad-message", asked, R"(as must be "template" or "repeat")"));
+    if (!as) return done(error(400, "bad-message", asked, "as must be template, repeat, same-group or another-group"));
     const bool has_plan = kind.format == download_format::report || kind.format == download_format::plan;
     const bool as_adopted = has_plan && net::query_value(asked.query, "as") == "adopted";
     const bool has_annex = kind.format != download_format::report || net::query_value(asked.query, "annex") != "0";

@@ -52,6 +52,11 @@ net::response file_error(const net::request& asked, const transfer::file_problem
 
 std::string upload_id(const net::request& asked) { return net::query_value(asked.query, "id").value_or(""); }
 
+// Each link has its own uploads.
+std::string upload_name(const net::request& asked, const std::optional<workspaces::access_link>& caller) {
+    return (caller ? caller->id : "revoked") + "/" + upload_id(asked);
+}
+
 }  // namespace
 
 void api::save_file(const net::request& asked, room_host* host, const answer& done) {
@@ -77,7 +82,7 @@ void api::upload_file(const net::request& asked, room_host* /*unused*/, const an
     const std::uint64_t offset = number_in(asked.query, "offset").value_or(0);
     if (offset > transfer::file_bytes_max - asked.body.size()) return done(error(413, "file-too-large", asked));
     rooms_.in_background("", [this, asked, done, offset] {
-        const auto received = files_.append(upload_id(asked), offset, asked.body);
+        const auto received = files_.append(upload_name(asked, caller_of(asked)), offset, asked.body);
         if (received) return done(json_response(nlohmann::json{{"received", *received}}.dump()));
         if (received.error() == boost::system::errc::invalid_seek) return done(error(409, "unknown-upload", asked));
         done(file_error(asked, transfer::storage_problem(received.error())));
@@ -89,14 +94,21 @@ void api::import_file(const net::request& asked, room_host* /*unused*/, const an
     const auto wanted = read_file_request(asked.body, "copy");
     if (!wanted) return done(error(400, "bad-message", asked, file_request_form));
     rooms_.in_background("", [this, asked, done, wanted = *wanted] {
-        const auto uploaded = files_.find(upload_id(asked));
+        auto placed = placement_of(asked);
+        if (auto* refused = std::get_if<net::response>(&placed)) return done(std::move(*refused));
+        const auto caller = caller_of(asked);
+        const auto uploaded = files_.find(upload_name(asked, caller));
         if (uploaded == nullptr) return done(error(409, "unknown-upload", asked));
         const auto checked = transfer::check_workshop_file(uploaded, wanted.passphrase);
         if (const auto* why = std::get_if<transfer::file_problem>(&checked)) return done(file_error(asked, *why));
         const auto& file = std::get<transfer::checked_file>(checked);
-        const auto imported = rooms_.import_file(file, wanted.is_chosen);
+        transfer::import_options options;
+        options.as_copy = wanted.is_chosen;
+        options.workspace = std::get<0>(placed).workspace;
+        options.is_confined = !caller || caller->role != workspaces::access_role::admin;
+        const auto imported = rooms_.import_file(file, std::move(options));
         if (const auto* why = std::get_if<transfer::file_problem>(&imported)) return done(file_error(asked, *why));
-        files_.erase(upload_id(asked));
+        files_.erase(upload_name(asked, caller));
         const auto& result = std::get<transfer::import_result>(imported);
         spdlog::info("workshop {} was imported from a file: {}", result.code, to_text(result.outcome));
         nlohmann::json told{{"code", result.code}, {"outcome", to_text(result.outcome)}};
@@ -109,7 +121,7 @@ void api::import_file(const net::request& asked, room_host* /*unused*/, const an
 }
 
 void api::cancel_import(const net::request& asked, room_host* /*unused*/, const answer& done) {
-    rooms_.in_background("", [this, id = upload_id(asked), done] {
+    rooms_.in_background("", [this, id = upload_name(asked, caller_of(asked)), done] {
         files_.erase(id);
         done(json_response("{}"));
     });

@@ -52,7 +52,9 @@ void api::upload_image(const net::request& asked, room_host* host, const answer&
 // The hash is the credential, because an <img> element cannot sign its request. Shared caches must not keep a copy
 // that would outlive the workshop.
 void api::image(const net::request& asked, room_host* host, const answer& done) {
-    const std::string name = asked.path.substr(asked.path.find("/images/") + std::string_view("/images/").size());
+    constexpr std::string_view folder = "/images/";
+    const std::size_t at = asked.path.find(folder);
+    const std::string name = at == std::string::npos ? "" : asked.path.substr(at + folder.size());
     if (!log::is_image_hash(name)) return done(error(404, "unknown-image", asked));
     rooms_.images().get(host->code(), name, [asked, done](const boost::system::result<image_store::image>& found) {
         if (!found) return done(error(500, "server-error", asked));

@@ -12,22 +12,12 @@ namespace sawt::hall {
 
 namespace {
 
-// Answers 200 with the receipt, or with the refusal as an error: 503 if it may pass, else 409.
 void run_command(const net::request& asked, room_host& host, deed what, std::string body,
     const std::function<void(net::response)>& done) {
-    if (host.has_stopped()) return done(error(503, "workshop-stopped", asked));
     act command;
     command.what = what;
-    command.id = core::to_text(random_16());
     command.body = std::move(body);
-    host.run_command(std::move(command), language_of(asked), [done](std::string text) {
-        const auto reply = nlohmann::json::parse(text);
-        if (reply.at("type") == "receipt") return done(json_response(std::move(text)));
-        nlohmann::json refused;
-        for (const char* member : {"reason", "text", "cause", "cause_text"})
-            if (reply.contains(member)) refused["error"][member] = reply[member];
-        done(json_response(refused.dump(), reply.value("retry", false) ? 503 : 409));
-    });
+    answer_command(asked, host, std::move(command), done);
 }
 
 }  // namespace
@@ -37,16 +27,21 @@ void api::duplicate(const net::request& asked, const nlohmann::json& body, const
     if (const auto* why = std::get_if<agenda_problem>(&read))
         return done(error(400, "bad-message", asked, why->path + " " + why->problem));
     const auto& wanted = std::get<copy_request>(read);
-    // A repeated request is answered even if the source has been deleted since.
-    if (const auto earlier = rooms_.find_copy(wanted))
-        return answer_created(asked, rooms_.finish_copy(earlier, wanted), done);
     const auto source = rooms_.find(wanted.source);
-    if (source == nullptr) return done(error(404, "unknown-workshop", asked));
-    if (source->has_stopped()) return done(error(503, "workshop-stopped", asked));
-    source->query([this, asked, wanted, done](room_queries& room) {
-        rooms_.in_background("", [this, asked, wanted, done, agenda = agenda_for_copy(room.state(), wanted)] {
-            answer_created(asked, rooms_.create_copy(agenda, wanted), done);
-        });
+    if (source != nullptr && !may_reach(asked, *source)) return done(error(403, "no-access", asked));
+    // A repeated request is answered even if the source has been deleted since.
+    if (source == nullptr || source->has_stopped()) {
+        if (const auto earlier = rooms_.find_copy(wanted); earlier != nullptr && may_reach(asked, *earlier))
+            return answer_created(asked, rooms_.finish_copy(earlier, {}, wanted), done);
+        return done(source == nullptr ? error(404, "unknown-workshop", asked) : error(503, "workshop-stopped", asked));
+    }
+    auto placed = placement_of(asked, source.get());
+    if (auto* refused = std::get_if<net::response>(&placed)) return done(std::move(*refused));
+    source->query([this, asked, wanted, done, metadata = std::get<0>(std::move(placed))](room_queries& room) {
+        rooms_.in_background(
+            "", [this, asked, wanted, done, metadata, content = content_for_copy(room.state(), wanted)] {
+                answer_created(asked, rooms_.create_copy(content, wanted, metadata), done);
+            });
     });
 }
 

@@ -58,8 +58,10 @@ bool api::answer_remote(const net::request& asked, const answer& done) {
     }
     const std::string page_code = plain_form::has_address(path) ? plain_form::code_in(path) : path.substr(1);
     if (has_online_code(asked, page_code)) return false;
+    if (reads(asked) && watched_online(asked) != nullptr) return false;
     const route_match match = find_route(routes_, asked);
-    if (match.row != nullptr && match.row->options.online && match.row->takes(asked)) {
+    if (match.row != nullptr && match.row->options.online && match.row->takes(asked) &&
+        match.row->role != route_role::watcher) {
         if (!match.code || has_online_code(asked, *match.code)) return false;
         // An image's hash is its credential.
         const bool is_image = match.row->handle == &api::image && log::is_image_hash(path.substr(path.rfind('/') + 1));

@@ -5,6 +5,7 @@
 #include "server/hall/room_host.hpp"
 #include "server/net/http.hpp"
 #include "server/net/url.hpp"
+#include "server/workspaces/workspace_store.hpp"
 
 #include <charconv>
 
@@ -39,6 +40,22 @@ inline net::response not_saving(const net::request& asked, std::string_view text
     refused.body.replace(refused.body.find(text_key), text_key.size(), "not-saving");
     return refused;
 }
+
+// The token in /watch/TOKEN, /ws/watch/TOKEN or /api/watch/TOKEN/…; "" for any other path.
+inline std::string_view watch_token_in(std::string_view path) {
+    for (const std::string_view start : {"/watch/", "/ws/watch/", "/api/watch/"})
+        if (path.starts_with(start)) return path.substr(start.size(), path.find('/', start.size()) - start.size());
+    return {};
+}
+
+// Nothing unless the body is an object with a text of that name.
+std::optional<std::string> text_in_body(const net::request& asked, const char* name);
+
+net::response store_error(const net::request& asked, const workspaces::store_problem& why);
+
+// Answers 200 with the receipt, or with the refusal as an error: 503 if it may pass, else 409.
+void answer_command(
+    const net::request& asked, room_host& host, act command, const std::function<void(net::response)>& done);
 
 inline bool lacks_long_code(const net::request& asked, const room_host& host) {
     const auto who = host.identities();

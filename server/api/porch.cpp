@@ -35,6 +35,13 @@ bool is_posted_query(const net::request& asked) {
         (asked.path.ends_with("/proof") || asked.path.ends_with("/consistency") || asked.path.ends_with("/transfers"));
 }
 
+// Workshops, workspaces and links must be as new here as at the node that answered last.
+bool needs_look(const std::string& path) {
+    return path.starts_with("/api/workshops") || path.starts_with("/api/workspaces") ||
+        path.starts_with("/api/links") || path == "/api/access" || path == "/api/projects" ||
+        path == "/api/import/apply";
+}
+
 void turn_into_get(net::request& asked) {
     asked.method = "GET";
     if (!asked.query.empty() && !asked.body.empty()) asked.query += '&';
@@ -96,8 +103,7 @@ void porch::serve(net::request asked, std::function<void(net::response)> answer)
     }
     const bool is_plan = asked.path.starts_with("/plan/");
     const bool is_plain = !plain_form::code_in(asked.path).empty();
-    if (rooms_->log().shared() == nullptr ||
-        !(is_plan || is_plain || asked.path.starts_with("/api/workshops") || asked.path == "/api/import/apply"))
+    if (rooms_->log().shared() == nullptr || !(is_plan || is_plain || needs_look(asked.path)))
         return inside_->serve(std::move(asked), std::move(answer));
     after_a_look(rooms_->writer(), *cores_[turn_++ % cores_.size()],
         [this, is_plan, is_plain, asked = std::move(asked), answer = std::move(answer)](bool is_fresh) mutable {

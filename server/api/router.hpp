@@ -21,7 +21,14 @@ enum class route_role : std::uint8_t {
     onlooker,     // a participant, or any key, which the handler checks
     organiser,    // the organiser's or the facilitator's key
     facilitator,
-    admin,
+    watcher,  // the token of a watch link, in the path
+
+    // These take the admin key, or an access link that covers the workshop in the path.
+    reader,   // any link, or the organiser's or the facilitator's key
+    editor,   // a manager's link, or the facilitator's key
+    viewer,   // any link
+    manager,  // a manager's link
+    admin,    // no link
 };
 
 struct route_options {
@@ -33,7 +40,7 @@ struct route_options {
 };
 
 struct route {
-    // The workshop is null unless the path has CODE.
+    // The workshop is null unless the path has CODE or the role is `watcher`.
     using handler = void(const net::request&, room_host*, const std::function<void(net::response)>& done);
 
     http_method method;

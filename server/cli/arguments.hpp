@@ -23,5 +23,6 @@ void add_serve_command(CLI::App& app, int argc, char** argv, int& status);
 void add_count_command(CLI::App& app, int& status);
 void add_export_command(CLI::App& app, int& status);
 void add_import_command(CLI::App& app, int& status);
+void add_access_commands(CLI::App& app, int& status);  // `workspaces` and `links`
 
 }  // namespace sawt::cli

@@ -83,6 +83,7 @@ struct import_options : log_options {
     std::string file;
     std::string passphrase_file;  // "" for none
     bool as_copy = false;
+    std::string workspace;  // its id or name; "" for the default one
 };
 
 int import_workshop(const import_options& with);

@@ -43,6 +43,7 @@ void add_import_command(CLI::App& app, int& status) {
     importing->add_option("FILE", kept->file, "A workshop or a template (- for standard input)")->required();
     importing->add_option("--passphrase-file", kept->passphrase_file, "File whose first line is the passphrase");
     importing->add_flag("--copy", kept->as_copy, "Create a new workshop with a new code and cards, and no votes");
+    importing->add_option("--workspace", kept->workspace, "Id or name of the workspace for a new workshop");
     add_log_options(*importing, *kept);
     importing->callback([kept, &status] { status = import_workshop(*kept); });
 }

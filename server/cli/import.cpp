@@ -1,4 +1,5 @@
 // `sawt import`.
+#include "server/cli/access.hpp"
 #include "server/cli/commands.hpp"
 #include "server/cli/kept_keys.hpp"
 #include "server/cli/kept_log.hpp"
@@ -56,6 +57,12 @@ int import_workshop(const import_options& with) {
     const auto now = std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now().time_since_epoch());
     log::event_log& into = *std::get<std::unique_ptr<log::event_log>>(opened);
     transfer::import_options options{with.as_copy, log::deleted_codes(with.data), now.count()};
+    if (!with.workspace.empty()) {
+        workspaces::workspace_store store(into, {});
+        if (const auto why = store.load()) return fail_with(*why);
+        options.workspace = workspace_id_of(*store.current(), with.workspace);
+        if (store.current()->find_workspace(options.workspace) == nullptr) return fail_with({"unknown-workspace"});
+    }
     const auto deleted = into.deleted_workshops();
     if (!deleted) return fail(1, with.file + ": " + problem_text(transfer::storage_problem(deleted.error())));
     options.deleted_codes.insert(deleted->begin(), deleted->end());

@@ -53,6 +53,7 @@ int main(int argc, char** argv) {
     add_count_command(app, status);
     add_export_command(app, status);
     add_import_command(app, status);
+    add_access_commands(app, status);
 
     backup_options backed_up;
     CLI::App* backing_up =

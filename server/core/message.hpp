@@ -45,13 +45,14 @@ struct hello {
     std::optional<std::string> table;  // where a voter sits
     std::optional<language> lang;
     wishes wants;
-    bool is_compact = true;             // false for a client that expects everything that protocol 1.0 sent
-    std::optional<screen_size> screen;  // of a stage that the room sees; the desk's picture of it gives none
-    bool late = false;                  // came when only the places were left that are kept for who is known
-    bool last = false;                  // and of those only the ones for keys
-    bool wants_questions = false;       // the voter has the panel of audience questions open
-    std::string card{};                 // the digits of a voting card to claim
-    bool is_remote = false;             // came through the port for online access
+    bool is_compact = true;                // false for a client that expects everything that protocol 1.0 sent
+    std::optional<screen_size> screen;     // of a stage that the room sees; the desk's picture of it gives none
+    bool late = false;                     // came when only the places were left that are kept for who is known
+    bool last = false;                     // and of those only the ones for keys
+    bool wants_questions = false;          // the voter has the panel of audience questions open
+    std::string card{};                    // the digits of a voting card to claim
+    bool is_remote = false;                // came through the port for online access
+    std::optional<std::string> watches{};  // came by a watch link: the vote that it is fixed to, or ""
 };
 
 struct cast {

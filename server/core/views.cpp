@@ -188,6 +188,8 @@ json item_view(const visible_item& it) {
     if (!it.is_vote()) return view;
     view["options"] = options_view(it);
     add_vote_settings(it.settings(), view);
+    if (const auto previous = it.previous(); !previous.by_option.empty())
+        view["previous"] = {{"date", previous.date}, {"ranks", previous.by_option}};
     if (const auto official = it.official_round()) view["stands"] = official->number();
     const visible_round now = it.last_round();
     view["status"] = to_text(now.status());
@@ -251,6 +253,7 @@ json head_view(const visible_workshop& of) {
         {"languages", head.languages}, {"groups", std::move(groups)}, {"group_required", head.rules.group_required},
         {"group_limit", head.rules.group_limit}, {"ballots", ballots_of(head.methods)}, {"methods", head.methods},
         {"digits", head.rules.digits}};
+    if (of.reader() == disclosure::audience::watcher) view.erase("code");  // it would let them vote
     if (head.is_rehearsal) view["rehearsal"] = true;
     if (!head.rehearsal_of.empty()) view["rehearsal_of"] = head.rehearsal_of;
     if (!head.look.empty()) view["branding"] = to_json(head.look);

@@ -12,6 +12,7 @@ enum class audience : std::uint8_t {
     projector,
     facilitator,
     organiser,
+    watcher,  // has a watch link or a viewer's access link: knows what the public does, as the projector draws it
 };
 
 constexpr bool is_staff(audience who) { return who == audience::facilitator || who == audience::organiser; }
@@ -19,5 +20,8 @@ constexpr bool is_participant(audience who) { return who == audience::voter || w
 
 // The projector and the staff, who get what is needed to present a workshop.
 constexpr bool is_presenter(audience who) { return who == audience::projector || is_staff(who); }
+
+// Those whose page draws the projector's view.
+constexpr bool is_screen(audience who) { return who == audience::projector || who == audience::watcher; }
 
 }  // namespace sawt::disclosure

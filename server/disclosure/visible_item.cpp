@@ -1,6 +1,9 @@
 #include "server/disclosure/visible_item.hpp"
 
+#include <sawt/purpose.hpp>
 #include <sawt/verdict.hpp>
+
+#include <algorithm>
 
 namespace sawt::disclosure {
 
@@ -20,7 +23,26 @@ std::vector<option_source> visible_sources(const workshop& state, const option& 
     return all;
 }
 
+bool share_a_wording(const local_text& a, const local_text& b) {
+    return std::any_of(a.by_language.begin(), a.by_language.end(), [&](const auto& one) {
+        return std::any_of(
+            b.by_language.begin(), b.by_language.end(), [&](const auto& other) { return one.second == other.second; });
+    });
+}
+
 }  // namespace
+
+// A clean start gives a vote a new id, so any vote on priorities may be the one that asks again.
+previous_ranks visible_item::previous() const {
+    const previous_ranking& last = state_->plan().previous;
+    previous_ranks found{last.date, {}};
+    if (last.empty() || is_participant(who_) || who_ == audience::everyone) return found;
+    if (id() != last.item && (state_->find(last.item) != nullptr || !sets_priorities(item_->plan))) return found;
+    for (const option& one : item_->plan.options)
+        for (const previous_ranking::line& line : last.lines)
+            if (share_a_wording(one.text, line.text)) found.by_option.emplace(one.id, line.rank);
+    return found;
+}
 
 item_content visible_item::content() const {
     const item& plan = item_->plan;

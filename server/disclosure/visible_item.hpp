@@ -54,6 +54,12 @@ struct visible_option {
     std::vector<option_source> from;  // only results that the reader has seen, without hidden responses
 };
 
+// The ranks that a vote's options had at the group's last workshop. An option is recognised by its wording.
+struct previous_ranks {
+    std::string_view date;
+    std::map<std::string, std::uint32_t> by_option;
+};
+
 class visible_item {
 public:
     const std::string& id() const { return item_->plan.id; }
@@ -79,6 +85,7 @@ public:
     visible_round last_round() const { return {*state_, *item_, item_->now(), who_}; }
     vote_settings settings() const;
     std::vector<visible_option> options() const;
+    previous_ranks previous() const;  // none for participants
 
 private:
     friend class visible_workshop;

@@ -36,6 +36,12 @@ projected_details details_on_projector(const workshop& state, const item_state& 
     return {stage.look.face == "explained", stage.view == stage_view::groups, {}};
 }
 
+// Weighted totals by group help to deduce ballots, and groups that change with each ballot show its voter's group.
+bool are_groups_public(const workshop& state, const item& vote, const vote_round& round) {
+    const bool groups_move = round.status == item_status::open && state.plan().rules.group_limit > 1;
+    return vote.weighting.weights.empty() && !groups_move;
+}
+
 }  // namespace
 
 visible_result::visible_result(const shown_result& whole, const projected_details& details)
@@ -86,14 +92,17 @@ visible_tally visible_round::tally(const result_finder& results) const {
     auto shown = results(*item_, *round_, in_batches ? picture::in_steps : unbatched);
     // A result that was counted a moment ago comes with its own number of ballots. With batches, the number is current.
     if (shown != nullptr && !in_batches) tally.ballots = shown->ballots;
-    if (frozen && in_batches && who_ == audience::projector) tally.ballots = at_freeze;
+    if (frozen && in_batches && is_screen(who_)) tally.ballots = at_freeze;
     // Without `batch`, phones get a tally only with each batch, so a countdown sent in between would go stale.
-    if (in_batches && !frozen && (who_ == audience::projector || item_->plan.batch || shown == nullptr))
+    if (in_batches && !frozen && (is_screen(who_) || item_->plan.batch || shown == nullptr))
         if (const auto next = results(*item_, *round_, picture::next_step); next && next->ballots > cast)
             tally.needs = next->ballots - cast;
     if (shown == nullptr) return tally;
     const auto details = is_participant(who_) ? details_on_projector(*state_, *item_, *round_) : projected_details{};
-    tally.result = details.any() ? visible_result(*shown, details) : visible_result(std::move(shown), who_, true);
+    const bool with_groups = who_ != audience::watcher || are_groups_public(*state_, item_->plan, *round_) ||
+        details_on_projector(*state_, *item_, *round_).groups;
+    tally.result =
+        details.any() ? visible_result(*shown, details) : visible_result(std::move(shown), who_, with_groups);
     return tally;
 }
 
@@ -101,9 +110,7 @@ std::optional<visible_result> visible_round::listed_result(const result_finder& 
     if (!shows_results()) return std::nullopt;
     auto shown = results(*item_, *round_, is_staff(who_) ? picture::newest : picture::in_steps);
     if (shown == nullptr) return std::nullopt;
-    // Weighted totals by group help to deduce ballots, and groups that change with each ballot show its voter's group.
-    const bool groups_move = round_->status == item_status::open && state_->plan().rules.group_limit > 1;
-    const bool with_groups = is_staff(who_) || (item_->plan.weighting.weights.empty() && !groups_move);
+    const bool with_groups = is_staff(who_) || are_groups_public(*state_, item_->plan, *round_);
     return visible_result(std::move(shown), who_, with_groups);
 }
 
@@ -113,7 +120,7 @@ const std::map<std::string, std::uint32_t, std::less<>>* visible_round::hands() 
 
 std::vector<std::vector<std::string_view>> visible_round::merged_ideas() const {
     std::vector<std::vector<std::string_view>> all;
-    if (!is_presenter(who_) || !shows_results()) return all;
+    if (!(is_screen(who_) || is_staff(who_)) || !shows_results()) return all;
     for (const auto& merged : round_->stacks.all()) {
         std::vector<std::string_view> shown;
         for (const std::string& term : merged)

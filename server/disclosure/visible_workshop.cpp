@@ -99,7 +99,7 @@ projector_state visible_workshop::projector() const {
     shown.questions_taken = stage.questions_taken;
     shown.look = &stage.look;
     if (is_staff(who_)) shown.reached = stage.reached;
-    shown.next_picture = next_picture(*state_);
+    if (is_presenter(who_)) shown.next_picture = next_picture(*state_);
     return shown;
 }
 
@@ -117,10 +117,10 @@ visible_turnout visible_workshop::turnout(const presence& here) const {
         // Someone who left without voting is not waited for. Working groups neither come nor go.
         turnout.here = is_by_tables(vote->plan) ? vote->plan.options.size() : turnout.voted + here.missing;
     }
+    if (is_screen(who_)) turnout.shown_ms = here.shown_ms;
     if (!is_presenter(who_)) return turnout;
     if (state_->has_cards()) turnout.cards = &state_->cards().totals();
     turnout.last_ballot_ms = here.last_ballot_ms;
-    if (who_ == audience::projector) turnout.shown_ms = here.shown_ms;
     if (!is_staff(who_)) return turnout;
     turnout.details = &here;
     turnout.groups = turnout_by_group(*state_, vote, here);
@@ -185,6 +185,17 @@ strategy_plan visible_workshop::plan() const {
     });
     if (!is_staff(who_)) remove_private_details(plan);
     return plan;
+}
+
+local_text visible_workshop::with_translations(local_text text) const {
+    const text_translations& all = state_->plan().translations;
+    const auto found = all.find(text.in(""));
+    if (found == all.end()) return text;
+    for (const auto& translation : found->second.by_language)
+        if (std::none_of(text.by_language.begin(), text.by_language.end(),
+                [&](const auto& one) { return one.first == translation.first; }))
+            text.by_language.push_back(translation);
+    return text;
 }
 
 std::optional<plan_heading> visible_workshop::published_plan() const {

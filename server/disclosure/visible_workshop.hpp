@@ -55,11 +55,11 @@ struct projector_state {
     std::string_view question_text{};
     std::size_t results = 0;  // the number of items that have a history_round()
 
-    // For presenters only.
+    // For presenters and watchers only.
     std::uint32_t questions_taken = 0;
     std::string_view reached{};  // staff only
     const stage_look* look = nullptr;
-    const picture_ref* next_picture = nullptr;
+    const picture_ref* next_picture = nullptr;  // not for watchers
 };
 
 struct group_turnout {
@@ -81,7 +81,7 @@ struct visible_turnout {
     bool is_locked = false;
     const card_totals* cards = nullptr;    // presenters only
     std::int64_t last_ballot_ms = 0;       // presenters only
-    std::optional<std::int64_t> shown_ms;  // projector only
+    std::optional<std::int64_t> shown_ms;  // projector and watchers only
     const presence* details = nullptr;     // staff only
     std::vector<group_turnout> groups;     // staff only
 };
@@ -131,6 +131,9 @@ public:
 
     // The action plan, built only from results that the reader may see. Only staff get names and replaced wordings.
     strategy_plan plan() const;
+
+    // A text of the plan, with the translations that the workshop has for its wording.
+    local_text with_translations(local_text text) const;
 
     // Nothing until the plan has been on the projector.
     std::optional<plan_heading> published_plan() const;

@@ -43,6 +43,10 @@ void audience::leave(std::uint64_t number) {
     free_.push_back(at);
 }
 
+net::fan_out& audience::listeners_of(const saying& one) {
+    return one.feed == 0 ? by_role_[static_cast<std::size_t>(one.to)] : by_feed_[one.feed];
+}
+
 void audience::hear(std::vector<saying> all) {
     for (saying& one : all) {
         if (one.what == saying::kind::questions) {
@@ -50,13 +54,13 @@ void audience::hear(std::vector<saying> all) {
             continue;
         }
         if (one.what == saying::kind::broadcast) {
-            by_role_[static_cast<std::size_t>(one.to)].tell(one.text, std::move(one.shared));
+            listeners_of(one).tell(one.text, std::move(one.shared));
             continue;
         }
         session* const who = find(one.number);
         if (who == nullptr) continue;  // it has left meanwhile
         // The welcome says how things stand, so what is told from now on follows it.
-        if (one.what == saying::kind::welcome) who->listen_to(by_role_[static_cast<std::size_t>(one.to)]);
+        if (one.what == saying::kind::welcome) who->listen_to(listeners_of(one));
         std::uint32_t& questions_seen = seats_[one.number & 0xffffffffu].questions_seen;
         if (one.what == saying::kind::welcome) questions_seen = 0;
         if (one.what == saying::kind::dismiss)

@@ -7,6 +7,7 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,7 @@ struct saying {
     kind what;
     core::role to = core::role::voter;  // welcome, broadcast
     core::language in{};                // dismiss
+    std::uint32_t feed = 0;             // welcome, broadcast: of watchers, in place of `to`
     std::uint64_t number = 0;           // the session; questions: milliseconds since the last of these
     std::string text;                   // welcome, reply; dismiss: the reason; broadcast: the subject
     net::frame shared;                  // broadcast, questions
@@ -46,12 +48,14 @@ private:
         std::uint32_t questions_seen = 0;  // the version that it has; 0 if it does not follow the questions
     };
 
+    net::fan_out& listeners_of(const saying& one);
     session* find(std::uint64_t number) const;
     void send_questions_to_some(net::frame newest, std::uint64_t elapsed_ms);
 
     std::vector<seat> seats_;
     std::vector<std::uint32_t> free_;
     std::array<net::fan_out, core::role_count> by_role_;
+    std::map<std::uint32_t, net::fan_out> by_feed_;
     net::frame questions_;  // the newest snapshot, without a WebSocket frame
     std::uint32_t questions_version_ = 1;
     std::size_t next_seat_ = 0;

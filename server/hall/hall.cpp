@@ -34,11 +34,6 @@ core::workshop_keys fresh_keys(const std::string& agenda_text) {
     return {random_text(16), random_text(16), random_text(16), random_text(32), to_hex(source)};
 }
 
-// Stored as the `source` of a copy, so that a repeated request finds it, also after a restart.
-std::string copy_key(const copy_request& wanted) {
-    return wanted.id.empty() ? std::string{} : to_hex(sha256("copy/" + wanted.source + "/" + wanted.id));
-}
-
 void work_aside(
     boost::asio::thread_pool& on, const std::string& workshop, const char* makes, std::function<void()> work) {
     boost::asio::post(on, [workshop, makes, work = std::move(work)] {
@@ -58,11 +53,18 @@ hall::hall(std::vector<boost::asio::io_context*> cores, log::event_log& log, hal
     : cores_(std::move(cores)),
       log_(log),
       writer_(log_, [this](std::size_t entries, std::chrono::nanoseconds took) { figures_.note_batch(entries, took); }),
+      workspaces_(log_,
+          {[this](const std::function<void()>& work) { writer_.run(work); },
+              [this](const std::string& code, const std::string& secrets) {
+                  if (const auto host = find(code)) take_secrets(*host, secrets);
+              }}),
       settings_(std::move(settings)) {
     if (!settings_.folder.empty()) deleted_codes_ = log::deleted_codes(settings_.folder);
 }
 
 hall::~hall() {
+    access_.join();
+    listing_.join();
     loading_.join();
     drawing_.join();
     background_.join();
@@ -80,13 +82,9 @@ void hall::take_news(log::news&& heard) {
     if (heard.is_deleted) return forget_deleted(heard.workshop);
     if (is_left_out(heard.workshop)) return;
     if (const auto host = find(heard.workshop)) {
-        auto keys = heard.secrets ? core::read_keys(*heard.secrets) : std::nullopt;
-        if (keys) {
-            const core::workshop_keys had = host->identities()->keys();
-            if (std::tie(keys->facilitator, keys->stage, keys->organiser, keys->changed) !=
-                std::tie(had.facilitator, had.stage, had.organiser, had.changed))
-                take_keys(*host, {keys->facilitator, keys->stage, keys->organiser});
-        }
+        auto keys = heard.secrets ? take_secrets(*host, *heard.secrets) : std::nullopt;
+        const bool needs_room = !heard.entries.empty() || heard.present || (keys && !keys->rounds.empty());
+        if (host->is_dormant() && !needs_room) return;
         return host->take_news(std::move(heard), std::move(keys));
     }
     try {
@@ -95,6 +93,25 @@ void hall::take_news(log::news&& heard) {
     } catch (const std::exception& fault) {
         leave_out(heard.workshop, fault.what());
     }
+}
+
+// The metadata comes first, so that the old workspace's manager is never given new keys.
+std::optional<core::workshop_keys> hall::take_secrets(room_host& host, const std::string& secrets) {
+    auto keys = core::read_keys(secrets);
+    if (!keys) return keys;
+    take_metadata(host, host.code(), secrets);
+    const core::workshop_keys had = host.identities()->keys();
+    if (std::tie(keys->facilitator, keys->stage, keys->organiser, keys->changed) !=
+        std::tie(had.facilitator, had.stage, had.organiser, had.changed))
+        take_keys(host, {keys->facilitator, keys->stage, keys->organiser});
+    return keys;
+}
+
+void hall::take_metadata(room_host& host, const std::string& code, const std::string& secrets) {
+    core::workshop_metadata metadata = core::read_metadata(secrets);
+    const std::lock_guard guard(lock_);
+    for (const core::watch_link& link : metadata.watch_links) watched_[link.token] = code;
+    host.take_metadata(std::move(metadata));
 }
 
 // What it was made of is read all the same, so that its agenda file does not become a second workshop by itself.
@@ -142,26 +159,8 @@ std::variant<std::shared_ptr<room_host>, problem> hall::take_edit(
     return host;
 }
 
-hall::founding hall::found(const std::string& agenda_text, bool once) { return create(agenda_text, once, {}); }
-
-hall::founding hall::create_copy(const std::string& agenda_text, const copy_request& wanted) {
-    const bool is_new = find_copy(wanted) == nullptr;
-    founding made = create(agenda_text, false, copy_key(wanted));
-    const auto* copy = std::get_if<std::shared_ptr<room_host>>(&made);
-    if (copy == nullptr) return made;
-    founding finished = finish_copy(*copy, wanted);
-    if (std::holds_alternative<problem>(finished) && is_new && log_.shared() == nullptr) delete_workshop(*copy);
-    return finished;
-}
-
-hall::founding hall::finish_copy(const std::shared_ptr<room_host>& copy, const copy_request& wanted) {
-    if (const auto why = images_.copy(wanted.source, copy->code()))
-        return problem{log::sentence("the images of workshop " + wanted.source + " cannot be copied", why)};
-    return copy;
-}
-
-std::shared_ptr<room_host> hall::find_copy(const copy_request& wanted) const {
-    return find_by_source(copy_key(wanted));
+hall::founding hall::found(const std::string& agenda_text, bool once, const core::workshop_metadata& metadata) {
+    return create(agenda_text, once, {}, metadata);
 }
 
 std::shared_ptr<room_host> hall::find_by_source(const std::string& source) const {
@@ -171,19 +170,20 @@ std::shared_ptr<room_host> hall::find_by_source(const std::string& source) const
     return nullptr;
 }
 
-hall::founding hall::create(const std::string& agenda_text, bool once, const std::string& copy) {
+hall::founding hall::create(
+    const std::string& agenda_text, bool once, const std::string& copy, const core::workshop_metadata& metadata) {
     const auto read = read_agenda_file(agenda_text);
     if (const auto* why = std::get_if<agenda_problem>(&read)) return *why;
     // Another node may have taken the code, or founded the same agenda: then that workshop has come as news.
     std::optional<founding> made;
     for (int tries = 0; !made && tries < 20; ++tries)
-        writer_.run([&] { made = try_to_found(std::get<nlohmann::json>(read), agenda_text, once, copy); });
+        writer_.run([&] { made = try_to_found(std::get<nlohmann::json>(read), agenda_text, once, copy, metadata); });
     return made.value_or(problem{"the workshop cannot be saved right now: try again"});
 }
 
 // On the log's thread. Nothing where another node was first.
-std::optional<hall::founding> hall::try_to_found(
-    const nlohmann::json& file, const std::string& agenda_text, bool once, const std::string& copy) {
+std::optional<hall::founding> hall::try_to_found(const nlohmann::json& file, const std::string& agenda_text, bool once,
+    const std::string& copy, const core::workshop_metadata& metadata) {
     if (auto earlier = find_by_source(copy)) return earlier;
     const std::string digest = once ? agenda_digest(file) : std::string{};
     if (once)
@@ -192,7 +192,8 @@ std::optional<hall::founding> hall::try_to_found(
     core::workshop_keys keys = fresh_keys(agenda_text);
     if (std::get<agenda>(read_agenda(file)).rules.long_code) keys.long_code = random_text(12);
     if (!copy.empty()) keys.source = copy;
-    const log::workshop_record record{free_code(), core::to_json_text(keys), once ? digest : copy};
+    const log::workshop_record record{
+        free_code(), core::with_metadata(core::to_json_text(keys), metadata), once ? digest : copy};
     workshop_made first{record.code, canonical(file).value()};
     first.format = log_format_for(first);
     const auto made = log_.found(record, first, whole_minute(now_ms() / 1000));
@@ -261,7 +262,7 @@ std::variant<bool, problem> hall::change_keys(
 void hall::take_keys(room_host& host, const core::page_keys& fresh) {
     host.take_keys(fresh);
     const std::lock_guard guard(lock_);
-    host.move_to(ways_to(host));
+    if (!host.is_dormant()) host.move_to(ways_to(host));
 }
 
 hash hall::key_for(std::string_view purpose) const {
@@ -279,6 +280,24 @@ std::shared_ptr<room_host> hall::find(const std::string& code) const {
     const std::lock_guard guard(lock_);
     const auto found = rooms_.find(code);
     return found == rooms_.end() ? nullptr : found->second;
+}
+
+std::shared_ptr<room_host> hall::find_watched(std::string_view token) const {
+    const std::lock_guard guard(lock_);
+    const auto code = watched_.find(token);
+    const auto found = code == watched_.end() ? rooms_.end() : rooms_.find(code->second);
+    return found == rooms_.end() || found->second->metadata()->find_watch_link(token) == nullptr ? nullptr
+                                                                                                 : found->second;
+}
+
+std::string hall::base_url() const {
+    const std::lock_guard guard(lock_);
+    return settings_.entrances.front().url;
+}
+
+std::string hall::online_url(const std::string& code) const {
+    const std::lock_guard guard(lock_);
+    return online_.workshops.contains(code) ? online_.url : std::string{};
 }
 
 std::vector<std::shared_ptr<room_host>> hall::all() const {
@@ -336,6 +355,12 @@ void hall::draw_page(const std::string& workshop, std::function<void()> work) {
     work_aside(drawing_, workshop, "a page of workshop ", std::move(work));
 }
 
+void hall::make_list(std::function<void()> work) { work_aside(listing_, "", "a list", std::move(work)); }
+
+void hall::change_access(std::function<void()> work) {
+    work_aside(access_, "", "a link or workspace", std::move(work));
+}
+
 std::optional<problem> hall::tell_trouble() {
     if (log_.shared() == nullptr) return std::nullopt;
     const auto now = log_.shared()->condition();
@@ -364,6 +389,8 @@ void hall::stop(int within_s) {
     while (!gone() && std::chrono::steady_clock::now() < until)
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
     is_ending_ = true;
+    access_.join();
+    listing_.join();
     loading_.join();
     drawing_.join();
     background_.join();

@@ -13,6 +13,7 @@
 #include "server/log/event_log.hpp"
 #include "server/log/log_writer.hpp"
 #include "server/transfer/importer.hpp"
+#include "server/workspaces/workspace_store.hpp"
 
 #include <sawt/signed_note.hpp>
 
@@ -62,20 +63,23 @@ public:
     // Makes a workshop of an agenda (the text of the file). Blocks for the disk. With `once`, the workshop that has
     // this agenda already is found again: null where it is left out.
     using founding = std::variant<std::shared_ptr<room_host>, agenda_problem, problem>;
-    founding found(const std::string& agenda_text, bool once);
+    founding found(const std::string& agenda_text, bool once, const core::workshop_metadata& metadata = {});
 
     // Creates the duplicate that was requested, or returns the one that the same request created. Blocks for the disk.
-    // Both succeed only once the duplicate has its images; finish_copy adds those that an interrupted request left out.
-    founding create_copy(const std::string& agenda_text, const copy_request& wanted);
+    // Both succeed only once the duplicate has its images and cards; finish_copy adds those that an interrupted request
+    // left out.
+    founding create_copy(
+        const copy_content& content, const copy_request& wanted, const core::workshop_metadata& metadata);
     std::shared_ptr<room_host> find_copy(const copy_request& wanted) const;
-    founding finish_copy(const std::shared_ptr<room_host>& copy, const copy_request& wanted);
+    founding finish_copy(
+        const std::shared_ptr<room_host>& copy, const copy_content& content, const copy_request& wanted);
 
     // Erases a workshop's log, blobs and keys and disconnects its clients. Blocks for the disk.
     std::optional<problem> delete_workshop(const std::shared_ptr<room_host>& host);
 
     // Adds a workshop file's workshop or brings it up to date. Blocks for the disk.
     std::variant<transfer::import_result, transfer::file_problem> import_file(
-        const transfer::checked_file& file, bool as_copy);
+        const transfer::checked_file& file, transfer::import_options options);
 
     // How a file that was edited differs from what this workshop was made of, and whether it may still take it in.
     struct edit {
@@ -94,12 +98,19 @@ public:
         const std::string& code, const std::string& old, const core::page_keys& fresh);
 
     std::shared_ptr<room_host> find(const std::string& code) const;
-    std::vector<std::shared_ptr<room_host>> all() const;  // in the order of their codes
+    std::shared_ptr<room_host> find_watched(std::string_view token) const;  // by the token of a watch link
+    std::vector<std::shared_ptr<room_host>> all() const;                    // in the order of their codes
 
     // The machine has other addresses now: every wall and desk is told.
     void move_to(std::vector<entrance> entrances);
 
     void set_online(online_entrance online);
+
+    // "http://192.168.1.7:8080", and the address for online access if the workshop has one.
+    std::string base_url() const;
+    std::string online_url(const std::string& code) const;
+
+    workspaces::workspace_store& directory() { return workspaces_; }
 
     connection_check& connection() { return connection_; }
 
@@ -117,6 +128,12 @@ public:
 
     // The same on another thread, for pages that voters wait for: no download is before them.
     void draw_page(const std::string& workshop, std::function<void()> work);
+
+    // And on a third, for lists of all workshops and projects, which wait for neither.
+    void make_list(std::function<void()> work);
+
+    // And on a fourth, for changes to workspaces and links: revoking one must not wait for a download.
+    void change_access(std::function<void()> work);
 
     // Only the threads beside the cores are still waited for: nothing long is to be begun there.
     bool is_ending() const { return is_ending_; }
@@ -151,11 +168,16 @@ private:
     void load_dormant(const std::shared_ptr<room_host>& host);
     prepared read_prepared(const std::string& code) const;
     void save_index();
-    founding create(const std::string& agenda_text, bool once, const std::string& copy);
-    std::optional<founding> try_to_found(
-        const nlohmann::json& file, const std::string& agenda_text, bool once, const std::string& copy);
+    founding create(
+        const std::string& agenda_text, bool once, const std::string& copy, const core::workshop_metadata& metadata);
+    std::optional<founding> try_to_found(const nlohmann::json& file, const std::string& agenda_text, bool once,
+        const std::string& copy, const core::workshop_metadata& metadata);
     std::shared_ptr<room_host> find_by_source(const std::string& source) const;
     void take_news(log::news&& heard);
+    std::optional<core::workshop_keys> take_secrets(room_host& host, const std::string& secrets);
+    void take_metadata(room_host& host, const std::string& code, const std::string& secrets);
+    void finish_revocations();
+    std::optional<problem> copy_cards(room_host& copy, const copy_content& content, const std::string& source);
     void take_keys(room_host& host, const core::page_keys& fresh);
     void forget_deleted(const std::string& code);
     std::vector<room::way_in> ways_to(const room_host& host) const;  // with lock_ held
@@ -167,6 +189,7 @@ private:
     figures figures_;
     log::log_writer writer_;
     image_store images_{log_, writer_};
+    workspaces::workspace_store workspaces_;
     hall_settings settings_;                                   // its entrances are guarded by lock_
     const note_signer any_signer_{"sawt", settings_.log_key};  // all logs have the same key, under their own names
     connection_check connection_{settings_.entrances};
@@ -174,6 +197,8 @@ private:
     boost::asio::thread_pool counting_{1};
     boost::asio::thread_pool drawing_{1};
     boost::asio::thread_pool loading_{1};
+    boost::asio::thread_pool listing_{1};
+    boost::asio::thread_pool access_{1};
     std::atomic<bool> is_ending_ = false;
     std::atomic<std::int64_t> full_told_s_ = 0;
     std::string trouble_;  // that was told last
@@ -181,6 +206,7 @@ private:
     std::map<std::string, std::shared_ptr<room_host>> rooms_;  // guarded by lock_
     online_entrance online_;                                   // guarded by lock_
     std::set<std::string> left_out_;                           // guarded by lock_
+    std::map<std::string, std::string, std::less<>> watched_;  // codes by token, also revoked ones; guarded by lock_
     std::map<std::string, prepared> prepared_;  // by code; the log's thread has it once the server listens
     std::set<std::string> deleted_codes_;       // likewise
     workshop_index index_;                      // likewise; as it is on disk

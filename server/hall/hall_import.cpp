@@ -26,8 +26,8 @@ boost::system::result<log::news> news_of(const log::event_log& from, const trans
 }  // namespace
 
 std::variant<transfer::import_result, transfer::file_problem> hall::import_file(
-    const transfer::checked_file& file, bool as_copy) {
-    transfer::import_options options{as_copy, {}, now_ms() / 1000};
+    const transfer::checked_file& file, transfer::import_options options) {
+    options.now = now_ms() / 1000;
     writer_.run([&] { options.deleted_codes = deleted_codes_; });
     const bool is_shared = log_.shared() != nullptr;  // then the log itself tells the news
     options.finish = [&](const transfer::import_options::step& last, const transfer::import_result& imported) {

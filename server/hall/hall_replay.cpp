@@ -29,7 +29,8 @@ problem unreadable_keys(const std::string& code) {
 std::optional<workshop_summary> summary_if_finished(room_host& host, const prepared& agenda) {
     const workshop& state = host.replaying().state();
     if (!is_finished(state) || !host.replaying().round_keys().empty()) return std::nullopt;
-    return workshop_summary{state.last(), room_host::label_of(state), agenda.digest()};
+    return workshop_summary{state.last(), room_host::label_of(state), agenda.digest(),
+        std::make_shared<const project_lists>(project_lists_of(state))};
 }
 
 }  // namespace
@@ -37,6 +38,8 @@ std::optional<workshop_summary> summary_if_finished(room_host& host, const prepa
 std::variant<std::size_t, problem> hall::replay_all() {
     const auto deleted = log_.deleted_workshops();
     if (deleted) deleted_codes_.insert(deleted->begin(), deleted->end());
+    if (const auto why = workspaces_.load())
+        return problem{log::sentence("the workspaces and access links cannot be read", why->storage)};
     const auto records = log_.workshops();
     if (!records) return problem{log::sentence("the list of workshops cannot be read", records.error())};
     const workshop_index known = settings_.folder.empty() ? workshop_index{} : read_workshop_index(settings_.folder);
@@ -61,17 +64,31 @@ std::variant<std::size_t, problem> hall::replay_all() {
     const std::size_t opened = records->size() - left_out_.size();
     if (log::shared_log* shared = log_.shared()) {
         shared->listen({[this](log::news&& heard) { take_news(std::move(heard)); }, &set_clock,
-            [this](const std::string& code) { return index_.contains(code); }});
+            [this](const std::string& code) { return index_.contains(code); },
+            [this](const std::string& text) { workspaces_.take(text); }});
         writer_.keep_looking();
     }
+    finish_revocations();
     return opened;
+}
+
+// Those that a crash interrupted. Before the server listens, so that no old key is accepted.
+void hall::finish_revocations() {
+    const auto all = workspaces_.current();
+    for (const workspaces::access_link& link : all->links)
+        if (const auto why = link.is_revoked ? workspaces_.revoke_link(link.id, now_ms()) : std::nullopt;
+            why && why->storage)
+            spdlog::error(
+                "{}", log::sentence("the keys known to revoked link " + link.id + " cannot be replaced", why->storage));
 }
 
 std::shared_ptr<room_host> hall::make_host(const log::workshop_record& record, core::workshop_keys keys) {
     // Rooms are spread over the cores by their code, so that a room's home is the same after a restart.
     const std::size_t home = std::hash<std::string>{}(record.code) % cores_.size();
-    return std::make_shared<room_host>(cores_, home, writer_, log_.shared(), counting_, figures_,
+    auto host = std::make_shared<room_host>(cores_, home, writer_, log_.shared(), counting_, figures_,
         core::identity(std::move(keys)), note_signer(log_origin(record.code), any_signer_), settings_.limits);
+    take_metadata(*host, record.code, record.secrets);
+    return host;
 }
 
 // Replays the entries that came as news, then those that follow them in the log.
@@ -150,7 +167,7 @@ std::optional<problem> hall::open_old_room(const log::workshop_record& record, c
         }
     }
     const auto host = make_host(record, *keys);
-    host->open_dormant(record.code, summary->label, [this](std::shared_ptr<room_host> wanted) {
+    host->open_dormant(record.code, summary->label, summary->projects, [this](std::shared_ptr<room_host> wanted) {
         boost::asio::post(loading_, [this, wanted = std::move(wanted)] { load_dormant(wanted); });
     });
     const std::lock_guard guard(lock_);

@@ -96,7 +96,7 @@ std::vector<std::string> prepared::differences(const json& file) const {
     std::vector<std::string> all;
     for (const char* member : {"title", "languages", "groups", "settings", "letterhead", "sample"})
         if (before[member] != now[member]) all.emplace_back(member);
-    for (const char* member : {"branding", "outdated", "originals", "translations"})
+    for (const char* member : {"branding", "outdated", "originals", "translations", "previous"})
         if (before.value(member, json()) != now.value(member, json())) all.emplace_back(member);
     compare_items(before["items"], now["items"], all);
     if (all.empty() && before != now) all.emplace_back("order of items");

@@ -100,7 +100,7 @@ void room_host::shut_down(const char* reason) {
 // is told in time.
 void room_host::speak() {
     note_saving();
-    if (!room_.idle()) keep_ticking();
+    if (!room_.idle() || !watchers_.empty()) keep_ticking();
     if (!writing_ && is_batch_due()) submit();
     for (std::uint32_t core = 0; core < cores_.size(); ++core)
         if (!sayings_[core].empty())
@@ -162,9 +162,14 @@ void room_host::listen(std::vector<heard> all) {
 void room_host::pass_on(heard&& one, std::int64_t now) {
     const at_work turn(code_);  // many small turns are no endless one
     const auto says = std::move(one.says);
-    if (!one.ballot && says == nullptr) return room_.leave(one.who);
+    if (!one.ballot && says == nullptr) {
+        watchers_.leave(one.who);
+        return room_.leave(one.who);
+    }
     if (stopping_) return;
     if (one.ballot) return room_.say(one.who, *std::move(one.ballot), now);
+    if (const auto* greeting = std::get_if<core::hello>(says.get()); greeting != nullptr && greeting->watches)
+        return add_watcher(one.who, *greeting, now);
     room_.say(one.who, std::move(*says), now);
 }
 
@@ -239,7 +244,25 @@ void room_host::take_keys(const core::page_keys& fresh) {
         const std::scoped_lock lock(label_lock_);
         identity_ = std::make_shared<const core::identity>(identity_->with(fresh));
     }
-    at_home([fresh](room_host& self) { self.room_.take_keys(fresh); });
+    // A dormant room has no clients, and takes its keys when it is activated.
+    asio::post(*cores_[home_], [self = shared_from_this(), fresh] {
+        if (!self->is_loaded_) return;
+        self->in_room([&] {
+            self->room_.take_keys(fresh);
+            self->speak();
+        });
+    });
+}
+
+std::shared_ptr<const core::workshop_metadata> room_host::metadata() const {
+    const std::scoped_lock lock(label_lock_);
+    return metadata_;
+}
+
+void room_host::take_metadata(core::workshop_metadata stored) {
+    auto fresh = std::make_shared<const core::workshop_metadata>(std::move(stored));
+    const std::scoped_lock lock(label_lock_);
+    metadata_ = std::move(fresh);
 }
 
 // Only this core writes it, so it may look without the lock.
@@ -352,6 +375,7 @@ void room_host::tick() {
     figures_.note_tick(ticked_ - timer_.expiry());
     watch_log();
     room_.tick(now_ms());
+    watchers_.tick(now_ms());
     spread_questions();
     if (shared_ != nullptr) shared_->tell_present(code_, room_.present_here());
     if (const auto& rush = room_.rush(); rush && std::exchange(rush_told_, rush->since) != rush->since)

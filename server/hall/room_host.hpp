@@ -5,10 +5,12 @@
 // on.
 #pragma once
 
+#include "server/core/workshop_metadata.hpp"
 #include "server/hall/at_work.hpp"
 #include "server/hall/audience.hpp"
 #include "server/hall/figures.hpp"
 #include "server/hall/room_queries.hpp"
+#include "server/hall/watch_feeds.hpp"
 #include "server/hall/workshop_activity.hpp"
 #include "server/log/log_writer.hpp"
 #include "server/room/room.hpp"
@@ -73,6 +75,8 @@ public:
     label named() const;
     std::shared_ptr<const core::identity> identities() const;  // as they are now
     void take_keys(const core::page_keys& fresh);
+    std::shared_ptr<const core::workshop_metadata> metadata() const;
+    void take_metadata(core::workshop_metadata stored);
     const note_signer& signer() const { return signer_; }  // of this workshop's log; never changes
     const hall_limits& limits() const { return limits_; }
     bool saving() const { return saving_.load(std::memory_order_relaxed); }
@@ -85,7 +89,8 @@ public:
 
     // Instead of replay and open: the room stays dormant until its state is needed. Then `load` is called once, on the
     // home core, and work waits until another thread has replayed the log and called `activate` (or `shut_down`).
-    void open_dormant(std::string code, label known, std::function<void(std::shared_ptr<room_host>)> load);
+    void open_dormant(std::string code, label known, std::shared_ptr<const project_lists> projects,
+        std::function<void(std::shared_ptr<room_host>)> load);
     void activate(std::vector<room::way_in> ways);
     bool is_dormant() const { return dormant_.load(std::memory_order_acquire); }
 
@@ -103,6 +108,9 @@ public:
 
     // Calls `reader` on the home core.
     void query(std::function<void(room_queries&)> reader);
+
+    // Does not wake a dormant room. `done` is called at once or on the home core, and never if the room has stopped.
+    void list_projects(std::function<void(const project_lists&)> done);
 
     // Stops the room for good and disconnects its clients with this reason.
     void shut_down(const char* reason);
@@ -160,6 +168,8 @@ private:
     void submit();
     void answered(boost::system::result<std::vector<log::placed>> places);
     void tell_results(const std::function<void(const told_results&)>& done, int counts_to_wait);
+    void add_watcher(room::member_id who, const core::hello& says, std::int64_t now);
+    void tell_watchers(std::uint32_t feed, const std::string& subject, const std::string& text);
     void pass_on(heard&& one, std::int64_t now);
     void hold_hellos(std::vector<heard>& all);
     void note_look(bool is_fresh);
@@ -181,6 +191,7 @@ private:
     const hall_limits limits_;
     room::room room_;
     std::string code_;
+    std::shared_ptr<const project_lists> dormant_projects_;  // never changes once others can reach the room
 
     // On the home core.
     bool is_loaded_ = true;  // while false, another thread may be replaying into room_
@@ -201,6 +212,7 @@ private:
     std::chrono::steady_clock::time_point questions_spread_{};
     entry_number rush_told_ = 0;
     room_queries queries_{room_, signer_};
+    watch_feeds watchers_{room_, std::bind_front(&room_host::tell_watchers, this)};
     std::size_t counts_under_way_ = 0;
     std::map<room::member_id, std::vector<heard>> held_;  // a hello that waits for a look, and what came behind it
     std::vector<std::vector<saying>> sayings_;            // by core, until the end of the turn
@@ -217,6 +229,7 @@ private:
     mutable std::mutex label_lock_;
     label label_;                                     // guarded by label_lock_, as are
     std::shared_ptr<const core::identity> identity_;  // the room's own
+    std::shared_ptr<const core::workshop_metadata> metadata_ = std::make_shared<const core::workshop_metadata>();
 };
 
 }  // namespace sawt::hall

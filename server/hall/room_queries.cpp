@@ -1,6 +1,8 @@
 #include "server/hall/room_queries.hpp"
 
 #include "server/core/encrypted_ballot.hpp"
+#include "server/core/project_list.hpp"
+#include "server/core/watch_frames.hpp"
 
 #include <sawt/ballot_limits.hpp>
 #include <sawt/checkpoint.hpp>
@@ -33,6 +35,22 @@ const told_results& room_queries::public_results() {
         onlookers_until_ = now + std::chrono::milliseconds(500);
     }
     return onlookers_;
+}
+
+project_lists project_lists_of(const workshop& state) {
+    std::string staff = core::project_list({state, disclosure::audience::organiser});
+    if (staff.empty()) return {};
+    return {std::move(staff), core::project_list({state, disclosure::audience::watcher})};
+}
+
+std::shared_ptr<const project_lists> room_queries::projects() {
+    if (std::exchange(projects_act_, room_.last_act()) != room_.last_act() || projects_ == nullptr)
+        projects_ = std::make_shared<const project_lists>(project_lists_of(state()));
+    return projects_;
+}
+
+std::string room_queries::revealed_results() const {
+    return core::revealed_view(visible_to(disclosure::audience::watcher), room_.result_finder());
 }
 
 std::string room_queries::checkpoint() const {

@@ -18,6 +18,12 @@ struct told_results {
     std::string tag{};  // an ETag; "" for whoever has a key
 };
 
+// The texts of core::project_list for staff and for viewers. Immutable once shared.
+struct project_lists {
+    std::string staff;
+    std::string published;
+};
+
 class room_queries {
 public:
     room_queries(room::room& of, const note_signer& signer) : room_(of), signer_(signer) {}
@@ -47,6 +53,11 @@ public:
     // All who have no key get the same text, which is made anew after an act, and else twice a second at most.
     const told_results& public_results();
 
+    // Only commands change them, so they are kept until the next one.
+    std::shared_ptr<const project_lists> projects();
+
+    std::string revealed_results() const;
+
     // The signed checkpoint of the whole log.
     std::string checkpoint() const;
 
@@ -73,9 +84,13 @@ private:
     mutable std::optional<core::box_key_pair> lookup_keys_;
     plan_pages plans_;
     first_pages pages_, remote_pages_;
+    std::shared_ptr<const project_lists> projects_;
+    entry_number projects_act_ = 0;
     told_results onlookers_;
     entry_number onlookers_act_ = 0;
     std::chrono::steady_clock::time_point onlookers_until_{};
 };
+
+project_lists project_lists_of(const workshop& state);
 
 }  // namespace sawt::hall

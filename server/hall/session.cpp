@@ -56,6 +56,7 @@ session::session(net::websocket& socket, std::shared_ptr<room_host> in, std::uin
       in_(std::move(in)),
       asks_(on.asks),
       is_online_(on.is_online),
+      watch_token_(on.watch_token.empty() ? nullptr : std::make_unique<const std::string>(on.watch_token)),
       core_(core),
       lang_(on.lang),
       late_(on.late),
@@ -74,6 +75,7 @@ session::session(net::websocket& socket, std::shared_ptr<room_host> in, std::uin
 void session::on_text(std::string_view text) {
     if (!window_.take(in_->limits().messages_in_10_s_max)) return say_bye("too-many-messages");
     core::message says = core::read_message(text);
+    if (watch_token_ != nullptr) return watch(std::move(says));
     if (auto* greeting = std::get_if<core::hello>(&says)) {
         lang_ = greeting->lang.value_or(lang_);
         if (uninvited_ && greeting->as == core::role::voter) return say_bye("wrong-long-code");
@@ -90,6 +92,24 @@ void session::on_text(std::string_view text) {
         return std::exchange(hears_, nullptr)->remove(socket_);
     if (std::holds_alternative<core::hello>(says)) socket_.hold();  // what answers it is large: one at a time
     in_->say({core_, number_}, std::move(says));
+}
+
+// A watcher may only say hello and ping. The connections that are reserved on a full server are not for it.
+void session::watch(core::message&& says) {
+    if (const auto* beat = std::get_if<core::ping>(&says)) return socket_.send(core::pong_frame(*beat, now_ms()));
+    const auto* greeting = std::get_if<core::hello>(&says);
+    if (greeting == nullptr || greeting->as != core::role::stage) return say_bye("bad-message");
+    lang_ = greeting->lang.value_or(lang_);
+    if (late_) return say_bye("full");
+    const auto metadata = in_->metadata();
+    const core::watch_link* link = metadata->find_watch_link(*watch_token_);
+    if (link == nullptr) return say_bye("wrong-key");
+    core::hello watcher;
+    watcher.lang = lang_;
+    watcher.watches = link->item;
+    greeted_ = true;
+    socket_.hold();
+    in_->say({core_, number_}, std::move(watcher));
 }
 
 bool session::unseal(core::hello& says) const {
@@ -118,6 +138,7 @@ void session::on_look(net::moment now) {
     const auto within = std::chrono::seconds(late_ ? late_hello_within_s : hello_within_s);
     if (!greeted_ && now - window_.began >= within) say_bye("hello-late");
     if (is_online_ != nullptr && !*is_online_) say_bye("online-off");
+    if (watch_token_ != nullptr && in_->metadata()->find_watch_link(*watch_token_) == nullptr) say_bye("key-changed");
 }
 
 void session::say_bye(std::string_view reason, core::language in) {

@@ -38,6 +38,7 @@ public:
         std::string_view bye;              // all that it says, where it is in no room
         core::language lang{};             // until it says hello
         std::shared_ptr<const std::atomic<bool>> is_online{};  // of its workshop, if it came through the tunnel
+        std::string_view watch_token{};                        // if it came by a watch link
     };
 
     session(net::websocket& socket, std::shared_ptr<room_host> in, std::uint32_t core, const terms& on);
@@ -67,6 +68,7 @@ private:
     void on_behind() override;
     void on_look(net::moment now) override;
     void on_closed() override;
+    void watch(core::message&& says);
     bool unseal(core::hello& says) const;
 
     net::websocket& socket_;
@@ -74,6 +76,7 @@ private:
     std::uint64_t number_ = 0;
     const letter_box* asks_;
     std::shared_ptr<const std::atomic<bool>> is_online_;
+    std::unique_ptr<const std::string> watch_token_;  // null unless it is a watcher
     net::fan_out* hears_ = nullptr;
     std::string asked_;           // the number that was sent
     net::message_window window_;  // before the first hello it has begun when the socket came

@@ -11,6 +11,7 @@ workshop_activity activity_of(const workshop& state) {
         for (const vote_round& round : it->rounds) {
             all.has_open_vote = all.has_open_vote || round.status == item_status::open;
             all.has_waiting_vote = all.has_waiting_vote || round.status == item_status::waiting;
+            all.has_group_work = all.has_group_work || (round.status == item_status::closed && is_by_tables(it->plan));
             if (!round.has_ballots()) continue;
             if (all.held_at == 0 || round.opened_at < all.held_at) all.held_at = round.opened_at;
             all.last_close_at = std::max(all.last_close_at, round.closed_at);

@@ -43,6 +43,10 @@ workshop_index read_workshop_index(const std::filesystem::path& folder) {
             row.at("held").get_to(one.label.activity.held_at);
             row.at("last_close").get_to(one.label.activity.last_close_at);
             row.at("has_waiting_vote").get_to(one.label.activity.has_waiting_vote);
+            row.at("has_group_work").get_to(one.label.activity.has_group_work);
+            const auto staff = row.at("projects").get<std::string>();
+            one.projects =
+                std::make_shared<const project_lists>(project_lists{staff, row.value("published_projects", staff)});
         }
     } catch (const nlohmann::json::exception&) {
         return {};
@@ -52,16 +56,17 @@ workshop_index read_workshop_index(const std::filesystem::path& folder) {
 
 void write_workshop_index(const std::filesystem::path& folder, const workshop_index& index) {
     std::string lines;
-    for (const auto& [code, one] : index)
-        lines += nlohmann::json{{"code", code}, {"last", one.last}, {"agenda", one.agenda_digest},
-                     {"title", one.label.title.by_language}, {"language", one.label.first_language},
-                     {"sample", one.label.sample}, {"archived", one.label.archived},
-                     {"rehearsal_of", one.label.rehearsal_of}, {"created", one.label.created_at},
-                     {"participants", one.label.activity.participants}, {"held", one.label.activity.held_at},
-                     {"last_close", one.label.activity.last_close_at},
-                     {"has_waiting_vote", one.label.activity.has_waiting_vote}}
-                     .dump() +
-            "\n";
+    for (const auto& [code, one] : index) {
+        const workshop_activity& activity = one.label.activity;
+        nlohmann::json row{{"code", code}, {"last", one.last}, {"agenda", one.agenda_digest},
+            {"title", one.label.title.by_language}, {"language", one.label.first_language},
+            {"sample", one.label.sample}, {"archived", one.label.archived}, {"rehearsal_of", one.label.rehearsal_of},
+            {"created", one.label.created_at}, {"participants", activity.participants}, {"held", activity.held_at},
+            {"last_close", activity.last_close_at}, {"has_waiting_vote", activity.has_waiting_vote},
+            {"has_group_work", activity.has_group_work}, {"projects", one.projects->staff}};
+        if (one.projects->published != one.projects->staff) row["published_projects"] = one.projects->published;
+        lines += row.dump() + "\n";
+    }
     (void)log::write_private_file(folder / index_file_name, lines);
 }
 

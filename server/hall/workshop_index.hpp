@@ -1,6 +1,6 @@
-// The file `workshop-index` in the data folder: what the list of workshops needs to know about finished ones, so that
-// the server can start without replaying their logs. It is a cache. If it is missing, damaged or out of date, the logs
-// are replayed instead.
+// The file `workshop-index` in the data folder: what the lists of workshops and projects need to know about finished
+// ones, so that the server can start without replaying their logs. It is a cache. If it is missing, damaged or out of
+// date, the logs are replayed instead.
 #pragma once
 
 #include "server/hall/room_host.hpp"
@@ -15,7 +15,10 @@ struct workshop_summary {
     entry_number last = 0;  // the summary is valid while this is the newest entry
     room_host::label label;
     std::string agenda_digest;  // see prepared::digest
-    friend bool operator==(const workshop_summary&, const workshop_summary&) = default;
+    std::shared_ptr<const project_lists> projects;
+
+    // The rest follows from the log.
+    friend bool operator==(const workshop_summary& a, const workshop_summary& b) { return a.last == b.last; }
 };
 
 using workshop_index = std::map<std::string, workshop_summary>;  // by code

@@ -38,6 +38,8 @@ const page* page_at(const request& asked) {
     const std::string_view path = asked.path;
     if (path == "/" || is_code_under(path, "/")) return phone_page(asked);
     if (is_code_under(path, "/stage/")) return find_page("stage");
+    if (path.starts_with("/watch/")) return find_page("stage");
+    if (path.starts_with("/workspace/")) return find_page("desk");
     if (path == "/desk" || is_code_under(path, "/desk/")) return find_page("desk");
     if (is_code_under(path, "/records/")) return find_page("records");
     if (path == "/check") return find_page("check");
@@ -53,9 +55,10 @@ std::string_view caching(const page& found) {
     return "public, max-age=86400";
 }
 
-// The console and the results page draw with the projector's page in a frame, and print the report from one. No other
-// page has a frame or is in one.
-framing frames_of(std::string_view name) {
+// The console and the results page draw with the projector's page in a frame, and print the report from one. Only at a
+// watch link, where it has no key and no controls, may other sites frame that page.
+framing frames_of(std::string_view name, std::string_view path) {
+    if (name == "stage" && path.starts_with("/watch/")) return framing::framed_by_any;
     if (name == "desk" || name == "records") return framing::frames_own;
     return name == "stage" ? framing::framed_by_own : framing::none;
 }
@@ -70,7 +73,8 @@ response answer_with(const page& found, const request& asked) {
         made.headers.emplace_back("Vary", by_language ? "Accept-Encoding, Accept-Language" : "Accept-Encoding");
     if (!found.script_hash.empty())
         made.headers.emplace_back("Content-Security-Policy",
-            page_policy(found.script_hash, found.style_hash, asked.host, asked.public_origin, frames_of(found.name)));
+            page_policy(found.script_hash, found.style_hash, asked.host, asked.public_origin,
+                frames_of(found.name, asked.path)));
     if (etag_matches(asked.if_none_match, found.etag)) {
         made.status = 304;
     } else if (asked.accepts_gzip && !found.gzip.empty()) {
@@ -94,7 +98,7 @@ std::string page_policy(std::string_view script_hash, std::string_view style_has
         policy.append(" ws").append(public_origin.substr(4));  // http and https become ws and wss
     if (frames == framing::frames_own) policy.append("; frame-src 'self' blob:");
     policy.append("; base-uri 'none'; form-action 'none'; frame-ancestors ");
-    policy.append(frames == framing::framed_by_own ? "'self'" : "'none'");
+    policy.append(frames == framing::framed_by_any ? "*" : frames == framing::framed_by_own ? "'self'" : "'none'");
     policy.append("; require-trusted-types-for 'script'");
     return policy;
 }

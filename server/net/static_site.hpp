@@ -13,7 +13,7 @@ namespace sawt::net {
 bool serve_page(const request& asked, response& answer);
 
 // Whether a page has another one of this server inside, or stands in one.
-enum class framing : std::uint8_t { none, frames_own, framed_by_own };
+enum class framing : std::uint8_t { none, frames_own, framed_by_own, framed_by_any };
 
 // What a page may load and where it may connect. Older Safari does not let 'self' cover WebSockets, so they are named:
 // at the Host that was asked for, and where the server was told to be (a proxy may ask under a Host of its own).

@@ -41,6 +41,8 @@ public:
 
     const workshop& state() const { return state_; }
     core::visible_workshop visible_to(disclosure::audience reader) const { return {state_, reader}; }
+    const disclosure::result_finder& result_finder() const { return find_results_; }
+    core::presence presence() const { return members_.everybody(); }
     const core::identity& identities() const { return who_is_who_; }
     bool saving() const { return members_.here().saving; }
     const std::optional<core::rush>& rush() const { return members_.here().rush; }  // voters come faster than people do

@@ -1,6 +1,7 @@
 #include "server/transfer/file_writer.hpp"
 
 #include "server/core/identity.hpp"
+#include "server/core/workshop_metadata.hpp"
 #include "server/downloads/log_replay.hpp"
 #include "server/downloads/roster_store.hpp"
 #include "server/downloads/transfer_notes.hpp"
@@ -60,7 +61,7 @@ public:
         if (!roster) return roster.error();
         const auto keys = core::read_keys(roster->secrets);
         if (!keys) return make_error_code(boost::system::errc::illegal_byte_sequence);
-        add(secrets_member, without_round_keys(roster->secrets, *keys));
+        add(secrets_member, core::with_portable_metadata(without_round_keys(roster->secrets, *keys)));
         if (const std::optional<std::string>& bytes = roster->bytes; bytes) add(roster_member, *bytes);
         return add_images([](const std::string&) { return true; });
     }

@@ -101,6 +101,7 @@ import_answer create_workshop(log::event_log& into, const checked_file& file,
         for (act& command : card_commands(file.replayed->state())) events.emplace_back(std::move(command));
 
     work.secrets = has_cards ? with_roster_of(core::to_json_text(keys), file.secrets) : core::to_json_text(keys);
+    work.secrets = core::with_metadata(work.secrets, {with.workspace});
     work.entries = [&](const workshop_import::entry_sink& to) {
         for (entry_number number = 1; number <= events.size(); ++number) {
             const std::string line = to_line({number, whole_minute(with.now), events[number - 1]});
@@ -132,7 +133,7 @@ import_answer continue_workshop(
     import_result result{import_outcome::added, state.code()};
     workshop_import work;
     work.code = state.code();
-    work.secrets = file.secrets;
+    work.secrets = core::with_portable_metadata(file.secrets, with.workspace);
     bool takes_content = true, takes_roster = true;
     std::set<std::string> images = file.images;
     if (stored != nullptr) {
@@ -178,6 +179,9 @@ std::variant<import_result, file_problem> import_file(
     if (file.is_template() || with.as_copy) return create_workshop(into, file, *records, with);
     const std::string& code = file.replayed->state().code();
     const auto stored = std::ranges::find(*records, code, &log::workshop_record::code);
+    if (stored != records->end() && with.is_confined &&
+        core::read_metadata(stored->secrets).workspace != with.workspace)
+        return file_problem{"file-code-taken"};
     if (stored != records->end()) return continue_workshop(into, file, &*stored, with);
     if (with.deleted_codes.contains(code)) return file_problem{"file-code-deleted"};
     return continue_workshop(into, file, nullptr, with);

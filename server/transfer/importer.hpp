@@ -1,6 +1,7 @@
 // Adds a checked workshop file to a log as a whole, or says why not. Blocks; one import at a time.
 #pragma once
 
+#include "server/core/workshop_metadata.hpp"
 #include "server/transfer/file_reader.hpp"
 
 #include <sawt/text.hpp>
@@ -21,6 +22,8 @@ struct import_options {
     bool as_copy = false;  // a new workshop with the file's agenda, images, participant list and new cards
     std::set<std::string> deleted_codes;  // with those of a shared log
     utc_seconds now = 0;
+    std::string workspace = core::default_workspace;  // of a workshop that is new here
+    bool is_confined = false;  // a workshop of another workspace is treated as an unrelated one with the same code
 
     // See workshop_import::finish. It gets the result that the step will have if it succeeds.
     using step = log::workshop_import::step;

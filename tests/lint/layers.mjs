@@ -48,6 +48,7 @@ const LAYERS = [
   ['server/log'],
   ['server/downloads'],
   ['server/transfer'],
+  ['server/workspaces'],
   ['server/desktop'],
   ['server/room'],
   ['server/net'],
