@@ -1,7 +1,8 @@
-// The facilitator's page. /desk/482913#key=… runs one workshop, /desk#key=… lists them and makes a new one.
+// The facilitator's page. /desk/482913#key=… runs one workshop, /desk#key=… lists them and makes a new one,
+// and /workspace/ID#key=… does so for an access link. With ?view=projects, each shows the projects page.
 //
 // Hooks that tests and other programs may rely on:
-//   [data-view]   on <body>: connecting, cockpit, ended, lobby, stopped
+//   [data-view]   on <body>: connecting, cockpit, ended, lobby, projects, stopped
 //   [data-mode]   on <body>: prepare, present, results. The address chooses it with ?mode=
 //   [data-editing] the item that Prepare shows; [data-save] whether it is saved
 //   [data-entry]  on <body>: the log's entry that this page has come to
@@ -25,17 +26,17 @@
 //                 remove-withdrawn, review-changes, review-item, keep-item, carry-again (a runoff), carry-back, remove-runoff, enter-options,
 //                 finish-draft, details;
 //                 the start page: a template's id (quick-poll, cluster-day, blank, …), new-workshop, agenda-file, unlock, enter, rehearse,
-//                 duplicate, download-agenda, archive, unarchive, delete; a rehearsal: add-simulated, stop-simulated, keep-edits, discard-rehearsal;
+//                 workshop-menu, and in it duplicate, download-agenda, archive, unarchive, delete; a rehearsal: add-simulated, stop-simulated, keep-edits, discard-rehearsal;
 //                 decks: import-deck, deck-choose, deck-save, deck-replace, deck-remove, select-page, vote-after; images:
 //                 image-choose, image-remove; categories-PRESET, category-add, category-remove; the side panel: side-agenda (turnout), side-people,
 //                 side-questions, qa-enable, qa-mode-MODE, qa-filter-STATE, qa-approve, qa-show, qa-answered, qa-hide, next-question;
-//                 progress: track-plan, project-progress, project-news, status-STATUS, progress-save, news-save, news-withdraw, repeat-copy;
+//                 progress: track-plan, and on the projects page project-progress, project-news, status-STATUS, progress-save, news-save, news-withdraw, repeat-copy;
 //                 a survey: survey-start, survey-end (each with -sure), survey-deadline, survey-use, survey-create; compare, compare-sure;
 //                 the connection check: test-connection, test-address, connection-help, next-cause, previous-cause;
 //                 the desktop app: backup, backup-sure, restore, restore-choose, restore-sure, quit, quit-sure
 //   [data-connection] result of the connection check: untested, reached, offline, local
 //   [data-field]  question, options, title, note, and the parameters of the chosen method by their names
-//   [data-project] TABLE-NUMBER in the project grid; [data-answer] one of its answers, with data-gap, data-hidden
+//   [data-project] TABLE-NUMBER in the project grid and on the projects page; [data-answer] one of its answers, with data-gap, data-hidden
 //   [data-since]  while the stage is frozen: ballots that came since
 //   [data-idea]   a text in the hand of who sorts ideas; [data-term] a row beside it, with data-is (free, held, elsewhere), data-chosen
 //   [data-option], [data-group], [data-fact] (connected, behind, saving, link, latency), [data-dialog]
@@ -47,6 +48,7 @@ import { openStorage } from '../shared/storage.js';
 import { createTheme } from '../shared/theme.js';
 import { openConsole } from './shell/open_console.jsx';
 import { openStartPage } from './start/start_page.jsx';
+import { openWorkshopProjects } from './tracking/workshop_projects.jsx';
 
 const code = /^\/desk\/(\d{6})\/?$/.exec(location.pathname)?.[1];
 const key = keyOfPage();
@@ -68,5 +70,7 @@ addEventListener('click', ({ target }) => {
 });
 
 const root = /** @type {HTMLElement} */ (document.getElementById('page'));
-if (code) openConsole({ root, code, key, i18n, storage, theme });
+if (code && new URLSearchParams(location.search).get('view') === 'projects')
+  openWorkshopProjects({ root, code, key, i18n });
+else if (code) openConsole({ root, code, key, i18n, storage, theme });
 else openStartPage({ root, key, i18n, theme });

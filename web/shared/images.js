@@ -5,11 +5,11 @@ import { el, setAttr } from './dom.js';
 /** @typedef {import('./wire.js').Image} Image */
 
 /**
- * @param {string} code the workshop's six digits
+ * @param {string} code the workshop's six digits, or the token of a watch link
  * @param {string} hash an image's `full` or `small`
  * @returns {string}
  */
-export const imageUrl = (code, hash) => `/api/workshops/${code}/images/${hash}`;
+export const imageUrl = (code, hash) => `/api/${code.length > 6 ? 'watch' : 'workshops'}/${code}/images/${hash}`;
 
 /**
  * An <img> that has `data-missing` while its source has failed to load.

@@ -43,9 +43,6 @@ export function nearby(address) {
   return pathname + search + (kept.durable ? '' : hash);
 }
 
-/** @returns {string} the admin key, if this browser has opened the start page; else "" */
-export const savedAdminKey = () => kept.get('/desk') ?? '';
-
 const EXPECTED = 'expected'; // a new key of this page, of which the server has not said yet that it holds
 
 /** @param {string} key */

@@ -45,9 +45,12 @@ function answerToRequest(key, lines, body) {
   return toBase64url(hmac.create(sha256, encoder.encode(key)).update(head).update(bytes).digest());
 }
 
+/** The start of an access link's key, which names the link and is no secret; "" for any other key. @param {string} key */
+export const linkPrefix = (key) => /^(manager|viewer)-[\da-f]{8}-/.exec(key)?.[0] ?? '';
+
 /** A request that shows a key by a ticket, which is good for it alone. @param {string} key @param {string} path @param {RequestInit} [init] */
 export async function fetchWith(key, path, init = {}) {
   const { number } = await (await fetch('/api/number', { cache: 'no-store', signal: init.signal })).json(),
-    ticket = `${number}.${answerToRequest(key, [number, init.method ?? 'GET', path], init.body)}`;
+    ticket = `${number}.${linkPrefix(key)}${answerToRequest(key, [number, init.method ?? 'GET', path], init.body)}`;
   return fetch(path, { cache: 'no-store', ...init, headers: { ...init.headers, Authorization: `Bearer ${ticket}` } });
 }

@@ -129,6 +129,7 @@ export const BYE = 'bye';
  * @property {number} [stands] the round whose result is that of the item
  * @property {{word:string, text:T}[]} [covered] words that were taken down, for those who may show them again
  * @property {boolean} [shuffle]
+ * @property {{date: string, ranks: Record<string, number>}} [previous] its options' ranks at the group's last workshop; not on phones
  * @property {'columns'|'bars'|'donut'} [chart] automatic if absent, or if it does not suit the method
  * @property {'live'|'hidden'} [results] what a round begins with
  * @property {number} [batch] votes that are added to a live result together; the workshop's `group_limit` if absent
@@ -269,7 +270,7 @@ export const BYE = 'bye';
 /** @typedef {{reason:string, retry_ms:number|null, text:string}} Bye */
 /** @typedef {{above:number, upto?:number}} Cost both are the same for an exact amount */
 /** @typedef {{item:string, votes?:Wire, over:{text:T, votes?:Wire}[]}} Runoff */
-/** @typedef {Omit<Project, 'cost'> & {item:string, id:string, table:string, number?:string, cost?:Cost, void?:boolean, chosen?:boolean, votes?:number, helpers?:number, translations?:Translations, status?:ProjectStatus, timeline?:ProjectUpdate[]}} PlanProject */
+/** @typedef {Omit<Project, 'cost'> & {item:string, id:string, table:string, number?:string, cost?:Cost, void?:boolean, chosen?:boolean, votes?:number, helpers?:number, translations?:Translations, status?:ProjectStatus, timeline?:ProjectUpdate[], adopted_by?:string}} PlanProject */
 /** @typedef {{option:string, text:T, share?:Wire, people?:number, ideas?:number, answers?:T[], void?:T, tied_with?:T[], runoff?:Runoff, projects:PlanProject[]}} Objective */
 /** @typedef {{is:string, text:T}} LooseEnd what tomorrow's calls are about */
 /** @typedef {{item:string, round:number, check?:string, ballots:number, voters:number, money?:string, cost?:Cost, uncosted?:number, costed?:number, covers?:'chosen'|'all', equal?:T, tracked?:boolean, points?:boolean, objectives:Objective[], not_adopted?:Objective[], open:LooseEnd[]}} Plan the strategy, followed back from the log */

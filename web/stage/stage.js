@@ -1,4 +1,4 @@
-// The projector's page: /stage/482913#key=… shows what the facilitator puts on the wall.
+// The projector's page: /stage/482913#key=… shows what the facilitator puts on the wall. /watch/TOKEN shows it without controls.
 //
 // Hooks that tests and other tools may rely on:
 //   #wall[data-view]        waiting | join | slide | deck | swot | hidden | results | groups | tables | poster | plan | black | closed |
@@ -30,6 +30,7 @@ import { afterNextFrame } from '../shared/frames.js';
 import { createI18n } from '../shared/i18n.js';
 import { connectWith } from '../shared/key_socket.js';
 import { keyOfPage } from '../shared/page_keys.js';
+import { connect, socketUrl } from '../shared/socket.js';
 import { openStorage } from '../shared/storage.js';
 import { isByTables } from '../shared/projects.js';
 import { isCards } from '../shared/stacks.js';
@@ -39,7 +40,7 @@ import { randomId } from '../shared/random_id.js';
 import { createRemote, followCalls } from '../shared/remote.js';
 import { NOTHING_SEEN, createTeller } from '../shared/seen.js';
 import { nameTab } from '../shared/tab.js';
-import { ACT, CHANGE, PLAN, ROOM, TALLY, WELCOME } from '../shared/wire.js';
+import { ACT, CHANGE, HELLO, PLAN, ROOM, TALLY, WELCOME } from '../shared/wire.js';
 import { Announcer } from './announcer.js';
 import { chartImage } from './chart_image.js';
 import { createMeasure } from './charts/text_layout.js';
@@ -66,8 +67,10 @@ const HINT_MS = 6000; // as long as a first press of "close" waits for the secon
 /** @param {string} id */
 const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
+const watch_token = /^\/watch\/(\w*)/.exec(location.pathname)?.[1];
+const is_watcher = watch_token !== undefined;
 // The desk has a small picture of the wall: this page in a frame, which only looks on.
-const is_picture = window.parent !== window;
+const is_picture = window.parent !== window && !is_watcher;
 const is_preview = is_picture && new URLSearchParams(location.search).has('preview');
 const code = /^\/stage\/(\d{6})(?:\/|$)/.exec(location.pathname)?.[1];
 const prefs = openPrefs(openStorage('sawt.stage.'));
@@ -99,13 +102,14 @@ let view_key = '',
 /** @type {import('./context.js').Projector} */
 const projector = {
   i18n,
-  code: code ?? '',
+  code: watch_token ?? code ?? '',
+  is_watcher,
   pager,
   pagesChanged() {
     if (pagesNow() !== shown_pages) queueMicrotask(() => pagesNow() !== shown_pages && show());
   },
   measure: createMeasure(),
-  images: createSlideImages(code ?? '', () => {
+  images: createSlideImages(watch_token ?? code ?? '', () => {
     pace.hurry();
     store.schedule();
   }),
@@ -150,7 +154,8 @@ function announce(sentence) {
 function show() {
   const { state } = store,
     { workshop, stage } = state;
-  const scene = state.welcomed ? sceneOf(state) : null;
+  // A revoked watch link shows nothing more.
+  const scene = state.welcomed && !(is_watcher && link.phase === 'ended') ? sceneOf(state) : null;
   if (scene?.item?.image && ['slide', 'deck'].includes(scene.view)) {
     const { status } = projector.images.get(scene.item.image.full);
     if (status === 'loading') return; // the previous view stays until the image can be drawn
@@ -187,7 +192,7 @@ function show() {
         link,
         hint,
       },
-      !is_picture && h(Tools, { seen, face: stage.face, act }),
+      !is_picture && !is_watcher && h(Tools, { seen, face: stage.face, act }),
       shows_help && h(Help, { prefs, act, onClose: () => showHelp(false) }),
     ),
     byId('root'),
@@ -280,6 +285,7 @@ function followConsole() {
   /** @param {any} welcome */
   function follow(welcome) {
     since = Date.now();
+    plan = welcome.plan ?? null;
     store.dispatch(welcome);
   }
   addEventListener('preview', (event) => follow(/** @type {CustomEvent} */ (event).detail));
@@ -291,39 +297,47 @@ function followConsole() {
   });
 }
 
+/** @param {import('../shared/wire.js').Message} message */
+function onMessage(message) {
+  if (message.type === WELCOME) since = message.room.shown;
+  if (message.type === CHANGE || message.type === ROOM) since = message.shown;
+  // Only walls are told the plan, so it is no part of what every page knows.
+  if (message.type === WELCOME || message.type === PLAN) plan = message.plan ?? null;
+  if (message.type === PLAN) store.schedule();
+  if (message.type !== TALLY && message.type !== ROOM) pace.hurry();
+  store.dispatch(message);
+}
+
+/** @param {import('../shared/socket.js').State} state */
+function onState(state) {
+  link = state;
+  store.schedule();
+}
+
 function start() {
   if (is_preview) return followConsole();
+  if (is_watcher) {
+    const hello = () => ({ type: HELLO, role: 'stage', lang: i18n.lang });
+    socket = connect({ url: socketUrl(`watch/${watch_token}`), hello, onMessage, onState });
+    return show();
+  }
   const key = keyOfPage();
   if (!code || !key) {
     link = { phase: 'ended', lost_ms: 0, reason: code ? 'no-key' : 'no-code' };
     return show();
   }
-  socket = connectWith({
-    code,
-    key,
-    role: 'stage',
-    hello: () => ({
-      lang: i18n.lang,
-      ...(is_picture ? {} : { screen: [innerWidth, innerHeight] }),
-    }),
-    onMessage(message) {
-      if (message.type === WELCOME) since = message.room.shown;
-      if (message.type === CHANGE || message.type === ROOM) since = message.shown;
-      // Only walls are told the plan, so it is no part of what every page knows.
-      if (message.type === WELCOME || message.type === PLAN) plan = message.plan ?? null;
-      if (message.type === PLAN) store.schedule();
-      if (message.type !== TALLY && message.type !== ROOM) pace.hurry();
-      store.dispatch(message);
-    },
-    onState(state) {
-      link = state;
-      store.schedule();
-    },
-  });
+  const hello = () => ({ lang: i18n.lang, ...(is_picture ? {} : { screen: [innerWidth, innerHeight] }) });
+  socket = connectWith({ code, key, role: 'stage', hello, onMessage, onState });
   return show();
 }
 
-if (!is_picture) {
+if (is_watcher) {
+  watchKeys(
+    () => true,
+    (action) => action === 'full' && toggleFull(),
+  );
+  keepAwake();
+} else if (!is_picture) {
   watchKeys(() => prefs.now.letters, act);
   watchPointer(document.documentElement);
   watchSize(() => socket?.hello());

@@ -8,8 +8,10 @@ import { Dialog, confirmDialog, useClose } from '../components/dialog.jsx';
 import { SelectField } from '../components/fields.jsx';
 import { joinCode } from '../components/format.js';
 import { Menu } from '../components/menu.jsx';
+import { createAdminApi } from '../start/admin_api.js';
 import { changeKeys } from './new_keys.js';
 import { RemoteCode } from './remote_code.jsx';
+import { openWatchDialog } from './watch_dialog.jsx';
 
 export function LinksDialog() {
   const desk = useDesk(),
@@ -38,6 +40,10 @@ export function LinksDialog() {
       tone: 'danger',
       run: change,
     });
+  }
+  function openWatchLinks() {
+    close();
+    openWatchDialog(desk, createAdminApi(desk.i18n, desk.key), desk.code);
   }
   const footer = (
     <Menu
@@ -78,6 +84,12 @@ export function LinksDialog() {
               <ExternalLink act={`visit-${name}`} label={t('visit')} href={name === 'online' ? url : nearby(url)} />
             </li>
           ))}
+          <li class="address row">
+            <p>
+              <b>{t('watch_links')}</b> <span class="small soft">{t('watch_links_is')}</span>
+            </p>
+            <Button act="watch-links" label={t('watch_manage')} icon="eye" run={openWatchLinks} />
+          </li>
           <RemoteCode />
         </ul>
       </div>

@@ -113,9 +113,10 @@ export const ExternalLink = ({ act, label, href, class: name = 'button' }) => (
   </a>
 );
 
-/** @param {{name: string, text: string}} props `name` follows "copy-" in `data-act` */
-export function CopyButton({ name, text }) {
-  const [label, setLabel] = useState('copy');
-  const copy = async () => setLabel((await copyText(text)) ? 'copied' : 'not_copied');
-  return <Button act={`copy-${name}`} label={useI18n().t(label)} icon="copy" run={copy} />;
+/** @param {{name: string, text: string, label?: string}} props `name` follows "copy-" in `data-act` */
+export function CopyButton({ name, text, label }) {
+  const { t } = useI18n();
+  const [outcome, setOutcome] = useState('');
+  const copy = async () => setOutcome((await copyText(text)) ? 'copied' : 'not_copied');
+  return <Button act={`copy-${name}`} label={outcome ? t(outcome) : (label ?? t('copy'))} icon="copy" run={copy} />;
 }

@@ -81,11 +81,14 @@ export const SelectField = ({ label, name, hint, error, ...rest }) => (
   <Field {...{ label, name, hint, error }}>{(own) => <Select {...own} {...rest} />}</Field>
 );
 
-/** With `type="radio"` and a `name`, a radio button. @param {{label: Children, act?: string, checked: boolean, onChange: (checked: boolean) => unknown} & Record<string, any>} props */
-export const Checkbox = ({ label, act, onChange, ...rest }) => (
+/** With `type="radio"` and a `name`, a radio button. @param {{label: Children, hint?: string, act?: string, checked: boolean, onChange: (checked: boolean) => unknown} & Record<string, any>} props */
+export const Checkbox = ({ label, hint, act, onChange, ...rest }) => (
   <label class="check">
     <input type="checkbox" data-act={act} {...rest} onChange={({ currentTarget }) => onChange(currentTarget.checked)} />
-    <span>{label}</span>
+    <span>
+      {label}
+      {hint && <span class="check-hint small soft">{hint}</span>}
+    </span>
   </label>
 );
 

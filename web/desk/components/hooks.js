@@ -1,4 +1,4 @@
-import { useLayoutEffect, useReducer, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useReducer, useRef } from 'preact/hooks';
 
 /** Renders the component again, for state that is kept outside it. @returns {() => void} */
 export const useRedraw = () => /** @type {() => void} */ (useReducer((/** @type {number} */ count) => count + 1, 0)[1]);
@@ -22,4 +22,19 @@ export function useFocusInvalid(attempts) {
     field?.focus();
   }, [attempts]);
   return form;
+}
+
+const REFRESH_MS = 30_000;
+
+/** For a page without a socket: when it becomes visible again, and now and then while it is. @param {() => unknown} refresh */
+export function useRefresh(refresh) {
+  useEffect(() => {
+    const run = () => void (document.hidden || refresh()),
+      timer = setInterval(run, REFRESH_MS);
+    document.addEventListener('visibilitychange', run);
+    return () => {
+      clearInterval(timer);
+      document.removeEventListener('visibilitychange', run);
+    };
+  }, [refresh]);
 }

@@ -12,22 +12,33 @@ export const readSpreadsheet = async (file) =>
     ? { problem: 'too_big' }
     : readTableFile(new Uint8Array(await file.arrayBuffer()), { keeps_lines: true });
 
+/** @typedef {{text: string, is_rtl?: boolean, colour?: string} | {number: number} | {date: string}} Cell a date is "2027-03-15" or "2027-03" */
+
+/** Text is formatted as text, also where it is empty, so that nothing typed there becomes a formula or a date. @param {Cell} cell @param {boolean} is_rtl */
+function contentOf(cell, is_rtl) {
+  if ('number' in cell) return { value: cell.number, type: Number, format: '#,##0' };
+  if ('date' in cell)
+    return { value: new Date(cell.date), type: Date, format: cell.date.length > 7 ? 'yyyy-mm-dd' : 'yyyy-mm' };
+  return {
+    // Spreadsheets read _x000D_ as the character with that number.
+    value: cell.text.replace(/_(?=x[\da-f]{4}_)/giu, '_x005F_'),
+    type: String,
+    format: '@',
+    wrap: true,
+    align: /** @type {'right' | 'left'} */ ((cell.is_rtl ?? is_rtl) ? 'right' : 'left'),
+    ...(cell.colour && { backgroundColor: cell.colour }),
+  };
+}
+
 /**
- * Every cell is formatted as text, also the empty ones, so that nothing typed there becomes a formula or a date.
- * @param {{text: string, is_rtl?: boolean, colour?: string}[][]} rows the first has the headings
+ * @param {Cell[][]} rows the first has the headings
  * @param {{name: string, widths: number[], is_rtl: boolean}} sheet @returns {Promise<Blob>}
  */
 export function writeSpreadsheet(rows, { name, widths, is_rtl }) {
   const cells = rows.map((row, at) =>
-    row.map(({ text, is_rtl: is_right = is_rtl, colour }) => ({
-      // Spreadsheets read _x000D_ as the character with that number.
-      value: text.replace(/_(?=x[\da-f]{4}_)/giu, '_x005F_'),
-      type: String,
-      format: '@',
-      wrap: true,
+    row.map((cell) => ({
+      ...contentOf(cell, is_rtl),
       alignVertical: /** @type {const} */ ('top'),
-      align: /** @type {'right' | 'left'} */ (is_right ? 'right' : 'left'),
-      ...(colour && { backgroundColor: colour }),
       ...(at === 0 && { fontWeight: /** @type {const} */ ('bold') }),
     })),
   );

@@ -5,55 +5,30 @@ import { resultWelcome } from '../../shared/chart_images.js';
 import { LANGUAGES } from '../../shared/i18n.js';
 import { Segmented } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
+import { ProjectorFrame } from '../components/projector_frame.jsx';
 import { ErrorText } from '../components/text.jsx';
 import { previewItem, sampleWelcome } from './sample.js';
 
 /** @typedef {import('../../shared/wire.js').Item} Item */
 /** @typedef {typeof import('../../phone/preview.js') & import('../../phone/preview.js').Styled} PhoneModule */
 
-const PROJECTOR_PX = 1280;
-
-/** The projector's page, scaled to its place. @param {{welcome: object}} props the message that says what to show */
-function ProjectorFrame({ welcome }) {
-  const { i18n, code } = useDesk(),
-    frame = useRef(/** @type {HTMLIFrameElement | null} */ (null));
-  const [loads, setLoads] = useState(0),
-    [width, setWidth] = useState(0);
-  useEffect(() => {
-    const observer = new ResizeObserver(([{ contentRect }]) => setWidth(contentRect.width));
-    if (frame.current?.parentElement) observer.observe(frame.current.parentElement);
-    // The console comes first: the frame loads after it has been drawn.
-    frame.current?.setAttribute('src', `/stage/${code}?preview`);
-    return () => observer.disconnect();
-  }, [code]);
-  // Unlike postMessage, this arrives before the next frame is drawn.
-  useLayoutEffect(
-    () => void frame.current?.contentWindow?.dispatchEvent(new CustomEvent('preview', { detail: welcome })),
-    [welcome, loads],
-  );
-  return (
-    <div class="projector-frame" style={{ '--scale': width / PROJECTOR_PX }}>
-      <iframe ref={frame} title={i18n.t('preview')} tabIndex={-1} inert onLoad={() => setLoads((count) => count + 1)} />
-    </div>
-  );
-}
-
 /** A vote's real result, whether or not the room has seen it. @param {{item: Item, round: number, by_group: boolean}} props */
 export function ProjectorPreview(props) {
-  const { state, i18n } = useDesk();
+  const { state, i18n, code } = useDesk();
   // Each new message makes the projector start from its first page.
   const text = JSON.stringify(resultWelcome({ ...props, state, lang: i18n.lang }));
-  return <ProjectorFrame welcome={useMemo(() => JSON.parse(text), [text])} />;
+  return <ProjectorFrame code={code} welcome={useMemo(() => JSON.parse(text), [text])} />;
 }
 
 /** @param {{item: Item, lang: string}} props */
 function SampleFrame({ item, lang }) {
-  const { workshop, stage, join } = useDesk().state;
+  const { code, state } = useDesk(),
+    { workshop, stage, join } = state;
   const welcome = useMemo(
     () => sampleWelcome({ workshop, stage, join }, item, lang),
     [workshop, stage, join, item, lang],
   );
-  return <ProjectorFrame welcome={welcome} />;
+  return <ProjectorFrame code={code} welcome={welcome} />;
 }
 
 /** The page's policy allows no <style> in the frame. @param {Document} page @param {string} css */

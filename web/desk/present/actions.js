@@ -112,11 +112,17 @@ export const closeNowButton = ({ i18n, commands, pending }, item) => ({
   run: () => commands.closeNow(item),
 });
 
+/** How many options a vote does not have yet. @param {Item | undefined} target @param {{options: {id?: string}[]}} what */
+const addedTo = (target, { options }) =>
+  options.filter(({ id }) => !target?.options?.some((one) => one.id === id)).length;
+
 /** @param {State} state @param {import('../ideas/carry.js').Carry} carry @param {import('../ideas/item_update.js').Definition} what */
 function takingKey(state, { into, runoff, updating }, what) {
   const target = state.items[into];
   if (runoff !== undefined) return 'carry_take_runoff';
-  if (!updating || !target) return isByTables(target) ? 'carry_take_tables' : 'carry_take';
+  if (!updating && isByTables(target)) return 'carry_take_tables';
+  if (!updating || !target)
+    return addedTo(target, what) > 0 || !target?.options?.length ? 'carry_take' : 'update_options';
   const method = updateMethod(state, target);
   if (method === 'repeat') return 'update_repeat';
   if (method === 'extend' && reopensForNewGroup(state, target, what)) return 'update_reopen';
@@ -132,7 +138,7 @@ function taking(desk, carry) {
     act: 'carry-take',
     icon: 'vote',
     tone: 'act',
-    label: i18n.t(key, { n: what.options.length }),
+    label: i18n.t(key, { n: key === 'carry_take' ? addedTo(state.items[carry.into], what) : what.options.length }),
     detail: needsCosts(state, carry) ? i18n.t('carry_costs') : i18n.pick(what.title).text,
     busy: isCarryPending(desk),
     run: desk.commands.takeCarry,

@@ -12,7 +12,7 @@ import { joinFacts } from '../components/format.js';
 import { UserText } from '../components/text.jsx';
 import { agendaRows, deckName, pageNumber, pagesOf } from '../deck/decks.js';
 import { changesOf } from '../ideas/source_changes.js';
-import { trackButtons } from '../projects/progress_view.jsx';
+import { trackButtons } from '../projects/track_buttons.js';
 import { isShown, isWaitingForOptions } from '../state/steps.js';
 import { roundOf, selecting } from '../state/ui.js';
 import { QuickQuestion } from './quick_question.jsx';

@@ -18,7 +18,8 @@ const METHODS = ['plurality', 'approval', 'words'];
 export function QuickQuestion() {
   const desk = useDesk(),
     { t } = desk;
-  const [id] = useState(`vote-${randomId().slice(0, 8)}`),
+  // Copies of the workshop recognise a quick question by this id, and leave it out.
+  const [id] = useState(`quick-${randomId().slice(0, 8)}`),
     [method, setMethod] = useState(METHODS[0]),
     [text, setText] = useState('');
   const [question = '', ...options] = text.trim().split('\n');

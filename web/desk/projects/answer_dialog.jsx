@@ -177,6 +177,7 @@ export function AnswerDialog({ place, name, title }) {
           open={Object.keys(known.opened.translations).length > 0}
         >
           <TranslationFields
+            languages={desk.state.workshop?.languages ?? []}
             name="project"
             value={draft.translations}
             onChange={(translations) => setDraft({ ...draft, translations })}

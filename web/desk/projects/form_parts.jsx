@@ -1,7 +1,7 @@
-// What the dialogs for a project's answers and its progress share.
+// What the forms for a project's answers and its progress share.
 
 import { LANGUAGES } from '../../shared/i18n.js';
-import { useDesk } from '../components/context.js';
+import { useDesk, useI18n } from '../components/context.js';
 import { TextField } from '../components/fields.jsx';
 import { useIsMounted } from '../components/hooks.js';
 import { oneLine } from '../editor/revision.js';
@@ -15,16 +15,16 @@ export function LimitedText(props) {
       rows={2}
       enterkeyhint="done"
       placeholder=" "
-      hint={useDesk().t('project_length', { used, most: LENGTH_MAX })}
+      hint={useI18n().t('project_length', { used, most: LENGTH_MAX })}
       aria-invalid={used > LENGTH_MAX}
       {...props}
     />
   );
 }
 
-/** @param {{name: string, value: Record<string, string>, onChange: (value: Record<string, string>) => void}} props */
-export const TranslationFields = ({ name, value, onChange }) =>
-  useDesk().state.workshop?.languages.map((lang) => (
+/** @param {{name: string, languages: string[], value: Record<string, string>, onChange: (value: Record<string, string>) => void}} props */
+export const TranslationFields = ({ name, languages, value, onChange }) =>
+  languages.map((lang) => (
     <LimitedText
       key={lang}
       name={`${name}-${lang}`}

@@ -1,5 +1,4 @@
-// Every working group's projects and answers, live, with gaps marked. Pressing an answer opens its editor. Once the work has
-// ended, each project also has its status and news.
+// Every working group's projects and answers, live, with gaps marked. Pressing an answer opens its editor.
 
 import { useState } from 'preact/hooks';
 import { LANGUAGES } from '../../shared/i18n.js';
@@ -10,12 +9,10 @@ import { useDesk } from '../components/context.js';
 import { showDialog } from '../components/dialog.jsx';
 import { joinFacts } from '../components/format.js';
 import { Chip, UserText } from '../components/text.jsx';
-import { withdrawnOptions } from '../state/withdrawn.js';
 import { answerLabel, answerText } from './answer_text.js';
 import { AnswerDialog } from './answer_dialog.jsx';
 import { projectCommand } from './changes.js';
 import { progressOf, projectAt, tablesOf } from './model.js';
-import { ProgressRow } from './progress_view.jsx';
 
 /** @typedef {import('./model.js').Place} Place */
 
@@ -45,8 +42,7 @@ export function ProjectGrid({ item, round }) {
 function WorkingGroup({ item, round, group: { id, theme, annulled, projects, next } }) {
   const desk = useDesk(),
     { t, digits } = desk.i18n;
-  const group_name = t('table_n', { n: inDigits(id, digits) }),
-    is_withdrawn = withdrawnOptions(desk.state, item).some((option) => option.id === id);
+  const group_name = t('table_n', { n: inDigits(id, digits) });
   const placeOf = (/** @type {string} */ project) => ({ item: item.id, round, project });
   /** @param {string} project @param {string} name of the answer */
   function edit(project, name) {
@@ -70,7 +66,6 @@ function WorkingGroup({ item, round, group: { id, theme, annulled, projects, nex
           key={project.id}
           place={placeOf(project.id)}
           project={project}
-          tracks={item.status === 'closed' && !annulled && !is_withdrawn}
           onEdit={(name) => edit(project.id, name)}
         />
       ))}
@@ -78,8 +73,8 @@ function WorkingGroup({ item, round, group: { id, theme, annulled, projects, nex
   );
 }
 
-/** @param {{place: Place, project: import('./model.js').Project, tracks: boolean, onEdit: (answer: string) => void}} props `tracks`: progress can be recorded */
-function ProjectCard({ place, project, tracks, onEdit }) {
+/** @param {{place: Place, project: import('./model.js').Project, onEdit: (answer: string) => void}} props */
+function ProjectCard({ place, project, onEdit }) {
   const { t, state, perform } = useDesk();
   const { id, number, base, hidden, gaps, answers } = project;
   const [is_saving, setSaving] = useState(false);
@@ -116,9 +111,6 @@ function ProjectCard({ place, project, tracks, onEdit }) {
           />
         ))}
       </div>
-      {tracks && !hidden && answers.some((answer) => answer.text && !answer.hidden) && (
-        <ProgressRow place={place} project={project} />
-      )}
     </div>
   );
 }

@@ -3,25 +3,12 @@
 import { isByTables } from '../../shared/projects.js';
 import { itemsInOrder } from '../../shared/store.js';
 
-/** @typedef {import('./model.js').Project} Project */
 /** @typedef {{at: number, status: string, news?: string, translations?: Record<string, string>}} Update */
 
 export const STATUSES = ['not-started', 'in-progress', 'done', 'dropped'];
 
 /** @param {I18n} i18n @param {string} status */
 export const statusText = (i18n, status) => i18n.t(`track_status_${status.replace('-', '_')}`);
-
-/** @param {Project} project */
-export const statusOf = ({ timeline }) => timeline[timeline.length - 1]?.status ?? STATUSES[0];
-
-/** The newest update that has news. @param {Project} project */
-export const latestNews = ({ timeline }) => timeline.filter((update) => update.news !== undefined).pop();
-
-/** @param {Project} project @param {string} today as YYYY-MM-DD */
-export function isOverdue(project, today) {
-  const by = project.answers.find(({ name, hidden }) => name === 'by' && !hidden)?.text;
-  return !!by && by < today.slice(0, by.length) && !['done', 'dropped'].includes(statusOf(project));
-}
 
 /** Whether any project of this group work has progress. @param {State} state @param {Item} item */
 export const hasProgress = (state, { id, rounds = [] }) =>

@@ -2,10 +2,10 @@
 
 import { useState } from 'preact/hooks';
 import { westernDigits } from '../../shared/numbers.js';
-import { savedAdminKey } from '../../shared/page_keys.js';
 import { Banner } from '../components/banner.jsx';
 import { useDesk } from '../components/context.js';
 import { createAdminApi } from '../start/admin_api.js';
+import { savedHome } from '../start/home.js';
 import { endButtons } from './dialogs.jsx';
 import { SIMULATED_MAX } from './simulation.js';
 
@@ -13,7 +13,7 @@ export function RehearsalBar() {
   const { t, i18n, code, simulation, notices, change } = useDesk(),
     { count } = simulation;
   const [amount, setAmount] = useState('40');
-  const api = savedAdminKey() !== '' && createAdminApi(i18n, savedAdminKey());
+  const home = savedHome();
   const setCount = (/** @type {number} */ to) => [simulation.setCount(to), change({})];
   function add() {
     const more = Number(westernDigits(amount.trim()));
@@ -27,7 +27,7 @@ export function RehearsalBar() {
       list={[
         { act: 'add-simulated', label: t('simulated_add'), run: add },
         count > 0 && { act: 'stop-simulated', label: t('simulated_stop'), run: () => setCount(0) },
-        ...(api ? endButtons(i18n, api, code, () => location.assign('/desk')) : []),
+        ...(home ? endButtons(i18n, createAdminApi(i18n, home.key), code, () => location.assign(home.path)) : []),
       ]}
     >
       <input

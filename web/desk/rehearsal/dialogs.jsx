@@ -100,7 +100,7 @@ function KeepEditsDialog({ i18n, api, code }) {
 
   async function saveAsNew() {
     const { agenda } = await load();
-    created.current ??= await api.create(JSON.stringify(agenda));
+    created.current ??= await api.create(JSON.stringify(agenda), { beside: code });
     await copyImages(created.current, agenda);
     openWorkshop(created.current);
   }

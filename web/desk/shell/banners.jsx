@@ -5,7 +5,7 @@ import { useDesk } from '../components/context.js';
 import { lockButton } from '../present/actions.js';
 import { SourceWarning } from '../present/source_warning.jsx';
 import { Warning } from '../present/warning.jsx';
-import { trackButtons } from '../projects/progress_view.jsx';
+import { trackButtons } from '../projects/track_buttons.js';
 import { RehearsalBar } from '../rehearsal/bar.jsx';
 import { closeNowButton } from '../present/actions.js';
 import { isCollecting } from '../state/collecting.js';

@@ -1,12 +1,12 @@
 // The console's root component.
 
-import { savedAdminKey } from '../../shared/page_keys.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { LanguageSelect, Status } from '../components/text.jsx';
 import { Prepare } from '../prepare/prepare.jsx';
 import { Present } from '../present/present.jsx';
 import { Results } from '../results/results.jsx';
+import { savedHome } from '../start/home.js';
 import { Banners } from './banners.jsx';
 import { Header } from './header.jsx';
 import { Notices } from './notices.jsx';
@@ -34,7 +34,8 @@ export function Console({ view }) {
 /** The server has ended the connection for good. */
 function Disconnected() {
   const { t, ui } = useDesk(),
-    { reason = '', text } = ui.link;
+    { reason = '', text } = ui.link,
+    home = savedHome();
   const known = ['wrong-key', 'unknown-workshop'].includes(reason) && reason.replace('-', '_');
   return (
     <main class="ended" data-reason={reason}>
@@ -44,8 +45,8 @@ function Disconnected() {
       </p>
       <div class="row">
         <Button act="again" label={t('try_again')} tone="act" run={() => location.reload()} />
-        {savedAdminKey() !== '' && (
-          <a class="button" href="/desk" data-act="all-workshops">
+        {home && (
+          <a class="button" href={home.path} data-act="all-workshops">
             {t('all_workshops')}
           </a>
         )}

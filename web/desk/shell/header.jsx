@@ -1,7 +1,7 @@
 // The workshop's title, the three modes, and the tools of the current one.
 
 import { useMemo } from 'preact/hooks';
-import { nearby, savedAdminKey } from '../../shared/page_keys.js';
+import { nearby } from '../../shared/page_keys.js';
 import { randomId } from '../../shared/random_id.js';
 import { ChecklistButton } from '../checklist/checklist.jsx';
 import { Button, Choice, ExternalLink, Icon } from '../components/button.jsx';
@@ -11,6 +11,7 @@ import { Menu } from '../components/menu.jsx';
 import { Chip, LanguageSelect, UserText } from '../components/text.jsx';
 import { SaveStatus, UndoButtons } from '../prepare/prepare.jsx';
 import { createAdminApi, openWorkshop } from '../start/admin_api.js';
+import { savedHome } from '../start/home.js';
 import { openTranslations } from '../translations/table.jsx';
 import { MODES, switchMode } from './mode.js';
 
@@ -22,21 +23,21 @@ export function Header() {
     { t, i18n, ui, theme, dialogs } = desk,
     { workshop, pages } = desk.state;
   const is_preparing = ui.mode === 'prepare',
-    has_admin_key = savedAdminKey() !== '';
+    home = savedHome();
   const rehearsal_id = useMemo(randomId, []); // a double click creates one rehearsal
   async function rehearse() {
     await desk.editor.flush();
-    await createAdminApi(i18n, savedAdminKey())
+    await createAdminApi(i18n, home?.key ?? '')
       .copy({ copy: desk.code, id: rehearsal_id, rehearsal: true })
       .then(openWorkshop, ({ message }) => desk.notices.refuse(message));
   }
   return (
     <header class="head row">
       <div class="head-start">
-        {has_admin_key && (
+        {home && (
           <a
             class="icon-button"
-            href="/desk"
+            href={home.path}
             data-act="all-workshops"
             aria-label={t('all_workshops')}
             title={t('all_workshops')}
@@ -96,8 +97,7 @@ export function Header() {
               run: () => openTranslations(desk),
             },
             is_preparing && { act: 'cards', label: t('voting_cards'), icon: 'qr', run: dialogs.cards },
-            has_admin_key &&
-              !workshop?.rehearsal && { act: 'rehearse', label: t('rehearse'), icon: 'play', run: rehearse },
+            home && !workshop?.rehearsal && { act: 'rehearse', label: t('rehearse'), icon: 'play', run: rehearse },
             { act: 'links', label: t('addresses'), icon: 'link', run: dialogs.addresses },
             {
               act: 'theme',

@@ -5,15 +5,18 @@ import { fileNameOf } from '../../shared/file_name.js';
 import { nearby } from '../../shared/page_keys.js';
 import { callWalls } from '../../shared/remote.js';
 import { saveFile } from '../../shared/save_file.js';
-import { fetchWith, unveiled } from '../../shared/shown_key.js';
+import { fetchWith, linkPrefix, unveiled } from '../../shared/shown_key.js';
 
-/** @typedef {'template' | 'repeat'} CopyAs whether options that came from participants are removed or kept */
+/** @typedef {'template' | 'repeat' | 'same-group' | 'another-group'} CopyAs see docs/agenda-format.md */
+/** @typedef {{workspace?: string, planned?: string, beside?: string}} Placement of a new workshop; `beside`: in the workspace of that one */
+/** @typedef {{id: string, name: string}} Workspace */
+/** @typedef {{id: string, role: 'manager' | 'viewer', workspace?: string, label: string, created: number, url?: string, revoked?: true}} AccessLink */
 /** @typedef {{code: string, keys: Record<string, string>}} Access */
 /** @typedef {{state: 'draft' | 'running' | 'held', held?: number, participants: number}} Activity */
-/** @typedef {Access & Activity & {title: T, sample: boolean, archived: boolean, created: number, rehearsal_of?: string}} Listed */
+/** @typedef {Access & Activity & {title: T, sample: boolean, archived: boolean, created: number, rehearsal_of?: string, workspace: string, planned?: string, group_work?: true}} Listed a viewer gets no `keys` */
 /** @typedef {string | Uint8Array<ArrayBuffer>} Body */
 /** @typedef {ReturnType<typeof createAdminApi>} AdminApi */
-/** @typedef {{workshops: Listed[], desktop_app?: boolean, connection_check?: boolean, online_access?: boolean}} Overview */
+/** @typedef {{workshops: Listed[], workspaces: Workspace[], role: 'admin' | 'manager' | 'viewer', label?: string, desktop_app?: boolean, connection_check?: boolean, online_access?: boolean}} Overview */
 /** @typedef {{workshops?: string[], url?: string, ssh?: string, remote_port?: number, command?: string, accept_address?: string}} OnlineSettings */
 /**
  * @typedef {object} OnlineState
@@ -69,7 +72,7 @@ export async function callApi(i18n, key, path, body, signal) {
   });
   if (answer.ok) return answer;
   const { error } = await answer.json().catch(() => ({}));
-  if (answer.status === 401) throw new ApiError(i18n.t('lobby_key'), 'wrong-key');
+  if (answer.status === 401) throw new ApiError(i18n.t(linkPrefix(key) ? 'link_invalid' : 'lobby_key'), 'wrong-key');
   throw new ApiError(error?.cause_text ?? error?.text ?? i18n.t('no_answer'), error?.reason);
 }
 
@@ -79,7 +82,13 @@ async function saveAnswer(answer) {
   saveFile(await answer.blob(), name ?? 'sawt');
 }
 
-/** @param {I18n} i18n @param {string} admin_key */
+/** Without the members that are empty. @param {Placement} placement */
+function queryOf(placement) {
+  const query = String(new URLSearchParams(Object.entries(placement).filter(([, value]) => value)));
+  return query && `?${query}`;
+}
+
+/** @param {I18n} i18n @param {string} admin_key or the key of an access link */
 export function createAdminApi(i18n, admin_key) {
   const call = callApi.bind(null, i18n);
 
@@ -88,14 +97,16 @@ export function createAdminApi(i18n, admin_key) {
   /** @param {string} path @returns {Promise<any>} */
   const readStatus = async (path) =>
     (await call(admin_key, path, undefined, AbortSignal.timeout(STATUS_WITHIN_MS))).json();
-  /** @param {Body} [body] @returns {Promise<any>} */
-  const asAdmin = async (body) => unveiled(admin_key, await (await request(admin_key, '', body)).json());
+  /** @param {string} path under /api @param {Body} [body] @returns {Promise<any>} */
+  const read = async (path, body) => unveiled(admin_key, await (await call(admin_key, path, body)).json());
+  /** @param {string} path under /api @param {object} body */
+  const post = (path, body) => read(path, JSON.stringify(body));
   /** @param {Access} workshop @param {string} path @param {string} [body] */
   const asFacilitator = ({ code, keys }, path, body) => request(keys.facilitator, `/${code}/${path}`, body);
 
   /** @returns {Promise<Overview>} with the newest workshop first */
   async function overview() {
-    const found = /** @type {Overview} */ (await asAdmin());
+    const found = /** @type {Overview} */ (await read('/workshops'));
     found.workshops.sort((a, b) => b.created - a.created);
     return found;
   }
@@ -132,10 +143,40 @@ export function createAdminApi(i18n, admin_key) {
       // If this fails, the server removes the upload when it stops.
       cancelRestore: () => void call(admin_key, '/app/restore/cancel', '').catch(() => {}),
     },
-    /** @param {Body} agenda JSON text, or a file's bytes for the server to decode @returns {Promise<Access>} */
-    create: (agenda) => asAdmin(agenda),
-    /** @param {{copy: string, id: string, as?: CopyAs, title?: T, rehearsal?: boolean}} wanted @returns {Promise<Access>} */
-    copy: (wanted) => asAdmin(JSON.stringify(wanted)),
+    /** @param {Body} agenda JSON text, or a file's bytes for the server to decode @param {Placement} [placement] @returns {Promise<Access>} */
+    create: (agenda, placement = {}) => read(`/workshops${queryOf(placement)}`, agenda),
+    /** @param {{copy: string, id: string, as?: CopyAs, title?: T, rehearsal?: boolean}} wanted @param {Placement} [placement] @returns {Promise<Access>} */
+    copy: (wanted, placement = {}) => post(`/workshops${queryOf(placement)}`, wanted),
+    /** @param {string} code @param {{planned?: string, workspace?: string}} changes */
+    changeDetails: (code, changes) => post(`/workshops/${code}/details`, changes),
+    /** @param {string} code @returns {Promise<import('./viewer_results.jsx').Revealed>} */
+    revealed: (code) => read(`/workshops/${code}/revealed`),
+    projects: {
+      /** @param {string} [code] of one workshop @returns {Promise<import('../tracking/project_rows.js').ProjectList[]>} */
+      list: async (code) => (await read(code ? `/workshops/${code}/projects` : '/projects')).workshops,
+      /** @param {string} code @param {object} command the members of a `project` command */
+      update: (code, command) => post(`/workshops/${code}/projects`, command),
+    },
+    watchLinks: {
+      /** @param {string} code @returns {Promise<import('../access/watch_dialog.jsx').WatchLinks>} */
+      list: (code) => read(`/workshops/${code}/watch-links`),
+      /** @param {string} code @param {{label: string, item?: string}} link */
+      add: (code, link) => post(`/workshops/${code}/watch-links`, link),
+      /** @param {string} code @param {string} token */
+      revoke: (code, token) => post(`/workshops/${code}/watch-links/revoke`, { token }),
+    },
+    access: {
+      /** @returns {Promise<AccessLink[]>} */
+      links: async () => (await read('/access')).links,
+      /** @param {{role: string, workspace: string, label: string}} link @returns {Promise<AccessLink>} */
+      addLink: (link) => post('/links', link),
+      /** @param {string} id */
+      revokeLink: (id) => post('/links/revoke', { id }),
+      /** Without an id, creates one. @param {{id?: string, name: string}} workspace @returns {Promise<{id: string}>} */
+      saveWorkspace: (workspace) => post('/workspaces', workspace),
+      /** @param {string} id */
+      removeWorkspace: (id) => post('/workspaces/delete', { id }),
+    },
     /** @param {Access} workshop @param {boolean} archived */
     setArchived: (workshop, archived) => asFacilitator(workshop, archived ? 'archive' : 'unarchive', '{}'),
     /** @param {string} code @param {string} again the code as the user confirmed it */

@@ -9,8 +9,8 @@ export const PIECE_BYTES = 1024 * 1024;
 /** Behind a load balancer, a request may reach a node that does not have the upload. */
 const TRIES = 40;
 
-/** @param {Pick<import('./admin_api.js').AdminApi, 'importStep'>} api @param {Blob} file */
-export function createImport(api, file) {
+/** @param {Pick<import('./admin_api.js').AdminApi, 'importStep'>} api @param {Blob} file @param {string} [workspace] for a workshop that is new here */
+export function createImport(api, file, workspace) {
   const id = `id=${randomId()}`;
   let offset = 0,
     is_cancelled = false;
@@ -40,7 +40,7 @@ export function createImport(api, file) {
       }
       if (is_cancelled) return null;
       onProgress(1);
-      return (await send('apply', id, JSON.stringify(options))).json();
+      return (await send('apply', workspace ? `${id}&workspace=${workspace}` : id, JSON.stringify(options))).json();
     },
     /** If this does not reach the server, later uploads replace the file there. */
     cancel() {

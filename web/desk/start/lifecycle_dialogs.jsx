@@ -4,10 +4,10 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { LANGUAGES } from '../../shared/i18n.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { randomId } from '../../shared/random_id.js';
-import { useI18n } from '../components/context.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
 import { Checkbox, TextField } from '../components/fields.jsx';
 import { prepareWorkshop } from './admin_api.js';
+import { PlannedField, WorkspaceField } from './details_dialogs.jsx';
 
 /** @typedef {import('./admin_api.js').CopyAs} CopyAs */
 /** @typedef {{page: StartPage, workshop: Listed}} Props */
@@ -15,25 +15,20 @@ import { prepareWorkshop } from './admin_api.js';
 /** @param {import('preact').FunctionComponent<Props>} Content @returns {(page: StartPage, workshop: Listed) => void} */
 const opener = (Content) => (page, workshop) => void showDialog(page, () => <Content {...{ page, workshop }} />);
 
+const COPY_KINDS = /** @type {const} */ (['same-group', 'another-group']);
+
 export const openDuplicateDialog = opener(DuplicateDialog);
 export const openAgendaDialog = opener(AgendaDialog);
 export const openDeleteDialog = opener(DeleteDialog);
 
-/** Whether options that came from participants are kept. @param {{as: CopyAs, onChange: (as: CopyAs) => void}} props */
-const CopyChoice = ({ as, onChange }) => (
-  <Checkbox
-    label={useI18n().t('copy_repeat')}
-    data-field="repeat"
-    checked={as === 'repeat'}
-    onChange={(checked) => onChange(checked ? 'repeat' : 'template')}
-  />
-);
-
 /** @param {Props} props */
-function DuplicateDialog({ page: { t, i18n, api }, workshop: { code, title } }) {
-  const own = i18n.pick(title).lang;
+function DuplicateDialog({ page, workshop: { code, title, workspace: own_workspace } }) {
+  const { t, i18n, api } = page,
+    own = i18n.pick(title).lang;
   const [id] = useState(randomId);
-  const [as, setAs] = useState(/** @type {CopyAs} */ ('template'));
+  const [as, setAs] = useState(/** @type {CopyAs} */ (COPY_KINDS[0]));
+  const [planned, setPlanned] = useState('');
+  const [workspace, setWorkspace] = useState(own_workspace);
   const [texts, setTexts] = useState(
     /** @type {Record<string, string>} */ (typeof title === 'string' ? { [own]: title } : title),
   );
@@ -47,10 +42,23 @@ function DuplicateDialog({ page: { t, i18n, api }, workshop: { code, title } }) 
     if (typed.length === 0) return title;
     return typeof title === 'string' ? typed[0][1] : Object.fromEntries(typed);
   }
-  const run = () => api.copy({ copy: code, id, as, title: typedTitle() }).then(prepareWorkshop);
+  const run = () => api.copy({ copy: code, id, as, title: typedTitle() }, { planned, workspace }).then(prepareWorkshop);
   return (
     <ConfirmDialog name="duplicate" title={t('duplicate')} run={run} submits>
-      <p>{t('duplicate_about')}</p>
+      <div class="stack gap-2" role="radiogroup" aria-label={t('copy_for')}>
+        {COPY_KINDS.map((kind) => (
+          <Checkbox
+            key={kind}
+            type="radio"
+            name="copy-kind"
+            act={`copy-${kind}`}
+            label={t(`copy_${kind.replace('-', '_')}`)}
+            hint={t(`copy_${kind.replace('-', '_')}_about`)}
+            checked={kind === as}
+            onChange={() => setAs(kind)}
+          />
+        ))}
+      </div>
       <div class="start-list stack" ref={fields}>
         {langs.map((lang, at) => (
           <TextField
@@ -67,7 +75,11 @@ function DuplicateDialog({ page: { t, i18n, api }, workshop: { code, title } }) 
           />
         ))}
       </div>
-      <CopyChoice as={as} onChange={setAs} />
+      <div class="start-fields">
+        <PlannedField value={planned} onChange={setPlanned} />
+        <WorkspaceField page={page} value={workspace} onChange={setWorkspace} />
+      </div>
+      <p class="small soft">{t('duplicate_about')}</p>
     </ConfirmDialog>
   );
 }
@@ -79,7 +91,12 @@ function AgendaDialog({ page: { t, api }, workshop }) {
   return (
     <ConfirmDialog name="agenda-download" title={t('agenda_download')} act="download-agenda-sure" run={run}>
       <p>{t('agenda_download_about')}</p>
-      <CopyChoice as={as} onChange={setAs} />
+      <Checkbox
+        label={t('copy_repeat')}
+        data-field="repeat"
+        checked={as === 'repeat'}
+        onChange={(checked) => setAs(checked ? 'repeat' : 'template')}
+      />
     </ConfirmDialog>
   );
 }

@@ -9,6 +9,7 @@ import { createBegun } from '../editor/begun.js';
 import { headOf, newHead, withFirst } from '../editor/head_draft.js';
 import { WorkshopFields } from '../settings/workshop_fields.jsx';
 import { openWorkshop, prepareWorkshop } from './admin_api.js';
+import { PlannedField, WorkspaceField } from './details_dialogs.jsx';
 import { fillTemplate } from './fill_template.js';
 import { TEMPLATES } from './templates.js';
 
@@ -25,6 +26,7 @@ const emptyDraft = () => ({
   options: '',
   eligible: '',
   cards: false,
+  planned: '',
 });
 
 /** @param {I18n} i18n @param {Template} template */
@@ -48,9 +50,11 @@ function reveal(field) {
   field?.focus();
 }
 
-/** @param {{api: import('./admin_api.js').AdminApi, is_first: boolean}} props `is_first`: no workshop exists yet */
-export function NewWorkshop({ api, is_first }) {
-  const i18n = useI18n();
+/** @param {{page: StartPage, is_first: boolean}} props `is_first`: no workshop exists yet */
+export function NewWorkshop({ page, is_first }) {
+  const { api, i18n } = page,
+    { workspaces, place } = page.state;
+  const [chosen_workspace, setWorkspace] = useState(workspaces[0].id);
   const saved = useMemo(() => createBegun('workshop', emptyDraft()), []);
   const [typed, setTyped] = useState(saved.draft);
   const [has_groups] = useState(typed.groups.some(({ name }) => name !== ''));
@@ -58,6 +62,7 @@ export function NewWorkshop({ api, is_first }) {
   const [busy, setBusy] = useState(false);
   const draft = typed.chosen ? typed : { ...typed, languages: withFirst(i18n.lang, typed.languages) };
   const template = TEMPLATES.find(({ id }) => id === draft.template) ?? TEMPLATES[0];
+  const placement = { planned: draft.planned, workspace: place.workspace || chosen_workspace };
 
   /** @param {Partial<Draft>} part */
   function change(part) {
@@ -90,7 +95,7 @@ export function NewWorkshop({ api, is_first }) {
     } else {
       // A quick poll is complete, and its next step is to open the vote.
       void openCreated(
-        api.create(JSON.stringify(agenda)),
+        api.create(JSON.stringify(agenda), placement),
         template.id === 'quick-poll' ? openWorkshop : prepareWorkshop,
       );
     }
@@ -101,7 +106,7 @@ export function NewWorkshop({ api, is_first }) {
     if (!file || busy) return;
     const bytes = file.size > AGENDA_BYTES_MAX ? null : new Uint8Array(await file.arrayBuffer());
     input.value = ''; // so that the corrected file can be chosen again
-    if (bytes) await openCreated(api.create(bytes), prepareWorkshop);
+    if (bytes) await openCreated(api.create(bytes, placement), prepareWorkshop);
     else setProblem(i18n.t('import_too_big'));
   }
 
@@ -142,6 +147,8 @@ export function NewWorkshop({ api, is_first }) {
           value={draft.title}
           onChange={(title) => change({ title })}
         />
+        <PlannedField value={draft.planned} onChange={(planned) => change({ planned })} />
+        {!place.workspace && <WorkspaceField page={page} value={chosen_workspace} onChange={setWorkspace} />}
         <button class="button button-act" type="submit" data-act="new-workshop" aria-busy={busy || undefined}>
           {i18n.t('new_workshop_make')}
         </button>

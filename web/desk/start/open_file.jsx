@@ -47,7 +47,7 @@ export function OpenFileButton({ page }) {
 /** @param {{page: StartPage, file: File}} props */
 function ImportDialog({ page, file }) {
   const { t, api } = page,
-    job = useMemo(() => createImport(api, file), [api, file]);
+    job = useMemo(() => createImport(api, file, page.state.place.workspace), [api, file, page]);
   const [passphrase, setPassphrase] = useState('');
   const [wanted, setWanted] = useState({ passphrase, copy: false });
   const [{ progress, error, imported }, setStep] = useState(/** @type {Step} */ ({ progress: 0 }));

@@ -5,16 +5,23 @@ import { bareForm } from '../../shared/same_form.js';
 /** Without accents or hamza, which people often leave out. @param {string} text */
 const looseForm = (text) => bareForm(text.normalize('NFD').replace(/\p{M}/gu, ''));
 
-/**
- * @template {{title: T, code: string}} Workshop
- * @param {Workshop[]} workshops @param {string} query every word must occur @returns {Workshop[]}
- */
-export function searchWorkshops(workshops, query) {
+/** @param {string} query every word must occur @returns {(texts: unknown[]) => boolean} */
+export function matcherFor(query) {
   // The Arabic article is optional.
   const wanted = query.split(/\s+/u).map((word) => looseForm(word).replace(/^\u0627\u0644(?=...)/u, ''));
-  return workshops.filter(({ title, code }) => {
-    const texts = [code, ...(typeof title === 'string' ? [title] : Object.values(title))];
+  return (texts) => {
     const forms = texts.map((text) => looseForm(String(text)));
     return wanted.every((word) => forms.some((form) => form.includes(word)));
-  });
+  };
+}
+
+/**
+ * @template {{title: T, code: string}} Workshop
+ * @param {Workshop[]} workshops @param {string} query @returns {Workshop[]}
+ */
+export function searchWorkshops(workshops, query) {
+  const matches = matcherFor(query);
+  return workshops.filter(({ title, code }) =>
+    matches([code, ...(typeof title === 'string' ? [title] : Object.values(title))]),
+  );
 }

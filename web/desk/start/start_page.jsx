@@ -1,15 +1,20 @@
-// The start page: the workshops on this server, the form that creates one, the connection check and the desktop app's
-// controls. It needs the admin key.
+// The start page: workshops, projects and access links, the connection check and the desktop app's controls. It needs the admin
+// key or an access link, and shows what that allows.
 
 import { render } from 'preact';
 import { useState } from 'preact/hooks';
 import { nameTab } from '../../shared/tab.js';
 import { cleanPasted } from '../../shared/text_input.js';
-import { IconButton } from '../components/button.jsx';
+import { Button, IconButton } from '../components/button.jsx';
 import { HostContext, useI18n } from '../components/context.js';
 import { TextField } from '../components/fields.jsx';
+import { useRefresh } from '../components/hooks.js';
 import { Mark } from '../components/mark.jsx';
-import { ErrorText, LanguageSelect, Note } from '../components/text.jsx';
+import { Chip, ErrorText, LanguageSelect, Note } from '../components/text.jsx';
+import { ProjectsPage } from '../tracking/projects_page.jsx';
+import { AccessPage } from '../workspaces/access_page.jsx';
+import { nameOfWorkspace } from '../workspaces/names.js';
+import { Tabs, WorkspaceList } from '../workspaces/navigation.jsx';
 import { ConnectionBar } from './connection_check.jsx';
 import { AppButtons, AppFooter, StoppedPage } from './desktop_app.jsx';
 import { NewWorkshop } from './new_workshop.jsx';
@@ -43,18 +48,24 @@ export function openStartPage({ root, key, i18n, theme }) {
 /** @param {{page: StartPage, theme: Theme}} props */
 function Page({ page, theme }) {
   const { t } = page,
-    { workshops, app, connection, problem, is_gone } = page.state,
-    is_dark = theme.current === 'dark';
+    { workshops, workspaces, role, label, app, connection, problem, is_gone } = page.state,
+    is_dark = theme.current === 'dark',
+    has_side = !!workshops && workspaces.length > 1;
+  useRefresh(page.refresh);
   function toggleTheme() {
     theme.toggle();
     page.change({});
   }
   return (
-    <div class="start stack">
+    <div class={has_side ? 'start stack start-wide' : 'start stack'} data-role={workshops ? role : undefined}>
       <header class="start-head row">
         <Mark />
         <h1>{t('lobby')}</h1>
-        {workshops && <OpenFileButton page={page} />}
+        {workshops && role !== 'admin' && <Chip data-part="link" text={t(`access_as_${role}`, { label })} />}
+        {workshops && role !== 'viewer' && <OpenFileButton page={page} />}
+        {workshops && role === 'admin' && (
+          <Button act="access-links" label={t('access_links')} tone="quiet" run={() => page.go({ view: 'links' })} />
+        )}
         {app && <AppButtons page={page} />}
         <LanguageSelect />
         <IconButton
@@ -64,21 +75,55 @@ function Page({ page, theme }) {
           run={toggleTheme}
         />
       </header>
+      {has_side && <WorkspaceList page={page} />}
       <main class="start-main stack">
         <ErrorText>{problem}</ErrorText>
         <p class="wrong" role="alert" data-part="server-gone">
           {is_gone && t('server_gone')}
         </p>
-        {connection && !is_gone && <ConnectionBar page={page} status={connection} />}
+        {connection && !is_gone && page.state.place.view === '' && <ConnectionBar page={page} status={connection} />}
         {app?.keeps_awake === false && (
           <Note class="start-warning small" data-part="may-sleep" text={t('app_may_sleep')} />
         )}
-        {!workshops && <KeyForm />}
-        {!!workshops?.length && <WorkshopList page={page} workshops={workshops} />}
-        {workshops && <NewWorkshop api={page.api} is_first={workshops.length === 0} />}
+        {!workshops && location.pathname.startsWith('/desk') && <KeyForm />}
+        {workshops && <Content page={page} all={workshops} />}
       </main>
       {app && <AppFooter app={app} />}
     </div>
+  );
+}
+
+/** @param {{page: StartPage, all: Listed[]}} props */
+function Content({ page, all }) {
+  const { t, i18n, api } = page,
+    { workspaces, role, place } = page.state;
+  if (place.view === 'links' && role === 'admin') return <AccessPage page={page} />;
+  const workshops = all.filter((one) => !place.workspace || one.workspace === place.workspace),
+    shown = workspaces.length === 1 ? workspaces[0] : workspaces.find(({ id }) => id === place.workspace),
+    is_projects = place.view === 'projects',
+    // Someone with one laptop has only the unnamed default workspace.
+    heading = shown ? (workspaces.length > 1 || shown.name) && nameOfWorkspace(i18n, shown) : t('workspaces_all');
+  return (
+    <>
+      {heading && (
+        <h2 class="start-title" data-part="workspace">
+          <bdi>{heading}</bdi>
+        </h2>
+      )}
+      {(is_projects || all.some((one) => one.group_work)) && <Tabs page={page} />}
+      {is_projects && (
+        <ProjectsPage
+          api={api}
+          workspaces={workspaces}
+          place={place}
+          onChooseWorkshop={(workshop) => page.go({ ...place, workshop })}
+          accessTo={role === 'viewer' ? undefined : (code) => all.find((one) => one.code === code)}
+        />
+      )}
+      {!is_projects && workshops.length > 0 && <WorkshopList key={place.workspace} page={page} workshops={workshops} />}
+      {!is_projects && role === 'viewer' && workshops.length === 0 && <p class="soft">{t('start_empty')}</p>}
+      {!is_projects && role !== 'viewer' && <NewWorkshop page={page} is_first={all.length === 0} />}
+    </>
   );
 }
 

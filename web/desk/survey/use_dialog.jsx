@@ -1,7 +1,6 @@
 // "Use in a workshop": chooses options and ideas from a survey's results, and downloads or creates the workshop's agenda.
 
 import { useRef, useState } from 'preact/hooks';
-import { savedAdminKey } from '../../shared/page_keys.js';
 import { standingRound } from '../../shared/result.js';
 import { saveFile } from '../../shared/save_file.js';
 import { useDesk } from '../components/context.js';
@@ -12,6 +11,7 @@ import { OPTIONS_MAX } from '../editor/draft.js';
 import { isCut } from '../ideas/carry.js';
 import { createImageStore } from '../images/image_store.js';
 import { createAdminApi, openWorkshop } from '../start/admin_api.js';
+import { savedHome } from '../start/home.js';
 import { surveyQuestions } from './survey.js';
 import { surveySources, workshopAgenda } from './workshop_agenda.js';
 
@@ -59,7 +59,8 @@ function UseDialog({ sources }) {
     saveFile(new Blob([JSON.stringify(agenda(), null, 2)], { type: 'application/json' }), `sawt-${code}-workshop.json`);
   async function create() {
     const wanted = agenda(),
-      made = (created.current ??= await createAdminApi(i18n, savedAdminKey()).create(JSON.stringify(wanted)));
+      api = createAdminApi(i18n, savedHome()?.key ?? ''),
+      made = (created.current ??= await api.create(JSON.stringify(wanted), { beside: code }));
     await createImageStore(i18n, { code: made.code, key: made.keys.facilitator }).copyFrom(code, wanted);
     openWorkshop(made);
   }
@@ -71,7 +72,7 @@ function UseDialog({ sources }) {
       actions={[{ act: 'survey-download', label: t('agenda_download'), run: download }]}
       act="survey-create"
       label={t('new_workshop_make')}
-      run={savedAdminKey() ? create : undefined}
+      run={savedHome() ? create : undefined}
     >
       <TextField name="title" label={t('workshop_title')} autofocus value={title} onChange={setTitle} />
       <p class="soft">{t(sources.length > 0 ? 'survey_use_about' : 'survey_use_nothing')}</p>

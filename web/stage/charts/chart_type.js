@@ -40,7 +40,11 @@ export function chartTypeOf({ told, before, box, numbered }, measure) {
     return bars;
   if (item.chart === 'donut')
     return item.form?.ballot === 'choice' && options.length <= SERIES_COUNT ? { type: 'donut' } : bars;
-  const needs_bars = before !== null || !item.form?.shares || order.some((id) => tieOf(told, id)?.startsWith('tie_by'));
+  const needs_bars =
+    before !== null ||
+    !!item.previous ||
+    !item.form?.shares ||
+    order.some((id) => tieOf(told, id)?.startsWith('tie_by'));
   if (item.chart === undefined && (needs_bars || options.length > AUTOMATIC_COLUMNS_MAX)) return bars;
   const texts = options.map(({ id }) => told.label(id).text),
     has_threshold = majorityOf(told) !== null || !!item.params?.majority,

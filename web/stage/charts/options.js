@@ -67,3 +67,10 @@ const REVEAL_STEP_MS_MAX = 350;
 /** A final result builds from the last option to the first. @param {boolean} final @param {number} at from 0 @param {number} count */
 export const revealDelay = (final, at, count) =>
   final ? Math.round((count - 1 - at) * Math.min(REVEAL_STEP_MS_MAX, REVEAL_MS / count)) : 0;
+
+/** How many places an option has risen since the group's last workshop. @param {Told} told @param {string} id @returns {number | null} null unless both ranks are known */
+export function placesMoved(told, id) {
+  const before = told.item.previous?.ranks[id],
+    { rank } = told.row(id);
+  return told.final && told.counted > 0 && before && rank ? before - rank : null;
+}

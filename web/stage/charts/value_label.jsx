@@ -6,11 +6,11 @@ import { toNumber } from '../../shared/numbers.js';
 import { useProjector } from '../context.js';
 import { memo } from '../memo.js';
 import { Text } from './chart.jsx';
-import { outcomeOf, tieOf, valueOf } from './options.js';
+import { outcomeOf, placesMoved, tieOf, valueOf } from './options.js';
 import { WEIGHT } from './text_layout.js';
 
 /** @typedef {import('../pictures/told.js').Told} Told */
-/** @typedef {{kind: 'figure' | 'direction' | 'note' | 'before' | 'tag' | 'tick', text: string, value?: number}} Part a whole `value` counts up */
+/** @typedef {{kind: 'figure' | 'direction' | 'note' | 'before' | 'tag' | 'tick' | 'move', text: string, value?: number}} Part a figure's whole `value` counts up; a move's is the places gained */
 
 const NOTE_SIZE_MIN = 27;
 const COUNT_STEPS = 10;
@@ -31,7 +31,13 @@ export const noteParts = (notes) => (notes.length > 0 ? [{ kind: 'note', text: n
 export function outcomeParts(told, id) {
   const tie = tieOf(told, id),
     parts = /** @type {Part[]} */ (outcomeOf(told, id) === 'adopted' ? [{ kind: 'tick', text: '' }] : []);
-  return tie ? [...parts, { kind: 'tag', text: told.i18n.t(tie) }] : parts;
+  if (tie) parts.push({ kind: 'tag', text: told.i18n.t(tie) });
+  const moved = placesMoved(told, id);
+  if (moved !== null)
+    parts.push({ kind: 'move', text: moved === 0 ? '=' : told.i18n.number(Math.abs(moved)), value: moved });
+  else if (told.order.some((other) => placesMoved(told, other) !== null) && !told.item.previous?.ranks[id])
+    parts.push({ kind: 'move', text: told.i18n.t('move_new') });
+  return parts;
 }
 
 /** @param {Part[]} parts @param {number} size of the figure @param {import('./text_layout.js').Measure} measure */
@@ -40,10 +46,11 @@ export function layoutParts(parts, size, measure) {
     gap = small * 0.5;
   let end = 0;
   const placed = parts.map((part) => {
-    const own =
-        part.kind === 'figure' ? size : part.kind === 'direction' ? Math.max(small, Math.round(size * 0.75)) : small,
-      weight = ['figure', 'direction', 'tag'].includes(part.kind) ? WEIGHT.bold : WEIGHT.regular,
-      width = measure(part.text, own, weight) + (part.kind === 'tag' ? own : part.kind === 'tick' ? own * 1.3 : 0);
+    const is_medium = part.kind === 'direction' || part.kind === 'move',
+      own = part.kind === 'figure' ? size : is_medium ? Math.max(small, Math.round(size * 0.75)) : small,
+      weight = ['figure', 'direction', 'tag', 'move'].includes(part.kind) ? WEIGHT.bold : WEIGHT.regular,
+      has_shape = part.kind === 'tag' || (part.kind === 'move' && !!part.value),
+      width = measure(part.text, own, weight) + (has_shape ? own : part.kind === 'tick' ? own * 1.3 : 0);
     end += width + gap;
     return { ...part, size: own, weight, width, x: end - width - gap };
   });
@@ -96,6 +103,17 @@ function Tick({ x, size }) {
   );
 }
 
+/** @param {{part: ReturnType<typeof layoutParts>['placed'][0]}} props */
+function Move({ part: { text, value, x, size, weight } }) {
+  const tip = -Math.sign(value ?? 0) * size * 0.35;
+  return (
+    <g class="move" data-move={value ?? 'new'}>
+      {!!value && <path d={`M${x + size * 0.1} ${-tip}h${size * 0.8}L${x + size / 2} ${tip}z`} />}
+      <Text lines={[text]} x={value ? x + size : x} size={size} weight={weight} />
+    </g>
+  );
+}
+
 export const ValueLabel = memo(
   /** @param {{parts: Part[], size: number, x?: number, y?: number, centred?: boolean, delay_ms?: number}} props */
   function ValueLabel({ parts, size, x = 0, y = 0, centred = false, delay_ms = 0 }) {
@@ -107,6 +125,7 @@ export const ValueLabel = memo(
           const { kind, text, size: own, weight } = part;
           if (kind === 'figure') return <Figure key={kind} part={part} delay_ms={delay_ms} />;
           if (kind === 'tick') return <Tick key={kind} x={part.x} size={part.width} />;
+          if (kind === 'move') return <Move key={kind} part={part} />;
           if (kind === 'direction')
             return <Text key={kind} class={kind} lines={[text]} x={part.x} size={own} weight={weight} />;
           if (kind !== 'tag') return <Text key={kind} class={`${kind} soft`} lines={[text]} x={part.x} size={own} />;

@@ -31,8 +31,9 @@ const Mark = ({ name, text }) => (
  * }} props `hint`: why a key did nothing
  */
 export function Overlays({ scene, state, link, hint }) {
-  const { i18n } = useProjector();
-  const end = link.phase === 'ended' && i18n.t(ENDS[link.reason ?? ''] ?? 'stopped'),
+  const { i18n, is_watcher } = useProjector();
+  const why = ENDS[link.reason ?? ''] ?? 'stopped',
+    end = link.phase === 'ended' && i18n.t(is_watcher && why !== 'stopped' ? 'watch_ended' : why),
     is_lost = scene !== null && link.phase !== 'open' && (end !== false || link.lost_ms >= LOST_MS);
   return (
     <>

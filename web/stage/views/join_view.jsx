@@ -86,7 +86,7 @@ function Address({ join, code }) {
 
 /** @param {import('../context.js').ViewProps} props */
 export function JoinView({ state: { workshop, join, room } }) {
-  const { i18n } = useProjector();
+  const { i18n, is_watcher } = useProjector();
   const online = join?.online?.down ? undefined : join?.online;
   const fit = useFit([workshop, join?.wifi, online, room.locked, String(room.connected).length], LAYOUTS);
   if (!workshop) return null;
@@ -106,13 +106,14 @@ export function JoinView({ state: { workshop, join, room } }) {
                 <UserText words={second} />
               </p>
             )}
-            {!join?.wifi && !online && !room.locked && <p class="join-invite">{i18n.t('join_title')}</p>}
-            {workshop.admission === 'cards' && (
+            {is_watcher && <p class="join-invite">{i18n.t('watch_waiting')}</p>}
+            {!is_watcher && !join?.wifi && !online && !room.locked && <p class="join-invite">{i18n.t('join_title')}</p>}
+            {!is_watcher && workshop.admission === 'cards' && (
               <p class="join-notice" data-card-needed="">
                 {i18n.t('join_card')}
               </p>
             )}
-            {room.locked && (
+            {!is_watcher && room.locked && (
               <p class="join-notice" data-locked="">
                 {i18n.t('door_closed_join')}
               </p>

@@ -15,7 +15,21 @@ const LOOSE_ENDS_MAX = 6; // the public page and the documents have all
 export const translated = (project, lang) => translatedAnswers(project, project.translations, lang);
 
 /** The plan as it was adopted: no page shows a status or news of a plan that is not tracked. @param {Plan} plan @returns {Plan} */
-export const asAdopted = (plan) => ({ ...plan, tracked: false });
+export function asAdopted(plan) {
+  /** @param {Plan['objectives']} objectives */
+  const withFirstDeadlines = (objectives) =>
+    objectives.map((objective) => ({
+      ...objective,
+      projects: objective.projects.map((project) => ({ ...project, by: project.adopted_by ?? project.by })),
+    }));
+  const objectives = withFirstDeadlines(plan.objectives);
+  return {
+    ...plan,
+    tracked: false,
+    objectives,
+    ...(plan.not_adopted && { not_adopted: withFirstDeadlines(plan.not_adopted) }),
+  };
+}
 
 /** The projects of the adopted priorities. @param {Plan} plan */
 function projectsIn({ objectives }) {

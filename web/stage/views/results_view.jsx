@@ -1,9 +1,11 @@
 // A vote's result: its chart, or else its table, breakdown or explanation.
 
+import { dateText } from '../../shared/answers.js';
 import { categoriesOf } from '../../shared/categories.js';
 import { compare } from '../../shared/numbers.js';
 import { isWithheld, pendingText } from '../../shared/result_status.js';
 import { isCards } from '../../shared/stacks.js';
+import { placesMoved } from '../charts/options.js';
 import { ResultChart } from '../charts/result_chart.jsx';
 import { Heading } from '../components/heading.jsx';
 import { Screen } from '../components/screen.jsx';
@@ -36,10 +38,21 @@ export function ResultsView({ scene, state, since }) {
   const has_base =
       told.final && item.form?.shares && told.counted > 0 && compare(tally.result.base.value, tally.ballots) !== 0,
     base = has_base && <p class="base">{baseText(i18n, item, tally.result)}</p>;
+  const moves = item.previous && face === 'picture' && told.order.some((id) => placesMoved(told, id) !== null) && (
+    <p data-fact="moves">{i18n.t('places_moved', { date: dateText(i18n, item.previous.date.slice(0, 7)) })}</p>
+  );
   const has_cards = isCards(item) || categoriesOf(item).length > 0,
     Tables = face === 'table' ? ShownTables : HiddenTables;
   return (
-    <Screen class="results" scene={scene} state={state} since={since} face={face} heading={heading} status={base}>
+    <Screen
+      class="results"
+      scene={scene}
+      state={state}
+      since={since}
+      face={face}
+      heading={heading}
+      status={[base, moves]}
+    >
       {has_cards && face === 'picture' && (
         <Ideas item={item} result={tally.result} round={tally.round} is_open={!told.final} />
       )}

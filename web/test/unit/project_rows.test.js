@@ -1,0 +1,46 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { filterRows, rowsOf, totalsOf } from '../../desk/tracking/project_rows.js';
+
+const NOW = Date.parse('2027-06-15T12:00:00');
+const project = (id, more) => ({ id, what: id, status: 'not-started', timeline: [], selected: true, ...more });
+const workshop = (code, money, ...projects) => ({ code, money, projects });
+const idsOf = (rows) => rows.map((row) => row.project.id);
+const everything = { query: '', status: '', year: '' };
+
+test('overdue work comes first, then open work by deadline, then what is finished', () => {
+  const projects = [
+    project('dropped', { by: '2027-01', status: 'dropped' }),
+    project('done', { by: '2027-01', status: 'done' }),
+    project('undated'),
+    project('this month', { by: '2027-06' }),
+    project('soon', { by: '2027-06-20', status: 'in-progress' }),
+    project('late', { by: '2027-05' }),
+    project('rejected', { by: '2027-01', selected: false }),
+  ];
+  const rows = rowsOf([workshop('1', 'EUR', ...projects)], NOW),
+    shown = (filter) => idsOf(filterRows(rows, { ...everything, ...filter }));
+  assert.deepEqual(shown(), ['late', 'soon', 'this month', 'undated', 'done', 'dropped']);
+  assert.deepEqual(shown({ status: 'overdue' }), ['late']);
+  assert.deepEqual(shown({ status: 'not-selected' }), ['rejected']);
+  assert.deepEqual(shown({ year: '2028' }), []);
+  assert.deepEqual(shown({ query: 'MONTH' }), ['this month']);
+});
+
+test('totals keep currencies apart, and leave out the cost of dropped projects but not their spending', () => {
+  const cost = { above: 100, upto: 500 };
+  const lists = [
+    workshop('1', 'EUR', project('a', { cost, spent: 40 }), project('b', { cost, spent: 2, status: 'dropped' })),
+    workshop('2', 'eur ', project('c', { cost })),
+    workshop('3', 'USD', project('d', { cost: { above: 500 }, spent: 7 }), project('e', { cost })),
+    workshop('4', '', project('f', { spent: 1 })),
+    workshop('5', '', project('g', { spent: 3 })),
+  ];
+  assert.deepEqual(totalsOf(rowsOf(lists, NOW)), [
+    { money: '', spent: 1, cost: null },
+    { money: '', spent: 3, cost: null },
+    { money: 'EUR', spent: 42, cost: { above: 200, upto: 1000 } },
+    { money: 'USD', spent: 7, cost: { above: 600, upto: undefined } },
+  ]);
+});
