@@ -119,6 +119,12 @@ bench() {
         SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt
         exec node "tests/bench/$1.mjs" "${@:2}"
     fi
+    if [ "${1:-}" = programme ]; then
+        install_chromium
+        npm_packages all
+        SAWT_LIBRARY=${SAWT_LIBRARY:-no} build release sawt generate_workshops
+        exec node tests/bench/programme.mjs "${@:2}"
+    fi
     if [ "${1:-}" = verify ]; then
         install_chromium
         npm_packages all
