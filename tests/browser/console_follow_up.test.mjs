@@ -8,6 +8,7 @@ import { until } from '../support/until.mjs';
 import { settle, violations } from './room/axe.mjs';
 import { Desk } from './room/people.mjs';
 import { emptyAgenda, savedAgenda, savesDialog } from './room/presenting.mjs';
+import { savesRow } from './room/projects.mjs';
 import { arrivesInConsole, backToStart, openStartPage, pressesOnRow } from './room/start_page.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 
@@ -36,49 +37,49 @@ inEachEngine(
       ];
       const marks = () =>
         first.page.eval(() =>
-          [...document.querySelectorAll('[data-project="4-1"] .project-progress .chip')].map(
-            (chip) => chip.textContent,
-          ),
+          [...document.querySelectorAll('[data-project="4-1"] [data-progress]')].map((chip) => chip.textContent),
         );
       await first.setsLanguage('en');
       for (const desk of [first, second]) {
         await desk.click('[data-part="archived"] [data-act="track-plan"]');
         await pressesOn(desk, '1-1', 'project-progress');
       }
-      assert.deepEqual(await marks(), [], 'nothing is overdue before tracking begins');
+      assert.deepEqual(await marks(), ['Overdue', 'Not started'], 'a late project shows before anyone has reported');
       await second.page.type(NEWS, 'وصل الجهاز');
       await first.click('[data-act="status-in-progress"]');
       await first.page.type(NEWS, 'طلبنا ثلاثة عروض');
-      await savesDialog(first, 'progress-save');
-      await until('the late project is marked', async () => (await marks()).join() === 'Not started,Overdue');
+      await savesRow(first);
 
+      await second.click('[data-act="progress-save"]');
+      await second.sees('the conflict', () => document.querySelector('[data-part="conflict"]')?.checkVisibility());
       await second.sees('the other update', () =>
         document.querySelector('.project-timeline')?.textContent.includes('عروض'),
       );
-      await second.click('[data-act="progress-save"]');
-      await second.sees('the conflict', () => document.querySelector('[data-part="conflict"]')?.checkVisibility());
       assert.equal(await second.page.eval((where) => document.querySelector(where).value, NEWS), 'وصل الجهاز');
       assert.equal((await timelineOf(t, running)).length, 1);
       await settle(second.page);
       assert.deepEqual(await violations(second.page), []);
-      await savesDialog(second, 'progress-save');
+      await savesRow(second);
 
-      await first.sees('the second news', () => document.querySelector('.project-news').textContent === 'وصل الجهاز');
+      const seesNews = (text) =>
+        first.sees(
+          text,
+          (wanted) => document.querySelector('[data-project="1-1"] [data-part="news"]')?.textContent.includes(wanted),
+          text,
+        );
+      await seesNews('وصل الجهاز');
       await pressesOn(first, '1-1', 'project-news');
       await first.page.type('[data-field="news-fr"]', 'Appareil reçu');
-      await savesDialog(first, 'news-save');
+      await savesRow(first, 'news-save');
       const older = ['in-progress', 'طلبنا ثلاثة عروض', undefined];
       assert.deepEqual(await timelineOf(t, running), [older, ['in-progress', 'وصل الجهاز', { fr: 'Appareil reçu' }]]);
       await first.setsLanguage('fr');
-      await first.sees(
-        'the translation',
-        () => document.querySelector('.project-news').textContent === 'Appareil reçu',
-      );
+      await seesNews('Appareil reçu');
       await settle(first.page);
       assert.deepEqual(await violations(first.page), []);
       await pressesOn(first, '1-1', 'project-news');
       await first.click('[data-act="news-withdraw"]');
-      await savesDialog(first, 'news-withdraw');
+      await savesRow(first, 'news-withdraw');
       assert.deepEqual(await timelineOf(t, running), [older]);
     });
 

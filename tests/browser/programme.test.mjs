@@ -13,6 +13,7 @@ import { optionsOn } from './room/day.mjs';
 import { addsVote, entersMode } from './room/editor.mjs';
 import { Desk, Phone } from './room/people.mjs';
 import { savesDialog } from './room/presenting.mjs';
+import { backToConsole, savesRow } from './room/projects.mjs';
 import { arrivesInConsole, backToStart, createFromTemplate, openStartPage } from './room/start_page.mjs';
 import { facilitator, inEachEngine, server, voters } from './room/suite.mjs';
 import { wordFile } from './room/word_file.mjs';
@@ -72,7 +73,7 @@ async function runSurvey(t, place, desk, running) {
   await savesDialog(desk, 'survey-end-sure');
 }
 
-/** @returns {Promise<{projects: string[], check: string}>} the projects' ids, and the day's last check code */
+/** @returns {Promise<{group_work: string, projects: string[], check: string}>} the item's id, the projects' selectors, and the day's last check code */
 async function runWorkshop(t, desk, running) {
   await addsVote(desk, { question: 'ماذا ستفعل كل مجموعة؟', method: 'sheets', source: 'ideas' });
   await entersMode(desk, 'present');
@@ -98,7 +99,7 @@ async function runWorkshop(t, desk, running) {
   await desk.presses('show-plan');
   await desk.sees('the plan is shown', () => !!document.querySelector('[data-act="show-plan"][aria-pressed="true"]'));
   const check = await desk.page.eval(() => document.querySelector('.check-code .code').textContent);
-  return { projects: tables.map((table) => `[data-project="${table}-1"]`), check };
+  return { group_work: item, projects: tables.map((table) => `[data-project="${table}-1"]`), check };
 }
 
 inEachEngine(
@@ -109,7 +110,7 @@ inEachEngine(
         context = await place.context(t);
       let desk = await openStartPage(context, running, 'ar');
       const shim = new Shim(running.folder, join(scratchFolder().path, 'control'));
-      /** Restarts the server on a later day, and opens the plan in a new console. */
+      /** Restarts the server on a later day, and opens a new console. */
       async function comesBackAfter(days) {
         const { code, keys } = running;
         await desk.page.close();
@@ -119,7 +120,6 @@ inEachEngine(
         await running.restart().finally(() => delete process.env.LD_PRELOAD);
         running.useWorkshop({ code, keys });
         desk = await Desk.open(context, running);
-        await desk.click('.agenda [data-act="track-plan"]');
       }
 
       await runSurvey(t, place, desk, running);
@@ -129,24 +129,28 @@ inEachEngine(
       await desk.click('[data-use="ideas"]');
       await desk.click('[data-act="survey-create"]');
       const workshop = await arrivesInConsole(desk, running, running.code);
-      const { projects, check } = await runWorkshop(t, desk, running);
+      const { group_work, projects, check } = await runWorkshop(t, desk, running);
 
       await comesBackAfter(1);
+      await desk.selects(group_work);
       await desk.click(`${projects[0]} [data-answer="what"]`);
       await desk.page.raw.fill('[data-field="project-answer"]', CORRECTED);
       await savesDialog(desk, 'project-save');
 
+      await context.raw.clock.setSystemTime(Date.now() + 366 * DAY_MS); // the projects page uses the browser's clock
       await comesBackAfter(366);
+      await desk.click('.agenda [data-act="track-plan"]');
       for (const [at, status] of ['done', 'in-progress', 'dropped'].entries()) {
         await desk.click(`${projects[at]} [data-act="project-progress"]`);
         await desk.click(`[data-act="status-${status}"]`);
         if (at === 0) await desk.page.type('[data-field="project-news"]', NEWS);
-        await savesDialog(desk, 'progress-save');
+        await savesRow(desk);
       }
       await desk.sees('only the unfinished project is overdue', () => {
-        const marks = [...document.querySelectorAll('.project-progress .chip:not([hidden])')];
-        return marks.map(({ textContent }) => textContent).join() === 'مكتمل,قيد التنفيذ,متأخر,أُلغي';
+        const marks = [...document.querySelectorAll('[data-progress]')];
+        return marks.map(({ textContent }) => textContent).join() === 'متأخر,قيد التنفيذ,مكتمل,أُلغي';
       });
+      await backToConsole(desk);
       const outputs = [await running.get(`/plan/${running.code}?lang=ar`), await wordFile(context, running, 'ar')];
       for (const text of [CORRECTED, NEWS, 'مكتمل', 'قيد التنفيذ', 'متأخر', 'أُلغي'])
         assert.deepEqual(

@@ -38,7 +38,7 @@ test('HTTP routes', () => {
     .flatMap((span) => span.match(/^(?:GET|POST) ([^?]+)/)?.[1] ?? []);
   assertDocumented(
     sawt.paths(),
-    documented.map((path) => path.replace(/(CODE|…)$/, '')),
+    documented.map((path) => path.replace('TOKEN/images/HASH', '*').replace(/(CODE|TOKEN|ID|…)$/, '')),
   );
   assertSame(
     new Set(sawt.workshopRoutes()),
@@ -74,6 +74,7 @@ test('agenda fields', () => {
     ...['## Top level', '## Groups', '## Settings', '## Letterhead', '## Branding', '## Images', '## Items'].map(
       fieldsIn,
     ),
+    fieldsIn('## Saving and reusing an agenda'),
     column(section('docs/voting-methods.md', '### Axes')),
   ];
   for (const fields of sawt.agendaObjects())

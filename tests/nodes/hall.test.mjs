@@ -14,9 +14,11 @@ import { Caller } from '../faults/caller.mjs';
 import { entriesOf, Ledger } from '../kill/ledger.mjs';
 import { Visitor } from '../plain/visitor.mjs';
 import { sampleAgenda } from '../support/agenda.mjs';
+import { connect } from '../support/client.mjs';
 import { admin, get, request } from '../support/http.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
 import { until } from '../support/until.mjs';
+import { addLink, addWatchLink, addWorkspace, api, using, watched } from '../workspaces/programme.mjs';
 import { Databases, standbyNames, tool } from './databases.mjs';
 import { deskAt, startNodes, stopNodes, voterAt } from './nodes.mjs';
 
@@ -280,6 +282,35 @@ describe('three nodes', () => {
     await desks[0].act('unarchive');
   });
 
+  test('all refuse a revoked link, and end its connections, within five seconds', async () => {
+    const [first] = nodes,
+      all = nodes.map(({ ready }) => ready),
+      { id, manager } = await addWorkspace(first.ready, 'Leather'),
+      viewer = await addLink(all[1], 'viewer', 'all'),
+      { code, keys } = await api(using(all[2], manager), 'workshops', sampleAgenda),
+      link = await addWatchLink(first.ready, { code });
+    const statuses = (one) =>
+        Promise.all(all.map(async (ready) => (await admin(using(ready, one), 'projects')).status)),
+      atEach = (target, hello) => Promise.all(all.map((ready) => connect(target(ready), hello))),
+      watchers = await atEach((ready) => watched(ready, link), { role: 'stage' }),
+      desks = await atEach(({ listen }) => ({ listen, code }), { role: 'facilitator', key: keys.facilitator });
+    async function endsEverywhere(route, body, connections, one) {
+      if (one) assert.deepEqual(await statuses(one), [200, 200, 200]);
+      await api(first.ready, route, body);
+      const hasEnded = async () =>
+        connections.every(({ messages }) => messages.some(({ type }) => type === 'bye')) &&
+        (!one || (await statuses(one)).every((status) => status === 401));
+      await until(`${route} holds at every node`, hasEnded, { timeoutMs: 5000 });
+    }
+    await endsEverywhere(`workshops/${code}/watch-links/revoke`, { token: link.token }, watchers);
+    await endsEverywhere('links/revoke', { id: viewer.id }, [], viewer);
+    // The command line is another process on the same database.
+    assert.match((await runAsync(['workspaces', '--data', first.data, ...first.words.slice(1, 3)])).stdout, RegExp(id));
+    await endsEverywhere('links/revoke', { id: manager.id }, desks, manager);
+    for (const ready of all)
+      assert.equal((await get(ready, `/api/workshops/${code}/cards`, keys.facilitator)).status, 401);
+  });
+
   test('welcome people with what they have while the database is silent, sign nothing, and can be stopped', async () => {
     const [node] = nodes,
       { ready } = node;
@@ -303,7 +334,7 @@ describe('three nodes', () => {
       insert into sawt.batch select '${code}', last, sha256('\\x00' || line), line from next`);
     assert.equal((await nodes[1].life.ended).code, 3);
     assert.match(nodes[1].life.stderr, /sawt: workshop \d+ needs a newer version of Sawt/);
-    await databases.primary.sql('update sawt.log set format = 3');
-    await assert.rejects(nodes[1].start(), /a newer version of Sawt \(format 3/);
+    await databases.primary.sql('update sawt.log set format = 4');
+    await assert.rejects(nodes[1].start(), /a newer version of Sawt \(format 4/);
   });
 });

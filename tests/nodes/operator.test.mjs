@@ -22,6 +22,7 @@ import { need } from '../support/packages.mjs';
 import { runAsync, scratchFolder } from '../support/program.mjs';
 import { ServerProcess } from '../support/server.mjs';
 import { until } from '../support/until.mjs';
+import { addWorkspace, api, using } from '../workspaces/programme.mjs';
 import { Databases, freePort, tool } from './databases.mjs';
 import { deskAt, Node, publicUrl, startNodes, stopNodes, voterAt } from './nodes.mjs';
 import { checkCodesAt, recordedKeysIn } from './recorded.mjs';
@@ -90,8 +91,11 @@ describe('an operator', () => {
       laptop = await served(t, [writeAgenda(path)], data),
       { workshop } = laptop,
       desk = await deskAt(t, laptop),
+      leather = await addWorkspace(laptop.ready, 'Leather'),
       receipts = [];
+    await api(laptop.ready, `workshops/${workshop.code}/details`, { workspace: leather.id });
     const vote = async (node) => {
+      assert.equal((await api(using(node.ready, leather.viewer), 'workshops')).workshops[0].code, workshop.code);
       assert.deepEqual(node.workshop, workshop, 'the same code and keys');
       for (const choice of 'ab') receipts.push(await (await voterAt(t, node)).cast('kept', { choice }));
     };

@@ -9,6 +9,7 @@ import { nameOf, routes } from '../privacy/routes.mjs';
 import { agendaOf, vote } from '../releases/client.mjs';
 import { connect, Connection, Facilitator } from '../support/client.mjs';
 import { create } from '../support/http.mjs';
+import { addWatchLink, watched } from '../workspaces/programme.mjs';
 import { startLaptop } from './laptop.mjs';
 import { useOwnNetwork } from './mock_service.mjs';
 
@@ -42,6 +43,7 @@ test('of the whole route table, only the routes of participants answer, whatever
     '/desk/CODE',
     '/stage/CODE',
     '/records/CODE',
+    '/workspace/00000000',
     '/check',
     '/plain',
     '/healthz',
@@ -93,6 +95,23 @@ test('of the whole route table, only the routes of participants answer, whatever
       `/plain/${workshop.code}${query}`,
     ),
   );
+});
+
+test('a watch link works from outside only while its workshop is online', async (t) => {
+  const { ready, workshop, listen, online } = await onlineLaptop(t),
+    offline = await create(ready, agendaOf([vote('poll')])),
+    [link, other] = await Promise.all([workshop, offline].map((one) => addWatchLink(ready, one))),
+    page = ({ token }) => fetch(`http://${listen}/watch/${token}`);
+  assert.deepEqual([link.online_url, other.online_url], [`${url}/watch/${link.token}`, undefined]);
+  const [font] = /\/fonts\/[\w.-]+/.exec(await (await page(link)).text());
+  assert.equal((await fetch(`http://${listen}${font}`)).status, 200);
+  assert.equal((await page(other)).status, 404);
+  assert.equal((await firstMessage(watched({ listen }, other), '', { role: 'stage' })).type, 'bye');
+
+  const watcher = await connect(watched({ listen }, link), { role: 'stage' });
+  assert.equal(watcher.welcome.join, undefined);
+  await online({ workshops: [] });
+  assert.equal((await watcher.next(({ type }) => type === 'bye')).reason, 'online-off');
 });
 
 test('guesses from outside use up nothing of the room, and turning it off ends the connections', async (t) => {

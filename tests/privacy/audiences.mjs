@@ -14,7 +14,10 @@ const TIMED = ['room', 'beat', 'questions', 'plan'];
 /** A client gets the newest of these, and may miss others. */
 const SUPERSEDED = ['tally', 'projects'];
 
-/** What makes a request meaningful, by handler. Other routes get only the common query, and `{}` as their body. */
+/**
+ * What makes a request meaningful, by handler or by route. Other routes get only the common query, and `{}` as their body.
+ * In both, TOKEN stands for a spare watch link's.
+ */
 const EXAMPLES = {
   hello: { body: { type: 'hello', role: 'voter', since: 0, questions: true, also: ITEMS, history: true } },
   cast: { body: { type: 'cast', id: 'probe-cast', item: 'priorities', round: 99, ballot: {} } },
@@ -22,14 +25,20 @@ const EXAMPLES = {
   post_roster: { body: { edition: 0, rows: [] } },
   upload_image: { body: { data: IMAGE.data } },
   image: { wildcard: IMAGE.hash },
+  'GET /api/watch/*': { wildcard: `TOKEN/images/${IMAGE.hash}` },
+  add_watch_link: { body: { label: 'Probe' } },
+  revoke_watch_link: { body: { token: 'TOKEN' } },
   whole_round: { each_round: true },
   download_ballots: { query: 'format=abif' },
 };
 
-/** @param {string} audience @param {World} world @returns {{hello?: object, key?: string, cookie?: string}} */
+/** @param {string} audience @param {World} world @returns {{hello?: object, key?: string, cookie?: string, token?: string}} */
 function credentialsOf(audience, world) {
   const voter = { role: 'voter', lang: 'en', questions: true, history: true };
   if (audience === 'public') return {};
+  if (audience.endsWith('watcher'))
+    return { hello: { role: 'stage' }, key: world.links[audience], token: world.links[audience] };
+  if (audience in world.links) return { key: world.links[audience] };
   if (audience === 'voter')
     return { hello: { ...voter, token: VOTER }, key: VOTER, cookie: `voter=${VOTER}; joined=1` };
   if (audience === 'tablet')
@@ -51,8 +60,9 @@ export class Audience {
 
   /** @param {World} world @param {'listener'|'asker'} socket the first only listens, and the second sends the probes */
   async connect(world, socket) {
-    if (this.name === 'public') return;
-    this.#lines.set(world, { ...this.#lines.get(world), [socket]: await world.connect(this.#hello(world)) });
+    const { hello, token } = credentialsOf(this.name, world);
+    if (!hello) return;
+    this.#lines.set(world, { ...this.#lines.get(world), [socket]: await world.connect(this.#hello(world), token) });
   }
 
   /** @param {World} world @returns {object[]} all that was pushed to it */
@@ -63,7 +73,7 @@ export class Audience {
 
   /** @param {World[]} worlds @returns {Probe[]} */
   socketProbes(worlds) {
-    if (this.name === 'public') return [];
+    if (!credentialsOf(this.name, worlds[0]).hello) return [];
     const probe = (name, ask) => ({ name, ask: async (world) => ({ text: JSON.stringify(await ask(world)) }) });
     const newest = (world) =>
       new Map(
@@ -86,7 +96,12 @@ export class Audience {
   /** @param {import('./routes.mjs').Route[]} chosen @param {{item: string, round: number}[]} rounds @returns {Probe[]} */
   routeProbes(chosen = routes, rounds = []) {
     return chosen.flatMap((route) => {
-      const { body = {}, query = '', wildcard = 'x', each_round } = EXAMPLES[route.handler] ?? {};
+      const {
+        body = {},
+        query = '',
+        wildcard = 'x',
+        each_round,
+      } = EXAMPLES[nameOf(route)] ?? EXAMPLES[route.handler] ?? {};
       const role = this.name === 'projector' ? 'stage' : '';
       return (each_round ? rounds : [{ item: 'priorities', round: 1 }]).map(({ item, round }) => ({
         name: nameOf(route) + (each_round ? ` ${item}/${round}` : ''),

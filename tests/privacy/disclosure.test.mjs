@@ -8,6 +8,7 @@ import { after, before, describe, test } from 'node:test';
 
 import { chances } from '../kill/chance.mjs';
 import { Server } from '../support/server.mjs';
+import { addLink, addWatchLink, addWorkspace, api } from '../workspaces/programme.mjs';
 import { mustSucceed, nameOf, parseRoutes, routes } from './routes.mjs';
 import { Twins } from './twins.mjs';
 import { agendaOf, WorkshopDay } from './workshop_day.mjs';
@@ -15,6 +16,7 @@ import { World } from './world.mjs';
 
 const seed = Number(process.env.SAWT_SEED ?? 1);
 const ROOM = ['public', 'voter', 'tablet', 'projector'];
+const LINKS = ['viewer', 'watcher', 'fixed watcher', 'other manager'];
 
 const is_full = process.env.SAWT_FULL === '1';
 
@@ -25,14 +27,14 @@ const is_full = process.env.SAWT_FULL === '1';
 const CASES = [
   {
     secrets: ['unrevealed ballots', 'secret ballots', 'pending questions', 'hidden answers', 'speaker notes', 'names'],
-    audiences: ROOM,
+    audiences: [...ROOM, ...LINKS],
     has_cards: seed % 2 === 0,
   },
   { secrets: ['card on a phone'], audiences: ['facilitator'], parts: [], has_cards: true },
   { secrets: ['card on the tablet'], audiences: ['facilitator'], parts: ['questions'], has_cards: true },
   { secrets: ['name behind a ballot'], audiences: ['facilitator'], parts: ['priorities'] },
   { secrets: ['secret ballots'], audiences: ['organiser', 'facilitator'], parts: ['election'] },
-  { secrets: ['unrevealed projects'], audiences: ['public', 'voter', 'tablet'], parts: ['projects'] },
+  { secrets: ['unrevealed projects'], audiences: ['public', 'voter', 'tablet', ...LINKS], parts: ['projects'] },
   {
     secrets: ['unrevealed ballots', 'pending questions', 'hidden answers', 'names'],
     audiences: ['public'],
@@ -49,14 +51,20 @@ const servers = [],
 before(async () => {
   const options = ['--public-url', 'http://vote.example.org', '--messages-per-10s', '100000', '--phone-tallies', '10'];
   servers.push(...(await Promise.all([0, 1].map(() => Server.start(null, options)))));
-  const admin = new World(0, servers[0].port, { code: '', keys: {} });
-  for (const { has_cards = false } of CASES) {
-    const made = await admin.http('POST', '/api/workshops', {
-      key: servers[0].ready.admin_key,
-      body: agendaOf(has_cards),
-    });
-    assert.equal(made.status, 201, made.text);
-    workshops.push(JSON.parse(made.text));
+  const { ready } = servers[0],
+    other = await addWorkspace(ready, 'Another cluster');
+  // The cases run at the same time, so each has a workspace: a viewer's lists then hold only its workshop.
+  for (const [index, { has_cards = false }] of CASES.entries()) {
+    const { id } = await api(ready, 'workspaces', { name: `Case ${index}` }),
+      made = await api(ready, `workshops?workspace=${id}`, agendaOf(has_cards));
+    const links = {
+      viewer: (await addLink(ready, 'viewer', id)).key,
+      'other manager': other.manager.key,
+      watcher: (await addWatchLink(ready, made)).token,
+      'fixed watcher': (await addWatchLink(ready, made, { item: 'priorities' })).token,
+      spare: (await addWatchLink(ready, made)).token,
+    };
+    workshops.push({ ...made, links });
   }
   await Promise.all(servers.map((server) => server.kill()));
   const [original, copy] = servers.map(({ folder }) => join(folder, 'data'));

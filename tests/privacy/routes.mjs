@@ -50,7 +50,8 @@ const NEVER_SUCCEED = {
   connection_test: 'does not exist with a public URL',
   change_keys: 'would lock the audiences out, and answers {}',
   replace_agenda: 'is refused once someone has joined',
+  update_project: 'needs projects, which the cases for staff do not have, and answers only with a receipt',
 };
 
 /** Whether some audience must get a successful answer, which shows that the request was a meaningful one. @param {Route} route */
-export const mustSucceed = ({ role, handler }) => role !== 'admin' && !(handler in NEVER_SUCCEED);
+export const mustSucceed = ({ role, handler }) => !['admin', 'manager'].includes(role) && !(handler in NEVER_SUCCEED);

@@ -12,6 +12,7 @@ import { SECRET } from './workshop_day.mjs';
 
 /** These follow the workshop, and are cheap enough to request after every step. */
 const FREQUENT = ['results', 'plan'];
+const FREQUENT_FOR_VIEWERS = ['revealed_results', 'list_projects'];
 
 /** @param {Audience} audience */
 const isStaff = ({ name }) => name === 'facilitator' || name === 'organiser';
@@ -86,12 +87,13 @@ export class Twins {
     );
   }
 
-  /** Every audience's sockets, and the first one's answers from the most important routes. */
+  /** Every audience's sockets, and the first one's and a viewer's answers from the most important routes. */
   glance() {
-    const frequent = routes.filter(({ handler }) => FREQUENT.includes(handler));
+    const among = (handlers) => routes.filter(({ handler }) => handlers.includes(handler));
     return this.#compareAll((audience) => [
       ...audience.socketProbes(this.worlds),
-      ...audience.routeProbes(audience === this.audiences[0] ? frequent : []),
+      ...audience.routeProbes(audience === this.audiences[0] ? among(FREQUENT) : []),
+      ...audience.routeProbes(audience.name === 'viewer' ? among(FREQUENT_FOR_VIEWERS) : []),
     ]);
   }
 

@@ -34,14 +34,14 @@ export class World {
   /** @type {Connection[]} */
   #lines = [];
 
-  /** @param {number} index 0 or 1 @param {number} port @param {{code: string, keys: Record<string, string>}} workshop */
-  constructor(index, port, { code, keys }) {
-    Object.assign(this, { index, port, code, keys });
+  /** @param {number} index 0 or 1 @param {number} port @param {{code: string, keys: Record<string, string>, links?: Record<string, string>}} workshop `links` has keys and tokens by audience */
+  constructor(index, port, { code, keys, links = {} }) {
+    Object.assign(this, { index, port, code, keys, links });
   }
 
-  /** @param {object} hello @returns {Promise<Connection>} once it is welcome */
-  async connect(hello) {
-    const line = await Connection.open(this, hello);
+  /** @param {object} hello @param {string} [token] of a watch link @returns {Promise<Connection>} once it is welcome */
+  async connect(hello, token) {
+    const line = await Connection.open(token ? { port: this.port, code: `watch/${token}` } : this, hello);
     this.#lines.push(line);
     line.welcome = line.messages.find(({ type }) => type === 'welcome') ?? (await this.#reply(line, 'welcome'));
     return line;
@@ -74,15 +74,17 @@ export class World {
       ...(key && { authorization: `Bearer ${key}` }),
       ...(cookie && { cookie }),
     };
-    const target = { host: '127.0.0.1', port: this.port, path: path.replace('CODE', this.code) };
+    const target = { host: '127.0.0.1', port: this.port, path: this.#filled(path.replace('CODE', this.code)) };
     return new Promise((done, failed) => {
       request({ ...target, method, headers, agent }, async (answer) =>
         done({ status: answer.statusCode, text: textOf(Buffer.concat(await answer.toArray())) }),
       )
         .on('error', failed)
-        .end(body && JSON.stringify(body));
+        .end(body && this.#filled(JSON.stringify(body)));
     });
   }
+
+  #filled = (text) => text.replace(/\bTOKEN\b/, this.links.spare);
 
   /** The entries that an organiser can download. Their pseudonyms get names in the order of the log. */
   async readLog() {

@@ -12,6 +12,7 @@ import { verify } from '../../web/recount/verify.js';
 import { admin, call } from '../support/http.mjs';
 import { program, scratchFolder } from '../support/program.mjs';
 import { emptyServer, open, workshopAt } from '../transfer/workshops.mjs';
+import { addLink, api, using } from '../workspaces/programme.mjs';
 import { closedRounds, serve } from './client.mjs';
 import { assertFeatures, read } from './features.mjs';
 import { assertTiedDay } from './features_0_4.mjs';
@@ -65,6 +66,22 @@ for (const { version, expected } of releases)
         { status, verdicts } = await verify({ results: await download('results'), log: await download('log.jsonl') });
       assert.deepEqual([status, verdicts.flatMap(({ differences }) => differences)], ['right', []], workshop.code);
     }
+  });
+
+for (const { version, expected } of releases)
+  test(`the workshops of ${version} are in the default workspace, before and after the first access link`, async (t) => {
+    const data = join(unpacked(version), 'data'),
+      { ready, server } = await emptyServer(t, data),
+      before = await api(ready, 'workshops');
+    assert.deepEqual(before.workspaces, [{ id: 'default', name: '' }]);
+    assert.ok(before.workshops.length > 0 && before.workshops.every(({ workspace }) => workspace === 'default'));
+    const manager = await addLink(ready, 'manager', 'default');
+    await server.end();
+
+    const again = (await emptyServer(t, data)).ready;
+    assert.deepEqual((await api(using(again, manager), 'workshops')).workshops, before.workshops);
+    const checkpoint = await call({ ...again, ...expected.workshop }, 'checkpoint');
+    assert.equal(await checkpoint.text(), expected.checkpoint);
   });
 
 for (const { version, expected } of releases.filter((one) => one.expected.tied_day))

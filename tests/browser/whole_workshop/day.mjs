@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 
 import { BOUNCE_MS } from '../../../web/desk/state/keys.js';
 import { until } from '../../support/until.mjs';
+import { addWatchLink } from '../../workspaces/programme.mjs';
 import { entersMode, removesItem } from '../room/editor.mjs';
 import { savesDialog } from '../room/presenting.mjs';
 import { annulRunoff, answerTie, askQuickQuestion, earlyVoters, lookBack, reopenPriorities } from './detours.mjs';
@@ -209,6 +210,11 @@ async function runSurvey(workshop, key, mistakes) {
 export async function runDay(workshop, newContext) {
   const { screens, scenario } = workshop;
   workshop.stage = await screens.open('projector', await newContext());
+  // The others end with a workshop file, which has no watch links.
+  if (workshop.seed % 2 === 0) {
+    workshop.watch_token = (await addWatchLink(workshop.running.ready, workshop.running)).token;
+    await screens.open('watcher', await newContext());
+  }
   workshop.desk = await screens.open('console', await newContext());
   await joinWithPhone(workshop, await newContext({ touch: true }));
   await workshop.addParticipants(scenario.participants - 1);

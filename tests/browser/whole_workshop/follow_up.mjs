@@ -8,7 +8,7 @@ import { lanName } from '../../support/packages.mjs';
 import { commandOutput, runCommand } from '../../support/program.mjs';
 import { entersMode } from '../room/editor.mjs';
 import { Records } from '../room/people.mjs';
-import { savesDialog } from '../room/presenting.mjs';
+import { backToConsole, savesRow } from '../room/projects.mjs';
 import { bytes } from '../room/taken_home.mjs';
 import { keepsSettings } from './settings.mjs';
 import { checkStrategy } from './strategy_model.mjs';
@@ -24,7 +24,11 @@ async function recordProgress({ desk, screens, model }) {
   await desk.click('[data-project] [data-act="project-progress"] >> nth=0');
   await desk.click('[data-act="status-in-progress"]');
   await desk.page.raw.fill('[data-field="project-news"]', NEWS);
-  await savesDialog(desk, 'progress-save');
+  await desk.page.raw.fill('[data-field="project-spent"]', '١٢٥٠٠');
+  await screens.lookAt('projects page', desk.page, 'form');
+  await savesRow(desk);
+  await screens.lookAt('projects page', desk.page, 'saved');
+  await backToConsole(desk);
   model.written.add(NEWS);
   await screens.look('progress recorded', { projector: 1 });
 }

@@ -11,10 +11,11 @@ import { checkBeforeTheDay } from './before_the_day.mjs';
 import { keepsSettings, settingsOf } from './settings.mjs';
 import { nameOf } from './texts.mjs';
 
-// The dialogs say that a copy has a new code and no participants, and that a rehearsal is labelled and needs no cards.
-const NOT_IN_A_COPY = ['state.code', 'cards', 'roster'];
+// The dialogs say that a copy has a new code and new cards, and that a rehearsal is labelled and needs no cards.
+const NOT_IN_A_COPY = ['state.code', 'cards'];
 const NOT_IN_A_REHEARSAL = [
   ...NOT_IN_A_COPY,
+  'roster',
   ...['sample', 'rehearsal_of', 'settings.admission'].map((path) => `agenda.${path}`),
   ...['sample', 'rehearsal_of', 'rehearsal', 'admission'].map((path) => `state.${path}`),
 ];

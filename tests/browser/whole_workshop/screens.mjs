@@ -1,4 +1,4 @@
-// The projector, the console and a phone, which stay open all day, and the checks of what they show.
+// The projector, the console, a phone and sometimes a watch page, which stay open all day, and the checks of what they show.
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -36,6 +36,8 @@ const SCREENS = {
     changing: '[data-time]',
   },
 };
+
+SCREENS.watcher = { ...SCREENS.projector, route: 'watch' };
 
 /** A page may lag behind the server for this long before a difference counts as a fault. */
 const PATIENCE_MS = 20_000;
@@ -82,6 +84,7 @@ export class Screens {
 
   async #load({ name, route, ready, size }, page, lang, hash = '') {
     const url = new URL(this.workshop.running.address(route, { lang }) + hash);
+    if (name === 'watcher') url.pathname = `/watch/${this.workshop.watch_token}`;
     if (name === 'phone') for (const pair of new URLSearchParams(this.workshop.search)) url.searchParams.set(...pair);
     await page.viewport(...sizeOf(size));
     await page.open(url.href);
@@ -90,7 +93,11 @@ export class Screens {
 
   async #read({ name, changing }, page) {
     await page.eval(whenDrawn);
-    return page.eval(readPage, { address: this.workshop.scenario.address, is_fixed: name === 'projector', changing });
+    return page.eval(readPage, {
+      address: this.workshop.scenario.address,
+      is_fixed: ['projector', 'watcher'].includes(name),
+      changing,
+    });
   }
 
   /** Reports what `find` still finds after the pages have had time to catch up. */
@@ -163,7 +170,8 @@ export class Screens {
     await Promise.all(screens.map((each) => this.#checkLayout(each, each.page, moment, `${each.size} ${each.lang}`)));
     for (const screen of screens) {
       const isDrawn = (check, factor) =>
-        this.workshop.random.number(`${check} ${screen.name} at ${moment}`) < factor * (chances[screen.name] ?? 0);
+        this.workshop.random.number(`${check} ${screen.name} at ${moment}`) <
+        factor * (chances[screen.name === 'watcher' ? 'projector' : screen.name] ?? 0);
       if (isDrawn('fresh', 1)) await this.#compareWithFresh(screen, moment);
       if (isDrawn('views', 0.4)) await this.#checkOtherViews(screen, moment);
     }
