@@ -128,6 +128,14 @@ export function changesIn(state, { item, into }) {
   return changes?.source.id === item ? changes : null;
 }
 
+/** In any of their languages, because an idea need not be in the facilitator's. @param {T} a @param {T} b */
+function shareAWording(a, b) {
+  const [ours, theirs] = [a, b].map((text) =>
+    (typeof text === 'string' ? [text] : Object.values(text)).map(spellingOf),
+  );
+  return ours.some((one) => theirs.some((other) => isSameWording(one, other)));
+}
+
 /** @param {State} state @param {Carry} carry @param {Pick} pick @returns {{rows: Row[], places: number}} `places` only while it is to be asked who gets them */
 export function rowsOf(state, carry, pick) {
   const item = state.items[carry.item];
@@ -144,10 +152,7 @@ export function rowsOf(state, carry, pick) {
     outcomes.some(({ id, is }) => is === 'tied' && carry.marks[id]?.ticked !== undefined);
   const rows = outcomes.map((outcome, index) => {
     const mark = carry.marks[outcome.id] ?? {};
-    const same = there.filter(
-      ({ text, from }) =>
-        !from && isSameWording(spellingOf(pick(text).text), spellingOf(pick(outcome.option.text).text)),
-    );
+    const same = there.filter(({ text, from }) => !from && shareAWording(text, outcome.option.text));
     const own = came[index].length > 0 ? came[index] : same.slice(0, 1),
       [first] = own,
       locked = own.some(({ id }) => written.includes(id)),

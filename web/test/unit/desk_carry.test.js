@@ -113,6 +113,17 @@ test('carrying on again, after more was joined, brings the newer words and doubl
   );
 });
 
+test('an idea joins the option that has its wording in another language, and the next key adds the new ones', () => {
+  const options = [{ id: 'old', text: { ar: 'مختبر', en: 'A lab' } }],
+    state = stateOf(ideas({ lab: 5, solar: 3 }), { ...priorities, options }),
+    carry = begun(state);
+  assert.equal(carry.meant, true);
+  assert.deepEqual(
+    sent(state, carry).what.options.map(({ text }) => text),
+    [options[0].text, 'solar'],
+  );
+});
+
 test('what the facilitator reworded stays so, and an option that says the same already gets the source', () => {
   const state = stateOf(ideas({ lab: 2, export: 1 }), {
     ...priorities,
