@@ -68,6 +68,14 @@ inEachEngine('a programme office', (place) => {
     assert.ok(await manager.page.eval(() => document.documentElement.scrollWidth <= innerWidth));
 
     const director = await visit(await addLink(ready, 'viewer', 'all'), 'en');
+    await pressesOnRow(director, first.code, 'open-results');
+    const showsPlan = () => document.querySelector('iframe')?.contentDocument.body?.innerText.includes('Buy a tester');
+    await director.sees('the plan', showsPlan);
+    await director.click('[data-act="next-page"]');
+    await director.sees('its second page', () =>
+      document.querySelector('iframe').contentDocument.body.innerText.includes('Page 2'),
+    );
+    await director.page.press('Escape');
     await director.click('[data-act="view-projects"]');
     await seesElement(director, '[data-project]');
     assert.deepEqual(await textsOf(director, '[data-total] b'), ['4', '0', '2', '12,500 EUR', '0 USD']);
