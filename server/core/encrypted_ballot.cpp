@@ -1,6 +1,7 @@
 #include "server/core/encrypted_ballot.hpp"
 
 #include "server/core/input_limits.hpp"
+#include "server/core/json_member.hpp"
 
 #include <sawt/agenda.hpp>
 #include <sawt/canonical.hpp>
@@ -10,16 +11,6 @@
 #include <algorithm>
 
 namespace sawt::core {
-
-namespace {
-
-// "" if the object has no such string.
-std::string string_member(const nlohmann::json& object, const char* name) {
-    const auto found = object.find(name);
-    return found != object.end() && found->is_string() ? found->get<std::string>() : std::string{};
-}
-
-}  // namespace
 
 std::size_t padded_ballot_bytes(std::size_t ballot_bytes) {
     constexpr std::size_t envelope_bytes = 128;  // the names of the members, a pseudonym and a secret of 64 characters

@@ -1,21 +1,13 @@
 #include "server/core/workshop_metadata.hpp"
 
 #include "server/core/identity.hpp"
+#include "server/core/json_member.hpp"
 
 #include <sawt/canonical.hpp>
 
 #include <nlohmann/json.hpp>
 
 namespace sawt::core {
-
-namespace {
-
-std::string string_member(const nlohmann::json& object, const char* name) {
-    const auto found = object.find(name);
-    return found != object.end() && found->is_string() ? found->get<std::string>() : std::string{};
-}
-
-}  // namespace
 
 const watch_link* workshop_metadata::find_watch_link(std::string_view token) const {
     for (const watch_link& link : watch_links)
