@@ -27,6 +27,8 @@ test('only another device at the tested address passes the check', async (t) => 
     connection_check: true,
     desktop_app: false,
     online_access: true,
+    role: 'admin',
+    workspaces: [{ id: 'default', name: '' }],
   });
   assert.equal((await get(ready, '/api/connection')).status, 401);
 

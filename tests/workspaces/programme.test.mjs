@@ -69,14 +69,15 @@ test('neither copy keeps quick questions or working groups, and one for the same
   const ranks = {};
   for (const as of ['same-group', 'another-group']) {
     const copy = await create(ready, { copy: first.code, as }),
-      { items } = await readJson(copy, 'agenda.json');
+      agenda = await readJson(copy, 'agenda.json');
     assert.deepEqual(
-      items.map(({ id, carries, options }) => [id, carries ?? options.map(({ text }) => text)]),
+      agenda.items.map(({ id, carries, options }) => [id, carries ?? options.map(({ text }) => text)]),
       [
         ['priorities', Object.values(THEMES)],
         ['groups', 'priorities'],
       ],
     );
+    assert.equal((await call(copy, 'agenda.json', agenda)).status, 200); // as Keep my edits does after a rehearsal
     await holdClusterDay(copy);
     const projector = await Facilitator.open(copy, 'stage');
     ranks[as] = projector.welcome.workshop.items.find(({ id }) => id === 'priorities').previous?.ranks;
