@@ -26,6 +26,17 @@ async function assertAccessible({ page }) {
   assert.deepEqual(await violations(page), []);
 }
 
+async function assertFitsLargeText({ page }) {
+  const overflow = await page.eval(() => {
+    const root = document.documentElement;
+    root.style.setProperty('font-size', '200%', 'important');
+    const pixels = root.scrollWidth - innerWidth;
+    root.style.removeProperty('font-size');
+    return pixels;
+  });
+  assert.ok(overflow <= 0, `the page is ${overflow} px too wide`);
+}
+
 inEachEngine('a programme office', (place) => {
   test('gives out links, follows the projects, holds the day again and revokes a manager', async (t) => {
     const running = await server(t, null),
@@ -56,6 +67,7 @@ inEachEngine('a programme office', (place) => {
 
     const manager = await visit(link, 'ar', [360, 640]);
     assert.deepEqual(await textsOf(manager, '[data-code] h3'), ['Leather day']);
+    await assertFitsLargeText(manager);
     await pressesOnRow(manager, first.code, 'open-projects');
     await manager.click('[data-project="1-1"] [data-act="project-progress"]');
     await manager.page.type('[data-field="project-news"]', NEWS);
@@ -64,8 +76,8 @@ inEachEngine('a programme office', (place) => {
     await manager.click('[data-act="progress-save"]');
     await manager.sees('the amount is refused', () => document.querySelector('[data-form] .wrong')?.textContent);
     await manager.page.raw.fill('[data-field="project-spent"]', '١٢٬٥٠٠');
+    await assertFitsLargeText(manager);
     await savesRow(manager);
-    assert.ok(await manager.page.eval(() => document.documentElement.scrollWidth <= innerWidth));
 
     const director = await visit(await addLink(ready, 'viewer', 'all'), 'en');
     await pressesOnRow(director, first.code, 'open-results');
