@@ -17,12 +17,13 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
+import { CATALOGUE_FOLDER, catalogueFiles } from './build/catalogue_files.mjs';
 import { deskBundles, packagesOf } from './build/desk.mjs';
 import { assembly, depfile, table, writeIfChanged } from './build/embed.mjs';
 import { bundlePage, hashOf, withHashedNames } from './build/page.mjs';
 import { phoneFiles } from './build/phone.mjs';
 import { sources as wordSources } from './build/words.mjs';
-import { LANGS } from './words/books.js';
+import { CATALOGUES, LANGS } from './words/books.js';
 
 // Gzip, but looked for long: it is done once, and each phone in each hall waits for a twentieth less.
 const { gzipAsync } = createRequire(import.meta.url)('@gfx/zopfli');
@@ -55,13 +56,16 @@ async function packed(name, type, plain, more = {}) {
   };
 }
 
-/** The font's two parts, each under its plain name and under one that holds a piece of its hash, and its licence. */
+/** Zopfli would take too long for every language. Of these files, only the gzip is kept until one is asked for. */
+const rarelyUsed = (plain) => ({ gzip: gzipSync(plain, { level: 9 }), isRare: true });
+
+/** The font's parts, each under its plain name and under one that holds a piece of its hash, and its licence. */
 async function fontFiles() {
   const folder = dirname(createRequire(import.meta.url).resolve('@fontsource-variable/cairo/package.json'));
   const files = [];
   const hashedNames = new Map();
   const sources = [];
-  for (const part of ['arabic', 'latin']) {
+  for (const part of ['arabic', 'latin', 'latin-ext']) {
     const source = join(folder, 'files', `cairo-${part}-wght-normal.woff2`);
     const bytes = readFileSync(source);
     const mark = createHash('sha256').update(bytes).digest('hex').slice(0, markLength);
@@ -96,15 +100,16 @@ const rulesFile = () => packed('counting-rules.txt', 'text/plain; charset=utf-8'
 
 /** What the phone fetches later, each only under a name that holds a piece of its hash, and those names by language. */
 async function latePacked(late, hashedNames) {
-  const namesIn = new Map(LANGS.map((lang) => [lang, new Map(hashedNames)]));
+  const namesIn = new Map(CATALOGUES.map((lang) => [lang, new Map(hashedNames)]));
   const files = new Map();
   for (const { name, ending, lang, text } of late.texts) {
     const plain = withHashedNames(text, hashedNames);
     const mark = createHash('sha256').update(plain).digest('hex').slice(0, markLength);
     const packedName = `m/${name}-${mark}.${ending}`;
-    for (const one of lang ? [lang] : LANGS) namesIn.get(one).set(`/m/${name}.${ending}`, `/${packedName}`);
-    const type = ending === 'js' ? 'text/javascript; charset=utf-8' : 'application/json; charset=utf-8';
-    files.set(packedName, await packed(packedName, type, Buffer.from(plain), { immutable: true }));
+    namesIn.get(lang).set(`/m/${name}.${ending}`, `/${packedName}`);
+    if (files.has(packedName)) continue;
+    const more = { immutable: true, ...(!LANGS.includes(lang) && rarelyUsed(plain)) };
+    files.set(packedName, await packed(packedName, 'text/javascript; charset=utf-8', Buffer.from(plain), more));
   }
   return { files: [...files.values()], namesIn };
 }
@@ -157,7 +162,9 @@ if (!outDir || rest.length > 0 || outDir.startsWith('-')) {
 const out = resolve(outDir);
 const fonts = await fontFiles();
 const own = ['pack.mjs', 'package-lock.json', ...readdirSync(join(web, 'build')).map((name) => `build/${name}`)];
-const bundles = await deskBundles(web).catch((error) => fail(error.message));
+const catalogues = catalogueFiles();
+fonts.hashedNames.set(CATALOGUE_FOLDER, catalogues.folder);
+const bundles = await deskBundles(web, fonts.hashedNames).catch((error) => fail(error.message));
 const notices = await licences(bundles);
 const sources = [
   ...fonts.sources,
@@ -169,6 +176,8 @@ const sources = [
 ];
 const pages = [];
 const late = [];
+for (const { name, plain } of catalogues.files)
+  late.push(await packed(name, 'application/json; charset=utf-8', plain, { immutable: true, ...rarelyUsed(plain) }));
 const addPage = async (name, { html, scriptHash, styleHash }, more) =>
   pages.push(await packed(name, 'text/html; charset=utf-8', Buffer.from(html), { scriptHash, styleHash, ...more }));
 for (const name of pageNames) {
@@ -204,11 +213,14 @@ for (const name of pageNames) {
     const files = await phoneFiles(web);
     const { files: packedFiles, namesIn } = await latePacked(files, fonts.hashedNames);
     late.push(...packedFiles);
-    for (const lang of LANGS) await addPage(`phone-${lang}`, phonePage(files, lang, namesIn.get(lang)));
-    for (const [paper, code] of files.papers)
-      late.push(
-        await packed(paper, 'text/javascript', Buffer.from(code), { gzip: Buffer.alloc(0), scriptHash: hashOf(code) }),
-      );
+    for (const lang of CATALOGUES) {
+      const page = phonePage(files, lang, namesIn.get(lang));
+      await addPage(`phone-${lang}`, page, LANGS.includes(lang) ? {} : rarelyUsed(page.html));
+    }
+    for (const [paper, code] of files.papers) {
+      const stored = LANGS.some((lang) => paper.endsWith(`-${lang}`)) ? { gzip: Buffer.alloc(0) } : rarelyUsed(code);
+      late.push(await packed(paper, 'text/javascript', Buffer.from(code), { ...stored, scriptHash: hashOf(code) }));
+    }
     sources.push(...files.sources);
   } catch (error) {
     fail(error.message);

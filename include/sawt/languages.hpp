@@ -1,4 +1,4 @@
-// The languages that Sawt speaks: each has a book of words (web/words), from which what is said here of it is made.
+// The languages that have a message catalogue (web/words). A workshop can be in any other too; see locales.hpp.
 #pragma once
 
 #include <sawt/numbers.hpp>
@@ -11,7 +11,7 @@
 
 namespace sawt {
 
-// One of `languages()`, by its place there. `language{}` is the first, for readers of none of them.
+// One of `catalogues()`, by its place there. `language{}` is the first, for readers of none of them.
 enum class language : std::uint8_t {};
 
 struct language_facts {
@@ -20,9 +20,16 @@ struct language_facts {
     number_style numbers;
     bool takes_arabic_indic = false;  // where a workshop asks for these digits
     std::string_view plural_forms;    // read by `plural_of`
+    bool is_partial = false;          // it lacks a message of the phone or the projector
 };
 
+// Those whose catalogues are complete. The functions below that take or give codes know only these.
 std::span<const language_facts> languages();
+
+// `languages()`, followed by those that have messages only for participants and the projector.
+std::span<const language_facts> catalogues();
+bool is_complete(language one);
+
 const language_facts& facts_of(language one);
 std::vector<std::string_view> language_codes();
 

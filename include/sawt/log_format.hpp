@@ -10,7 +10,8 @@
 //   5  the entries `tiebreak`, `chart` and `reset`; `show` with the face `adopted` or the theme `contrast`; a quorum
 //      without `eligible` in an agenda with cards; `chart` in votes; `backdrop` in logos; `outdated` translations
 //   6  the entry `update`; `in_favour`, `priorities`, `runoff_of` and `based_on` in votes; `money` in budgets; `low`
-//      and `high` in rating scales; an amount as the `cost` of a project; `originals`; the workshop's `translations`
+//      and `high` in rating scales; an amount as the `cost` of a project; `originals`; the workshop's `translations`;
+//      languages other than ar, en, fr and es; `languages` in votes by the method `words`
 #pragma once
 
 #include <sawt/entry.hpp>

@@ -53,9 +53,12 @@ struct number_style {
     std::string_view point;
     std::string_view percent;  // after the number, with its space
     bool arabic_indic = false;
+    std::string_view percent_before{};
+    bool is_lakh = false;     // above a thousand, digits are grouped in twos: 15,00,000
+    std::string_view zero{};  // the first of the language's ten digits; empty for ASCII
 };
 
-// By the language's code (languages.hpp). Arabic-Indic digits belong to Arabic text: other languages keep ASCII digits.
+// By the language's tag (locales.hpp). `arabic_indic_digits` is for Arabic only: others have the digits of CLDR.
 number_style style_of(std::string_view language, bool arabic_indic_digits);
 
 std::string written(const decimal& number, const number_style& style);

@@ -223,11 +223,12 @@ void api::change_keys(const net::request& asked, room_host* host, const answer& 
 // The strategy for everybody, without a key: it was on the wall.
 void api::plan(const net::request& asked, room_host* host, const answer& done) {
     exporting::plan_version version{net::query_value(asked.query, "as") == "adopted", "?lang="};
-    version.other_url.append(facts_of(page_language(asked)).code).append(version.as_adopted ? "" : "&as=adopted");
+    const std::string language = reader_of(net::language_wish(asked), host->named().languages).tag;
+    version.other_url.append(language).append(version.as_adopted ? "" : "&as=adopted");
     if (const auto who = host->identities(); asked.is_remote || !who->keys().long_code.empty())
         version.other_url += "&long=" + online_code(who->keys());
-    host->query([asked, done, version](room_queries& room) {
-        auto page = room.plan_page(page_language(asked), version);
+    host->query([asked, done, version, language](room_queries& room) {
+        auto page = room.plan_page(language, version);
         if (!page) return done(error(404, "not-shown", asked));
         net::response r = text_response(std::move(page->html), 200, "text/html; charset=utf-8");
         r.headers.emplace_back("Cache-Control", "no-cache");

@@ -15,10 +15,10 @@ using nlohmann::json;
 
 // "?lang=ar", else what the browser likes best. A table goes to programs as often as to people, so only who names a
 // language gets another than the usual form.
-std::string_view download_language(const net::request& asked, download_format what) {
-    const auto named = find_language(net::query_value(asked.query, "lang").value_or(""));
-    if (!named && what == download_format::csv) return {};
-    return facts_of(named.value_or(language_of(asked))).code;
+std::string download_language(const net::request& asked, download_format what, const room_host& host) {
+    const auto named = canonical_tag(net::query_value(asked.query, "lang").value_or(""));
+    if (what == download_format::csv) return named.value_or("");
+    return reader_of(net::language_wish(asked), host.named().languages).tag;
 }
 
 }  // namespace
@@ -43,10 +43,9 @@ void api::download(const net::request& asked, room_host* host, const answer& don
         progress = [shown = exports_.add(host->code() + *id)](int percent) { *shown = percent; };
     }
     auto make = [this, asked, code = host->code(), signer = host->signer(), kind, as = *as, as_adopted, has_annex,
-                    delimiter, progress, done] {
-        auto made = make_download(rooms_.log(), code, kind.format,
-            {std::string(download_language(asked, kind.format)), &signer, {}, as, delimiter, progress, as_adopted,
-                has_annex});
+                    delimiter, progress, done, language = download_language(asked, kind.format, *host)] {
+        auto made = make_download(
+            rooms_.log(), code, kind.format, {language, &signer, {}, as, delimiter, progress, as_adopted, has_annex});
         if (!made) {
             spdlog::error("download of {}: {}", code, made.error().message());
             return done(error(500, "server-error", asked));

@@ -40,7 +40,9 @@ void api::serve_plain(const net::request& asked, const answer& done) {
     // The host keeps whoever waits for its answer, who therefore must not keep the host.
     const std::weak_ptr<room_host> weak = host;
     plain_form::way_to_room way;
-    way.title = host->named().title;
+    room_host::label label = host->named();
+    way.title = std::move(label.title);
+    way.languages = std::move(label.languages);
     way.hello = [weak, beside_room](core::posted_hello says, auto hear) {
         says.stays = true;
         if (const auto there = weak.lock()) there->poll(std::move(says), beside_room(std::move(hear)));
@@ -54,7 +56,7 @@ void api::serve_plain(const net::request& asked, const answer& done) {
     way.ask = visit;
     way.note_fault = [code](
                          std::string_view what) { spdlog::error("no-JavaScript page of workshop {}: {}", code, what); };
-    plain_form::run_errand(with_fallback_language(asked, *host), to_hex(random_16()), std::move(way), done);
+    plain_form::run_errand(asked, to_hex(random_16()), std::move(way), done);
 }
 
 }  // namespace sawt::hall

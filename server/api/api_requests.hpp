@@ -11,7 +11,7 @@
 
 namespace sawt::hall {
 
-inline language language_of(const net::request& asked) { return wanted_language(asked.accept_language); }
+inline language language_of(const net::request& asked) { return nearest_catalogue(asked.accept_language); }
 
 inline net::response json_response(std::string body, unsigned status = 200) {
     net::response r;
@@ -78,17 +78,5 @@ inline std::optional<entry_number> number_in(std::string_view query, std::string
 }
 
 inline bool reads(const net::request& asked) { return asked.method == "GET" || asked.method == "HEAD"; }
-
-// The request as if the browser also accepted the workshop's first language, less than any that it names: the lowest
-// weight that HTTP allows is 0.001.
-inline net::request with_fallback_language(net::request asked, const room_host& host) {
-    asked.accept_language.append(",").append(host.named().first_language).append(";q=0.0001");
-    return asked;
-}
-
-// Of a page: "?lang=ar", else what the browser likes best.
-inline language page_language(const net::request& asked) {
-    return find_language(net::query_value(asked.query, "lang").value_or("")).value_or(language_of(asked));
-}
 
 }  // namespace sawt::hall

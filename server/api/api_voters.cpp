@@ -22,8 +22,8 @@ bool api::serve_first_page(const net::request& asked, const answer& done) {
     const auto host = rooms_.find(code);
     if (!may_ask(asked, code, host != nullptr) || host == nullptr) return false;
     if (host->has_stopped() || lacks_long_code(asked, *host)) return false;
-    host->query([asked = with_fallback_language(asked, *host), done](room_queries& room) {
-        done(net::answer_made_page(room.first_page(page_language(asked), asked.is_remote), asked));
+    host->query([asked, done](room_queries& room) {
+        done(net::answer_made_page(room.first_page(net::language_wish(asked), asked.is_remote), asked));
     });
     return true;
 }

@@ -1,6 +1,6 @@
 #include "server/cli/arguments.hpp"
 
-#include <sawt/languages.hpp>
+#include <sawt/locales.hpp>
 
 #include <memory>
 
@@ -28,7 +28,9 @@ void add_export_command(CLI::App& app, int& status) {
         ->capture_default_str();
     exporting->add_flag("--no-annex", exported.omits_annex, "For report: leave out the annex for auditors");
     exporting->add_option("--lang", exported.language, "Language of the export (default: the workshop's first)")
-        ->check(CLI::IsMember(sawt::language_codes()));
+        ->check([](const std::string& tag) -> std::string {
+            return sawt::canonical_tag(tag) ? "" : tag + " is not a language tag, such as ar, tr or pt-BR";
+        });
     exporting->add_option(
         "--passphrase-file", exported.passphrase_file, "For workshop: encrypt it with the first line of this file");
     add_log_options(*exporting, exported);

@@ -92,7 +92,7 @@ void print_round(std::ostream& to, const workshop& state, const item_state& it, 
     const bool closed = round.status == item_status::closed;
     const verdict decided = verdict_on(it.plan, round, counted);
     if (closed) {
-        const exporting::voice in(first_language(state), false);
+        const exporting::voice in(first_language(state), state.plan().languages, false);
         if (const std::string says = exporting::verdict_text(in, it.plan, result, decided); !says.empty())
             to << "    " << one_line(says) << "\n";
     }

@@ -4,6 +4,7 @@
 #include "server/disclosure/rules.hpp"
 #include "server/record/state/command_table.hpp"
 #include "server/record/state/default_eligible.hpp"
+#include "server/record/state/word_languages.hpp"
 
 #include <sawt/agenda_json.hpp>
 #include <sawt/ballot_limits.hpp>
@@ -55,6 +56,7 @@ std::string with_ids(const workshop& state, const std::string& body, const std::
     }
     if (auto options = what->find("options"); options != what->end() && options->is_array()) number(*options);
     if (state.has_cards()) default_eligible_to_cards(*what);
+    default_word_languages(*what, state.plan().languages);
     return canonical(*what).value_or(body);
 }
 

@@ -156,7 +156,7 @@ std::string newest_ballot(const visible_voter& of, const std::string& item, cons
 }
 
 std::string common_welcome(
-    const visible_workshop& of, const result_finder& results, std::optional<language> in, welcome_scope scope) {
+    const visible_workshop& of, const result_finder& results, std::span<const std::string> in, welcome_scope scope) {
     const item_scope items = scope == welcome_scope::with_past_items ? item_scope::all : item_scope::current;
     std::string common = "{";
     add_json(common, "workshop", in_language(workshop_view(of, items), in).dump());

@@ -52,8 +52,8 @@ enum class welcome_scope : std::uint8_t {
 
 // What all of a role are welcomed with alike: the workshop and its tallies, as one object. It is the larger part by
 // far, and stays as it is while nothing moves. Its last member is `tallies`, to which welcome_frame may add.
-std::string common_welcome(const visible_workshop& of, const result_finder& results, std::optional<language> in = {},
-    welcome_scope scope = welcome_scope::current);
+std::string common_welcome(const visible_workshop& of, const result_finder& results,
+    std::span<const std::string> in = {}, welcome_scope scope = welcome_scope::current);
 std::string welcome_frame(
     const visible_workshop& of, const guest& who, const presence& here, std::int64_t now_ms, std::string_view common);
 std::string change_frame(const visible_workshop& of, const applied& did, std::int64_t now_ms, std::int64_t shown_ms = 0,

@@ -114,6 +114,12 @@ std::optional<bool> maybe_flag(const json& from, const char* name) {
     return found->get<bool>();
 }
 
+void take_language(hello& h, std::string_view wish) {
+    constexpr std::size_t wish_bytes_max = 200;
+    h.lang_tag = wish.substr(0, wish_bytes_max);
+    h.lang = nearest_catalogue(h.lang_tag);
+}
+
 hello read_hello(const json& from) {
     hello h;
     const std::string name = text_of(from, "role");
@@ -129,7 +135,7 @@ hello read_hello(const json& from) {
     h.wants_questions = maybe_flag(from, "questions").value_or(false);
     h.name = maybe_name(from);
     if (from.contains("table") && !from["table"].is_null()) h.table = id_of(from, "table");
-    if (const auto lang = maybe_text(from, "lang")) h.lang = wanted_language(*lang);
+    if (const auto lang = maybe_text(from, "lang")) take_language(h, *lang);
     if (from.contains("also")) h.wants.also = items_of(from, "also");
     if (from.contains("since")) h.wants.since = whole_of(from, "since");
     h.wants.history = maybe_flag(from, "history").value_or(false);
@@ -312,7 +318,7 @@ std::optional<hello> read_plain_hello(plain_json from) {
     h.sealed = sealed.value_or("");
     h.card = card.value_or("");
     if (group) h.group.emplace(*group);
-    if (lang) h.lang = wanted_language(*lang);
+    if (lang) take_language(h, *lang);
     return h;
 }
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <sawt/entry.hpp>
-#include <sawt/languages.hpp>
+#include <sawt/locales.hpp>
 
 #include <optional>
 #include <string>
@@ -53,6 +53,7 @@ struct hello {
     std::string card{};                    // the digits of a voting card to claim
     bool is_remote = false;                // came through the port for online access
     std::optional<std::string> watches{};  // came by a watch link: the vote that it is fixed to, or ""
+    std::string lang_tag{};                // `lang` as it was sent, for choosing among the workshop's languages
 };
 
 struct cast {

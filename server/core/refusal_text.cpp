@@ -2,13 +2,22 @@
 
 namespace sawt::core {
 
+namespace {
+
+std::string_view text_or_english(std::string_view key, language in) {
+    const std::string_view text = find_text(key, in);
+    return text.empty() ? find_text(key, wanted_language("en")) : text;
+}
+
+}  // namespace
+
 std::string text_for_reason(std::string_view reason, language in) {
-    const std::string_view text = find_text(reason, in);
+    const std::string_view text = text_or_english(reason, in);
     return std::string(text.empty() ? reason : text);
 }
 
 std::string text_for(const refusal& why, language in) {
-    const std::string_view special = why.detail.empty() ? std::string_view{} : find_text(why.detail, in);
+    const std::string_view special = why.detail.empty() ? std::string_view{} : text_or_english(why.detail, in);
     std::string text = special.empty() ? text_for_reason(to_text(why.why), in) : std::string(special);
     if (!why.problem.empty()) text.append(" (").append(why.problem).append(")");
     return text;

@@ -122,16 +122,17 @@ json ballots_of(const std::vector<std::string_view>& methods) {
     return forms;
 }
 
-void keep_one(json& text, language in) {
-    if (!text.is_object()) return;
-    auto found = text.find(facts_of(in).code);
-    for (const language_facts& other : languages())
-        if (found == text.end()) found = text.find(other.code);
-    if (found != text.end()) text = json::object({{found.key(), *found}});
+void keep_one(json& text, std::span<const std::string> in) {
+    if (!text.is_object() || text.empty()) return;
+    auto found = text.end();
+    for (const std::string& key : in)
+        if (found == text.end()) found = text.find(key);
+    if (found == text.end()) found = text.begin();
+    text = json::object({{found.key(), *found}});
 }
 
 // By the names of members, since elsewhere "ar" may be the id of an option.
-void keep_one_in_all(json& view, language in) {
+void keep_one_in_all(json& view, std::span<const std::string> in) {
     if (view.is_array()) {
         for (json& one : view) keep_one_in_all(one, in);
         return;
@@ -146,8 +147,8 @@ void keep_one_in_all(json& view, language in) {
 
 }  // namespace
 
-json in_language(json view, std::optional<language> in) {
-    if (in) keep_one_in_all(view, *in);
+json in_language(json view, std::span<const std::string> in) {
+    if (!in.empty()) keep_one_in_all(view, in);
     return view;
 }
 
@@ -254,6 +255,7 @@ json head_view(const visible_workshop& of) {
         {"group_limit", head.rules.group_limit}, {"ballots", ballots_of(head.methods)}, {"methods", head.methods},
         {"digits", head.rules.digits}};
     if (of.reader() == disclosure::audience::watcher) view.erase("code");  // it would let them vote
+    if (json locales = locales_json(head.languages); !locales.empty()) view["locales"] = std::move(locales);
     if (head.is_rehearsal) view["rehearsal"] = true;
     if (!head.rehearsal_of.empty()) view["rehearsal_of"] = head.rehearsal_of;
     if (!head.look.empty()) view["branding"] = to_json(head.look);

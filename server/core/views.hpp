@@ -29,8 +29,9 @@ nlohmann::json workshop_view(const visible_workshop& of, item_scope scope = item
 nlohmann::json item_view(const visible_item& it);
 nlohmann::json stage_view_of(const visible_workshop& of);
 
-// The view of a workshop or of an item with each text in this language alone, or in the first one that it has.
-nlohmann::json in_language(nlohmann::json view, std::optional<language> in);
+// The view of a workshop or of an item with each text in only the first of these languages that it has, or else in any
+// one. Unchanged if `in` is empty.
+nlohmann::json in_language(nlohmann::json view, std::span<const std::string> in);
 
 // An object's text with more members, each of them JSON text already; those that are empty are left out.
 std::string with_members(

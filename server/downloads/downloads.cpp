@@ -99,7 +99,7 @@ boost::system::error_code write_csv(const entry_pass& entries, char separator, p
 // The font that the pages have, so that the report looks the same years later and without this server.
 std::string font_faces() {
     std::string rules;
-    for (const char* name : {"fonts/cairo-latin.woff2", "fonts/cairo-arabic.woff2"})
+    for (const char* name : {"fonts/cairo-latin-ext.woff2", "fonts/cairo-latin.woff2", "fonts/cairo-arabic.woff2"})
         if (const net::page* font = net::find_page(name)) {
             const auto* bytes = reinterpret_cast<const std::uint8_t*>(font->plain.data());
             rules += "@font-face{font-family:cairo;font-weight:200 1000;src:url(data:font/woff2;base64," +
@@ -123,8 +123,8 @@ std::string report_html(const exporting::minutes& told, std::string_view languag
 
 // The public plan page as a file.
 std::string plan_html(const exporting::minutes& told, std::string_view language) {
-    const exporting::voice in(
-        language, told.plan.rules.digits == "arab", &platform::local_offset, &told.plan.translations);
+    const exporting::voice in(language, told.plan.languages, told.plan.rules.digits == "arab", &platform::local_offset,
+        &told.plan.translations);
     exporting::strategy plan = exporting::strategy_of(in, told.strategy, false);
     plan.logos = exporting::logos_of(in, told.plan.look, told.images);
     return exporting::strategy_file(in, plan, font_faces()).html;
@@ -133,8 +133,8 @@ std::string plan_html(const exporting::minutes& told, std::string_view language)
 // The strategy as a Word file, or the results as a PowerPoint file.
 boost::system::result<platform::file> make_document(
     const exporting::minutes& told, download_format format, std::string_view language) {
-    const exporting::voice in(exporting::report_language(told.plan, language), told.plan.rules.digits == "arab",
-        &platform::local_offset, &told.plan.translations);
+    const exporting::voice in(exporting::report_language(told.plan, language), told.plan.languages,
+        told.plan.rules.digits == "arab", &platform::local_offset, &told.plan.translations);
     auto archive = zip_archive::make(told.until);
     if (!archive) return archive.error();
     const exporting::ooxml::package package = format == download_format::slides

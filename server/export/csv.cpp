@@ -2,7 +2,7 @@
 
 #include "server/export/html.hpp"
 
-#include <sawt/languages.hpp>
+#include <sawt/locales.hpp>
 
 #include <algorithm>
 #include <array>
@@ -28,10 +28,7 @@ bool is_plain_cell(std::string_view text) {
 
 }  // namespace
 
-char csv_separator(std::string_view language) {
-    const auto known = find_language(language);
-    return known && facts_of(*known).numbers.point == "," ? ';' : ',';
-}
+char csv_separator(std::string_view language) { return locale_of(language).numbers.point == "," ? ';' : ','; }
 
 std::optional<char> csv_delimiter_named(std::string_view name) {
     if (name == "comma" || name == ",") return ',';

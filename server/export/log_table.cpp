@@ -48,7 +48,7 @@ log_table::log_table(const chronicle& of, const minutes& told) : of_(of) {
     const workshop& state = of.state();
     const std::vector<std::string> groups = state.group_ids();
     if (!state.plan().languages.empty()) language_ = state.plan().languages.front();
-    const voice in(language_, false);
+    const voice in(language_, state.plan().languages, false);
     for (const decision& one : told.decisions)
         if (one.closed) verdicts_[one.closed->entry] = verdict_text(in, one);
     for (const step& one : of.steps())
@@ -87,7 +87,9 @@ void log_table::read_ballot(const ballot_cast& cast, log_row& into) const {
     into.group = cast.group;
     into.channel = cast.channel;
     named_voter voter = of_.voter_of(into.entry);
-    into.name = voter.card == 0 ? std::move(voter.name) : voter_label(voice(language_, false), voter.name, voter.card);
+    into.name = voter.card == 0
+        ? std::move(voter.name)
+        : voter_label(voice(language_, of_.state().plan().languages, false), voter.name, voter.card);
     if (!into.state.empty()) return;
     const item_state& it = *of_.state().find(cast.item);
     const auto kept = it.round(cast.round)->ballots.find(cast.voter);

@@ -20,7 +20,7 @@ std::string read_me(const minutes& of, const time_zone& zone, bool proven, bool 
     const agenda& plan = of.plan;
     std::string all;
     for (const std::string& language : plan.languages) {
-        const voice in(language, false, zone);
+        const voice in(language, plan.languages, false, zone);
         const auto file = [&](std::string_view name, word is) {
             all += "- " + std::string(name) + "\n  " + rule(in(is));
         };

@@ -121,7 +121,7 @@ std::vector<sheet_cell> cells_of(const chart_model& model, const chart_row& row)
 // Points at one place share the label of the first of them.
 void mark_points(const voice& in, const decision& of, std::span<const chart_row> rows, result_chart& chart) {
     const bool has_names = rows.size() <= named_points_max && std::ranges::all_of(rows, [&](const chart_row& row) {
-        return length_of(label_of(in, of, row.id)) <= point_name_length_max;
+        return width_of(label_of(in, of, row.id)) <= point_name_length_max;
     });
     for (const chart_row& row : rows) {
         std::string& mark = chart.categories[std::ranges::find(rows, row.parts, &chart_row::parts) - rows.begin()].mark;
@@ -153,7 +153,7 @@ bool has_final_result(const decision& of) {
 std::size_t longest_chart_label(const voice& in, const decision& of) {
     std::size_t longest = 0;
     for (const chart_row& row : of.chart.rows)
-        longest = std::max(longest, length_of(without_isolates(row_label(in, of, row))));
+        longest = std::max(longest, width_of(without_isolates(row_label(in, of, row))));
     return longest;
 }
 

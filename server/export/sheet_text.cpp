@@ -163,7 +163,8 @@ std::string translations_text(const voice& in, const translation_changes& what) 
     std::string languages;
     for (const std::string& code : what.languages) {
         const auto name = find_word("language_" + code);
-        languages.append(languages.empty() ? "" : in(words::and_)).append(name ? in(*name) : code);
+        languages.append(languages.empty() ? "" : in(words::and_))
+            .append(name ? std::string(in(*name)) : isolated(locale_of(code).name));
     }
     std::string text = in(words::translated, rational(what.texts), languages);
     for (const auto& [before, after] : what.corrected)

@@ -241,10 +241,10 @@ strategy_plan translated(const voice& in, strategy_plan plan) {
 
 std::string due_text(const voice& in, std::string_view by) {
     if (by.size() < 7) return {};
-    const auto month = static_cast<std::size_t>((by[5] - '0') * 10 + by[6] - '1');
-    std::string text(dates_of(*find_language(in.language())).months.at(month));
-    if (by.size() == 10) text = in.digits(std::to_string((by[8] - '0') * 10 + by[9] - '0')) + " " + text;
-    return text + " " + in.digits(by.substr(0, 4));
+    const bool has_day = by.size() == 10;
+    const std::chrono::sys_seconds at(
+        std::chrono::seconds(from_iso(std::string(by) + (has_day ? "" : "-01") + "T00:00:00Z")));
+    return in.date(std::chrono::floor<std::chrono::days>(at), has_day ? date_length::day : date_length::month);
 }
 
 std::string cost_text(const voice& in, const cost_band& cost, const std::string& money) {

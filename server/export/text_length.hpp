@@ -11,6 +11,12 @@ inline bool starts_character(char byte) { return (static_cast<unsigned char>(byt
 
 inline std::size_t length_of(std::string_view text) { return std::ranges::count_if(text, starts_character); }
 
+// In Latin letters: a Chinese, Japanese or Korean character is as wide as two. Their UTF-8 begins with these bytes.
+inline std::size_t width_of(std::string_view text) {
+    const auto is_wide = [](unsigned char byte) { return byte >= 0xE3 && byte <= 0xED; };
+    return length_of(text) + static_cast<std::size_t>(std::ranges::count_if(text, is_wide));
+}
+
 // A longer text is cut, and ends in an ellipsis.
 inline std::string shortened(std::string text, std::size_t length_max) {
     if (length_of(text) <= length_max) return text;

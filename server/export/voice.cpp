@@ -1,5 +1,6 @@
 #include "server/export/voice.hpp"
 
+#include "server/export/html.hpp"
 #include "server/export/words.hpp"
 #include "server/record/state/command_table.hpp"
 
@@ -26,18 +27,26 @@ template <class InHole> std::string filled(std::string_view words, InHole in_hol
 
 }  // namespace
 
-voice::voice(std::string_view code, bool arabic_indic_digits, time_zone zone, const text_translations* translations)
+voice::voice(std::string_view code, std::span<const std::string> workshop_languages, bool arabic_indic_digits,
+    time_zone zone, const text_translations* translations)
     : code_(code),
-      in_(find_language(code).value_or(sawt::language{})),
+      is_right_to_left_(locale_of(code).is_right_to_left),
       style_(style_of(code, arabic_indic_digits)),
       zone_(std::move(zone)),
-      translations_(translations) {}
+      translations_(translations) {
+    reader_language reader = reader_of(code, workshop_languages);
+    text_keys_ = std::move(reader.texts);
+    in_ = reader.messages.back();
+}
 
 std::string voice::text(const local_text& written) const {
     for (const auto& [language, wording] : written.by_language)
         if (language == code_) return wording;
     for (const auto& [language, wording] : written.by_language)
         if (std::string found = translation(wording); found != wording) return found;
+    for (const std::string& key : text_keys_)
+        for (const auto& [language, wording] : written.by_language)
+            if (language == key) return wording;
     return std::string(written.in(code_));
 }
 
@@ -68,7 +77,9 @@ std::string voice::sheet(std::string_view key, const filling& with, const ration
 }
 
 std::string voice::number(const rational& value) const { return written(to_decimal(value), style_); }
-std::string voice::percent(const decimal& share) const { return written(share, style_).append(style_.percent); }
+std::string voice::percent(const decimal& share) const {
+    return std::string(style_.percent_before).append(written(share, style_)).append(style_.percent);
+}
 
 std::string voice::time(utc_seconds at) const {
     if (at <= 0) return "–";
@@ -85,14 +96,13 @@ std::string voice::zone(utc_seconds at) const {
 
 std::string voice::date(utc_seconds at) const {
     using namespace std::chrono;
-    const auto day = floor<days>(sys_seconds(seconds(local(at))));
-    const year_month_day written(day);
-    const date_words& words = dates_of(in_);
-    return digits(filled(words.order, [&](std::string_view hole) {
-        if (hole == "weekday") return std::string(words.weekdays[weekday(day).c_encoding()]);
-        if (hole == "month") return std::string(words.months[unsigned(written.month()) - 1]);
-        return std::to_string(hole == "year" ? int(written.year()) : int(unsigned(written.day())));
-    }));
+    return date(floor<days>(sys_seconds(seconds(local(at)))), date_length::with_weekday);
+}
+
+std::string voice::date(std::chrono::year_month_day day, date_length length) const {
+    const std::string text =
+        digits(date_text(has_dates(code_) ? std::string_view(code_) : facts_of(in_).code, day, length));
+    return has_wording_in_other_direction() ? isolated(text) : text;
 }
 
 std::string voice::clock(utc_seconds at) const { return digits(to_iso(local(at)).substr(11, 5)) + " " + zone(at); }

@@ -2,11 +2,12 @@
 // wrote. Pure.
 #pragma once
 
-#include <sawt/languages.hpp>
+#include "server/export/dates.hpp"
+
+#include <sawt/locales.hpp>
 #include <sawt/text.hpp>
 #include <sawt/workshop.hpp>
 
-#include <array>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -32,26 +33,23 @@ std::optional<word> find_word(std::string_view name);
 // What a sheet says (sawt/sheet.hpp), by its key. Its holes have names.
 std::string_view sheet_text(std::string_view key, plural form, language in);
 
-// How a day is written: "{weekday} {day} {month} {year}".
-struct date_words {
-    std::array<std::string_view, 7> weekdays;  // from Sunday
-    std::array<std::string_view, 12> months;
-    std::string_view order;
-};
-const date_words& dates_of(language in);
-
 // Where the workshop was held: seconds to add to UTC at that moment. Null: times are told in UTC.
 using time_zone = std::function<std::int64_t(utc_seconds)>;
 
 class voice {
 public:
-    // A language that has no words here speaks the first one, and shows the texts of the workshop in its own.
-    // `translations` must outlive it.
-    voice(std::string_view code, bool arabic_indic_digits, time_zone zone = nullptr,
-        const text_translations* translations = nullptr);
+    // The workshop's texts, numbers, dates and the layout follow `code`. The document's own wording is that of the
+    // nearest complete catalogue; see `reader_of`. `translations` must outlive it.
+    voice(std::string_view code, std::span<const std::string> workshop_languages, bool arabic_indic_digits,
+        time_zone zone = nullptr, const text_translations* translations = nullptr);
 
     std::string_view language() const { return code_; }
-    bool is_right_to_left() const { return facts_of(in_).is_right_to_left; }
+    bool is_right_to_left() const { return is_right_to_left_; }
+    bool is_wording_right_to_left() const { return facts_of(in_).is_right_to_left; }
+    bool has_wording_in_other_direction() const { return is_right_to_left() != is_wording_right_to_left(); }
+
+    // Its own, then those that stand in for it.
+    const std::vector<std::string>& languages() const { return text_keys_; }
 
     std::string_view operator()(word what) const { return text_of(what, in_); }
 
@@ -76,8 +74,9 @@ public:
     std::string percent(const decimal& share) const;
     std::string digits(std::string_view plain) const { return in_digits(plain, style_); }
 
-    std::string time(utc_seconds at) const;                           // "2026-11-24 10:00 UTC+2"
-    std::string date(utc_seconds at) const;                           // "Tuesday, 24 November 2026"
+    std::string time(utc_seconds at) const;  // "2026-11-24 10:00 UTC+2"
+    std::string date(utc_seconds at) const;  // "Tuesday, 24 November 2026"
+    std::string date(std::chrono::year_month_day day, date_length length) const;
     std::string clock(utc_seconds at) const;                          // "10:00 UTC+2"
     std::string zone(utc_seconds at) const;                           // "UTC+2"
     std::string clock_range(utc_seconds from, utc_seconds to) const;  // "10:00–12:30 UTC+2"
@@ -87,7 +86,9 @@ public:
 
 private:
     std::string code_;
-    sawt::language in_;
+    std::vector<std::string> text_keys_;
+    sawt::language in_{};
+    bool is_right_to_left_;
     number_style style_;
     time_zone zone_;
     const text_translations* translations_;

@@ -30,10 +30,11 @@ std::optional<core::visible_item> first_vote(const core::visible_workshop& of) {
 
 // Without what ballots change, so that whoever comes back during the vote has this page already; and without the
 // countdown, which needs the server's clock.
-json first_state(const core::visible_workshop& of, language in) {
+json first_state(const core::visible_workshop& of, const reader_language& in) {
     json view = core::head_view(of);
-    view.erase("methods");   // the page does not use them
-    view.erase("branding");  // hashes do not compress, so pictures come with the welcome
+    if (!find_language(in.tag)) view["lang"] = in.tag;  // the page's messages may be in another
+    view.erase("methods");                              // the page does not use them
+    view.erase("branding");                             // hashes do not compress, so pictures come with the welcome
     view["items"] = json::array();
     if (const auto vote = first_vote(of)) {
         view["items"].push_back(core::item_view(*vote));
@@ -42,7 +43,7 @@ json first_state(const core::visible_workshop& of, language in) {
             if (option.contains("image")) option["image"] = json::object();
     }
     if (of.heading().is_locked) view["locked"] = true;
-    return core::in_language(std::move(view), in);
+    return core::in_language(std::move(view), in.texts);
 }
 
 // The part of the page that has the vote's ballot form. Some forms come in variants, which together would not fit the
@@ -85,11 +86,12 @@ std::string gzipped(std::string_view text, std::size_t first) {
 
 }  // namespace
 
-net::page first_pages::page(
-    const core::visible_workshop& of, entry_number last_act, const std::string& long_code, language in) {
-    const std::string lang(facts_of(in).code);
+net::page first_pages::page(const core::visible_workshop& of, entry_number last_act, const std::string& long_code,
+    std::string_view language_wish) {
+    const reader_language in = reader_of(language_wish, of.heading().languages);
+    const std::string lang(facts_of(in.messages.front()).code);
     const net::page& bare = *net::find_page("phone-" + lang);
-    kept& last = by_language_[in];
+    kept& last = by_language_[in.tag];
     if (std::exchange(last.act, last_act) != last_act) {
         const json state = first_state(of, in);
         std::string inside = boost::replace_all_copy(state.dump(), "<", "\\u003c");  // no text ends the element

@@ -15,14 +15,15 @@ namespace sawt::hall {
 class first_pages {
 public:
     // Good until the next call. A hall opens it at the same moment, so it is made anew only after an act.
-    net::page page(const core::visible_workshop& of, entry_number last_act, const std::string& long_code, language in);
+    net::page page(const core::visible_workshop& of, entry_number last_act, const std::string& long_code,
+        std::string_view language_wish);
 
 private:
     struct kept {
         std::optional<entry_number> act;
         std::string plain, gzip, etag, scripts;
     };
-    std::map<language, kept> by_language_;
+    std::map<std::string, kept> by_language_;
 };
 
 }  // namespace sawt::hall

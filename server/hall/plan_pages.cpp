@@ -11,22 +11,24 @@ namespace sawt::hall {
 namespace {
 
 constexpr std::string_view plan_fonts =
+    "@font-face{font-family:cairo;font-weight:200 1000;src:url(/fonts/cairo-latin-ext.woff2) format(\"woff2\");"
+    "unicode-range:U+100-24F}"
     "@font-face{font-family:cairo;font-weight:200 1000;src:url(/fonts/cairo-latin.woff2) format(\"woff2\")}"
     "@font-face{font-family:cairo;font-weight:200 1000;src:url(/fonts/cairo-arabic.woff2) format(\"woff2\")}";
 
 }  // namespace
 
 std::optional<exporting::report> plan_pages::page(
-    const disclosure::visible_workshop& of, language in, const exporting::plan_version& version) {
+    const disclosure::visible_workshop& of, const std::string& in, const exporting::plan_version& version) {
     const auto published = of.published_plan();
     if (!published) return std::nullopt;
     const disclosure::workshop_heading head = of.heading();
     const std::string first_language = head.languages.empty() ? "" : head.languages.front();
-    std::string language(facts_of(in).code);
+    std::string language = in;
     if (!head.languages.empty() && std::ranges::count(head.languages, language) == 0) language = first_language;
     kept& last = pages_[language + version.other_url];
     const exporting::voice says(
-        language, head.rules.digits == "arab", &platform::local_offset, published->translations);
+        language, head.languages, head.rules.digits == "arab", &platform::local_offset, published->translations);
     // The system's calendar, as in downloads.
     const auto now =
         std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now().time_since_epoch()).count();

@@ -17,7 +17,7 @@ class plan_pages {
 public:
     // Nothing until the plan has been on the projector.
     std::optional<exporting::report> page(
-        const disclosure::visible_workshop& of, language in, const exporting::plan_version& version);
+        const disclosure::visible_workshop& of, const std::string& in, const exporting::plan_version& version);
 
 private:
     struct kept {

@@ -15,12 +15,6 @@
 
 namespace sawt::hall {
 
-namespace {
-std::string_view first_language_of(const agenda& plan) {
-    return plan.languages.empty() ? std::string_view{} : plan.languages.front();
-}
-}  // namespace
-
 namespace asio = boost::asio;
 
 namespace {
@@ -269,7 +263,7 @@ void room_host::take_metadata(core::workshop_metadata stored) {
 void room_host::note_label() {
     const workshop& state = room_.state();
     if (label_.title == plan().title && label_.sample == plan().sample && label_.archived == state.is_archived() &&
-        label_.activity == activity_of(state) && label_.first_language == first_language_of(state.plan()))
+        label_.activity == activity_of(state) && label_.languages == plan().languages)
         return;
     const std::scoped_lock lock(label_lock_);
     label_ = label_of(state);
@@ -278,7 +272,7 @@ void room_host::note_label() {
 room_host::label room_host::label_of(const workshop& state) {
     const agenda& plan = state.plan();
     return {plan.title, plan.sample, state.is_archived(), plan.rehearsal_of, state.created_at(), activity_of(state),
-        std::string(first_language_of(plan))};
+        plan.languages};
 }
 
 void room_host::welcome(room::member_id to, core::role as, std::string text) {

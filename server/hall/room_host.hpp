@@ -68,7 +68,7 @@ public:
         std::string rehearsal_of{};
         utc_seconds created_at = 0;
         workshop_activity activity{};
-        std::string first_language{};
+        std::vector<std::string> languages{};
         friend bool operator==(const label&, const label&) = default;
     };
     static label label_of(const workshop& state);

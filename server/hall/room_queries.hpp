@@ -38,15 +38,15 @@ public:
     }
 
     // The phone's page with what is open now.
-    net::page first_page(language in, bool is_remote) {
+    net::page first_page(std::string_view language_wish, bool is_remote) {
         const core::workshop_keys& keys = room_.identities().keys();
         return (is_remote ? remote_pages_ : pages_)
             .page(visible_to(disclosure::audience::everyone), room_.last_act(),
-                is_remote ? online_code(keys) : keys.long_code, in);
+                is_remote ? online_code(keys) : keys.long_code, language_wish);
     }
 
     // The strategy as a page for everybody; nothing before it was on the wall.
-    std::optional<exporting::report> plan_page(language in, const exporting::plan_version& version) {
+    std::optional<exporting::report> plan_page(const std::string& in, const exporting::plan_version& version) {
         return plans_.page(visible_to(disclosure::audience::everyone), in, version);
     }
 

@@ -34,7 +34,7 @@ workshop_index read_workshop_index(const std::filesystem::path& folder) {
             row.at("last").get_to(one.last);
             row.at("agenda").get_to(one.agenda_digest);
             row.at("title").get_to(one.label.title.by_language);
-            row.at("language").get_to(one.label.first_language);
+            row.at("languages").get_to(one.label.languages);
             row.at("sample").get_to(one.label.sample);
             row.at("archived").get_to(one.label.archived);
             row.at("rehearsal_of").get_to(one.label.rehearsal_of);
@@ -59,8 +59,8 @@ void write_workshop_index(const std::filesystem::path& folder, const workshop_in
     for (const auto& [code, one] : index) {
         const workshop_activity& activity = one.label.activity;
         nlohmann::json row{{"code", code}, {"last", one.last}, {"agenda", one.agenda_digest},
-            {"title", one.label.title.by_language}, {"language", one.label.first_language},
-            {"sample", one.label.sample}, {"archived", one.label.archived}, {"rehearsal_of", one.label.rehearsal_of},
+            {"title", one.label.title.by_language}, {"languages", one.label.languages}, {"sample", one.label.sample},
+            {"archived", one.label.archived}, {"rehearsal_of", one.label.rehearsal_of},
             {"created", one.label.created_at}, {"participants", activity.participants}, {"held", activity.held_at},
             {"last_close", activity.last_close_at}, {"has_waiting_vote", activity.has_waiting_vote},
             {"has_group_work", activity.has_group_work}, {"projects", one.projects->staff}};

@@ -51,7 +51,8 @@ response error_response(transport_error what, std::string_view accept_language, 
         if (one.what == what) found = &one;
     response answer;
     answer.status = found->status;
-    const language in = wanted_language(accept_language);
+    language in = nearest_catalogue(accept_language);
+    if (find_text(found->reason, in).empty()) in = wanted_language("en");
     const std::string_view text = find_text(found->reason, in);
     answer.body = for_people ? page_of(text, in, what != transport_error::foreign_host) : json_of(found->reason, text);
     if (for_people) {

@@ -5,7 +5,7 @@
 
 #include "server/net/http.hpp"
 
-#include <sawt/languages.hpp>
+#include <sawt/locales.hpp>
 
 #include <string_view>
 

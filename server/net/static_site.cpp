@@ -29,9 +29,7 @@ bool is_code_under(std::string_view path, std::string_view start) {
 
 // The phone's page comes in one language: that of "?lang=", else the one the browser likes best.
 const page* phone_page(const request& asked) {
-    for (const auto& [name, value] : parse_fields(asked.query))
-        if (name == "lang" && find_language(value)) return find_page("phone-" + value);
-    return find_page("phone-" + std::string(facts_of(wanted_language(asked.accept_language)).code));
+    return find_page("phone-" + std::string(facts_of(nearest_catalogue(language_wish(asked))).code));
 }
 
 const page* page_at(const request& asked) {
@@ -131,6 +129,11 @@ bool serve_page(const request& asked, response& answer) {
     }
     answer = answer_with(*found, asked);
     return true;
+}
+
+std::string language_wish(const request& asked) {
+    // The first of equally wanted languages wins.
+    return canonical_tag(query_value(asked.query, "lang").value_or("")).value_or("") + "," + asked.accept_language;
 }
 
 response answer_page(std::string_view name, const request& asked) {

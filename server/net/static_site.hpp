@@ -29,4 +29,7 @@ response answer_made_page(const page& made, const request& asked);
 // If-None-Match against an ETag, compared weakly (RFC 9110, 13.1.2).
 bool etag_matches(std::string_view if_none_match, std::string_view etag);
 
+// The language of "?lang=", followed by those of the browser, in the form of an Accept-Language header.
+std::string language_wish(const request& asked);
+
 }  // namespace sawt::net

@@ -22,7 +22,9 @@ char32_t take_point(std::string_view& text) {
 
 // The value of a digit in the numerals that keyboards of the hall may write.
 std::optional<char> digit_of(char32_t point) {
-    constexpr std::array<char32_t, 5> zeros{U'0', U'\u0660', U'\u06F0', U'\u0966', U'\uFF10'};
+    constexpr std::u32string_view zeros =
+        U"0\u0660\u06F0\u07C0\u0966\u09E6\u0A66\u0AE6\u0B66\u0BE6\u0C66\u0CE6\u0D66"
+        U"\u0DE6\u0E50\u0ED0\u0F20\u1040\u17E0\u1810\u1C50\uFF10\U00011136\U0001E950";
     for (const char32_t zero : zeros)
         if (point >= zero && point < zero + 10) return static_cast<char>('0' + (point - zero));
     return std::nullopt;

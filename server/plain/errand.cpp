@@ -21,7 +21,7 @@ public:
           chance_(std::move(chance)),
           room_(std::move(room)),
           done_(std::move(done)),
-          here_(asked_),
+          here_(asked_, room_.languages),
           cookies_(read_fields(asked_.cookies, ';')),
           token_(field(cookies_, "voter")) {
         if (token_.size() != 32 || token_.find_first_not_of("0123456789abcdef") != token_.npos) token_.clear();
@@ -96,7 +96,8 @@ private:
         core::posted_hello says;
         says.what.token = token_;
         says.what.secretly = true;
-        says.what.lang = here_.in;
+        says.what.lang = here_.in.messages.front();
+        says.what.lang_tag = here_.in.tag;
         says.what.late = asked_.late;
         says.what.last = asked_.last;
         if (const std::string group = field(cookies_, "group"); is_id(group)) says.what.group = group;
@@ -160,7 +161,7 @@ private:
         core::message read = core::read_message(json{{"type", "ask"}, {"id", id}, {"text", text}}.dump());
         auto* request = std::get_if<core::question_request>(&read);
         if (request == nullptr) return keep_question(pages_->say().refusal("bad-message"));
-        room_.ask(token_, std::move(*request), here_.in, then(&errand::question_answered));
+        room_.ask(token_, std::move(*request), here_.in.messages.front(), then(&errand::question_answered));
     }
 
     void question_answered(json frame) {
@@ -182,7 +183,8 @@ private:
         says["id"] = to_hex(sha256(says.dump() + turn + "\n" + field(entered_, "serial"))).substr(0, 24);
         auto read = core::read_posted_cast(says.dump());
         if (std::holds_alternative<core::bad_message>(read)) return refuse(pages_->say().refusal("bad-message"));
-        room_.cast(token_, std::get<core::posted_cast>(std::move(read)), here_.in, then(&errand::answered));
+        room_.cast(
+            token_, std::get<core::posted_cast>(std::move(read)), here_.in.messages.front(), then(&errand::answered));
     }
 
     void answered(json frame) {

@@ -25,6 +25,7 @@ struct way_to_room {
     using hearer = std::function<void(std::string frame)>;
 
     local_text title;
+    std::vector<std::string> languages;
     std::function<void(core::posted_hello, hearer)> hello;
     std::function<void(const std::string& token, core::posted_cast, language, hearer)> cast;
     std::function<void(const std::string& token, core::question_request, language, hearer)> ask;

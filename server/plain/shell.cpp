@@ -1,5 +1,6 @@
 #include "server/plain/shell.hpp"
 
+#include "server/net/static_site.hpp"
 #include "server/net/typed_address.hpp"
 #include "server/plain/errand.hpp"
 #include "server/plain/style.hpp"
@@ -17,13 +18,10 @@ constexpr std::string_view policy =
 
 std::string other_languages(const address& here, const json& offered) {
     std::string html;
-    for (const language_facts& one : languages()) {
-        const language other = *find_language(one.code);
-        if (other != here.in && (offered.empty() || std::count(offered.begin(), offered.end(), json(one.code)) > 0))
-            html += element("a", {{"href", here.same_but("lang", one.code)}, {"lang", one.code}},
-                        wording(other)(words::language_name)) +
-                " ";
-    }
+    for (const json& one : offered.empty() ? json(language_codes()) : offered)
+        if (const auto& tag = one.get_ref<const std::string&>(); tag != here.in.tag)
+            html +=
+                element("a", {{"href", here.same_but("lang", tag)}, {"lang", tag}}, escaped(locale_of(tag).name)) + " ";
     return html;
 }
 
@@ -94,16 +92,14 @@ net::response turned_away(const net::request& asked, unsigned status, std::strin
     return r;
 }
 
-address::address(const net::request& asked)
-    : path(code_in(asked.path).empty() ? "/plain" : asked.path), in(wanted_language(asked.accept_language)) {
+address::address(const net::request& asked, std::span<const std::string> workshop_languages)
+    : path(code_in(asked.path).empty() ? "/plain" : asked.path),
+      in(reader_of(net::language_wish(asked), workshop_languages)) {
     const fields given = read_fields(asked.query);
     for (const char* name : {"code", "long", "table", "still", "item", "last", "show"})
         query[name] = field(given, name);
     // Only a language that was chosen goes along, since the default may differ once the workshop is known.
-    if (const auto chosen = find_language(field(given, "lang"))) {
-        in = *chosen;
-        query["lang"] = facts_of(in).code;
-    }
+    if (const auto chosen = canonical_tag(field(given, "lang"))) query["lang"] = *chosen;
 }
 
 std::string address::to(fields more) const {
@@ -122,7 +118,6 @@ std::string address::same_but(const std::string& name, std::string_view value) c
 net::response answer_with(const page& shown, const address& here, const json& workshop) {
     static const std::string style = std::string(style_path) + "?" + to_hex(sha256(style_sheet())).substr(0, 8);
     const wording say(here.in);
-    const language_facts& facts = facts_of(here.in);
     std::string head = R"(<meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">)"
                        R"(<meta name="robots" content="noindex"><link rel="icon" href="data:,">)" +
         element("title", {}, say(words::sawt)) + tag("link", {{"rel", "stylesheet"}, {"href", style}});
@@ -147,7 +142,9 @@ net::response answer_with(const page& shown, const address& here, const json& wo
     r.headers.emplace_back("Content-Security-Policy", policy);
     r.headers.emplace_back("X-Frame-Options", "DENY");  // for those that know no policy
     r.body = "<!DOCTYPE html>" +
-        element("html", {{"lang", facts.code}, {"dir", facts.is_right_to_left ? "rtl" : "ltr"}},
+        element("html",
+            {{"lang", facts_of(here.in.messages.front()).code},
+                {"dir", locale_of(here.in.tag).is_right_to_left ? "rtl" : "ltr"}},
             element("head", {}, head) +
                 element("body", {},
                     element("header", {}, title + other_languages(here, at(workshop, "languages"))) +

@@ -8,7 +8,7 @@
 namespace sawt::plain_form {
 
 struct address {
-    explicit address(const net::request& asked);
+    explicit address(const net::request& asked, std::span<const std::string> workshop_languages = {});
 
     // Another page of this workshop. Language, long code, table and the wish for stillness go along.
     std::string to(fields more = {}) const;
@@ -19,7 +19,7 @@ struct address {
 
     std::string path;
     fields query;
-    language in;
+    reader_language in;
 };
 
 struct page {

@@ -210,8 +210,7 @@ std::string answer_name(const wording& say, const json& vote, std::string_view q
     if (question == "by" && answer.size() == 7) {
         const auto year = typed_number(answer.substr(0, 4)), month = typed_number(answer.substr(5));
         if (year && month >= 1 && month <= 12)
-            return escaped(exporting::dates_of(say.in()).months[static_cast<std::size_t>(*month - 1)]) + " " +
-                say.number(*year);
+            return say.month(std::chrono::year(static_cast<int>(*year)) / static_cast<int>(*month));
     }
     return escaped(exporting::without_directions(answer));
 }

@@ -1,6 +1,9 @@
 #include "server/plain/wording.hpp"
 
 #include "server/core/refusal_text.hpp"
+#include "server/export/dates.hpp"
+
+#include <algorithm>
 
 namespace sawt::plain_form {
 
@@ -61,33 +64,58 @@ std::string hidden(std::string_view name, std::string_view value) {
     return tag("input", {{"type", "hidden"}, {"name", name}, {"value", value}});
 }
 
-wording::wording(language spoken, bool arabic_indic_digits)
-    : in_(spoken), style_(style_of(facts_of(spoken).code, arabic_indic_digits)) {}
+wording::wording(reader_language reader, bool arabic_indic_digits)
+    : in_(std::move(reader)),
+      is_right_to_left_(locale_of(in_.tag).is_right_to_left),
+      style_(style_of(in_.tag, arabic_indic_digits)) {}
+
+language wording::catalogue_with(saying what) const {
+    return *std::ranges::find_if(
+        in_.messages, [&](language one) { return what[static_cast<std::size_t>(one)][0] != nullptr; });
+}
+
+// Characters rather than an element, because a message may be the value of an attribute.
+std::string wording::in_own_direction(std::string html, language in) const {
+    if (facts_of(in).is_right_to_left == is_right_to_left_) return html;
+    return (is_right_to_left_ ? "\u2066" : "\u2067") + html + "\u2069";
+}
 
 std::string wording::operator()(saying what, filling with) const {
-    return filled(what[static_cast<std::size_t>(in_)][0], with);
+    const language in = catalogue_with(what);
+    return in_own_direction(filled(what[static_cast<std::size_t>(in)][0], with), in);
 }
 
 std::string wording::counted(saying what, std::int64_t n) const {
-    const plural_forms& forms = what[static_cast<std::size_t>(in_)];
-    const char* const form = forms[static_cast<std::size_t>(plural_of(to_decimal(rational(n)), in_))];
-    return filled(form != nullptr ? form : forms[0], {{"n", number(n)}});
+    const language in = catalogue_with(what);
+    const plural_forms& forms = what[static_cast<std::size_t>(in)];
+    const char* const form = forms[static_cast<std::size_t>(plural_of(to_decimal(rational(n)), in))];
+    return in_own_direction(filled(form != nullptr ? form : forms[0], {{"n", number(n)}}), in);
+}
+
+json::const_iterator wording::find_text(const json& given) const {
+    for (const std::string& key : in_.texts)
+        if (const auto found = given.find(key); found != given.end()) return found;
+    return given.begin();
 }
 
 std::string wording::text(const json& given) const {
     if (given.is_string()) return exporting::bdi(exporting::without_directions(given.get<std::string>()));
     if (!given.is_object() || given.empty()) return {};
-    const json& own = at(given, std::string(facts_of(in_).code));
-    if (!own.is_string()) return text(given.front());
+    const auto found = find_text(given);
+    if (found.key() != in_.tag || !found->is_string()) return text(*found);
     // In the page's direction, also where it begins with a name in other letters.
-    return escaped(exporting::without_directions(own.get<std::string>()));
+    return escaped(exporting::without_directions(found->get<std::string>()));
 }
 
 std::string wording::bare_text(const json& given) const {
     if (given.is_string()) return exporting::without_directions(given.get<std::string>());
-    if (!given.is_object() || given.empty()) return {};
-    const json& own = at(given, std::string(facts_of(in_).code));
-    return bare_text(own.is_string() ? own : given.front());
+    return given.is_object() && !given.empty() ? bare_text(*find_text(given)) : "";
+}
+
+std::string wording::month(std::chrono::year_month when) const {
+    const std::string_view tag =
+        exporting::has_dates(in_.tag) ? std::string_view(in_.tag) : facts_of(in_.messages.front()).code;
+    return escaped(in_digits(exporting::date_text(tag, when / 1, exporting::date_length::month), style_));
 }
 
 std::string wording::number(std::int64_t n) const { return in_digits(std::to_string(n), style_); }
@@ -97,6 +125,11 @@ std::string wording::amount(const json& exact) const {
     return value ? written(to_decimal(*value), style_) : std::string{};
 }
 
-std::string wording::refusal(std::string_view reason) const { return escaped(core::text_for_reason(reason, in_)); }
+std::string wording::refusal(std::string_view reason) const {
+    const auto found =
+        std::ranges::find_if(in_.messages, [&](language one) { return !core::find_text(reason, one).empty(); });
+    const language in = found == in_.messages.end() ? in_.messages.back() : *found;
+    return in_own_direction(escaped(core::text_for_reason(reason, in)), in);
+}
 
 }  // namespace sawt::plain_form

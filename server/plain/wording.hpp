@@ -4,17 +4,18 @@
 
 #include "server/export/html.hpp"
 
-#include <sawt/languages.hpp>
+#include <sawt/locales.hpp>
 
 #include <nlohmann/json.hpp>
 
 #include <array>
+#include <chrono>
 #include <span>
 #include <string>
 #include <string_view>
 
 namespace sawt::plain_form {
-using plural_forms = std::array<const char*, 6>;  // a text without a count has the first alone
+using plural_forms = std::array<const char*, 6>;  // a text without a count has the first alone; a missing one, none
 }
 
 #include "plain_words.hpp"  // made from the books: `words::send`
@@ -47,9 +48,7 @@ class wording {
 public:
     using filling = std::initializer_list<std::pair<std::string_view, std::string>>;
 
-    explicit wording(language spoken, bool arabic_indic_digits = false);
-
-    language in() const { return in_; }
+    explicit wording(reader_language reader, bool arabic_indic_digits = false);
 
     std::string operator()(saying what, filling with = {}) const;
     std::string counted(saying what, std::int64_t n) const;
@@ -58,10 +57,16 @@ public:
     std::string bare_text(const json& given) const;  // the same, not as HTML
     std::string number(std::int64_t n) const;        // as it would be typed
     std::string amount(const json& exact) const;
+    std::string month(std::chrono::year_month when) const;
     std::string refusal(std::string_view reason) const;
 
 private:
-    language in_;
+    language catalogue_with(saying what) const;
+    std::string in_own_direction(std::string html, language in) const;
+    json::const_iterator find_text(const json& given) const;
+
+    reader_language in_;
+    bool is_right_to_left_;
     number_style style_;
 };
 

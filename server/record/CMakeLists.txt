@@ -10,12 +10,13 @@ add_library(sawt::sawt ALIAS sawt_record)
 set(SAWT_WORDS ${PROJECT_BINARY_DIR}/words)
 set(SAWT_WORDS ${SAWT_WORDS} PARENT_SCOPE)
 file(GLOB books CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/web/words/*.js*)
-set(tables explanations.cpp languages.inc plain_words.hpp refusals.cpp report_texts.cpp report_words.hpp sentences.inc transport.cpp)
+set(tables dates.inc explanations.cpp languages.inc locales.inc plain_words.hpp refusals.cpp report_texts.cpp report_words.hpp sentences.inc transport.cpp)
 list(TRANSFORM tables PREPEND ${SAWT_WORDS}/)
 add_custom_command(OUTPUT ${SAWT_WORDS}/made BYPRODUCTS ${tables}
   COMMAND ${NODE} ${PROJECT_SOURCE_DIR}/web/build/tables.mjs ${SAWT_WORDS}
   COMMAND ${CMAKE_COMMAND} -E touch ${SAWT_WORDS}/made
   DEPENDS ${books} ${PROJECT_SOURCE_DIR}/web/build/tables.mjs ${PROJECT_SOURCE_DIR}/web/build/embed.mjs
+    ${PROJECT_SOURCE_DIR}/web/build/locale_tables.mjs
   COMMENT "Making the tables of words"
   VERBATIM)
 add_custom_target(sawt_words DEPENDS ${SAWT_WORDS}/made)

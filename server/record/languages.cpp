@@ -23,18 +23,22 @@ std::pair<std::optional<language>, double> read_wish(std::string_view part) {
 
 }  // namespace
 
-std::span<const language_facts> languages() { return all; }
+std::span<const language_facts> languages() { return std::span(all).first(complete_count); }
+
+std::span<const language_facts> catalogues() { return all; }
+
+bool is_complete(language one) { return static_cast<std::size_t>(one) < complete_count; }
 
 const language_facts& facts_of(language one) { return all[static_cast<std::size_t>(one)]; }
 
 std::vector<std::string_view> language_codes() {
     std::vector<std::string_view> codes;
-    for (const language_facts& one : all) codes.push_back(one.code);
+    for (const language_facts& one : languages()) codes.push_back(one.code);
     return codes;
 }
 
 std::optional<language> find_language(std::string_view code) {
-    for (std::size_t i = 0; i < std::size(all); ++i)
+    for (std::size_t i = 0; i < complete_count; ++i)
         if (all[i].code == code) return static_cast<language>(i);
     return std::nullopt;
 }
@@ -66,14 +70,6 @@ plural plural_of(const decimal& shown, language in) {
     else if (whole.size() > 6 && whole.find_last_not_of('0') < whole.size() - 6)
         place = millions;
     return static_cast<plural>(facts_of(in).plural_forms[place] - '0');
-}
-
-number_style style_of(std::string_view code, bool arabic_indic_digits) {
-    const language_facts& found = facts_of(find_language(code).value_or(language{}));
-    // The mark after the sign keeps it on the left of the digits.
-    if (arabic_indic_digits && found.takes_arabic_indic)
-        return {.thousands = "\u066c", .point = "\u066b", .percent = "\u066a\u061c", .arabic_indic = true};
-    return found.numbers;
 }
 
 }  // namespace sawt

@@ -95,14 +95,15 @@ std::vector<decimal> to_percents(std::span<const std::optional<rational>> scores
 }
 
 std::string in_digits(std::string_view text, const number_style& style) {
-    if (!style.arabic_indic) return std::string(text);
+    const std::string_view zero = style.arabic_indic ? "\u0660" : style.zero;
+    if (zero.empty()) return std::string(text);
     std::string other;
     for (const char c : text) {
         if (c < '0' || c > '9') {
             other += c;
         } else {
-            other += '\xd9';  // U+0660 to U+0669
-            other += static_cast<char>(0xa0 + (c - '0'));
+            other += zero;  // ten digits differ only in the last byte of their UTF-8
+            other.back() = static_cast<char>(other.back() + (c - '0'));
         }
     }
     return other;
@@ -112,7 +113,8 @@ std::string written(const decimal& number, const number_style& style) {
     std::string text;
     for (std::size_t i = 0; i < number.whole.size(); ++i) {
         const std::size_t left = number.whole.size() - i;
-        if (i > 0 && left % 3 == 0 && number.whole.size() > 4) text += style.thousands;
+        const bool starts_group = style.is_lakh ? left > 1 && left % 2 == 1 : left % 3 == 0;
+        if (i > 0 && starts_group && number.whole.size() > 4) text += style.thousands;
         text += number.whole[i];
     }
     if (!number.part.empty()) text.append(style.point).append(number.part);

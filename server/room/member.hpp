@@ -46,18 +46,16 @@ struct member {
     bool proves = false;     // its key, and is told keys in a way that only it can read
     bool visiting = false;   // came by HTTP: no socket, one answer
     bool polls = false;      // has no socket either, but is here, and waits for news
-    bool has_lang = false;
     bool is_compact = true;  // as in core::hello
     bool wants_questions = false;
     bool is_remote = false;
+    std::string text_language;           // its tag; empty until a hello names one
     std::optional<reason> card_problem;  // why the card in its last hello was not accepted
 
     disclosure::audience audience() const { return core::audience_of(as, on_tablet); }
 
     // A compact voter who has named a language is told texts in that one alone.
-    std::optional<core::language> wording() const {
-        return as == core::role::voter && is_compact && has_lang ? std::optional(lang) : std::nullopt;
-    }
+    std::string wording() const { return as == core::role::voter && is_compact ? text_language : ""; }
 };
 
 // The request of a member who polls.

@@ -27,14 +27,13 @@ member& member_registry::enter(member_id from, const core::hello& says, const st
     fresh.as = says.as;
     fresh.lang = lang;
     fresh.proves = !says.proof.empty() || says.secretly;
-    fresh.has_lang = says.lang.has_value();
     fresh.is_compact = says.is_compact;
     fresh.is_remote = says.is_remote;
     fresh.wants_questions = says.wants_questions && says.as == role::voter;
     if (found != members_.end()) {
         fresh.waiting = found->second.waiting;
         fresh.proves |= found->second.proves;
-        fresh.has_lang |= found->second.has_lang;
+        fresh.text_language = found->second.text_language;
     }
     if (says.as == role::voter) {
         // It is the same voter, whether or not it repeats the token.

@@ -24,7 +24,8 @@ void room::send_away(member_id who, std::string_view reason, core::language in) 
 // Null for who is sent away.
 member* room::admit(member_id from, const core::hello& says, std::int64_t now_ms) {
     const member* known = members_.find(from);
-    const core::language lang = says.lang.value_or(known == nullptr ? core::language{} : known->lang);
+    const reader_language reader = reader_of(says.lang_tag, state_.plan().languages);
+    const core::language lang = says.lang || known == nullptr ? reader.messages.front() : known->lang;
     const admission::decision checked = admission_.check(says, known);
     if (!checked.refusal.empty()) {
         send_away(from, checked.refusal, lang);
@@ -32,6 +33,7 @@ member* room::admit(member_id from, const core::hello& says, std::int64_t now_ms
     }
     broadcaster_.note_presence();
     member& who = members_.enter(from, says, checked.token, checked.is_tablet, lang, now_ms);
+    if (says.lang) who.text_language = reader.tag;
     claims_.begin(from, who, says, now_ms);
     return &who;
 }

@@ -10,12 +10,16 @@ namespace sawt::room {
 
 using core::role;
 
-const std::string& welcomes::common(role to, wording in, bool is_compact) {
+std::vector<std::string> welcomes::text_keys(const wording& in) const {
+    return in.empty() ? std::vector<std::string>() : reader_of(in, of_.plan().languages).texts;
+}
+
+const std::string& welcomes::common(role to, const wording& in, bool is_compact) {
     using enum core::welcome_scope;
     const disclosure::audience reader = core::audience_of(to);
     const auto scope = !is_compact ? with_past_items : is_staff(reader) ? within_budget : current;
     std::string& text = common_[{to, in, is_compact}];
-    if (text.empty()) text = core::common_welcome({of_, reader}, results_, in, scope);
+    if (text.empty()) text = core::common_welcome({of_, reader}, results_, text_keys(in), scope);
     return text;
 }
 
@@ -28,9 +32,9 @@ const std::string& welcomes::tag() {
     return tag_ = to_hex(sha256(seen)).substr(0, 12);
 }
 
-const std::string& welcomes::earlier(const core::visible_item& it, wording in) {
+const std::string& welcomes::earlier(const core::visible_item& it, const wording& in) {
     std::string& text = earlier_[{it.id(), in}];
-    if (text.empty()) text = core::in_language(core::item_view(it), in).dump();
+    if (text.empty()) text = core::in_language(core::item_view(it), text_keys(in)).dump();
     return text;
 }
 
@@ -49,9 +53,10 @@ std::string welcomes::earlier_tallies(const std::vector<std::string>& items) {
     return all;
 }
 
-const std::string& welcomes::history(wording in) {
+const std::string& welcomes::history(const wording& in) {
     std::string& text = history_[in];
-    if (text.empty()) text = core::in_language(core::history_view({of_, disclosure::audience::voter}), in).dump();
+    if (text.empty())
+        text = core::in_language(core::history_view({of_, disclosure::audience::voter}), text_keys(in)).dump();
     return text;
 }
 

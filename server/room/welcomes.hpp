@@ -13,23 +13,23 @@ namespace sawt::room {
 
 class welcomes {
 public:
-    using wording = std::optional<core::language>;  // nothing: all languages
+    using wording = std::string;  // a language tag; "" for all languages
 
     welcomes(const workshop& of, const disclosure::result_finder& results) : of_(of), results_(results) {}
 
-    const std::string& common(core::role to, wording in, bool is_compact);
+    const std::string& common(core::role to, const wording& in, bool is_compact);
 
     // Another one whenever a result that voters see is.
     const std::string& tag();
 
     // An item that is neither open nor on the wall, for a voter who asks for it.
-    const std::string& earlier(const core::visible_item& it, wording in);
+    const std::string& earlier(const core::visible_item& it, const wording& in);
 
     // The tallies of those of these items that are in the history and not current, with commas between them. Items
     // named first come first, and the rest are left out once the text is long.
     std::string earlier_tallies(const std::vector<std::string>& items);
 
-    const std::string& history(wording in);
+    const std::string& history(const wording& in);
 
     void after_act();
     void after_slow_count(const std::string& item) { earlier_tallies_.erase(item); }
@@ -40,6 +40,8 @@ public:
     void after_join();
 
 private:
+    std::vector<std::string> text_keys(const wording& in) const;
+
     const workshop& of_;
     const disclosure::result_finder& results_;
     std::map<std::tuple<core::role, wording, bool>, std::string> common_;

@@ -40,9 +40,9 @@ add_custom_command(OUTPUT ${tables}/unicode_tables.inc
 find_program(NODE node REQUIRED)
 set(words ${CMAKE_CURRENT_BINARY_DIR}/words)
 file(GLOB books CONFIGURE_DEPENDS ${top}/web/words/*.js*)
-add_custom_command(OUTPUT ${words}/explanations.cpp ${words}/languages.inc
+add_custom_command(OUTPUT ${words}/explanations.cpp ${words}/languages.inc ${words}/locales.inc
   COMMAND ${NODE} ${top}/web/build/tables.mjs ${words}
-  DEPENDS ${books} ${top}/web/build/tables.mjs ${top}/web/build/embed.mjs
+  DEPENDS ${books} ${top}/web/build/tables.mjs ${top}/web/build/embed.mjs ${top}/web/build/locale_tables.mjs
   COMMENT "Making the tables of words")
 
 file(GLOB policy CONFIGURE_DEPENDS ${top}/server/disclosure/*.cpp)

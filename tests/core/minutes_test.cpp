@@ -74,7 +74,7 @@ TEST_CASE("the minutes of every kind of vote have the numbers of the wall") {
 
 TEST_CASE("the sheet of a result has the wall's numbers in a row for each option") {
     const minutes told = minutes_of(chronicle_of(every_kind()));
-    const voice in("en", false);
+    const voice in("en", {}, false);
     for (const decision& one : told.decisions) {
         INFO(one.plan.id);
         for (const sheet_table& table : one.sheet.tables) {
@@ -199,7 +199,7 @@ TEST_CASE("ballots that were turned away at the door are among the refused, by r
     told.turned_away = {{"closed", 3}, {"group-needed", 1}, {"invalid-ballot", 1}};
     REQUIRE_FALSE(w.does(told).refused);
     const minutes all = minutes_of(chronicle_of(w));
-    CHECK(refused_text(voice("en", false), all.decisions[0]) == "6 (3 late, 2 invalid, 1 for other reasons)");
+    CHECK(refused_text(voice("en", {}, false), all.decisions[0]) == "6 (3 late, 2 invalid, 1 for other reasons)");
 }
 
 TEST_CASE("a wording that changed while people voted is told with the old one, the new one and how many had voted") {
@@ -215,7 +215,7 @@ TEST_CASE("a wording that changed while people voted is told with the old one, t
     REQUIRE_FALSE(w.does(amends).refused);
     const minutes all = minutes_of(chronicle_of(w));
     REQUIRE(all.decisions[0].amended.size() == 1);
-    CHECK(amendment_text(voice("en", false), all.decisions[0].amended.front()) ==
+    CHECK(amendment_text(voice("en", {}, false), all.decisions[0].amended.front()) ==
         "Edited after 2 people had voted: “\u2068ب\u2069” became “\u2068B, and more\u2069”");
 }
 

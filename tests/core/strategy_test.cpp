@@ -35,12 +35,12 @@ strategy told(const char* language, bool with_tables) {
                 .dump()});
         w.acts(deed::close, "tables");
     }
-    return strategy_of(voice(language, false), strategy_record_of(w.state, 0), false);
+    return strategy_of(voice(language, {}, false), strategy_record_of(w.state, 0), false);
 }
 
 std::string whole(const strategy& of) {
     std::string xml;
-    for (const auto& [name, content] : word_document(voice("ar", false), of).parts) xml += content;
+    for (const auto& [name, content] : word_document(voice("ar", {}, false), of).parts) xml += content;
     return xml;
 }
 
@@ -71,13 +71,13 @@ TEST_CASE("paper has the letterhead that the agenda gives, and room for those wh
     CHECK(plan.host == "A & B");
     CHECK(plan.held.starts_with("Hebron · "));
     CHECK(plan.signatures == std::vector<std::string>{"Chair"});
-    CHECK(strategy_page(voice("en", false), plan, "").html.find("<bdi>A &amp; B</bdi>") != std::string::npos);
+    CHECK(strategy_page(voice("en", {}, false), plan, "").html.find("<bdi>A &amp; B</bdi>") != std::string::npos);
     CHECK(whole(plan).find("A &amp; B") != std::string::npos);
 }
 
 TEST_CASE("no text of people steers a page or a document") {
     const strategy plan = told("ar", true);
-    for (const std::string& drawn : {strategy_page(voice("ar", false), plan, "").html, whole(plan)}) {
+    for (const std::string& drawn : {strategy_page(voice("ar", {}, false), plan, "").html, whole(plan)}) {
         CHECK(drawn.find("<b> ") == std::string::npos);
         CHECK(drawn.find("=1+1 &lt;b&gt; abc") != std::string::npos);
         CHECK(drawn.find("\u202e") == std::string::npos);
@@ -95,7 +95,7 @@ TEST_CASE("a sentence runs as its document does, whatever name it begins with") 
     strategy plan = told("en", false);
     plan.parts = {{"A heading", {}, {}, {isolated("اسم") + " has no project yet."}}};
     std::string xml;
-    for (const auto& [name, content] : word_document(voice("en", false), plan).parts) xml += content;
+    for (const auto& [name, content] : word_document(voice("en", {}, false), plan).parts) xml += content;
     CHECK(xml.find("\u202b</w:t></w:r><w:r><w:rPr><w:rtl/><w:cs/></w:rPr><w:t xml:space=\"preserve\">اسم<") !=
         std::string::npos);
     CHECK(xml.find("\u202c\u200e has no project yet.") != std::string::npos);

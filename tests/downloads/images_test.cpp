@@ -114,7 +114,7 @@ TEST_CASE("a volunteer without a listed name is shown by card") {
     exporting::strategy_record record;
     record.has_cards = true;
     record.plan.objectives.emplace_back().projects.emplace_back().helpers = {"#7", "Listed holder"};
-    const std::string html = exporting::strategy_html(strategy_of(exporting::voice("en", false), record, true));
+    const std::string html = exporting::strategy_html(strategy_of(exporting::voice("en", {}, false), record, true));
     CHECK(html.find("<bdi>Card 7</bdi>, <bdi>Listed holder</bdi>") != std::string::npos);
 }
 

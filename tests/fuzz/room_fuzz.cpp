@@ -370,7 +370,7 @@ private:
         const auto here = [](utc_seconds) { return std::int64_t{0}; };
         for (const std::string& language : told.plan.languages) {
             must(!exporting::report_of(told, {language, {}, here}).html.empty(), "no report");
-            const exporting::voice in(language, false, here);
+            const exporting::voice in(language, {}, false, here);
             must(!exporting::word_document(in, exporting::strategy_of(in, told)).parts.empty(), "no plan");
             must(!exporting::results_presentation(in, told).parts.empty(), "no slides");
         }

@@ -72,7 +72,15 @@ const LIBRARIES = [
 const NOT_PORTABLE = /^boost\/asio\/(posix|windows)\//;
 
 /** Generated into the build folder from web/words, or by server/wasm. */
-const GENERATED = ['languages.inc', 'plain_words.hpp', 'report_words.hpp', 'sentences.inc', 'unicode_tables.inc'];
+const GENERATED = [
+  'dates.inc',
+  'languages.inc',
+  'locales.inc',
+  'plain_words.hpp',
+  'report_words.hpp',
+  'sentences.inc',
+  'unicode_tables.inc',
+];
 
 /**
  * The code that writes messages and public pages. It gets the views of server/disclosure, which do not expose the state

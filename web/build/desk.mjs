@@ -78,11 +78,12 @@ export const packagesOf = (sources) => [
 
 /**
  * @param {string} web the folder web/
+ * @param {Map<string, string>} known hashed addresses of other files
  * @returns {Promise<{files: BundleFile[], plugin: import('esbuild').Plugin, sources: string[], packages: string[], licences: string[]}>}
  *   `plugin` is for bundling the console's page. `packages` have code in the bundles, and `licences` are the notices of the data
  *   files, relative to node_modules.
  */
-export async function deskBundles(web) {
+export async function deskBundles(web, known) {
   const sources = PDF_DATA.map((path) => join(web, 'node_modules/pdfjs-dist', path));
   const contents = sources.map((path) => readFileSync(path));
   const folder = `m/pdf-${shortHash(contents)}/`;
@@ -93,7 +94,7 @@ export async function deskBundles(web) {
     plain: contents[at],
     scriptHash: '',
   }));
-  const hashedNames = new Map([['/m/pdf/', `/${folder}`]]);
+  const hashedNames = new Map([...[...known].filter(([name]) => name.startsWith('/m/')), ['/m/pdf/', `/${folder}`]]);
   const urls = new Map();
   const plugin = onDemand(urls);
   for (const [name, entry] of Object.entries(ENTRIES)) {

@@ -15,12 +15,12 @@ const symbol = (file, form) => `sawt_pack_${(file.sameAs ?? file.name).replace(/
 const PLAIN_BYTES_MAX = 200_000;
 
 /**
- * The forms of a file that go into the program. A large file is stored only as gzip; server/assets/find_page.cpp decompresses it.
- * @param {{plain: Buffer, gzip: Buffer}} file
+ * The forms of a file that go into the program. A large or rarely used file is stored only as gzip; server/assets/find_page.cpp decompresses it.
+ * @param {{plain: Buffer, gzip: Buffer, isRare?: boolean}} file
  */
-function storedForms({ plain, gzip }) {
+function storedForms({ plain, gzip, isRare }) {
   if (gzip.length === 0) return ['plain'];
-  return plain.length > PLAIN_BYTES_MAX ? ['gzip'] : ['plain', 'gzip'];
+  return isRare || plain.length > PLAIN_BYTES_MAX ? ['gzip'] : ['plain', 'gzip'];
 }
 
 const quoted = (text) => `"${text.replace(/["\\]/g, '\\$&')}"`;

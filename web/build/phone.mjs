@@ -9,17 +9,17 @@ import { join, relative } from 'node:path';
 
 import { transform } from 'esbuild';
 
-import { LANGS, books } from '../words/books.js';
+import { CATALOGUES, books, wordsOf } from '../words/books.js';
 import { borrowing, lendingLines, lentName } from './lending.mjs';
 import { bundle, hashOf, inside, markupOf, withHashedNames } from './page.mjs';
-import { pageWords, textsOf } from './words.mjs';
+import { pageWords, textsOf, withWords, wordPlaceholders } from './words.mjs';
 
 const page = 'phone';
 // Of these shared files the page uses a little and late parts the rest, so lending would make every page heavier: they bring a copy.
 // So do those that use a package, whose files take more than names from each other.
 const copied = ['bytes.js', 'numbers.js', 'result.js'];
 // The first half has the code that says these, but only the second half runs it.
-const saidLater = ['minutes', 'seconds', 'group_change_hint'];
+const saidLater = ['group_change_hint'];
 const isCopied = (file) => copied.some((name) => file.endsWith(join('shared', name))) || file.includes('node_modules');
 
 /** By the form of a ballot, with its variant after a hyphen, or by the secrecy of a vote: the file, its style sheet, and its own words. What tables write waits for the page. */
@@ -106,13 +106,14 @@ function saidIn(code) {
 
 /** index.html with its files inside. @param {Record<string, string>} files by the names that it has for them */
 function pageOf(source, files, lang, hashedNames) {
-  const { sawt, no_script, direction } = textsOf('language+markup+core', lang),
+  const { sawt, no_script } = { ...textsOf('markup+core', 'en'), ...textsOf('markup+core', lang) },
+    { direction } = wordsOf('language', [lang])[lang],
     hashes = { script: [], style: [] };
   const html = markupOf(source, page)
     .replace(/<html [^>]*>/, `<html lang="${lang}" dir="${direction}">`)
     .replace(/(<title>)[^<]*/, `$1${sawt}`)
     .replace(/[^>]*(<\/a>)/, `${no_script}$1`)
-    .replace(/\?lang=\w+/g, `?lang=${lang}`)
+    .replace(/\?lang=[\w-]+/g, `?lang=${lang}`)
     .replace(/<script src="(.+?)"><\/script>|<link rel="stylesheet" href="(.+?)">/g, (_, script, sheet) => {
       const tag = script ? 'script' : 'style',
         content = inside(withHashedNames(files[script ?? sheet], hashedNames), page);
@@ -126,7 +127,7 @@ function pageOf(source, files, lang, hashedNames) {
 
 /**
  * @param {string} web the folder web/
- * @returns `texts` are asked for as /m/NAME.ENDING by the page in `lang`, or in every language without it; `pageIn` takes the
+ * @returns `texts` are asked for as /m/NAME.ENDING by the page in `lang`; `pageIn` takes the
  *   addresses that they got
  */
 export async function phoneFiles(web) {
@@ -144,15 +145,16 @@ export async function phoneFiles(web) {
   /** A script that comes after the files `before`. A first pass finds what it borrows, and which texts it says. */
   async function part(contents, before, format = 'iife') {
     const own = new Map(),
-      found = await made(contents, 'js', [borrowing(before, own), pageWords(LANGS, sections)]);
+      found = await made(contents, 'js', [borrowing(before, own), pageWords(sections)]);
     const says = saidIn(found.text);
+    let code;
     for (const [file, names] of own) lent.set(file, new Set([...(lent.get(file) ?? []), ...names]));
     return {
       files: new Set([...before, ...found.sources.filter((file) => !isCopied(file))]),
       says: (key) => says(key) && (before.size > 0 || !saidLater.includes(key)),
       async in(lang, takes, more = '') {
-        const plugins = [borrowing(before, own, places), pageWords([lang], sections, takes)];
-        return (await made(contents + more, 'js', plugins, format)).text;
+        code ??= await made(contents + more, 'js', [borrowing(before, own, places), wordPlaceholders()], format);
+        return withWords(code.text, lang, takes);
       },
     };
   }
@@ -184,15 +186,11 @@ export async function phoneFiles(web) {
     'first.css': await styleOf(at('first.css')),
     'phone.css': await styleOf(at('phone.css')),
   };
-  for (const lang of LANGS) {
+  for (const lang of CATALOGUES) {
     for (const [name, one] of modules) texts.push({ name, ending: 'js', lang, text: await one.in(lang) });
-    const words = JSON.stringify(textsOf([...sections].join('+'), lang));
-    texts.push({ name: `words-${lang}`, ending: 'json', lang: '', text: words });
+    const of_page = textsOf('core+phone', 'en');
     for (const [name, one] of early) {
-      const code = await one.in(
-        lang,
-        (key) => one.says(key) && !(first.says(key) && key in textsOf('core+phone', lang)),
-      );
+      const code = await one.in(lang, (key) => one.says(key) && !(first.says(key) && key in of_page));
       papersOf.set(`first/${name}-${lang}`, inside(`parts.${one.as}=give=>{${code}}`, page));
     }
     files.set(lang, {

@@ -4,8 +4,10 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { LANGS, books, wordsOf } from '../words/books.js';
+import { CATALOGUES, LANGS, bookOf, books, needsFallback, wordsOf } from '../words/books.js';
+import { languageFacts, languageTags, regionalTags } from '../words/cldr.js';
 import { writeIfChanged } from './embed.mjs';
+import { dateTable, localeTable, numberStyle } from './locale_tables.mjs';
 
 const CATEGORIES = ['zero', 'one', 'two', 'few', 'many', 'other']; // as `sawt::plural` counts them
 const REPORT = 'phone/scores+core+result+swot+pages+methods+pictures+loose_ends+report'; // a word that pages and report share stands in their sections
@@ -24,6 +26,7 @@ const file = (/** @type {string} */ header, /** @type {string} */ space, /** @ty
 /**
  * The plural categories of a language, as digits: of the whole numbers below 100, and of those from 100 on by their last two digits; then
  * the same for numbers with decimals, and at last that of whole millions. That no language needs more is looked at with some thousand numbers.
+ * The server uses a partial catalogue only with whole numbers.
  * @param {string} lang
  */
 function pluralsOf(lang) {
@@ -38,7 +41,7 @@ function pluralsOf(lang) {
       [n + 0.5, table[200 + place(n)]],
       [n + 0.25, table[200 + place(n)]],
     ])
-      if (category(number) !== found)
+      if (category(number) !== found && (LANGS.includes(lang) || Number.isInteger(number)))
         throw new Error(`web/build/tables.mjs: the plural forms of ${lang} need a larger table (${number})`);
   table[0] = CATEGORIES.indexOf('zero'); // which texts have for none, whatever the category of 0
   return table.join('');
@@ -46,12 +49,12 @@ function pluralsOf(lang) {
 
 /** server/record/languages.cpp takes them in. */
 function languages() {
-  const rows = LANGS.map((lang) => {
-    const { direction, digits, thousands, point, percent } = /** @type {any} */ (books.get(lang)).language;
-    const numbers = list([thousands, point, percent].map(quoted));
-    return `    ${list([quoted(lang), String(direction === 'rtl'), numbers, String(digits === 'arab'), quoted(pluralsOf(lang))])},\n`;
+  const rows = CATALOGUES.map((lang) => {
+    const facts = languageFacts(lang),
+      numbers = numberStyle(facts, lang === 'ar' ? 'latn' : facts.digits);
+    return `    ${list([quoted(lang), String(facts.direction === 'rtl'), numbers, String(lang === 'ar'), quoted(pluralsOf(lang)), String(needsFallback(lang))])},\n`;
   });
-  return `constexpr language_facts all[]{\n${rows.join('')}};\n`;
+  return `constexpr std::size_t complete_count = ${LANGS.length};\nconstexpr language_facts all[]{\n${rows.join('')}};\n`;
 }
 
 /** The other half of server/record/explain/language.hpp. */
@@ -86,7 +89,8 @@ function explanations() {
 function answers(header, space, section) {
   const [first] = books.values();
   const rows = Object.keys(first[section]).map(
-    (key) => `    {${quoted(key)}, ${list(LANGS.map((lang) => quoted(String(books.get(lang)?.[section][key]))))}},\n`,
+    (key) =>
+      `    {${quoted(key)}, ${list(CATALOGUES.map((lang) => quoted(String(bookOf(lang)[section][key] ?? ''))))}},\n`,
   );
   return file(
     header,
@@ -95,7 +99,7 @@ function answers(header, space, section) {
 
 struct ${section}_row {
     std::string_view key;
-    std::string_view text[${LANGS.length}];
+    std::string_view text[${CATALOGUES.length}];
 };
 
 constexpr ${section}_row ${section}_rows[]{
@@ -159,25 +163,6 @@ function reportNames() {
   return `// Made by web/build/tables.mjs from the books of words.\n#pragma once\n\n${spaces.join('\n')}`;
 }
 
-/** Whose way of writing dates is that of most readers, where it is not the language's own. */
-const PLACES = /** @type {Record<string, string>} */ ({ ar: 'ar-PS', en: 'en-GB' });
-
-/** How a language writes a day: its names for days and months, and the order in which all stand. @param {string} lang */
-function datesOf(lang) {
-  const day = new Intl.DateTimeFormat(PLACES[lang] ?? lang, {
-    dateStyle: 'full',
-    timeZone: 'UTC',
-    numberingSystem: 'latn',
-    calendar: 'gregory',
-  });
-  const part = (/** @type {number} */ at, /** @type {string} */ type) =>
-    quoted(String(day.formatToParts(at).find((one) => one.type === type)?.value));
-  const weekdays = Array.from({ length: 7 }, (_, n) => part(Date.UTC(2023, 0, 1 + n), 'weekday')); // a Sunday
-  const months = Array.from({ length: 12 }, (_, n) => part(Date.UTC(2023, n, 1), 'month'));
-  const order = day.formatToParts(0).map(({ type, value }) => (type === 'literal' ? value : `{${type}}`));
-  return `    {${list(weekdays)}, ${list(months)}, ${quoted(order.join(''))}},\n`;
-}
-
 /** The section `sheet`, by key: the server says which text with what in its holes, the report in which language. */
 function sheetTexts() {
   const keys = Object.keys(/** @type {any} */ (books.get(LANGS[0])).sheet).sort();
@@ -208,9 +193,6 @@ ${rows('plain', quoted)}};
 constexpr std::string_view counted_texts[][${size('counted')}][${CATEGORIES.length}]{
 ${rows('counted', (text, lang) => list(formsOf(text, lang)))}};
 
-constexpr date_words dates[]{
-${LANGS.map(datesOf).join('')}};
-
 struct sheet_row {
     std::string_view key;
     std::string_view texts[${LANGS.length}][${CATEGORIES.length}];
@@ -229,8 +211,6 @@ std::string_view text_of(word what, language in) { return texts[static_cast<std:
 std::string_view text_of(counted_word what, plural form, language in) {
     return counted_texts[static_cast<std::size_t>(in)][what.number][static_cast<std::size_t>(form)];
 }
-
-const date_words& dates_of(language in) { return dates[static_cast<std::size_t>(in)]; }
 
 std::string_view sheet_text(std::string_view key, plural form, language in) {
     const auto* const found = std::lower_bound(std::begin(sheet_rows), std::end(sheet_rows), key,
@@ -252,12 +232,11 @@ std::optional<word> find_word(std::string_view name) {
 /** What server/plain/wording.hpp takes in: all that a phone says, by name. Only what is named there comes into the program. */
 function plainWords() {
   const of_phone = Object.keys(books.get(LANGS[0]) ?? {}).filter((name) => name.startsWith('phone'));
-  const texts = wordsOf(['core', 'costs', ...of_phone, 'plain'].join('+'));
-  for (const lang of LANGS) texts[lang].language_name = String(books.get(lang)?.language.name);
+  const texts = wordsOf(['core', 'costs', ...of_phone, 'plain'].join('+'), CATALOGUES);
   const rows = Object.keys(texts[LANGS[0]]).map((key) => {
-    const all = LANGS.map((lang) => {
+    const all = CATALOGUES.map((lang) => {
       const text = texts[lang][key];
-      return list(typeof text === 'string' ? [quoted(text)] : formsOf(text, lang));
+      return list(text === undefined ? [] : typeof text === 'string' ? [quoted(text)] : formsOf(text, lang));
     });
     return `inline constexpr plural_forms ${key}${RESERVED.includes(key) ? '_' : ''}[]${list(all)};\n`;
   });
@@ -270,8 +249,11 @@ if (!out) {
   process.exit(2);
 }
 mkdirSync(out, { recursive: true });
+const tags = languageTags();
 for (const [name, content] of Object.entries({
   'languages.inc': languages(),
+  'locales.inc': localeTable([...new Set([...tags, ...regionalTags(tags), ...CATALOGUES])]),
+  'dates.inc': dateTable(tags),
   'sentences.inc': Object.keys(/** @type {any} */ (books.get(LANGS[0])).explain)
     .map((key) => `    ${key},\n`)
     .join(''),

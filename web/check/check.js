@@ -12,7 +12,8 @@
 //   [data-compare]  excluded, workshops, themes, projects
 
 import { words } from '#words/core+result+sheet+pages+costs+plan+downloads+records+check';
-import { createI18n, nearestLang } from '../shared/i18n.js';
+import { createI18n } from '../shared/i18n.js';
+import { nearestLang } from '../shared/language_choice.js';
 import { openStorage } from '../shared/storage.js';
 import { nameTab } from '../shared/tab.js';
 import { cleanPasted } from '../shared/text_input.js';
@@ -105,7 +106,7 @@ async function start() {
     if (!examined) return;
     if (examined.end === 'not-a-log')
       return set({ view: 'empty', log: null, stranger: { problem: 'file_unknown', name: log.name } });
-    i18n.setDigits(examined.workshop?.digits ?? 'latn');
+    i18n.setWorkshop(examined.workshop);
     set({ view: 'done', examined });
   } catch (error) {
     console.warn(error);

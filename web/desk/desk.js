@@ -42,7 +42,8 @@
 //   [data-option], [data-group], [data-fact] (connected, behind, saving, link, latency), [data-dialog]
 
 import { words } from '#words/phone/scores+costs+plan+core+result+sheet+swot+pages+wall+verbs+desk+start+samples+downloads';
-import { createI18n, nearestLang } from '../shared/i18n.js';
+import { createI18n } from '../shared/i18n.js';
+import { nearestLang } from '../shared/language_choice.js';
 import { keyOfPage } from '../shared/page_keys.js';
 import { openStorage } from '../shared/storage.js';
 import { createTheme } from '../shared/theme.js';

@@ -6,7 +6,7 @@ import { openStorage } from '../shared/storage.js';
 import { createBallotView } from './ballot-view.js';
 import { createDrafts, keyOf } from './drafts.js';
 import { createGroupView, groupIn } from './group-view.js';
-import { chosenLang, namespaceOf, page_lang, tablet } from './identity.js';
+import { namespaceOf, page_lang, settings, tablet } from './identity.js';
 import { dress, i18n, inVerbsOf, place, say, showHead } from './page.js';
 
 /**
@@ -18,6 +18,8 @@ export const first = { parts: {} };
 function begin() {
   const workshop = JSON.parse(place('now').textContent || 'null'),
     storage = openStorage(namespaceOf(workshop?.code));
+  i18n.setWorkshop(workshop);
+  i18n.setLang(workshop?.lang ?? page_lang);
   // Whether somebody may vote behind a locked door, with a card, or on the tablet, only the server knows.
   if (!workshop || tablet || ((workshop.locked || workshop.admission === 'cards') && !storage.get('inside'))) return;
   first.workshop = workshop;
@@ -62,8 +64,7 @@ function begin() {
     }
   }
 
-  i18n.setDigits(workshop.digits);
-  if (storage.durable && (chosenLang() ?? page_lang) === page_lang) refresh();
+  if (storage.durable && (settings.get('lang') ?? i18n.lang) === i18n.lang) refresh();
 }
 
 queueMicrotask(begin); // when this half has lent what the parts borrow

@@ -1,13 +1,14 @@
 // The font comes after everything that is needed for voting, and only its Arabic part: on a crowded hotspot the ballot
 // paper must not wait for the beauty of its letters.
 
+import { LANGUAGES } from '../shared/languages.js';
 import { SELDOM_MS, pauseAfter } from '../shared/retry.js';
 
 let asked = false;
 
-/** @param {string} dir of the language that the page speaks */
-export function loadFont(dir) {
-  if (asked || dir !== 'rtl' || !document.fonts) return;
+/** @param {string} lang that the page shows */
+export function loadFont(lang) {
+  if (asked || LANGUAGES[lang]?.script !== 'Arab' || !document.fonts) return;
   asked = true;
   const later = window.requestIdleCallback ?? ((/** @type {() => void} */ run) => setTimeout(run, 200));
   later(() => fetchFont(4)); // nobody waits for it, so its pauses begin with seconds

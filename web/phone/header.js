@@ -1,10 +1,10 @@
 // The header's controls: the group button, the timer and the language.
 
-import { el, setAttr, setShown, setText } from '../shared/dom.js';
-import { LANGS, LANGUAGES } from '../shared/i18n.js';
+import { el, keyed, setAttr, setShown, setText, setWords } from '../shared/dom.js';
 import { nameTab } from '../shared/tab.js';
 import { groupIn } from './group-view.js';
 import { tablet } from './identity.js';
+import { menuOf, wordsOfLanguage } from './language.js';
 import { group_button, i18n, place, showHead } from './page.js';
 import { iconElement } from './paper.js';
 import { isClosingSoon, timeLeft } from './parts.js';
@@ -14,11 +14,10 @@ const HOURGLASS = 'M7 3h10M7 21h10M8 3c0 7 8 11 8 18M16 3c0 7-8 11-8 18';
 
 /** @param {{setLang: (lang: import('../shared/wire.js').Lang) => void, changeGroup: () => void}} actions */
 export function createHeader({ setLang, changeGroup }) {
-  const language = el(
-    'select',
-    { 'data-action': 'lang', onchange: () => setLang(/** @type {any} */ (language.value)) },
-    ...LANGS.map((lang) => el('option', { value: lang, lang, dir: LANGUAGES[lang].direction }, LANGUAGES[lang].name)),
-  );
+  const language = el('select', {
+    'data-action': 'lang',
+    onchange: () => setLang(/** @type {any} */ (language.value)),
+  });
   const chooser = el('label', { class: 'head-button head-lang' }, iconElement(GLOBE), language),
     clock = el('span'),
     time = el('span', { class: 'time num', role: 'timer', 'data-time': '' }, iconElement(HOURGLASS), clock);
@@ -51,6 +50,13 @@ export function createHeader({ setLang, changeGroup }) {
       setAttr(time, 'aria-label', i18n.t('time_remaining'));
       setAttr(time, 'data-soon', isClosingSoon(left));
       setAttr(language, 'aria-label', i18n.t('language'));
+      keyed(
+        language,
+        menuOf(workshop),
+        (one) => one,
+        (value) => el('option', { value }),
+        (option, one) => setWords(option, wordsOfLanguage(one)),
+      );
       if (language.value !== lang) language.value = lang;
       setShown(chooser, !place('main').querySelector('[data-lang]')); // where the languages are large buttons, once is enough
       nameTab(workshop ? `${i18n.pick(workshop.title).text} · ${i18n.t('sawt')}` : i18n.t('sawt'));

@@ -1,6 +1,5 @@
 // Who this phone is: the workshop's code from the address, and the token, group and language that it keeps.
 
-import { LANGS } from '../shared/i18n.js';
 import { openStorage } from '../shared/storage.js';
 import { cleanPasted } from '../shared/text_input.js';
 
@@ -25,12 +24,5 @@ export function codeOfAddress() {
   return /^\/(\d{6})\/?$/.exec(location.pathname)?.[1] ?? null;
 }
 
-/** The language that the page came in: the browser's nearest, as the server found. */
+/** The catalogue that the page came with: the browser's nearest, as the server found. */
 export const page_lang = /** @type {import('../shared/wire.js').Lang} */ (document.documentElement.lang);
-
-/** The language that the person chose, here or by the address. @returns {import('../shared/wire.js').Lang|null} */
-export function chosenLang() {
-  return (
-    LANGS.find((lang) => lang === settings.get('lang')) ?? LANGS.find((lang) => lang === query.get('lang')) ?? null
-  );
-}

@@ -3,7 +3,6 @@
 // the phone. They are fetched one after the other, most urgent first, as soon as the agenda shows that they will be needed:
 // bad Wi-Fi then costs a wait between votes and not in one. A failure is tried again until it works.
 
-import { words as languages } from '#words/addresses';
 import { pauseAfter } from '../shared/retry.js';
 
 /** The packing puts the addresses here that may be kept for ever. @type {Record<string, string>} */
@@ -39,8 +38,12 @@ const LIMIT_MS = 10000; // a request that hangs is tried again beside it
 
 /** One attempt. A module that failed is remembered as failed under its address, so a later attempt has another query. @param {string} name @param {number} tries */
 function load(name, tries) {
-  const address = (ADDRESSES[name] ?? languages[name].texts) + (tries ? `?${tries}` : '');
-  return address.includes('.json') ? fetch(address).then((answer) => answer.json()) : import(address);
+  const address = (ADDRESSES[name] ?? `/m/words/phone-${name}.json`) + (tries ? `?${tries}` : '');
+  return address.includes('.json')
+    ? fetch(address).then(async (answer) =>
+        answer.ok ? { words: await answer.json() } : Promise.reject(new Error(address)),
+      )
+    : import(address);
 }
 
 /**

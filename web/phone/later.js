@@ -52,7 +52,7 @@ export const createReceiptsView = viewIn(
 ); // mine, and their proofs
 
 // The six digits of the workshop, for those who did not scan the picture.
-/** @param {Pick<import('./phone.js').Context, 'i18n'|'late'|'setLang'> & {enter: (code: string) => void}} context */
+/** @param {Pick<import('./phone.js').Context, 'i18n'|'late'|'createLanguages'> & {enter: (code: string) => void}} context */
 export const createCodeView = (context) =>
   createLater(
     context,

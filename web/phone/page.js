@@ -2,13 +2,14 @@
 
 import { words } from '#words/core+phone';
 import { el, setClass, setShown, setText, setWords } from '../shared/dom.js';
-import { createI18n } from '../shared/i18n.js';
+import { createTranslator } from '../shared/translator.js';
 import { page_lang } from './identity.js';
 import { iconElement } from './paper.js';
 
 export const place = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
-export const i18n = createI18n(words);
+/** The second half adds its formats. */
+export const i18n = /** @type {import('../shared/i18n.js').I18n} */ (createTranslator(words));
 i18n.setLang(page_lang);
 
 /** For screen readers. A new node is spoken even if the last one had the same text. @param {string} text */

@@ -16,7 +16,7 @@
 
 import { words } from '#words/core+phone';
 import { el, setAttr, setShown, setText } from '../shared/dom.js';
-import { LANGS, nearestLang } from '../shared/i18n.js';
+import { addFormats } from '../shared/i18n.js';
 import { empty } from '../shared/store.js';
 import { createAnnouncer } from './announcements.js';
 import { castAgain } from './cast_again.js';
@@ -25,9 +25,10 @@ import { first } from './first.js';
 import { loadFont } from './font.js';
 import { createGroupView } from './group-view.js';
 import { createHeader } from './header.js';
-import { chosenLang, codeOfAddress, page_lang, settings, tablet, tabletOfAddress } from './identity.js';
+import { codeOfAddress, settings, tablet, tabletOfAddress } from './identity.js';
 import { followKeyboard } from './keyboard_inset.js';
 import { kindsOf } from './kinds.js';
+import { cataloguesToFetch, chosenLang, wantedLang } from './language.js';
 import { createLate } from './late.js';
 import {
   createClosedView,
@@ -86,28 +87,26 @@ let mounted = /** @type {Mounted|null} */ (null),
 let news = /** @type {ReturnType<typeof createAnnouncer>|undefined} */ (undefined);
 let entering = /** @type {string|null} */ (null), // a workshop whose storage is being read
   came = /** @type {object} */ ({ workshop: first.workshop, begun: /** @type {any} */ (self).begun });
-let next_lang = chosenLang(),
-  held = next_lang !== null && next_lang !== page_lang;
+let next_lang = chosenLang(first.workshop) ?? null,
+  held = next_lang !== null && next_lang !== i18n.lang && !fetchMessages(next_lang);
 
 const header = createHeader({ setLang, changeGroup }),
   more = createMoreBelow(main, i18n),
   tabs = createSegments('item', toItem),
   between = el('div', { class: 'between' }),
   receipts_link = el('a', { class: 'button button-quiet', href: RECEIPTS, 'data-action': 'receipts' });
-i18n.add(words);
+addFormats(i18n).add(words);
 main.after(more.root);
 followKeyboard();
 Object.assign(late.stand_ins, first.parts);
 setAttr(document.body, 'data-link', 'connecting');
 addEventListener('hashchange', () => tabletOfAddress() !== tablet && location.reload());
 if (held) {
-  late.want([String(next_lang)]);
   setTimeout(() => {
     held = false;
     show();
   }, LANG_MS);
 }
-i18n.subscribe(() => show());
 addEventListener('popstate', () => {
   enter(codeOfAddress(), 'none');
   show();
@@ -158,33 +157,43 @@ async function enter(code, step = 'push') {
 function setLang(lang) {
   settings.set('lang', lang);
   next_lang = lang;
-  if (lang === page_lang || late.get(lang)) speak(lang);
-  else late.want([lang]);
   show();
 }
 
-/** The page that asks for a code cannot know the workshop's language, which is for browsers that read none of ours. @param {import('../shared/wire.js').Lang} lang */
-function fallBackTo(lang) {
-  if (next_lang || lang === i18n.lang || !LANGS.includes(lang) || nearestLang(navigator.languages, '')) return;
-  next_lang = lang;
-  if (lang === page_lang || late.get(lang)) queueMicrotask(() => speak(lang));
-  else late.want([lang]);
+/** @param {import('../shared/wire.js').Lang} lang @returns {boolean} whether they are all there */
+function fetchMessages(lang) {
+  const missing = cataloguesToFetch(lang, workshopNow()).filter((name) => !late.get(name));
+  if (missing.length > 0) late.want(missing);
+  return missing.length === 0;
 }
 
-/** @param {import('../shared/wire.js').Lang} lang its words are there */
-function speak(lang) {
+function languageButtons() {
+  return createLanguages(i18n, setLang, () => session?.state.workshop);
+}
+
+function workshopNow() {
+  return session?.state.workshop ?? first.workshop;
+}
+
+/** Changes to the wanted language as soon as its messages are there. */
+function followLanguage() {
+  const workshop = session?.state.workshop;
+  if (workshop) {
+    i18n.setWorkshop(workshop);
+    next_lang = wantedLang(workshop);
+  }
+  if (!next_lang || !fetchMessages(next_lang)) return;
+  const lang = next_lang;
   next_lang = null;
   held = false;
+  if (lang === i18n.lang) return;
   i18n.setLang(lang);
   session?.greet();
-  show();
 }
 
-/** A late part: the words of a language, or a module with words and styles of its own. @param {string} name @param {any} part */
-function arrived(name, part) {
-  const lang = LANGS.find((one) => one === name);
-  dress(lang ? { words: { [lang]: part } } : part);
-  if (lang && lang === next_lang) speak(lang);
+/** A late part: the messages of a language, or a module with messages and styles of its own. @param {string} _ @param {any} part */
+function arrived(_, part) {
+  dress(part);
   part.arrive?.({ late, session: () => session });
 }
 
@@ -220,13 +229,14 @@ function answered({ item, ballot, secret }, answer) {
 }
 
 function show() {
+  followLanguage();
   if (held || entering) return;
   if (!session) {
     setAttr(document.body, 'data-link', 'none');
     late.want(['code']);
     mount(
       'join',
-      () => createCodeView({ i18n, late, setLang, enter }),
+      () => createCodeView({ i18n, late, enter, createLanguages: languageButtons }),
       (view) => view.update(unknown),
       null,
     );
@@ -238,8 +248,6 @@ function show() {
     enter(null, 'replace');
     return;
   }
-  if (state.workshop) i18n.setDigits(state.workshop.digits);
-  if (state.workshop && !chosenLang()) fallBackTo(state.workshop.languages[0]);
   if (tablet) late.want(['tablet']);
   const turns = tablet && late.get('tablet'); // who has the tablet comes before what the wall shows
   const survey = surveyModule();
@@ -313,7 +321,7 @@ function show() {
   const result = main.querySelector('.decision')?.textContent ?? null,
     text = heard && !lacks_module && !tablet && news?.({ name, item, round: view.round, reads_title, result });
   if (text) say(text);
-  if (heard) loadFont(i18n.dir);
+  if (heard) loadFont(i18n.lang);
 }
 
 /** What is around the view. @param {import('../shared/wire.js').Item|null} item */
@@ -333,7 +341,7 @@ function contextFor(open, shown) {
     say,
     session: open,
     setLang,
-    createLanguages: () => createLanguages(i18n, setLang),
+    createLanguages: languageButtons,
     setGroup,
     changeGroup,
     nameChanged: () => castAgain(open, ({ secrecy }) => secrecy === 'named'),

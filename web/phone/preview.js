@@ -2,6 +2,7 @@
 
 import { words } from '#words/core+phone';
 import { applyAccent } from '../shared/accent.js';
+import { createCatalogueLoader } from '../shared/catalogue_loader.js';
 import { el } from '../shared/dom.js';
 import { createI18n } from '../shared/i18n.js';
 import { openStorage } from '../shared/storage.js';
@@ -26,14 +27,22 @@ import { createSlideView, createSwotView } from './wait-view.js';
 /** @type {Record<string, any>} */
 const PARTS = { budget, matrix, pairs, points, ranking, scores, sheets, texts, pictures, secrecy, swot };
 
-/** @param {import('../shared/wire.js').Lang} lang @param {import('../shared/wire.js').Digits} digits */
-function wordsIn(lang, digits) {
-  const i18n = createI18n(words, ...Object.values(PARTS).map((part) => part.words));
+/** @type {import('../shared/i18n.js').Book[]} */
+const fetched = [];
+let showAgain = () => {};
+const loadMessages = createCatalogueLoader('phone', (book) => {
+  fetched.push(book);
+  showAgain();
+});
+
+/** @param {import('../shared/wire.js').Lang} lang @param {import('../shared/store.js').State['workshop']} workshop */
+function wordsIn(lang, workshop) {
+  const i18n = createI18n(...fetched, words, ...Object.values(PARTS).map((part) => part.words));
+  i18n.setWorkshop(workshop);
   // Choosing a language marks this document, which is the console's.
   const { lang: own, dir } = document.documentElement;
   i18n.setLang(lang);
   Object.assign(document.documentElement, { lang: own, dir });
-  i18n.setDigits(digits);
   return i18n;
 }
 
@@ -42,8 +51,10 @@ function wordsIn(lang, digits) {
  * @param {{item: import('../shared/wire.js').Item, workshop: import('../shared/store.js').State['workshop'], lang: string}} shown
  */
 export function showPhone(page, { item, workshop, lang }) {
-  const i18n = wordsIn(lang, workshop?.digits ?? 'latn'),
-    kind = PARTS[partOf(item.form?.ballot)]?.kindOf(item) ?? choice,
+  const i18n = wordsIn(lang, workshop);
+  showAgain = () => showPhone(page, { item, workshop, lang });
+  if (!loadMessages(workshop?.languages ?? [])) return;
+  const kind = PARTS[partOf(item.form?.ballot)]?.kindOf(item) ?? choice,
     main = el('main', { class: 'main', inert: true });
   /** @type {any} */
   const context = {

@@ -1,7 +1,7 @@
 // A row of buttons of which one is chosen.
 
 import { el, keyed, setAttr, setWords } from '../shared/dom.js';
-import { LANGS, LANGUAGES } from '../shared/i18n.js';
+import { buttonsOf, wordsOfLanguage } from './language.js';
 
 /** @typedef {import('../shared/i18n.js').I18n} I18n */
 
@@ -31,17 +31,14 @@ export function createSegments(name, onChoose) {
   };
 }
 
-/** @param {I18n} i18n @param {(lang: any) => void} setLang */
-export function createLanguages(i18n, setLang) {
+/** @param {I18n} i18n @param {(lang: any) => void} setLang @param {() => import('./language.js').Workshop} workshop */
+export function createLanguages(i18n, setLang, workshop) {
   const segments = createSegments('lang', setLang);
   return {
     root: segments.root,
     update: () =>
       segments.update(
-        LANGS.map((lang) => ({
-          value: lang,
-          words: { text: LANGUAGES[lang].name, lang, dir: LANGUAGES[lang].direction },
-        })),
+        buttonsOf(workshop()).map((lang) => ({ value: lang, words: wordsOfLanguage(lang) })),
         i18n.lang,
         i18n.t('language'),
       ),

@@ -2,6 +2,7 @@
 // a file, byte for byte. While a round is open the file says so in its name.
 
 import { fileNameOf } from '../shared/file_name.js';
+import { LANGS } from '../shared/languages.js';
 import { fileKeyOf } from '../shared/purpose.js';
 import { saveFile } from '../shared/save_file.js';
 import { fetchWith } from '../shared/shown_key.js';
@@ -54,15 +55,20 @@ export function createDownloads({ code, key, i18n }) {
     load: request,
     /**
      * @param {Format} format @param {import('../shared/store.js').State} state @param {Report} [report]
-     * @param {{as_adopted?: boolean, has_annex?: boolean}} [choices] the plan without later status and news; the report with its audit annex
+     * @param {{as_adopted?: boolean, has_annex?: boolean, lang?: string}} [choices] the plan without later status and news; the report with its audit annex
      * @returns {Promise<string>} what went wrong, or nothing
      */
-    async save(format, state, report, { as_adopted = false, has_annex = true } = {}) {
+    async save(
+      format,
+      state,
+      report,
+      { as_adopted = false, has_annex = true, lang = documentLanguages(state, i18n)[0] } = {},
+    ) {
       const { address: addressIn, ending } = FILES[format],
         omits_progress = as_adopted && ['report', 'pdf', 'plan'].includes(format),
         omits_annex = !has_annex && ['report', 'pdf'].includes(format);
       const got = await request(
-        addressIn(i18n.lang) + (omits_progress ? '&as=adopted' : '') + (omits_annex ? '&annex=0' : ''),
+        addressIn(lang) + (omits_progress ? '&as=adopted' : '') + (omits_annex ? '&annex=0' : ''),
         report,
       );
       if (typeof got === 'string') return got;
@@ -71,7 +77,7 @@ export function createDownloads({ code, key, i18n }) {
         i18n.t(fileKeyOf(format, state)).replace(/\s*\(.*/, ''),
         omits_progress && i18n.t('file_name_adopted'),
         itemsInOrder(state).some(({ status }) => status === 'open') && i18n.t('file_name_open'),
-        new URLSearchParams(addressIn(i18n.lang).split('?')[1]).has('lang') && languageOf(state, i18n.lang),
+        new URLSearchParams(addressIn(lang).split('?')[1]).has('lang') && languageOf(state, lang),
       );
       if (format === 'pdf') await printReport(await got.text(), name);
       else saveFile(got, `${name}.${ending}`);
@@ -87,6 +93,14 @@ export function createDownloads({ code, key, i18n }) {
     },
   };
 }
+
+/**
+ * The languages to choose from for a document, the default first. Where the page can be read in each of the workshop's languages,
+ * documents follow the page.
+ * @param {import('../shared/store.js').State} state @param {{lang: string}} i18n @returns {readonly string[]}
+ */
+export const documentLanguages = ({ workshop }, { lang }) =>
+  workshop?.languages.some((one) => !LANGS.includes(one)) ? workshop.languages : [lang];
 
 /** A file is in the workshop's first language if it does not have the wanted one. @param {import('../shared/store.js').State} state @param {string} wanted */
 const languageOf = ({ workshop }, wanted) =>

@@ -4,6 +4,7 @@ import { iconButton, languageSelect } from '../shared/controls.js';
 import { formatDate } from '../shared/dates.js';
 import { el, keyed, setAttr, setShown, setText, setWords } from '../shared/dom.js';
 import { icon, setIcon } from '../shared/icons.js';
+import { languageName } from '../shared/language_choice.js';
 import { markElement } from '../shared/mark.js';
 import { inDigits } from '../shared/numbers.js';
 import { isSealed } from '../shared/secrecy.js';
@@ -13,6 +14,7 @@ import { fileKeyOf } from '../shared/purpose.js';
 import { showSampleLabel } from '../shared/sample_label.js';
 import { createBallotFiles } from './ballot_files.js';
 import { createChartFigure } from './chart_figure.js';
+import { documentLanguages } from './downloads.js';
 import { fileButton, nameFileButton } from './file_button.js';
 import { createRoundCard } from './round_card.js';
 import { createVerdict } from './verdict.js';
@@ -60,6 +62,8 @@ export function createPage({ i18n, theme, downloads, checker }) {
   const as_adopted = el('input', { type: 'checkbox', 'data-act': 'as-adopted' }),
     adopted_choice = el('label', { class: 'take-option' }, as_adopted, i18n.t('file_as_adopted')),
     with_annex = el('input', { type: 'checkbox', checked: '', 'data-act': 'with-annex' });
+  const language = el('select', { class: 'language', 'data-field': 'document-language' }),
+    language_choice = el('label', { class: 'take-option' }, i18n.t('file_language'), language);
   const root = el(
     'div',
     { class: 'records' },
@@ -88,6 +92,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
         'section',
         { class: 'card take screen-only', 'aria-label': i18n.t('take_home') },
         el('h2', null, i18n.t('take_home')),
+        language_choice,
         el('div', { class: 'take-files take-first' }, word_file, file('slides'), file('pdf')),
         el('label', { class: 'take-option' }, with_annex, i18n.t('file_with_annex')),
         adopted_choice,
@@ -125,7 +130,11 @@ export function createPage({ i18n, theme, downloads, checker }) {
       if (last)
         setText(
           failed,
-          await downloads.save(format, last, report, { as_adopted: as_adopted.checked, has_annex: with_annex.checked }),
+          await downloads.save(format, last, report, {
+            as_adopted: as_adopted.checked,
+            has_annex: with_annex.checked,
+            lang: language.value,
+          }),
         );
     });
   }
@@ -155,7 +164,16 @@ export function createPage({ i18n, theme, downloads, checker }) {
     update(state, link) {
       last = state;
       nameFileButton(i18n, word_file, fileKeyOf('plan', state));
-      const { workshop, room } = state;
+      const { workshop, room } = state,
+        languages = documentLanguages(state, i18n);
+      setShown(language_choice, languages.length > 1);
+      keyed(
+        language,
+        languages,
+        (lang) => lang,
+        (value) => el('option', { value }),
+        (option, lang) => setText(option, languageName(lang)),
+      );
       setWords(title, i18n.pick(workshop?.title));
       showSampleLabel(sample, i18n, workshop);
       setShown(lost, link.phase !== 'open' && link.lost_ms >= LOST_MS);

@@ -12,7 +12,8 @@ import { words } from '#words/core+result+sheet+pages+costs+plan+downloads+recor
 import { script } from '#worker/records/verify_worker.js';
 import { runJob } from '../recount/worker.js';
 import { setAttr } from '../shared/dom.js';
-import { createI18n, nearestLang } from '../shared/i18n.js';
+import { createI18n } from '../shared/i18n.js';
+import { nearestLang } from '../shared/language_choice.js';
 import { connectWith } from '../shared/key_socket.js';
 import { keyOfPage } from '../shared/page_keys.js';
 import { openStorage } from '../shared/storage.js';
@@ -58,7 +59,7 @@ const socket = connectWith({
   hello: () => ({ lang: i18n.lang }),
   onMessage(message) {
     store.dispatch(message);
-    if (message.type === WELCOME) i18n.setDigits(message.workshop.digits ?? 'latn');
+    if (message.workshop) i18n.setWorkshop(message.workshop);
   },
   onState(state) {
     link = state;

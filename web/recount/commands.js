@@ -11,7 +11,7 @@ import { correctProject } from './projects.js';
 import { arrangeResponses, hideResponse } from './responses.js';
 import { countRound, hasCountedBallot, isValid, total } from './round.js';
 import { forgetCount, isHidden, isOpening, prepareOpening, votersOf } from './sealed.js';
-import { headFault, headOf } from './settings.js';
+import { headFault, headOf, withWordLanguages } from './settings.js';
 
 /** @typedef {import('./replay.js').Context} Context */
 /** @typedef {import('./replay.js').Item} Item */
@@ -305,7 +305,7 @@ function move(book, item, after) {
 function change(book, context, what) {
   const old = [...book.items.values()],
     head = headOf(what, context),
-    items = what.items?.map((/** @type {any} */ one) => made(one, head.weights));
+    items = what.items?.map((/** @type {any} */ one) => made(withWordLanguages(one, head), head.weights));
   if (headFault(context, head, old, book.settled, items)) return 'bad-act';
   if (items?.some((/** @type {Item} */ item) => unsettles(book, item))) return 'bad-act';
   Object.assign(context, head);
@@ -324,7 +324,7 @@ function reset(book, context, what) {
   if (Math.max(context.participants.size, ...ballots) > TEST_PARTICIPANTS_MAX) return 'bad-act';
   if (rounds.some((round) => round.status === 'open' || isOpening(round))) return 'bad-act';
   /** @type {Item[]} */
-  const items = what.items.map((/** @type {any} */ one) => made(one, context.weights));
+  const items = what.items.map((/** @type {any} */ one) => made(withWordLanguages(one, context), context.weights));
   if (items.some(({ id }) => book.settled.has(id))) return 'bad-act';
   book.items = new Map(items.map((item) => [item.id, item]));
   context.participants.clear();

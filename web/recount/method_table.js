@@ -51,7 +51,7 @@ export const METHODS = {
   sheets: method('sheets', 'answers', 'each costs money', poll),
   star: method('rounds', 'points', 'min max low high'),
   stv: method('rounds', 'votes', `${RANKING} equal_ranks variant quota`),
-  words: method('words', 'mentions', 'max_words categories', poll),
+  words: method('words', 'mentions', 'max_words categories languages', poll),
 };
 
 /** @param {import('./replay.js').Item} item */

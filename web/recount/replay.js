@@ -8,7 +8,7 @@ import { needsNewerVersion } from './log_format.js';
 import { act, made } from './commands.js';
 import { updateRunoffs } from './runoffs.js';
 import { exceedsCards, joinWithCard, noCards } from './cards.js';
-import { headOf } from './settings.js';
+import { headOf, withWordLanguages } from './settings.js';
 import { sheetFault } from './projects.js';
 import { isValid } from './round.js';
 import { forgetCount, open, seal } from './sealed.js';
@@ -219,7 +219,8 @@ function apply(book, context, entry, code) {
     book.code = entry.code;
     book.title = entry.agenda.title;
     Object.assign(context, headOf(entry.agenda));
-    for (const what of entry.agenda.items ?? []) book.items.set(what.id, made(what, context.weights));
+    for (const what of entry.agenda.items ?? [])
+      book.items.set(what.id, made(withWordLanguages(what, context), context.weights));
     return null;
   }
   if (entry.type === 'format') return null;

@@ -6,6 +6,7 @@
  * @typedef {object} Head
  * @property {Map<string, T>} groups with their names
  * @property {Record<string, string>} weights
+ * @property {string[]} languages
  * @property {boolean} group_required
  * @property {boolean} has_cards only holders of voting cards may vote
  * @property {boolean} is_survey
@@ -13,7 +14,7 @@
  */
 
 /** @param {any} agenda whole, or the members that are other now @param {Head} [before] @returns {Head} */
-export function headOf({ groups, settings }, before) {
+export function headOf({ groups, settings, languages }, before) {
   /** @type {{id: string, name: T, weight?: string}[]} */
   const all = groups ?? [];
   const of_groups = {
@@ -27,6 +28,7 @@ export function headOf({ groups, settings }, before) {
     has_cards: settings?.admission === undefined ? (before?.has_cards ?? false) : settings.admission === 'cards',
   };
   return {
+    languages: languages ?? before?.languages ?? [],
     ...of_groups,
     ...of_settings,
     ...(before && !groups ? { groups: before.groups, weights: before.weights } : {}),
@@ -61,4 +63,10 @@ function keepsWords(now, before) {
   const texts = (/** @type {T | undefined} */ text) =>
     Object.entries(typeof text === 'string' ? { '': text } : (text ?? {}));
   return texts(before).every(([lang, text]) => texts(now).some(([other, same]) => other === lang && same === text));
+}
+
+/** The default of the parameter `languages`, for an item of a whole agenda. @param {any} what @param {Head} head */
+export function withWordLanguages(what, { languages }) {
+  const has_default = what.method === 'words' && languages.some((tag) => !/^(ar|en|fr|es)$/.test(tag));
+  return has_default ? { ...what, params: { ...what.params, languages: what.params?.languages ?? languages } } : what;
 }

@@ -6,6 +6,7 @@
 export const EMBEDDED_FONTS = [
   { family: 'Cairo0', url: '/fonts/cairo-latin.woff2', sample: 'S' },
   { family: 'Cairo1', url: '/fonts/cairo-arabic.woff2', sample: 'ص' },
+  { family: 'Cairo2', url: '/fonts/cairo-latin-ext.woff2', sample: 'ğ' },
 ];
 
 const CELL = { width: 80, height: 64 };

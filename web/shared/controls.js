@@ -1,7 +1,7 @@
 // The small controls in the heads of desk and records: the language one reads in, and a button that is a picture.
 
 import { el } from './dom.js';
-import { LANGS, LANGUAGES } from './i18n.js';
+import { LANGS, LANGUAGES } from './languages.js';
 
 /** @param {import('./i18n.js').I18n} i18n */
 export function languageSelect(i18n) {

@@ -1,8 +1,8 @@
 // Numbers as the wire writes them: whole, "p/q", or a decimal number for the few results that are no fractions (logarithms,
 // roots), kept exact until they are shown. Also the digits a page writes
-// (Western or Arabic-Indic, as the workshop says and never as the browser guesses) and those it reads (all of them).
+// (as the workshop's settings and `locales` say, and never as the browser guesses) and those it reads (all of them).
 
-import { words as languages } from '#words/language';
+import { LANGUAGES } from './languages.js';
 
 /** @typedef {import('./wire.js').Wire} Wire */
 /** @typedef {import('./wire.js').Digits} Digits */
@@ -79,18 +79,33 @@ export function shares(scores, base) {
   return adds_up && honest ? rounded : exact.map((share) => fixed(share, 1));
 }
 
-/** Western digits to those asked for. @param {string|number} text @param {Digits} digits */
-export function inDigits(text, digits) {
-  return digits === 'arab' ? String(text).replace(/\d/g, (c) => String.fromCharCode(0x0660 + Number(c))) : String(text);
+/** Arabic has its own digits only where the workshop asks for them. @param {Lang} lang @param {Digits} [setting] @returns {Digits} */
+export function digitsOf(lang, setting) {
+  const own = LANGUAGES[lang]?.digits ?? 'latn';
+  return own === 'arab' && /^ar\b/.test(lang) && setting !== own ? 'latn' : own;
 }
 
-/** Arabic-Indic and Persian digits to Western ones; everything else stays. @param {string} text */
+/** Western digits to those asked for. @param {string|number} text @param {Digits} digits */
+export function inDigits(text, digits) {
+  return digits === 'latn'
+    ? String(text)
+    : String(text).replace(/\d/g, (c) => Number(c).toLocaleString(`en-u-nu-${digits}`));
+}
+
+/** The digits of other scripts to Western ones; everything else stays. @param {string} text */
 export function westernDigits(text) {
-  return text.replace(/[\u0660-\u0669\u06f0-\u06f9]/g, (c) => String(c.charCodeAt(0) & 15));
+  // The digits of Indian scripts begin at a code point that ends in 6, the others at one that ends in 0.
+  return text.replace(/(?=\p{Nd})[\u0660-\u1819\uff10-\uff19]/gu, (c) =>
+    String((c.charCodeAt(0) - (c > '\u0900' && c < '\u0e00' ? 6 : 0)) & 15),
+  );
 }
 
 /** These digits have signs of their own. The mark after ٪ keeps it on their left, also inside a left-to-right cell. */
 const ARABIC_INDIC = { thousands: '٬', point: '٫', percent: '٪\u061c' };
+
+/** @param {Lang} lang @param {Digits} digits @returns {Pick<import('./languages.js').Language, 'thousands'|'point'|'percent'|'percent_before'|'is_lakh'>} */
+const signsOf = (lang, digits) =>
+  digits === 'arab' && /^ar\b/.test(lang) ? ARABIC_INDIC : (LANGUAGES[lang] ?? LANGUAGES.en);
 
 /**
  * A decimal number with the separators of the language.
@@ -98,8 +113,9 @@ const ARABIC_INDIC = { thousands: '٬', point: '٫', percent: '٪\u061c' };
  */
 export function written(plain, lang, digits) {
   const [whole, part] = plain.split('.');
-  const { thousands, point } = digits === 'arab' ? ARABIC_INDIC : languages[lang];
-  const grouped = whole.length > 4 ? whole.replace(/\B(?=(\d{3})+$)/g, thousands) : whole;
+  const { thousands, point, is_lakh } = signsOf(lang, digits);
+  const grouped =
+    whole.length > 4 ? whole.replace(is_lakh ? /\B(?=(\d\d)*\d{3}$)/g : /\B(?=(\d{3})+$)/g, thousands) : whole;
   return inDigits(part ? grouped + point + part : grouped, digits);
 }
 
@@ -107,5 +123,6 @@ export function written(plain, lang, digits) {
  * @param {string} plain a share as `shares` gives it @param {Lang} lang @param {Digits} digits
  */
 export function percent(plain, lang, digits) {
-  return written(plain, lang, digits) + (digits === 'arab' ? ARABIC_INDIC : languages[lang]).percent;
+  const signs = signsOf(lang, digits);
+  return (signs.percent_before ?? '') + written(plain, lang, digits) + signs.percent;
 }

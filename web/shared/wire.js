@@ -31,8 +31,8 @@ export const ASKED = 'asked';
 export const PONG = 'pong';
 export const BYE = 'bye';
 
-/** @typedef {string} Lang 'ar', 'en': one that has a book of words */
-/** @typedef {'latn'|'arab'} Digits */
+/** @typedef {string} Lang a BCP 47 tag, such as 'ar' or 'pt-BR' */
+/** @typedef {string} Digits a numbering system of CLDR; a workshop's setting is 'latn' or 'arab' */
 /** @typedef {string|{[lang: Lang]: any, plain?:string, struck?:boolean}} T a text in one or more languages; the last two are the pages' own: see annulled.js */
 /** @typedef {number|string} Wire a whole number, or "p/q" */
 /** @typedef {{item:string, round:number, options:string[]}} Source texts that people wrote, or ids of options, in a round that is closed */
@@ -179,6 +179,7 @@ export const BYE = 'bye';
  * @property {boolean} [rehearsal] a sample that is a copy of another workshop
  * @property {boolean} [archived]
  * @property {Lang[]} languages
+ * @property {Record<Lang, import('./languages.js').Language>} [locales] of its languages without a complete catalogue
  * @property {Group[]} groups
  * @property {boolean} [group_required]
  * @property {number} [group_limit] smallest group that is shown on its own

@@ -1,10 +1,11 @@
 // The language of one projector window: `?lang=` holds until somebody chooses a language for the room. Pure.
 
-import { LANGS } from '../shared/i18n.js';
+import { bestMatch, offeredIn } from '../shared/language_choice.js';
+import { LANGS } from '../shared/languages.js';
 
 /** @param {string | null} requested the value of `?lang=` */
 export function createLanguageChoice(requested) {
-  let own = requested !== null && LANGS.includes(requested) ? requested : null;
+  let own = requested;
   /** @type {{lang?: string} | null} the room's choice when this window first heard of it */
   let initial = null;
   return {
@@ -12,7 +13,7 @@ export function createLanguageChoice(requested) {
     resolve({ workshop, stage }) {
       if (workshop) initial ??= stage;
       if (initial && stage.lang !== initial.lang) own = null;
-      return own ?? stage.lang ?? workshop?.languages[0] ?? LANGS[0];
+      return bestMatch([own], offeredIn(workshop?.languages ?? [])) ?? stage.lang ?? workshop?.languages[0] ?? LANGS[0];
     },
     /** From now on the window follows the room. */
     release() {

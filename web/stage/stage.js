@@ -25,6 +25,7 @@
 import { h, render } from 'preact';
 
 import { words } from '#words/core+result+swot+pages+phone/scores+sheet+pictures+wall+costs+plan+loose_ends+stage';
+import { createCatalogueLoader } from '../shared/catalogue_loader.js';
 import { setText } from '../shared/dom.js';
 import { afterNextFrame } from '../shared/frames.js';
 import { createI18n } from '../shared/i18n.js';
@@ -129,6 +130,12 @@ const pace = paced({
 });
 const store = createStore(show, is_preview ? undefined : pace.soon);
 
+const loadMessages = createCatalogueLoader('stage', (book) => {
+  i18n.add(book);
+  context_key = '';
+  store.schedule();
+});
+
 const pagesNow = () => `${pager.page}/${pager.pages}/${pager.story}`;
 
 let context = { ...projector },
@@ -154,6 +161,8 @@ function announce(sentence) {
 function show() {
   const { state } = store,
     { workshop, stage } = state;
+  i18n.setWorkshop(workshop);
+  if (workshop && !loadMessages(workshop.languages)) return;
   // A revoked watch link shows nothing more.
   const scene = state.welcomed && !(is_watcher && link.phase === 'ended') ? sceneOf(state) : null;
   if (scene?.item?.image && ['slide', 'deck'].includes(scene.view)) {
@@ -163,10 +172,7 @@ function show() {
   }
   if (stage.next_image) projector.images.get(stage.next_image);
   applyTheme(document.documentElement, stage.theme ?? 'light', workshop?.branding?.accent);
-  if (workshop) {
-    i18n.setDigits(workshop.digits ?? 'latn');
-    i18n.setLang(language.resolve(state));
-  }
+  if (workshop) i18n.setLang(language.resolve(state));
   nameTab(workshop ? `${i18n.pick(workshop.title).text} · ${i18n.t('sawt')}` : i18n.t('page_title'));
   if (scene) {
     held = hold(held, scene.tally, scene.frozen);

@@ -1,7 +1,7 @@
 // The two languages of the wall: a text large in the language of the wall, and under it the same in the next language
 // of the workshop that has it. Pure.
 
-import { direction } from '../shared/i18n.js';
+import { direction } from '../shared/languages.js';
 
 /** @typedef {import('../shared/wire.js').Lang} Lang */
 /** @typedef {import('../shared/wire.js').T} T */
@@ -37,6 +37,6 @@ export function nextLang(lang, languages) {
  * @param {Words} words @returns {Words}
  */
 export const heldTogether = (words) =>
-  words.lang === 'fr'
+  /^fr\b/.test(words.lang)
     ? { ...words, text: words.text.replace(/« /g, '«\u00a0').replace(/ (?=[»?!:;])/g, '\u00a0') }
     : words;

@@ -1,9 +1,13 @@
 // The books of words, one for each language: read, and checked against each other. What packs the pages and what makes the
 // tables of the program take the words from here, so neither is built from books that do not fit together.
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 
-/** The languages that Sawt speaks, each with its book beside this file. Who reads none of those that there are gets the first. */
+import { parseCatalogue } from './catalogue_file.js';
+import { languageFacts } from './cldr.js';
+import { PSEUDO_LANGUAGE, pseudoCatalogue } from './pseudo_language.js';
+
+/** The languages whose catalogues are complete. Readers of no language that Sawt has get the first. */
 export const LANGS = ['ar', 'en', 'fr', 'es'];
 
 /** @typedef {Record<string, string>} Forms of a text with a count, by plural category; `zero`, for none at all, may stand in every language */
@@ -93,43 +97,89 @@ export function repeatedIn(file) {
   return places.filter((place, i) => places.indexOf(place) < i);
 }
 
-/**
- * A book as its file has it, but for the spaces where no line may end: those of the signs that it lists as `unbreakable`. The spellings
- * in `instead` are for whoever writes.
- * @param {string} lang @returns {Book}
- */
+/** @param {string} lang @returns {Book} */
 function read(lang) {
   const file = readFileSync(new URL(`${lang}.json`, import.meta.url), 'utf8');
   const repeated = repeatedIn(file);
   if (repeated.length > 0) throw new Error(`web/words/${lang}.json has twice: ${repeated.join(', ')}`);
-  const { unbreakable = [], ...book } = JSON.parse(file);
-  delete book.instead;
-  const set = (/** @type {string} */ text) =>
-    unbreakable.reduce(
-      (/** @type {string} */ all, /** @type {string} */ sign) => all.replaceAll(sign, sign.replace(' ', '\u00a0')),
-      text,
-    );
-  return JSON.parse(JSON.stringify(book), (_, value) => (typeof value === 'string' ? set(value) : value));
+  return parseCatalogue(file);
 }
 
-/** By language. @type {Map<string, Book>} */
+/** The complete catalogues, by language. @type {Map<string, Book>} */
 export const books = new Map(LANGS.map((lang) => [lang, read(lang)]));
+const english = /** @type {Book} */ (books.get('en'));
 
-const faults = faultsOf(books);
+/** The sections that phones, the projector and printed cards use. Only these are taken from a partial catalogue. */
+export const ROOM_SECTIONS = Object.keys(english).filter((name) =>
+  /^(phone.*|markup|core|result|sheet|swot|pages|methods|plain|wall|costs|plan|stage|pictures|loose_ends|scales|project_detail|covers|cards|refusals|transport)$/.test(
+    name,
+  ),
+);
+
+/** @param {Book} book @returns {Book} */
+const roomSectionsOf = (book) => Object.fromEntries(ROOM_SECTIONS.map((name) => [name, book[name] ?? {}]));
+
+/** Every other file in this folder, and the pseudo-language. @type {Map<string, Book>} */
+export const partialBooks = new Map([
+  ...readdirSync(new URL('.', import.meta.url))
+    .flatMap((name) => /^(.+)\.json$/.exec(name)?.[1] ?? [])
+    .filter((lang) => !LANGS.includes(lang))
+    .sort()
+    .map((lang) => /** @type {const} */ ([lang, roomSectionsOf(read(lang))])),
+  [PSEUDO_LANGUAGE, pseudoCatalogue(roomSectionsOf(english))],
+]);
+
+/** The languages of all catalogues, the complete ones first. */
+export const CATALOGUES = [...LANGS, ...partialBooks.keys()];
+
+/** @param {string} lang @returns {Book} */
+export const bookOf = (lang) => books.get(lang) ?? partialBooks.get(lang) ?? {};
+
+/**
+ * A partial catalogue may lack any message, and any plural form but `other`. What it has must fit the English message.
+ * @param {string} lang @param {Book} book @returns {string[]}
+ */
+export function faultsOfPartial(lang, book) {
+  if (!/^[a-z]{2,3}(-[A-Z][a-z]{3})?(-[A-Z]{2}|-\d{3})?$/.test(lang))
+    return [`web/words/${lang}.json must be named after a language tag, such as pt.json or zh-Hant.json`];
+  const categories = new Intl.PluralRules(lang).resolvedOptions().pluralCategories;
+  return Object.entries(book).flatMap(([section, texts]) =>
+    Object.entries(texts).flatMap(([key, text]) => {
+      const original = english[section][key],
+        needed = categories.filter((form) => form === 'other' || (typeof text !== 'string' && form in text));
+      // A message that English no longer has is never shown.
+      const faults = original ? [...faultsIn(text, needed), ...differences(text, original, 'en.json')] : [];
+      if (section === 'transport' && /["\\<&]/.test(String(text))) faults.push('has a character that needs escaping');
+      return faults.map((fault) => `web/words/${lang}.json: "${key}" in "${section}" ${fault}`);
+    }),
+  );
+}
+
+const faults = [...faultsOf(books), ...[...partialBooks].flatMap(([lang, book]) => faultsOfPartial(lang, book))];
 if (faults.length > 0) throw new Error(faults.join('\n'));
+
+/** Whether a phone or the projector can need a message that the catalogue lacks. @param {string} lang */
+export const needsFallback = (lang) =>
+  ROOM_SECTIONS.filter((name) => !['cards', 'refusals', 'transport'].includes(name)).some((name) =>
+    Object.keys(english[name]).some((key) => !(key in bookOf(lang)[name])),
+  );
 
 /**
  * What a module gets that imports `#words/core+stage`: the texts of these sections, by language; a later section's where two have one key.
- * `addresses` is no section, but where a phone fetches all texts of a language.
- * @param {string} sections @param {readonly string[]} [langs] @returns {Record<string, Record<string, string | Forms>>}
+ * `language` is no section, but the facts of each language.
+ * @param {string} sections @param {readonly string[]} [langs] @returns {Record<string, Record<string, any>>}
  */
 export function wordsOf(sections, langs = LANGS) {
-  if (sections === 'addresses')
-    return Object.fromEntries(langs.map((lang) => [lang, { texts: `/m/words-${lang}.json` }]));
+  if (sections === 'language')
+    return Object.fromEntries(
+      langs.map((lang) => [lang, { ...languageFacts(lang), ...(needsFallback(lang) && { is_partial: true }) }]),
+    );
   const names = sections.split('+');
-  const first = /** @type {Book} */ (books.get(LANGS[0]));
-  for (const name of names) if (!(name in first)) throw new Error(`the books of words have no section "${name}"`);
-  return Object.fromEntries(
-    langs.map((lang) => [lang, Object.assign({}, ...names.map((name) => books.get(lang)?.[name]))]),
-  );
+  for (const name of names) if (!(name in english)) throw new Error(`the books of words have no section "${name}"`);
+  /** A later section's English text replaces an earlier section's translation. @param {Book} book */
+  const merged = (book) => {
+    const entries = names.flatMap((name) => Object.keys(english[name]).map((key) => [key, book[name]?.[key]]));
+    return Object.fromEntries(Object.entries(Object.fromEntries(entries)).filter(([, text]) => text !== undefined));
+  };
+  return Object.fromEntries(langs.map((lang) => [lang, merged(bookOf(lang))]));
 }

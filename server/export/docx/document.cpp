@@ -78,7 +78,7 @@ std::string chart_run(
 
 ooxml::package word_document(const voice& in, const strategy& of) {
     const std::string accent = document_accent(of.accent);
-    const word_blocks write(in.is_right_to_left(), accent);
+    const word_blocks write(in.is_right_to_left(), in.is_wording_right_to_left(), accent);
     ooxml::package_writer files;
     ooxml::relationships links;
     std::size_t charts = 0;

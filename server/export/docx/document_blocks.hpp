@@ -22,7 +22,8 @@ struct paragraph_format {
 
 class word_blocks {
 public:
-    word_blocks(bool right_to_left, std::string accent) : is_rtl_(right_to_left), accent_(std::move(accent)) {}
+    word_blocks(bool right_to_left, bool is_wording_right_to_left, std::string accent)
+        : is_rtl_(right_to_left), is_wording_rtl_(is_wording_right_to_left), accent_(std::move(accent)) {}
 
     std::string paragraph(const std::string& text, const paragraph_format& format) const;
 
@@ -37,7 +38,7 @@ private:
     std::string cell_content(const strategy_cell& of, paragraph_format format) const;
     std::string framed(const std::vector<int>& widths, const std::string& rows) const;
 
-    bool is_rtl_;
+    bool is_rtl_, is_wording_rtl_;
     std::string accent_;
 };
 

@@ -3,6 +3,7 @@
 #include "server/export/accent.hpp"
 #include "server/export/docx/document_runs.hpp"
 #include "server/export/html.hpp"
+#include "server/export/ooxml/languages.hpp"
 #include "server/export/image_type.hpp"
 
 #include <fmt/format.h>
@@ -41,7 +42,7 @@ struct paragraph_style {
     std::string letters{};
 };
 
-std::string word_styles(const std::string& language, const std::string& accent) {
+std::string word_styles(const ooxml::script_settings& scripts, const std::string& accent) {
     const std::string heading = "<w:b/><w:bCs/><w:color w:val=\"" + accent + "\"/>",
                       soft = R"(<w:color w:val="55606B"/>)";
     const std::string rule =
@@ -62,12 +63,17 @@ std::string word_styles(const std::string& language, const std::string& accent) 
         {"Footer", "footer", 16, R"(<w:spacing w:after="0"/>)", soft},
         {"TableText", "Table Text", 19, R"(<w:spacing w:after="0" w:line="240" w:lineRule="auto"/>)"},
         {"Small", "Small", 17, R"(<w:spacing w:after="0" w:line="240" w:lineRule="auto"/>)", soft}};
+    const auto east_asian = [](const std::string& value) {
+        return value.empty() ? "" : " w:eastAsia=\"" + value + '"';
+    };
     std::string xml = fmt::format(
-        R"(<w:docDefaults><w:rPrDefault><w:rPr><w:rFonts w:ascii="Calibri" w:hAnsi="Calibri" w:cs="Arial"/><w:sz w:val="21"/>)"
-        R"(<w:szCs w:val="21"/><w:lang w:val="{language}" w:bidi="ar"/></w:rPr></w:rPrDefault><w:pPrDefault><w:pPr>)"
+        R"(<w:docDefaults><w:rPrDefault><w:rPr><w:rFonts w:ascii="Calibri" w:hAnsi="Calibri" w:cs="{complex_font}"{east_asian_font}/><w:sz w:val="21"/>)"
+        R"(<w:szCs w:val="21"/><w:lang w:val="{language}" w:bidi="{complex_language}"{east_asian_language}/></w:rPr></w:rPrDefault><w:pPrDefault><w:pPr>)"
         R"(<w:widowControl/><w:spacing w:after="100" w:line="259" w:lineRule="auto"/></w:pPr></w:pPrDefault></w:docDefaults>)"
         R"(<w:style w:type="paragraph" w:default="1" w:styleId="Normal"><w:name w:val="Normal"/><w:qFormat/></w:style>)",
-        "language"_a = language);
+        "language"_a = scripts.latin_language, "complex_language"_a = scripts.complex_language,
+        "complex_font"_a = scripts.complex_font, "east_asian_font"_a = east_asian(scripts.east_asian_font),
+        "east_asian_language"_a = east_asian(scripts.east_asian_language));
     // Complex scripts, Arabic among them, take their size from szCs.
     for (const paragraph_style& one : styles)
         xml += fmt::format(
@@ -142,7 +148,7 @@ ooxml::package framed_document(const voice& in, const strategy& of, const std::s
         files.add("word/" + name, "wordprocessingml." + kind, xml);
         return links.add(kind, name);
     };
-    add("styles", "styles.xml", word_styles(std::string(in.language()), document_accent(of.accent)));
+    add("styles", "styles.xml", word_styles(ooxml::script_settings_for(in.languages()), document_accent(of.accent)));
     add("numbering", "numbering.xml", word_part("numbering", std::string(word_bullets)));
     add("settings", "settings.xml", word_part("settings", std::string(word_settings)));
     add_cover_header(files, of, rtl);

@@ -57,6 +57,11 @@ std::vector<text_piece> text_pieces(std::string_view text) {
     return pieces;
 }
 
+bool has_own_words(std::string_view text) {
+    return std::ranges::any_of(
+        text_pieces(text), [](const text_piece& one) { return !one.is_name && has_letters(one.text); });
+}
+
 std::string embedded(const std::string& name, bool right_to_left) {
     const bool is_number =
         !has_letters(name) && name.find_first_of("-+") == std::string::npos && name.find("\u2212") == std::string::npos;

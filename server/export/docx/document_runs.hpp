@@ -19,6 +19,9 @@ struct text_piece {
 };
 std::vector<text_piece> text_pieces(std::string_view text);
 
+// Whether there are letters outside the names.
+bool has_own_words(std::string_view text);
+
 // A name as it is written in a paragraph of this direction. Office has no isolates, but an embedding between two marks
 // of the paragraph's direction has the same effect. A name of that direction, and a plain number, need neither.
 std::string embedded(const std::string& name, bool right_to_left);

@@ -16,14 +16,17 @@ std::string left_to_right(std::string_view text) {
 std::string struck_if(bool is_void, const std::string& html) { return is_void ? "<s>" + html + "</s>" : html; }
 
 std::string report_language(const agenda& plan, std::string_view wanted) {
-    if (plan.languages.empty() ||
-        std::find(plan.languages.begin(), plan.languages.end(), wanted) != plan.languages.end())
-        return std::string(wanted);
-    return plan.languages.front();
+    const std::string tag = reader_of(wanted, plan.languages).tag;
+    return plan.languages.empty() || std::ranges::count(plan.languages, tag) > 0 ? tag : plan.languages.front();
 }
 
-report whole_page(const voice& in, std::string_view title, std::string_view style, std::string_view fonts_from,
+report whole_page(const voice& in, std::string_view title, std::string_view own_style, std::string_view fonts_from,
     std::string_view body) {
+    std::string style(own_style);
+    // Each sentence takes the direction of its first word, and stays on the page's side.
+    if (in.has_wording_in_other_direction())
+        style += std::string("main{text-align:") + (in.is_right_to_left() ? "right" : "left") +
+            "}:is(p,li,td,th,dt,dd,h1,h2,h3,h4,caption,figcaption){unicode-bidi:plaintext;text-align:inherit}";
     report made;
     made.policy = "default-src 'none'; style-src 'sha256-" + to_base64(sha256(style)) + "'; font-src " +
         std::string(fonts_from) + "; img-src data:" + (fonts_from == "data:" ? "" : " " + std::string(fonts_from)) +
@@ -33,14 +36,15 @@ report whole_page(const voice& in, std::string_view title, std::string_view styl
         "\">\n<head>\n<meta charset=\"utf-8\">\n<meta http-equiv=\"Content-Security-Policy\" content=\"" +
         escaped(made.policy) +
         "\">\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>" + escaped(title) +
-        "</title>\n<style>" + std::string(style) + "</style>\n</head>\n<body>\n<main>\n" + std::string(body) +
+        "</title>\n<style>" + style + "</style>\n</head>\n<body>\n<main>\n" + std::string(body) +
         "\n</main>\n</body>\n</html>\n";
     return made;
 }
 
 report report_of(const minutes& told, const report_options& options) {
     const std::string language = report_language(told.plan, options.language);
-    const voice in(language, told.plan.rules.digits == "arab", options.zone, &told.plan.translations);
+    const voice in(
+        language, told.plan.languages, told.plan.rules.digits == "arab", options.zone, &told.plan.translations);
     const bool in_arab_digits = in.style().arabic_indic;
     std::string style(options.font_faces);
     style += report_style;

@@ -2,6 +2,7 @@
 
 #include "server/export/accent.hpp"
 #include "server/export/chart_text.hpp"
+#include "server/export/docx/document_runs.hpp"
 #include "server/export/html.hpp"
 #include "server/export/image_type.hpp"
 #include "server/export/ooxml/chart.hpp"
@@ -108,7 +109,7 @@ public:
     }
 
     ooxml::package finish() && {
-        pptx::add_presentation(files_, slides_, accent_, is_rtl_);
+        pptx::add_presentation(files_, slides_, accent_, is_rtl_, ooxml::script_settings_for(in_.languages()));
         return std::move(files_).finish("ppt/presentation.xml", about_.title, in_.language());
     }
 
@@ -147,12 +148,16 @@ private:
 
     std::string paragraph(
         const std::string& text, const std::string& attributes = "", const std::string& colour = "") const {
+        const bool is_sentence = text.find("\u2068") != std::string::npos;
+        const bool rtl = !in_.has_wording_in_other_direction() || !has_own_words(text) ? is_rtl_
+            : is_sentence                                                              ? in_.is_wording_right_to_left()
+                                                                                       : runs_right_to_left(text);
         const std::string fill = "<a:solidFill><a:srgbClr val=\"" + colour + "\"/></a:solidFill>";
         return fmt::format(
             R"(<a:p><a:pPr {direction}/><a:r><a:rPr lang="{language}"{attributes}>{fill}</a:rPr><a:t>{text}</a:t></a:r></a:p>)",
-            "direction"_a = is_rtl_ ? R"(algn="r" rtl="1")" : R"(algn="l" rtl="0")",
+            "direction"_a = fmt::format(R"(algn="{}" rtl="{:d}")", is_rtl_ ? 'r' : 'l', rtl),
             "language"_a = escaped(in_.language()), "attributes"_a = attributes, "fill"_a = colour.empty() ? "" : fill,
-            "text"_a = ooxml::embedded_text(text, is_rtl_));
+            "text"_a = ooxml::embedded_text(text, rtl));
     }
 
     // Empty paragraphs are left out. With a colour, the first paragraph is a headline.

@@ -21,7 +21,7 @@ std::string namespaces() {
         std::string(ooxml::drawing_namespaces);
 }
 
-std::string theme(const std::string& accent) {
+std::string theme(const std::string& accent, const ooxml::script_settings& scripts) {
     std::string colours;
     for (const auto& [name, colour] : ooxml::named_texts{{"dk1", "17212B"}, {"lt1", "FFFFFF"}, {"dk2", "55606B"},
              {"lt2", tinted(accent, accent_background_share)}, {"accent1", accent}, {"accent2", "D9661F"},
@@ -37,7 +37,8 @@ std::string theme(const std::string& accent) {
         R"(<a:effectStyleLst>{effect}{effect}{effect}</a:effectStyleLst><a:bgFillStyleLst>{fill}{fill}{fill}</a:bgFillStyleLst>)"
         R"(</a:fmtScheme></a:themeElements></a:theme>)",
         "spaces"_a = ooxml::drawing_namespaces, "colours"_a = colours, "fill"_a = fill,
-        "fonts"_a = R"(<a:latin typeface="Calibri"/><a:ea typeface=""/><a:cs typeface="Arial"/>)",
+        "fonts"_a = fmt::format(R"(<a:latin typeface="Calibri"/><a:ea typeface="{}"/><a:cs typeface="{}"/>)",
+            scripts.east_asian_font, scripts.complex_font),
         "line"_a = R"(<a:ln w="9525">)" + fill + "</a:ln>",
         "effect"_a = "<a:effectStyle><a:effectLst/></a:effectStyle>");
 }
@@ -46,7 +47,7 @@ std::string master(const std::string& accent, bool right_to_left) {
     const auto text_style = [&](const char* size, const char* bold, const char* colour) {
         return fmt::format(R"(<a:lvl1pPr marL="0" indent="0" {direction}><a:buNone/><a:defRPr sz="{size}" b="{bold}">)"
                            R"(<a:solidFill><a:schemeClr val="{colour}"/></a:solidFill><a:latin typeface="+mn-lt"/>)"
-                           R"(<a:cs typeface="+mn-cs"/></a:defRPr></a:lvl1pPr>)",
+                           R"(<a:ea typeface="+mn-ea"/><a:cs typeface="+mn-cs"/></a:defRPr></a:lvl1pPr>)",
             "direction"_a = right_to_left ? R"(algn="r" rtl="1")" : R"(algn="l" rtl="0")", "size"_a = size,
             "bold"_a = bold, "colour"_a = colour);
     };
@@ -81,7 +82,7 @@ int fitting_points(const std::vector<std::string>& paragraphs, const box& in, in
         const double em = points * mm_per_point;
         double lines = 0;
         for (const std::string& text : paragraphs)
-            lines += std::ceil(static_cast<double>(length_of(text)) * character_width * em / width);
+            lines += std::ceil(static_cast<double>(width_of(text)) * character_width * em / width);
         if (lines * line_height * em <= height) return points;
     }
     return points_min;
@@ -110,14 +111,15 @@ std::string slide_part(
             root == "sldMaster" ? R"(<p:bg><p:bgRef idx="1001"><a:schemeClr val="bg1"/></p:bgRef></p:bg>)" : "");
 }
 
-void add_presentation(ooxml::package_writer& files, std::size_t slides, const std::string& accent, bool right_to_left) {
+void add_presentation(ooxml::package_writer& files, std::size_t slides, const std::string& accent, bool right_to_left,
+    const ooxml::script_settings& scripts) {
     ooxml::relationships of_layout, of_master, links;
     of_layout.add("slideMaster", "../slideMasters/slideMaster1.xml");
     of_master.add("slideLayout", title_layout);
     of_master.add("slideLayout", content_layout);
     of_master.add("theme", "../theme/theme1.xml");
     const std::string empty(no_text);
-    files.add("ppt/theme/theme1.xml", "theme", theme(accent));
+    files.add("ppt/theme/theme1.xml", "theme", theme(accent, scripts));
     files.add(
         "ppt/slideMasters/slideMaster1.xml", "presentationml.slideMaster", master(accent, right_to_left), of_master);
     files.add("ppt/slideLayouts/slideLayout1.xml", "presentationml.slideLayout",

@@ -1,6 +1,7 @@
 // What all slides share: their size, the theme with the workshop's colours, the master and two layouts. Pure.
 #pragma once
 
+#include "server/export/ooxml/languages.hpp"
 #include "server/export/ooxml/package.hpp"
 
 #include <string>
@@ -34,6 +35,7 @@ std::string slide_part(const std::string& root, const std::string& shapes, const
     const std::string& attributes = "");
 
 // Adds everything but the slides, which are ppt/slides/slide1.xml and so on.
-void add_presentation(ooxml::package_writer& files, std::size_t slides, const std::string& accent, bool right_to_left);
+void add_presentation(ooxml::package_writer& files, std::size_t slides, const std::string& accent, bool right_to_left,
+    const ooxml::script_settings& scripts);
 
 }  // namespace sawt::exporting::pptx

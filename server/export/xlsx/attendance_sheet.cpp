@@ -31,7 +31,7 @@ lxw_format* attendance_format(lxw_workbook* book, const exporting::voice& in) {
     format_set_border(format, LXW_BORDER_THIN);
     format_set_align(format, LXW_ALIGN_VERTICAL_CENTER);
     format_set_align(format, in.is_right_to_left() ? LXW_ALIGN_RIGHT : LXW_ALIGN_LEFT);
-    if (in.is_right_to_left()) format_set_reading_order(format, 2);
+    if (in.is_right_to_left() && in.is_wording_right_to_left()) format_set_reading_order(format, 2);
     return format;
 }
 

@@ -82,7 +82,7 @@ lxw_format* workbook::inside::format(bool bold, bool wrap, const char* numbers) 
     if (wrap) format_set_text_wrap(made);
     if (numbers != nullptr) format_set_num_format(made, numbers);
     format_set_align(made, LXW_ALIGN_VERTICAL_TOP);
-    if (in.is_right_to_left()) format_set_reading_order(made, 2);
+    if (in.is_right_to_left() && in.is_wording_right_to_left()) format_set_reading_order(made, 2);
     return made;
 }
 

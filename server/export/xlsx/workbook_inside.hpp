@@ -35,7 +35,7 @@ struct workbook::inside {
         std::int64_t utc_offset)
         : told(of),
           in(
-              exporting::report_language(told.plan, language), told.plan.rules.digits == "arab",
+              exporting::report_language(told.plan, language), told.plan.languages, told.plan.rules.digits == "arab",
               [utc_offset](utc_seconds) { return utc_offset; }, &told.plan.translations),
           table(rows) {}
 

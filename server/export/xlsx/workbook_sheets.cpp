@@ -24,7 +24,7 @@ constexpr std::size_t lines_max = 20;  // of one row
 // How many lines a wrapped text takes. Nobody measures it for us: programs that open a sheet keep rows at one line
 // unless told.
 std::size_t lines_of(std::string_view text, std::size_t width) {
-    const std::size_t characters = length_of(text);
+    const std::size_t characters = width_of(text);
     return std::max<std::size_t>(
         1, (characters + characters / 8 + width - 1) / width);  // an eighth more, for words that go over
 }

@@ -153,17 +153,25 @@ std::string tidied(std::string_view text, bool trims_punctuation) {
 
 }  // namespace
 
-std::optional<std::string> term_of(std::string_view text) {
+std::optional<std::string> term_of(std::string_view text, const spelling_rules& rules) {
     const auto compatible = mapped(text, UTF8PROC_COMPOSE | UTF8PROC_COMPAT);
     if (!compatible) return std::nullopt;
     std::string letters;
     letters.reserve(compatible->size());
     for_each_code_point(*compatible, [&](code_point c) {
-        if (!is_invisible(c) && !is_arabic_mark(c)) append(letters, alike(c));
+        if (is_invisible(c) || is_arabic_mark(c)) return;
+        const code_point letter = c == 0x0622 && rules.keeps_madda() ? c : alike(c);
+        append(letters, static_cast<code_point>(rules.letter(static_cast<char32_t>(letter))));
     });
     const auto folded = mapped(letters, UTF8PROC_CASEFOLD | UTF8PROC_COMPOSE);
     if (!folded) return std::nullopt;
-    return tidied(*folded, true);
+    std::string term = tidied(*folded, true);
+    if (rules.is_empty()) return term;
+    std::u32string points;
+    for_each_code_point(term, [&](code_point c) { points += static_cast<char32_t>(c); });
+    term.clear();
+    for (const char32_t c : rules.term(points)) append(term, static_cast<code_point>(c));
+    return term;
 }
 
 std::string spelling_of(std::string_view text) {

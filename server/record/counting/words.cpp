@@ -14,6 +14,8 @@
 #include "ranking.hpp"
 #include "word_terms.hpp"
 
+#include <sawt/locales.hpp>
+
 #include <algorithm>
 #include <cassert>
 #include <map>
@@ -108,6 +110,17 @@ std::vector<std::string> read_category_ids(const params& from) {
     return ids;
 }
 
+spelling_rules read_spelling_rules(const params& from) {
+    const json* list = from.find("languages");
+    if (list == nullptr) return {};
+    const auto is_tag = [](const json& tag) {
+        return tag.is_string() && canonical_tag(tag.get_ref<const std::string&>()) == tag.get_ref<const std::string&>();
+    };
+    if (!list->is_array() || list->size() > workshop_languages_max || !std::all_of(list->begin(), list->end(), is_tag))
+        params::refuse("languages", R"(must be a list of at most 8 language tags, such as ["tr"] or ["pt-BR", "en"])");
+    return spelling_rules(*list);
+}
+
 const std::string& most_frequent(const std::map<std::string, rational>& spellings) {
     auto best = spellings.begin();
     for (auto one = best; one != spellings.end(); ++one)
@@ -120,7 +133,10 @@ public:
     explicit words(const rule_spec& spec) : wanted_(read_places(params(spec.params))) {
         max_words_ = params(spec.params).whole("max_words", 1, texts_max).value_or(texts_max);
         categories_ = read_category_ids(params(spec.params));
+        spelling_ = read_spelling_rules(params(spec.params));
     }
+
+    const spelling_rules& spelling() const { return spelling_; }
 
     reading read(const json& ballot) const override {
         if (!ballot.is_object()) return invalid_ballot(reasons::wrong_shape);
@@ -139,7 +155,7 @@ public:
             if (!one.is_string()) return invalid_ballot(reasons::wrong_shape);
             const auto& text = one.get_ref<const std::string&>();
             if (text.size() > word_bytes_max) return invalid_ballot(reasons::too_long);
-            auto term = term_of(text);
+            auto term = term_of(text, spelling_);
             if (!term) return invalid_ballot(reasons::wrong_shape);
             if (term->empty()) continue;
             const auto [place, is_new] = seen.try_emplace(*term, static_cast<std::uint32_t>(seen.size()));
@@ -235,9 +251,15 @@ private:
     places wanted_;
     std::uint64_t max_words_ = texts_max;
     std::vector<std::string> categories_;
+    spelling_rules spelling_;
 };
 
 }  // namespace
+
+std::optional<std::string> term_of(std::string_view text, const counting_rule& vote) {
+    const auto* rule = dynamic_cast<const words*>(&vote);
+    return rule == nullptr ? term_of(text) : term_of(text, rule->spelling());
+}
 
 std::shared_ptr<const counting_rule> make_words(const rule_spec& spec) { return std::make_shared<words>(spec); }
 

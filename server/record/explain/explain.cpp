@@ -3,6 +3,8 @@
 #include "language.hpp"
 #include "telling.hpp"
 
+#include <sawt/locales.hpp>
+
 #include <algorithm>
 
 namespace sawt {
@@ -11,11 +13,15 @@ namespace {
 
 local_text in_all_languages(const agenda& of, std::span<const sentence> what) {
     local_text text;
-    for (const std::string& code : of.languages) {
-        const auto in = find_language(code);
-        if (!in) continue;
-        std::string said = speaker(*in, of.rules.digits == "arab").text(what);
-        if (!said.empty()) text.by_language.emplace_back(code, std::move(said));
+    // Only complete catalogues explain results, so other languages get the nearest of those.
+    std::vector<language> used;
+    for (const std::string& tag : of.languages) {
+        const auto own = find_language(tag);
+        const language in = own ? *own : reader_of(tag, of.languages).messages.back();
+        if (std::find(used.begin(), used.end(), in) != used.end()) continue;
+        used.push_back(in);
+        std::string said = speaker(in, of.rules.digits == "arab").text(what);
+        if (!said.empty()) text.by_language.emplace_back(facts_of(in).code, std::move(said));
     }
     return text;
 }

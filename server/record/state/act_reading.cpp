@@ -32,7 +32,8 @@ std::variant<amended_marks, agenda_problem> marks_of(const act& amend) {
 std::string term_in(const item& vote, const std::optional<std::string>& text) {
     const method_traits* traits = traits_of(vote.method);
     if (traits == nullptr || traits->ballot != ballot_form::texts || !text) return {};
-    return term_of(*text).value_or("");  // not through the rule: a term can be longer than a ballot's text may be
+    return term_of(*text, *vote.rule)
+        .value_or("");  // not as a ballot: a term can be longer than a ballot's text may be
 }
 
 bool is_covered(const item& vote, const std::string& text) {

@@ -5,9 +5,10 @@
 #include "server/record/counting/params.hpp"
 #include "server/record/state/chart_types.hpp"
 #include "server/record/state/default_eligible.hpp"
+#include "word_languages.hpp"
 #include "server/record/state/survey.hpp"
 
-#include <sawt/languages.hpp>
+#include <sawt/locales.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -282,10 +283,18 @@ letterhead read_letterhead(const node& from) {
     return paper;
 }
 
+std::string read_language_tag(const node& from) {
+    const auto* text = from.value.get_ptr<const std::string*>();
+    const auto tag = text == nullptr ? std::nullopt : canonical_tag(*text);
+    if (!tag) refuse(from.path, R"(must be a BCP 47 language tag, such as "ar", "tr", "pt-BR" or "zh-Hans")");
+    if (*tag != *text) refuse(from.path, "must be written \"" + *tag + "\"");
+    return *tag;
+}
+
 std::vector<std::string> read_languages(const node& list) {
     std::vector<std::string> all;
-    for (std::size_t i = 0; i < list.is_list(languages().size()).value.size(); ++i) {
-        std::string language = list.element(i).one_of(language_codes());
+    for (std::size_t i = 0; i < list.is_list(workshop_languages_max).value.size(); ++i) {
+        std::string language = read_language_tag(list.element(i));
         if (std::find(all.begin(), all.end(), language) != all.end()) refuse(list.element(i).path, "appears twice");
         all.push_back(std::move(language));
     }
@@ -306,6 +315,7 @@ std::vector<item> read_items(const node& list, const agenda& head, source of) {
             const node from = list.element(i);
             json filled = from.value;
             if (head.rules.cards) default_eligible_to_cards(filled);
+            default_word_languages(filled, head.languages);
             all.push_back(read_one({filled, from.path}, head.groups));
         } catch (const agenda_problem& problem) {
             if (of == source::people || !problem.is_too_long) throw;

@@ -1,6 +1,6 @@
 #include "agenda_file.hpp"
 
-#include <sawt/languages.hpp>
+#include <sawt/locales.hpp>
 #include <sawt/merkle.hpp>
 
 #include <algorithm>
@@ -58,7 +58,7 @@ local_text text(const node& from) {
     for (const auto& member : from.value.items()) {
         const std::string& language = member.key();
         if (find_language(language)) continue;
-        if (language.size() < 2 || language.size() > 8 || !is_id(language))
+        if ((language.size() < 2 || language.size() > 8 || !is_id(language)) && canonical_tag(language) != language)
             refuse(from.inside(language), "is not a language code such as \"ar\"");
         // A variant that was read as one of our languages keeps its key only if it names a region.
         const bool is_case_variant = language.size() == 2 &&

@@ -8,6 +8,7 @@
 
 #include <sawt/agenda.hpp>
 #include <sawt/canonical.hpp>
+#include <sawt/locales.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -43,12 +44,30 @@ bool needs_version_4(const nlohmann::json& item) {
         std::any_of(options->begin(), options->end(), [](const nlohmann::json& one) { return one.contains("image"); });
 }
 
+// Earlier versions refuse a text under such a key.
+bool is_long_tag(const std::string& key) { return key.size() > 8 && canonical_tag(key) == key; }
+
+bool has_long_tag(const nlohmann::json& value) {
+    if (!value.is_structured()) return false;
+    for (const auto& [name, member] : value.items())
+        if (name != "group_weights" && (member.is_string() ? is_long_tag(name) : has_long_tag(member))) return true;
+    return false;
+}
+
+bool has_other_language(const nlohmann::json& file) {
+    const auto list = file.find("languages");
+    return list != file.end() && std::any_of(list->begin(), list->end(), [](const nlohmann::json& tag) {
+        return tag.is_string() && !find_language(tag.get_ref<const std::string&>());
+    });
+}
+
 bool needs_version_6(const nlohmann::json& item) {
+    if (has_long_tag(item)) return true;
     for (const char* name : {"in_favour", "priorities", "runoff_of", "based_on", "originals"})
         if (item.contains(name)) return true;
     const auto params = item.find("params");
     if (params == item.end()) return false;
-    return params->contains("low") || params->contains("high") ||
+    return params->contains("low") || params->contains("high") || params->contains("languages") ||
         (params->contains("budget") && params->contains("money"));
 }
 
@@ -74,6 +93,7 @@ bool agenda_item_needs_version_5(const nlohmann::json& item) {
 
 std::uint32_t format_for_agenda(const nlohmann::json& file) {
     if (file.contains("originals") || file.contains("translations") || file.contains("previous")) return 6;
+    if (has_other_language(file) || has_long_tag(file)) return 6;
     if (const auto items = file.find("items"); items != file.end())
         if (std::any_of(items->begin(), items->end(), needs_version_6)) return 6;
     if (has_logo_with_backdrop(file) || file.contains("outdated")) return 5;
@@ -109,6 +129,7 @@ std::uint32_t format_for_project(const nlohmann::json& set) {
 std::uint32_t format_for_content(const act& command) {
     switch (command.what) {
         case deed::amend:
+            if (has_long_tag(to_json(command.text))) return 6;
             if (command.body.empty()) return 1;
             return parse_agenda_part(command.body).contains("originals") ? 6 : 5;
         case deed::show:

@@ -3,7 +3,6 @@
 import { words } from '#words/core+cards';
 import { render } from 'preact';
 import { formatDate } from '../../shared/dates.js';
-import { direction } from '../../shared/i18n.js';
 import { canBeTyped } from '../../shared/qr.js';
 import { QrCode } from '../../stage/components/qr_code.jsx';
 import { HostContext, useDesk } from '../components/context.js';
@@ -15,6 +14,7 @@ import { Table, TextCells } from './table.jsx';
 /** @typedef {Parameters<typeof attendeesOf>[0]} List */
 
 const CARDS_PER_PAGE = 8;
+const INSTRUCTIONS_MAX = 4;
 const HEADINGS = ['card', 'name', 'org', 'group', 'present', 'proxy', 'signature'].map((key) => `cards_field_${key}`);
 
 export const removePrintout = () => document.querySelector('.printout')?.remove();
@@ -24,7 +24,7 @@ async function printPages(desk, pages) {
   removePrintout();
   const root = document.body.appendChild(Object.assign(document.createElement('div'), { className: 'printout' }));
   render(<HostContext.Provider value={desk}>{pages}</HostContext.Provider>, root);
-  await Promise.all(['\u0628', 'a'].map((letter) => document.fonts.load('700 1em cairo', letter)));
+  await Promise.all(['\u0628', 'a', '\u011f'].map((letter) => document.fonts.load('700 1em cairo', letter)));
   print();
 }
 
@@ -48,7 +48,13 @@ function PrintedCard({ attendee: { card, code, group, qr, row }, url }) {
     { title, languages = [], sample } = desk.state.workshop ?? {};
   const main = languages[0] ?? desk.i18n.lang,
     is_typable = canBeTyped({ url });
-  const dirOf = (/** @type {string} */ lang) => /** @type {'auto'} */ (direction(lang));
+  // This bundle has its own copy of the languages' facts, without the workshop's.
+  const dirOf = (/** @type {string} */ lang) => /** @type {'auto'} */ (desk.i18n.pick({ [lang]: lang }, lang).dir);
+  /** @param {string} lang @param {string} key @returns {string | undefined} */
+  const messageIn = (lang, key) => words[lang]?.[key] ?? desk.stockMessage(lang, key);
+  const how = is_typable ? 'cards_printed_how' : 'cards_printed_scan',
+    translated = languages.filter((lang) => messageIn(lang, how)).slice(0, INSTRUCTIONS_MAX),
+    instructed = translated.length > 0 ? translated : ['en'];
   /** @param {(lang: string) => string} textIn in the first two languages */
   const inTwo = (textIn) => [...new Set(languages.slice(0, 2).map(textIn))].map((text) => <bdi key={text}>{text}</bdi>);
   return (
@@ -56,22 +62,25 @@ function PrintedCard({ attendee: { card, code, group, qr, row }, url }) {
       <header>
         <b class="printed-title">
           {inTwo(
-            (lang) => (sample && lang === main ? `${words[main].sample}: ` : '') + desk.i18n.pick(title, lang).text,
+            (lang) =>
+              (sample && lang === main
+                ? `${messageIn(main, 'sample') ?? messageIn(instructed[0], 'sample') ?? words.en.sample}: `
+                : '') + desk.i18n.pick(title, lang).text,
           )}
         </b>
         <b class="printed-number">{card}</b>
       </header>
       {qr && <QrCode qr={qr} label={String(card)} />}
-      <div class="printed-text" data-dense={languages.length > 2 || undefined}>
+      <div class="printed-text" data-dense={instructed.length > 2 || undefined}>
         {row && (
           <b class="printed-name">
             <bdi>{row.name}</bdi>
           </b>
         )}
         {group && <p class="printed-group">{inTwo((lang) => groupName(desk, group, lang))}</p>}
-        {languages.map((lang) => (
+        {instructed.map((lang) => (
           <p key={lang} lang={lang} dir={dirOf(lang)}>
-            {words[lang][is_typable ? 'cards_printed_how' : 'cards_printed_scan']}
+            {messageIn(lang, how)}
           </p>
         ))}
       </div>

@@ -1,6 +1,6 @@
 // The check before the day: a button with the number of findings, and a dialog that leads to each.
 
-import { LANGUAGES } from '../../shared/i18n.js';
+import { languageName } from '../../shared/language_choice.js';
 import { Button, Icon } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog, useClose } from '../components/dialog.jsx';
@@ -63,7 +63,7 @@ function Checklist() {
         {findings.map((finding) => {
           const { kind, item, languages = [] } = finding,
             remedy = remedyFor(desk, finding);
-          const names = languages.map((lang) => LANGUAGES[lang].name).join(' · ');
+          const names = languages.map((lang) => languageName(lang)).join(' · ');
           return (
             <li key={`${kind}/${item}`} class="row" data-finding={kind}>
               <Icon name="warn" />

@@ -1,6 +1,6 @@
 // Text and small indicators.
 
-import { LANGS, LANGUAGES } from '../../shared/i18n.js';
+import { LANGS, LANGUAGES } from '../../shared/languages.js';
 import { useI18n } from './context.js';
 
 /** @typedef {{as?: 'bdi'|'p'|'h1'|'h2'|'h3'|'li'|'span'} & Record<string, any>} TextProps */

@@ -1,7 +1,8 @@
 // The form that corrects a vote's question and options, in every language of the workshop, also once it has ballots.
 
 import { useState } from 'preact/hooks';
-import { LANGUAGES, direction } from '../../shared/i18n.js';
+import { languageName } from '../../shared/language_choice.js';
+import { direction } from '../../shared/languages.js';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog, useClose } from '../components/dialog.jsx';
 import { TableHead } from '../components/table.jsx';
@@ -59,7 +60,7 @@ function AmendForm({ item }) {
   // One nameless language where nothing has been translated yet.
   const all = desk.state.workshop?.languages ?? [],
     langs = before.every((text) => typeof text === 'string') ? [''] : all;
-  const nameOf = (/** @type {string} */ lang) => (lang ? LANGUAGES[lang].name : t('any_language')),
+  const nameOf = (/** @type {string} */ lang) => (lang ? languageName(lang) : t('any_language')),
     wordings = (/** @type {T} */ text) => byLanguage(text, langs, titleLanguages(opened, langs));
   const tidied = texts.map((text, at) => (text === before[at] ? text : (tidy(text) ?? '')));
 

@@ -1,8 +1,7 @@
 // Every kind of vote that the desk's form offers, in families as a facilitator thinks of them, each with what voters fill in and the
 // fields of its rule: what stands in a field at first, what the server takes, and what it takes for granted when nothing is said. Pure.
 
-import { words } from '#words/scales+swot';
-import { LANGS } from '../../shared/i18n.js';
+import { stockText } from './stock_texts.js';
 
 /**
  * @typedef {object} Field
@@ -267,26 +266,23 @@ export const hasCosts = ({ ballot }) => ballot === 'budget';
 /** @param {Pick<Kind, 'ballot'>} kind */
 export const hasOptions = ({ ballot }) => ballot !== 'texts';
 
-/** A text of ours in every language, as a workshop keeps it. @param {string} key @returns {T} */
-const inAll = (key) => Object.fromEntries(LANGS.map((lang) => [lang, words[lang][key]]));
-
 /** What a vote on the room's own options asks unless somebody writes another question. */
-export const FIRST_QUESTION = inAll('what_first');
+export const FIRST_QUESTION = stockText('what_first');
 
 /** @type {Record<string, Record<string, string>>} */
 export const RUNOFF_TITLES = Object.fromEntries(
-  ['repeated', 'one', 'several'].map((name) => [name, /** @type {Record<string, string>} */ (inAll(`runoff_${name}`))]),
+  ['repeated', 'one', 'several'].map((name) => [name, stockText(`runoff_${name}`)]),
 );
 
 /** The options of a new motion. */
-export const YES_AND_NO = ['motion_yes', 'motion_no'].map(inAll);
+export const YES_AND_NO = ['motion_yes', 'motion_no'].map(stockText);
 
 /** Impact and feasibility: both are good when they are high, so their sum says what to do first. */
 export const FIRST_AXES = ['impact', 'feasibility'].map((id) => ({
   id,
-  name: inAll(id),
-  low: inAll(`${id}_low`),
-  high: inAll(`${id}_high`),
+  name: stockText(id),
+  low: stockText(`${id}_low`),
+  high: stockText(`${id}_high`),
   min: 1,
   max: 5,
 }));
@@ -297,8 +293,8 @@ export const CATEGORIES = { least: 2, most: 6 };
 /** The projector shows categories with these ids as quadrants. */
 export const SWOT_CATEGORIES = ['strengths', 'weaknesses', 'opportunities', 'threats'].map((id) => ({
   id,
-  name: inAll(id),
+  name: stockText(id),
 }));
 
 /** Worst first, as the server wants them. */
-export const FIRST_GRADES = [1, 2, 3, 4, 5, 6].map((grade) => inAll(`grade_${grade}`));
+export const FIRST_GRADES = [1, 2, 3, 4, 5, 6].map((grade) => stockText(`grade_${grade}`));

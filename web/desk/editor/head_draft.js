@@ -1,7 +1,7 @@
 // The workshop itself while it is being written: title, languages, groups and the few settings, from what the server tells to the
 // fields of the form, and back to the members of an agenda file that are other now. Pure.
 
-import { LANGS } from '../../shared/i18n.js';
+import { LANGS } from '../../shared/languages.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { imageDraft, imageOf } from '../images/image_draft.js';
 import { randomSuffix, withIds } from './ids.js';

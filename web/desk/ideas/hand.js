@@ -79,7 +79,8 @@ export function createHand(desk, item, round, looked, onChange) {
 
   function begin() {
     const texts = new Map(stacks.flatMap(({ ideas }) => ideas.map(({ term, text }) => [term, text])));
-    const among = likenessAmong([...texts.values()]);
+    const languages = desk.state.workshop?.languages,
+      among = likenessAmong([...texts.values()], languages);
     // Similar words in different categories are different ideas, and are not suggested for merging.
     const placed = new Map([...texts.keys()].map((term) => [term, categoriesAt(term).map(({ id }) => id)]));
     /** @param {string} one @param {string} other */
@@ -88,7 +89,9 @@ export function createHand(desk, item, round, looked, onChange) {
     likeness = (one, other) => (isApart(one, other) ? 0 : among(texts.get(one) ?? '', texts.get(other) ?? ''));
     order = inOrder([...texts.keys()], likeness);
     suggestions = suggestGroups([...alone().keys()], likeness);
-    ticked = new Set(suggestions.flatMap((terms) => strongMatchesIn(terms, (term) => texts.get(term) ?? '')));
+    ticked = new Set(
+      suggestions.flatMap((terms) => strongMatchesIn(terms, (term) => texts.get(term) ?? '', languages)),
+    );
     // Another desk has begun: this one begins at the other end, and they meet.
     if (looked.size === 0 && stacks.some(({ ideas }) => ideas.length > 1)) order.reverse();
     take(nextAlone(order, stacks, looked));

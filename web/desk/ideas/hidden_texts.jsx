@@ -1,16 +1,13 @@
 // Hiding what a voter wrote from the projector, the phones and the report. It stays in the log with a reason, and can be shown again.
 
-import { words as messages } from '#words/covers';
-import { LANGS } from '../../shared/i18n.js';
 import { isCards } from '../../shared/stacks.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Select } from '../components/fields.jsx';
+import { stockText } from '../editor/stock_texts.js';
 
 /** In every language, because the report may be read in any. The first is the default, so it says the least. */
-const REASONS = ['cover_off', 'cover_rude', 'cover_names'].map((key) =>
-  Object.fromEntries(LANGS.map((lang) => [lang, String(messages[lang][key])])),
-);
+const REASONS = ['cover_off', 'cover_rude', 'cover_names'].map(stockText);
 /** The projector has room for fewer. */
 const WORDS_MAX = 60;
 const UNDO_MS = 10000;

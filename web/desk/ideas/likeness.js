@@ -1,7 +1,9 @@
 // How alike short texts are, to put the likest first beside the one in the hand. It only sorts: letters tell a twin in four cases of five
 // at best, so a person joins. Pure.
 
-import { sameForm } from '../../shared/same_form.js';
+import { sameForm, sameFormIn } from '../../shared/same_form.js';
+import { spellingRules } from '../../shared/spelling_rules.js';
+import { isUnspaced } from '../../shared/word_breaks.js';
 
 // What a word can lose and still be the same to a reader: the article with what is written before it, and endings of number, gender and
 // possession. A stem keeps three letters.
@@ -14,22 +16,33 @@ export const stemsOf = (text) =>
     .filter((word) => word !== '')
     .map((word) => word.replace(BEFORE, '').replace(AFTER, '$1'));
 
-/** Three letters in a row, with the edges of words. @param {string} text @returns {Set<string>} */
+/**
+ * Three letters in a row, with the edges of words; two in scripts without spaces, where most words have two.
+ * @param {string} text @returns {Set<string>}
+ */
 function trigramsOf(text) {
   const found = new Set();
   for (const stem of stemsOf(text)) {
-    const letters = [...` ${stem} `];
-    for (let at = 0; at + 3 <= letters.length; at += 1) found.add(letters.slice(at, at + 3).join(''));
+    const [size, letters] = isUnspaced(stem) && stem.length > 1 ? [2, [...stem]] : [3, [...` ${stem} `]];
+    for (let at = 0; at + size <= letters.length; at += 1) found.add(letters.slice(at, at + size).join(''));
   }
   return found;
 }
 
 /**
  * @param {readonly string[]} texts of the whole room: what many of them share says little
+ * @param {readonly string[]} [languages] whose spelling rules apply
  * @returns {(one: string, other: string) => number} from 0, nothing in common, to 1
  */
-export function likenessAmong(texts) {
-  const trigrams = new Map(texts.map((text) => [text, trigramsOf(text)]));
+export function likenessAmong(texts, languages) {
+  // Trigrams need the spaces between words, which the last step removes in Persian.
+  const rules = spellingRules(languages),
+    formOf = (/** @type {string} */ text) =>
+      text
+        .split(/[\s\u200c]+/u)
+        .map((word) => sameFormIn(word, rules))
+        .join(' ');
+  const trigrams = new Map(texts.map((text) => [text, trigramsOf(languages ? formOf(text) : text)]));
   /** @type {Map<string, number>} */
   const common = new Map();
   for (const set of trigrams.values()) for (const each of set) common.set(each, (common.get(each) ?? 0) + 1);

@@ -45,8 +45,10 @@ export function runoffTitle(state, item) {
   /** @param {string} lang */
   function titleIn(lang) {
     const question = typeof title === 'string' ? title : title[lang];
-    if (form?.ballot === 'choice' && question) return repeated[lang].replace('{title}', () => question);
-    return (places > 1 ? several : one)[lang];
+    if (form?.ballot === 'choice' && question)
+      return (repeated[lang] ?? repeated.en).replace('{title}', () => question);
+    const general = places > 1 ? several : one;
+    return general[lang] ?? general.en;
   }
   return Object.fromEntries(languages.map((lang) => [lang, titleIn(lang)]));
 }

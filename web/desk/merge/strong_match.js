@@ -1,7 +1,9 @@
 // Which suggested ideas may be merged without a deliberate tick. A likeness score cannot decide that: "stop imports of shoes" and
 // "ease imports of shoes" share most of their letters. Pure.
 
-import { sameForm } from '../../shared/same_form.js';
+import { LANGS } from '../../shared/languages.js';
+import { sameForm, sameFormIn } from '../../shared/same_form.js';
+import { spellingRules } from '../../shared/spelling_rules.js';
 import { stemsOf } from '../ideas/likeness.js';
 
 // The patterns are spelled as `sameForm` returns words.
@@ -28,8 +30,16 @@ function isSameWord(one, other) {
   return a === b || a === `ل${b}` || b === `ل${a}`;
 }
 
-/** Both have the same words in the same order, or one only adds detail at the end. @param {string} one @param {string} other */
-export function isStrongMatch(one, other) {
+/**
+ * Both have the same words in the same order, or one only adds detail at the end. The fillers and negations of other languages are not
+ * known, so in a workshop with such a language only the spelling may differ.
+ * @param {string} one @param {string} other @param {readonly string[]} [languages]
+ */
+export function isStrongMatch(one, other, languages = []) {
+  if (languages.some((tag) => !LANGS.includes(tag.split('-')[0]))) {
+    const rules = spellingRules(languages);
+    return sameFormIn(one, rules) === sameFormIn(other, rules);
+  }
   const [short, long] = [wordsOf(one), wordsOf(other)].sort((a, b) => a.length - b.length),
     added = long.slice(short.length);
   return (
@@ -40,15 +50,16 @@ export function isStrongMatch(one, other) {
 }
 
 /**
- * @param {readonly string[]} terms of a suggested group @param {(term: string) => string} textOf
+ * @param {readonly string[]} terms of a suggested group @param {(term: string) => string} textOf @param {readonly string[]} [languages]
  * @returns {string[]} as many as can be found that all match each other strongly; none if no two do
  */
-export function strongMatchesIn(terms, textOf) {
+export function strongMatchesIn(terms, textOf, languages) {
   const [largest] = terms
     .map((first) => {
       const found = [first];
       for (const term of terms)
-        if (term !== first && found.every((each) => isStrongMatch(textOf(each), textOf(term)))) found.push(term);
+        if (term !== first && found.every((each) => isStrongMatch(textOf(each), textOf(term), languages)))
+          found.push(term);
       return found;
     })
     .sort((a, b) => b.length - a.length);

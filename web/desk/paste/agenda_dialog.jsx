@@ -9,6 +9,7 @@ import { FileButton } from '../components/file_button.jsx';
 import { ITEMS_MAX } from '../deck/decks.js';
 import { textOfClipboard, textOfDocument } from '../files/document_file.js';
 import { applyOrThrow } from '../state/ask.js';
+import { withWordLanguages } from '../editor/word_languages.js';
 import { readAgenda } from './agenda.js';
 import { AgendaPreview } from './agenda_preview.jsx';
 import { corrected, definitionOfPasted, problemOf, wantedItems } from './pasted_items.js';
@@ -82,7 +83,7 @@ function PasteAgenda({ after }) {
     /** @type {Act[]} */
     const additions = missing.map((item) => ({
       do: 'add',
-      what: definitionOfPasted(item, ids.get(item.key), is_survey),
+      what: withWordLanguages(definitionOfPasted(item, ids.get(item.key), is_survey), desk.editor.languages().all),
       after: ids.get(wanted[wanted.indexOf(item) - 1]?.key) ?? first,
     }));
     await applyOrThrow(desk, additions);

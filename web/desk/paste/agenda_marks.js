@@ -1,7 +1,7 @@
 // What stands before a line of a pasted agenda, and the words that name questions and options. Pure.
 
 import { words } from '#words/pasted';
-import { LANGS } from '../../shared/i18n.js';
+import { LANGS } from '../../shared/languages.js';
 import { sameForm } from '../../shared/same_form.js';
 import { trimmed } from './cells.js';
 

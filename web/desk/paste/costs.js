@@ -2,7 +2,7 @@
 // first sign to its last or not at all, and where one sign could mean thousands or a fraction, the other amounts decide. Pure.
 
 import { words } from '#words/pasted';
-import { LANGS } from '../../shared/i18n.js';
+import { LANGS } from '../../shared/languages.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { sameForm } from '../../shared/same_form.js';
 

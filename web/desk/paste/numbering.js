@@ -2,7 +2,7 @@
 // before one line alone belongs to that line. Pure.
 
 import { words } from '#words/pasted';
-import { LANGS } from '../../shared/i18n.js';
+import { LANGS } from '../../shared/languages.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { sameForm } from '../../shared/same_form.js';
 

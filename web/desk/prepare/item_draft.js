@@ -1,6 +1,5 @@
 // An item while it is being edited, and the definition that it would be saved as. Drafts are immutable JSON. Pure.
 
-import { LANGS } from '../../shared/i18n.js';
 import { isWeighted } from '../../shared/result_status.js';
 import { ELECTORATE, hasCosts, hasOptions, kindOf } from '../editor/catalogue.js';
 import { chartsFor } from '../editor/chart_types.js';
@@ -10,6 +9,7 @@ import { withSafeIds } from '../editor/ids.js';
 import { isEqual } from '../editor/merge_edit.js';
 import { purposeIn } from '../editor/purpose.js';
 import { createReviser } from '../editor/revision.js';
+import { withWordLanguages } from '../editor/word_languages.js';
 import { isOpen, readAmount, wireCost } from '../paste/costs.js';
 import { markOutdated, withoutDeleted } from '../translations/outdated.js';
 import { tidy, withText } from './texts.js';
@@ -46,9 +46,11 @@ export const QUESTIONS = { least: 1, most: 20, first: 5 };
 
 /** @param {Languages} languages @returns {import('../editor/revision.js').Pick} */
 export const pickIn =
-  ({ lang }) =>
+  ({ lang, all = [] }) =>
   (text = '') =>
-    typeof text === 'string' ? text : ([lang, ...LANGS].map((each) => text[each]).find(Boolean) ?? '');
+    typeof text === 'string'
+      ? text
+      : ([lang, ...all, 'en', ...Object.keys(text)].map((each) => text[each]).find(Boolean) ?? '');
 
 /** @param {Pick<Draft, 'method' | 'value'> & Partial<Draft>} draft */
 export const kindOfDraft = ({ method, value }) => kindOf(method, /** @type {any} */ (value));
@@ -188,7 +190,9 @@ export function build(draft) {
     image: tidyImage(value.image),
     ...(is_vote ? voteFields({ ...draft, value }, wrong) : slideFields(value, wrong)),
   });
-  const result = { what: markOutdated(draft.origin, what, all), wrong };
+  // Editing a saved vote does not change how its responses are counted.
+  const word_languages = draft.opened && draft.origin.method === 'words' ? (draft.origin.params?.languages ?? []) : all;
+  const result = { what: markOutdated(draft.origin, withWordLanguages(what, word_languages), all), wrong };
   built.set(draft, result);
   return result;
 }

@@ -2,7 +2,7 @@
 
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { resultWelcome } from '../../shared/chart_images.js';
-import { LANGUAGES } from '../../shared/i18n.js';
+import { languageName } from '../../shared/language_choice.js';
 import { Segmented } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { ProjectorFrame } from '../components/projector_frame.jsx';
@@ -76,7 +76,7 @@ export function Preview({ draft }) {
   }));
   const languages = all.map((each) => ({
     act: `edit-in-${each}`,
-    label: LANGUAGES[each].name,
+    label: languageName(each),
     on: each === lang,
     run: () => editor.setLanguage(each),
   }));

@@ -64,7 +64,7 @@ export function chartLayoutOf(
 }
 
 /** @param {Lang} lang @param {string} key @returns {string[]} */
-const samples = (lang, key) => words[lang][key].split('|');
+const samples = (lang, key) => (words[lang] ?? words.en)[key].split('|');
 
 /** The draft as an open item. What is still empty gets a placeholder. @param {import('./item_draft.js').Draft} draft @returns {Item} */
 export function previewItem(draft) {

@@ -1,7 +1,7 @@
 // The agenda as thumbnails, and the menu that adds to it.
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { LANGUAGES } from '../../shared/i18n.js';
+import { languageName } from '../../shared/language_choice.js';
 import { imageUrl } from '../../shared/images.js';
 import { useDesk } from '../components/context.js';
 import { Menu } from '../components/menu.jsx';
@@ -69,7 +69,7 @@ function badgesOf({ i18n, editor, state, images }, row, rows) {
     [
       'outdated',
       outdated.length > 0 &&
-        i18n.t('badge_outdated', { language: outdated.map((lang) => LANGUAGES[lang]?.name).join(', ') }),
+        i18n.t('badge_outdated', { language: outdated.map((lang) => languageName(lang)).join(', ') }),
     ],
     ['source', source > 0 && i18n.t('badge_source', { number: source })],
     [

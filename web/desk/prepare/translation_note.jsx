@@ -1,6 +1,6 @@
 // Below a field: that its translations are outdated, or that a translation was reworded without its original.
 
-import { LANGUAGES } from '../../shared/i18n.js';
+import { languageName } from '../../shared/language_choice.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { changesMeaning } from '../editor/ids.js';
@@ -46,9 +46,7 @@ export function TranslationNote({ draft, path }) {
   if ('original' in note)
     return (
       <p class="translation-note small soft" data-translation="reworded">
-        <span>
-          {t('texts_original_reads', { language: LANGUAGES[note.original]?.name ?? note.original, text: note.words })}
-        </span>
+        <span>{t('texts_original_reads', { language: languageName(note.original), text: note.words })}</span>
         <Button
           act="make-original"
           label={t('texts_make_original')}
@@ -57,7 +55,7 @@ export function TranslationNote({ draft, path }) {
         />
       </p>
     );
-  const names = Object.keys(note.outdated).map((other) => LANGUAGES[other].name);
+  const names = Object.keys(note.outdated).map((other) => languageName(other));
   return (
     <p class="translation-note small" data-translation="outdated">
       <span>

@@ -1,7 +1,7 @@
 // The projector's own page, made small, and the controls for what it shows.
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { LANGUAGES } from '../../shared/i18n.js';
+import { languageName } from '../../shared/language_choice.js';
 import { nearby } from '../../shared/page_keys.js';
 import { Buttons, ExternalLink, Segmented } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
@@ -72,7 +72,7 @@ export function ProjectorTools({ item }) {
             data-act="wall-language"
             label={i18n.t('projector_language')}
             value={state.stage.lang ?? languages[0]}
-            options={languages.map((lang) => [lang, LANGUAGES[lang].name])}
+            options={languages.map((lang) => [lang, languageName(lang)])}
             onChange={(lang) => desk.perform({ do: 'show', lang })}
           />
         )}

@@ -1,11 +1,13 @@
 // Adds a question to the running agenda, and can open it at once.
 
 import { useState } from 'preact/hooks';
+import { LANGS } from '../../shared/languages.js';
 import { randomId } from '../../shared/random_id.js';
 import { Choice } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog } from '../components/dialog.jsx';
 import { TextField } from '../components/fields.jsx';
+import { stockMessage } from '../editor/stock_texts.js';
 import { build, createDraft } from '../prepare/item_draft.js';
 import { newVote, pasteOptions } from '../prepare/paste_options.js';
 import { applyOrThrow } from '../state/ask.js';
@@ -27,10 +29,14 @@ export function QuickQuestion() {
   /** @param {boolean} opens */
   async function add(opens) {
     // Without options, the question is one of yes or no.
-    const lines = options.some((line) => line.trim()) ? options : [t('quick_yes'), t('quick_no')];
     const { all } = desk.editor.languages(),
+      lang = languageOf(question, all),
+      [yes, no] = ['yes', 'no'].map(
+        (key) => (!LANGS.includes(lang) && stockMessage(lang, `motion_${key}`)) || t(`quick_${key}`),
+      ),
+      lines = options.some((line) => line.trim()) ? options : [yes, no],
       before = { ...newVote(method), id, title: question },
-      draft = createDraft(before, { languages: { lang: languageOf(question, all), all }, suffix: '', cards: false }),
+      draft = createDraft(before, { languages: { lang, all }, suffix: '', cards: false }),
       { what, wrong } = build(pasteOptions(draft, { text: lines.join('\n'), at: 0, before }));
     if (wrong.length > 0) throw new Error(t(wrong[0].key ?? `wrong_${wrong[0].at}`, wrong[0].args));
     const current = currentItem(desk.state, desk.ui),

@@ -1,6 +1,6 @@
 // What the forms for a project's answers and its progress share.
 
-import { LANGUAGES } from '../../shared/i18n.js';
+import { languageName } from '../../shared/language_choice.js';
 import { useDesk, useI18n } from '../components/context.js';
 import { TextField } from '../components/fields.jsx';
 import { useIsMounted } from '../components/hooks.js';
@@ -28,7 +28,7 @@ export const TranslationFields = ({ name, languages, value, onChange }) =>
     <LimitedText
       key={lang}
       name={`${name}-${lang}`}
-      label={LANGUAGES[lang]?.name ?? lang}
+      label={languageName(lang)}
       lang={lang}
       value={value[lang] ?? ''}
       onChange={(text) => onChange({ ...value, [lang]: text })}

@@ -1,7 +1,7 @@
 // Every working group's projects and answers, live, with gaps marked. Pressing an answer opens its editor.
 
 import { useState } from 'preact/hooks';
-import { LANGUAGES } from '../../shared/i18n.js';
+import { languageName } from '../../shared/language_choice.js';
 import { inDigits } from '../../shared/numbers.js';
 import { nearby } from '../../shared/page_keys.js';
 import { Button, ExternalLink } from '../components/button.jsx';
@@ -122,7 +122,7 @@ function AnswerCell({ item, answer: { name, text, written, corrected, translatio
     answerLabel(i18n, name),
     hidden && t('project_hidden'),
     corrected && t('project_edited'),
-    ...Object.keys(translations).map((lang) => LANGUAGES[lang]?.name ?? lang),
+    ...Object.keys(translations).map((lang) => languageName(lang)),
   ];
   return (
     <button

@@ -1,16 +1,17 @@
 // Projects as options of a ballot: the title, and a detail with lead and cost, in the workshop's languages. Pure.
 
-import { words } from '#words/costs+project_detail';
 import { costText } from '../../shared/answers.js';
-import { LANGS, LANGUAGES, direction } from '../../shared/i18n.js';
-import { decimal, written } from '../../shared/numbers.js';
+import { LANGS } from '../../shared/languages.js';
+import { decimal, digitsOf, written } from '../../shared/numbers.js';
 import { costOf, projectsOf } from '../../shared/projects.js';
+import { stockMessage } from '../editor/stock_texts.js';
+import { languageOf } from '../translations/languages.js';
 
 /** @typedef {import('../../shared/wire.js').Translations} Translations */
 
 /** `i18n.t` knows only the page's language. @param {string} lang @param {string} key @param {Record<string, unknown>} [values] */
 const phrase = (lang, key, values = {}) =>
-  String(words[lang][key]).replace(/\{(\w+)\}/gu, (_, name) => String(values[name]));
+  String(stockMessage(lang, key) ?? stockMessage('en', key)).replace(/\{(\w+)\}/gu, (_, name) => String(values[name]));
 
 /**
  * Nobody says which language a group wrote in, so the original takes the first untranslated one whose script fits.
@@ -18,9 +19,8 @@ const phrase = (lang, key, values = {}) =>
  */
 function multilingual(original, translations = {}, languages) {
   if (Object.keys(translations).length === 0) return original;
-  const dir = /^\P{L}*\p{Script=Arabic}/u.test(original) ? 'rtl' : 'ltr',
-    free = languages.filter((lang) => !translations[lang]),
-    lang = free.find((each) => direction(each) === dir) ?? free[0];
+  const free = languages.filter((lang) => !translations[lang]),
+    lang = languageOf(/\p{L}/u.exec(original)?.[0] ?? '', free);
   return lang ? { [lang]: original, ...translations } : translations;
 }
 
@@ -29,15 +29,14 @@ function detailIn(item, sheet, translations, lang, digits) {
   const parts = sheet.lead ? [phrase(lang, 'detail_lead', { name: translations.lead?.[lang] ?? sheet.lead })] : [],
     cost = costOf(item, sheet.cost);
   if (cost) {
-    const own = LANGUAGES[lang].digits,
-      text = costText(
-        {
-          t: (key, values) => phrase(lang, key, values),
-          number: (amount) => written(decimal(amount), lang, own === digits ? own : 'latn'),
-        },
-        cost,
-        item.params?.money,
-      );
+    const text = costText(
+      {
+        t: (key, values) => phrase(lang, key, values),
+        number: (amount) => written(decimal(amount), lang, digitsOf(lang, digits)),
+      },
+      cost,
+      item.params?.money,
+    );
     parts.push(phrase(lang, 'detail_cost', { cost: text }));
   }
   return parts.join(' · ');

@@ -1,7 +1,8 @@
 // The Results mode: the files to take away, and each vote's result.
 
 import { useState } from 'preact/hooks';
-import { createDownloads } from '../../records/downloads.js';
+import { createDownloads, documentLanguages } from '../../records/downloads.js';
+import { languageName } from '../../shared/language_choice.js';
 import { nearby } from '../../shared/page_keys.js';
 import { isByTables } from '../../shared/projects.js';
 import { fileKeyOf } from '../../shared/purpose.js';
@@ -9,7 +10,7 @@ import { isCards } from '../../shared/stacks.js';
 import { itemsInOrder, tallyOf } from '../../shared/store.js';
 import { Button, ExternalLink } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
-import { Checkbox } from '../components/fields.jsx';
+import { Checkbox, SelectField } from '../components/fields.jsx';
 import { ProjectorPreview } from '../prepare/preview.jsx';
 import { AgendaList } from '../present/agenda_list.jsx';
 import { currentItem, viewedRound } from '../state/ui.js';
@@ -59,10 +60,13 @@ function Downloads() {
     { t, state } = desk;
   const [busy, setBusy] = useState('');
   const [has_annex, setAnnex] = useState(true);
+  const [chosen, setChosen] = useState('');
+  const languages = documentLanguages(state, desk.i18n),
+    lang = languages.includes(chosen) ? chosen : languages[0];
   /** @param {import('../../records/downloads.js').Format} format */
   async function save(format) {
     setBusy(format);
-    const problem = await createDownloads(desk).save(format, state, undefined, { has_annex });
+    const problem = await createDownloads(desk).save(format, state, undefined, { has_annex, lang });
     setBusy('');
     if (problem) desk.notices.refuse(problem);
   }
@@ -71,6 +75,15 @@ function Downloads() {
       <h2 id="downloads" class="side-title">
         {t('take_home')}
       </h2>
+      {languages.length > 1 && (
+        <SelectField
+          name="document-language"
+          label={t('file_language')}
+          value={lang}
+          options={languages.map((one) => [one, languageName(one)])}
+          onChange={setChosen}
+        />
+      )}
       {FORMATS.map((format) => (
         <Button
           key={format}

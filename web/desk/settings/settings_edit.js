@@ -1,7 +1,10 @@
 // Turns an edit of the workshop's settings into a command, keeping what other consoles have changed meanwhile. Pure.
 
 import { agendaFields, changedFields, headDraft, headOf } from '../editor/head_draft.js';
-import { mergeEdit } from '../editor/merge_edit.js';
+import { definitionOf } from '../editor/item_definition.js';
+import { isEqual, mergeEdit } from '../editor/merge_edit.js';
+import { withWordLanguages } from '../editor/word_languages.js';
+import { isLocked } from '../prepare/undo.js';
 import { markOutdated } from '../translations/outdated.js';
 
 /** @typedef {import('../editor/head_draft.js').Head} Workshop */
@@ -44,3 +47,16 @@ export function settingsEdit({ opened, draft, suffix, pick }, current, winner) {
       : [];
   return { mistake: wrong[0], conflicts, commands };
 }
+
+/**
+ * Votes for written responses follow a change of the workshop's languages, unless they are open or have ballots.
+ * @param {State} state @param {Act[]} commands of `settingsEdit` @returns {Act[]}
+ */
+export const wordLanguageChanges = (state, commands) =>
+  Object.values(state.items).flatMap((item) => {
+    const { languages } = /** @type {{languages?: string[]}} */ (commands[0]?.what ?? {});
+    if (!languages || item.method !== 'words' || isLocked(state, item)) return [];
+    const before = definitionOf(item),
+      what = withWordLanguages(before, languages);
+    return isEqual(what, before) ? [] : [{ do: 'replace', item: item.id, what }];
+  });

@@ -1,12 +1,11 @@
 // The fields of a whole workshop: groups and languages, and folded below them the branding and the rarer settings. The start page
 // shows them for a new workshop, and the console for an existing one.
 
-import { LANGS, LANGUAGES } from '../../shared/i18n.js';
 import { useI18n } from '../components/context.js';
 import { Checkbox, Disclosure, SelectField, TextField } from '../components/fields.jsx';
-import { withFirst } from '../editor/head_draft.js';
 import { BrandingFields } from './branding_fields.jsx';
 import { GroupRows } from './group_rows.jsx';
+import { LanguageFields } from './language_fields.jsx';
 
 /** @typedef {import('../editor/head_draft.js').HeadDraft} HeadDraft */
 /**
@@ -22,8 +21,7 @@ import { GroupRows } from './group_rows.jsx';
 export function WorkshopFields(props) {
   const { draft, onChange, invalid } = props,
     { t } = useI18n();
-  const { languages } = draft,
-    has_groups = draft.groups.some(({ name }) => name.trim() !== '');
+  const has_groups = draft.groups.some(({ name }) => name.trim() !== '');
   /** @param {'host' | 'place' | 'signs' | 'limit'} name */
   const text = (name) => ({
     name,
@@ -48,30 +46,7 @@ export function WorkshopFields(props) {
         <GroupRows {...props} />
         {has_groups && check('weigh')}
       </fieldset>
-      <fieldset class="field plain">
-        <legend>{t('languages_field')}</legend>
-        <div class="row check-row">
-          {LANGS.map((lang) => (
-            <Checkbox
-              key={lang}
-              data-field={`language-${lang}`}
-              label={LANGUAGES[lang].name}
-              checked={languages.includes(lang)}
-              disabled={lang === languages[0]}
-              onChange={(on) =>
-                onChange({ languages: on ? [...languages, lang] : languages.filter((other) => other !== lang) })
-              }
-            />
-          ))}
-        </div>
-      </fieldset>
-      <SelectField
-        name="first-language"
-        label={t('language_first')}
-        value={languages[0]}
-        options={LANGS.map((lang) => [lang, LANGUAGES[lang].name])}
-        onChange={(lang) => onChange({ languages: withFirst(lang, languages), chosen: true })}
-      />
+      <LanguageFields {...props} />
       <div>
         <Disclosure act="branding" label={t('letterhead')} value={<bdi>{draft.host}</bdi>}>
           <BrandingFields {...props} />

@@ -13,6 +13,7 @@ import { watchFileDrops } from '../deck/deck_dialogs.jsx';
 import { createMerging } from '../merge/merge_dialog.jsx';
 import { createImageStore } from '../images/image_store.js';
 import { createEditor } from '../prepare/editor.js';
+import { loadStockTexts, stockMessage } from '../editor/stock_texts.js';
 import { createQuestionList } from '../questions/question_list.js';
 import { createSimulation } from '../rehearsal/simulation.js';
 import { createActs } from '../state/acts.js';
@@ -116,10 +117,10 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
   desk.commands = createCommands(desk, desk.dialogs);
   desk.sorting = createMerging(desk);
   desk.editor = createEditor(desk);
+  desk.stockMessage = stockMessage;
 
   function welcome() {
     acts.resend();
-    i18n.setDigits(store.state.workshop?.digits ?? 'latn');
     if (hasNewKeys()) desk.dialogs.addresses(); // the other pages need their new links
     socket.send({ type: PING, t: performance.now() });
   }
@@ -127,6 +128,10 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
   function draw() {
     const { state } = store,
       view = ui.link.phase === 'ended' ? 'ended' : state.welcomed ? 'cockpit' : 'connecting';
+    if (state.workshop) {
+      i18n.setWorkshop(state.workshop);
+      loadStockTexts(state.workshop.languages, draw);
+    }
     desk.sorting.update();
     if (view === 'cockpit') {
       followProjector();

@@ -1,7 +1,7 @@
 // The dialogs that duplicate a workshop, download its agenda and delete it.
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { LANGUAGES } from '../../shared/i18n.js';
+import { languageName } from '../../shared/language_choice.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { randomId } from '../../shared/random_id.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
@@ -64,8 +64,8 @@ function DuplicateDialog({ page, workshop: { code, title, workspace: own_workspa
           <TextField
             key={lang}
             label={
-              langs.length > 1 && lang in LANGUAGES
-                ? t('duplicate_name_in', { language: LANGUAGES[lang].name })
+              langs.length > 1 && lang !== ''
+                ? t('duplicate_name_in', { language: languageName(lang) })
                 : t('start_name')
             }
             name={at > 0 ? `title-${lang}` : 'title'}

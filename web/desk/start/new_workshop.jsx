@@ -7,6 +7,8 @@ import { Checkbox, Disclosure, TextField } from '../components/fields.jsx';
 import { ErrorText } from '../components/text.jsx';
 import { createBegun } from '../editor/begun.js';
 import { headOf, newHead, withFirst } from '../editor/head_draft.js';
+import { withStockTranslations } from '../editor/stock_texts.js';
+import { withWordLanguages } from '../editor/word_languages.js';
 import { WorkshopFields } from '../settings/workshop_fields.jsx';
 import { openWorkshop, prepareWorkshop } from './admin_api.js';
 import { PlannedField, WorkspaceField } from './details_dialogs.jsx';
@@ -41,7 +43,8 @@ function agendaOf(i18n, template, draft) {
     ...(keeps_title && { title: agenda.title }),
     ...(agenda.settings && { settings: Object.assign({}, head.what.settings, agenda.settings) }),
   };
-  return { agenda: { ...agenda, ...head.what, ...kept }, mistake: wrong ?? head.wrong[0] };
+  const items = agenda.items.map((item) => withWordLanguages(item, draft.languages));
+  return { agenda: { ...agenda, ...head.what, ...kept, items }, mistake: wrong ?? head.wrong[0] };
 }
 
 /** @param {HTMLElement | null} field */
@@ -95,7 +98,7 @@ export function NewWorkshop({ page, is_first }) {
     } else {
       // A quick poll is complete, and its next step is to open the vote.
       void openCreated(
-        api.create(JSON.stringify(agenda), placement),
+        withStockTranslations(agenda, draft.languages).then((whole) => api.create(JSON.stringify(whole), placement)),
         template.id === 'quick-poll' ? openWorkshop : prepareWorkshop,
       );
     }

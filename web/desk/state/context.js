@@ -29,6 +29,7 @@
  * @property {(listener: () => void) => () => void} subscribe calls the listener after each render
  * @property {ReturnType<typeof import('../prepare/editor.js').createEditor>} editor
  * @property {ReturnType<typeof import('../merge/merge_dialog.jsx').createMerging>} sorting
+ * @property {typeof import('../editor/stock_texts.js').stockMessage} stockMessage for bundles, whose own copy has loaded nothing
  */
 /** @typedef {'keys' | 'addresses' | 'tablet' | 'cards' | 'newVote' | 'importDeck' | 'workshop' | `${'start' | 'end' | 'use'}Survey`} WorkshopDialog */
 /** @typedef {'reopen' | 'edit' | 'amend' | 'annul' | 'latecomers' | 'round'} ItemDialog */

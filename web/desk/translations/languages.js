@@ -1,10 +1,28 @@
 // Which language a text is in, and which is its original. The console's own language plays no part. Pure.
 
+import { LANGUAGES } from '../../shared/languages.js';
+
 /** @typedef {Record<string, string>} ByLanguage */
 /** @typedef {Record<string, any>} Owner an item or the workshop's own fields, as in an agenda file */
 
 /** @param {string} words */
 export const hasLetters = (words) => /\p{L}/u.test(words);
+
+/** Writing systems that Unicode does not know as one script. @type {Record<string, string[]>} */
+const SCRIPTS = { Hans: ['Hani'], Hant: ['Hani'], Jpan: ['Hani', 'Hira', 'Kana'], Kore: ['Hang'], Aran: ['Arab'] };
+
+/** @param {string} lang */
+const scriptOf = (lang) => LANGUAGES[lang]?.script || 'Latn';
+
+/** @param {string} words @param {string} lang */
+function hasScriptOf(words, lang) {
+  try {
+    const scripts = SCRIPTS[scriptOf(lang)] ?? [scriptOf(lang)];
+    return scripts.some((script) => new RegExp(`\\p{Script=${script}}`, 'u').test(words));
+  } catch {
+    return false;
+  }
+}
 
 /**
  * A plain string states no language, so its script decides.
@@ -13,8 +31,9 @@ export const hasLetters = (words) => /\p{L}/u.test(words);
  */
 export function languageOf(words, all, near = []) {
   const among = near.length > 0 ? near : all;
-  if (/\p{Script=Arabic}/u.test(words)) return all.includes('ar') ? 'ar' : among[0];
-  return (hasLetters(words) && among.find((lang) => lang !== 'ar')) || among[0];
+  const own = [...near, ...all].find((lang) => scriptOf(lang) !== 'Latn' && hasScriptOf(words, lang));
+  const is_latin = hasLetters(words) && !/(?!\p{Script=Latin})\p{L}/u.test(words);
+  return own ?? ((is_latin && among.find((lang) => scriptOf(lang) === 'Latn')) || among[0]);
 }
 
 /** @param {T} text @param {readonly string[]} all @param {readonly string[]} [near] @returns {ByLanguage} */

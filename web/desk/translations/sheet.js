@@ -4,7 +4,8 @@
 import { sha256 } from '@noble/hashes/sha2';
 
 import { toHex } from '../../shared/bytes.js';
-import { LANGUAGES } from '../../shared/i18n.js';
+import { languageName } from '../../shared/language_choice.js';
+import { LANGS } from '../../shared/languages.js';
 import { isErrorValue } from '../roster/columns.js';
 import { problemOf } from './edits.js';
 
@@ -15,7 +16,7 @@ import { problemOf } from './edits.js';
  */
 /** @typedef {{changes: Change[], unknown: {row: number, text: string}[]}} Returned `unknown`: rows of texts that are not in this workshop */
 
-const ID = /^id-([\da-f]{12})((?:-[a-z]{2,3}\.[\da-f]{6})+)$/u;
+const ID = /^id-([\da-f]{12})((?:-[a-z]{2,3}(?:-[\dA-Za-z]+)*\.[\da-f]{6})+)$/u;
 
 /** Spreadsheets change spaces, line ends and direction marks. @param {string} [text] */
 const comparable = (text = '') =>
@@ -31,16 +32,16 @@ const fingerprint = (text, digits) => toHex(sha256(new TextEncoder().encode(text
 const cellPrint = (text) => fingerprint(comparable(text), 6);
 
 /** @param {string} lang */
-export const headingOf = (lang) => `${LANGUAGES[lang].name} (${lang})`;
+export const headingOf = (lang) => `${languageName(lang)} (${lang})`;
 
 /** @param {Row} row @param {readonly string[]} languages */
 export const idOf = ({ key, current }, languages) =>
   `id-${fingerprint(key, 12)}${languages.map((lang) => `-${lang}.${cellPrint(current[lang])}`).join('')}`;
 
-/** Of a heading that the translator may have shortened. @param {string} cell */
-const languageIn = (cell) =>
-  Object.keys(LANGUAGES).find((lang) =>
-    [headingOf(lang), LANGUAGES[lang].name, lang].some((name) => name.toLowerCase() === cell.toLowerCase()),
+/** Of a heading that the translator may have shortened. @param {string} cell @param {readonly string[]} languages */
+const languageIn = (cell, languages) =>
+  [...languages, ...LANGS].find((lang) =>
+    [headingOf(lang), languageName(lang), lang].some((name) => name.toLowerCase() === cell.toLowerCase()),
   );
 
 /** @param {Row} row @param {string} lang @param {string} words @param {Map<string, string>} left the fingerprints, by language @returns {Change['doubt']} */
@@ -64,17 +65,17 @@ export function changesIn(sheets, rows, languages) {
   const unknown = [];
   let is_ours = false;
   for (const cells_by_row of sheets) {
-    const top = cells_by_row.findIndex((cells) => cells.some(languageIn));
+    const top = cells_by_row.findIndex((cells) => cells.some((cell) => languageIn(cell, languages)));
     if (top < 0 || !cells_by_row.some((cells) => cells.some((cell) => ID.test(cell)))) continue;
     is_ours = true;
     const columns = languages.flatMap((lang) => {
-      const at = cells_by_row[top].findIndex((cell) => languageIn(cell) === lang);
+      const at = cells_by_row[top].findIndex((cell) => languageIn(cell, languages) === lang);
       return at < 0 ? [] : { lang, at };
     });
     for (const [number, cells] of cells_by_row.entries()) {
       if (number === top) continue;
       const [, id, prints = ''] = cells.map((cell) => ID.exec(cell)).find(Boolean) ?? [],
-        left = new Map(prints.split('-').map((part) => /** @type {[string, string]} */ (part.split('.')))),
+        left = new Map([...prints.matchAll(/-([^.]+)\.(\w+)/gu)].map(([, lang, print]) => [lang, print])),
         row = by_id.get(id);
       const edited = columns
         .map(({ lang, at }) => ({ lang, words: cells[at] ?? '' }))

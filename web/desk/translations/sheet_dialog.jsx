@@ -2,7 +2,8 @@
 
 import { useState } from 'preact/hooks';
 import { fileNameOf } from '../../shared/file_name.js';
-import { LANGUAGES, direction } from '../../shared/i18n.js';
+import { languageName } from '../../shared/language_choice.js';
+import { direction } from '../../shared/languages.js';
 import { saveFile } from '../../shared/save_file.js';
 import { useDesk } from '../components/context.js';
 import { ConfirmDialog, showDialog } from '../components/dialog.jsx';
@@ -44,7 +45,7 @@ export async function saveSheet(desk, rows) {
       })),
       {
         text: [
-          t('texts_sheet_original', { language: LANGUAGES[row.original]?.name ?? row.original }),
+          t('texts_sheet_original', { language: languageName(row.original) }),
           ...languages
             .filter((lang) => lang in row.outdated)
             .map((lang) => t('texts_was', { text: row.outdated[lang] })),
@@ -125,7 +126,7 @@ function ReturnedSheet({ read, rowsNow }) {
                   <tr key={keyOf(change)} data-change={problem ? 'refused' : (doubt ?? 'plain')}>
                     <th scope="row">
                       <Checkbox
-                        label={joinFacts(t(row.label), LANGUAGES[lang].name)}
+                        label={joinFacts(t(row.label), languageName(lang))}
                         disabled={!!problem}
                         checked={isTicked(change)}
                         onChange={(on) => setTicks({ ...ticks, [keyOf(change)]: on })}

@@ -1,7 +1,8 @@
 // Everything that is printed, with its languages side by side. A cell saves itself when it loses the focus.
 
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { LANGUAGES, direction } from '../../shared/i18n.js';
+import { languageName } from '../../shared/language_choice.js';
+import { LANGUAGES, direction } from '../../shared/languages.js';
 import { Button } from '../components/button.jsx';
 import { useDesk } from '../components/context.js';
 import { Dialog, showDialog } from '../components/dialog.jsx';
@@ -130,7 +131,7 @@ function TranslationTable({ only_outdated = false, only_missing, item: wanted })
         {t(shown.length > 0 ? 'texts_about' : filter.missing ? 'texts_all_translated' : 'texts_all_current')}
       </p>
       <table class="texts table" ref={table} data-complete={written ? '' : undefined}>
-        <TableHead headings={[null, ...languages.map((lang) => <span lang={lang}>{LANGUAGES[lang].name}</span>)]} />
+        <TableHead headings={[null, ...languages.map((lang) => <span lang={lang}>{languageName(lang)}</span>)]} />
         {[...new Set(shown.map(({ item }) => item))].map((id) => (
           <tbody key={id} data-texts={id}>
             <tr>

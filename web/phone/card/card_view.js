@@ -2,7 +2,6 @@
 
 import { rewrite } from '../../shared/caret.js';
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
-import { createLanguages } from '../segments.js';
 import { tablet } from '../identity.js';
 import { CARD_DIGITS, cardDigits, grouped, numberOf } from './card_code.js';
 
@@ -65,7 +64,7 @@ export function createCardView(context, { scanned, claim, watch }, entered) {
   const { i18n, session, refresh } = context;
   /** Null: the server's last problem applies. Otherwise the field was edited since; a number is a wrong count of digits. */
   let own_problem = /** @type {number|'none'|null} */ (null);
-  const languages = createLanguages(i18n, context.setLang),
+  const languages = context.createLanguages(),
     title = el('h1', { tabindex: -1 }),
     hint = el('p', { class: 'soft' }),
     label = el('label', { for: 'card' }),

@@ -5,7 +5,6 @@ import { rewrite } from '../../shared/caret.js';
 import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { cleanPasted } from '../../shared/text_input.js';
-import { createLanguages } from '../segments.js';
 
 export { words } from '#words/phone/code';
 
@@ -20,9 +19,9 @@ function grouped(digits) {
   return digits.length > 3 ? `${digits.slice(0, 3)} ${digits.slice(3)}` : digits;
 }
 
-/** @param {{i18n: import('../../shared/i18n.js').I18n, setLang: (lang: any) => void, enter: (code: string) => void}} context */
-export function createCodeForm({ i18n, setLang, enter }) {
-  const languages = createLanguages(i18n, setLang);
+/** @param {{i18n: import('../../shared/i18n.js').I18n, createLanguages: import('../phone.js').Context['createLanguages'], enter: (code: string) => void}} context */
+export function createCodeForm({ i18n, createLanguages, enter }) {
+  const languages = createLanguages();
   const title = el('h1', { tabindex: -1 }),
     hint = el('p', { class: 'soft', id: 'code-hint' });
   const label = el('label', { class: 'visually-hidden', for: 'code' });

@@ -1,4 +1,5 @@
 // The method words of counting-rules.txt.
+import { spellingRules } from '../../shared/spelling_rules.js';
 import { sum, zero } from './fraction.js';
 import { byCodePoints, byteLength } from './lists.js';
 import { byScore } from './places.js';
@@ -41,9 +42,13 @@ function foldedLetter(letter) {
 }
 const folded = (text) => Array.from(text, foldedLetter).join('');
 
-export function termOf(text) {
+export function termOf(text, languages) {
+  const rules = spellingRules(languages);
   const letters = text.normalize('NFKC').replace(arabicMarks, '').replace(invisible, '');
-  return tidy(folded(Array.from(letters, (letter) => alike.get(letter) ?? letter).join('')).normalize('NFC'));
+  const unified = Array.from(letters, (letter) =>
+    letter === '\u0622' && rules.keeps_madda ? letter : (alike.get(letter) ?? letter),
+  );
+  return rules.last(tidy(folded(rules.beforeFolding(unified.join(''))).normalize('NFC')));
 }
 
 const spellingOf = (text) =>
@@ -55,7 +60,7 @@ const spellingOf = (text) =>
     .trim();
 
 /** The terms of a ballot, each with its spelling and category. */
-export function termsOf(ballot, { max_words, categories }, need) {
+export function termsOf(ballot, { max_words, categories, languages }, need) {
   const list = ballot.words ?? [];
   need(Array.isArray(list) && ballot.words !== null && list.length <= 500);
   if (categories && list.length > 0) {
@@ -65,7 +70,7 @@ export function termsOf(ballot, { max_words, categories }, need) {
   const terms = new Map();
   list.forEach((text, at) => {
     need(typeof text === 'string' && byteLength(text) <= 1000);
-    const term = termOf(text);
+    const term = termOf(text, languages);
     if (term === '') return;
     if (!terms.has(term)) terms.set(term, { spelling: spellingOf(text) || term, categories: new Set() });
     if (categories) terms.get(term).categories.add(ballot.categories[at]);

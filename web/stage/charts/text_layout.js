@@ -1,5 +1,7 @@
 // Measures and wraps text for the charts, which are laid out by arithmetic and never by asking the page.
 
+import { unspacedWords } from '../../shared/word_breaks.js';
+
 /** @typedef {(text: string, size: number, weight?: number) => number} Measure the width of one line */
 
 export const FONT = 'cairo, "Noto Sans Arabic", system-ui, sans-serif';
@@ -27,7 +29,7 @@ export function createMeasure() {
 }
 
 /** @param {string} text @returns {string[]} each with the spaces after it */
-const wordsIn = (text) => text.replace(/[\t\n\r ]+/g, ' ').match(/[^ ]+ ?/g) ?? [];
+const wordsIn = (text) => (text.replace(/[\t\n\r ]+/g, ' ').match(/[^ ]+ ?/g) ?? []).flatMap(unspacedWords);
 
 /** @param {string} text @param {(text: string) => number} widthOf */
 export const longestWord = (text, widthOf) => Math.max(0, ...wordsIn(text).map((word) => widthOf(word.trimEnd())));

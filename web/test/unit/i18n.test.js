@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { words } from '#words/core+phone';
-import { createI18n, direction, nearestLang } from '../../shared/i18n.js';
+import { createI18n } from '../../shared/i18n.js';
+import { nearestLang } from '../../shared/language_choice.js';
+import { direction } from '../../shared/languages.js';
 
 const root = { lang: '', dir: '' };
 globalThis.document = /** @type {any} */ ({ documentElement: root });
@@ -48,7 +50,7 @@ test('a switch of language tells the page, the document, and keeps the digits of
   const i18n = createI18n(words);
   let told = 0;
   const stop = i18n.subscribe(() => told++);
-  i18n.setDigits('arab');
+  i18n.setWorkshop({ digits: 'arab' });
   assert.equal(i18n.t('points_n', { n: 12 }), '١٢ نقطة');
   assert.equal(i18n.clock(84_001), '١:٢٥');
   i18n.setLang('fr');
@@ -72,7 +74,10 @@ test('texts that people wrote are set apart inside sentences', () => {
 test('a text of the wire comes in the nearest language it has, with its own direction', () => {
   const i18n = createI18n(words);
   i18n.setLang('fr');
+  assert.deepEqual(i18n.pick({ ar: 'أ', en: 'A' }), { text: 'A', lang: 'en', dir: 'ltr' });
+  i18n.setWorkshop({ languages: ['ar', 'en'] });
   assert.deepEqual(i18n.pick({ ar: 'أ', en: 'A' }), { text: 'أ', lang: 'ar', dir: 'rtl' });
+  assert.deepEqual(i18n.pick({ tr: 'Evet' }), { text: 'Evet', lang: 'tr', dir: 'auto' });
   assert.deepEqual(i18n.pick({ en: 'A', fr: 'À' }), { text: 'À', lang: 'fr', dir: 'ltr' });
   assert.deepEqual(i18n.pick({ en: 'A', fr: 'À' }, 'en'), { text: 'A', lang: 'en', dir: 'ltr' });
   assert.deepEqual(i18n.pick('bare'), { text: 'bare', lang: '', dir: 'auto' });

@@ -3,7 +3,7 @@
 
 import { el, setText } from '../../../shared/dom.js';
 import { withCurrency } from '../../../shared/money.js';
-import { rational, sum, toNumber } from '../../../shared/numbers.js';
+import { decimal, rational, sum, toNumber } from '../../../shared/numbers.js';
 import { linesOf } from '../../paper.js';
 import { choice, choicePaper } from '../../choice.js';
 
@@ -30,7 +30,7 @@ export function isOver({ params }, ballot, of = spent(/** @type {Item} */ ({ par
 }
 
 /** @param {import('../../kinds.js').I18n} i18n @param {Item} item @param {Wire} value */
-const money = (i18n, { params }, value) => withCurrency(i18n.number(value), params);
+const money = (i18n, { params }, value) => withCurrency(i18n.number(decimal(value)), params);
 
 /** @type {import('../../kinds.js').Kind} */
 const budget = {

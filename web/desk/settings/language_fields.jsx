@@ -1,0 +1,115 @@
+// A workshop's languages: which it has, adding any other by its name or tag, and which comes first.
+
+import { useMemo, useState } from 'preact/hooks';
+import { languageName, nameIn } from '../../shared/language_choice.js';
+import { LANGS } from '../../shared/languages.js';
+import { Button } from '../components/button.jsx';
+import { useI18n } from '../components/context.js';
+import { Checkbox, SelectField, TextField } from '../components/fields.jsx';
+import { withFirst } from '../editor/head_draft.js';
+import { namedLanguages, tagOf } from './language_list.js';
+
+const LANGUAGES_MAX = 8;
+const BY_TAG = 'tag';
+
+/** @param {import('./workshop_fields.jsx').Props} props */
+export function LanguageFields({ draft: { languages, chosen }, onChange }) {
+  const i18n = useI18n(),
+    { t } = i18n;
+  // An unticked language stays in the list, so that it can be ticked again.
+  const [listed, setListed] = useState(languages),
+    all = [...new Set([...LANGS, ...listed, ...languages])];
+  const is_full = languages.length >= LANGUAGES_MAX;
+  /** @param {string} lang */
+  const labelOf = (lang) => {
+    const own = languageName(lang),
+      name = LANGS.includes(lang) ? own : (nameIn(lang, i18n.lang) ?? own);
+    return name.toLowerCase() === own.toLowerCase() ? name : `\u2068${name}\u2069 · \u2068${own}\u2069`;
+  };
+  /** @param {string} lang */
+  function add(lang) {
+    setListed([...all, lang]);
+    // Nobody has chosen the four languages of a new workshop, so the added one is what it will be held in.
+    if (!chosen && languages.length === LANGS.length && languages.every((one) => LANGS.includes(one)))
+      onChange({ languages: [...new Set([lang, languages[0]])], chosen: true });
+    else onChange({ languages: [...new Set([...languages, lang])] });
+  }
+  return (
+    <>
+      <fieldset class="field plain">
+        <legend>{t('languages_field')}</legend>
+        <div class="row check-row">
+          {all.map((lang) => (
+            <Checkbox
+              key={lang}
+              data-field={`language-${lang}`}
+              label={labelOf(lang)}
+              checked={languages.includes(lang)}
+              disabled={lang === languages[0] || (is_full && !languages.includes(lang))}
+              onChange={(on) =>
+                onChange({ languages: on ? [...languages, lang] : languages.filter((other) => other !== lang) })
+              }
+            />
+          ))}
+        </div>
+      </fieldset>
+      {is_full ? <p class="small soft">{t('languages_full', { n: LANGUAGES_MAX })}</p> : <AddLanguage onAdd={add} />}
+      {languages.some((lang) => !LANGS.includes(lang)) && (
+        <p class="small soft" data-part="machine-translated">
+          {t('languages_machine')}
+        </p>
+      )}
+      <SelectField
+        name="first-language"
+        label={t('language_first')}
+        value={languages[0]}
+        options={(is_full ? languages : all).map((lang) => [lang, labelOf(lang)])}
+        onChange={(lang) => onChange({ languages: withFirst(lang, languages), chosen: true })}
+      />
+    </>
+  );
+}
+
+/** Choosing in the list adds nothing yet, because a keyboard chooses every entry that it passes. @param {{onAdd: (lang: string) => void}} props */
+function AddLanguage({ onAdd }) {
+  const { t, lang } = useI18n();
+  const named = useMemo(() => namedLanguages(lang), [lang]);
+  const [choice, setChoice] = useState('');
+  const [typed, setTyped] = useState('');
+  const [is_malformed, setMalformed] = useState(false);
+  function add() {
+    const tag = choice === BY_TAG ? tagOf(typed) : choice;
+    setMalformed(!tag);
+    if (!tag) return;
+    onAdd(tag);
+    setChoice('');
+    setTyped('');
+  }
+  return (
+    <div class="add-language">
+      <SelectField
+        name="another-language"
+        label={t('language_another')}
+        value={choice}
+        options={[['', t('language_choose')], ...named, [BY_TAG, t('language_by_tag')]]}
+        onChange={setChoice}
+      />
+      {choice === BY_TAG && (
+        <TextField
+          name="language-tag"
+          label={t('language_tag')}
+          dir="ltr"
+          value={typed}
+          aria-invalid={is_malformed}
+          onChange={setTyped}
+        />
+      )}
+      {choice !== '' && <Button act="add-language" label={t('language_add')} run={add} />}
+      {choice === BY_TAG && is_malformed && (
+        <p class="wrong" role="alert">
+          {t('wrong_language_tag')}
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,45 @@
+// Reads a message catalogue in the i18next JSON v4 format, which translation platforms such as Weblate edit. Pure.
+
+/** @typedef {import('./books.js').Book} Book */
+
+const FORM = /^(.+)_(0|zero|one|two|few|many|other)$/;
+
+/**
+ * Joins `key_one`, `key_other` and so on into one message. `key_0` is the form for exactly 0 in a language whose grammar has none.
+ * A key that merely ends like a plural form has a trailing underscore in the file. An empty string is an untranslated message.
+ * @param {Record<string, string>} stored @returns {Book[string]}
+ */
+function sectionOf(stored) {
+  /** @type {Record<string, any>} */
+  const messages = {};
+  for (const [name, text] of Object.entries(stored)) {
+    const [, key = '', form = ''] = FORM.exec(name) ?? [];
+    if (!key || (form === '0' && !(`${key}_other` in stored))) {
+      if (text !== '') messages[name.replace(/_$/, '')] = text;
+    } else if (stored[`${key}_other`] !== '' && (text !== '' || form === 'zero')) {
+      const forms = (messages[key] ??= {});
+      if (form === '0') forms.zero ||= text;
+      else forms[form] = text;
+    }
+  }
+  return messages;
+}
+
+/**
+ * The messages by section. Spaces beside the signs listed in `unbreakable` become no-break spaces. `instead` is only for writers.
+ * @param {string} file @returns {Book}
+ */
+export function parseCatalogue(file) {
+  const { unbreakable = [], ...sections } = JSON.parse(file);
+  delete sections.instead;
+  /** @param {string} text */
+  const withNoBreakSpaces = (text) =>
+    /** @type {string[]} */ (unbreakable).reduce(
+      (all, sign) => all.replaceAll(sign, sign.replace(' ', '\u00a0')),
+      text,
+    );
+  const stored = JSON.parse(JSON.stringify(sections), (_, value) =>
+    typeof value === 'string' ? withNoBreakSpaces(value) : value,
+  );
+  return Object.fromEntries(Object.entries(stored).map(([name, section]) => [name, sectionOf(section)]));
+}

@@ -1,0 +1,21 @@
+// A catalogue made from the English one, for finding layouts that long translations break. Pure.
+
+/** @typedef {import('./books.js').Book} Book */
+
+export const PSEUDO_LANGUAGE = 'en-XA';
+
+const GROWTH = 0.4;
+/** @type {Record<string, string>} */
+const ACCENTED = { a: 'á', e: 'é', i: 'î', o: 'ö', u: 'ü' };
+
+/** Each word has accents and 40% more letters. Placeholders stay as they are. @param {string} text */
+export const pseudoText = (text) =>
+  text.replace(/\{[^}]*\}|(\p{L}+)/gu, (found, /** @type {string | undefined} */ word) =>
+    word
+      ? (word + word.toLowerCase().slice(-Math.ceil(word.length * GROWTH))).replace(/[aeiou]/g, (one) => ACCENTED[one])
+      : found,
+  );
+
+/** @param {Book} english @returns {Book} */
+export const pseudoCatalogue = (english) =>
+  JSON.parse(JSON.stringify(english), (_, value) => (typeof value === 'string' ? pseudoText(value) : value));
