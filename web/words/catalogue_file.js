@@ -4,6 +4,9 @@
 
 const FORM = /^(.+)_(0|zero|one|two|few|many|other)$/;
 
+/** @param {string} key */
+const unescaped = (key) => key.replace(/_$/, '');
+
 /**
  * Joins `key_one`, `key_other` and so on into one message. `key_0` is the form for exactly 0 in a language whose grammar has none.
  * A key that merely ends like a plural form has a trailing underscore in the file. An empty string is an untranslated message.
@@ -14,12 +17,15 @@ function sectionOf(stored) {
   const messages = {};
   for (const [name, text] of Object.entries(stored)) {
     const [, key = '', form = ''] = FORM.exec(name) ?? [];
-    if (!key || (form === '0' && !(`${key}_other` in stored))) {
-      if (text !== '') messages[name.replace(/_$/, '')] = text;
-    } else if (stored[`${key}_other`] !== '' && (text !== '' || form === 'zero')) {
-      const forms = (messages[key] ??= {});
+    // Weblate has no form for fractions in some languages, such as Ukrainian.
+    const other = stored[`${key}_other`] ?? stored[`${key}_many`];
+    if (!key || (form === '0' && other === undefined)) {
+      if (text !== '') messages[unescaped(name)] = text;
+    } else if (other && (text !== '' || form === 'zero')) {
+      const forms = (messages[unescaped(key)] ??= {});
       if (form === '0') forms.zero ||= text;
       else forms[form] = text;
+      forms.other = other;
     }
   }
   return messages;

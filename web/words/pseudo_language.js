@@ -4,11 +4,11 @@
 
 export const PSEUDO_LANGUAGE = 'en-XA';
 
-const GROWTH = 0.4;
+const GROWTH = 0.45; // of words; spaces and punctuation do not grow
 /** @type {Record<string, string>} */
 const ACCENTED = { a: 'á', e: 'é', i: 'î', o: 'ö', u: 'ü' };
 
-/** Each word has accents and 40% more letters. Placeholders stay as they are. @param {string} text */
+/** With accents, and about 40% longer. Placeholders stay as they are. @param {string} text */
 export const pseudoText = (text) =>
   text.replace(/\{[^}]*\}|(\p{L}+)/gu, (found, /** @type {string | undefined} */ word) =>
     word
