@@ -21,9 +21,9 @@ struct explanation {
     local_text divides{};  // those that one group ranks near the top and another near the bottom
 };
 
-// In the languages of the agenda, in their order; one without a complete catalogue falls back as in `reader_of`.
-// `what` is an item of it, as it stands now. A method that is not
-// known, or a result without the keys of its method, makes fewer sentences and never a wrong one.
+// In the languages of the agenda, in their order; one without a complete catalogue has the sentences of the nearest
+// (`reader_of`). `what` is an item of it, as it stands now. A method that is not known, or a result without the keys of
+// its method, makes fewer sentences and never a wrong one.
 explanation explain(const agenda& of, const item& what, const round_result& result);
 
 // The member `explained` of PROTOCOL.md; what is empty is left out.

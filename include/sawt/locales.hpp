@@ -3,6 +3,7 @@
 #pragma once
 
 #include <sawt/languages.hpp>
+#include <sawt/text.hpp>
 
 #include <nlohmann/json_fwd.hpp>
 
@@ -45,6 +46,9 @@ struct reader_language {
 // or among all catalogues if `workshop_languages` is empty. The default is the first of those languages. Missing texts
 // and messages come from the workshop's other languages, and then from English.
 reader_language reader_of(std::string_view wish, std::span<const std::string> workshop_languages);
+
+// The wording under the first of these keys that the text has; else its first.
+std::string_view text_in(const local_text& text, std::span<const std::string> keys);
 
 // The one of these languages that best suits `wish`, if any does.
 std::optional<std::string> best_match(std::string_view wish, std::span<const std::string> offered);

@@ -2,6 +2,7 @@
 
 #include "server/export/html.hpp"
 #include "server/export/strategy_parts.hpp"
+#include "server/export/text_direction.hpp"
 #include "server/export/words.hpp"
 
 #include <algorithm>
@@ -37,9 +38,16 @@ bool has_language(const local_text& text, std::string_view language) {
 
 // The log does not say in which language people wrote, but the script can show that it is another.
 bool is_in_other_script(const voice& in, std::string_view text) {
-    const bool has_arabic = text.find_first_of("\xD8\xD9\xDA\xDB") != std::string_view::npos;  // UTF-8 lead bytes
-    const auto is_latin = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
-    return in.is_right_to_left() ? !has_arabic && std::ranges::any_of(text, is_latin) : has_arabic;
+    bool has_latin = false, has_other = false, has_own = false;
+    for (std::size_t at = 0; at < text.size(); at += character_at(text, at).size()) {
+        const auto direction = letter_direction(character_at(text, at));
+        if (!direction) continue;
+        const char32_t letter = first_character(text.substr(at)).value;
+        const bool is_latin = letter < 0x370 || (letter >= 0x1E00 && letter <= 0x1EFF);
+        (is_latin ? has_latin : has_other) = true;
+        has_own = has_own || (!is_latin && *direction == in.is_right_to_left());
+    }
+    return locale_of(in.language()).script == "Latn" ? has_other : !has_own && (has_latin || has_other);
 }
 
 // Returns whether the project has any translation into the language.

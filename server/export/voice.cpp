@@ -44,10 +44,7 @@ std::string voice::text(const local_text& written) const {
         if (language == code_) return wording;
     for (const auto& [language, wording] : written.by_language)
         if (std::string found = translation(wording); found != wording) return found;
-    for (const std::string& key : text_keys_)
-        for (const auto& [language, wording] : written.by_language)
-            if (language == key) return wording;
-    return std::string(written.in(code_));
+    return std::string(text_in(written, text_keys_));
 }
 
 std::string voice::translation(std::string_view wording) const {

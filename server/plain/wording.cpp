@@ -74,10 +74,11 @@ language wording::catalogue_with(saying what) const {
         in_.messages, [&](language one) { return what[static_cast<std::size_t>(one)][0] != nullptr; });
 }
 
-// Characters rather than an element, because a message may be the value of an attribute.
+// Between marks rather than in an element, because a message may be the value of an attribute.
 std::string wording::in_own_direction(std::string html, language in) const {
     if (facts_of(in).is_right_to_left == is_right_to_left_) return html;
-    return (is_right_to_left_ ? "\u2066" : "\u2067") + html + "\u2069";
+    const std::string mark = is_right_to_left_ ? "\u200e" : "\u200f";
+    return mark + html + mark;
 }
 
 std::string wording::operator()(saying what, filling with) const {

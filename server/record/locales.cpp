@@ -166,6 +166,13 @@ reader_language reader_of(std::string_view wish, std::span<const std::string> wo
     return reader;
 }
 
+std::string_view text_in(const local_text& text, std::span<const std::string> keys) {
+    for (const std::string& key : keys)
+        for (const auto& [language, wording] : text.by_language)
+            if (language == key) return wording;
+    return text.in("");
+}
+
 nlohmann::json locales_json(std::span<const std::string> workshop_languages) {
     auto all = nlohmann::json::object();
     for (const std::string& tag : workshop_languages) {

@@ -59,8 +59,11 @@ const BALLOTS = {
 const NAMED = ['duels', 'rounds', 'budget', 'committee', 'concordance'];
 
 /** What a method is called; one that this page has no word for, such as a later Sawt's, by its own name. @param {I18n} i18n @param {string} method */
-export const methodName = (i18n, method) =>
-  String(words[i18n.lang]?.[`name_${method}`] ?? i18n.t(`name_${method}`, {}, words.en[`name_${method}`] ?? method));
+export function methodName(i18n, method) {
+  const key = `name_${method}`;
+  // In another language, the projector has fetched these names with its own messages.
+  return String(words[i18n.lang]?.[key] ?? i18n.t(key, {}, words.en[key] ?? method));
+}
 
 /**
  * @param {I18n} i18n @param {{method?: string, form?: Partial<Form>, params?: Params}} vote

@@ -56,8 +56,9 @@ export function createTranslator(...words) {
         ? number(Number.isInteger(value) ? value : Math.round(value * 100) / 100)
         : `\u2068${value ?? ''}\u2069`;
     });
-    // A message from another language keeps its own direction.
-    return direction(from) === direction(lang) ? text : `\u2068${text}\u2069`;
+    // A message from another language keeps its own direction. Between marks, unlike isolates, two such messages stay in order.
+    const mark = direction(from) === direction(lang) ? '' : direction(from) === 'rtl' ? '\u200f' : '\u200e';
+    return mark + text + mark;
   }
 
   /** Marks the document once for a language: a browser that translates the page writes its own there. */

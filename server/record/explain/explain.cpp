@@ -11,18 +11,29 @@ namespace sawt {
 
 namespace {
 
-local_text in_all_languages(const agenda& of, std::span<const sentence> what) {
-    local_text text;
-    // Only complete catalogues explain results, so other languages get the nearest of those.
-    std::vector<language> used;
+struct language_speaker {
+    std::string tag;
+    speaker says;
+    std::string_view mark;  // around sentences whose direction is not the language's
+};
+
+std::vector<language_speaker> speakers_of(const agenda& of) {
+    std::vector<language_speaker> all;
     for (const std::string& tag : of.languages) {
-        const auto own = find_language(tag);
-        const language in = own ? *own : reader_of(tag, of.languages).messages.back();
-        if (std::find(used.begin(), used.end(), in) != used.end()) continue;
-        used.push_back(in);
-        std::string said = speaker(in, of.rules.digits == "arab").text(what);
-        if (!said.empty()) text.by_language.emplace_back(facts_of(in).code, std::move(said));
+        reader_language reader = reader_of(tag, of.languages);
+        const bool is_right_to_left = facts_of(reader.messages.back()).is_right_to_left;
+        const std::string_view mark = is_right_to_left ? "\u200f" : "\u200e";
+        all.push_back({tag, speaker(std::move(reader), of.rules.digits == "arab"),
+            is_right_to_left == locale_of(tag).is_right_to_left ? std::string_view() : mark});
     }
+    return all;
+}
+
+local_text in_all_languages(const std::vector<language_speaker>& speakers, std::span<const sentence> what) {
+    local_text text;
+    for (const auto& [tag, says, mark] : speakers)
+        if (const std::string said = says.text(what); !said.empty())
+            text.by_language.emplace_back(tag, std::string(mark).append(said).append(mark));
     return text;
 }
 
@@ -57,9 +68,10 @@ telling tell_all(const facts& f) {
 
 explanation explain(const agenda& of, const item& what, const round_result& result) {
     const telling t = tell_all(facts(of, what, result));
-    return {in_all_languages(of, t.how), in_all_languages(of, t.decided), in_all_languages(of, t.tie),
-        in_all_languages(of, t.margin), in_all_languages(of, t.robust), in_all_languages(of, t.equal),
-        in_all_languages(of, t.common), in_all_languages(of, t.divides)};
+    const std::vector<language_speaker> in = speakers_of(of);
+    return {in_all_languages(in, t.how), in_all_languages(in, t.decided), in_all_languages(in, t.tie),
+        in_all_languages(in, t.margin), in_all_languages(in, t.robust), in_all_languages(in, t.equal),
+        in_all_languages(in, t.common), in_all_languages(in, t.divides)};
 }
 
 nlohmann::json to_json(const explanation& why) {

@@ -14,7 +14,14 @@ constexpr std::size_t listed_of_more = 3;
 }  // namespace
 
 speaker::speaker(language in, bool arabic_indic_digits)
-    : in_(in), words_(book_of(in)), numbers_(style_of(facts_of(in).code, arabic_indic_digits)) {}
+    : speaker(reader_language{std::string(facts_of(in).code), {std::string(facts_of(in).code)}, {in}},
+          arabic_indic_digits) {}
+
+speaker::speaker(reader_language reader, bool arabic_indic_digits)
+    : in_(reader.messages.back()),
+      words_(book_of(in_)),
+      numbers_(style_of(reader.tag, arabic_indic_digits)),
+      text_keys_(std::move(reader.texts)) {}
 
 std::string speaker::text(const sentence& what) const {
     std::string said;
@@ -58,12 +65,14 @@ bool speaker::write(std::string& into, const sentence& what, std::string_view pl
         return write_number(into, to_decimal(*number), counted);
     }
     if (const auto* share = std::get_if<percent>(&found->is)) {
-        into.append(written(to_percent(share->of_one), numbers_)).append(numbers_.percent);
+        into.append(numbers_.percent_before)
+            .append(written(to_percent(share->of_one), numbers_))
+            .append(numbers_.percent);
         return true;
     }
     if (const auto* named = std::get_if<local_text>(&found->is)) {
         into.append(words_.quote_open)
-            .append(isolated(short_name(named->in(facts_of(in_).code))))
+            .append(isolated(short_name(text_in(*named, text_keys_))))
             .append(words_.quote_close);
         return true;
     }

@@ -7,7 +7,7 @@
 
 #include "sentence.hpp"
 
-#include <sawt/languages.hpp>
+#include <sawt/locales.hpp>
 
 #include <array>
 #include <initializer_list>
@@ -45,6 +45,9 @@ class speaker {
 public:
     speaker(language in, bool arabic_indic_digits);
 
+    // Names and numbers in the reader's language, within the sentences of the nearest complete catalogue.
+    speaker(reader_language reader, bool arabic_indic_digits);
+
     std::string text(const sentence& what) const;
     std::string text(std::span<const sentence> all) const;  // one after another
 
@@ -57,6 +60,7 @@ private:
     language in_;
     const book& words_;
     number_style numbers_;
+    std::vector<std::string> text_keys_;
 };
 
 // Looked at while compiling: a sentence without a text in the books, or a text that no sentence has, is an error here.

@@ -10,7 +10,7 @@ import { sameForm } from '../../shared/same_form.js';
 /** @typedef {{value: number, sign: Sign, joined: boolean, length: number}} Counted a number in front; `joined`: the text follows without a space */
 
 const SPACE = '[\\s\\u061C\\u200B\\u200E\\u200F\\u2060]';
-const DIGIT = '[0-9\\u0660-\\u0669\\u06F0-\\u06F9]';
+const DIGIT = '[0-9\\u0660-\\u0669\\u06F0-\\u06F9\\u0966-\\u096F\\u09E6-\\u09EF\\uFF10-\\uFF19]';
 const NUMBER = `(${DIGIT}{1,3})`;
 const at_start = (/** @type {string} */ pattern) => new RegExp(`^${pattern}`, 'u');
 
@@ -20,6 +20,7 @@ const NUMBERINGS = [
   ['sure', at_start(`${NUMBER}${SPACE}?[.\\u06D4]?[-–—]?[)\\]][.:\\-–—]?`)],
   ['sure', at_start(`${NUMBER}${SPACE}?[.\\u06D4][-–—]?(?!${DIGIT})`)],
   ['sure', at_start(`${NUMBER}(?=\\t)`)],
+  ['sure', at_start(`${NUMBER}[\\u3001\\uFF0E](?!${DIGIT})`)], // Chinese and Japanese
   ['dash', at_start(`${NUMBER}${SPACE}?[-–—_\\u0640](?!${DIGIT})`)],
   ['weak', at_start(`${NUMBER}${SPACE}?[:/,،](?!${DIGIT})`)],
   ['weak', at_start(`${NUMBER}[°º](?=${SPACE})`)],
