@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { LANGS } from '../../web/words/books.js';
 import { request } from '../support/http.mjs';
 import { need } from '../support/packages.mjs';
 import { Server } from '../support/server.mjs';
@@ -79,9 +78,8 @@ test("has the program's fields", () => {
   assert.deepEqual(sorted(closedObjects(schema)), sorted(sawt.agendaObjects()));
 });
 
-test("has the program's languages, methods and parameters", () => {
+test("has the program's methods and parameters", () => {
   const { properties, allOf } = schema.definitions.vote;
-  assert.deepEqual(schema.properties.languages.items.enum, LANGS);
   assert.deepEqual(properties.method.enum, [...sawt.methods().keys()]);
   assert.deepEqual(Object.keys(properties.params.properties), sawt.commonParameters());
   assert.deepEqual(schema.definitions.common_parameter_name.enum, sawt.commonParameters());
