@@ -191,7 +191,7 @@ export function build(draft) {
     ...(is_vote ? voteFields({ ...draft, value }, wrong) : slideFields(value, wrong)),
   });
   // Editing a saved vote does not change how its responses are counted.
-  const word_languages = draft.opened && draft.origin.method === 'words' ? (draft.origin.params?.languages ?? []) : all;
+  const word_languages = draft.opened?.method === 'words' ? (draft.opened.params?.languages ?? []) : all;
   const result = { what: markOutdated(draft.origin, withWordLanguages(what, word_languages), all), wrong };
   built.set(draft, result);
   return result;
