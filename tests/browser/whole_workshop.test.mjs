@@ -10,9 +10,11 @@ import { atEnd, inEachEngine, server } from './room/suite.mjs';
 import { agendaOf, schema } from './whole_workshop/agenda.mjs';
 import { runDay } from './whole_workshop/day.mjs';
 import { followUp } from './whole_workshop/follow_up.mjs';
+import { LOCAL_LANGUAGES } from './whole_workshop/local_texts.mjs';
 import { prepare } from './whole_workshop/prepare.mjs';
 import {
   CYCLE,
+  FIRST_LOCAL_SEED,
   SETTINGS,
   allPairs,
   describeScenario,
@@ -33,8 +35,8 @@ function seeds() {
       assert.ok(first <= last, `SAWT_WORKSHOPS must be like 7 or 0-99 or 3,8, not "${part}"`);
       return range(first, last - first + 1);
     });
-  if (isFull) return range(0, CYCLE);
-  if (!process.env.SAWT_SEED) return DEFAULT_SEEDS;
+  if (isFull) return [...range(0, CYCLE), ...range(FIRST_LOCAL_SEED, LOCAL_LANGUAGES.length)];
+  if (!process.env.SAWT_SEED) return [FIRST_LOCAL_SEED, ...DEFAULT_SEEDS];
   const count = DEFAULT_SEEDS.length;
   return range(Number(process.env.SAWT_SEED) * count, count).map((seed) => seed % CYCLE);
 }

@@ -94,7 +94,7 @@ export class Phone extends Person {
       return Number(
         (points.value ?? points.textContent)
           .replace('\u2212', '-')
-          .replace(/[٠-٩]/g, (digit) => String('٠١٢٣٤٥٦٧٨٩'.indexOf(digit))),
+          .replace(/[٠-٩۰-۹]/g, (digit) => String(digit.charCodeAt(0) & 15)),
       );
     }, id);
 
@@ -160,7 +160,7 @@ export class Phone extends Person {
         const input = points ? null : option.querySelector('input');
         const value = input
           ? Number(input.checked)
-          : Number(points?.textContent.replace(/[٠-٩]/g, (digit) => String('٠١٢٣٤٥٦٧٨٩'.indexOf(digit))));
+          : Number(points?.textContent.replace(/[٠-٩۰-۹]/g, (digit) => String(digit.charCodeAt(0) & 15)));
         if (value > 0) marks[option.dataset.option] = value;
       }
       return marks;

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { top } from '../../support/packages.mjs';
+import { withLocalTexts } from './local_texts.mjs';
 import { GROUPS, TITLE } from './texts.mjs';
 
 const readJson = (path) => JSON.parse(readFileSync(join(top, path), 'utf8'));
@@ -110,5 +111,5 @@ export async function agendaOf(scenario, random, draw) {
     if (!survey)
       agenda.items.push({ id: 'dependent', kind: 'vote', method: 'approval', title: 'تابعه', carries: 'unwanted' });
   }
-  return agenda;
+  return withLocalTexts(agenda, scenario.local);
 }

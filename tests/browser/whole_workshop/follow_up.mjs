@@ -149,7 +149,7 @@ async function verifyInBrowser(workshop, context, log, key) {
 /** @param {Workshop} workshop @param {object} page any tab */
 async function checkExports(workshop, page) {
   const { running, model, faults, screens, random, scenario, search } = workshop,
-    lang = random.pick('export language', scenario.languages);
+    lang = scenario.local ?? random.pick('export language', scenario.languages);
   const plain = (text) => text.replace(/[\u200e\u200f\u202a-\u202c\u2066-\u2069]/g, '');
   function expectIn(name, content, texts) {
     for (const text of texts) if (!plain(content).includes(text)) faults.add('completeness', `${name} lacks "${text}"`);
@@ -175,6 +175,9 @@ async function checkExports(workshop, page) {
     votes.flatMap(({ id }) => model.shown.get(id)?.check?.slice(-9) ?? []),
   );
   if (answers.length === 0) return;
+  if (process.env.SAWT_SCREENSHOTS)
+    for (const name of ['plan.docx', 'slides.pptx', 'report.html'])
+      writeFileSync(join(workshop.folder, name), (await bytes(running, `${name}?lang=${lang}`)).body);
 
   const word = unzipped((await bytes(running, `plan.docx?lang=${lang}`)).body).get('word/document.xml');
   const paragraphs = paragraphsOf(String(word)).map(({ text, style }) => ({ text: plain(text), style }));

@@ -8,7 +8,7 @@
  */
 export function readPage({ address, is_fixed, changing }) {
   const KEY = /[A-Za-z\d+/]{44,}/g;
-  const NUMBER = /[\d٠-٩]+(?:[.,:٫٬\u00a0\u202f][\d٠-٩]+)*|\b[\dA-Z]{4}-[\dA-Z]{4}\b/g;
+  const NUMBER = /[\d٠-٩۰-۹]+(?:[.,:٫٬\u00a0\u202f][\d٠-٩۰-۹]+)*|\b[\dA-Z]{4}-[\dA-Z]{4}\b/g;
   const PLACEHOLDER = /\{\w+\}|[«“][\s\u2066-\u2069]*[»”]|\u2068\u2069|\b(undefined|null|NaN)\b|\[object /;
   const texts = [],
     faults = new Set(),

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 
 import { ballotOf } from '../../../web/desk/rehearsal/ballots.js';
 import { Connection } from '../../support/client.mjs';
+import { localText } from './local_texts.mjs';
 import { IDEAS, WORDS } from './texts.mjs';
 
 export class Participant {
@@ -54,10 +55,11 @@ function runoffBallot({ method, options, params: { seats = 1 } }, index) {
 export const canTie = ({ method, options, params }) =>
   ['plurality', 'approval', 'dots'].includes(method) && options.length > (params?.seats ?? 1);
 
-/** @param {{index: number, group: string | null, is_paired: boolean}} who @param {boolean} tie */
-export function answerOf({ index, group, is_paired }, item, seed, tie) {
+/** @param {{index: number, group: string | null, is_paired: boolean, local?: string}} who @param {boolean} tie */
+export function answerOf({ index, group, is_paired, local }, item, seed, tie) {
   if (tie && canTie(item)) return tyingBallot(item, index, is_paired);
   if (item.runoff_of) return runoffBallot(item, index);
   const id = item.id.replace(/^vote-\w{8}$/, 'quick'); // a quick question's random id must not change the ballots
-  return ballotOf(`${seed}/${index}`, group, { ...item, id }, item.as === 'cards' ? IDEAS : WORDS);
+  const texts = (item.as === 'cards' ? IDEAS : WORDS).map((text) => localText(text, local));
+  return ballotOf(`${seed}/${index}`, group, { ...item, id }, texts);
 }

@@ -8,6 +8,7 @@ import { savesDialog } from '../room/presenting.mjs';
 import { arrivesInConsole, backToStart, pressesOnRow } from '../room/start_page.mjs';
 import { agendaOf } from './agenda.mjs';
 import { checkBeforeTheDay } from './before_the_day.mjs';
+import { staffLanguages } from './scenario.mjs';
 import { keepsSettings, settingsOf } from './settings.mjs';
 import { nameOf } from './texts.mjs';
 
@@ -93,7 +94,7 @@ export async function prepare(workshop, context) {
   const original = { code: running.code, keys: running.keys };
 
   await backToStart(desk, running);
-  await desk.setsLanguage(random.pick('start page language', scenario.languages));
+  await desk.setsLanguage(random.pick('start page language', staffLanguages(scenario)));
   await screens.lookAt('start page', desk.page, 'list');
   async function duplicate() {
     await pressesOnRow(desk, original.code, 'duplicate');

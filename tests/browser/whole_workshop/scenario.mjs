@@ -1,6 +1,7 @@
 // What one seed tries: a template, a mix of settings and the mistakes that the facilitator makes.
 
 import { fraction } from '../../../web/desk/rehearsal/ballots.js';
+import { LOCAL_LANGUAGES } from './local_texts.mjs';
 
 const OFF_ON = [false, true];
 
@@ -111,7 +112,12 @@ export const CYCLE = 36;
 
 const cycles = new Map();
 
+/** From this seed on, one for each local language, the strategy day is held in that language. */
+export const FIRST_LOCAL_SEED = 9000;
+
 export function scenarioOf(seed) {
+  const local = LOCAL_LANGUAGES[seed - FIRST_LOCAL_SEED];
+  if (local) return { ...scenarioOf(0), local, languages: [local, 'en', 'ar'], cards: seed % 2 === 0 };
   const cycle = Math.floor(seed / CYCLE),
     random = randomOf(seed);
   if (!cycles.has(cycle)) cycles.set(cycle, coverPairs(cycle));
@@ -120,6 +126,9 @@ export function scenarioOf(seed) {
   const mix = cycles.get(cycle)[seed % CYCLE] ?? { template: 'cluster-day', survey: false };
   return { ...Object.fromEntries(drawn), ...mix };
 }
+
+/** The languages in which the staff can read their pages. */
+export const staffLanguages = ({ languages, local }) => languages.filter((lang) => lang !== local);
 
 export const describeScenario = (scenario) =>
   Object.entries(scenario)

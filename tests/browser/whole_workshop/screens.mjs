@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { until } from '../../support/until.mjs';
 import { Desk, Phone, Stage } from '../room/people.mjs';
 import { readPage, whenDrawn } from './page_probes.mjs';
+import { staffLanguages } from './scenario.mjs';
 
 /** `changing` is left out of comparisons. `unsaved` is something that a person has opened, which a fresh page does not have. */
 const SCREENS = {
@@ -74,7 +75,7 @@ export class Screens {
       { random, scenario } = this.workshop;
     // The console's controls are used, and they are all in view only in its two larger sizes.
     screen.size = random.pick(`${name} size`, name === 'console' ? screen.sizes.slice(0, 2) : screen.sizes);
-    screen.lang = random.pick(`${name} language`, scenario.languages);
+    screen.lang = (name !== 'console' && scenario.local) || random.pick(`${name} language`, staffLanguages(scenario));
     screen.page = await this.newPage(context, name);
     screen.spare = await this.newPage(context, name);
     await this.#load(screen, screen.page, screen.lang, hash);
@@ -150,7 +151,7 @@ export class Screens {
   /** Resizing the open page would repair a stale layout, so another tab is used. */
   async #checkOtherViews(screen, moment) {
     const { spare, size: own, sizes } = screen,
-      lang = screen.lang === 'ar' ? 'en' : 'ar';
+      lang = (screen.name !== 'console' && this.workshop.scenario.local) || (screen.lang === 'ar' ? 'en' : 'ar');
     await this.#load(screen, spare, lang);
     for (const size of new Set([own, ...sizes])) {
       await spare.viewport(...sizeOf(size));
@@ -161,7 +162,7 @@ export class Screens {
 
   /**
    * Checks the open pages. Loading a page costs far more, so only some are also compared with a fresh one, or checked at every size in
-   * the other direction.
+   * the other direction; a local language stays.
    * @param {string} moment @param {Record<string, number>} [chances] of the comparison, by screen
    */
   async look(moment, chances = {}) {

@@ -1,5 +1,7 @@
 // Sample content, as a room of shoemakers might write it: formal and dialect Arabic, with Latin words and numbers.
 
+import { localText } from './local_texts.mjs';
+
 export const TITLE = {
   ar: 'ورشة إعداد استراتيجية تجمع الأحذية والجلود وخطة تطويره (عيّنة)',
   en: 'Strategy and action plan workshop of the shoe and leather cluster (sample)',
@@ -56,12 +58,15 @@ const PROJECTS = [
 const ORDINALS = ['الأولى', 'الثانية', 'الثالثة', 'الرابعة', 'الخامسة', 'السادسة', 'السابعة'];
 
 /** Each answer differs from those of the other groups, so that a missing one is noticed. */
-export const projectOf = (at) => ({
+const arabicProject = (at) => ({
   what: PROJECTS[at],
   lead: `لجنة الطاولة ${ORDINALS[at]}`,
   with: `الغرفة التجارية وشركاء الطاولة ${ORDINALS[at]}`,
   step: `طلب ثلاثة عروض أسعار للطاولة ${ORDINALS[at]}`,
   sign: `عشرون ورشة تستفيد من عمل الطاولة ${ORDINALS[at]}`,
 });
+
+export const projectOf = (at, local) =>
+  Object.fromEntries(Object.entries(arabicProject(at)).map(([name, text]) => [name, localText(text, local)]));
 
 export const nameOf = (index) => `مشارك ${index + 1} (عيّنة)`;

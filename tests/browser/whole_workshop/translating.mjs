@@ -1,7 +1,6 @@
 // A translator fills the spreadsheet, after which the Word file has nothing left in Arabic.
 
-import { readFileSync } from 'node:fs';
-
+import { wordsOf } from '../../../web/words/books.js';
 import { paragraphsOf, unzipped } from '../../plan/word_file.mjs';
 import { downloadsSheet, opensInPrepare, returnsSheet, savesSheet } from '../room/before_the_day.mjs';
 import { bytes } from '../room/taken_home.mjs';
@@ -12,7 +11,7 @@ const ARABIC = /(?=\p{L})\p{Script=Arabic}/u;
 /** @param {import('./workshop.mjs').Workshop} workshop */
 export async function translateEverything(workshop) {
   const { desk, screens, faults, running, model } = workshop,
-    lang = (await workshop.state()).languages.find((one) => one !== 'ar');
+    lang = (await workshop.state()).languages.find((one) => one !== 'ar' && one !== workshop.scenario.local);
   if (!lang || model.projects.length === 0) return;
   await opensInPrepare(desk, 'translations');
   const rows = await downloadsSheet(desk),
@@ -24,8 +23,7 @@ export async function translateEverything(workshop) {
   await screens.lookAt('console', desk.page, 'returned translations');
   await savesSheet(desk);
 
-  const words = JSON.parse(readFileSync(new URL(`../../../web/words/${lang}.json`, import.meta.url), 'utf8')),
-    { report_untranslated } = Object.values(words).find((section) => section.report_untranslated);
+  const { report_untranslated } = wordsOf('report')[lang];
   const word = String(unzipped((await bytes(running, `plan.docx?lang=${lang}`)).body).get('word/document.xml')),
     names = Array.from({ length: workshop.scenario.participants + 3 }, (_, at) => nameOf(at)),
     texts = paragraphsOf(word).map(({ text }) => names.reduce((rest, name) => rest.replaceAll(name, ''), text));

@@ -39,7 +39,7 @@ const isTying = ({ scenario, detours, model }, item) =>
 
 async function writeProjectOnPhone(workshop, item) {
   const { phone } = workshop,
-    { what, lead } = projectOf(0);
+    { what, lead } = projectOf(0, workshop.scenario.local);
   await phone.click(`main [data-option="${item.options[0].id}"]`);
   await phone.presses('write');
   for (const answer of [what, lead]) {
@@ -68,7 +68,7 @@ export async function voteOnPhone(workshop, item) {
   workshop.has_given_name ||= item.secrecy === 'named';
   await phone.seesPaper();
   const ballot = answerOf(
-    { index: -1, group: workshop.groupOf(0), is_paired: false },
+    { index: -1, group: workshop.groupOf(0), is_paired: false, local: workshop.scenario.local },
     item,
     seed,
     isTying(workshop, item),
@@ -93,7 +93,9 @@ export async function voteOnProtocol(workshop, item, from = 0, to = workshop.cro
   if (item.method === 'sheets') {
     const written = (workshop.model.ballots.get(item.id) ?? []).map(({ table }) => table);
     for (const [at, { id }] of item.options.slice(1).entries()) {
-      const sheets = [{ ...projectOf(Number(id) - 1), by: '2031-06', cost: at === 1 ? '35000' : 'b' }];
+      const sheets = [
+        { ...projectOf(Number(id) - 1, workshop.scenario.local), by: '2031-06', cost: at === 1 ? '35000' : 'b' },
+      ];
       if (at >= from && at < to && !crowd[at].uses_tablet && !written.includes(id))
         await cast(at, { table: id, after: 0, sheets });
     }
@@ -103,7 +105,12 @@ export async function voteOnProtocol(workshop, item, from = 0, to = workshop.cro
     if (ballot) return { ...ballot };
     if (index === 3 && item.as === 'cards' && !item.params.categories) return { words: [HIDDEN_IDEA] };
     const is_paired = (index | 1) < scenario.participants - 1;
-    return answerOf({ index, group: workshop.groupOf(index), is_paired }, item, seed, isTying(workshop, item));
+    return answerOf(
+      { index, group: workshop.groupOf(index), is_paired, local: workshop.scenario.local },
+      item,
+      seed,
+      isTying(workshop, item),
+    );
   };
   const indexes = Array.from({ length: to - from }, (_, at) => from + at);
   for (let size = 1; indexes.length > 0; size *= 2) {

@@ -1,0 +1,227 @@
+// A workshop in a language without a complete catalogue, over the wire: tags, pages, written responses and exports.
+
+import assert from 'node:assert/strict';
+import { connect as connectSocket } from 'node:net';
+import { after, before, test } from 'node:test';
+
+import { termOf } from '../../web/recount/methods/count.js';
+import { replay } from '../../web/recount/replay.js';
+import { describeVotes } from '../../web/recount/results.js';
+import { bareForm } from '../../web/shared/same_form.js';
+import { CATALOGUES, LANGS, wordsOf } from '../../web/words/books.js';
+import { kindsAgenda } from '../browser/room/kinds.mjs';
+import { bytes } from '../browser/room/taken_home.mjs';
+import { agendaOf, poll } from '../support/agenda.mjs';
+import { Connection, Facilitator } from '../support/client.mjs';
+import { admin, create, request } from '../support/http.mjs';
+import { Server } from '../support/server.mjs';
+import { unzipped } from './word_file.mjs';
+
+let running;
+before(async () => (running = await Server.start(null)));
+after(() => running.stop());
+
+/** Creates a workshop, which `running` then addresses. */
+async function hold(t, agenda) {
+  running.useWorkshop(await create(running.ready, agenda));
+  const desk = await Facilitator.open(running);
+  t.after(desk.close);
+  return desk;
+}
+
+async function welcomeOf(hello) {
+  const voter = await Connection.open(running, { role: 'voter', compact: true, ...hello });
+  return { voter, welcome: await voter.next(({ type }) => type === 'welcome') };
+}
+
+async function castAll(item, ballots) {
+  for (const ballot of ballots) {
+    const { voter } = await welcomeOf();
+    assert.equal((await voter.request({ type: 'cast', item, round: 1, ballot })).type, 'receipt');
+    voter.close();
+  }
+}
+
+const page = async (path, language) =>
+  (await request(running, path, { headers: { 'accept-language': language } })).text();
+const partOf = async (file, part) => String(unzipped((await bytes(running, file)).body).get(part));
+
+test('a malformed tag is refused with the cause', async () => {
+  const refusal = async (languages) => (await admin(running.ready, 'workshops', agendaOf([], { languages }))).text();
+  for (const tag of ['Turkish', 'tr TR', '', '../tr', 5])
+    assert.match(await refusal(['en', tag]), /languages\[1\] must be a BCP 47 language tag, such as/);
+  assert.match(await refusal(['pt_br']), /languages\[0\] must be written \\"pt-BR\\"/);
+  assert.match(await refusal(['tr', 'tr']), /languages\[1\] appears twice/);
+  assert.match(await refusal('ar en fr es tr fa hi sw de'.split(' ')), /languages .*8/);
+});
+
+test('only another language raises the version of the log', async (t) => {
+  const formatOf = async () => JSON.parse((await running.log('jsonl')).split('\n')[0]).format;
+  await hold(t, agendaOf([poll('one')], { languages: ['es', 'ar'], title: { es: 'Taller', tr: 'Çalıştay' } }));
+  assert.equal(await formatOf(), undefined);
+  await hold(t, agendaOf([poll('one')], { languages: ['tr'] }));
+  assert.equal(await formatOf(), 6);
+  await hold(t, agendaOf([poll('one')], { title: { en: 'Workshop', 'zh-Hant-TW': '工作坊' } }));
+  assert.equal(await formatOf(), 6);
+});
+
+test('a phone gets one text: in its language, else the workshop’s others, else English, else any', async (t) => {
+  const texts = [
+    { 'zh-Hans': '简', 'zh-Hant': '繁', ar: 'ع', en: 'E' },
+    { 'zh-Hans': '简', ar: 'ع', en: 'E' },
+    { ar: 'ع', en: 'E' },
+    { tr: 'T' },
+  ];
+  const options = texts.map((text, at) => ({ id: `o${at}`, text }));
+  const desk = await hold(t, agendaOf([poll('one', { options })], { languages: ['zh-Hans', 'zh-Hant'] }));
+  await desk.act('open', { item: 'one' });
+  const { voter, welcome } = await welcomeOf({ lang: 'zh-TW' });
+  voter.close();
+  assert.deepEqual(
+    welcome.workshop.items[0].options.map(({ text }) => text),
+    [{ 'zh-Hant': '繁' }, { 'zh-Hans': '简' }, { en: 'E' }, { tr: 'T' }],
+  );
+});
+
+test('pages come in the workshop’s language, and a machine translation only where the workshop has it', async (t) => {
+  const { fa, en } = wordsOf('phone/code', ['fa', 'en']),
+    opening = async (path, language) => /<html lang="([^"]+)" dir="(\w+)"/.exec(await page(path, language)).slice(1);
+  await hold(t, agendaOf([], { languages: ['fa'] }));
+  for (const start of ['/', '/plain/']) assert.deepEqual(await opening(start + running.code, 'de'), ['fa', 'rtl']);
+  assert.ok((await page(`/plain/${running.code}`, 'ja')).includes(`>${fa.code_go}<`));
+  assert.deepEqual(await opening('/', 'de'), ['de', 'ltr']);
+
+  await hold(t, agendaOf([], { languages: ['he'] }));
+  assert.deepEqual(await opening(`/plain/${running.code}`, 'he-IL'), ['en', 'rtl']);
+  assert.ok((await page(`/plain/${running.code}`, 'he')).includes(`>\u200e${en.code_go}\u200e<`));
+});
+
+/** The whole answer, with its head. */
+async function rawAnswer(path) {
+  const socket = connectSocket(running.port, '127.0.0.1');
+  socket.write(`GET ${path} HTTP/1.1\r\nHost: 127.0.0.1\r\nAccept-Encoding: gzip\r\nConnection: close\r\n\r\n`);
+  return Buffer.concat(await socket.toArray());
+}
+
+test('in every language, the first ballot fits the first flight of TCP and the page has at most 40 KB', async (t) => {
+  const end_of_first_half = Buffer.from([0, 0, 255, 255]); // an empty block of the compressed stream
+  for (const lang of CATALOGUES.filter((one) => !LANGS.includes(one))) {
+    const desk = await hold(t, { ...kindsAgenda(), languages: [lang] }),
+      { items } = desk.welcome.workshop;
+    for (const { id } of items.filter(
+      ({ form }, at) => at === items.findIndex((one) => one.form?.ballot === form?.ballot),
+    )) {
+      await desk.act('open', { item: id });
+      const answer = await rawAnswer(`/${running.code}`),
+        first = answer.indexOf(end_of_first_half);
+      assert.ok(first > 0 && first <= 10 * 1448, `${lang}, ${id}: ${first} bytes`);
+      if (id === items[0].id) assert.ok(answer.length <= 40_000, `${lang}: ${answer.length} bytes`);
+    }
+  }
+});
+
+/** For each list of languages, the spellings that are one word. */
+const SPELLINGS = {
+  tr: [['İhracat', 'ihracat', 'İHRACAT'], ['ILIK', 'ılık'], ['ilik']],
+  'tr en': [
+    ['Innovation', 'innovation', 'İNNOVATION'],
+    ['Işık', 'ışık'],
+  ],
+  'fa ar': [['آب'], ['اب'], ['کارگاه\u200cها', 'کارگاه ها', 'کارگاهها']],
+  'ar ur': [['آب', 'اب'], ['منصوبہ', 'منصوبه'], ['پھل'], ['پہل']],
+  hi: [['ज़मीन', '\u095bमीन', 'जमीन'], ['गाँव', 'गांव'], ['२०२७', '2027'], ['पड़ा'], ['पडा']],
+  es: [['formación', 'Formacion', 'FORMACIÓN'], ['año'], ['ano'], ['bilingüe', 'bilingue']],
+  'de pt-BR': [['educação', 'educacao'], ['schön'], ['schon'], ['drücken'], ['drucken']],
+  'vi fr': [['mà'], ['ma']],
+  'zh-Hans': [['市场 推广', '市场推广', '市场推广。']],
+  '': [['formación'], ['formacion'], ['آب', 'اب'], ['İhracat'], ['ihracat']],
+};
+
+test('the server and the independent recount count spellings by the languages that a vote names', async (t) => {
+  const cases = Object.entries(SPELLINGS).map(([names, words], at) => ({
+    id: `v${at}`,
+    words,
+    languages: names.split(' ').filter(Boolean),
+  }));
+  const votes = cases.map(({ id, languages }) => ({
+    id,
+    kind: 'vote',
+    title: id,
+    method: 'words',
+    params: { languages },
+  }));
+  const desk = await hold(t, agendaOf(votes));
+  for (const { id, words } of cases) {
+    await desk.act('open', { item: id });
+    await castAll(
+      id,
+      words.flat().map((word) => ({ words: [word] })),
+    );
+    await desk.act('close', { item: id });
+  }
+  const { items } = await running.results();
+  for (const { id, words, languages } of cases) {
+    const { scores } = items.find((item) => item.id === id).rounds[0].result;
+    assert.deepEqual(
+      scores,
+      Object.fromEntries(words.map((same) => [termOf(same[0], languages), same.length])),
+      String(languages),
+    );
+    for (const same of words) assert.equal(new Set(same.map(bareForm)).size, 1, `a phone finds its own ${same}`);
+  }
+});
+
+test('a vote in another language follows its spelling by default, also when a response is hidden', async (t) => {
+  const vote = { id: 'cloud', kind: 'vote', title: 'Bir kelime', method: 'words' };
+  const desk = await hold(t, agendaOf([vote], { languages: ['tr'] }));
+  await desk.act('add', { what: { ...vote, id: 'added' } });
+  for (const item of ['cloud', 'added']) {
+    await desk.act('open', { item });
+    await castAll(
+      item,
+      ['İhracat', 'ihracat', 'ışık'].map((word) => ({ words: [word] })),
+    );
+    await desk.act('cover', { item, word: 'IŞIK', text: 'Konu dışı' });
+    await desk.act('close', { item });
+  }
+  for (const { rounds } of (await running.results()).items) assert.deepEqual(rounds[0].result.scores, { ihracat: 2 });
+  const recounted = describeVotes(replay(await running.log('jsonl')));
+  assert.deepEqual(
+    recounted.map(({ rounds }) => Object.keys(rounds[0].result.scores)),
+    [['ihracat'], ['ihracat']],
+  );
+});
+
+test('documents have the language’s direction, numbers, dates and fonts, and their wording in the nearest complete one', async (t) => {
+  const languages = ['fa', 'tr', 'zh-Hans', 'hi', 'fr'],
+    title = { fa: 'کارگاه', tr: 'Çalıştay', 'zh-Hans': '研讨会', hi: 'कार्यशाला' };
+  const desk = await hold(t, agendaOf([poll('one', { decides: true })], { languages, title }));
+  await desk.act('open', { item: 'one' });
+  await castAll(
+    'one',
+    [...'aaab'].map((choice) => ({ choice })),
+  );
+  await desk.act('close', { item: 'one' });
+
+  const persian = await running.read('report.html?lang=fa'),
+    turkish = await running.read('report.html?lang=tr');
+  assert.match(persian, /<html lang="fa" dir="rtl">[^]*کارگاه[^]*۷۵٪/);
+  assert.match(turkish, /<html lang="tr" dir="ltr">[^]*Çalıştay[^]*%75/);
+  assert.match(turkish, /\d (Ocak|Şubat|Mart|Nisan|Mayıs|Haziran|Temmuz|Ağustos|Eylül|Ekim|Kasım|Aralık) \d{4}/);
+  for (const report of [persian, turkish]) assert.ok(report.includes(wordsOf('report').fr.decided));
+
+  assert.match(await partOf('plan.docx?lang=fa', 'word/styles.xml'), /w:bidi="fa"/);
+  assert.match(await partOf('plan.docx?lang=hi', 'word/styles.xml'), /w:cs="Nirmala UI"[^]*w:bidi="hi"/);
+  assert.match(
+    await partOf('plan.docx?lang=zh-CN', 'word/styles.xml'),
+    /w:eastAsia="Microsoft YaHei"[^]*w:eastAsia="zh-Hans"/,
+  );
+  assert.match(await partOf('slides.pptx?lang=zh-Hans', 'ppt/theme/theme1.xml'), /<a:ea typeface="Microsoft YaHei"/);
+  assert.match(await running.read('log.csv?lang=tr'), /^\ufeff?\w+;/);
+  const names = [...unzipped((await bytes(running, 'hand-over.zip')).body).keys()];
+  for (const lang of languages)
+    assert.ok(
+      names.some((name) => name.endsWith(`/plan-${lang}.docx`)),
+      lang,
+    );
+});
