@@ -17,7 +17,7 @@ const LAYERS = [
   [
     'server/record',
     ...publicHeaders(
-      'canonical group_order languages numbers rational refusal text text_input text_stacks detail/plain_json',
+      'canonical group_order languages locales numbers rational refusal text text_input text_stacks detail/plain_json',
     ),
   ],
   ['server/record/counting', ...publicHeaders('counting')],

@@ -20,7 +20,6 @@ import { openStorage } from '../shared/storage.js';
 import { createStore } from '../shared/store.js';
 import { nameTab } from '../shared/tab.js';
 import { createTheme } from '../shared/theme.js';
-import { WELCOME } from '../shared/wire.js';
 import { createChecker } from './checker.js';
 import { displayedRounds } from './displayed_rounds.js';
 import { createDownloads } from './downloads.js';
