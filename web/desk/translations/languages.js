@@ -11,6 +11,10 @@ export const hasLetters = (words) => /\p{L}/u.test(words);
 /** Writing systems that Unicode does not know as one script. @type {Record<string, string[]>} */
 const SCRIPTS = { Hans: ['Hani'], Hant: ['Hani'], Jpan: ['Hani', 'Hira', 'Kana'], Kore: ['Hang'], Aran: ['Arab'] };
 
+// Forms that tell Arabic from Persian and Urdu, which share its script.
+const ARABIC_LETTERS = /[\u0629\u0643\u0649\u064a]/u;
+const PERSIAN_LETTERS = /[\u067e\u0686\u0698\u06a9\u06af\u06c1\u06cc\u06d2]/u;
+
 /** @param {string} lang */
 const scriptOf = (lang) => LANGUAGES[lang]?.script || 'Latn';
 
@@ -31,7 +35,10 @@ function hasScriptOf(words, lang) {
  */
 export function languageOf(words, all, near = []) {
   const among = near.length > 0 ? near : all;
-  const own = [...near, ...all].find((lang) => scriptOf(lang) !== 'Latn' && hasScriptOf(words, lang));
+  const fitting = [...near, ...all].filter((lang) => scriptOf(lang) !== 'Latn' && hasScriptOf(words, lang)),
+    is_arabic = ARABIC_LETTERS.test(words);
+  const own =
+    fitting.find((lang) => is_arabic !== PERSIAN_LETTERS.test(words) && /^ar\b/.test(lang) === is_arabic) ?? fitting[0];
   const is_latin = hasLetters(words) && !/(?!\p{Script=Latin})\p{L}/u.test(words);
   return own ?? ((is_latin && among.find((lang) => scriptOf(lang) === 'Latn')) || among[0]);
 }

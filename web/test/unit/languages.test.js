@@ -69,6 +69,14 @@ test('the script of a plain text chooses among the workshop’s languages', () =
     ['Export', 'صادرات', 'ISO निर्यात', '出口', '2027'].map((text) => languageOf(text, all)),
     ['en', 'fa', 'hi', 'zh-Hans', 'en'],
   );
+  for (const both of [
+    ['fa', 'ar'],
+    ['ar', 'fa'],
+  ])
+    assert.deepEqual(
+      ['جودة', 'کیفیت', 'صادرات'].map((text) => languageOf(text, both)),
+      ['ar', 'fa', both[0]],
+    );
   assert.equal(languageOf('İhracat', ['hi', 'tr']), 'tr');
 });
 
