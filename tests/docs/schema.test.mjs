@@ -33,7 +33,8 @@ const vote = (changes) =>
 const INVALID = {
   'another format version': { ...vote(), sawt: 2 },
   'no title': { ...vote(), title: undefined },
-  'an unknown language': { ...vote(), languages: ['xx'] },
+  'a malformed language tag': { ...vote(), languages: ['Turkish'] },
+  'a language tag in the wrong case': { ...vote(), languages: ['pt-br'] },
   'a misspelt setting': { ...vote(), settings: { grouplimit: 3 } },
   'a reserved group id': { ...vote(), groups: [{ id: 'others', name: 'Others' }] },
   'a negative weight': { ...vote(), groups: [{ id: 'g', name: 'G', weight: -1 }] },

@@ -113,7 +113,7 @@ TEST_CASE("a WebSocket key is sixteen bytes in base 64") {
 
 TEST_CASE("errors speak the asker's language") {
     CHECK(error_response(transport_error::full, "ar").body.find("الخادم") != std::string::npos);
-    CHECK(error_response(transport_error::body_too_big, "de, en;q=0.8, ar;q=0.2").body ==
+    CHECK(error_response(transport_error::body_too_big, "ja, en;q=0.8, ar;q=0.2").body ==
         R"({"error":{"reason":"too-big","text":"The request is too large."}})");
 }
 

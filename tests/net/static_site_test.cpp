@@ -81,9 +81,9 @@ TEST_CASE("the phone's page comes in the reader's language") {
         const char* accepts;
         const char* words;
     };
-    const auto t = GENERATE(values<trial>({{"", "", "phone<"}, {"", "de-DE,de;q=0.9", "phone<"},
+    const auto t = GENERATE(values<trial>({{"", "", "phone<"}, {"", "ja-JP,ja;q=0.9", "phone<"},
         {"", "en-GB,en;q=0.8,ar;q=0.5", "in English"}, {"", "fr-FR", "in French"}, {"", "en;q=0.2, ar;q=0.9", "phone<"},
-        {"lang=fr", "ar", "in French"}, {"as=a&lang=en", "", "in English"}, {"lang=de", "fr", "in French"},
+        {"lang=fr", "ar", "in French"}, {"as=a&lang=en", "", "in English"}, {"lang=ja", "fr", "in French"},
         {"slang=en", "", "phone<"}, {"lang=en-GB&&=&", "", "phone<"}}));
     CAPTURE(t.query, t.accepts);
     request asked;

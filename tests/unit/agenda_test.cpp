@@ -81,7 +81,7 @@ TEST_CASE("a wrong agenda is refused with the path of the wrong member") {
     CHECK(problem_after([](json& f) { f["groups"][0]["weight"] = "heavy"; }).path == "groups[0].weight");
     CHECK(problem_after([](json& f) { f["groups"][0]["weight"] = -1; }).path == "groups[0].weight");
     CHECK(problem_after([](json& f) { f["groups"][0]["id"] = "others"; }).path == "groups[0].id");
-    CHECK(problem_after([](json& f) { f["languages"] = json::array({"de"}); }).path == "languages[0]");
+    CHECK(problem_after([](json& f) { f["languages"] = json::array({"German"}); }).path == "languages[0]");
     CHECK(problem_after([](json& f) { f["sawt"] = 2; }).path == "sawt");
     CHECK(problem_after([](json& f) { f.erase("title"); }).path == "title");
     CHECK(problem_after([](json& f) { f["settings"]["group_limit"] = 0; }).path == "settings.group_limit");
