@@ -84,7 +84,7 @@ TEST_CASE("the phone's page comes in the reader's language") {
     const auto t = GENERATE(values<trial>({{"", "", "phone<"}, {"", "ja-JP,ja;q=0.9", "phone<"},
         {"", "en-GB,en;q=0.8,ar;q=0.5", "in English"}, {"", "fr-FR", "in French"}, {"", "en;q=0.2, ar;q=0.9", "phone<"},
         {"lang=fr", "ar", "in French"}, {"as=a&lang=en", "", "in English"}, {"lang=ja", "fr", "in French"},
-        {"slang=en", "", "phone<"}, {"lang=en-GB&&=&", "", "phone<"}}));
+        {"slang=en", "", "phone<"}, {"lang=en-GB&&=&", "", "in English"}}));
     CAPTURE(t.query, t.accepts);
     request asked;
     asked.query = t.query;
