@@ -16,9 +16,10 @@ using nlohmann::json;
 // "?lang=ar", else what the browser likes best. A table goes to programs as often as to people, so only who names a
 // language gets another than the usual form.
 std::string download_language(const net::request& asked, download_format what, const room_host& host) {
-    const auto named = canonical_tag(net::query_value(asked.query, "lang").value_or(""));
-    if (what == download_format::csv) return named.value_or("");
-    return reader_of(net::language_wish(asked), host.named().languages).tag;
+    const std::vector<std::string> languages = host.named().languages;
+    if (what != download_format::csv) return reader_of(net::language_wish(asked), languages).tag;
+    const std::string named = net::query_value(asked.query, "lang").value_or("");
+    return find_language(named) ? named : best_match(named, languages).value_or("");
 }
 
 }  // namespace

@@ -42,15 +42,20 @@ std::string void_words(const item& plan, const vote_round& round, std::string_vi
     return words;
 }
 
+std::string_view first_language_of(const agenda& plan) {
+    return plan.languages.empty() ? std::string_view() : plan.languages.front();
+}
+
 }  // namespace
 
-log_table::log_table(const chronicle& of, const minutes& told) : of_(of) {
+log_table::log_table(const chronicle& of, const minutes& told)
+    : of_(of),
+      in_(first_language_of(of.state().plan()), of.state().plan().languages, false),
+      language_(in_.language()) {
     const workshop& state = of.state();
     const std::vector<std::string> groups = state.group_ids();
-    if (!state.plan().languages.empty()) language_ = state.plan().languages.front();
-    const voice in(language_, state.plan().languages, false);
     for (const decision& one : told.decisions)
-        if (one.closed) verdicts_[one.closed->entry] = verdict_text(in, one);
+        if (one.closed) verdicts_[one.closed->entry] = verdict_text(in_, one);
     for (const step& one : of.steps())
         if (one.what == deed::hands) last_hands_[{one.item, one.round, one.option}] = one.entry;
     std::vector<std::uint64_t> people;
@@ -87,9 +92,7 @@ void log_table::read_ballot(const ballot_cast& cast, log_row& into) const {
     into.group = cast.group;
     into.channel = cast.channel;
     named_voter voter = of_.voter_of(into.entry);
-    into.name = voter.card == 0
-        ? std::move(voter.name)
-        : voter_label(voice(language_, of_.state().plan().languages, false), voter.name, voter.card);
+    into.name = voter.card == 0 ? std::move(voter.name) : voter_label(in_, voter.name, voter.card);
     if (!into.state.empty()) return;
     const item_state& it = *of_.state().find(cast.item);
     const auto kept = it.round(cast.round)->ballots.find(cast.voter);

@@ -7,6 +7,7 @@
 #pragma once
 
 #include "server/export/minutes.hpp"
+#include "server/export/voice.hpp"
 
 #include <array>
 #include <map>
@@ -81,6 +82,7 @@ private:
     void read_hands(const act& done, log_row& into) const;
 
     const chronicle& of_;
+    voice in_;
     std::string language_;
     std::map<entry_number, std::string> verdicts_;
     std::vector<std::size_t> options_by_axis_;

@@ -96,6 +96,16 @@ test('pages come in the workshop’s language, and a machine translation only wh
   assert.ok((await page(`/plain/${running.code}`, 'he')).includes(`>\u200e${en.code_go}\u200e<`));
 });
 
+test('no page carries the messages of a language that it is not shown in', async () => {
+  const messages = wordsOf('core+stage+scales+phone', CATALOGUES);
+  for (const path of ['/', '/desk', '/stage/123456', '/records/123456']) {
+    const html = await page(path, 'en');
+    for (const lang of CATALOGUES.filter((one) => !LANGS.includes(one)))
+      for (const key of ['send', 'what_first', 'page_title'])
+        assert.ok(!html.includes(messages[lang][key]), `${path} has ${key} in ${lang}`);
+  }
+});
+
 /** The whole answer, with its head. */
 async function rawAnswer(path) {
   const socket = connectSocket(running.port, '127.0.0.1');

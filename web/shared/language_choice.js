@@ -4,14 +4,19 @@ import { LANGS, LANGUAGES } from './languages.js';
 
 /** @typedef {import('./wire.js').Lang} Lang */
 
+/** A phone asks at every update. @type {Map<string, string>} */
+const maximised = new Map();
+
 /** The language with its likely script, so that "zh-CN" is "zh-Hans" and "zh-TW" is not. @param {string} tag */
 function withScript(tag) {
-  try {
-    const { language, script } = new Intl.Locale(tag).maximize();
-    return `${language}-${script}`;
-  } catch {
-    return tag;
-  }
+  if (!maximised.has(tag))
+    try {
+      const { language, script } = new Intl.Locale(tag).maximize();
+      maximised.set(tag, `${language}-${script}`);
+    } catch {
+      maximised.set(tag, tag);
+    }
+  return maximised.get(tag);
 }
 
 /** @param {readonly (string | null)[] | undefined} wanted best first @param {readonly Lang[]} offered @returns {Lang | undefined} */
