@@ -19,6 +19,8 @@ inline std::optional<bool> letter_direction(std::string_view character) {
     const char32_t c = first_character(character).value;
     if ((c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= 0xC0 && c <= 0x57F)) return false;
     if ((c >= 0x900 && c <= 0x1FFF) || (c >= 0x3041 && c <= 0xD7FF)) return false;  // scripts of Asia and Africa
+    if ((c >= 0x6F0 && c <= 0x6F9) || (c >= 0x66A && c <= 0x66C))
+        return std::nullopt;  // Persian numbers run as Western
     const bool is_presentation_form = (c >= 0xFB1D && c <= 0xFDFF) || (c >= 0xFE70 && c <= 0xFEFC);
     if ((c >= 0x580 && c <= 0x7FF) || is_presentation_form) return true;
     return std::nullopt;

@@ -37,6 +37,8 @@ voice::voice(std::string_view code, std::span<const std::string> workshop_langua
     reader_language reader = reader_of(code, workshop_languages);
     text_keys_ = std::move(reader.texts);
     in_ = reader.messages.back();
+    // Arabic-Indic digits would turn the words around them in a left-to-right sentence.
+    if (style_.arabic_indic && !is_wording_right_to_left()) style_ = style_of("en", false);
 }
 
 std::string voice::text(const local_text& written) const {

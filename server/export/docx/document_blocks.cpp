@@ -48,7 +48,7 @@ std::string word_blocks::paragraph(const std::string& text, const paragraph_form
     // begins.
     const bool is_sentence = !has_letters(text) || text.find("\u2068") != std::string::npos;
     const bool rtl =
-        is_sentence ? (has_own_words(text) ? is_wording_rtl_ : is_rtl_) : runs_right_to_left(without_directions(text));
+        is_sentence ? (own_direction(text) ? is_wording_rtl_ : is_rtl_) : runs_right_to_left(without_directions(text));
     std::string xml = "<w:p><w:pPr>";
     if (!format.style.empty()) xml.append("<w:pStyle w:val=\"").append(format.style).append("\"/>");
     if (format.stays_with_next) xml += "<w:keepNext/>";

@@ -57,9 +57,10 @@ std::vector<text_piece> text_pieces(std::string_view text) {
     return pieces;
 }
 
-bool has_own_words(std::string_view text) {
-    return std::ranges::any_of(
-        text_pieces(text), [](const text_piece& one) { return !one.is_name && has_letters(one.text); });
+std::optional<bool> own_direction(std::string_view text) {
+    for (const auto& [piece, is_name] : text_pieces(text))
+        if (!is_name && has_letters(piece)) return runs_right_to_left(piece);
+    return std::nullopt;
 }
 
 std::string embedded(const std::string& name, bool right_to_left) {

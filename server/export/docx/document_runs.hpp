@@ -4,6 +4,7 @@
 
 #include "server/export/text_direction.hpp"
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,8 +20,8 @@ struct text_piece {
 };
 std::vector<text_piece> text_pieces(std::string_view text);
 
-// Whether there are letters outside the names.
-bool has_own_words(std::string_view text);
+// The direction of the first letter outside the names, if there is one.
+std::optional<bool> own_direction(std::string_view text);
 
 // A name as it is written in a paragraph of this direction. Office has no isolates, but an embedding between two marks
 // of the paragraph's direction has the same effect. A name of that direction, and a plain number, need neither.

@@ -1,6 +1,7 @@
 #include "server/export/ooxml/chart.hpp"
 
 #include "server/export/accent.hpp"
+#include "server/export/docx/document_runs.hpp"
 #include "server/export/html.hpp"
 
 #include <fmt/format.h>
@@ -293,7 +294,11 @@ result_chart::axis with_room_for_values(const result_chart& chart) {
     return axis;
 }
 
-std::string label_text(const std::string& label, bool right_to_left) {
+std::string label_text(const std::string& label, bool is_chart_right_to_left) {
+    // The words around a name may be in a language of the other direction.
+    const bool has_name = label.find("\u2068") != std::string::npos;
+    const bool right_to_left =
+        has_name ? own_direction(label).value_or(is_chart_right_to_left) : is_chart_right_to_left;
     const std::string text = fit_for_xml(with_embedded_names(label, right_to_left));
     return (right_to_left ? "\u202b\u200f" : "\u202a\u200e") + text + "\u202c";
 }

@@ -22,7 +22,7 @@ std::int64_t chart_height_mm(result_chart::shape shape, std::size_t rows, std::s
 result_chart::axis with_room_for_values(const result_chart& chart);
 
 // A label that states its direction, on which programs would otherwise disagree. Not escaped.
-std::string label_text(const std::string& label, bool right_to_left);
+std::string label_text(const std::string& label, bool is_chart_right_to_left);
 
 // Adds FOLDER/charts/chartNUMBER.xml and its workbook.
 void add_chart(package_writer& to, const result_chart& chart, std::size_t number, const chart_style& style);

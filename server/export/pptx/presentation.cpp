@@ -149,7 +149,7 @@ private:
     std::string paragraph(
         const std::string& text, const std::string& attributes = "", const std::string& colour = "") const {
         const bool is_sentence = text.find("\u2068") != std::string::npos;
-        const bool rtl = !in_.has_wording_in_other_direction() || !has_own_words(text) ? is_rtl_
+        const bool rtl = !in_.has_wording_in_other_direction() || !own_direction(text) ? is_rtl_
             : is_sentence                                                              ? in_.is_wording_right_to_left()
                                                                                        : runs_right_to_left(text);
         const std::string fill = "<a:solidFill><a:srgbClr val=\"" + colour + "\"/></a:solidFill>";
