@@ -16,7 +16,10 @@ namespace {
 constexpr std::string_view policy =
     "default-src 'none'; style-src 'self'; img-src 'self' data:; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-std::string other_languages(const address& here, const json& offered) {
+std::string other_languages(const address& here, const json& welcomed_with) {
+    const bool has_other =
+        !std::ranges::all_of(here.languages, [](const auto& tag) { return find_language(tag).has_value(); });
+    const json offered = has_other ? json(here.languages) : welcomed_with;
     std::string html;
     for (const json& one : offered.empty() ? json(language_codes()) : offered)
         if (const auto& tag = one.get_ref<const std::string&>(); tag != here.in.tag)
@@ -94,7 +97,8 @@ net::response turned_away(const net::request& asked, unsigned status, std::strin
 
 address::address(const net::request& asked, std::span<const std::string> workshop_languages)
     : path(code_in(asked.path).empty() ? "/plain" : asked.path),
-      in(reader_of(net::language_wish(asked), workshop_languages)) {
+      in(reader_of(net::language_wish(asked), workshop_languages)),
+      languages(workshop_languages.begin(), workshop_languages.end()) {
     const fields given = read_fields(asked.query);
     for (const char* name : {"code", "long", "table", "still", "item", "last", "show"})
         query[name] = field(given, name);

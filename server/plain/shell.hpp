@@ -20,6 +20,7 @@ struct address {
     std::string path;
     fields query;
     reader_language in;
+    std::vector<std::string> languages;  // the workshop's, if it is known
 };
 
 struct page {
