@@ -102,7 +102,9 @@ std::string font_faces() {
     for (const char* name : {"fonts/cairo-latin-ext.woff2", "fonts/cairo-latin.woff2", "fonts/cairo-arabic.woff2"})
         if (const net::page* font = net::find_page(name)) {
             const auto* bytes = reinterpret_cast<const std::uint8_t*>(font->plain.data());
-            rules += "@font-face{font-family:cairo;font-weight:200 1000;src:url(data:font/woff2;base64," +
+            rules +=
+                "@font-face{font-family:cairo;font-weight:200 1000;unicode-range:U+0-6EF,U+6FA-FFFF;"
+                "src:url(data:font/woff2;base64," +
                 to_base64({bytes, font->plain.size()}) + ") format(\"woff2\")}";
         }
     return rules;

@@ -14,7 +14,8 @@ constexpr std::string_view plan_fonts =
     "@font-face{font-family:cairo;font-weight:200 1000;src:url(/fonts/cairo-latin-ext.woff2) format(\"woff2\");"
     "unicode-range:U+100-24F}"
     "@font-face{font-family:cairo;font-weight:200 1000;src:url(/fonts/cairo-latin.woff2) format(\"woff2\")}"
-    "@font-face{font-family:cairo;font-weight:200 1000;src:url(/fonts/cairo-arabic.woff2) format(\"woff2\")}";
+    "@font-face{font-family:cairo;font-weight:200 1000;src:url(/fonts/cairo-arabic.woff2) format(\"woff2\");"
+    "unicode-range:U+250-6EF,U+6FA-FFFF}";
 
 }  // namespace
 

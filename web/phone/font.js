@@ -19,7 +19,8 @@ function fetchFont(failures) {
   const cairo = new FontFace('cairo', 'url(/fonts/cairo-arabic.woff2) format("woff2")', {
     weight: '200 1000',
     display: 'swap',
-    unicodeRange: 'U+0600-06FF, U+0750-077F, U+0870-08FF, U+200C-200E, U+2010-2011, U+FB50-FDFF, U+FE70-FEFC',
+    unicodeRange:
+      'U+0600-06EF, U+06FA-06FF, U+0750-077F, U+0870-08FF, U+200C-200E, U+2010-2011, U+FB50-FDFF, U+FE70-FEFC',
   });
   cairo.load().then(
     (font) => document.fonts.add(font),

@@ -23,7 +23,7 @@ async function dataUrlOf(url) {
 async function fontStyles() {
   const faces = EMBEDDED_FONTS.map(async ({ family, url }) => {
     const source = await dataUrlOf(url);
-    return `@font-face{font-family:${family};font-weight:200 1000;size-adjust:${(100 / FONT_SCALE).toFixed(2)}%;src:url(${source})}`;
+    return `@font-face{font-family:${family};font-weight:200 1000;unicode-range:U+0-6EF,U+6FA-FFFF;size-adjust:${(100 / FONT_SCALE).toFixed(2)}%;src:url(${source})}`;
   });
   const families = [...EMBEDDED_FONTS.map(({ family }) => family), FALLBACK_FONTS].join(', ');
   return `${(await Promise.all(faces)).join('')}[data-embedded-fonts]{font-family:${families}}`;
