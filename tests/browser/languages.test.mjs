@@ -46,7 +46,7 @@ inEachEngine(
       await seesText(desk, 'machine translations that no native speaker has reviewed');
       await createFromTemplate(desk, running, 'formal-decision', { question: 'Aidat artırılsın mı?', eligible: '10' });
       const { languages, items } = await agendaNow(running);
-      assert.deepEqual(languages, ['tr', 'en']);
+      assert.deepEqual(languages, ['tr']);
       await (await facilitator(t, running)).act('open', { item: items[0].id });
 
       const { page, paths } = await phoneIn(t, place, 'tr-TR', running.address('phone'));
@@ -80,8 +80,7 @@ inEachEngine(
       await desk.page.type(field('language-tag'), 'Quechua');
       await desk.click('[data-act="add-language"]');
       await seesText(desk, 'This is not a language tag');
-      await desk.page.raw.fill(field('language-tag'), 'qu_pe');
-      await desk.click('[data-act="add-language"]');
+      await desk.page.raw.fill(field('language-tag'), 'qu_pe'); // saving adds it
       await savesDialog(desk, 'save');
       await until('the vote has both languages', async () => String((await paramsNow()).languages) === 'es,qu-PE');
 
@@ -147,6 +146,7 @@ inEachEngine(
 
       await entersMode(desk, 'results');
       await desk.picks(field('document-language'), 'fa');
+      await seesText(desk, 'عباراتها الثابتة وشرح النتائج فلغتها \u2068الإنجليزية');
       const asked = desk.page.raw.waitForRequest(/plan\.docx\?lang=fa\b/);
       await desk.click('[data-act="download-plan"]');
       assert.equal((await (await asked).response()).status(), 200);

@@ -93,6 +93,7 @@ test('pages come in the workshop’s language, and a machine translation only wh
 
   await hold(t, agendaOf([], { languages: ['he'] }));
   assert.deepEqual(await opening(`/plain/${running.code}`, 'he-IL'), ['en', 'rtl']);
+  assert.match(await page(`/plain/${running.code}`, 'fr'), /<a [^>]*lang="he">עברית/);
   assert.ok((await page(`/plain/${running.code}`, 'he')).includes(`>\u200e${en.code_go}\u200e<`));
 });
 
@@ -220,6 +221,12 @@ test('documents have the language’s direction, numbers, dates and fonts, and t
   assert.match(turkish, /\d (Ocak|Şubat|Mart|Nisan|Mayıs|Haziran|Temmuz|Ağustos|Eylül|Ekim|Kasım|Aralık) \d{4}/);
   for (const report of [persian, turkish]) assert.ok(report.includes(wordsOf('report').fr.decided));
 
+  const paragraphs = (await partOf('plan.docx?lang=fa', 'word/document.xml')).split('</w:p>'),
+    with_numbers = paragraphs.filter((xml) => /<w:t [^>]*>[۰-۹]+ \p{Script=Latin}/u.test(xml));
+  assert.ok(
+    with_numbers.length > 0 && !with_numbers.some((xml) => xml.includes('<w:bidi/>')),
+    'French runs from the left',
+  );
   assert.match(await partOf('plan.docx?lang=fa', 'word/styles.xml'), /w:bidi="fa"/);
   assert.match(await partOf('plan.docx?lang=hi', 'word/styles.xml'), /w:cs="Nirmala UI"[^]*w:bidi="hi"/);
   assert.match(

@@ -18,6 +18,7 @@ import { documentLanguages } from './downloads.js';
 import { fileButton, nameFileButton } from './file_button.js';
 import { createRoundCard } from './round_card.js';
 import { createVerdict } from './verdict.js';
+import { wordingNote } from './wording_note.js';
 
 /** @typedef {import('../shared/i18n.js').I18n} I18n */
 /** @typedef {import('../shared/store.js').State} State */
@@ -62,7 +63,8 @@ export function createPage({ i18n, theme, downloads, checker }) {
   const as_adopted = el('input', { type: 'checkbox', 'data-act': 'as-adopted' }),
     adopted_choice = el('label', { class: 'take-option' }, as_adopted, i18n.t('file_as_adopted')),
     with_annex = el('input', { type: 'checkbox', checked: '', 'data-act': 'with-annex' });
-  const language = el('select', { class: 'language', 'data-field': 'document-language' }),
+  const language = el('select', { class: 'language', 'data-field': 'document-language', onchange: showWording }),
+    wording = el('p', { class: 'small soft' }),
     language_choice = el('label', { class: 'take-option' }, i18n.t('file_language'), language);
   const root = el(
     'div',
@@ -93,6 +95,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
         { class: 'card take screen-only', 'aria-label': i18n.t('take_home') },
         el('h2', null, i18n.t('take_home')),
         language_choice,
+        wording,
         el('div', { class: 'take-files take-first' }, word_file, file('slides'), file('pdf')),
         el('label', { class: 'take-option' }, with_annex, i18n.t('file_with_annex')),
         adopted_choice,
@@ -154,6 +157,12 @@ export function createPage({ i18n, theme, downloads, checker }) {
     );
   }
 
+  function showWording() {
+    const note = wordingNote(i18n, last?.workshop?.languages ?? [], language.value);
+    setText(wording, note);
+    setShown(wording, note !== '');
+  }
+
   function anyOpen() {
     return last !== null && itemsInOrder(last).some((item) => item.status === 'open');
   }
@@ -174,6 +183,7 @@ export function createPage({ i18n, theme, downloads, checker }) {
         (value) => el('option', { value }),
         (option, lang) => setText(option, languageName(lang)),
       );
+      showWording();
       setWords(title, i18n.pick(workshop?.title));
       showSampleLabel(sample, i18n, workshop);
       setShown(lost, link.phase !== 'open' && link.lost_ms >= LOST_MS);

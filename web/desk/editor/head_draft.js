@@ -4,6 +4,7 @@
 import { LANGS } from '../../shared/languages.js';
 import { westernDigits } from '../../shared/numbers.js';
 import { imageDraft, imageOf } from '../images/image_draft.js';
+import { withAnotherLanguage } from '../settings/language_list.js';
 import { randomSuffix, withIds } from './ids.js';
 import { isEqual } from './merge_edit.js';
 import { createReviser, oneLine } from './revision.js';
@@ -18,6 +19,8 @@ import { createReviser, oneLine } from './revision.js';
  * @property {string} title
  * @property {Lang[]} languages the first is that of the wall
  * @property {boolean} chosen that first one was chosen; else it is the one of the desk that makes the workshop
+ * @property {string} [another] a language that is chosen in the list but not added yet; saving adds it
+ * @property {string} [tag] as typed, for one that is not listed
  * @property {GroupDraft[]} groups
  * @property {boolean} weigh
  * @property {string} digits
@@ -131,7 +134,9 @@ export function headOf(draft, old, pick, suffix = old ? randomSuffix() : '') {
     group_required: draft.required,
     ...(old ? { self_paced: draft.self_paced === true } : {}),
   };
-  const now = { title, languages: draft.languages, groups, settings, letterhead, branding };
+  const languages = withAnotherLanguage(draft)?.languages;
+  if (!languages) wrong.push({ at: 'language-tag', key: 'wrong_language_tag' });
+  const now = { title, languages: languages ?? draft.languages, groups, settings, letterhead, branding };
   return { what: changedFields(now, agendaFields(old)), wrong };
 }
 

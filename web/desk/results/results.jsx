@@ -2,6 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { createDownloads, documentLanguages } from '../../records/downloads.js';
+import { wordingNote } from '../../records/wording_note.js';
 import { languageName } from '../../shared/language_choice.js';
 import { nearby } from '../../shared/page_keys.js';
 import { isByTables } from '../../shared/projects.js';
@@ -62,7 +63,8 @@ function Downloads() {
   const [has_annex, setAnnex] = useState(true);
   const [chosen, setChosen] = useState('');
   const languages = documentLanguages(state, desk.i18n),
-    lang = languages.includes(chosen) ? chosen : languages[0];
+    lang = languages.includes(chosen) ? chosen : languages[0],
+    note = wordingNote(desk.i18n, languages, lang);
   /** @param {import('../../records/downloads.js').Format} format */
   async function save(format) {
     setBusy(format);
@@ -84,6 +86,7 @@ function Downloads() {
           onChange={setChosen}
         />
       )}
+      {note && <p class="small soft">{note}</p>}
       {FORMATS.map((format) => (
         <Button
           key={format}

@@ -1,24 +1,27 @@
 // A workshop's languages: which it has, adding any other by its name or tag, and which comes first.
 
 import { useMemo, useState } from 'preact/hooks';
+import { wordingNote } from '../../records/wording_note.js';
 import { languageName, nameIn } from '../../shared/language_choice.js';
 import { LANGS } from '../../shared/languages.js';
 import { Button } from '../components/button.jsx';
 import { useI18n } from '../components/context.js';
 import { Checkbox, SelectField, TextField } from '../components/fields.jsx';
 import { withFirst } from '../editor/head_draft.js';
-import { namedLanguages, tagOf } from './language_list.js';
+import { BY_TAG, namedLanguages, withAnotherLanguage } from './language_list.js';
 
 const LANGUAGES_MAX = 8;
-const BY_TAG = 'tag';
 
 /** @param {import('./workshop_fields.jsx').Props} props */
-export function LanguageFields({ draft: { languages, chosen }, onChange }) {
-  const i18n = useI18n(),
+export function LanguageFields(props) {
+  const { draft, onChange } = props,
+    { languages } = draft,
+    i18n = useI18n(),
     { t } = i18n;
   // An unticked language stays in the list, so that it can be ticked again.
-  const [listed, setListed] = useState(languages),
-    all = [...new Set([...LANGS, ...listed, ...languages])];
+  const [listed] = useState(new Set(LANGS));
+  for (const lang of languages) listed.add(lang);
+  const all = [...listed];
   const is_full = languages.length >= LANGUAGES_MAX;
   /** @param {string} lang */
   const labelOf = (lang) => {
@@ -26,14 +29,6 @@ export function LanguageFields({ draft: { languages, chosen }, onChange }) {
       name = LANGS.includes(lang) ? own : (nameIn(lang, i18n.lang) ?? own);
     return name.toLowerCase() === own.toLowerCase() ? name : `\u2068${name}\u2069 · \u2068${own}\u2069`;
   };
-  /** @param {string} lang */
-  function add(lang) {
-    setListed([...all, lang]);
-    // Nobody has chosen the four languages of a new workshop, so the added one is what it will be held in.
-    if (!chosen && languages.length === LANGS.length && languages.every((one) => LANGS.includes(one)))
-      onChange({ languages: [...new Set([lang, languages[0]])], chosen: true });
-    else onChange({ languages: [...new Set([...languages, lang])] });
-  }
   return (
     <>
       <fieldset class="field plain">
@@ -53,10 +48,10 @@ export function LanguageFields({ draft: { languages, chosen }, onChange }) {
           ))}
         </div>
       </fieldset>
-      {is_full ? <p class="small soft">{t('languages_full', { n: LANGUAGES_MAX })}</p> : <AddLanguage onAdd={add} />}
+      {is_full ? <p class="small soft">{t('languages_full', { n: LANGUAGES_MAX })}</p> : <AddLanguage {...props} />}
       {languages.some((lang) => !LANGS.includes(lang)) && (
         <p class="small soft" data-part="machine-translated">
-          {t('languages_machine')}
+          {t('languages_machine')} {wordingNote(i18n, languages, languages.find((lang) => !LANGS.includes(lang)) ?? '')}
         </p>
       )}
       <SelectField
@@ -70,42 +65,38 @@ export function LanguageFields({ draft: { languages, chosen }, onChange }) {
   );
 }
 
-/** Choosing in the list adds nothing yet, because a keyboard chooses every entry that it passes. @param {{onAdd: (lang: string) => void}} props */
-function AddLanguage({ onAdd }) {
-  const { t, lang } = useI18n();
+/** Choosing in the list adds nothing yet, because a keyboard chooses every entry that it passes. @param {import('./workshop_fields.jsx').Props} props */
+function AddLanguage({ draft, onChange, invalid }) {
+  const { t, lang } = useI18n(),
+    { another = '', tag = '' } = draft;
   const named = useMemo(() => namedLanguages(lang), [lang]);
-  const [choice, setChoice] = useState('');
-  const [typed, setTyped] = useState('');
   const [is_malformed, setMalformed] = useState(false);
   function add() {
-    const tag = choice === BY_TAG ? tagOf(typed) : choice;
-    setMalformed(!tag);
-    if (!tag) return;
-    onAdd(tag);
-    setChoice('');
-    setTyped('');
+    const added = withAnotherLanguage(draft);
+    setMalformed(!added);
+    if (added) onChange({ languages: added.languages, chosen: added.chosen, another: undefined, tag: undefined });
   }
   return (
     <div class="add-language">
       <SelectField
         name="another-language"
         label={t('language_another')}
-        value={choice}
+        value={another}
         options={[['', t('language_choose')], ...named, [BY_TAG, t('language_by_tag')]]}
-        onChange={setChoice}
+        onChange={(chosen) => onChange({ another: chosen })}
       />
-      {choice === BY_TAG && (
+      {another === BY_TAG && (
         <TextField
           name="language-tag"
           label={t('language_tag')}
           dir="ltr"
-          value={typed}
-          aria-invalid={is_malformed}
-          onChange={setTyped}
+          value={tag}
+          aria-invalid={is_malformed || invalid === 'language-tag'}
+          onChange={(typed) => onChange({ tag: typed })}
         />
       )}
-      {choice !== '' && <Button act="add-language" label={t('language_add')} run={add} />}
-      {choice === BY_TAG && is_malformed && (
+      {another !== '' && <Button act="add-language" label={t('language_add')} run={add} />}
+      {another === BY_TAG && is_malformed && (
         <p class="wrong" role="alert">
           {t('wrong_language_tag')}
         </p>

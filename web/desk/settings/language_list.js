@@ -6,9 +6,8 @@ import { LANGS } from '../../shared/languages.js';
 const LETTERS = [...'abcdefghijklmnopqrstuvwxyz'];
 
 /** Widely used languages whose tag is not two letters. Any other can be typed. */
-const LONGER_TAGS = 'zh-Hans zh-Hant yue pt-BR pt-PT sr-Latn fil ckb ceb bal bho mai sat zgh kab tet tpi quc'.split(
-  ' ',
-);
+const LONGER_TAGS =
+  'zh-Hans zh-Hant yue pt-BR pt-PT fa-AF sr-Latn fil ckb ceb bal bho mai sat zgh kab tet tpi quc'.split(' ');
 
 const TAG_LENGTH_MAX = 35;
 
@@ -29,8 +28,28 @@ export function namedLanguages(reader) {
     (code) => code !== 'zh' && !LANGS.includes(code) && tagOf(code) === code,
   );
   const { compare } = new Intl.Collator(reader);
-  return [...codes, ...LONGER_TAGS]
+  // Of two tags with one name, such as "ak" and "tw", or "bh" and "bho", the usual one is the last here.
+  return [...codes.reverse(), ...LONGER_TAGS]
     .map((tag) => /** @type {[string, string]} */ ([tag, nameIn(tag, reader) ?? '']))
-    .filter(([, name]) => name !== '')
+    .filter(([, name], at, all) => name !== '' && at === all.map(([, other]) => other).lastIndexOf(name))
     .sort((a, b) => compare(a[1], b[1]));
+}
+
+/** The entry of the list that asks for a tag. */
+export const BY_TAG = 'tag';
+
+/**
+ * The draft with the language that is chosen under "Another language".
+ * @template {Pick<import('../editor/head_draft.js').HeadDraft, 'languages' | 'chosen' | 'another' | 'tag'>} Draft
+ * @param {Draft} draft @returns {Draft | undefined} nothing if a typed tag is malformed
+ */
+export function withAnotherLanguage(draft) {
+  const { languages, chosen, another, tag = '' } = draft;
+  if (!another) return draft;
+  const added = another === BY_TAG ? tagOf(tag) : another;
+  if (!added) return undefined;
+  // Nobody has chosen the four languages of a new workshop, so it will be held in the added one.
+  const is_default = !chosen && languages.length === LANGS.length && languages.every((one) => LANGS.includes(one));
+  const all = is_default ? [added] : [...new Set([...languages, added])];
+  return { ...draft, languages: all, chosen: chosen || is_default, another: undefined, tag: undefined };
 }

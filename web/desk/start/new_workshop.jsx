@@ -9,6 +9,7 @@ import { createBegun } from '../editor/begun.js';
 import { headOf, newHead, withFirst } from '../editor/head_draft.js';
 import { withStockTranslations } from '../editor/stock_texts.js';
 import { withWordLanguages } from '../editor/word_languages.js';
+import { withAnotherLanguage } from '../settings/language_list.js';
 import { WorkshopFields } from '../settings/workshop_fields.jsx';
 import { openWorkshop, prepareWorkshop } from './admin_api.js';
 import { PlannedField, WorkspaceField } from './details_dialogs.jsx';
@@ -43,8 +44,9 @@ function agendaOf(i18n, template, draft) {
     ...(keeps_title && { title: agenda.title }),
     ...(agenda.settings && { settings: Object.assign({}, head.what.settings, agenda.settings) }),
   };
-  const items = agenda.items.map((item) => withWordLanguages(item, draft.languages));
-  return { agenda: { ...agenda, ...head.what, ...kept, items }, mistake: wrong ?? head.wrong[0] };
+  const { languages } = withAnotherLanguage(draft) ?? draft,
+    items = agenda.items.map((item) => withWordLanguages(item, languages));
+  return { agenda: { ...agenda, ...head.what, ...kept, languages, items }, mistake: wrong ?? head.wrong[0] };
 }
 
 /** @param {HTMLElement | null} field */
@@ -98,7 +100,7 @@ export function NewWorkshop({ page, is_first }) {
     } else {
       // A quick poll is complete, and its next step is to open the vote.
       void openCreated(
-        withStockTranslations(agenda, draft.languages).then((whole) => api.create(JSON.stringify(whole), placement)),
+        withStockTranslations(agenda, agenda.languages).then((whole) => api.create(JSON.stringify(whole), placement)),
         template.id === 'quick-poll' ? openWorkshop : prepareWorkshop,
       );
     }

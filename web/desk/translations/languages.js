@@ -48,12 +48,12 @@ export const byLanguage = (text, all, near) =>
   typeof text === 'string' ? { [languageOf(text, all, near)]: text } : /** @type {ByLanguage} */ (text);
 
 /**
- * The recorded original, or else the first workshop language that the text has.
+ * The recorded original, or else the first workshop language that the text has, or else English.
  * @param {Owner} owner @param {string} path @param {ByLanguage} text @param {readonly string[]} all
  */
 export function originalOf(owner, path, text, all) {
   const written = Object.keys(text).filter((lang) => text[lang].trim() !== '');
-  return [owner.originals?.[path], ...all].find((lang) => written.includes(lang)) ?? written[0] ?? all[0];
+  return [owner.originals?.[path], ...all, 'en'].find((lang) => written.includes(lang)) ?? written[0] ?? all[0];
 }
 
 /** @param {Owner} owner @param {readonly string[]} all @returns {string[]} of an item's title, the original first */

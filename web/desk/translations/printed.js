@@ -1,5 +1,6 @@
 // Every text that a screen or a document prints, as rows with their languages. Pure.
 
+import { LANGS } from '../../shared/languages.js';
 import { itemsInOrder } from '../../shared/store.js';
 import { definitionOf } from '../editor/item_definition.js';
 import { isLocked } from '../prepare/undo.js';
@@ -176,12 +177,13 @@ export function printedRows(state, written = { tallies: [], questions: [] }) {
 export const lacks = (row, lang) => !(lang in row.current) && hasLetters(wordingOf(row));
 
 /**
- * A language into which nothing is translated is not in use, and speaker notes are not printed.
+ * A new workshop has all complete languages, so one of those into which nothing is translated is not in use.
+ * Speaker notes are not printed.
  * @param {Row[]} rows @param {readonly string[]} languages @returns {string[]} those that some text lacks
  */
 export const incompleteLanguages = (rows, languages) =>
   languages.filter(
     (lang) =>
-      rows.some(({ current, original }) => lang !== original && lang in current) &&
+      (!LANGS.includes(lang) || rows.some(({ current, original }) => lang !== original && lang in current)) &&
       rows.some((row) => row.path !== 'speaker_note' && lacks(row, lang) && !(lang in row.outdated)),
   );

@@ -46,6 +46,7 @@ export async function saveSheet(desk, rows) {
       {
         text: [
           t('texts_sheet_original', { language: languageName(row.original) }),
+          ...(languages.includes(row.original) ? [] : [row.current[row.original]]), // it has no column
           ...languages
             .filter((lang) => lang in row.outdated)
             .map((lang) => t('texts_was', { text: row.outdated[lang] })),

@@ -205,6 +205,7 @@ function Cell({ row, lang, languages, save }) {
         )}
         aria-invalid={problem ? 'true' : undefined}
         value={typed ?? saved}
+        placeholder={languages.includes(row.original) ? undefined : row.current[row.original]}
         onInput={({ currentTarget }) => setTyped(currentTarget.value)}
         onBlur={({ currentTarget }) => typed !== null && leave(currentTarget.value)}
       />

@@ -7,6 +7,7 @@ import { likenessAmong } from '../../desk/ideas/likeness.js';
 import { isStrongMatch } from '../../desk/merge/strong_match.js';
 import { namedLanguages, tagOf } from '../../desk/settings/language_list.js';
 import { languageOf } from '../../desk/translations/languages.js';
+import { incompleteLanguages } from '../../desk/translations/printed.js';
 import { createI18n } from '../../shared/i18n.js';
 import { bestMatch, offeredIn } from '../../shared/language_choice.js';
 import { westernDigits } from '../../shared/numbers.js';
@@ -90,6 +91,11 @@ test('Settings lists languages by name, and reads a typed tag', () => {
     undefined,
     undefined,
   ]);
+});
+
+test('the check before the day lists an added language into which nothing is translated', () => {
+  const rows = [{ path: 'title', original: 'en', current: { en: 'Ideas' }, outdated: {} }];
+  assert.deepEqual(incompleteLanguages(rows, ['fa', 'en', 'fr']), ['fa']);
 });
 
 test('lines break between words in scripts without spaces, and never before closing punctuation', () => {
