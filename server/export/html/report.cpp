@@ -26,7 +26,8 @@ report whole_page(const voice& in, std::string_view title, std::string_view own_
     // Each sentence takes the direction of its first word, and stays on the page's side.
     if (in.has_wording_in_other_direction())
         style += std::string("main{text-align:") + (in.is_right_to_left() ? "right" : "left") +
-            "}:is(p,li,td,th,dt,dd,h1,h2,h3,h4,caption,figcaption){unicode-bidi:plaintext;text-align:inherit}";
+            "}:is(p,li,td,th,dt,dd,h1,h2,h3,h4,caption,figcaption){unicode-bidi:plaintext;text-align:inherit}.facts{direction:" +
+            (in.is_wording_right_to_left() ? "rtl}" : "ltr}");
     report made;
     made.policy = "default-src 'none'; style-src 'sha256-" + to_base64(sha256(style)) + "'; font-src " +
         std::string(fonts_from) + "; img-src data:" + (fonts_from == "data:" ? "" : " " + std::string(fonts_from)) +
