@@ -29,4 +29,23 @@ export const addFormats = (i18n) =>
   });
 
 /** @param {...Book} words later ones add to earlier ones */
-export const createI18n = (...words) => addFormats(createTranslator(...words));
+export function createI18n(...words) {
+  const i18n = addFormats(createTranslator(...words));
+  /** @type {Set<() => void>} */
+  const listeners = new Set();
+  /** @template Value @param {(value: Value) => void} set @returns {(value: Value) => void} */
+  const announced = (set) => (value) => {
+    const before = i18n.lang + i18n.digits;
+    set(value);
+    if (i18n.lang + i18n.digits !== before) listeners.forEach((listener) => listener());
+  };
+  return Object.assign(i18n, {
+    setLang: announced(i18n.setLang),
+    setWorkshop: announced(i18n.setWorkshop),
+    /** Called after each change of language or digits; returns how to stop. @param {() => void} listener */
+    subscribe(listener) {
+      listeners.add(listener);
+      return () => void listeners.delete(listener);
+    },
+  });
+}

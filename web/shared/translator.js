@@ -24,12 +24,9 @@ export function createTranslator(...words) {
   /** @type {readonly Lang[]} */
   let languages = [];
   let catalogues = [lang];
-  /** @type {Set<() => void>} */
-  const listeners = new Set();
   /** @type {Record<string, Intl.PluralRules>} */
   const rules = {};
   const digits = () => digitsOf(lang, workshop_digits);
-  const tell = () => listeners.forEach((listener) => listener());
 
   /** @param {string} key @param {Args} [args] numbers are written in the page's digits, texts keep their own direction; `{x:ballots}` is the text `ballots` of x @param {string} [otherwise] where such words may not be there yet @returns {string} */
   function t(key, args = {}, otherwise) {
@@ -62,13 +59,13 @@ export function createTranslator(...words) {
   }
 
   /** Marks the document once for a language: a browser that translates the page writes its own there. */
-  function refresh(/** @type {boolean} */ changed) {
-    catalogues = cataloguesFor(lang, languages);
+  function refresh() {
+    // Earlier catalogues come last: they serve until a new one has loaded.
+    catalogues = [...new Set([...cataloguesFor(lang, languages), ...catalogues])];
     if (marked && marked !== lang + catalogues[0]) {
       Object.assign(document.documentElement, { lang: catalogues[0], dir: direction(lang) });
       marked = lang + catalogues[0];
     }
-    if (changed) tell();
   }
 
   /** @param {number|string} value a decimal number */
@@ -107,23 +104,16 @@ export function createTranslator(...words) {
     },
     /** @param {Lang} wanted */
     setLang(wanted) {
-      const changed = wanted !== lang;
       lang = wanted;
       marked ||= '-';
-      refresh(changed);
+      refresh();
     },
     /** Takes the workshop's digits, its languages and their facts. @param {Partial<Pick<import('./wire.js').Workshop, 'digits'|'languages'|'locales'>>|null|undefined} workshop */
     setWorkshop(workshop) {
-      const before = workshop_digits;
       workshop_digits = workshop?.digits ?? 'latn';
       languages = workshop?.languages ?? [];
       Object.assign(LANGUAGES, workshop?.locales);
-      refresh(before !== workshop_digits);
-    },
-    /** Called after each switch; returns how to stop. @param {() => void} listener */
-    subscribe(listener) {
-      listeners.add(listener);
-      return () => void listeners.delete(listener);
+      refresh();
     },
   };
 }

@@ -136,3 +136,16 @@ test('rows that changed meanwhile, changed originals, errors and unknown rows ar
   ]);
   assert.deepEqual(changesIn([sheet], printedRows(now), languages).unknown, [{ row: 7, text: 'D' }]);
 });
+
+test('a translator’s sheet comes back in languages whose tags have several parts', () => {
+  const all = ['ar', 'zh-Hans', 'es-419'],
+    rows = printedRows(stateOf([], { title: { ar: 'نموذج', 'es-419': 'Ejemplo' }, languages: all }));
+  const sheet = [
+    [...all.map(headingOf), 'ID'],
+    ['نموذج', '示例', 'Ejemplo', idOf(rows[0], all)],
+  ];
+  assert.deepEqual(
+    changesIn([sheet], rows, all).changes.map(({ lang, words, doubt }) => [lang, words, doubt]),
+    [['zh-Hans', '示例', undefined]],
+  );
+});

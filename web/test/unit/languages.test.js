@@ -47,6 +47,14 @@ test('a missing message comes from the workshop’s other languages, then Englis
   assert.deepEqual(hebrew.pick('שלום'), { text: 'שלום', lang: 'he', dir: 'auto' });
 });
 
+test('messages stay readable while the catalogue that a change of languages calls for is loading', () => {
+  const page = pageIn('he', ['he', 'fr'], { fr: { send: 'Voter' } });
+  page.setWorkshop({ languages: ['he', 'tr'], locales });
+  assert.equal(page.t('send'), '\u200eVoter\u200e');
+  page.add({ tr: { send: 'Gönder' } });
+  assert.equal(page.t('send'), '\u200eGönder\u200e');
+});
+
 test('numbers are written and read in the language’s way', () => {
   assert.equal(pageIn('tr', ['tr']).percent('45.5'), '%45,5');
   assert.equal(pageIn('hi', ['hi']).number(1_500_000), '15,00,000');
