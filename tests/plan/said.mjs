@@ -18,7 +18,7 @@ const zoneAt = (at) =>
 /** One language: its sentences, and how it writes numbers and days. @param {string} lang */
 export function tongue(lang) {
   const book = /** @type {any} */ (books.get(lang)),
-    { thousands, point, percent } = book.language;
+    { thousands, point, percent } = wordsOf('language')[lang];
   const words = wordsOf(SECTIONS, [lang])[lang];
   const forms = (text) => (typeof text === 'string' ? [text] : Object.values(text));
   const sentences = [...Object.values(words).flatMap(forms), ...Object.values(book.explain).flatMap(forms)].map(

@@ -323,9 +323,12 @@ function documentHolds(files, plan, lang) {
     ].sort(),
   );
   saysOnly(under(words.document_signatures), (plan.agenda.letterhead?.signs ?? []).map(pick));
-  const taken = new Set([...plan.taken].map(termOf));
+  const taken = new Set([...plan.taken].map((text) => termOf(text)));
   assert.deepEqual(
-    textsOf(under(words.plan_said)).slice(1).map(termOf).sort(),
+    textsOf(under(words.plan_said))
+      .slice(1)
+      .map((text) => termOf(text))
+      .sort(),
     plan.left.filter((term) => !taken.has(term)).sort(),
   );
   const annex = under(words.plan_decided);
