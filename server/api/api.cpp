@@ -194,7 +194,11 @@ void api::number(const net::request& asked, room_host*, const answer& done) {
 
 // How many vote and when is the hall's own affair, so it takes the administrator's key.
 void api::metrics(const net::request&, room_host*, const answer& done) {
-    net::response r = text_response(rooms_.measured().text(server_.figures(), rooms_.all().size(), rooms_.saving()));
+    const auto hosts = rooms_.all();
+    std::chrono::milliseconds tally_interval{0};
+    for (const auto& host : hosts) tally_interval = std::max(tally_interval, host->tally_interval());
+    net::response r =
+        text_response(rooms_.measured().text(server_.figures(), hosts.size(), rooms_.saving(), tally_interval));
     if (const log::shared_log* shared = rooms_.log().shared())
         r.body += figures::text(shared->condition(), rooms_.writer().unconfirmed_for());
     r.type = "text/plain; version=0.0.4; charset=utf-8";

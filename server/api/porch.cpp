@@ -2,7 +2,9 @@
 
 #include "server/api/api_requests.hpp"
 #include "server/hall/lookout.hpp"
+#include "server/hall/session.hpp"
 #include "server/net/http_error.hpp"
+#include "server/net/load_control.hpp"
 #include "server/net/static_site.hpp"
 #include "server/net/websocket.hpp"
 #include "server/plain/errand.hpp"
@@ -40,6 +42,16 @@ bool needs_look(const std::string& path) {
     return path.starts_with("/api/workshops") || path.starts_with("/api/workspaces") ||
         path.starts_with("/api/links") || path == "/api/access" || path == "/api/projects" ||
         path == "/api/import/apply";
+}
+
+// Phones fall back to polling when their socket is turned away. One that is polling already names an entry.
+std::optional<std::string> bye_for_first_poll(const net::request& asked) {
+    if (asked.load == nullptr || !asked.load->limits_admission() || !asked.path.ends_with("/hello"))
+        return std::nullopt;
+    const auto read = core::read_posted_hello(asked.body);
+    const auto* says = std::get_if<core::posted_hello>(&read);
+    if (says == nullptr || says->entry != 0) return std::nullopt;
+    return bye_if_overloaded(*asked.load, says->what.lang.value_or(language_of(asked)));
 }
 
 void turn_into_get(net::request& asked) {
@@ -101,6 +113,7 @@ void porch::serve(net::request asked, std::function<void(net::response)> answer)
         net::response page;
         return answer(!asked.is_remote && net::serve_page(asked, page) ? std::move(page) : later(asked));
     }
+    if (auto bye = bye_for_first_poll(asked)) return answer(json_response(*std::move(bye)));
     const bool is_plan = asked.path.starts_with("/plan/");
     const bool is_plain = !plain_form::code_in(asked.path).empty();
     if (rooms_->log().shared() == nullptr || !(is_plan || is_plain || needs_look(asked.path)))

@@ -133,6 +133,7 @@ hello read_hello(const json& from) {
     h.group = maybe_text(from, "group");
     h.card = maybe_text(from, "card").value_or("");
     h.wants_questions = maybe_flag(from, "questions").value_or(false);
+    h.is_paced = maybe_flag(from, "paced").value_or(false);
     h.name = maybe_name(from);
     if (from.contains("table") && !from["table"].is_null()) h.table = id_of(from, "table");
     if (const auto lang = maybe_text(from, "lang")) take_language(h, *lang);
@@ -295,6 +296,10 @@ std::optional<hello> read_plain_hello(plain_json from) {
     while (from.take(",")) {
         if (!says_compact && from.take(R"("compact":true)")) {
             says_compact = true;
+            continue;
+        }
+        if (!h.is_paced && from.take(R"("paced":true)")) {
+            h.is_paced = true;
             continue;
         }
         if (!h.wants.since && from.take(R"("also":[],"since":)")) {  // as nearly every phone says it

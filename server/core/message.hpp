@@ -54,6 +54,7 @@ struct hello {
     bool is_remote = false;                // came through the port for online access
     std::optional<std::string> watches{};  // came by a watch link: the vote that it is fixed to, or ""
     std::string lang_tag{};                // `lang` as it was sent, for choosing among the workshop's languages
+    bool is_paced = false;                 // the voter understands `pace`, so its heartbeats may slow down
 };
 
 struct cast {

@@ -4,19 +4,51 @@
 #include "server/room/question_feed.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace sawt::hall {
 
 namespace {
+
+using namespace std::chrono_literals;
+
 constexpr int tallies_a_second = 10;  // on the console
+
+// Every client allows a heartbeat to be one second late. Longer intervals have to be announced.
+constexpr auto unannounced_interval = 800ms;
+constexpr std::array<std::chrono::milliseconds, 4> intervals{unannounced_interval, 2s, 4s, 8s};
+
+std::chrono::milliseconds interval_above(std::chrono::milliseconds least) {
+    return *std::lower_bound(intervals.begin(), intervals.end() - 1, least);
 }
 
-audience::audience(int phone_tallies_a_second) {
+std::string pace_message(std::chrono::milliseconds interval) {
+    return R"({"type":"pace","interval_ms":)" + std::to_string(interval.count()) + "}";
+}
+
+}  // namespace
+
+audience::audience(int phone_tallies_a_second) : announced_interval_(unannounced_interval) {
     for (net::fan_out& role : by_role_) role.set_pace(std::chrono::milliseconds(1000 / tallies_a_second));
     // The projector gets every tally at once; the room already limits how often it counts.
     by_role_[static_cast<std::size_t>(core::role::stage)].set_pace(std::chrono::milliseconds(0));
-    by_role_[static_cast<std::size_t>(core::role::voter)].set_pace(
-        std::chrono::milliseconds(1000 / phone_tallies_a_second));
+    for (net::fan_out* voters : {&by_role_[static_cast<std::size_t>(core::role::voter)], &paced_voters_}) {
+        voters->set_pace(std::chrono::milliseconds(1000 / phone_tallies_a_second));
+        voters->set_interval_limit(unannounced_interval);
+    }
+}
+
+// Announces more than is needed now, because a longer interval takes effect only after everybody has heard of it.
+void audience::announce_pace() {
+    const auto wanted = paced_voters_.wanted_interval();
+    const auto interval = std::clamp(announced_interval_, interval_above(wanted * 2), interval_above(wanted * 4));
+    if (interval == std::exchange(announced_interval_, interval)) return;
+    paced_voters_.set_interval_limit(interval);  // first, since telling may begin the round that carries the message
+    paced_voters_.tell("pace", net::framed(pace_message(interval)));
+}
+
+std::chrono::milliseconds audience::tally_interval() const {
+    return std::max(paced_voters_.interval(), by_role_[static_cast<std::size_t>(core::role::voter)].interval());
 }
 
 std::uint64_t audience::enter(session& who) {
@@ -53,14 +85,23 @@ void audience::hear(std::vector<saying> all) {
             send_questions_to_some(std::move(one.shared), one.number);
             continue;
         }
+        if (one.what == saying::kind::hurry) {
+            listeners_of(one).hurry();
+            if (one.to == core::role::voter) paced_voters_.hurry();
+            continue;
+        }
         if (one.what == saying::kind::broadcast) {
+            if (one.feed == 0 && one.to == core::role::voter) {
+                paced_voters_.tell(one.text, one.shared);
+                announce_pace();
+            }
             listeners_of(one).tell(one.text, std::move(one.shared));
             continue;
         }
         session* const who = find(one.number);
         if (who == nullptr) continue;  // it has left meanwhile
         // The welcome says how things stand, so what is told from now on follows it.
-        if (one.what == saying::kind::welcome) who->listen_to(listeners_of(one));
+        if (one.what == saying::kind::welcome) who->listen_to(who->is_paced() ? paced_voters_ : listeners_of(one));
         std::uint32_t& questions_seen = seats_[one.number & 0xffffffffu].questions_seen;
         if (one.what == saying::kind::welcome) questions_seen = 0;
         if (one.what == saying::kind::dismiss)
@@ -69,6 +110,8 @@ void audience::hear(std::vector<saying> all) {
             questions_seen = questions_version_;  // its welcome has one at least as new
         else
             who->say(std::string(std::move(one.text)));  // let go at once: the next welcome takes its room
+        if (one.what == saying::kind::welcome && who->is_paced() && announced_interval_ != unannounced_interval)
+            who->say(pace_message(announced_interval_));
     }
 }
 
@@ -76,7 +119,9 @@ void audience::hear(std::vector<saying> all) {
 // venue's Wi-Fi, so each tick serves its share of two seconds. Ticks are most frequent, and shares smallest, while
 // people vote.
 void audience::send_questions_to_some(net::frame newest, std::uint64_t elapsed_ms) {
-    constexpr std::uint64_t cycle_ms = room::question_feed::phone_interval_ms;
+    const auto cycle_ms =  // longer under load, in step with tallies
+        static_cast<std::uint64_t>(
+            std::max<std::int64_t>(room::question_feed::phone_interval_ms, 2 * tally_interval().count()));
     constexpr std::uint64_t seats_min = 300;  // as if there were this many, so that a small room is served sooner
     const std::uint64_t share = std::max<std::uint64_t>(seats_.size(), seats_min) * elapsed_ms / cycle_ms + 1;
     if (newest != questions_) ++questions_version_;
@@ -90,7 +135,7 @@ void audience::send_questions_to_some(net::frame newest, std::uint64_t elapsed_m
 }
 
 std::size_t audience::behind() const {
-    std::size_t all = 0;
+    std::size_t all = paced_voters_.behind();
     for (const net::fan_out& role : by_role_) all += role.behind();
     return all;
 }

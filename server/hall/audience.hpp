@@ -17,9 +17,9 @@ class session;
 
 // One thing that a room says to clients on one core.
 struct saying {
-    enum class kind : std::uint8_t { welcome, reply, broadcast, dismiss, subscribe, questions };
+    enum class kind : std::uint8_t { welcome, reply, broadcast, dismiss, subscribe, questions, hurry };
     kind what;
-    core::role to = core::role::voter;  // welcome, broadcast
+    core::role to = core::role::voter;  // welcome, broadcast, hurry
     core::language in{};                // dismiss
     std::uint32_t feed = 0;             // welcome, broadcast: of watchers, in place of `to`
     std::uint64_t number = 0;           // the session; questions: milliseconds since the last of these
@@ -41,6 +41,9 @@ public:
     // How many do not take what waits for them.
     std::size_t behind() const;
 
+    // From one live result on a phone to the next, at the current load.
+    std::chrono::milliseconds tally_interval() const;
+
 private:
     struct seat {
         session* who = nullptr;
@@ -49,12 +52,15 @@ private:
     };
 
     net::fan_out& listeners_of(const saying& one);
+    void announce_pace();
     session* find(std::uint64_t number) const;
     void send_questions_to_some(net::frame newest, std::uint64_t elapsed_ms);
 
     std::vector<seat> seats_;
     std::vector<std::uint32_t> free_;
     std::array<net::fan_out, core::role_count> by_role_;
+    net::fan_out paced_voters_;  // those who can be told to expect messages less often; the others are in by_role_
+    std::chrono::milliseconds announced_interval_;
     std::map<std::uint32_t, net::fan_out> by_feed_;
     net::frame questions_;  // the newest snapshot, without a WebSocket frame
     std::uint32_t questions_version_ = 1;

@@ -73,7 +73,8 @@ void figures::note_tick(std::chrono::nanoseconds late) { inside_->tick_late_seco
 
 void figures::note_receipts(std::size_t more) { inside_->receipts.Increment(static_cast<double>(more)); }
 
-std::string figures::text(const net::socket_totals& sockets, std::size_t rooms, bool saving) const {
+std::string figures::text(
+    const net::socket_totals& sockets, std::size_t rooms, bool saving, std::chrono::milliseconds tally_interval) const {
     auto all = inside_->registry.Collect();
     all.push_back(single(MetricType::Gauge, "sawt_connections", "WebSockets that are open", sockets.open));
     all.push_back(single(MetricType::Gauge, "sawt_connections_behind",
@@ -85,6 +86,10 @@ std::string figures::text(const net::socket_totals& sockets, std::size_t rooms, 
         MetricType::Counter, "sawt_deliveries_total", "Broadcast messages delivered to clients", sockets.deliveries));
     all.push_back(single(MetricType::Counter, "sawt_skipped_total",
         "Broadcasts skipped because the client had not read an earlier one", sockets.skipped));
+    all.push_back(single(MetricType::Gauge, "sawt_tally_interval_seconds",
+        "Time between live results on phones, in the workshop where it is longest", seconds(tally_interval)));
+    all.push_back(single(MetricType::Gauge, "sawt_event_loop_lag_seconds",
+        "Mean time that a message waits for the busiest thread", seconds(sockets.lag)));
     all.push_back(single(MetricType::Gauge, "sawt_workshops", "Workshops that are served", rooms));
     all.push_back(
         single(MetricType::Gauge, "sawt_saving", "1 while the log accepts writes, otherwise 0", saving ? 1 : 0));

@@ -27,7 +27,8 @@ public:
     void note_receipts(std::size_t more);
 
     // Text exposition format 0.0.4.
-    std::string text(const net::socket_totals& sockets, std::size_t rooms, bool saving) const;
+    std::string text(const net::socket_totals& sockets, std::size_t rooms, bool saving,
+        std::chrono::milliseconds tally_interval) const;
 
     // What a node of a shared log has to add.
     static std::string text(const log::shared_log::health& log, std::chrono::milliseconds unconfirmed);

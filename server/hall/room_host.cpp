@@ -59,6 +59,7 @@ room_host::room_host(std::vector<asio::io_context*> cores, std::size_t home, log
       audiences_(cores_.size()),
       heard_(cores_.size()),
       behind_(cores_.size()),
+      tally_intervals_(cores_.size()),
       identity_(std::make_shared<const core::identity>(room_.identities())) {}
 
 audience& room_host::audience_at(std::uint32_t core) {
@@ -101,6 +102,7 @@ void room_host::speak() {
             at_core(core, [this, core, all = taken_from(sayings_[core])](audience& there) mutable {
                 behind_[core].store(there.behind(), std::memory_order_relaxed);
                 there.hear(std::move(all));
+                tally_intervals_[core].store(there.tally_interval(), std::memory_order_relaxed);
             });
 }
 
@@ -108,6 +110,13 @@ std::size_t room_host::behind() {
     std::size_t all = 0;
     for (const auto& core : behind_) all += core.load(std::memory_order_relaxed);
     return all;
+}
+
+std::chrono::milliseconds room_host::tally_interval() const {
+    std::chrono::milliseconds longest{0};
+    if (sessions() == 0) return longest;
+    for (const auto& core : tally_intervals_) longest = std::max(longest, core.load(std::memory_order_relaxed));
+    return longest;
 }
 
 void room_host::open() {
@@ -312,6 +321,10 @@ void room_host::broadcast(core::role to, const std::string& subject, room::frame
     const net::frame shared = net::framed(*text);
     for (auto& core : sayings_)
         core.push_back({.what = saying::kind::broadcast, .to = to, .text = subject, .shared = shared});
+}
+
+void room_host::hurry(core::role to) {
+    for (auto& core : sayings_) core.push_back({.what = saying::kind::hurry, .to = to, .text = {}, .shared = nullptr});
 }
 
 void room_host::count(room::count_key of, std::shared_ptr<const round_votes> votes) {

@@ -133,6 +133,9 @@ public:
     void forget_audiences() { audiences_.clear(); }  // when the cores have stopped, and before one of them is gone
     std::size_t sessions() const { return sessions_.load(std::memory_order_relaxed); }
 
+    // From one live result on a phone to the next, on the busiest core; zero while nobody is connected.
+    std::chrono::milliseconds tally_interval() const;
+
 private:
     void append(log::proposal what) override;
     void keep_key(const core::round_id& of, const std::optional<core::sealing_key>& key) override;
@@ -142,6 +145,7 @@ private:
     void reply(room::member_id to, std::string text) override;
     room::random_bytes random() override;
     void broadcast(core::role to, const std::string& subject, room::frame text) override;
+    void hurry(core::role to) override;
     void count(room::count_key of, std::shared_ptr<const round_votes> votes) override;
     std::int64_t stopwatch_us() override;
     std::size_t behind() override;
@@ -221,6 +225,7 @@ private:
     std::vector<std::unique_ptr<audience>> audiences_;  // null until the room is used there
     std::vector<std::vector<heard>> heard_;
     std::vector<std::atomic<std::size_t>> behind_;  // clients there that do not take what waits for them
+    std::vector<std::atomic<std::chrono::milliseconds>> tally_intervals_;
     std::atomic<std::size_t> sessions_ = 0;
     std::atomic<bool> saving_ = true;
     std::atomic<bool> stopped_ = false;

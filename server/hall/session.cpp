@@ -3,6 +3,7 @@
 #include "server/core/frames.hpp"
 #include "server/core/identity.hpp"
 #include "server/hall/room_host.hpp"
+#include "server/net/load_control.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -51,6 +52,12 @@ std::string bye_for(std::string_view reason, core::language in) {
     return core::bye_frame(reason, goodbye_for(reason).comes_back ? std::optional(retry_ms()) : std::nullopt, in);
 }
 
+std::optional<std::string> bye_if_overloaded(net::load_control& load, core::language in) {
+    const auto wait = load.admit(std::chrono::steady_clock::now());
+    if (!wait) return std::nullopt;
+    return core::bye_frame("full", static_cast<int>(wait->count()), in);
+}
+
 session::session(net::websocket& socket, std::shared_ptr<room_host> in, std::uint32_t core, const terms& on)
     : socket_(socket),
       in_(std::move(in)),
@@ -81,6 +88,13 @@ void session::on_text(std::string_view text) {
         if (uninvited_ && greeting->as == core::role::voter) return say_bye("wrong-long-code");
         greeting->is_remote = is_online_ != nullptr;
         if (greeting->is_remote && greeting->as != core::role::voter) return say_bye("wrong-key");
+        if (!greeted_ && greeting->as == core::role::voter) {
+            if (const auto bye = bye_if_overloaded(socket_.load(), lang_)) {
+                socket_.send(*bye);
+                return socket_.send_away(goodbye_for("full").code, "full");
+            }
+        }
+        is_paced_ = greeting->is_paced && greeting->as == core::role::voter;
         greeting->late = late_;
         greeting->last = last_;
         greeting->number = asked_;

@@ -28,6 +28,9 @@ struct goodbye {
 goodbye goodbye_for(std::string_view reason);
 std::string bye_for(std::string_view reason, core::language in);
 
+// The bye for a voter who has to wait because the core is overloaded; nothing if the voter may come in.
+std::optional<std::string> bye_if_overloaded(net::load_control& load, core::language in);
+
 class session final : public net::conversation {
 public:
     struct terms {
@@ -59,6 +62,7 @@ public:
         all.add(socket_);
         hears_ = &all;
     }
+    bool is_paced() const { return is_paced_; }
     void say_bye(std::string_view reason, core::language in);
     void say_bye(std::string_view reason) { say_bye(reason, lang_); }
 
@@ -86,6 +90,7 @@ private:
     bool late_ = false;
     bool last_ = false;
     bool uninvited_ = false;
+    bool is_paced_ = false;
 };
 
 }  // namespace sawt::hall

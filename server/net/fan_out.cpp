@@ -16,6 +16,9 @@ namespace {
 // receipt, and each would else wait for a slice of a millisecond or two.
 constexpr int yields_after_slice = 8;
 
+constexpr std::size_t spread_slice_sends = 64;
+constexpr auto catch_up_max = std::chrono::milliseconds(50);  // after late timers
+
 }  // namespace
 
 frame framed(std::string_view text) {
@@ -24,6 +27,20 @@ frame framed(std::string_view text) {
     append_frame(bytes, opcode::text, text);
     return std::make_shared<const std::string>(std::move(bytes));
 }
+
+void fan_out::set_interval_limit(std::chrono::milliseconds limit) {
+    newest_limit_ = limit;
+    limit_after_round_ = places_.empty() ? limit : std::min(limit_after_round_, limit);
+    limit_ = places_.empty() ? limit : std::min(limit_, limit);
+}
+
+std::chrono::milliseconds fan_out::wanted_interval() const {
+    if (places_.empty()) return {};
+    const auto spacing = places_.front().who->load().send_spacing();
+    return std::chrono::duration_cast<std::chrono::milliseconds>(spacing * std::ssize(places_));
+}
+
+std::chrono::milliseconds fan_out::interval() const { return std::max(pace_, std::min(wanted_interval(), limit_)); }
 
 void fan_out::add(websocket& who) {
     if (!who.is_open()) return;
@@ -56,6 +73,7 @@ void fan_out::remove(websocket& who) {
     }
     places_.pop_back();
     if (places_.empty() && std::exchange(resting_, false)) rest_->cancel();
+    if (places_.empty() && cancel_pause()) walking_ = false;
 }
 
 void fan_out::tell(std::string_view subject, frame text) {
@@ -66,12 +84,22 @@ void fan_out::tell(std::string_view subject, frame text) {
     const moment now = std::chrono::steady_clock::now();
     if (!walking_ && !resting_ && now >= next_round_) cursor_ = (cursor_ + send_burst::sends_max) % places_.size();
     if (subject.empty())
-        begin(now);
+        hurry();
     else if (!walking_)
         begin_in_time(false);
 }
 
+void fan_out::hurry() {
+    if (places_.empty()) return;
+    if (cancel_pause()) walking_ = false;
+    begin(std::chrono::steady_clock::now());
+    is_urgent_ = true;
+}
+
 void fan_out::begin(moment at) {
+    is_urgent_ = false;
+    round_start_ = cursor_;
+    limit_after_round_ = newest_limit_;
     next_round_ = at + pace_;
     ++round_;
     told_ = notices_.newest();
@@ -103,6 +131,25 @@ void fan_out::go_on(socket_loop& on, int yields) {
     });
 }
 
+moment::duration fan_out::send_spacing(socket_loop& on) const {
+    if (is_urgent_ || places_.empty()) return {};
+    return std::min(on.load().send_spacing(), moment::duration(limit_) / std::ssize(places_));
+}
+
+void fan_out::walk_later(socket_loop& on, moment::duration after_last) {
+    const moment now = std::chrono::steady_clock::now();
+    next_slice_ = std::max<moment>(next_slice_, now - catch_up_max) + after_last;
+    if (after_last == moment::duration::zero() || next_slice_ <= now) return go_on(on, yields_after_slice);
+    if (!pause_) pause_.emplace(on.home_.context());
+    pause_->expires_at(next_slice_);
+    pause_->async_wait([this, &on](const boost::system::error_code& cancelled) {
+        if (!cancelled) walk(on);
+    });
+}
+
+// True if the walk was waiting between two slices, and now will not go on by itself.
+bool fan_out::cancel_pause() { return pause_ && pause_->cancel() > 0; }
+
 void fan_out::walk(socket_loop& on) {
     struct sending {
         websocket* to;
@@ -116,8 +163,10 @@ void fan_out::walk(socket_loop& on) {
     send_burst& burst = on.burst();
     bulletin::mark last_seen = notices_.newest();
     const bulletin::mark newest = notices_.newest();
+    const auto spacing = send_spacing(on);
+    const std::size_t sends_max = spacing == moment::duration::zero() ? asked.size() : spread_slice_sends;
 
-    for (; steps_left_ > 0 && sends + encrypted < asked.size() && holding < held.size(); --steps_left_, ++cursor_) {
+    for (; steps_left_ > 0 && sends + encrypted < sends_max && holding < held.size(); --steps_left_, ++cursor_) {
         if (places_.empty()) break;
         if (cursor_ >= places_.size()) cursor_ = 0;
         place& here = places_[cursor_];
@@ -168,8 +217,10 @@ void fan_out::walk(socket_loop& on) {
     }
     socket_figures::add(on.figures_.deliveries, sends - not_sent);
     if (skipped > 0) socket_figures::add(on.figures_.skipped, skipped);
-    if (steps_left_ > 0 && !places_.empty()) return go_on(on, yields_after_slice);
+    if (steps_left_ > 0 && !places_.empty()) return walk_later(on, spacing * static_cast<int>(sends + encrypted));
     steps_left_ = 0;
+    cursor_ = round_start_;  // in the same order again, so that nobody waits for nearly two rounds
+    limit_ = limit_after_round_;
     walking_ = false;
     if (waiting_ == 0) notices_.forget(told_);
     begin_in_time(true);

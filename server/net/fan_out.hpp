@@ -28,12 +28,23 @@ public:
     // anything. The others never wait.
     void set_pace(std::chrono::milliseconds pace) { pace_ = pace; }
 
+    // On a busy core, such a round is spread over more time (load_control.hpp), up to this limit. At first it is zero.
+    // A higher limit applies only after the next whole round, which can carry a warning.
+    void set_interval_limit(std::chrono::milliseconds limit);
+
+    // The time from one round to the next that the load asks for, and the time that is in effect.
+    std::chrono::milliseconds wanted_interval() const;
+    std::chrono::milliseconds interval() const;
+
     // From now on. A socket listens to one fan_out; it leaves by itself when it closes.
     void add(websocket& who);
     void remove(websocket& who);
 
     // `text` is framed(); of a subject only the newest counts.
     void tell(std::string_view subject, frame text);
+
+    // Sends everything that was told so far at full speed.
+    void hurry();
 
     // How many do not take what waits for them.
     std::size_t behind() const { return behind_; }
@@ -53,6 +64,9 @@ private:
     void begin_in_time(bool has_waited);
     void go_on(socket_loop& on, int yields);
     void walk(socket_loop& on);
+    moment::duration send_spacing(socket_loop& on) const;
+    void walk_later(socket_loop& on, moment::duration after_last);
+    bool cancel_pause();
 
     // What it has not seen, and now has. Null where there is nothing, and for who has missed what had to be read, and
     // is told that it is behind.
@@ -74,6 +88,14 @@ private:
     std::chrono::milliseconds pace_{0};
     moment next_round_{};
     std::optional<core_timer> rest_;
+
+    std::size_t round_start_ = 0;  // the cursor then
+    bool is_urgent_ = false;       // this round
+    std::chrono::milliseconds limit_{0};
+    std::chrono::milliseconds limit_after_round_{0};
+    std::chrono::milliseconds newest_limit_{0};
+    moment next_slice_{};
+    std::optional<core_timer> pause_;  // between two slices
 };
 
 }  // namespace sawt::net

@@ -20,6 +20,7 @@ class file;
 namespace sawt::net {
 
 class conversation;
+class load_control;
 class websocket;
 
 struct request {
@@ -40,6 +41,7 @@ struct request {
     bool is_remote = false;     // came to the port for online access
     client_address from{};
     message_window* window = nullptr;  // of its connection, during site::serve; null for a proxy's, which many share
+    load_control* load = nullptr;      // of its core, and for that thread alone
     std::string body;
 };
 

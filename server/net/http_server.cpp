@@ -9,6 +9,7 @@
 
 #include <boost/asio/dispatch.hpp>
 
+#include <algorithm>
 #include <charconv>
 #include <span>
 
@@ -130,6 +131,7 @@ socket_totals http_server::figures() const {
         all.messages += its.messages;
         all.deliveries += its.deliveries;
         all.skipped += its.skipped;
+        all.lag = std::max(all.lag, its.lag.load());
     }
     return all;
 }

@@ -6,6 +6,7 @@
 
 #include <boost/asio/io_context.hpp>
 
+#include <chrono>
 #include <optional>
 #include <string>
 #include <variant>
@@ -38,12 +39,13 @@ struct http_limits {
 
 // The WebSockets of all cores together.
 struct socket_totals {
-    std::uint64_t open = 0;        // now
-    std::uint64_t behind = 0;      // now: the kernel takes nothing more for them
-    std::uint64_t connected = 0;   // since the start, as all below
-    std::uint64_t messages = 0;    // heard
-    std::uint64_t deliveries = 0;  // of what everybody is told
-    std::uint64_t skipped = 0;     // rounds that passed a client by, which had not taken an earlier one
+    std::uint64_t open = 0;                     // now
+    std::uint64_t behind = 0;                   // now: the kernel takes nothing more for them
+    std::uint64_t connected = 0;                // since the start, as all below
+    std::uint64_t messages = 0;                 // heard
+    std::uint64_t deliveries = 0;               // of what everybody is told
+    std::uint64_t skipped = 0;                  // rounds that passed a client by, which had not taken an earlier one
+    std::chrono::steady_clock::duration lag{};  // now: the longest event loop lag of any core
 };
 
 class http_server {

@@ -239,6 +239,7 @@ private:
             : behind_proxy(seat_.from(), last_of(head, "X-Forwarded-For"), limits().trusted_proxies);
         asked_.late = seat_.late();
         asked_.last = seat_.last();
+        asked_.load = &this->home().sockets().load();
         if (asked_.late) this->home().shared()->note_full(std::chrono::steady_clock::now());
         keep_alive_ = parser_->keep_alive() && !asked_.late;
         old_client_ = head.version() < 11;

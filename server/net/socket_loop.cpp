@@ -1,11 +1,13 @@
 #include "server/net/socket_loop.hpp"
 
 #include "server/net/fan_out.hpp"
+#include "server/platform/clock.hpp"
 #include "server/platform/socket_options.hpp"
 #include "server/net/websocket_protocol.hpp"
 
 #include <boost/asio/post.hpp>
 
+#include <algorithm>
 #include <utility>
 
 namespace sawt::net {
@@ -36,6 +38,22 @@ void socket_loop::take(wire over, place seat, const parsed_request& upgrade, con
     one.with_ = home_.shared()->target.connected(asked, one, home_.number());
     if (one.with_ == nullptr) one.close(close_code::normal, {});
     home_.keep_ticking();
+    if (!is_sampling_ && sockets_.size() >= load_control::measured_sockets_min) sample_lag();
+}
+
+void socket_loop::sample_lag() {
+    is_sampling_ = sockets_.size() >= load_control::measured_sockets_min;
+    if (!is_sampling_) load_ = {};
+    figures_.lag.store(load_.lag(), std::memory_order_relaxed);
+    if (!is_sampling_) return;
+    lag_timer_.expires_after(load_control::sample_period);
+    lag_timer_.async_wait([this](const boost::system::error_code& cancelled) {
+        if (cancelled) return;
+        const moment now = std::chrono::steady_clock::now();
+        const auto late = now - lag_timer_.expiry() - platform::timer_resolution;
+        load_.add_sample(std::max(late, moment::duration::zero()), sockets_.size(), now);
+        sample_lag();
+    });
 }
 
 void socket_loop::attend(websocket& one) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "server/net/core.hpp"
+#include "server/net/load_control.hpp"
 #include "server/net/request_fields.hpp"
 #include "server/platform/send_burst.hpp"
 #include "server/net/websocket.hpp"
@@ -16,6 +17,7 @@ namespace sawt::net {
 // socket_totals of one core. Written by its thread alone, read by any.
 struct socket_figures {
     std::atomic<std::uint64_t> open = 0, behind = 0, connected = 0, messages = 0, deliveries = 0, skipped = 0;
+    std::atomic<std::chrono::steady_clock::duration> lag{};
 
     static void add(std::atomic<std::uint64_t>& to, std::uint64_t more) {
         to.store(to.load(std::memory_order_relaxed) + more, std::memory_order_relaxed);
@@ -25,7 +27,7 @@ struct socket_figures {
 
 class socket_loop {
 public:
-    explicit socket_loop(core& home) : home_(home) {}
+    explicit socket_loop(core& home) : home_(home), lag_timer_(home.context()) {}
     socket_loop(const socket_loop&) = delete;
     socket_loop& operator=(const socket_loop&) = delete;
 
@@ -35,6 +37,7 @@ public:
     void look(moment now);  // four times a second
     bool is_empty() const { return sockets_.empty(); }
     const socket_figures& figures() const { return figures_; }
+    load_control& load() { return load_; }
 
 private:
     friend class fan_out;
@@ -46,6 +49,7 @@ private:
     };
 
     void turn();
+    void sample_lag();
     void attend(websocket& one);
     void end(websocket& one);
     std::unique_ptr<websocket::unsent> spare();
@@ -58,6 +62,9 @@ private:
     std::vector<std::unique_ptr<websocket::unsent>> spares_;
     std::optional<send_burst> burst_;
     socket_figures figures_;
+    load_control load_;
+    core_timer lag_timer_;
+    bool is_sampling_ = false;
     unsigned looks_ = 0;
     bool turn_comes_ = false;
 };

@@ -31,6 +31,8 @@ websocket::websocket(socket_loop& home, wire over)
 
 websocket::~websocket() = default;
 
+load_control& websocket::load() const { return home_.load(); }
+
 // ---- reading
 // -----------------------------------------------------------------------------------------------------------------------
 

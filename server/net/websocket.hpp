@@ -16,6 +16,7 @@
 namespace sawt::net {
 
 class fan_out;
+class load_control;
 class socket_loop;
 class websocket_protocol;
 
@@ -60,6 +61,8 @@ public:
 
     // Forgets what waits and has not begun to go out.
     void drop_unsent();
+
+    load_control& load() const;  // of its core
 
     bool is_open() const { return stage_ == stage::open; }
     bool has_unsent() const { return unsent_ != nullptr; }

@@ -10,6 +10,13 @@ namespace sawt::platform {
 // A monotonic clock that keeps running while the machine sleeps.
 std::int64_t uptime_ms();
 
+// How late a timer may fire on an idle machine.
+#ifdef _WIN32
+constexpr std::chrono::milliseconds timer_resolution{16};
+#else
+constexpr std::chrono::milliseconds timer_resolution{0};
+#endif
+
 // As this machine's clock tells the time: seconds to add to UTC then.
 std::int64_t local_offset(std::int64_t utc_seconds);
 

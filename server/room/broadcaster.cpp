@@ -98,6 +98,8 @@ void broadcaster::tell_tally(const std::string& item, round_number number, bool 
             continue;  // it would say nothing new
         out_.broadcast(to, subject_of(item, number),
             std::make_shared<const std::string>(core::tally_view(*visible, find_results_)));
+        // A final result that comes after its `change`, for example from a slow count.
+        if (to == role::voter && !view_changed && round->status == item_status::closed) out_.hurry(to);
     }
 }
 
@@ -141,6 +143,7 @@ void broadcaster::tell_room(std::int64_t now_ms, bool at_once) {
         told.beat_ms = next_beat_ms;
         out_.broadcast(to, "beat", std::make_shared<const std::string>(core::beat_frame({}, now_ms)));
     }
+    if (at_once) out_.hurry(role::voter);
     tell_plan();
     room_looked_ms_ = now_ms;
 }

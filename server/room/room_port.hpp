@@ -37,6 +37,9 @@ public:
     // in order.
     virtual void broadcast(core::role to, const std::string& subject, frame text) = 0;
 
+    // Broadcasts with a subject may be delayed when the server is busy. Those made so far are not.
+    virtual void hurry(core::role) {}
+
     // Counts on another thread; answered by counted().
     virtual void count(count_key of, std::shared_ptr<const round_votes> votes) = 0;
 

@@ -144,7 +144,7 @@ void crowd::sweep() {
     swept_us_ = now_us_;
     for (number who = 0; who < phones_.size(); ++who) {
         phone& one = phones_[who];
-        const std::int64_t silent = now_us_ - one.heard_us;
+        const std::int64_t silent = now_us_ - one.heard_us - (one.is == state::there ? one.pace_us : 0);
         if (one.is == state::upgraded && silent >= speechless_us) greet(who);
         if (one.is == state::connecting || one.is == state::upgrading || one.is == state::greeted) {
             if (silent >= opening_us) lose(who);

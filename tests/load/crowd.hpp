@@ -26,6 +26,7 @@ struct phone {
     arrivals::place has;        // the newest tally it has, while it is there and reads
     std::int64_t heard_us = 0;  // or when it last asked
     std::int64_t lost_us = 0;   // since when it is away
+    std::int64_t pace_us = 0;   // the interval that the server has announced
     int socket = -1;
     std::uint32_t last_ballot = no_ballot;
     std::uint32_t window_ms = 0;  // when the ten seconds began in which the server counts its messages

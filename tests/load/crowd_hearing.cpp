@@ -82,6 +82,7 @@ void crowd::take(number who, std::string_view message) {
         case heard::kind::tally: return take_tally(phones_[who], known_[newest_known_ % known_.size()].tally);
         case heard::kind::welcome:
             if (!what.id.empty()) tokens_[who] = what.id;
+            phones_[who].pace_us = 0;
             return arrive(who, what.stamp);
         case heard::kind::receipt:
             newest_entry_ = std::max(newest_entry_, what.stamp);
@@ -98,6 +99,7 @@ void crowd::take(number who, std::string_view message) {
                 ++known->second;
             return lose(who, what.retry_ms);
         }
+        case heard::kind::pace: phones_[who].pace_us = 1000 * what.stamp; return;
         case heard::kind::other: return;
     }
     --phones_[whose].waiting;

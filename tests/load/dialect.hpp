@@ -23,6 +23,7 @@ struct heard {
         receipt,
         refused,
         bye,
+        pace,  // `stamp` is the interval in milliseconds
     };
     kind what = kind::other;
     bool to_all = false;      // every phone gets the same bytes, so the next one's are recognised by comparing them

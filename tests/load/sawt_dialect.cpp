@@ -50,7 +50,10 @@ std::string_view from_outer(std::string_view message, std::string_view name) {
 class sawt_messages : public dialect {
 public:
     explicit sawt_messages(const options& asked)
-        : path_("/ws/" + asked.vote.code), ballots_(asked.vote.ballots), groups_(asked.vote.groups) {}
+        : path_("/ws/" + asked.vote.code),
+          ballots_(asked.vote.ballots),
+          groups_(asked.vote.groups),
+          is_paced_(!asked.unpaced) {}
 
     bool has_publisher() const override { return false; }
     std::string path(bool) const override { return path_; }
@@ -58,6 +61,7 @@ public:
 
     std::vector<std::string> greeting(const speaker& who) const override {
         std::string hello = R"({"type":"hello","role":"voter","lang":"en","compact":true)";
+        if (is_paced_) hello.append(R"(,"paced":true)");
         if (!groups_.empty()) hello.append(R"(,"group":")").append(groups_[who.phone % groups_.size()]).append("\"");
         if (!who.token.empty()) hello.append(R"(,"token":")").append(who.token).append("\"");
         return {hello + "}"};
@@ -81,6 +85,9 @@ public:
             what.stamp = number_after(from_outer(message, R"("entry":)"), R"("entry":)");
         } else if (type == "room" || type == "beat") {
             what.to_all = true;
+        } else if (type == "pace") {
+            what.what = kind::pace;
+            what.stamp = number_after(message, R"("interval_ms":)");
         } else if (type == "refused") {
             what.what = kind::refused;
             what.id = text_after(message, R"("id":")");
@@ -107,6 +114,7 @@ private:
     std::string path_;
     std::vector<std::string> ballots_;  // what follows the id, to the end of the message
     std::vector<std::string> groups_;
+    bool is_paced_;
 };
 
 }  // namespace

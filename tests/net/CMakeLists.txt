@@ -7,6 +7,7 @@ add_executable(net_tests
   http_test.cpp
   inline_executor_test.cpp
   limits_test.cpp
+  load_control_test.cpp
   network_test.cpp
   own_host_test.cpp
   raw_client.cpp

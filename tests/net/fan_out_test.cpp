@@ -230,3 +230,40 @@ TEST_CASE("the tally that finds a phone's line full comes later, and who has lef
         }
     }
 }
+
+TEST_CASE("under load a round is spread out, but only as far as everybody has been warned") {
+    running_server running;
+    std::vector<std::unique_ptr<listener>> all(200);
+    for (auto& one : all) one = std::make_unique<listener>(running.port());
+    REQUIRE(running.site().wait_until([](const auto& h) { return h.opened == 200; }));
+    ws_client& talking = all.front()->ws;
+    const auto interval_ms = [&] {
+        talking.send("interval");
+        return talking.next()->payload;
+    };
+    const auto all_read = [&](const std::string& text) {
+        for (const auto& one : all) REQUIRE(one->ws.next()->payload == text);
+    };
+
+    talking.send("overload");
+    talking.send("limit 150");
+    CHECK(interval_ms() == "0");
+    talking.send("pace:warning");
+    all_read("warning");
+    CHECK(interval_ms() == "150");
+
+    talking.send("limit 100");
+    CHECK(interval_ms() == "100");
+    talking.send("limit 5000");
+    talking.send("pace:second warning");
+    all_read("second warning");
+    CHECK(interval_ms() == "200");  // all that the load asks for
+
+    // A change overtakes the pause between two slices, and everybody gets each message once.
+    talking.send("tally:spread");
+    talking.send(":change");
+    all_read("spread");
+    all_read("change");
+    talking.send("tally:last");
+    all_read("last");
+}

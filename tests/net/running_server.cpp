@@ -1,5 +1,6 @@
 #include "tests/net/running_server.hpp"
 
+#include "server/net/load_control.hpp"
 #include "server/net/static_site.hpp"
 #include "server/platform/process.hpp"
 
@@ -34,11 +35,21 @@ struct small_site::guest : conversation {
         if (way != "/ws/all" && way != "/ws/late") return socket.send(words);
         if (words == "one round an hour") return site.all_[core].set_pace(std::chrono::hours(1));
         if (words == "many rounds a second") return site.all_[core].set_pace(std::chrono::milliseconds(20));
+        if (words == "overload") return overload();
+        if (words.starts_with("limit "))
+            return site.all_[core].set_interval_limit(
+                std::chrono::milliseconds(std::stoi(std::string(words.substr(6)))));
+        if (words == "interval") return socket.send(std::to_string(site.all_[core].interval().count()));
         if (words == "who is behind") return socket.send(std::to_string(site.all_[core].behind()));
         if (words == "answer me") return socket.send("answer");
         const auto colon = words.find(':');
         site.all_[core].tell(words.substr(0, colon), framed(words.substr(colon + 1)));
         if (way == "/ws/late") site.all_[core].add(socket);
+    }
+    // Reports a long lag until sends are as far apart as they can be.
+    void overload() {
+        for (moment at{}; socket.load().send_spacing() < load_control::send_spacing_max; at += load_control::window)
+            socket.load().add_sample(load_control::window, 0, at);
     }
     void on_binary(std::string_view bytes) override { socket.send_binary(bytes); }
     void on_bad(std::uint16_t code) override {

@@ -1,5 +1,6 @@
 // A very large vote: every phone votes once within a minute, on several nodes with one PostgreSQL server, all on loopback. It runs
-// 10,000 phones and then PHONES, and fails if a receipt is lost or the cost of a phone grows by more than half.
+// 10,000 phones and then PHONES, and fails if a receipt or a connection is lost, the cost of a phone grows by more than half, or the
+// slowest receipts take more than five times as long.
 //
 //   node tests/nodes/scale.mjs [PHONES] [SECONDS]
 
@@ -9,16 +10,18 @@ import { readFileSync } from 'node:fs';
 import { loadProgram } from '../load/compare/contenders.mjs';
 import { kept } from '../load/compare/servers.mjs';
 import { short } from '../load/compare/tables.mjs';
+import { request } from '../support/http.mjs';
 import { until } from '../support/until.mjs';
 import { Databases } from './databases.mjs';
 import { guest, startNodes, stopNodes } from './nodes.mjs';
 
 const REFERENCE_PHONES = 10_000;
 const GROWTH_MAX = 1.5;
+const RECEIPT_GROWTH_MAX = 5;
 /** What a node takes with 20,000 open files. */
 const PHONES_PER_NODE = 17_000;
 const JOINS_PER_S = 2500;
-const SERVE = ['--one-copy', '--threads', '1', '--phone-tallies', '1'];
+const SERVE = ['--one-copy'];
 
 const [large, seconds] = [process.argv[2] ?? 100_000, process.argv[3] ?? 60].map(Number);
 if (!(Number.isInteger(large) && large > 0 && large <= 200_000 && seconds > 0 && seconds <= 600)) {
@@ -56,6 +59,17 @@ function vote(phones, nodes, databases) {
   );
 }
 
+/** Reads a node's tally interval every second. @returns {{samples: {at_us: number, seconds: number}[], stop: () => void}} */
+function watchInterval({ ready }) {
+  const samples = [];
+  const timer = setInterval(async () => {
+    const response = await request(ready, '/metrics', { key: ready.admin_key }).catch(() => null),
+      found = (await response?.text())?.match(/^sawt_tally_interval_seconds (\S+)/m);
+    if (found) samples.push({ at_us: nowUs(), seconds: Number(found[1]) });
+  }, 1000);
+  return { samples, stop: () => clearInterval(timer) };
+}
+
 /** @param {number} phones @returns {Promise<Record<string, number>>} by the names of the table's rows */
 async function measure(phones) {
   const databases = await Databases.start({ servers: 1, measured: true }),
@@ -69,15 +83,23 @@ async function measure(phones) {
       const ballots = JSON.parse(text).result?.turnout.ballots ?? 0;
       if (ballots > shown.ballots) shown = { ballots, at_us: nowUs() };
     });
+    const interval = watchInterval(nodes[0]);
+    cleanups.push(interval.stop);
     const figures = await vote(phones, nodes, databases),
       { ballots, log, server } = figures;
     if (!figures.coming.all_came) throw new Error(`this machine cannot keep ${phones} phones connected; try fewer`);
     await until('the projector has every ballot', () => shown.ballots >= log.ballots);
+    const intervals = interval.samples
+      .filter(({ at_us }) => at_us <= ballots.last_sent_us && at_us >= ballots.last_sent_us - seconds * 1e6)
+      .map((sample) => sample.seconds)
+      .sort((a, b) => a - b);
     return {
       'Phones without a receipt': phones - ballots.receipts,
       'Receipts lost, moved or counted twice':
         log.lost + log.misplaced + log.twice + Math.abs(log.counted - log.ballots) + (shown.ballots - log.ballots),
       'Connections lost': figures.connections_lost,
+      'Times that a phone was told to wait': figures.byes.full ?? 0,
+      'Tally interval, median, s': intervals[intervals.length >> 1],
       'Receipt, median, ms': ballots.receipt_ms.p50,
       'Receipt, p99, ms': ballots.receipt_ms.p99,
       'Last ballot to projector, ms': (shown.at_us - ballots.last_sent_us) / 1000,
@@ -104,10 +126,11 @@ for (const name of Object.keys(runs[0]))
   );
 
 const failures = [
-  ...['Phones without a receipt', 'Receipts lost, moved or counted twice'].filter((name) =>
+  ...['Phones without a receipt', 'Receipts lost, moved or counted twice', 'Connections lost'].filter((name) =>
     runs.some((run) => run[name] !== 0),
   ),
   ...['The same per phone, ms', 'The same per phone, KB'].filter((name) => growth(name) > GROWTH_MAX),
+  ...['Receipt, p99, ms'].filter((name) => growth(name) > RECEIPT_GROWTH_MAX),
 ];
 for (const name of failures) console.error(`missed: ${name}`);
 process.exit(failures.length > 0 ? 1 : 0);

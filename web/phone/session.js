@@ -111,6 +111,7 @@ export function openSession(code, storage, page) {
       ...person(),
       table: storage.get('table') || undefined,
       lang: page.lang(),
+      paced: true,
       also: asked,
       questions: subscribed || undefined,
       history: wants_history || undefined,

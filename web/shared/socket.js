@@ -6,7 +6,7 @@
 // over what came before its sleep as if it were new.
 
 import { SELDOM_MS, pauseAfter } from './retry.js';
-import { BYE, NUMBER, PING, PONG, REST, SUBPROTOCOL, WELCOME } from './wire.js';
+import { BYE, NUMBER, PACE, PING, PONG, REST, SUBPROTOCOL, WELCOME } from './wire.js';
 
 export const BEAT_MS = 2000; // the server gives a sign of life so often
 const GRACE_MS = 1000; // for a sign of life, and then for the answer to a ping
@@ -81,6 +81,7 @@ export function connect(options, env = browserEnv()) {
   let failures = 0,
     resting = false;
   let heard_at = 0,
+    interval_ms = 0, // by so much a busy server may delay its heartbeats
     ticked = env.date(),
     doubted_at = /** @type {number|null} */ (env.now()); // null while all is well
   let pause = /** @type {any} */ (null),
@@ -90,7 +91,7 @@ export function connect(options, env = browserEnv()) {
   let offset = env.date() - env.now(); // to the server's time
 
   const doubtMs = () => (doubted_at === null ? 0 : env.now() - doubted_at);
-  const overdueMs = () => env.now() - heard_at - beat();
+  const overdueMs = () => env.now() - heard_at - beat() - interval_ms;
   const unseen = () => !!options.rests && env.hidden();
   const report = () => onState({ phase, lost_ms: phase === 'open' ? 0 : doubtMs(), ...ended });
 
@@ -126,6 +127,7 @@ export function connect(options, env = browserEnv()) {
     const wins = message.type === WELCOME && line === trial,
       answers = message.type === PONG && doubted_at !== null && message.t === Math.round(doubted_at);
     if (typeof message.now === 'number') learnClock(message.now, wins ? 0 : answers ? doubtMs() : Infinity);
+    if (wins || message.type === PACE) interval_ms = message.interval_ms ?? 0;
     if (wins) {
       drop(current);
       [current, trial, phase] = [line, null, 'open'];

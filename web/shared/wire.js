@@ -29,6 +29,7 @@ export const JOIN = 'join';
 export const QUESTIONS = 'questions';
 export const ASKED = 'asked';
 export const PONG = 'pong';
+export const PACE = 'pace';
 export const BYE = 'bye';
 
 /** @typedef {string} Lang a BCP 47 tag, such as 'ar' or 'pt-BR' */

@@ -2,15 +2,15 @@
 // Tables and goals name the cells they need; each cell runs once a round, whoever needs it, and the rounds are interleaved (A B C, A B C, …), so
 // that what the machine does besides meets all of them alike.
 
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 import { contenders, loadProgram } from './contenders.mjs';
-import { kept } from './servers.mjs';
+import { kept, start } from './servers.mjs';
 
-/** @typedef {{id: string, contender: string, bytes: number, serve: object, load: object}} cell */
+/** @typedef {{id: string, contender: string, bytes: number, serve: object, load: object, busy_loops?: number}} cell */
 
 const words = (options) =>
   Object.entries(options).flatMap(([name, value]) => (value === true ? [name] : [name, String(value)]));
@@ -47,6 +47,13 @@ function figuresOf(words) {
   });
 }
 
+/** Puts a process on one core with busy loops, which stop by themselves. @param {number} pid @param {number} loops */
+function shareCore(pid, loops) {
+  execFileSync('taskset', ['--all-tasks', '--pid', '--cpu-list', '0', String(pid)]);
+  const loop = ['--cpu-list', '0', 'timeout', '180', 'sh', '-c', 'while :; do :; done'];
+  return Array.from({ length: loops }, () => start('taskset', loop));
+}
+
 /**
  * @param {cell} one
  * @param {number} share of its phones
@@ -58,15 +65,18 @@ export async function run(one, share = 1) {
   const folder = mkdtempSync(join(tmpdir(), 'sawt-bench-'));
   const tidy = () => rmSync(folder, { recursive: true, force: true });
   process.once('exit', tidy);
-  let server;
+  let server,
+    rivals = [];
   try {
     server = await contenders[one.contender].begin(folder, one);
+    if (one.busy_loops) rivals = shareCore(server.pid, one.busy_loops);
     const figures = await figuresOf([...server.words, '--server-pid', String(server.pid), ...words(load)]);
     if (!figures.coming.all_came) throw new Error('not all phones could come in');
     return figures;
   } catch (error) {
     throw new Error(`${one.id}: ${error.message}${server ? `\n${server.said()}` : ''}`);
   } finally {
+    await Promise.all(rivals.map((loop) => loop.stop()));
     await server?.stop();
     tidy();
     process.removeListener('exit', tidy);

@@ -64,6 +64,22 @@ test('a server that speaks every two seconds is never pinged', () => {
   );
 });
 
+test('a busy server that announces a longer interval is given that time, on that connection only', () => {
+  const w = world();
+  w.start();
+  const busy = w.accept();
+  w.say({ type: 'pace', interval_ms: 8000 });
+  w.run(10_900);
+  assert.equal(busy.sent.length, 1);
+  w.run(100);
+  assert.equal(busy.sent[1].type, 'ping');
+  w.run(1000);
+  const fresh = w.accept();
+  assert.notEqual(fresh, busy);
+  w.run(3000);
+  assert.equal(fresh.sent[1].type, 'ping');
+});
+
 test('the pauses grow to eight seconds, are spread, and start anew after a steady connection', () => {
   const pauses = [];
   const w = world({ random: 0.999 });
