@@ -13,11 +13,21 @@ import { incompleteLanguages, printedRows } from '../translations/printed.js';
 /** The server's limit: a workshop that more people took part in cannot be cleared. */
 const TEST_PARTICIPANTS_MAX = 10;
 
-/** The button asks at every keystroke in the editor. @type {WeakMap<State, ReturnType<typeof printedRows>>} */
-const known_rows = new WeakMap();
+let last = { inputs: /** @type {unknown[]} */ ([]), incomplete: /** @type {string[]} */ ([]), outdated: new Set() };
 
-/** @param {State} state */
-const rowsOf = (state) => known_rows.get(state) ?? known_rows.set(state, printedRows(state)).get(state) ?? [];
+/** Reads every text, so the answer is kept: the button asks again with each heartbeat. @param {State} state */
+function translationGaps(state) {
+  const inputs = [state.workshop, state.items, state.order, state.projects];
+  if (inputs.some((input, at) => input !== last.inputs[at])) {
+    const rows = printedRows(state);
+    last = {
+      inputs,
+      incomplete: incompleteLanguages(rows, state.workshop?.languages ?? []),
+      outdated: new Set(rows.flatMap((row) => Object.keys(row.outdated).map((lang) => `${row.item}/${lang}`))),
+    };
+  }
+  return last;
+}
 
 /** Whether somebody has joined, or a vote was opened, and a clean start can still clear that. @param {State} state */
 export function isTested(state) {
@@ -45,12 +55,10 @@ function voteProblem({ items, order }, { id, form, options = [], carries }) {
 export function findingsOf(state, { lacksImage, unsaved }) {
   const { workshop, room } = state;
   if (!workshop) return [];
-  const rows = rowsOf(state),
-    incomplete = incompleteLanguages(rows, workshop.languages);
+  const { incomplete, outdated: outdated_texts } = translationGaps(state);
   /** @param {string} id of an item, or '' @returns {Finding | false} */
   function outdated(id) {
-    const languages =
-      workshop?.languages.filter((lang) => rows.some((row) => row.item === id && lang in row.outdated)) ?? [];
+    const languages = workshop?.languages.filter((lang) => outdated_texts.has(`${id}/${lang}`)) ?? [];
     return languages.length > 0 && { kind: 'outdated', item: id || undefined, languages };
   }
   /** @param {Finding['kind'] | null | false} kind @param {string} [item] @returns {Finding | false} */

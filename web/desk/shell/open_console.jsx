@@ -6,11 +6,12 @@ import { hasNewKeys, takeExpectedKey } from '../../shared/page_keys.js';
 import { answerPresses } from '../../shared/remote.js';
 import { createStore } from '../../shared/store.js';
 import { nameTab } from '../../shared/tab.js';
-import { ADDRESS, ARRIVALS, PING, PONG, WELCOME } from '../../shared/wire.js';
+import { ADDRESS, ARRIVALS, PING, PONG, ROOM, WELCOME } from '../../shared/wire.js';
 import { createCommands } from '../commands.js';
 import { HostContext } from '../components/context.js';
 import { watchFileDrops } from '../deck/deck_dialogs.jsx';
 import { createMerging } from '../merge/merge_dialog.jsx';
+import { isEqual } from '../editor/merge_edit.js';
 import { createImageStore } from '../images/image_store.js';
 import { createEditor } from '../prepare/editor.js';
 import { loadStockTexts, stockMessage } from '../editor/stock_texts.js';
@@ -54,7 +55,7 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
     hello: () => ({ lang: i18n.lang, compact: true }),
     onMessage(message) {
       older_tallies.hear(message);
-      store.dispatch(message);
+      if (!isIdleHeartbeat(message)) store.dispatch(message);
       if (message.type === WELCOME) welcome();
       if (message.type === PONG && typeof message.t === 'number')
         delays = [...delays.slice(-4), Math.round(performance.now() - message.t)];
@@ -118,6 +119,12 @@ export function openConsole({ root, code, key, i18n, storage, theme }) {
   desk.sorting = createMerging(desk);
   desk.editor = createEditor(desk);
   desk.stockMessage = stockMessage;
+
+  /** Redrawing the console for one that has no news would delay a keystroke. @param {import('../../shared/wire.js').Message} message */
+  function isIdleHeartbeat(message) {
+    if (message.type !== ROOM || ui.mode !== 'prepare' || !document.activeElement?.matches('textarea')) return false;
+    return isEqual({ ...message, now: 0 }, { ...store.state.room, now: 0 });
+  }
 
   function welcome() {
     acts.resend();

@@ -65,12 +65,11 @@ export function firstUi(storage) {
  * @param {State} state @param {Ui} ui @returns {Item | null}
  */
 export function currentItem(state, ui) {
-  const items = itemsInOrder(state);
   return (
     state.items[ui.selected ?? ui.sent ?? ''] ??
     state.items[state.stage.item ?? ''] ??
-    items.find((item) => item.status !== 'closed') ??
-    items[0] ??
+    itemsInOrder(state).find((item) => item.status !== 'closed') ??
+    itemsInOrder(state)[0] ??
     null
   );
 }
