@@ -4,6 +4,7 @@
 const STEP_MS = 50;
 const LONGEST_MS = 400; // within `--calm` and `--reveal` of tokens.css, so that no bar comes to rest between two drawings
 const REST = 3; // a step is so many times as long as a drawing took
+const REMEMBERED = 3; // the fastest of these drawings sets the pace, so that one slow drawing delays no other
 const HURRY_MS = 500; // the tally that belongs to an act comes a moment after it
 
 /** @param {{now: () => number, setTimeout: (run: () => void, ms: number) => unknown, afterNextFrame: (run: (took_ms: number) => void) => unknown}} env */
@@ -11,6 +12,7 @@ export function paced(env) {
   let last = -Infinity,
     hurried = -Infinity,
     took = 0,
+    recent_ms = /** @type {number[]} */ ([]),
     is_timing = false;
 
   /** One run is outstanding at most; the caller sees to that. @param {() => void} run */
@@ -29,7 +31,8 @@ export function paced(env) {
     if (is_timing) return; // a hidden page has no frames
     is_timing = true;
     env.afterNextFrame((paint_ms) => {
-      took = script_ms + paint_ms;
+      recent_ms = [...recent_ms.slice(1 - REMEMBERED), script_ms + paint_ms];
+      took = Math.min(...recent_ms);
       is_timing = false;
     });
   }

@@ -62,7 +62,7 @@ test('a wall that is opened later has the page that all others have', () => {
   assert.deepEqual([first.page, late.page], [2, 2]);
 });
 
-/** When a wall draws that always has news. @param {number} cost_ms of a drawing @param {number} [act_ms] when an act comes */
+/** When a wall draws that always has news. @param {number | number[]} cost_ms of a drawing, or of each @param {number} [act_ms] when an act comes */
 function drawings(cost_ms, act_ms) {
   let now = 0;
   const timers = /** @type {{at: number, run: () => void}[]} */ ([]),
@@ -72,7 +72,7 @@ function drawings(cost_ms, act_ms) {
   if (act_ms) after(pace.hurry, act_ms);
   const draw = () => {
     drawn.push(now);
-    now += cost_ms;
+    now += Array.isArray(cost_ms) ? cost_ms[drawn.length - 1] : cost_ms;
     after(() => pace.soon(draw), 0);
   };
   pace.soon(draw);
@@ -92,6 +92,10 @@ test('a weak laptop takes new numbers more seldom, but an act as soon as any oth
   assert.deepEqual(drawings(30), [0, 90, 180, 270]);
   assert.deepEqual(drawings(150), [0, 400, 800, 1200]);
   assert.deepEqual(drawings(40, 60), [0, 90, 140, 190]);
+});
+
+test('one slow drawing does not delay the next', () => {
+  assert.deepEqual(drawings([20, 100, 20, 20]), [0, 60, 160, 220]);
 });
 
 test('bars stop gliding only while 25 or more votes arrive in a second', () => {
