@@ -14,8 +14,11 @@ const ratio =
   (pick) =>
   ([one, other]) =>
     pick(one) / pick(other);
+/** The figure behind a ratio, which is printed beside it. @param {(figures: object) => number} pick @param {string} unit */
+const absolute = (pick, unit) => ({ of: ([one]) => pick(one), unit });
 const cost = (figures) => figures.server.cpu_us_per_frame;
 const spread = (figures) => figures.fan_out.first_to_last_ms?.p50;
+const connects = (figures) => figures.coming.connects_per_s;
 const perSecond = (figures) => figures.ballots.receipts_per_s;
 
 const hall = (load, more) => cell('hall', load, more);
@@ -50,6 +53,7 @@ const toEveryPhone = (row, what, one) => ({
       ballots.not_seen_by_all > 0
         ? Infinity
         : ballots.ballot_to_every_phone_ms?.[name] / (disk[name] + waited * rawInterval(raw) + spread(raw)),
+    absolute: absolute(({ ballots }) => ballots.ballot_to_every_phone_ms?.[name], 'ms'),
     most,
   })),
 });
@@ -92,6 +96,7 @@ const opening = {
     name: `opening in ${mode}, against 0.3.0`,
     unit: 'x',
     of: ([times]) => times[mode] / times.baseline,
+    absolute: absolute((times) => times[mode], 'ms'),
     most: 1,
   })),
 };
@@ -103,31 +108,31 @@ const toProjector = (phones, most) => ({
   measures: ['p50', 'p99'].map((name) => ({ name, unit: 'ms', of: ([latency]) => latency[name], most: most[name] })),
 });
 
-/** A measure is to be at `most` or at `least` so much; `aim` would be better still. With `is_target`, missing it is reported but no failure. @type {{row: number, what: string, cells: object[], measures: {name: string, unit: string, of: (figures: object[]) => number, most?: number, least?: number, aim?: number, is_target?: boolean}[]}[]} */
+/** A measure is to be at `most` or at `least` so much; `aim` would be better still. With `is_target`, missing it is reported but no failure. @type {{row: number, what: string, cells: object[], measures: {name: string, unit: string, of: (figures: object[]) => number, absolute?: {of: (figures: object[]) => number, unit: string}, most?: number, least?: number, aim?: number, is_target?: boolean}[]}[]} */
 export const goals = [
   {
     row: 1,
     what: 'server time for a delivery, 10,000 phones',
     cells: [fanOut('sawt', 10000), fanOut('raw', 10000)],
-    measures: [{ name: '', unit: 'x raw', of: ratio(cost), most: 0.85 }],
+    measures: [{ name: '', unit: 'x raw', of: ratio(cost), absolute: absolute(cost, 'µs'), most: 0.85 }],
   },
   {
     row: 2,
     what: 'server time for a delivery, 1,000 phones',
     cells: [fanOut('sawt', 1000), fanOut('raw', 1000)],
-    measures: [{ name: '', unit: 'x raw', of: ratio(cost), most: 1.15, aim: 0.9 }],
+    measures: [{ name: '', unit: 'x raw', of: ratio(cost), absolute: absolute(cost, 'µs'), most: 1.15, aim: 0.9 }],
   },
   {
     row: 2,
     what: 'server time for a delivery, 17,000 phones',
     cells: [fanOut('sawt', 17000), fanOut('raw', 17000)],
-    measures: [{ name: '', unit: 'x raw', of: ratio(cost), most: 1.15, aim: 0.9 }],
+    measures: [{ name: '', unit: 'x raw', of: ratio(cost), absolute: absolute(cost, 'µs'), most: 1.15, aim: 0.9 }],
   },
   {
     row: 3,
     what: 'from the first phone to the last, 17,000 phones, 2 threads (raw: 1)',
     cells: [fanOut('sawt2', 17000), fanOut('raw', 17000)],
-    measures: [{ name: '', unit: 'x raw', of: ratio(spread), most: 0.85, aim: 0.75 }],
+    measures: [{ name: '', unit: 'x raw', of: ratio(spread), absolute: absolute(spread, 'ms'), most: 0.85, aim: 0.75 }],
   },
   {
     row: 4,
@@ -140,7 +145,7 @@ export const goals = [
     what: 'connections and upgrades a second',
     cells: [fanOut('sawt', 10000), fanOut('raw', 10000)],
     measures: [
-      { name: '', unit: 'x raw', of: ratio((figures) => figures.coming.connects_per_s), least: 0.7, aim: 0.8 },
+      { name: '', unit: 'x raw', of: ratio(connects), absolute: absolute(connects, '/s'), least: 0.7, aim: 0.8 },
     ],
   },
   {
@@ -148,11 +153,19 @@ export const goals = [
     what: 'durable receipts a second, 200 phones with 8 ballots in flight each',
     cells: [ingest({}), ingest({ '--log': 'memory' }), fanOut('raw', 10000)],
     measures: [
-      { name: 'against an in-memory log', unit: 'x', of: ratio(perSecond), least: 0.8, aim: 0.95 },
+      {
+        name: 'against an in-memory log',
+        unit: 'x',
+        of: ratio(perSecond),
+        absolute: absolute(perSecond, '/s'),
+        least: 0.8,
+        aim: 0.95,
+      },
       {
         name: "against the plain loop's deliveries",
         unit: 'x raw',
         of: ([durable, , raw]) => (perSecond(durable) * cost(raw)) / 1e6,
+        absolute: absolute(perSecond, '/s'),
         least: 0.9,
         aim: 1.7,
       },
@@ -167,6 +180,7 @@ export const goals = [
         name: 'p99, against a flush and one broadcast',
         unit: 'x raw',
         of: ([{ ballots }, raw, disk]) => ballots.receipt_ms?.p99 / (disk.p99 + spread(raw)),
+        absolute: absolute(({ ballots }) => ballots.receipt_ms?.p99, 'ms'),
         most: 0.45,
         aim: 0.2,
       },
@@ -179,7 +193,13 @@ export const goals = [
     what: '5 % of 5,000 phones stop reading',
     cells: [stalling(5), stalling(0)],
     measures: [
-      { name: 'broadcast time to the others, against no stalled phones', unit: 'x', of: ratio(spread), most: 1.05 },
+      {
+        name: 'broadcast time to the others, against no stalled phones',
+        unit: 'x',
+        of: ratio(spread),
+        absolute: absolute(spread, 'ms'),
+        most: 1.05,
+      },
     ],
   },
   // An upper bound: all growth is charged to the stalled phones. The difference of two runs is smaller than its noise.
@@ -207,12 +227,14 @@ export const goals = [
         unit: 'x raw',
         of: ([{ deliveries, phones, measured_s }, raw]) =>
           (deliveries / phones / measured_s) * (rawInterval(raw) / 1000),
+        absolute: absolute(({ deliveries, phones, measured_s }) => deliveries / phones / measured_s, '/s'),
         least: 0.9,
       },
       {
         name: 'oldest tally on a phone, against one interval',
         unit: 'x raw',
         of: ([{ fan_out }, raw]) => fan_out.age_when_replaced_ms?.max / rawInterval(raw),
+        absolute: absolute(({ fan_out }) => fan_out.age_when_replaced_ms?.max, 'ms'),
         most: 2,
       },
     ],

@@ -69,12 +69,16 @@ const bound = ({ most, least, aim, unit, is_target }, which) => {
 export function judged(goals, rounds) {
   return goals.flatMap(({ row, what, cells, measures }) =>
     measures.map((measure) => {
-      const values = rounds.map((round) => {
-        const figures = cells.map(({ id }) => round.get(id));
-        const value = figures.every(Boolean) ? measure.of(figures) : null;
-        // No time, rate or size is negative: such a value is a failed measurement, and reaches no goal.
-        return value == null || Number.isNaN(value) || value < 0 ? null : value;
-      });
+      const inEachRound = ({ of }) =>
+        rounds.map((round) => {
+          const figures = cells.map(({ id }) => round.get(id));
+          const value = figures.every(Boolean) ? of(figures) : null;
+          // No time, rate or size is negative: such a value is a failed measurement, and reaches no goal.
+          return value == null || Number.isNaN(value) || value < 0 ? null : value;
+        });
+      const values = inEachRound(measure),
+        { absolute } = measure,
+        beside = absolute ? `(${short(median(inEachRound(absolute)))} ${absolute.unit})` : '';
       const value = median(values),
         holds = (limit) => value !== null && (measure.most === undefined ? value >= limit : value <= limit);
       // What failed in one round has failed, and of what must never happen no round may have any.
@@ -93,7 +97,7 @@ export function judged(goals, rounds) {
         measure.name ? `${what}: ${measure.name}` : what,
         bound(measure, 'must'),
         bound(measure, 'aim'),
-        `${short(value)} ${measure.unit}`.trim(),
+        `${short(value)} ${measure.unit} ${beside}`.trim(),
         values.map(short).join(' '),
         verdict,
       ];

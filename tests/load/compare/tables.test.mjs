@@ -36,3 +36,13 @@ test('a missed target fails the run only if it could not be measured', () => {
     )[0].fails;
   assert.deepEqual([fails(40, false), fails(60, false), fails(60, true), fails(NaN, true)], [false, true, false, true]);
 });
+
+test('a ratio is printed with the figure behind it', () => {
+  const absolute = { unit: 'ms', of: ([{ ms }]) => ms },
+    measures = [{ unit: 'x', of: ([{ ms }]) => ms / 100, absolute, most: 1 }],
+    rounds = [40, 90, 50].map((ms) => new Map([['a', { ms }]]));
+  assert.equal(
+    judged([{ row: 1, what: 'time', cells: [{ id: 'a' }], measures }], rounds)[0].cells[4],
+    '0.50 x (50.0 ms)',
+  );
+});
