@@ -16,6 +16,7 @@ import { addLink, api, using } from '../workspaces/programme.mjs';
 import { closedRounds, serve } from './client.mjs';
 import { assertFeatures, read } from './features.mjs';
 import { assertTiedDay } from './features_0_4.mjs';
+import { assertMeeting, meetingContent } from './features_0_5.mjs';
 
 const recorded = fileURLToPath(new URL('data', import.meta.url));
 
@@ -35,9 +36,11 @@ for (const { version, expected } of releases)
     t.after(() => server.end());
     assert.equal(server.ready.admin_key, expected.admin_key);
     assert.deepEqual(server.workshop, expected.workshop);
-    assert.equal(server.ready.workshops.length, 1 + (expected.features ? 2 : 0) + (expected.tied_day ? 1 : 0));
+    const others = (expected.features ? 2 : 0) + (expected.tied_day ? 1 : 0) + (expected.meeting ? 2 : 0);
+    assert.equal(server.ready.workshops.length, 1 + others);
     if (expected.features) await assertFeatures(server.ready, expected.features);
     if (expected.tied_day) await assertTiedDay(server.ready, expected.tied_day);
+    if (expected.meeting) await assertMeeting(server.ready, expected.meeting);
     if (expected.online_url)
       assert.equal((await (await admin(server.ready, 'online')).json()).url, expected.online_url);
     assert.equal(await server.get('checkpoint'), expected.checkpoint);
@@ -68,7 +71,7 @@ for (const { version, expected } of releases)
     }
   });
 
-for (const { version, expected } of releases)
+for (const { version, expected } of releases.filter((one) => !one.expected.meeting))
   test(`the workshops of ${version} are in the default workspace, before and after the first access link`, async (t) => {
     const data = join(unpacked(version), 'data'),
       { ready, server } = await emptyServer(t, data),
@@ -92,6 +95,10 @@ for (const { version, expected } of releases.filter((one) => one.expected.tied_d
     for (const name of ['whole', 'cards', 'survey']) assert.equal((await opened(first, name)).outcome, 'added');
     await assertTiedDay(first.ready, expected.tied_day);
     await assertFeatures(first.ready, expected.features, { imported: true });
+    if (expected.meeting) {
+      assert.equal((await opened(first, 'meeting')).outcome, 'added');
+      assert.deepEqual(await meetingContent(first.ready, expected.meeting), expected.meeting.content);
+    }
 
     assert.equal((await opened(second, 'encrypted', { passphrase: expected.passphrase })).outcome, 'added');
     await assertTiedDay(second.ready, expected.tied_day);

@@ -11,6 +11,7 @@ import { save } from '../transfer/workshops.mjs';
 import { agendaOf, closedRounds, serve, vote } from './client.mjs';
 import { recordFeatures } from './features.mjs';
 import { recordTiedDay } from './features_0_4.mjs';
+import { recordMeeting } from './features_0_5.mjs';
 
 const beside = (ending) => fileURLToPath(new URL(`data/${process.argv[2]}${ending}`, import.meta.url));
 const pick = (index) => 'aabac'[index % 5];
@@ -56,6 +57,7 @@ const expected = {
   last_voter: { token: voters[9].welcome.you.token, receipt: receipts.open },
   features: await recordFeatures(server.ready),
   tied_day: await recordTiedDay(server.ready),
+  meeting: await recordMeeting(server.ready),
   passphrase: 'عبارة تجريبية',
   online_url: 'https://vote.example.org',
 };
@@ -65,6 +67,7 @@ for (const [name, options] of Object.entries(files))
   writeFileSync(join(path, `${name}.sawt`), await save(server.ready, expected.tied_day.code, options));
 writeFileSync(join(path, 'cards.sawt'), await save(server.ready, expected.features.day.code));
 writeFileSync(join(path, 'survey.sawt'), await save(server.ready, expected.features.survey.code));
+writeFileSync(join(path, 'meeting.sawt'), await save(server.ready, expected.meeting.code));
 await server.end('SIGTERM');
 writeFileSync(beside('.json'), `${JSON.stringify(expected, null, 2)}\n`);
 const members = ['data', ...readdirSync(path).filter((name) => name.endsWith('.sawt'))];
