@@ -163,6 +163,7 @@ void fan_out::walk(socket_loop& on) {
     send_burst& burst = on.burst();
     bulletin::mark last_seen = notices_.newest();
     const bulletin::mark newest = notices_.newest();
+    if (!is_urgent_) on.load().note_broadcast();
     const auto spacing = send_spacing(on);
     const std::size_t sends_max = spacing == moment::duration::zero() ? asked.size() : spread_slice_sends;
 

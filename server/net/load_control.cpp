@@ -11,6 +11,7 @@ using namespace std::chrono_literals;
 // A core that does nothing but broadcast has a lag of about 2 ms, half the time of one batch of sends.
 constexpr auto spread_more_above = 4ms;
 constexpr auto spread_less_below = 2ms;
+constexpr auto idle_below = 1ms;
 constexpr auto admit_fewer_above = 25ms;
 constexpr auto admit_more_below = 10ms;
 
@@ -35,14 +36,16 @@ void load_control::add_sample(clock::duration late, std::size_t sockets, clock::
     lateness_sum_ = {};
     samples_ = 0;
     admitted_ = 0;
+    has_broadcast_ = false;
 }
 
 void load_control::adjust_spacing() {
-    if (lag_ > spread_more_above) {
+    if (lag_ > spread_more_above && has_broadcast_) {
         const auto wider = lag_ > admit_fewer_above ? send_spacing_ * 2 : send_spacing_ * 5 / 4;
         send_spacing_ = std::clamp<clock::duration>(wider, send_spacing_min, send_spacing_max);
     } else if (lag_ < spread_less_below) {
-        send_spacing_ = send_spacing_ > send_spacing_min ? send_spacing_ * 19 / 20 : clock::duration::zero();
+        const auto closer = lag_ < idle_below ? send_spacing_ * 2 / 3 : send_spacing_ * 19 / 20;
+        send_spacing_ = closer > send_spacing_min ? closer : clock::duration::zero();
     }
 }
 

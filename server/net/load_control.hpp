@@ -25,6 +25,9 @@ public:
     // A timer that was set for `sample_period` fired this late.
     void add_sample(clock::duration late, std::size_t sockets, clock::time_point now);
 
+    // A broadcast that can wait is under way. Without one, a lag is no reason to slow broadcasts down.
+    void note_broadcast() { has_broadcast_ = true; }
+
     // The mean of the last window.
     clock::duration lag() const { return lag_; }
 
@@ -43,6 +46,7 @@ private:
     std::optional<clock::time_point> window_start_;
     clock::duration lateness_sum_{};
     clock::rep samples_ = 0;
+    bool has_broadcast_ = false;  // in this window
     clock::duration lag_{};
     clock::duration send_spacing_{};
 

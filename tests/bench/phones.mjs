@@ -36,7 +36,7 @@ export async function connect(url, hello) {
     if (answer.type !== 'receipt') throw new Error(JSON.stringify(answer));
     return answer;
   };
-  return { send, request };
+  return { send, request, close: () => socket.close() };
 }
 
 /** 200 at a time. */

@@ -91,5 +91,7 @@ test('an overloaded server slows tallies down, tells newcomers to wait, takes ev
   );
 
   await feed();
-  await until('tallies are as frequent as before', async () => (await interval()) === 0.333, { timeoutMs: 120_000 });
+  for (const one of crowd) one.close();
+  await phone.waitFor('the usual interval', ({ type, interval_ms }) => type === 'pace' && interval_ms < 1000);
+  await until('tallies are as frequent as before', async () => (await interval()) === 0.333);
 });

@@ -16,9 +16,11 @@ struct simulated_core {
     load_control load;
     load_control::clock::time_point now{1h};
     std::size_t sockets = 10'000;
+    bool is_broadcasting = true;
 
     void sample(duration late) {
         now += load_control::sample_period + late;
+        if (is_broadcasting) load.note_broadcast();
         load.add_sample(late, sockets, now);
     }
     void run(duration time, duration late) {
@@ -47,7 +49,14 @@ TEST_CASE("broadcasts slow down before anybody is told to wait, and recover") {
     core.run(20s, 8ms);
     CHECK(core.load.send_spacing() == load_control::send_spacing_max);
     CHECK(core.admitted_of(50'000) == 50'000);
-    core.run(60s, 0ms);
+    core.run(4s, 0ms);
+    CHECK(core.load.send_spacing() == 0us);
+}
+
+TEST_CASE("a rush of new connections does not slow down the broadcasts that follow it") {
+    simulated_core core;
+    core.is_broadcasting = false;
+    core.run(3s, 40ms);
     CHECK(core.load.send_spacing() == 0us);
 }
 
@@ -89,7 +98,7 @@ TEST_CASE("a small room is never told to wait") {
 TEST_CASE("the spacing settles where the core keeps up") {
     // Sends take 10 microseconds, and a lag builds up once they need more than a tenth of the time.
     simulated_core core;
-    const auto lag = [&] { return core.load.send_spacing() < 100us ? 15ms : 1ms; };
+    const auto lag = [&] { return core.load.send_spacing() < 100us ? 15000us : 1500us; };
     for (const auto end = core.now + 5s; core.now < end;) core.sample(lag());
     for (const auto end = core.now + 60s; core.now < end;) {
         core.sample(lag());

@@ -48,8 +48,10 @@ struct small_site::guest : conversation {
     }
     // Reports a long lag until sends are as far apart as they can be.
     void overload() {
-        for (moment at{}; socket.load().send_spacing() < load_control::send_spacing_max; at += load_control::window)
+        for (moment at{}; socket.load().send_spacing() < load_control::send_spacing_max; at += load_control::window) {
+            socket.load().note_broadcast();
             socket.load().add_sample(load_control::window, 0, at);
+        }
     }
     void on_binary(std::string_view bytes) override { socket.send_binary(bytes); }
     void on_bad(std::uint16_t code) override {

@@ -67,7 +67,7 @@ const sorted = (of) => rounds.map(of).sort((a, b) => a - b),
   median = (of) => Number(sorted(of)[rounds.length >> 1].toPrecision(3)),
   range = (of) => [0, -1].map((at) => Number(sorted(of).at(at).toPrecision(3))).join('–'),
   told = (at, name) =>
-    `${median((all) => all[at][name])} [${range((all) => all[at][name])}]${at ? ` (${median((all) => all[0][name] / all[at][name])})` : ''}`,
+    `${median((all) => all[at][name])} [${range((all) => all[at][name])}]${at && median((all) => all[at][name]) ? ` (${median((all) => all[0][name] / all[at][name])})` : ''}`,
   row = (at) => Object.fromEntries(Object.keys(rounds[0][0]).map((name) => [name, told(at, name)]));
 console.table(Object.fromEntries(builds.map((build, at) => [build ?? 'this build', row(at)])));
 process.exit(0);
