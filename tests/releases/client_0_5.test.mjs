@@ -32,7 +32,7 @@ test('a client of 0.5.0 holds a meeting in a workspace, with a motion, a runoff 
     manager: ['manager', 2, true],
     viewer: ['viewer', 2, true],
     watcher: 'watcher',
-    ranks: { a: 1, b: 3, c: 2 },
+    ranks: { a: 1, b: 2, c: 2 },
   });
 
   const metrics = await (await request(ready, '/metrics', { key: ready.admin_key })).text();

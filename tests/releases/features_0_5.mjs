@@ -5,14 +5,14 @@
 import assert from 'node:assert/strict';
 
 import { admin, call, create } from '../support/http.mjs';
-import { agendaOf, closedRounds, connect, text, vote } from './client.mjs';
+import { agendaOf, closedRounds, connect, vote } from './client.mjs';
 import { facilitate, join, read } from './features.mjs';
 
-const optionsOf = (ids, more) => [...ids].map((id) => ({ id, text, ...more }));
+const optionsOf = (ids, more) => [...ids].map((id) => ({ id, text: { en: `Sample ${id}` }, ...more }));
 const agenda = agendaOf(
   [
     vote('motion', 'plurality', { options: optionsOf('ab'), in_favour: 'a', originals: { title: 'fr' } }),
-    vote('priorities', 'plurality', { priorities: true, params: { seats: 2 } }),
+    vote('priorities', 'plurality', { options: optionsOf('abc'), priorities: true, params: { seats: 2 } }),
     vote('rating', 'score', { params: { min: 1, max: 5, low: { en: 'Useless' }, high: { en: 'Useful' } } }),
     vote('budget', 'pb_greedy', { params: { costs: { a: 60, b: 60, c: 60 }, budget: 100, money: 'EUR' } }),
     vote('words', 'words', { params: { languages: ['tr'] } }),
