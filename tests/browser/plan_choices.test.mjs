@@ -60,6 +60,32 @@ inEachEngine(
       assert.equal(await records.checks(), 'right');
     });
 
+    test('a tie in an election is settled without sending its winners to a vote that waits for another', async (t) => {
+      const [election] = tiedAgenda.items,
+        items = [
+          { ...election, id: 'board', priorities: false },
+          { id: 'ideas', kind: 'vote', title: 'Ideas', method: 'words', as: 'cards' },
+          { id: 'priorities', kind: 'vote', title: 'Priorities', method: 'dots', carries: 'ideas' },
+        ],
+        day = await StrategyDay.open(t, { items });
+      await day.holds('board', [{ approve: THEMES }, { approve: ['lab'] }]);
+      const context = await place.context(t),
+        [stage, desk] = [await Stage.open(context, day.running), await Desk.open(context, day.running)];
+      await desk.setsLanguage('en');
+      await desk.presses('carry');
+      await desk.click('[data-option="water"] [data-act="carry-tick"]');
+      await desk.sees('the main button', () =>
+        document.querySelector('[data-act="carry-take"]').textContent.includes('Record the tie-break'),
+      );
+      await desk.presses('carry-take');
+      await desk.sees('the form has gone', () => !document.querySelector('.next-ballot'));
+      await desk.page.press('Space');
+      await stage.shows({ item: 'ideas' });
+      assert.deepEqual((await day.running.results()).items[0].rounds[0].result.decision.options, ['lab', 'water']);
+      const after = JSON.parse(await day.running.read('agenda.json')).items;
+      assert.deepEqual([after.length, after[2].options?.length ?? 0], [3, 0]);
+    });
+
     test('the projector and the report show the plan as adopted on request', async (t) => {
       const { running } = (await trackedDay(t)).day,
         context = await place.context(t),

@@ -18,7 +18,7 @@ import { hasBallots } from '../state/ui.js';
 import { withdrawnOptions } from '../state/withdrawn.js';
 import { groupsWithProjects, updateMethod } from './item_update.js';
 import { outcomesOf, sourceRound } from './outcomes.js';
-import { runoffOf } from './runoff.js';
+import { runoffOf, tiedIn } from './runoff.js';
 import { basisOf, changesOf, isAnnulled, keptOptions, optionsFrom, sourceOf } from './source_changes.js';
 
 /** @typedef {import('../../shared/i18n.js').Words} Words */
@@ -29,7 +29,7 @@ import { basisOf, changesOf, isAnnulled, keptOptions, optionsFrom, sourceOf } fr
  * @typedef {object} Carry what the facilitator said by hand; all else follows from the outcome
  * @property {string} item whose outcome goes on
  * @property {number} round
- * @property {string} into the vote that takes it; '' for one that is made on the spot
+ * @property {string} into the vote that takes it; '' for one that is made on the spot, or TIE_BREAK_ONLY
  * @property {Record<string, {ticked?: boolean, text?: T, twice?: boolean}>} marks by outcome; `twice`: two tables work on it
  * @property {string[]} [left_out] categories whose ideas are not offered
  * @property {T} title of a vote that is made, and its rule
@@ -47,6 +47,9 @@ import { basisOf, changesOf, isAnnulled, keptOptions, optionsFrom, sourceOf } fr
 
 /** The server's bound on all that the options of one item came from. */
 const SOURCES_MAX = 200;
+
+/** In place of a vote: the tie is settled, and the options go nowhere. No item can have this id. */
+export const TIE_BREAK_ONLY = '#tie-break';
 
 /** The votes that can take options: the one that waits for them first, then those to come. @param {State} state @param {Item} item @returns {Item[]} */
 export function ballotsFor(state, item) {
@@ -104,13 +107,18 @@ export function isToCarry(state, item) {
 
 /** @param {State} state @param {Item} item @param {Item} [target] the vote that takes it @returns {Carry} */
 export function beginCarry(state, item, target) {
-  const free = ballotsFor(state, item),
+  const is_tied = tiedIn(state, item).length > 0,
+    // A vote that takes its options from another is not suggested, and a tie alone is no reason to add to a finished ballot.
+    free = ballotsFor(state, item).filter(
+      ({ carries = '', options = [] }) =>
+        carries === item.id || (!state.items[carries] && !(is_tied && options.length > 0)),
+    ),
     into = target ?? free.find((other) => other.carries === item.id && isWaitingForOptions(other)) ?? free[0],
     updating = into !== undefined && changesOf(state, into)?.source === item;
   return {
     item: item.id,
     round: sourceRound(item),
-    into: into?.id ?? '',
+    into: into?.id ?? (is_tied ? TIE_BREAK_ONLY : ''),
     marks: {},
     title: FIRST_QUESTION,
     method: 'dots',
@@ -261,6 +269,10 @@ export function ballotOf(state, carry, id, pick) {
     const wrong = isBare(carry.runoff) ? [{ at: 'question' }] : [];
     return { what: runoffOf(state, source, { id, title: carry.runoff }), wrong };
   }
+  if (carry.into === TIE_BREAK_ONLY) {
+    const wrong = tieBreakOf(state, carry, pick) ? [] : [{ at: 'tied', key: 'carry_asks_first' }];
+    return { what: { title: source.title, options: [] }, wrong };
+  }
   const { rows, places } = rowsOf(state, carry, pick),
     into = state.items[carry.into] ?? null,
     options = carriedOptions(state, rows, carry);
@@ -336,4 +348,4 @@ export const seatsFor = (many) => Math.max(1, Math.min(5, many >> 1));
 
 /** Costs are typed in the vote's own form. @param {State} state @param {Carry} carry */
 export const needsCosts = (state, { into, method, runoff }) =>
-  runoff === undefined && hasCosts(state.items[into]?.form ?? kindOf(method));
+  runoff === undefined && into !== TIE_BREAK_ONLY && hasCosts(state.items[into]?.form ?? kindOf(method));

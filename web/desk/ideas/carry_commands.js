@@ -5,7 +5,7 @@ import { createBegun } from '../editor/begun.js';
 import { passedKey } from '../present/next_step.js';
 import { outcomeKey } from '../state/ui.js';
 import { isSurvey } from '../survey/survey.js';
-import { ballotOf, beginCarry, isCut, needsCosts, tieBreakOf } from './carry.js';
+import { TIE_BREAK_ONLY, ballotOf, beginCarry, isCut, needsCosts, tieBreakOf } from './carry.js';
 import { canRepeat, reopensForNewGroup, repeatCommands, updateMethod } from './item_update.js';
 import { dueRunoff, runoffTitle, runoffsOf } from './runoff.js';
 import { changesOf, keepCommand } from './source_changes.js';
@@ -139,6 +139,10 @@ export function createCarrying(desk, dialogs, { show, open }) {
     const begun = draftOf(asked),
       options = tieBreakOf(desk.state, asked, pick);
     if (options && !(await performAll([{ do: 'tiebreak', item: asked.item, round: asked.round, options }]))) return;
+    if (asked.into === TIE_BREAK_ONLY && asked.runoff === undefined) {
+      begun.forget();
+      return passCarry();
+    }
     // The tie-break has changed the result that it is based on.
     if (options && what.based_on) what.based_on = ballotOf(desk.state, asked, new_id, pick).what.based_on;
     const into = desk.state.items[asked.into];

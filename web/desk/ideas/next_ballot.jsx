@@ -14,7 +14,7 @@ import { ErrorText, Note, Status, TextList, UserText } from '../components/text.
 import { FAMILIES, hasOptions, kindOf } from '../editor/catalogue.js';
 import { wrongWords } from '../editor/mistakes.js';
 import { isCarrying } from '../state/ui.js';
-import { ballotOf, ballotsFor, changesIn, reworded, rowsOf, seatsFor, tieBreakOf } from './carry.js';
+import { TIE_BREAK_ONLY, ballotOf, ballotsFor, changesIn, reworded, rowsOf, seatsFor, tieBreakOf } from './carry.js';
 import { changeSentences } from './change_text.js';
 import { updateMethod } from './item_update.js';
 import { outcomesOf } from './outcomes.js';
@@ -122,9 +122,12 @@ function NextBallotForm({ choices }) {
     existing = (target?.options ?? []).filter(
       ({ id, text }) => !rows.some(({ own }) => own.includes(id)) && what.options.some((one) => one.text === text),
     );
+  const only_settles = choices.into === TIE_BREAK_ONLY,
+    /** @type {[string, string][]} */
+    nowhere = only_settles || tiedIn(state, source).length > 0 ? [[TIE_BREAK_ONLY, t('carry_nowhere')]] : [];
   const title = choices.updating
     ? t('update_title', { title: i18n.pick(target?.title).text })
-    : t(isByTables(target) ? 'carry_title_tables' : 'carry_title');
+    : t(only_settles ? 'act_settle_tie' : isByTables(target) ? 'carry_title_tables' : 'carry_title');
 
   // These read `desk.ui` again, because several changes can come before the next render.
   /** @param {Row[]} marked @param {Choices['marks'][string]} change */
@@ -160,9 +163,11 @@ function NextBallotForm({ choices }) {
           label={t('carry_into')}
           value={choices.into}
           onChange={(into) => commands.sayCarry({ into, updating: !!changesIn(state, { ...choices, into }) })}
-          options={[...ballotsFor(state, source).map(ballotOption), ['', t('carry_fresh')]]}
+          options={[...ballotsFor(state, source).map(ballotOption), ['', t('carry_fresh')], ...nowhere]}
         />
-        {!target && <NewVoteFields choices={choices} vote={/** @type {any} */ (what)} invalid={mistake?.at} />}
+        {!target && !only_settles && (
+          <NewVoteFields choices={choices} vote={/** @type {any} */ (what)} invalid={mistake?.at} />
+        )}
       </div>
       {categoriesOf(source).length > 0 && (
         <div class="row check-row" role="group" aria-label={t('field_categories')}>
@@ -196,8 +201,8 @@ function NextBallotForm({ choices }) {
                 tone: 'act',
                 run: commands.beginRunoff,
               },
-              { act: 'carry-none', label: t('carry_none'), run: () => mark(tied, { ticked: false }) },
-              { act: 'carry-all', label: t('carry_all'), run: () => mark(tied, { ticked: true }) },
+              !only_settles && { act: 'carry-none', label: t('carry_none'), run: () => mark(tied, { ticked: false }) },
+              !only_settles && { act: 'carry-all', label: t('carry_all'), run: () => mark(tied, { ticked: true }) },
             ]}
           />
         </div>
@@ -209,7 +214,7 @@ function NextBallotForm({ choices }) {
         </Disclosure>
       )}
       <ol>
-        {rows.map((row) => (
+        {(only_settles ? tied : rows).map((row) => (
           <OptionRow
             key={row.id}
             row={row}
@@ -302,7 +307,7 @@ function OptionRow({ row, number, invalid, doubles, onChange }) {
         onChange={(ticked) => onChange({ ticked })}
       />
       <span class="next-ballot-number num" aria-hidden="true">
-        {row.ticked && i18n.number(number)}
+        {row.ticked && number > 0 && i18n.number(number)}
       </span>
       <span class="next-ballot-text" data-text={text}>
         <textarea
