@@ -185,5 +185,13 @@ inEachEngine('the desk', (place) => {
         document.querySelector('[data-act="round-1"]').textContent.includes('official') &&
         !document.querySelector('[data-act="round-3"]').textContent.includes('official'),
     );
+    await decided(phone, 'Testing laboratory');
+    await phone.sees('its own vote of that round', () => document.querySelector('main').innerText.includes('My vote'));
+
+    await byWire.act('show', { item: 'one', round: 3, lang: 'en' });
+    for (const person of [phone, await Stage.open(await place.context(t), running)])
+      await person.sees('which round is official', () =>
+        /Round \W?1\W? is the official result/u.test(document.body.innerText),
+      );
   });
 });

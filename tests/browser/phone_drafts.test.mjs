@@ -190,6 +190,18 @@ inEachEngine('a choice', (place) => {
     assert.deepEqual(await ballots(), []);
   });
 
+  test('that was changed too late says so beside the result', async (t) => {
+    const { desk, phone } = await phoneAt(place, t, 'choice');
+    await phone.votes({ choice: 'lab' });
+    await phone.presses('change');
+    await phone.marks({ choice: 'design' });
+    for (const command of ['close', 'reveal']) await desk.act(command, { item: 'choice' });
+    await phone.seesView('results');
+    await phone.sees('the note', () =>
+      document.querySelector('[data-late-change]:not([hidden])')?.textContent.includes('Your previous vote counts'),
+    );
+  });
+
   test('of several pages can be submitted by the main button when time is nearly up', async (t) => {
     const { desk, phone, ballots } = await phoneAt(place, t, 'agreement');
     await phone.marks({ scores: { fee: 4 } });

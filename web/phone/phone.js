@@ -211,7 +211,7 @@ function surveyModule() {
 }
 
 /** @param {import('./outbox.js').Pending} pending @param {import('../shared/wire.js').Message} answer */
-function answered({ item, ballot, secret }, answer) {
+function answered({ item, round, ballot, secret }, answer) {
   if (ballot.sheets) return; // handed in at each pause, which is nobody's news
   const { t } = wordsFor(item);
   if (answer.type === 'receipt') {
@@ -221,6 +221,8 @@ function answered({ item, ballot, secret }, answer) {
     } catch {
       /* not allowed here */
     }
+  } else if (answer.reason === 'closed' && session?.state.mine[item]?.round === round) {
+    say(t('unsent_change_lost'));
   } else {
     say(`${t('refused')} ${reasonText(wordsFor(item), answer)}`);
     if (answer.reason === 'group-needed') wish.group = true;

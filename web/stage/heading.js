@@ -53,9 +53,9 @@ export function shortVerdictOf(i18n, scene) {
   return headline && { ...headline, detail: verdictFrom(all.slice(1))?.text };
 }
 
-/** Which round stands, where the last one came to nothing. @param {I18n} i18n @param {Scene} scene */
-export function standingOf(i18n, { item, idle, round, stands, tally }) {
+/** Which round is official, if the one on screen is not, or if a later one had no votes. @param {I18n} i18n @param {Scene} scene */
+export function standingOf(i18n, { item, idle, round, stands, status }) {
   if (idle) return i18n.t('round_idle', { idle: idle.round, n: round ?? 0 });
-  const kept = tally?.result?.decision?.is === 'void' && !stands ? item?.stands : undefined;
+  const kept = status === 'closed' && !stands ? item?.stands : undefined;
   return kept === undefined ? '' : i18n.t('round_stands', { n: kept });
 }

@@ -7,7 +7,7 @@ import { standingRound } from '../../shared/result.js';
 import { isWithheld } from '../../shared/result_status.js';
 import { isSealed } from '../../shared/secrecy.js';
 import { tallyOf } from '../../shared/store.js';
-import { ballotOf, ballotsFor, changesIn, isCut, needsCosts } from '../ideas/carry.js';
+import { TIE_BREAK_ONLY, ballotOf, ballotsFor, changesIn, isCut, needsCosts } from '../ideas/carry.js';
 import { isCarryPending } from '../ideas/carry_commands.js';
 import { canRepeat, reopensForNewGroup, updateMethod } from '../ideas/item_update.js';
 import { outcomesOf } from '../ideas/outcomes.js';
@@ -120,6 +120,7 @@ const addedTo = (target, { options }) =>
 function takingKey(state, { into, runoff, updating }, what) {
   const target = state.items[into];
   if (runoff !== undefined) return 'carry_take_runoff';
+  if (into === TIE_BREAK_ONLY) return 'carry_take_tie_break';
   if (!updating && isByTables(target)) return 'carry_take_tables';
   if (!updating || !target)
     return addedTo(target, what) > 0 || !target?.options?.length ? 'carry_take' : 'update_options';
@@ -238,7 +239,11 @@ export function roundActs(desk, item, round) {
   /** @type {ButtonProps[]} */
   const acts = [];
   const show = () => commands.show(item, 'item', round),
-    choose = () => desk.perform({ do: 'stands', item: item.id, round });
+    choose = async () => {
+      const { done } = await desk.perform({ do: 'stands', item: item.id, round }),
+        { stage, items } = desk.state;
+      if (done && stage.item === item.id && items[item.id]?.status !== 'open') await show();
+    };
   if (round !== standingRound(item))
     acts.push({ act: 'show-round', label: i18n.t('show_round'), icon: 'wall', run: show });
   if (record.status === 'closed' && record.ballots > 0 && !isVoid(item, round) && item.stands !== round)

@@ -5,7 +5,7 @@ import { staysHidden } from '../../shared/result_status.js';
 import { tallyOf } from '../../shared/store.js';
 import { createQuestion } from '../paper.js';
 import { checkOf, createCode, createMeta } from '../parts.js';
-import { createOwn } from './own.js';
+import { createOwn, standingIn } from './own.js';
 
 /** @typedef {import('../../shared/store.js').State} State */
 /** @typedef {import('../view.js').View} View */
@@ -35,7 +35,7 @@ export function createClosedView(context, voting) {
     /** @param {State} state @param {View} view @param {{now: number, local: number}} clock */
     update(state, { item, round }, { local }) {
       if (!item) return;
-      const { name, stale, unsent } = own.update(item, voting.standing(item, round, state.mine[item.id]), local);
+      const { name, stale, unsent } = own.update(item, standingIn(voting, state, item, round), local);
       setAttr(root, 'data-state', name);
       meta.update(item, round, i18n.t('closed'));
       question.update(item);

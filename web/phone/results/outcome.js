@@ -28,6 +28,7 @@ export function createResults(context) {
     make = /** @type {unknown} */ (null);
   const decision = createDecision(i18n),
     base = el('p', { class: 'soft small num', 'data-base': '' }),
+    official = el('p', { class: 'notice', 'data-official': '' }),
     none = el('p', { class: 'soft', 'data-pending': '' });
   const receipt = createCode('receipt'),
     check = createCode('check'),
@@ -44,6 +45,7 @@ export function createResults(context) {
   const root = el(
     'div',
     { class: 'results' },
+    official,
     decision.root,
     annulled.root,
     none,
@@ -82,6 +84,9 @@ export function createResults(context) {
         final = round < item.round || item.status === 'closed';
       const result = item.revealed || round < item.round ? tally?.result : undefined;
       annulled.update(item, round);
+      const official_round = final ? (item.stands ?? round) : round;
+      setShown(official, official_round !== round);
+      setText(official, official_round === round ? '' : i18n.t('round_stands', { n: official_round }));
       decision.update(item, !hasVerdict(item, tally) || result?.sheets || !result ? null : tally); // among ideas and projects nothing is decided
       const pending = pendingText(i18n, state, item, tally);
       const is_shown = !!result && !isWithheld(tally),

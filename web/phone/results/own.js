@@ -2,9 +2,24 @@
 // changed and the change did not arrive, both stand there: what somebody wrote can still be read and copied.
 
 import { el, setShown } from '../../shared/dom.js';
+import { keyOf } from '../drafts.js';
 import { createSlip } from '../slip.js';
 
 /** @typedef {import('../voting.js').Standing} Standing */
+
+/**
+ * The server sends only a voter's newest ballot in a vote, so that of an earlier round comes from this phone's receipts.
+ * @param {import('../voting.js').Voting} voting @param {import('../../shared/store.js').State} state
+ * @param {import('../../shared/wire.js').Item} item @param {number} round
+ */
+export function standingIn(voting, state, item, round) {
+  const newest = state.mine[item.id],
+    key = keyOf(item, round),
+    receipt = newest?.round > round && voting.receipts()[key];
+  if (!receipt) return voting.standing(item, round, newest);
+  const { id = '', entry, code } = receipt;
+  return voting.standing(item, round, { round, id, entry, code, ballot: voting.sent()[key] ?? {} });
+}
 
 /** @param {Pick<import('../phone.js').Context, 'i18n'|'kindOf'>} context */
 export function createOwn({ i18n, kindOf }) {

@@ -1,12 +1,12 @@
 // The result of a closed round as the phone's one view.
 
 import { asItStands } from '../../shared/annulled.js';
-import { el, setAttr } from '../../shared/dom.js';
+import { el, setAttr, setShown, setText } from '../../shared/dom.js';
 import { isCards } from '../../shared/stacks.js';
 import { createQuestion } from '../paper.js';
 import { createMeta } from '../parts.js';
 import { createResults } from './outcome.js';
-import { createOwn } from './own.js';
+import { createOwn, standingIn } from './own.js';
 
 /** @typedef {import('../../shared/store.js').State} State */
 
@@ -15,6 +15,7 @@ export function createResultsView(context, voting) {
   const { i18n } = context,
     meta = createMeta(i18n),
     question = createQuestion(i18n),
+    late_change = el('p', { class: 'notice', 'data-late-change': '' }),
     own = createOwn(context),
     results = createResults(context);
   const root = el(
@@ -22,6 +23,7 @@ export function createResultsView(context, voting) {
     { class: 'view', 'data-view': 'results' },
     meta.root,
     question.root,
+    late_change,
     own.root,
     results.root,
   );
@@ -30,17 +32,19 @@ export function createResultsView(context, voting) {
     /** @param {State} state @param {import('../view.js').View} view @param {{now: number, local: number}} clock */
     update(state, { item, round }, { local }) {
       if (!item) return;
-      const standing = voting.standing(item, round, state.mine[item.id]);
+      const standing = standingIn(voting, state, item, round);
       meta.update(item, round, '');
       question.update(asItStands(item, round));
       // What was not counted is said here too; a counted vote is marked on the bars. Among a hundred ideas nobody looks for their own.
-      const { name } = own.update(
+      const { name, stale } = own.update(
         item,
         standing,
         local,
         (shown) => shown !== 'counted' || isCards(item) || item.secrecy === 'secret',
       );
       setAttr(root, 'data-state', name);
+      setShown(late_change, stale);
+      setText(late_change, stale ? i18n.t('closed_unsent_change') : '');
       // A secret choice has no mark on the bars, so its slip is shown too, but after them.
       if (item.secrecy === 'secret' && name === 'counted' && root.lastElementChild === results.root)
         root.append(own.root);
