@@ -6,7 +6,7 @@ import { el, setAttr, setShown, setText } from '../../../shared/dom.js';
 /** @param {import('../../../shared/i18n.js').I18n} i18n @param {string | undefined} money @param {(text: string) => void} type */
 export function createAmountField(i18n, money, type) {
   const name = el('span'),
-    problem = el('span', { class: 'small', role: 'status' }),
+    problem = el('span', { class: 'small write-problem', role: 'status' }),
     input = el('input', {
       class: 'input',
       inputmode: 'numeric',

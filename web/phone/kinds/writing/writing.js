@@ -65,14 +65,21 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
     keeper.handIn();
     refresh();
     scrollTo(0, 0);
+    // With large text and the keyboard open, the project's title alone can fill the screen.
+    if (title.getBoundingClientRect().bottom > foot.getBoundingClientRect().top) title.scrollIntoView();
     (field?.focus ?? (() => title.focus({ preventScroll: true })))();
     say(title.textContent ?? '');
   }
 
+  /** What is typed there cannot be saved. */
+  const invalidInput = () => /** @type {HTMLElement | null} */ (place.querySelector('[aria-invalid]'));
+
   /** @param {number} by */
   function go(by) {
-    const [project, step] = at();
-    turn(project, Math.max(0, step + by));
+    const [project, step] = at(),
+      invalid = invalidInput();
+    if (by > 0 && invalid) return invalid.focus();
+    return turn(project, Math.max(0, step + by));
   }
 
   /** @param {string} text */
@@ -213,7 +220,7 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
           setAttr(pip, 'data-now', i === step);
         },
       );
-      setText(state, safety(local));
+      setText(state, invalidInput() ? '' : safety(local));
       setText(back, i18n.t('write_back'));
       setText(next, i18n.t('write_next'));
       setText(done, i18n.t('write_done'));
