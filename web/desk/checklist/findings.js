@@ -17,7 +17,7 @@ let last = { inputs: /** @type {unknown[]} */ ([]), incomplete: /** @type {strin
 
 /** Reads every text, so the answer is kept: the button asks again with each heartbeat. @param {State} state */
 function translationGaps(state) {
-  const inputs = [state.workshop, state.items, state.order, state.projects];
+  const inputs = [state.workshop, state.items, state.order, state.projects, state.room.voters > 0];
   if (inputs.some((input, at) => input !== last.inputs[at])) {
     const rows = printedRows(state);
     last = {

@@ -85,6 +85,9 @@ function agendaRows(state, id) {
         fixed: [],
         can_be_carried,
       };
+    // The server takes it for a new name if a group's plain text gets languages after people have joined.
+    if (path.startsWith('groups/') && typeof located.text === 'string' && state.room.voters > 0)
+      return external(state, row);
     // Once people have voted, the server amends only these.
     return !is_locked || path === 'title' || can_be_carried ? row : external(state, row);
   });

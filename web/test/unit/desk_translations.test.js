@@ -36,6 +36,13 @@ test('a cell updates, confirms or drops an outdated translation without touching
   assert.equal(problemOf({ row: printedRows(state)[1], lang: 'ar', words: '' }), 'texts_original_needed');
 });
 
+test('a group that people may have chosen is translated without being renamed', () => {
+  const state = { ...stateOf([], { groups: [{ id: 'g', name: 'المزارعون' }] }), room: { voters: 3 } };
+  assert.deepEqual(saving(state, '/groups/g/name', 'en', 'Growers'), [
+    { do: 'agenda', what: { translations: { المزارعون: { en: 'Growers' } } } },
+  ]);
+});
+
 test('only the original’s cell outdates the other languages', () => {
   assert.deepEqual(saving(stateOf([]), '/title', 'en', 'Example'), [
     { do: 'agenda', what: { title: { ar: 'نموذج', en: 'Example' } } },
