@@ -108,7 +108,7 @@ function voteScene(state, item, round) {
     round,
     earlier,
     stands: item.stands === round,
-    before: says(before) ? before : null,
+    before: says(before) && !['no-quorum', 'void'].includes(before?.result?.decision?.is ?? '') ? before : null,
     status,
     tally,
     uncut,

@@ -140,7 +140,7 @@ export function BarChart({ told, before, box, numbered, top }) {
           {(track, { id, thickness, delay_ms }) => {
             const { length, previous, parts } = /** @type {typeof all[0]} */ (bars.get(id)),
               { factor, zero, threshold } = scaleOf(track),
-              end = zero + Math.max(STUB, length * factor, previous * factor),
+              end = zero + Math.max(STUB, length * factor),
               main = before ? thickness * 0.72 : thickness;
             return (
               <>
@@ -164,7 +164,7 @@ export function BarChart({ told, before, box, numbered, top }) {
                   )}
                 </g>
                 <Grow x={clearOf(end, widthOf(parts, track.size), threshold)}>
-                  <ValueLabel parts={parts} size={track.size} delay_ms={delay_ms} />
+                  <ValueLabel parts={parts} size={track.size} y={(main - thickness) / 2} delay_ms={delay_ms} />
                 </Grow>
               </>
             );

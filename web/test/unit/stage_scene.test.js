@@ -88,6 +88,10 @@ test('two rounds stand side by side where the one before has a result', () => {
   const scene = sceneOf(state({ item, tallies: [tally({ result }), tally({ round: 2, result })] }));
   assert.deepEqual([scene.round, scene.before?.round, scene.stands], [2, 1, true]);
   assert.equal(sceneOf(state({ item, tallies: [tally(), tally({ round: 2, result })] })).before, null);
+  for (const is of ['no-quorum', 'void']) {
+    const first = tally({ result: { ...result, decision: { is } } });
+    assert.equal(sceneOf(state({ item, tallies: [first, tally({ round: 2, result })] })).before, null, is);
+  }
 });
 
 test('a closed round without a ballot gives way to the round that stands', () => {
