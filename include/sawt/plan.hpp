@@ -96,7 +96,8 @@ struct plan_loose_end {
         unanswered,     // a weakness or a threat that no objective answers
         contradiction,  // another vote adopted what the priorities did not
         no_ballots,     // a vote that was held, and nobody voted
-        no_objective    // a project of a table whose theme was not adopted
+        no_objective,   // a project of a table whose theme was not adopted
+        vacant          // an option that is next in line for the place of an annulled one
     };
     kind is = kind::tied;
     local_text text;
@@ -123,6 +124,7 @@ struct strategy_plan {
     std::vector<plan_objective> not_adopted{};
 
     bool counts_points = false;  // the objectives' shares are of points, not of votes
+    bool is_weighted = false;    // and weighted by group, unlike their numbers of people
 };
 
 // A line of a SWOT board that is a question is a template's prompt, not a finding.

@@ -140,7 +140,8 @@ std::vector<group_cut> joined_groups(const workshop& of) {
             cuts.push_back({ids[i].empty() ? "none" : ids[i], {}, 0, voters[i], {}});
         }
     }
-    if (!others.merged.empty()) cuts.push_back(std::move(others));
+    // All groups in one would say nothing, and would call large groups small.
+    if (!others.merged.empty() && !cuts.empty()) cuts.push_back(std::move(others));
     return cuts;
 }
 

@@ -12,6 +12,11 @@ std::string share_text(const voice& in, bool counts_points, const std::optional<
     return in(counts_points ? words::plan_share_points : words::plan_share_votes, in.percent(to_percent(*share)));
 }
 
+std::string share_text(const voice& in, const strategy_plan& plan, const plan_objective& of) {
+    const std::string share = share_text(in, plan.counts_points, of.share);
+    return plan.is_weighted && !share.empty() ? as_weighted(in, share) : share;
+}
+
 std::string people_text(const voice& in, const strategy_plan& plan, const plan_objective& of) {
     if (of.people == 0) return {};
     return in(plan.counts_points ? words::plan_gave_points : words::plan_voted_for, rational(of.people),
@@ -19,7 +24,7 @@ std::string people_text(const voice& in, const strategy_plan& plan, const plan_o
 }
 
 std::string support_text(const voice& in, const strategy_plan& plan, const plan_objective& of) {
-    const std::string share = share_text(in, plan.counts_points, of.share), people = people_text(in, plan, of);
+    const std::string share = share_text(in, plan, of), people = people_text(in, plan, of);
     return share.empty() || people.empty() ? share + people : in(words::plan_support_both, share, people);
 }
 

@@ -11,6 +11,7 @@ namespace sawt::exporting {
 
 // "16% of the points"; "" where the method has no shares.
 std::string share_text(const voice& in, bool counts_points, const std::optional<rational>& share);
+std::string share_text(const voice& in, const strategy_plan& plan, const plan_objective& of);
 
 // "22 of 40 people gave it points"; "" where the ballots do not say.
 std::string people_text(const voice& in, const strategy_plan& plan, const plan_objective& of);

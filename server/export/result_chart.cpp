@@ -3,6 +3,7 @@
 #include "server/export/category_board.hpp"
 #include "server/export/chart_text.hpp"
 #include "server/export/html.hpp"
+#include "server/export/html/report_parts.hpp"
 #include "server/export/sheet_text.hpp"
 #include "server/export/strategy_parts.hpp"
 #include "server/export/text_direction.hpp"
@@ -139,6 +140,9 @@ std::string ballots_text(const voice& in, const decision& of) {
 std::string result_facts(const voice& in, const decision& of) {
     std::vector<std::string> facts{
         std::string(method_name(in, of.plan.method)), in(words::pair, in(words::ballots), ballots_text(in, of))};
+    if (std::string channels = channels_text(in, of.by_channel); !channels.empty())
+        facts.push_back(std::move(channels));
+    if (!of.plan.weighting.weights.empty()) facts.front() = as_weighted(in, facts.front());
     if (const auto blank = number_in(at(of.result, {"turnout", "empty"})); blank && *blank > 0 && decides(of.plan))
         facts.push_back(in(words::pair, in(words::abstentions), in.number(*blank)));
     if (of.plan.ballots == secrecy::secret) facts.emplace_back(secrecy_name(in, of.plan.ballots));

@@ -21,6 +21,11 @@ std::string percent(const voice& in, const rational& share) {
 
 bool has_amounts(std::string_view key) { return key == "costs" || key == "spent_of" || key == "money_left"; }
 
+// Sentences of a verdict whose numbers would be taken for people.
+bool has_vote_totals(std::string_view key) {
+    return key == "motion_votes" || key == "motion_short" || key == "rejected" || key.starts_with("adopted_by_");
+}
+
 std::string amount_text(const voice& in, const item& vote, const rational& amount) {
     const std::string money = nlohmann::json::parse(vote.params).value("money", std::string());
     return in.number(amount) + (money.empty() ? "" : "\u00a0" + isolated(money));
@@ -55,6 +60,10 @@ std::string names_of(const voice& in, const decision& of, std::span<const std::s
     return names;
 }
 
+std::string as_weighted(const voice& in, const std::string& figures) {
+    return figures + " (" + std::string(in(words::weighted)) + ")";
+}
+
 std::string said(const voice& in, const decision& of, const sheet_words& what) {
     voice::filling with;
     rational count;
@@ -68,7 +77,8 @@ std::string said(const voice& in, const decision& of, const sheet_words& what) {
             with.emplace_back(name, names_of(in, of, std::get<named_options>(place).ids));
         }
     }
-    return in.sheet(what.key, with, count);
+    const std::string text = in.sheet(what.key, with, count);
+    return has_vote_totals(what.key) && !of.plan.weighting.weights.empty() ? as_weighted(in, text) : text;
 }
 
 std::string verdict_text(const voice& in, const decision& of) {

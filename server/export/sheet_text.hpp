@@ -19,6 +19,9 @@ std::size_t number_of(const decision& of, std::string_view option);
 std::string label_of(const voice& in, const decision& of, std::string_view option);
 std::string names_of(const voice& in, const decision& of, std::span<const std::string> options);
 
+// "31% of the votes (weighted by group)"
+std::string as_weighted(const voice& in, const std::string& figures);
+
 std::string said(const voice& in, const decision& of, const sheet_words& what);
 
 // The verdict of a closed round; "" of any other.

@@ -44,7 +44,7 @@ strategy_part objectives(const voice& in, const strategy_plan& plan) {
     std::uint64_t number = 0;
     for (const plan_objective& one : plan.objectives) {
         const plan_project none, *first = leading(one), &project = first == nullptr ? none : *first;
-        const std::string share = share_text(in, plan.counts_points, one.share), people = people_text(in, plan, one);
+        const std::string share = share_text(in, plan, one), people = people_text(in, plan, one);
         if (!one.annulled.empty()) {
             auto& row = part.table.rows.emplace_back(part.table.heads.size());
             row[0].text = in.number(++number);
@@ -53,11 +53,14 @@ strategy_part objectives(const voice& in, const strategy_plan& plan) {
         }
         strategy_cell lead = cell_or(in, project.lead, words::plan_nobody);
         lead.beneath = project.what;
+        strategy_cell cost =
+            cell_or(in, project.cost ? cost_text(in, *project.cost, plan.money) : "", words::plan_to_fill);
+        if (std::ranges::count(one.projects, false, &plan_project::is_void) > 1)
+            cost.beneath = in(words::plan_cost_of, number_cell(in, project).text);
         std::vector<std::string> notes = lines_in(in, one.answers);
         if (std::string tie = tie_label(in, one); !tie.empty()) notes.push_back(std::move(tie));
         part.table.rows.push_back({{in.number(++number), ""}, {in.text(one.text), joined(notes, " · ")},
-            {share.empty() ? people : share, share.empty() ? "" : people}, lead, step_cell(in, project),
-            cell_or(in, project.cost ? cost_text(in, *project.cost, plan.money) : "", words::plan_to_fill),
+            {share.empty() ? people : share, share.empty() ? "" : people}, lead, step_cell(in, project), cost,
             cell_or(in, project.sign, words::plan_to_fill)});
     }
     return part;
@@ -66,9 +69,9 @@ strategy_part objectives(const voice& in, const strategy_plan& plan) {
 strategy_table project_table(const voice& in, const strategy_plan& plan, const plan_objective& one, bool with_names) {
     strategy_table table;
     for (const word head : {words::number_sign, words::plan_activity, words::plan_lead, words::plan_with,
-             words::plan_first_step, words::plan_by, words::plan_cost, words::plan_sign, words::plan_votes})
+             words::plan_first_step, words::plan_by, words::plan_cost, words::plan_sign, words::plan_supporters})
         table.heads.emplace_back(in(head));
-    table.widths = {5, 19, 12, 11, 15, 10, 10, 10, 8};
+    table.widths = {5, 18, 12, 11, 13, 10, 10, 10, 11};
     for (const plan_project& each : one.projects) {
         if (each.is_void) continue;
         std::vector<std::string> beneath;
@@ -90,6 +93,7 @@ std::string loose_end(const voice& in, const plan_loose_end& end) {
     const std::string name = isolated(in.text(end.text));
     switch (end.is) {
         case kind::tied: return in(words::plan_open_tied, name);
+        case kind::vacant: return in(words::plan_open_vacant, name);
         case kind::not_adopted: return in(words::plan_open_not_adopted, name);
         case kind::no_project: return in(words::plan_open_no_project, name);
         case kind::no_lead: return in(words::plan_open_no_lead, name);
@@ -144,8 +148,8 @@ std::vector<const plan_project*> counted_projects(const strategy_plan& plan) {
 
 std::string total_text(const voice& in, const strategy_plan& plan) {
     if (!plan.cost) return {};
-    std::string text =
-        in(plan.has_chosen ? words::plan_total_chosen : words::plan_total_all, cost_text(in, *plan.cost, plan.money));
+    const word of_all = plan.not_adopted.empty() ? words::plan_total_all : words::plan_total_adopted;
+    std::string text = in(plan.has_chosen ? words::plan_total_chosen : of_all, cost_text(in, *plan.cost, plan.money));
     std::vector<std::string> unknown;
     for (const plan_project* one : counted_projects(plan))
         if (!one->cost) unknown.push_back(isolated(one->what.empty() ? number_cell(in, *one).text : one->what));

@@ -1,4 +1,5 @@
 // The strategy document's annexes.
+#include "server/export/annulled.hpp"
 #include "server/export/html.hpp"
 #include "server/export/html/report_parts.hpp"
 #include "server/export/sheet_text.hpp"
@@ -88,7 +89,8 @@ strategy_table votes_table(const voice& in, const minutes& told, bool is_summary
         if (!one.speaks || !is_listed(told, one.plan) || (is_summary && !told.summarises(one))) continue;
         table.rows.push_back(
             {{in.number(one.number), ""}, {in.text(one.plan.title), std::string(method_name(in, one.plan.method))},
-                {came_to(in, one), ""}, {ballots_text(in, one), ""}, {one.check, ""}});
+                {came_to(in, one), one.is_void() ? "" : void_text(in, one)},
+                {ballots_text(in, one), channels_text(in, one.by_channel)}, {one.check, ""}});
     }
     return table;
 }

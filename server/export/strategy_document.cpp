@@ -10,6 +10,7 @@
 #include "server/export/words.hpp"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 
 namespace sawt::exporting {
@@ -101,10 +102,10 @@ bool has_own_section(const decision& of, const strategy_plan& plan) {
 
 // Whoever signs needs to know that the vote had another result first. "" if it had none.
 std::string earlier_results(const voice& in, const std::vector<history_line>& history, const decision& of) {
+    constexpr std::array<std::string_view, 5> kinds{"reopened", "new-round", "official-round", "annulled", "restored"};
     std::vector<std::string> sentences;
     for (const history_line& line : history)
-        if (line.vote == &of && (line.kind == "reopened" || line.kind == "new-round" || line.kind == "official-round"))
-            sentences.push_back(line.text);
+        if (line.vote == &of && std::ranges::count(kinds, line.kind) > 0) sentences.push_back(line.text);
     if (!sentences.empty()) sentences.emplace_back(in(words::document_final_result));
     return joined(sentences, " ");
 }

@@ -41,7 +41,7 @@ std::string volunteer_names(const voice& in, const plan_project& of) {
 }
 
 strategy_cell project_state(const voice& in, const strategy_plan& plan, const plan_project& of, utc_seconds now) {
-    const std::string votes = of.votes > 0 ? in(words::pair, in(words::plan_votes), in.number(of.votes)) : "";
+    const std::string votes = of.votes > 0 ? in(words::pair, in(words::plan_supporters), in.number(of.votes)) : "";
     if (!is_followed(plan, of)) return {std::string(in(selection_word(plan, of))), votes};
     strategy_cell cell{std::string(project_status_name(in, of.status())), votes};
     if (is_overdue(of, local_day(in, now))) cell.note = in(words::report_overdue);

@@ -119,7 +119,7 @@ TEST_CASE("words are explained, in the spelling that most wrote") {
     CHECK(in(why.how, "ar")
               .starts_with("لكل مشارك أن يكتب 3 إجابات قصيرة على الأكثر؛ وتُحتسب كل إجابة مرة واحدة لكل مشارك."));
     CHECK(in(why.decided, "en") ==
-        "“Quality” comes first: mentioned on 4 of 4 ballots (100%). Of 5 ballots cast, 1 is blank and counts as an abstention.");
+        "“Quality” comes first with 4 mentions. Of 5 ballots cast, 1 is blank and counts as an abstention.");
     CHECK(in(why.decided, "fr") ==
         "«~Quality~» arrive en tête~: mot présent dans 4 bulletins sur 4 (100~%). Sur 5 bulletins, 1 est blanc et compte comme abstention.");
     CHECK(in(why.decided, "ar") ==

@@ -146,7 +146,8 @@ function lineOf(outcomes, id) {
 export function sheetOf(item, result, decision, is_closed) {
   const { is, needed } = decision,
     is_final = is_closed && (is === 'adopted' || is === 'tied' || (is === 'rejected' && !needed)),
-    outcomes = readOutcomes(item, result, is_final),
+    kept = is_closed && decision.places ? (decision.options ?? []) : undefined,
+    outcomes = readOutcomes(item, result, is_final, kept),
     // A committee does not rank those who were not elected, so they follow in the order of their approvals.
     byApprovals = (/** @type {string} */ a, /** @type {string} */ b) =>
       exact(own(result.approvals, b)).compare(exact(own(result.approvals, a)));
@@ -159,7 +160,7 @@ export function sheetOf(item, result, decision, is_closed) {
           place = outcomes.is_ranked ? outcomes.positions.get(id) : undefined;
         return { id, place, value, notes: notes.filter(Boolean) };
       }),
-    tables: tablesOf(outcomes, is_closed && decision.places ? (decision.options ?? []) : undefined),
+    tables: tablesOf(outcomes, kept),
   };
 }
 

@@ -13,8 +13,9 @@ export const say = (key, values) => ({ say: key, ...values });
 /**
  * @param {import('./replay.js').Item} item @param {import('./methods/count.js').Result} result
  * @param {boolean} is_final otherwise the messages say what would be
+ * @param {string[]} [kept] the winners that were not annulled, if any were
  */
-export function readOutcomes(item, result, is_final) {
+export function readOutcomes(item, result, is_final, kept) {
   const { params } = item,
     { form, unit, has_shares } = METHODS[item.method],
     listed = new Set(result.ranking.flat()),
@@ -43,7 +44,9 @@ export function readOutcomes(item, result, is_final) {
     );
   /** @param {string} id @param {string[]} keys for a winner and a loser, when final and before */
   function selection(id, [won, lost, would_win, would_lose]) {
-    const turn = result.winners.indexOf(id) + 1;
+    const winners = form === 'budget' && kept ? result.winners.filter((one) => kept.includes(one)) : result.winners,
+      turn = winners.indexOf(id) + 1;
+    if (turn === 0 && result.winners.includes(id)) return say('void');
     return turn > 0 ? say(is_final ? won : would_win, { n: turn }) : say(is_final ? lost : would_lose);
   }
 

@@ -117,7 +117,8 @@ std::string how_to_verify(const voice& in, const minutes& told) {
         html += "<li>" + escaped(in(one)) + "</li>";
     html += "</ol>";
     if (!told.plan.groups.empty())
-        html += "<p class=\"soft\">" + escaped(in(words::protection, in.number(told.plan.rules.group_limit))) + "</p>";
+        html += "<p class=\"soft\">" + escaped(in(words::protection, in.number(told.plan.rules.group_limit))) + " " +
+            escaped(in(told.plan.rules.cards ? words::per_card : words::per_device)) + "</p>";
     return html;
 }
 

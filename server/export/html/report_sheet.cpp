@@ -131,7 +131,8 @@ std::string round_name(const voice& in, const decision& of) {
 // A round that is not the vote's result: a line where it had no ballot.
 std::string other_round(const voice& in, const minutes& told, const decision& of) {
     if (of.status == item_status::waiting) return {};
-    std::string html = section(of, "sheet earlier") + "<h3>" + round_name(in, of) + "</h3>";
+    std::string html = section(of, "sheet earlier") + "<h3>" + round_name(in, of) +
+        (of.has_result() && !of.is_void() ? " (" + escaped(in(words::not_official)) + ")" : "") + "</h3>";
     if (!of.has_result())
         return html + "<p class=\"facts\">" + prose(verdict_text(in, of)) + " · " +
             fact("closed", in(words::closed), moment(in, told, of.closed)) + " · " +

@@ -1,6 +1,7 @@
 #include "server/export/pptx/presentation.hpp"
 
 #include "server/export/accent.hpp"
+#include "server/export/annulled.hpp"
 #include "server/export/chart_text.hpp"
 #include "server/export/docx/document_runs.hpp"
 #include "server/export/html.hpp"
@@ -76,7 +77,12 @@ public:
             result_facts(in_, of);
         const std::vector<result_chart> charts = result_charts(in_, of, accent_, rows_on_slide(of));
         if (charts.empty()) return add(texts(title, {outcome_text(in_, of)}, facts), content_links());
-        const std::vector lead{headline_text(in_, of), joined(chart_remarks(in_, of), ". ")};
+        std::vector<std::string> remarks = chart_remarks(in_, of);
+        for (void_note& note : void_notes(in_, of)) remarks.push_back(std::move(note.text));
+        std::string sentences;
+        for (const std::string& remark : remarks)
+            sentences.append(sentences.empty() ? "" : sentences.ends_with('.') ? " " : ". ").append(remark);
+        const std::vector lead{headline_text(in_, of), sentences};
         const result_chart& first = charts.front();
         ooxml::chart_style style = chart_style(16);
         if (ooxml::chart_height_mm(first.is, first.categories.size(), first.label_length, style) > slide_content.height)

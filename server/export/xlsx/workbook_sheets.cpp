@@ -112,10 +112,13 @@ void workbook::inside::write_plan() {
         told.decisions, [](const decision& one) { return one.speaks && !one.decided.options.empty(); });
     if (plan.objectives.empty() && plan.not_adopted.empty() && !has_adoption) return;
     lxw_worksheet* on = sheet(std::string(in(words::sheet_plan)));
+    // That column counts people. With weights, other sheets have different numbers under "Votes".
+    const bool has_weights =
+        std::ranges::any_of(told.decisions, [](const decision& one) { return !one.plan.weighting.weights.empty(); });
     std::vector<std::pair<word, double>> columns{{words::number_sign, 5}, {words::plan_objective, 36},
         {words::plan_support, 10}, {words::plan_activity, 40}, {words::plan_lead, 24}, {words::plan_with, 24},
         {words::plan_first_step, 32}, {words::plan_by, 16}, {words::plan_cost, 26}, {words::plan_sign, 32},
-        {words::plan_votes, 9}, {words::plan_chosen, 12}};
+        {has_weights ? words::plan_supporters : words::plan_votes, 12}, {words::plan_chosen, 12}};
     if (plan.is_tracked)
         columns.insert(columns.end(),
             {{words::report_status, 14}, {words::report_overdue, 11}, {words::report_updated, 17},

@@ -115,8 +115,12 @@ void tell_words(const facts& f, telling& t) {
     else
         t.how.push_back({say::write_any});
     t.how.push_back({say::spellings_together});
-    const place_words words{
-        .first = [&f](std::uint32_t option) { return first_with_share(f, option, say::first_written, ""); },
+    const place_words words{// No share of the ballots: after a merge, one ballot can mention an idea twice.
+        .first =
+            [&f](std::uint32_t option) {
+                return sentence{
+                    say::first_with, {{"a", f.name(option)}, {"x", f.score(option).value_or(0)}}, "mention"};
+            },
         .member = [&f](std::uint32_t option) { return with_score(f, option, "mention"); },
         .unit = "mention"};
     tell_places_rule(f, t);

@@ -153,7 +153,7 @@ public:
         add_costs();
         add_loose_projects();
         if (vote) {
-            for (const option& one : priorities->plan.options) add_if_tied(*vote, one);
+            for (const option& one : priorities->plan.options) add_if_undecided(*vote, one);
             if (decides(priorities->plan)) add_contradictions(*vote);
         }
         for (const auto& it : of_.items())
@@ -170,6 +170,7 @@ private:
         plan_.ballots = vote.counted.cast.ballots;
         plan_.voters = of_.could_vote(*vote.it, *vote.round).all;
         plan_.counts_points = traits_of(vote.it->plan.method)->unit == "points";
+        plan_.is_weighted = !vote.it->plan.weighting.weights.empty();
         plan_.equal = explain(of_.plan(), vote.it->plan, vote.counted).equal;
         for (const std::string& id : decides(vote.it->plan) ? vote.decided.options : carried_from_poll(of_, vote))
             add_objective(vote, id);
@@ -315,9 +316,11 @@ private:
         });
     }
 
-    void add_if_tied(const held_vote& vote, const option& one) {
+    void add_if_undecided(const held_vote& vote, const option& one) {
         const auto& open = vote.decided.open;
-        if (std::find(open.begin(), open.end(), one.id) != open.end()) leave(plan_loose_end::kind::tied, one.text);
+        if (std::find(open.begin(), open.end(), one.id) == open.end()) return;
+        const bool is_tied = vote.decided.is == verdict::kind::tied;
+        leave(is_tied ? plan_loose_end::kind::tied : plan_loose_end::kind::vacant, one.text);
     }
 
     void add_contradictions(const held_vote& priorities) {

@@ -15,8 +15,8 @@ namespace {
 using nlohmann::json;
 
 std::string_view name_of(plan_loose_end::kind is) {
-    constexpr std::array<std::string_view, 11> names = {"tied", "not-adopted", "no-project", "no-lead", "no-date",
-        "no-cost", "not-chosen", "unanswered", "contradiction", "no-ballots", "no-objective"};
+    constexpr std::array<std::string_view, 12> names = {"tied", "not-adopted", "no-project", "no-lead", "no-date",
+        "no-cost", "not-chosen", "unanswered", "contradiction", "no-ballots", "no-objective", "vacant"};
     return names[static_cast<std::size_t>(is)];
 }
 
@@ -80,6 +80,7 @@ json to_json(const strategy_plan& plan, bool with_names) {
     if (plan.projects_without_cost > 0) told["uncosted"] = plan.projects_without_cost;
     told["covers"] = plan.has_chosen ? "chosen" : "all";
     if (plan.counts_points) told["points"] = true;
+    if (plan.is_weighted) told["weighted"] = true;
     if (plan.is_tracked) told["tracked"] = true;
     told["costed"] = plan.projects_with_cost;
     if (!plan.equal.empty()) told["equal"] = to_json(plan.equal);

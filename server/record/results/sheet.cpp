@@ -237,7 +237,10 @@ std::vector<sheet_words> sentence_of(
 sheet sheet_of(
     const item& vote, const json& result, const verdict& decided, item_status status, std::size_t named_max) {
     const bool is_closed = status == item_status::closed;
-    const sheet_reading in(vote, result, is_closed && confirms(decided));
+    sheet_reading in(vote, result, is_closed && confirms(decided));
+    // A budget has open places only where a funded project was annulled.
+    const bool has_annulled_project = is_closed && in.form() == result_form::budget && decided.places > 0;
+    if (has_annulled_project) in.keep_funded(decided.options);
     sheet made;
     if (is_closed) made.says = sentence_of(vote, result, decided, named_max);
     std::uint32_t place = 1;
@@ -270,8 +273,7 @@ sheet sheet_of(
         if (const auto* value = std::get_if<rational>(&line.value)) values.push_back(*value);
     made.decimals = decimals_to_distinguish(std::move(values));
     if (is_closed && in.number({"turnout", "counted"}).value_or(0) > 0) made.notes = order_notes(in, made.lines);
-    // A budget has open places only where a funded project was annulled.
-    if (is_closed && in.form() == result_form::budget && decided.places > 0) {
+    if (has_annulled_project) {
         rational spent;
         for (const std::string& id : decided.options) spent += in.parameter({"costs", id}).value_or(0);
         made.tables.front().remarks = budget_totals(in, spent);

@@ -87,8 +87,13 @@ sheet_words sheet_reading::elected_in(std::size_t round) const {
 }
 
 sheet_words sheet_reading::funded(std::string_view option) const {
-    const auto turn = turn_of(option);
+    auto turn = turn_of(option);
     if (!turn) return {decided_ ? "not_funded" : "would_not_fund"};
+    if (still_funded_ != nullptr) {
+        if (std::find(still_funded_->begin(), still_funded_->end(), option) == still_funded_->end()) return {"void"};
+        const auto is_no_later = [&](const std::string& other) { return turn_of(other) <= turn; };
+        turn = static_cast<std::size_t>(std::count_if(still_funded_->begin(), still_funded_->end(), is_no_later));
+    }
     return {decided_ ? "funded_as" : "would_fund", {{"n", rational(*turn)}}};
 }
 

@@ -21,6 +21,9 @@ public:
     // `decided`: the round is closed and adopted something. Otherwise an outcome tells what would be.
     sheet_reading(const item& vote, const nlohmann::json& result, bool decided = true);
 
+    // Projects that the count funded and that are not among these were annulled.
+    void keep_funded(const std::vector<std::string>& options) { still_funded_ = &options; }
+
     const item& vote() const { return vote_; }
     result_form form() const { return form_; }
     bool has_shares() const { return has_shares_; }
@@ -78,6 +81,7 @@ private:
     bool has_shares_ = false;
     bool is_ranked_ = false;
     bool decided_;
+    const std::vector<std::string>* still_funded_ = nullptr;
     std::vector<std::vector<std::string>> tiers_;
     rating_scale scale_;
 };

@@ -1,0 +1,131 @@
+// The report, the Word file and the slides say what a figure counts, and what was annulled or left out.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { verify } from '../../web/recount/verify.js';
+import { slideTextsOf, textOf, wordOf } from './documents.mjs';
+import { StrategyDay } from './strategy_day.mjs';
+
+const optionsOf = (ids) => [...ids].map((id) => ({ id, text: `Option ${id}` }));
+const vote = (method, more) => ({ id: 'v', kind: 'vote', title: 'Sample', method, options: optionsOf('abc'), ...more });
+const motion = vote('plurality', { options: optionsOf('ab'), in_favour: 'a' });
+const choices = (ids) => [...ids].map((choice) => ({ choice }));
+const approvals = (...ballots) => ballots.map((ids) => ({ approve: [...ids] }));
+const open = (t, items, more, groups) => StrategyDay.open(t, { languages: ['en'], items, ...more }, groups);
+
+async function documentsOf(day) {
+  return {
+    report: textOf(await day.file('report.html?lang=en')),
+    word: (await wordOf(day)).map(({ text }) => text).join('\n'),
+    slides: textOf((await slideTextsOf(day)).flatMap(({ texts, rows }) => [...texts, ...rows.flat()]).join('\n')),
+  };
+}
+
+async function allSay(day, pattern) {
+  for (const [name, text] of Object.entries(await documentsOf(day))) assert.match(text, pattern, name);
+}
+
+test('weighted totals are called weighted', async (t) => {
+  const groups = [
+      { id: 'large', name: 'Large', weight: 3 },
+      { id: 'small', name: 'Small' },
+    ],
+    priorities = vote('approval', { id: 'priorities', params: { seats: 2 } }),
+    day = await open(t, [motion, priorities], { groups }, ['large', 'large', 'small', 'small', 'small']);
+  await day.holds('v', choices('aabbb'));
+  await day.holds('priorities', approvals('a', 'ab', 'b', 'c', 'a'));
+  await allSay(day, /Approved\. 6 in favour, 3 against \(weighted by group\)/u);
+  await allSay(day, /78% of the votes \(weighted by group\)/u);
+});
+
+test('raised hands are named beside the ballots', async (t) => {
+  const day = await open(t, [motion]);
+  await day.desk.act('open', { item: 'v' });
+  for (const [option, count] of Object.entries({ a: 7, b: 2 }))
+    await day.desk.act('hands', { item: 'v', option, count });
+  choices('ab').forEach((ballot, at) => day.hall[at].cast('v', ballot));
+  await Promise.all(day.hall.map((voter) => voter.settled()));
+  await day.desk.act('close', { item: 'v' });
+  await allSay(day, /2 phones · 9 raised hands/u);
+});
+
+test('the place of an annulled priority is vacant, not tied, and the reason is given', async (t) => {
+  const day = await open(t, [vote('approval', { params: { seats: 2 } })]);
+  await day.holds('v', approvals('abc', 'ab', 'a'));
+  await day.desk.act('void', { item: 'v', option: 'b', text: 'Conflict of interest' });
+  await allSay(day, /Conflict of interest/u);
+  const { report, word } = await documentsOf(day);
+  for (const text of [report, word]) {
+    assert.match(text, /An annulment left a place vacant\. “Option c” is next in line/u);
+    assert.doesNotMatch(text, /is tied/u);
+  }
+});
+
+test('an annulled round is in the Word file, and a replaced one is marked in the report', async (t) => {
+  const day = await open(t, [vote('plurality')]);
+  await day.holds('v', choices('aab'));
+  await day.desk.act('void', { item: 'v', text: 'Closed too early' });
+  for (const [at, ballots] of ['bbc', 'cca'].entries()) {
+    await day.desk.act('round', { item: 'v' });
+    await day.holds('v', choices(ballots), at + 2);
+  }
+  const { report, word } = await documentsOf(day);
+  assert.match(word, /Closed too early”\. Until then, the vote had adopted “Option a”/u);
+  assert.doesNotMatch(word, /nothing had been adopted/u);
+  assert.match(report, /Round 2 of 3 \(not the official result\)/u);
+});
+
+test('an annulled project is not called funded, and the others are numbered without it', async (t) => {
+  const day = await open(t, [vote('pb_greedy', { params: { budget: 100, costs: { a: 30, b: 30, c: 30 } } })]);
+  await day.holds('v', approvals('abc', 'ab', 'a'));
+  await day.desk.act('void', { item: 'v', option: 'b', text: 'Sample reason' });
+  const { lines } = (await day.running.results()).items[0].rounds[0].sheet;
+  assert.deepEqual(
+    lines.map(({ id, notes: [{ say, n }] }) => [id, say, n && String(n)]),
+    [
+      ['a', 'funded_as', '1'],
+      ['b', 'void', undefined],
+      ['c', 'funded_as', '2'],
+    ],
+  );
+  const [results, log] = await Promise.all(
+    ['results', 'log.jsonl'].map(async (route) => new Blob([await day.file(route)])),
+  );
+  assert.equal((await verify({ results, log })).status, 'right');
+});
+
+test('a total says that it leaves out a priority that was not adopted, and one cost is not that of two projects', async (t) => {
+  const day = await open(t, [vote('approval', { params: { seats: 2 } })]);
+  await day.holds('v', approvals('abc', 'ab', 'a'));
+  const options = [...'ac'].map((id, at) => ({
+    id: String(at + 1),
+    text: `Option ${id}`,
+    from: [{ item: 'v', round: 1, options: [id] }],
+  }));
+  await day.add(vote('sheets', { id: 'tables', options, params: { costs: [1000] } }), 'v');
+  const sheets = (...costs) => costs.map((cost) => ({ what: `Project of ${cost}`, cost }));
+  await day.holds('tables', [
+    { table: '1', after: 0, sheets: sheets('100', '200') },
+    { table: '2', after: 0, sheets: sheets('5000') },
+  ]);
+  await allSay(day, /total for the projects of the adopted priorities: 300/u);
+  assert.match((await documentsOf(day)).report, /100\s*Project 1\.1 only/u);
+});
+
+test('groups that were not counted separately are not called small', async (t) => {
+  const groups = ['one', 'two'].map((id) => ({ id, name: id })),
+    members = groups.flatMap(({ id }) => Array(6).fill(id)),
+    day = await open(t, [{ ...motion, secrecy: 'secret' }], { groups }, members);
+  await day.holds('v', choices('aaaaaaabbbbb'));
+  const { report, word } = await documentsOf(day);
+  for (const text of [report, word]) assert.doesNotMatch(text, /Small groups|Other groups/u);
+});
+
+test('with voting cards, the report does not say that devices are counted', async (t) => {
+  const groups = [{ id: 'one', name: 'One' }],
+    reportWith = async (admission) =>
+      (await documentsOf(await open(t, [motion], { groups, settings: { admission } }, []))).report;
+  assert.match(await reportWith('open'), /counted per device/u);
+  assert.match(await reportWith('cards'), /cannot be deduced\. Each voting card has one vote\./u);
+});
