@@ -270,6 +270,12 @@ std::string beat_frame(std::string_view room, std::int64_t now_ms) {
     return text + "}";
 }
 
+std::string pace_frame(std::int64_t interval_ms) {
+    std::string text = R"({"type":"pace")";
+    add_number(text, "interval_ms", interval_ms);
+    return text + "}";
+}
+
 std::string arrivals_frame(std::string_view item, round_number round, const std::vector<arrival>& moments) {
     std::string all = "[";
     for (const arrival& one : moments) {

@@ -64,6 +64,9 @@ std::string room_frame(const visible_workshop& of, const presence& here);
 // `room` with the time that it is told at; where `room` is empty, the time alone. Either is a sign of life.
 std::string beat_frame(std::string_view room, std::int64_t now_ms);
 
+// By how much a busy server may delay a voter's heartbeats.
+std::string pace_frame(std::int64_t interval_ms);
+
 // How many joined at this moment or later, and how many ballots of a round are theirs.
 struct arrival {
     entry_number since = 0;

@@ -1,5 +1,6 @@
 #include "server/hall/audience.hpp"
 
+#include "server/core/frames.hpp"
 #include "server/hall/session.hpp"
 #include "server/room/question_feed.hpp"
 
@@ -22,10 +23,6 @@ std::chrono::milliseconds interval_above(std::chrono::milliseconds least) {
     return *std::lower_bound(intervals.begin(), intervals.end() - 1, least);
 }
 
-std::string pace_message(std::chrono::milliseconds interval) {
-    return R"({"type":"pace","interval_ms":)" + std::to_string(interval.count()) + "}";
-}
-
 }  // namespace
 
 audience::audience(int phone_tallies_a_second) : announced_interval_(unannounced_interval) {
@@ -44,7 +41,7 @@ void audience::announce_pace() {
     const auto interval = std::clamp(announced_interval_, interval_above(wanted * 2), interval_above(wanted * 4));
     if (interval == std::exchange(announced_interval_, interval)) return;
     paced_voters_.set_interval_limit(interval);  // first, since telling may begin the round that carries the message
-    paced_voters_.tell("pace", net::framed(pace_message(interval)));
+    paced_voters_.tell("pace", net::framed(core::pace_frame(interval.count())));
 }
 
 std::chrono::milliseconds audience::tally_interval() const {
@@ -111,7 +108,7 @@ void audience::hear(std::vector<saying> all) {
         else
             who->say(std::string(std::move(one.text)));  // let go at once: the next welcome takes its room
         if (one.what == saying::kind::welcome && who->is_paced() && announced_interval_ != unannounced_interval)
-            who->say(pace_message(announced_interval_));
+            who->say(core::pace_frame(announced_interval_.count()));
     }
 }
 

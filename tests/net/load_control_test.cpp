@@ -73,7 +73,7 @@ TEST_CASE("one long stall counts for its whole length, and is soon forgotten") {
 
 TEST_CASE("an overloaded core keeps admitting some clients, and spreads the return of the others") {
     simulated_core core;
-    core.run(2s, 40ms);
+    core.run(2s, 80ms);
     const int first = core.admitted_of(100);
     CHECK(first >= 20);
     CHECK(first <= 30);

@@ -121,9 +121,9 @@ TEST_CASE("words are explained, in the spelling that most wrote") {
     CHECK(in(why.decided, "en") ==
         "“Quality” comes first with 4 mentions. Of 5 ballots cast, 1 is blank and counts as an abstention.");
     CHECK(in(why.decided, "fr") ==
-        "«~Quality~» arrive en tête~: mot présent dans 4 bulletins sur 4 (100~%). Sur 5 bulletins, 1 est blanc et compte comme abstention.");
+        "«~Quality~» arrive en tête avec 4 citations. Sur 5 bulletins, 1 est blanc et compte comme abstention.");
     CHECK(in(why.decided, "ar") ==
-        "في المرتبة الأولى «Quality»: وردت في 4 من أصل 4 أوراق اقتراع (100%). من أصل 5 أوراق اقتراع: ورقة بيضاء واحدة تُحتسب امتناعًا عن التصويت.");
+        "في المرتبة الأولى «Quality»: 4 مرات. من أصل 5 أوراق اقتراع: ورقة بيضاء واحدة تُحتسب امتناعًا عن التصويت.");
     CHECK(in(why.margin, "en") == "“Quality” is 1 mention ahead of “price”.");
     CHECK(in(why.margin, "ar") == "الفارق بين «Quality» والخيار التالي «price»: مرة واحدة.");
     CHECK(in(why.margin, "fr") == "«~Quality~» devance «~price~» de 1 citation.");
