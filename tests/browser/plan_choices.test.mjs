@@ -65,7 +65,14 @@ inEachEngine(
         items = [
           { ...election, id: 'board', priorities: false },
           { id: 'ideas', kind: 'vote', title: 'Ideas', method: 'words', as: 'cards' },
-          { id: 'priorities', kind: 'vote', title: 'Priorities', method: 'dots', carries: 'ideas' },
+          {
+            id: 'priorities',
+            kind: 'vote',
+            title: 'Priorities',
+            method: 'dots',
+            params: { dots: 3 },
+            carries: 'ideas',
+          },
         ],
         day = await StrategyDay.open(t, { items });
       await day.holds('board', [{ approve: THEMES }, { approve: ['lab'] }]);
