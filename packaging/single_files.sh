@@ -7,7 +7,7 @@ windows_packages=(g++-mingw-w64-x86-64-posix libz-mingw-w64-dev lld llvm librsvg
 static_packages=(libacl1-dev libbz2-dev liblzma-dev libzstd-dev liblz4-dev nettle-dev)
 arm64_packages=(g++-aarch64-linux-gnu "${static_packages[@]}")
 macos_packages=(llvm "${autotools_packages[@]}")
-single_file_bytes_max=25000000
+single_file_bytes_max=30000000
 
 # record_libraries PRESET <LIBRARIES: checks them and those of the WebAssembly library. The build reads trial.txt, and
 # `sawt --version` repeats it. With `require_patched` set, an unpatched or outdated library is an error.
