@@ -138,6 +138,42 @@ inEachEngine('entered text', (place) => {
     assert.deepEqual((await ballots())[0].ballot, { words: [text.slice(5)] });
   });
 
+  test('that a countdown had to shorten is shown in full, without the ideas that arrived whole', async (t) => {
+    const { desk, phone, ballots } = await phoneAt(place, t, 'ideas'),
+      text = `${'word '.repeat(30)}end`;
+    await phone.page.raw.fill('[data-word="0"]', 'A short idea');
+    await phone.page.raw.fill('[data-word="1"]', text);
+    await desk.act('countdown', { item: 'ideas', seconds: 600, then: 'close' });
+    await phone.sees('the countdown', () => document.body.innerText.includes('submitted automatically'));
+    await phone.page.eval(() => {
+      Object.defineProperty(document, 'visibilityState', { value: 'hidden', configurable: true });
+      document.dispatchEvent(new Event('visibilitychange'));
+      delete document.visibilityState;
+      document.dispatchEvent(new Event('visibilitychange'));
+    });
+    await until('the ideas have arrived', async () => (await ballots()).length > 0);
+    await desk.act('close', { item: 'ideas' });
+    await phone.sees('the notice', () => document.body.innerText.includes('only its beginning was submitted'));
+    const unsent = await phone.page.eval(() =>
+      [...document.querySelectorAll('.slip[data-stamp="draft"] .slip-name')].map(({ textContent }) => textContent),
+    );
+    assert.deepEqual(unsent, [text]);
+  });
+
+  test('that missed the close is named after the next ballot, and among the receipts', async (t) => {
+    const { desk, phone } = await phoneAt(place, t, 'choice');
+    await phone.marks({ choice: 'lab' });
+    await desk.act('add', { what: { ...agendaWith('choice').items[0], id: 'next', title: 'Next' } });
+    await desk.act('open', { item: 'next' });
+    await desk.act('close', { item: 'choice' });
+    await phone.seesVote('Next');
+    assert.ok(!(await isShown(phone, '[data-missed]')), 'nothing moves the buttons of an empty ballot');
+    await phone.votes({ choice: 'lab' });
+    await until('the notice is shown', () => isShown(phone, '[data-missed="choice"]'));
+    await phone.opensReceipts();
+    await until('the receipts name it', () => isShown(phone, '[data-no-receipt="choice"]'));
+  });
+
   test('for a name survives a reload, and Submit takes it', async (t) => {
     const { running, phone } = await phoneAt(place, t, 'named');
     await phone.marks({ choice: 'lab' });
@@ -200,6 +236,8 @@ inEachEngine('a choice', (place) => {
     await phone.sees('the note', () =>
       document.querySelector('[data-late-change]:not([hidden])')?.textContent.includes('Your previous vote counts'),
     );
+    await phone.opensReceipts();
+    await until('the receipt says so too', () => isShown(phone, '[data-part="lost-change"]'));
   });
 
   test('of several pages can be submitted by the main button when time is nearly up', async (t) => {

@@ -56,6 +56,7 @@ inEachEngine('receipts', (place) => {
     await phone.opensReceipts();
     const cast = await ballots(running);
     assert.equal(cast.length, 4, 'one was changed');
+    assert.ok(await phone.page.eval(() => !document.querySelector('[data-part="lost-change"]:not([hidden])')));
     const counted = [cast[3], cast[1], cast[0]].map(({ entry }) => [entry, 'found']);
     assert.deepEqual(await phone.verdicts(), counted);
 
@@ -80,6 +81,14 @@ inEachEngine('receipts', (place) => {
       places,
       counted.map(([entry]) => [entry, results.entry]),
       'which entry of how many',
+    );
+
+    assert.deepEqual(
+      await phone.page.eval(() =>
+        [...document.querySelectorAll('[data-part="official-round"]')].map(({ hidden }) => !hidden),
+      ),
+      [false, false, true],
+      'the receipt of the replaced round says so',
     );
 
     await desk.act('close', { item: 'points' });

@@ -3,6 +3,7 @@
 
 import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
 import { checkOf, createCode, setSign, signElement } from '../parts.js';
+import { missedOf, standingIn } from '../results/ballot_status.js';
 import { createChanged } from './changed.js';
 import { fateOf, turnsOf } from './fate.js';
 import { checkReceipt } from './proof.js';
@@ -99,7 +100,9 @@ function createCard(i18n) {
   const sign = signElement('kept'),
     word = el('strong'),
     text = el('p'),
-    tell = el('p', { class: 'small' });
+    tell = el('p', { class: 'small' }),
+    lost_change = el('p', { class: 'notice', 'data-part': 'lost-change' }),
+    official = el('p', { class: 'notice', 'data-part': 'official-round' });
   const receipt = createCode('receipt'),
     check = createCode('check');
   const steps = STEPS.map((name) => {
@@ -125,12 +128,14 @@ function createCard(i18n) {
     { class: 'slip proof' },
     el('div', { class: 'proof-head' }, title, round),
     el('div', { class: 'stamp' }, el('p', { class: 'stamp-word' }, sign, word), text, tell, receipt.root, check.root),
+    lost_change,
+    official,
     more,
   );
   return {
     root,
-    /** @param {State} state @param {{item: string, round: number, receipt: Receipt}} one @param {Outcome|undefined} outcome none while it is being checked */
-    update(state, { item, round: its_round, receipt: { entry, code, leaf } }, outcome) {
+    /** @param {State} state @param {{item: string, round: number, receipt: Receipt, has_lost_change: boolean}} one @param {Outcome|undefined} outcome none while it is being checked */
+    update(state, { item, round: its_round, receipt: { entry, code, leaf }, has_lost_change }, outcome) {
       const known = state.items[item],
         name = outcome?.verdict ?? 'checking',
         fate = fateOf(state, item, its_round, entry),
@@ -163,6 +168,10 @@ function createCard(i18n) {
       setShown(text, text.textContent !== '');
       setText(tell, i18n.t('proof_tell'));
       setShown(tell, wrong);
+      setText(lost_change, i18n.t('proof_change_not_counted'));
+      setShown(lost_change, has_lost_change && fate.is === 'counts');
+      setText(official, i18n.t('proof_official_round', { n: known?.stands ?? 0 }));
+      setShown(official, !!known?.stands && known.stands !== its_round);
       receipt.update(i18n, code);
       check.update(i18n, known && checkOf(known, its_round));
       setText(summary, i18n.t('proof_details'));
@@ -201,6 +210,7 @@ export function createReceipts({ i18n, late, say, refresh }, session) {
     wall = el('p', { class: 'soft' }),
     limit = el('p', { class: 'soft' });
   const list = el('ol', { class: 'proofs' }),
+    missed = el('div', { class: 'stack' }),
     none = el('p'),
     key_text = el('p'),
     key = el('p', { class: 'proof-text', dir: 'ltr', 'data-key': '' }),
@@ -219,6 +229,7 @@ export function createReceipts({ i18n, late, say, refresh }, session) {
     'section',
     { class: 'view', 'data-view': 'receipts' },
     el('div', { class: 'question' }, title, text),
+    missed,
     list,
     none,
     limit,
@@ -234,6 +245,14 @@ export function createReceipts({ i18n, late, say, refresh }, session) {
     known = session.state,
     turns = '';
 
+  /** Whether the voter changed the ballot and the server does not have the change. @param {string} id @param {number} round */
+  function hasLostChange(id, round) {
+    const item = known.items[id];
+    if (!item || item.form?.ballot === 'sheets') return false;
+    const { touched, pending } = standingIn(session.voting, known, item, round);
+    return touched || !!pending;
+  }
+
   const all = () =>
     Object.entries(session.voting.receipts())
       .map(([id, receipt]) => {
@@ -247,9 +266,20 @@ export function createReceipts({ i18n, late, say, refresh }, session) {
           fateOf(known, item, round, receipt.entry).is === 'counts'
             ? { item, round, ballot: session.voting.sent()[id] }
             : null;
-        return { id: `${id}/${receipt.entry}${secret ? '/opened' : ''}`, item, round, receipt, secret };
+        const has_lost_change = hasLostChange(item, round);
+        return {
+          id: `${id}/${receipt.entry}${secret ? '/opened' : ''}`,
+          item,
+          round,
+          receipt,
+          secret,
+          has_lost_change,
+        };
       })
       .sort((a, b) => b.receipt.entry - a.receipt.entry);
+
+  /** The closed votes for which something was entered here, but no ballot arrived. */
+  const missedVotes = () => missedOf(known, session.voting).filter(({ changed }) => !changed);
 
   /** A secret ballot waits for the module that encrypts the request. */
   const unchecked = () => all().find(({ id, secret }) => !outcomes.has(id) && (!secret || late.get('encryption')));
@@ -266,8 +296,9 @@ export function createReceipts({ i18n, late, say, refresh }, session) {
     working = false;
     refresh();
     const wrong =
+      missedVotes().length > 0 ||
       [...outcomes.values()].some(({ verdict }) => verdict !== 'found') ||
-      all().some(({ item, round, receipt }) => fateOf(known, item, round, receipt.entry).is !== 'counts');
+      all().some((one) => one.has_lost_change || fateOf(known, one.item, one.round, one.receipt.entry).is !== 'counts');
     if (root.isConnected && outcomes.size && all().every(({ id }) => outcomes.has(id)))
       say(i18n.t(wrong ? 'proof_said_wrong' : 'proof_said_right'));
   }
@@ -296,6 +327,17 @@ export function createReceipts({ i18n, late, say, refresh }, session) {
         },
         (node, one) => cards.get(node)?.update(state, one, outcomes.get(one.id)),
       );
+      keyed(
+        missed,
+        missedVotes(),
+        ({ item }) => item.id,
+        ({ item }) => el('p', { class: 'notice', 'data-no-receipt': item.id }, el('bdi'), el('br'), el('strong')),
+        (node, { item }) => {
+          setWords(node.children[0], i18n.pick(item.title));
+          setText(node.children[2], i18n.t('proof_not_submitted'));
+        },
+      );
+      setShown(missed, missed.children.length > 0);
       setShown(none, !receipts.length);
       setText(none, i18n.t('proof_none'));
       setText(limit, i18n.t('fate_limit'));

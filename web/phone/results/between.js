@@ -3,20 +3,10 @@
 // it was on the wall. And a browser that keeps nothing.
 
 import { el, keyed, setAttr, setShown, setText, setWords } from '../../shared/dom.js';
-import { itemsInOrder } from '../../shared/store.js';
 import { keyOf } from '../drafts.js';
+import { missedOf } from './ballot_status.js';
 
 /** @typedef {import('../../shared/store.js').State} State */
-/** @typedef {import('../../shared/wire.js').Item} Item */
-/** @typedef {import('../voting.js').Voting} Voting */
-
-/** @param {State} state @param {Voting} voting @returns {{item: Item, changed: boolean, draft: import('../../shared/wire.js').Ballot}[]} `changed`: an earlier vote counts */
-export const missedOf = (state, voting) =>
-  itemsInOrder(state)
-    .filter(({ kind, status }) => kind === 'vote' && status === 'closed')
-    .map((item) => ({ item, standing: voting.standing(item, item.round, state.mine[item.id]) }))
-    .filter(({ standing }) => standing.touched && !standing.pending)
-    .map(({ item, standing: { mine, draft } }) => ({ item, changed: mine !== null, draft }));
 
 const TOLD = 'missed_told'; // by item and round: the item on whose screen the phone said so
 
@@ -39,11 +29,14 @@ function missedToTell({ voting, storage }, state, shown) {
 
 /**
  * @param {HTMLElement} place @param {import('../phone.js').Context} context @param {State} state
- * @param {{quiet: boolean, shown: string|undefined}} view `quiet`: nothing may disturb it; `shown`: the item that speaks for itself
+ * @param {{quiet: boolean, shown: string|undefined, name: string}} view `quiet`: nothing may disturb it; `shown`: the item that speaks for itself
  */
-export function showBetween(place, { i18n, wordsFor, session, refresh, durable }, state, { quiet, shown }) {
+export function showBetween(place, { i18n, wordsFor, session, refresh, durable }, state, { quiet, shown, name }) {
   const { code, long_code, voting } = session,
-    all = quiet ? [] : missedToTell(session, state, shown ?? ''),
+    item = state.items[shown ?? ''],
+    // Above a ballot that is being filled in, a notice would move the buttons.
+    has_voted = name === 'vote' && !!item && voting.standing(item, item.round, state.mine[item.id]).name === 'counted',
+    all = quiet && !has_voted ? [] : missedToTell(session, state, shown ?? ''),
     notes = [!quiet && state.stage.plan && 'plan_read', !durable && !quiet && !shown && 'memory'].filter(Boolean),
     entries = /** @type {(typeof all[0]|string)[]} */ ([...all, ...notes]);
   setShown(place, entries.length > 0);

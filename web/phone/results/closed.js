@@ -5,7 +5,8 @@ import { staysHidden } from '../../shared/result_status.js';
 import { tallyOf } from '../../shared/store.js';
 import { createQuestion } from '../paper.js';
 import { checkOf, createCode, createMeta } from '../parts.js';
-import { createOwn, standingIn } from './own.js';
+import { standingIn } from './ballot_status.js';
+import { createOwn } from './own.js';
 
 /** @typedef {import('../../shared/store.js').State} State */
 /** @typedef {import('../view.js').View} View */
@@ -35,16 +36,11 @@ export function createClosedView(context, voting) {
     /** @param {State} state @param {View} view @param {{now: number, local: number}} clock */
     update(state, { item, round }, { local }) {
       if (!item) return;
-      const { name, stale, unsent } = own.update(item, standingIn(voting, state, item, round), local);
+      const { name, notice, unsent } = own.update(item, standingIn(voting, state, item, round), local);
       setAttr(root, 'data-state', name);
       meta.update(item, round, i18n.t('closed'));
       question.update(item);
-      setText(
-        lead,
-        i18n.t(
-          stale ? 'closed_unsent_change' : unsent ? 'closed_unsent' : name === 'draft' ? 'closed_none' : 'closed_mine',
-        ),
-      );
+      setText(lead, i18n.t(notice || (unsent ? 'closed_unsent' : name === 'draft' ? 'closed_none' : 'closed_mine')));
       setText(wait, i18n.t(staysHidden(state, item, tallyOf(state, item.id, round)) ? 'stays_hidden' : 'closed_wait'));
       check.update(i18n, checkOf(item, round));
     },

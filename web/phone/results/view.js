@@ -6,7 +6,8 @@ import { isCards } from '../../shared/stacks.js';
 import { createQuestion } from '../paper.js';
 import { createMeta } from '../parts.js';
 import { createResults } from './outcome.js';
-import { createOwn, standingIn } from './own.js';
+import { standingIn } from './ballot_status.js';
+import { createOwn } from './own.js';
 
 /** @typedef {import('../../shared/store.js').State} State */
 
@@ -36,15 +37,15 @@ export function createResultsView(context, voting) {
       meta.update(item, round, '');
       question.update(asItStands(item, round));
       // What was not counted is said here too; a counted vote is marked on the bars. Among a hundred ideas nobody looks for their own.
-      const { name, stale } = own.update(
+      const { name, notice } = own.update(
         item,
         standing,
         local,
         (shown) => shown !== 'counted' || isCards(item) || item.secrecy === 'secret',
       );
       setAttr(root, 'data-state', name);
-      setShown(late_change, stale);
-      setText(late_change, stale ? i18n.t('closed_unsent_change') : '');
+      setShown(late_change, !!notice);
+      setText(late_change, notice && i18n.t(notice));
       // A secret choice has no mark on the bars, so its slip is shown too, but after them.
       if (item.secrecy === 'secret' && name === 'counted' && root.lastElementChild === results.root)
         root.append(own.root);

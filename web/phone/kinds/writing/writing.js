@@ -45,7 +45,8 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
   const back = button('back', () => go(-1), 'button-quiet'),
     next = button('next', () => go(1), 'button-act'),
     done = button('stop', stop, 'button-act'),
-    foot = el('div', { class: 'dock-inner' }, back, next, done),
+    full = el('p', { class: 'hint hint-strong', 'data-full': '', 'aria-hidden': 'true' }),
+    foot = el('div', { class: 'dock-inner' }, full, back, next, done),
     progress = el('div', { class: 'write-progress' }, pips, state);
   const root = el('div', { class: 'writing' }, subject, title, note, place, limit, progress, other, list, projects);
   root.append(el('div', { class: 'dock' }, foot));
@@ -131,6 +132,9 @@ export function createWriting({ i18n, session, refresh, say }, keeper, stop) {
     setAttr(place, 'inert', is_hidden ? '' : null);
     setShown(limit, is_text || is_hidden);
     setAttr(limit, 'aria-live', left > 0 ? 'off' : 'polite');
+    // With large text and the keyboard open, only the bottom bar is sure to be in view.
+    setShown(full, is_text && !is_hidden && left <= 0);
+    setText(full, i18n.t('write_left', { n: 0 }));
     if (is_hidden) setText(limit, i18n.t('write_hidden'));
     else setText(limit, left > 0 ? i18n.t('write_left', { n: left }) : i18n.t('write_full', { n: LETTERS_MAX }));
   }
