@@ -18,6 +18,8 @@ namespace sawt {
 struct cost_band {
     rational above;
     std::optional<rational> upto;
+
+    bool operator==(const cost_band&) const = default;
 };
 
 // The sheet of one project. Answers that nobody gave are "".
@@ -29,7 +31,8 @@ struct plan_project {
     std::optional<cost_band> cost;
     bool is_void = false;
 
-    // From votes on the projects. A vote by name asks who helps; any other one chooses.
+    // From votes on the projects. A vote by name asks who helps; any other one chooses, and a budget has the
+    // last word.
     bool is_chosen = false;
     std::uint64_t votes = 0;
     std::vector<std::string> helpers{};  // names, in alphabetical order
@@ -129,6 +132,9 @@ struct strategy_plan {
 
 // A line of a SWOT board that is a question is a template's prompt, not a finding.
 bool is_swot_prompt(std::string_view line);
+
+// Whether the vote funds options from a budget.
+bool is_budget(const item& vote);
 
 strategy_plan plan_of(const workshop& of);
 

@@ -281,6 +281,9 @@ private:
     void add_costs() {
         for (const auto& it : of_.items())
             if (is_by_tables(it->plan)) plan_.money = json::parse(it->plan.params).value("money", std::string{});
+        for (const auto& it : of_.items())
+            if (plan_.money.empty() && is_budget(it->plan) && is_on_projects(of_, it->plan))
+                plan_.money = json::parse(it->plan.params).value("money", std::string{});
         each_project([&](const plan_project& one) { plan_.has_chosen = plan_.has_chosen || one.is_chosen; });
         each_project([&](const plan_project& one) {
             if (plan_.has_chosen && !one.is_chosen) return;
@@ -364,6 +367,11 @@ private:
 }  // namespace
 
 bool is_swot_prompt(std::string_view line) { return line.ends_with('?') || line.ends_with("؟"); }
+
+bool is_budget(const item& vote) {
+    const method_traits* traits = traits_of(vote.method);
+    return traits != nullptr && traits->ballot == ballot_form::budget;
+}
 
 bool is_overdue(const plan_project& project, std::string_view today) {
     const bool is_expected = project.status() != project_status::done && project.status() != project_status::dropped;

@@ -1,10 +1,12 @@
 #include "server/record/results/plan_projects.hpp"
 
 #include "server/record/counting/exact_cost.hpp"
+#include "server/record/counting/params.hpp"
 #include "server/record/counting/word_terms.hpp"
 #include "server/record/state/project_editing.hpp"
 
 #include <sawt/content.hpp>
+#include <sawt/purpose.hpp>
 
 #include <nlohmann/json.hpp>
 
@@ -178,6 +180,7 @@ private:
     }
 
     plan_project with_votes(plan_project project, const std::vector<ballot_option>& sources, bool as_worded) {
+        std::vector<std::pair<const held_vote*, std::uint32_t>> budgets;
         for (const item_state* vote : votes_)
             for (std::uint32_t place = 0; place < vote->plan.options.size(); ++place) {
                 const option& one = vote->plan.options[place];
@@ -185,18 +188,42 @@ private:
                     return source.one == &one || grew_from(state_, one, source.vote->plan.id, source.one->id);
                 });
                 if (!is_linked) continue;
-                if (const auto& result = result_of(*vote)) take_vote(project, *result, place, as_worded);
+                if (const auto& result = result_of(*vote)) {
+                    take_vote(project, *result, place, as_worded);
+                    if (is_budget(vote->plan) && !result->decided.options.empty())
+                        budgets.emplace_back(&*result, place);
+                }
                 break;
             }
+        if (budgets.empty()) return project;
+        // A cost that was corrected after the project went on the last ballot is newer than the voted one.
+        const bool is_corrected =
+            cost_range(it_.plan, answer_to(sources.back().carried->answers, "cost")) != project.cost;
+        project.is_chosen = false;
+        for (const auto& [vote, place] : budgets)
+            if (!project.is_chosen) take_budget(project, *vote, place, is_corrected);
         return project;
+    }
+
+    // A budget decides on its projects, whatever other votes preferred, and at the costs that its voters saw.
+    void take_budget(plan_project& project, const held_vote& vote, std::uint32_t place, bool keeps_cost) const {
+        const std::string& id = vote.it->plan.options[place].id;
+        project.is_chosen = vote.decided.adopts(id);
+        project.votes = supporters(vote, place);
+        const json params = json::parse(vote.it->plan.params);
+        const std::string money = params.value("money", std::string()),
+                          plan_money = json::parse(it_.plan.params).value("money", std::string());
+        if (keeps_cost || (!money.empty() && !plan_money.empty() && money != plan_money)) return;
+        if (const auto cost = read_rational(params.at("costs").at(id))) project.cost = cost_band{*cost, *cost};
     }
 
     // A named vote asks who will help; any other vote chooses.
     void take_vote(plan_project& project, const held_vote& vote, std::uint32_t place, bool as_worded) const {
         const option& one = vote.it->plan.options[place];
         if (vote.it->plan.ballots != secrecy::named) {
-            project.is_chosen = project.is_chosen || vote.decided.adopts(one.id);
-            project.votes = supporters(vote, place);
+            const bool is_adopted = vote.decided.adopts(one.id);
+            if (is_adopted || !project.is_chosen) project.votes = supporters(vote, place);
+            project.is_chosen = project.is_chosen || is_adopted;
             if (as_worded) take_wording(project, one.text);
             return;
         }
