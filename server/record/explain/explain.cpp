@@ -53,6 +53,8 @@ telling tell_all(const facts& f) {
     if (f.what().method == #name) tell_##name(f, t);
 #include "../counting/methods.inc"
 #undef SAWT_METHOD
+    if (!f.what().in_favour.empty())  // a tie rejects a motion, so nothing is left to decide
+        std::erase_if(t.tie, [](const sentence& one) { return one.what == say::tie_kept; });
     tell_tie_break(f, t, f.result().runoff_winners, say::tie_by_runoff);
     tell_tie_break(f, t, f.result().tie_break, say::tie_by_facilitator);
     tell_turnout(f, t);

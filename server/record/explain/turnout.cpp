@@ -78,7 +78,9 @@ void tell_equal_voices(const facts& f, telling& t) {
     const auto& others = f.result().with_equal_voices;
     if (!others) return;
     const bool as_set = f.total().as_set;
-    if (!others->empty())
+    if (!as_set && others->size() > f.seats())
+        t.equal.push_back({say::equal_tied, {{"names", names_of(f, *others)}}});
+    else if (!others->empty())
         t.equal.push_back({as_set ? say::equal_other_as_set : say::equal_other, {{"names", names_of(f, *others)}}});
     else if (as_set)
         t.equal.push_back({say::equal_as_set, {}});

@@ -48,8 +48,19 @@ std::vector<std::vector<std::string>> top_of(const outcome& result, std::size_t 
     return top;
 }
 
+// A tie leaves more winners than places.
+std::size_t places_of(const outcome& result) {
+    std::size_t places = result.winners.size();
+    if (result.tied) {
+        const auto is_tied = [&](std::uint32_t option) { return std::ranges::count(result.tied->options, option) > 0; };
+        const auto tied_winners = static_cast<std::size_t>(std::ranges::count_if(result.winners, is_tied));
+        places -= tied_winners - std::min<std::size_t>(tied_winners, result.tied->seats);
+    }
+    return std::max<std::size_t>(1, places);
+}
+
 std::vector<std::vector<std::string>> swayed_by(const votes_of_round& votes, const round_result& all) {
-    const std::size_t places = std::max<std::size_t>(1, all.total.winners.size());
+    const std::size_t places = places_of(all.total);
     const auto top = top_of(all.total, places);
     std::vector<std::vector<std::string>> swaying;
     for (const group_outcome& group : all.groups)
@@ -59,7 +70,7 @@ std::vector<std::vector<std::string>> swayed_by(const votes_of_round& votes, con
 }
 
 std::vector<std::uint32_t> with_equal_voices(const votes_of_round& votes, const round_result& all) {
-    const std::size_t places = std::max<std::size_t>(1, all.total.winners.size());
+    const std::size_t places = places_of(all.total);
     const outcome equal = votes.box.count_equally(all.groups);
     if (top_of(equal, places) == top_of(all.total, places)) return {};
     if (equal.as_set || equal.ranking.empty()) return equal.winners;
