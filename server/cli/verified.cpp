@@ -3,6 +3,7 @@
 #include "server/cli/terminal.hpp"
 #include "server/core/views.hpp"
 #include "server/export/sheet_text.hpp"
+#include "server/export/text_changes.hpp"
 
 #include <sawt/purpose.hpp>
 
@@ -77,6 +78,29 @@ std::string in_first_language(const local_text& text, const workshop& state) {
     return one_line(text.in(first_language(state)));
 }
 
+// What a reader must know before taking the round's figures for the decision.
+void print_round_notes(std::ostream& to, const workshop& state, const item_state& it, const vote_round& round) {
+    const vote_round* official = it.standing();
+    if (!round.annulled.empty())
+        to << "    This round was annulled: " << in_first_language(round.annulled, state) << "\n";
+    else if (official != nullptr && official != &round)
+        to << "    This is not the official result; round " << official->number << " is.\n";
+    for (const option& one : it.plan.options)
+        if (const auto found = round.annulled_options.find(one.id); found != round.annulled_options.end())
+            to << "    The option \"" << in_first_language(one.text, state)
+               << "\" was annulled: " << in_first_language(found->second, state) << "\n";
+    std::vector<amendment> amended = it.amended;
+    std::erase_if(amended, [&](const amendment& one) { return one.round != round.number; });
+    for (const amendment& edit : exporting::text_changes_of(amended, first_language(state)).edits)
+        to << "    Edited after " << plural(edit.ballots, "ballot", "ballots") << ": \""
+           << in_first_language(edit.before, state) << "\" became \"" << in_first_language(edit.after, state) << "\"\n";
+    if (const auto eligible = it.plan.entitled.eligible; eligible && round.ballots_told() > *eligible)
+        to << "    There are more ballots than the " << *eligible << " eligible voters.\n";
+    if (const std::uint64_t hands = round.hands_raised(); hands > 0)
+        to << "    The ballots include " << plural(hands, "raised hand", "raised hands") << ".\n";
+    if (!it.plan.weighting.weights.empty()) to << "    The totals are weighted by group.\n";
+}
+
 void print_round(std::ostream& to, const workshop& state, const item_state& it, const vote_round& round) {
     const round_result counted = without_covered(it.plan, state.count(it, round));
     to << "\n  " << in_first_language(it.plan.title, state) << " (" << one_line(it.plan.method) << ")";
@@ -88,6 +112,7 @@ void print_round(std::ostream& to, const workshop& state, const item_state& it, 
     if (counted.cast.superseded > 0)
         to << "; " << counted.cast.superseded << " replaced by a later ballot from the same voter";
     to << "\n";
+    print_round_notes(to, state, it, round);
     const json result = to_json(counted.total, counted.cast, round.box->entitled(), it.plan.option_ids);
     const bool closed = round.status == item_status::closed;
     const verdict decided = verdict_on(it.plan, round, counted);

@@ -25,4 +25,10 @@ std::string marked(const voice& in, const decision& of, std::string_view option,
     return of.is_void(option) ? in(words::void_mark, label) : label;
 }
 
+std::string marked_if_unofficial(const voice& in, const decision& of, const std::string& text) {
+    const bool is_replaced =
+        of.rounds > 1 && !of.stands && of.status == item_status::closed && of.has_result() && !of.is_void();
+    return is_replaced && !text.empty() ? text + " (" + std::string(in(words::not_official)) + ")" : text;
+}
+
 }  // namespace sawt::exporting

@@ -25,4 +25,7 @@ std::string void_text(const voice& in, const decision& of);
 // An option's name where nothing can be struck through: "Export fair (void)".
 std::string marked(const voice& in, const decision& of, std::string_view option, const std::string& label);
 
+// Adds "(not the official result)" to a text about a closed round that another round has replaced.
+std::string marked_if_unofficial(const voice& in, const decision& of, const std::string& text);
+
 }  // namespace sawt::exporting

@@ -100,7 +100,7 @@ decision decision_of(const chronicle& of, const item_state& it, const vote_round
     told.check = round.check;
     told.ballots = shown.ballots;
     told.by_channel = round.by_channel();
-    told.voters = of.state().could_vote(it, round).all;
+    told.voters = it.plan.entitled.eligible.value_or(of.state().could_vote(it, round).all);  // even if more voted
     told.refused = refused_in(of, it.plan, round);
     told.result = json::parse(shown.result);
     told.decided = verdict_on(it.plan, round, counted);

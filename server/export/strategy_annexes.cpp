@@ -4,6 +4,7 @@
 #include "server/export/html/report_parts.hpp"
 #include "server/export/sheet_text.hpp"
 #include "server/export/strategy_parts.hpp"
+#include "server/export/vote_notes.hpp"
 #include "server/export/words.hpp"
 
 namespace sawt::exporting {
@@ -87,10 +88,13 @@ strategy_table votes_table(const voice& in, const minutes& told, bool is_summary
         table.heads.emplace_back(in(head));
     for (const decision& one : told.decisions) {
         if (!one.speaks || !is_listed(told, one.plan) || (is_summary && !told.summarises(one))) continue;
+        std::vector<std::string> notes = brief_cautions(in, told, one);
+        notes.insert(notes.begin(), one.is_void() ? "" : void_text(in, one));
+        std::erase(notes, "");
         table.rows.push_back(
             {{in.number(one.number), ""}, {in.text(one.plan.title), std::string(method_name(in, one.plan.method))},
-                {came_to(in, one), one.is_void() ? "" : void_text(in, one)},
-                {ballots_text(in, one), channels_text(in, one.by_channel)}, {one.check, ""}});
+                {came_to(in, one), joined(notes, "\n")}, {ballots_text(in, one), channels_text(in, one.by_channel)},
+                {one.check, ""}});
     }
     return table;
 }

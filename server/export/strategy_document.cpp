@@ -7,6 +7,7 @@
 #include "server/export/sheet_text.hpp"
 #include "server/export/strategy_parts.hpp"
 #include "server/export/swot_analysis.hpp"
+#include "server/export/vote_notes.hpp"
 #include "server/export/words.hpp"
 
 #include <algorithm>
@@ -92,12 +93,15 @@ strategy_part result_part(
     return part;
 }
 
-// A strategy has no polls, and the votes that led to its projects are in the plan itself. A runoff is told with the
-// vote whose tie it settled.
-bool has_own_section(const decision& of, const strategy_plan& plan) {
+// A strategy has no polls, and the votes that led to its projects are in the plan itself, unless there is a budget: the
+// plan then shows what that funded. A runoff is told with the vote whose tie it settled.
+bool has_own_section(const minutes& told, const decision& of, const strategy_plan& plan) {
     if (!has_final_result(of) || !of.has_result() || of.plan.runoff_of) return false;
     if (plan.objectives.empty()) return true;
-    return decides(of.plan) && (counted_projects(plan).empty() || !has_carried_options(of.plan));
+    const bool has_budget = std::ranges::any_of(told.decisions, [](const decision& one) {
+        return has_final_result(one) && is_budget(one.plan) && has_carried_options(one.plan);
+    });
+    return decides(of.plan) && (has_budget || counted_projects(plan).empty() || !has_carried_options(of.plan));
 }
 
 // Whoever signs needs to know that the vote had another result first. "" if it had none.
@@ -116,12 +120,12 @@ document_parts results_chapter(const voice& in, const minutes& told, const strat
     const decision* priorities = told.of(plan.item, plan.round);
     const std::vector<history_line> history = history_of(in, told);
     const auto section = [&](const decision& of, std::string title, std::string lead) {
-        strategy_part part =
-            result_part(in, told, of, std::move(title), {std::move(lead), earlier_results(in, history, of)});
+        strategy_part part = result_part(
+            in, told, of, std::move(title), {std::move(lead), motion_note(in, of), earlier_results(in, history, of)});
         for (const history_line& line : history)
             if (line.vote == &of && line.kind == "runoff" && !of.decided.runoffs.empty())
                 part.paragraphs.push_back(line.text);
-        for (const amendment& edit : of.amended) part.paragraphs.push_back(amendment_text(in, edit));
+        std::ranges::move(vote_cautions(in, told, of), std::back_inserter(part.paragraphs));
         return part;
     };
     if (priorities != nullptr) {
@@ -135,7 +139,7 @@ document_parts results_chapter(const voice& in, const minutes& told, const strat
             std::pair{vote_purpose::selection, words::decided}, std::pair{vote_purpose::poll, words::document_polls}}) {
         document_parts votes;
         for (const decision& one : told.decisions)
-            if (&one != priorities && purpose_of(one.plan) == purpose && has_own_section(one, plan))
+            if (&one != priorities && purpose_of(one.plan) == purpose && has_own_section(told, one, plan))
                 votes.push_back(subsection(plan.objectives.empty()
                         ? section(one, isolated(in.text(one.plan.title)), "")
                         : section(one, in(words::document_decision, in.number(++decisions)), question_text(in, one))));

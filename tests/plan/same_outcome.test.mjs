@@ -1,11 +1,15 @@
 // The report, the Word file and the slides say what a figure counts, and what was annulled or left out.
 
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
 
 import { verify } from '../../web/recount/verify.js';
+import { runAsync, scratchFolder } from '../support/program.mjs';
 import { slideTextsOf, textOf, wordOf } from './documents.mjs';
 import { StrategyDay } from './strategy_day.mjs';
+import { unzipped } from './word_file.mjs';
 
 const optionsOf = (ids) => [...ids].map((id) => ({ id, text: `Option ${id}` }));
 const vote = (method, more) => ({ id: 'v', kind: 'vote', title: 'Sample', method, options: optionsOf('abc'), ...more });
@@ -20,6 +24,15 @@ async function documentsOf(day) {
     word: (await wordOf(day)).map(({ text }) => text).join('\n'),
     slides: textOf((await slideTextsOf(day)).flatMap(({ texts, rows }) => [...texts, ...rows.flat()]).join('\n')),
   };
+}
+
+const workbookOf = async (day) => [...unzipped(await day.file('log.xlsx?lang=en')).values()].join();
+
+/** What `sawt verify` prints. */
+async function recountOf(day) {
+  const file = join(scratchFolder().path, 'log.jsonl');
+  writeFileSync(file, await day.file('log.jsonl'));
+  return (await runAsync(['verify', file])).stdout;
 }
 
 async function allSay(day, pattern) {
@@ -37,6 +50,7 @@ test('weighted totals are called weighted', async (t) => {
   await day.holds('priorities', approvals('a', 'ab', 'b', 'c', 'a'));
   await allSay(day, /Approved\. 6 in favour, 3 against \(weighted by group\)/u);
   await allSay(day, /78% of the votes \(weighted by group\)/u);
+  assert.match(await recountOf(day), /The totals are weighted by group/u);
 });
 
 test('raised hands are named beside the ballots', async (t) => {
@@ -48,6 +62,7 @@ test('raised hands are named beside the ballots', async (t) => {
   await Promise.all(day.hall.map((voter) => voter.settled()));
   await day.desk.act('close', { item: 'v' });
   await allSay(day, /2 phones · 9 raised hands/u);
+  assert.match(await recountOf(day), /The ballots include 9 raised hands/u);
 });
 
 test('the place of an annulled priority is vacant, not tied, and the reason is given', async (t) => {
@@ -74,6 +89,14 @@ test('an annulled round is in the Word file, and a replaced one is marked in the
   assert.match(word, /Closed too early”\. Until then, the vote had adopted “Option a”/u);
   assert.doesNotMatch(word, /nothing had been adopted/u);
   assert.match(report, /Round 2 of 3 \(not the official result\)/u);
+  const workbook = await workbookOf(day);
+  assert.match(workbook, /Round 2 of 3 \(not the official result\)/u);
+  assert.match(workbook, /Option b[^<]* \(not the official result\)/u);
+  assert.doesNotMatch(workbook, /(Round 3 of 3|Option c[^<]*) \(not the official result\)/u);
+  const [, first, second, third] = (await recountOf(day)).split(/, round \d/u);
+  assert.match(first, /This round was annulled: Closed too early/u);
+  assert.match(second, /not the official result; round 3 is/u);
+  assert.doesNotMatch(third, /official|annulled/u);
 });
 
 test('an annulled project is not called funded, and the others are numbered without it', async (t) => {
@@ -128,4 +151,91 @@ test('with voting cards, the report does not say that devices are counted', asyn
       (await documentsOf(await open(t, [motion], { groups, settings: { admission } }, []))).report;
   assert.match(await reportWith('open'), /counted per device/u);
   assert.match(await reportWith('cards'), /cannot be deduced\. Each voting card has one vote\./u);
+});
+
+test('a budget decides which projects are selected, at the costs that were voted on', async (t) => {
+  const day = await open(t, [vote('approval', { params: { seats: 2 } })]);
+  await day.holds('v', approvals('ab', 'ab', 'a'));
+  const from = (item, id) => [{ item, round: 1, options: [id] }],
+    tables = [{ id: '1', text: 'Option a', from: from('v', 'a') }];
+  await day.add(vote('sheets', { id: 'tables', options: tables, params: { costs: [1000], money: 'EUR' } }), 'v');
+  const sheets = [{ what: 'Market' }, { what: 'Festival', cost: 'a' }, { what: 'Platform', cost: '900' }];
+  await day.holds('tables', [{ table: '1', after: 0, sheets }]);
+  const options = sheets.map(({ what }, at) => ({ id: 'abc'[at], text: what, from: from('tables', `1-${at + 1}`) }));
+  await day.add(vote('approval', { id: 'first', title: 'First', options }), 'tables');
+  await day.holds('first', approvals('c', 'c', 'cb'));
+  const params = { budget: 1000, money: 'EUR', costs: { a: 150, b: 700, c: 900 } };
+  await day.add(vote('pb_greedy', { id: 'grant', title: 'Grant', options, params }), 'first');
+  await day.holds('grant', approvals('ab', 'ab', 'b', 'c'));
+  const { plan } = JSON.parse(await day.file('revealed'));
+  assert.deepEqual(
+    plan.objectives[0].projects.map(({ what, chosen, votes, cost }) => [what, chosen, votes, cost.upto]),
+    [
+      ['Festival', true, 3, 700],
+      ['Market', true, 2, 150],
+      ['Platform', undefined, 1, 900],
+    ],
+  );
+  await allSay(day, /selected projects: 850\sEUR/u);
+  const { word } = await documentsOf(day);
+  for (const title of ['First', 'Grant']) assert.ok(word.includes(`Question put to participants: “${title}”`), title);
+  assert.doesNotMatch(word, /has no cost estimate/u);
+});
+
+test('a motion keeps its note, and a later change of its wording is marked', async (t) => {
+  const day = await open(t, [{ ...motion, note: 'If an auditor is appointed' }]);
+  await day.holds('v', choices('aab'));
+  await allSay(day, /If an auditor is appointed/u);
+  assert.doesNotMatch((await documentsOf(day)).word, /edited after/iu);
+  await day.desk.act('amend', { item: 'v', text: 'Another sample' });
+  await allSay(day, /The wording was edited after people had voted/u);
+  assert.match(await workbookOf(day), /“Sample” became “Another sample”/u);
+  assert.match(await recountOf(day), /Edited after 3 ballots: "Sample" became "Another sample"/u);
+});
+
+test('a translation that was corrected after the vote is marked', async (t) => {
+  const day = await open(t, [{ ...motion, title: { ar: 'رسم 600', en: 'A fee of 60' } }], { languages: ['ar', 'en'] });
+  await day.holds('v', choices('aab'));
+  await day.desk.act('amend', { item: 'v', text: { ar: 'رسم 600', en: 'A fee of 600' } });
+  await allSay(day, /A translation was corrected after people had voted/u);
+  assert.match((await documentsOf(day)).word, /“A fee of 60” is now “A fee of 600”/u);
+});
+
+test('more ballots than eligible voters are not shown as a full turnout', async (t) => {
+  const day = await open(t, [{ ...motion, params: { eligible: 2 } }]);
+  await day.holds('v', choices('aab'));
+  await allSay(day, /There are more ballots \(3\) than eligible voters \(2\)/u);
+  await allSay(day, /3 of 2/u);
+  assert.match(await recountOf(day), /more ballots than the 2 eligible voters/u);
+});
+
+test('a card that was revoked under a quorum is mentioned', async (t) => {
+  const day = await open(t, [{ ...motion, params: { quorum: '1/2' } }], { settings: { admission: 'cards' } }, []);
+  await day.desk.act('cards', { count: 3 });
+  for (const command of ['open', 'close']) await day.desk.act(command, { item: 'v' });
+  assert.doesNotMatch((await documentsOf(day)).report, /issued or revoked/u);
+  await day.desk.act('open', { item: 'v' });
+  await day.desk.act('revoke', { card: 3 });
+  await day.desk.act('close', { item: 'v' });
+  await allSay(day, /Voting cards were issued or revoked while this vote was open/u);
+});
+
+test('a tied motion is not called undecided', async (t) => {
+  const day = await open(t, [motion]);
+  await day.holds('v', choices('ab'));
+  const workbook = await workbookOf(day);
+  assert.match(workbook, /Rejected/u);
+  assert.doesNotMatch(workbook, /still need to decide/u);
+});
+
+test('with equal weights, as many options come first as there are places, or the tie is named', async (t) => {
+  const groups = ['large', 'small'].map((id) => ({ id, name: id })),
+    members = [...Array(10).fill('large'), ...Array(5).fill('small')];
+  const reportOf = async (...ballots) => {
+    const day = await open(t, [vote('approval', { params: { seats: 2 } })], { groups }, members);
+    await day.holds('v', approvals(...ballots.flatMap((ids) => Array(5).fill(ids))));
+    return (await documentsOf(day)).report;
+  };
+  assert.match(await reportOf('ab', 'a', 'ac'), /these would come first: “?Option a”? and “?Option c”?\./u);
+  assert.match(await reportOf('ab', 'ab', 'ac'), /these would come first, with a tie for the last place/u);
 });

@@ -28,7 +28,7 @@ export function createRoundCard(i18n, files, chart) {
   const title = el('bdi'),
     status = el('span', { class: 'chip' }),
     number = el('span', { class: 'chip' }),
-    stands = el('span', { class: 'chip' }, i18n.t('stands')),
+    stands = el('span', { class: 'chip', 'data-part': 'official' }),
     seen = el('span', { class: 'chip' }),
     secrecy = el('span', { class: 'chip chip-secrecy' }),
     rule = el('p', { class: 'soft small' });
@@ -91,7 +91,9 @@ export function createRoundCard(i18n, files, chart) {
     const sealed = isSealed({ ...item, status: state_of });
     setText(number, i18n.t('round', { n: round }));
     setShown(number, (item.rounds ?? []).length > 1);
-    setShown(stands, (item.rounds ?? []).length > 1 && item.stands === round);
+    const is_official = item.stands === round;
+    setText(stands, i18n.t(is_official ? 'stands' : 'not_official'));
+    setShown(stands, (item.rounds ?? []).length > 1 && (is_official || (state_of === 'closed' && cast > 0)));
     setText(seen, i18n.t(item.revealed ? 'seen' : 'unseen'));
     setShown(seen, !group_work && round === item.round && state_of !== 'waiting');
     setText(rule, ruleParts(i18n, item).join(' · '));

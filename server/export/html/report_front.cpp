@@ -2,6 +2,7 @@
 #include "server/export/html.hpp"
 #include "server/export/html/report_parts.hpp"
 #include "server/export/sheet_text.hpp"
+#include "server/export/vote_notes.hpp"
 #include "server/export/words.hpp"
 
 namespace sawt::exporting {
@@ -43,9 +44,11 @@ std::string card_counts(const voice& in, const minutes& told) {
 }
 
 // One line of the page: what a vote came to, with the numbers that prove it.
-std::string line(const voice& in, const decision& of, const std::string& outcome) {
+std::string line(const voice& in, const minutes& told, const decision& of, const std::string& outcome) {
+    std::string cautions;
+    for (const std::string& text : brief_cautions(in, told, of)) cautions += "<br><small>" + prose(text) + "</small>";
     return "<tr data-vote=\"" + escaped(of.plan.id) + "\"><td class=\"num\">" + in.number(of.number) + "</td><td>" +
-        bdi(in.text(of.plan.title)) + "</td><th scope=\"row\">" + outcome + "</th><td class=\"ballots\">" +
+        bdi(in.text(of.plan.title)) + cautions + "</td><th scope=\"row\">" + outcome + "</th><td class=\"ballots\">" +
         turnout_text(in, of) + "</td><td>" + (of.check.empty() ? "–" : left_to_right(of.check)) + "</td></tr>";
 }
 
@@ -81,17 +84,17 @@ std::string outcomes(const voice& in, const minutes& told) {
     for (const decision& one : told.decisions) {
         if (!one.speaks || !told.summarises(one)) continue;
         if (!one.sheet.says.empty() && one.sheet.says.front().key.starts_with("motion_")) {
-            resolutions += line(in, one, prose(verdict_text(in, one)));
+            resolutions += line(in, told, one, prose(verdict_text(in, one)));
             continue;
         }
         const bool is_opinion = one.status == item_status::closed && one.decided.is == verdict::kind::opinion;
         if (is_opinion) {
-            opinions += line(in, one, prose(foremost(in, one)));
+            opinions += line(in, told, one, prose(foremost(in, one)));
             continue;
         }
         if (one.status == item_status::closed && !one.decided.options.empty())
-            adopted += line(in, one, verdict_part(in, one, true));
-        if (const std::string missing = what_is_open(in, one); !missing.empty()) open += line(in, one, missing);
+            adopted += line(in, told, one, verdict_part(in, one, true));
+        if (const std::string missing = what_is_open(in, one); !missing.empty()) open += line(in, told, one, missing);
     }
     std::string html =
         "<table class=\"outcomes\"><thead><tr><th scope=\"col\">" + escaped(in(words::number_sign)) + "</th>";

@@ -5,6 +5,7 @@
 #include "server/export/html.hpp"
 #include "server/export/html/report_parts.hpp"
 #include "server/export/sheet_text.hpp"
+#include "server/export/vote_notes.hpp"
 #include "server/export/words.hpp"
 
 #include <algorithm>
@@ -56,6 +57,9 @@ std::string facts(const voice& in, const minutes& told, const decision& of) {
 
 std::string notes(const voice& in, const minutes& told, const decision& of) {
     std::string html;
+    if (const std::string note = motion_note(in, of); !note.empty()) html += "<p>" + prose(note) + "</p>";
+    for (const std::string& text : electorate_cautions(in, told, of))
+        html += "<p class=\"warning\">" + prose(text) + "</p>";
     for (const void_note& note : void_notes(in, of))
         html += "<p class=\"void\" data-void=\"" + (note.option.empty() ? "round" : escaped(note.option)) + "\">" +
             prose(note.text) + "</p>";

@@ -12,6 +12,7 @@
 #include "server/export/strategy_parts.hpp"
 #include "server/export/swot_analysis.hpp"
 #include "server/export/text_length.hpp"
+#include "server/export/vote_notes.hpp"
 #include "server/export/words.hpp"
 
 #include <fmt/format.h>
@@ -70,18 +71,21 @@ public:
     }
 
     // With a heading, the vote's question moves to the note.
-    void add_vote(const decision& of, std::optional<word> heading) {
+    void add_vote(const minutes& told, const decision& of, std::optional<word> heading) {
         const std::string title = heading ? std::string(in_(*heading)) : in_.text(of.plan.title);
         const std::string facts =
             (heading ? quoted_name(in_, shortened(in_.text(of.plan.title), question_length_max)) + " · " : "") +
             result_facts(in_, of);
         const std::vector<result_chart> charts = result_charts(in_, of, accent_, rows_on_slide(of));
-        if (charts.empty()) return add(texts(title, {outcome_text(in_, of)}, facts), content_links());
-        std::vector<std::string> remarks = chart_remarks(in_, of);
+        std::vector<std::string> remarks = charts.empty() ? std::vector<std::string>{} : chart_remarks(in_, of);
         for (void_note& note : void_notes(in_, of)) remarks.push_back(std::move(note.text));
+        if (const std::string note = motion_note(in_, of); !note.empty())
+            remarks.push_back(shortened(note, question_length_max));
+        std::ranges::move(brief_cautions(in_, told, of), std::back_inserter(remarks));
         std::string sentences;
         for (const std::string& remark : remarks)
             sentences.append(sentences.empty() ? "" : sentences.ends_with('.') ? " " : ". ").append(remark);
+        if (charts.empty()) return add(texts(title, {outcome_text(in_, of), sentences}, facts), content_links());
         const std::vector lead{headline_text(in_, of), sentences};
         const result_chart& first = charts.front();
         ooxml::chart_style style = chart_style(16);
@@ -292,7 +296,8 @@ std::optional<word> strategy_heading(const decision& of, const minutes& told) {
         const decision* source = one.from.empty() ? nullptr : told.of(one.from.front().item);
         return source != nullptr && is_by_tables(source->plan);
     };
-    if (decides(of.plan) && std::ranges::any_of(of.plan.options, is_project)) return words::document_selection;
+    if (decides(of.plan) && std::ranges::any_of(of.plan.options, is_project))
+        return is_budget(of.plan) ? words::document_budget : words::document_selection;
     return std::nullopt;
 }
 
@@ -311,7 +316,7 @@ ooxml::package results_presentation(const voice& in, const minutes& told) {
     for (const decision& one : told.decisions) {
         const bool is_left_out =
             collects_swot(one.plan) || is_unrelated_poll(told, one.plan) || (is_strategy && one.plan.runoff_of);
-        if (has_final_result(one) && !is_left_out) slides.add_vote(one, strategy_heading(one, told));
+        if (has_final_result(one) && !is_left_out) slides.add_vote(told, one, strategy_heading(one, told));
     }
     slides.add_table(adopted_priorities(in, plan));
     strategy_part projects = chosen_projects(in, plan);

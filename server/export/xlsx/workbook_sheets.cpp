@@ -7,6 +7,7 @@
 #include "server/export/sheet_text.hpp"
 #include "server/export/strategy.hpp"
 #include "server/export/text_length.hpp"
+#include "server/export/vote_notes.hpp"
 #include "server/export/words.hpp"
 #include "server/export/xlsx/workbook_inside.hpp"
 
@@ -79,7 +80,7 @@ void workbook::inside::write_decisions() {
         const auto when = [&](const std::optional<step>& did) { moment(on, row, column++, did ? did->at : 0); };
         count(one.number);
         say(in.text(one.plan.title), one.is_void() ? struck : wrapped);
-        say(outcome_text(in, one), one.stands ? wrapped_strong : wrapped);
+        say(marked_if_unofficial(in, one, outcome_text(in, one)), one.stands ? wrapped_strong : wrapped);
         count(one.ballots);
         count(one.voters);
         if (one.voters > 0) share(on, row, column, rational(one.ballots, one.voters));
@@ -181,9 +182,13 @@ void workbook::inside::write_results() {
         const std::string round = one.rounds > 1
             ? " · " + in(words::round, in.number(std::uint64_t{one.round}), in.number(std::uint64_t{one.rounds}))
             : "";
-        text(on, row++, 0, in.number(one.number) + ". " + in.text(one.plan.title) + round,
+        text(on, row++, 0,
+            marked_if_unofficial(in, one, in.number(one.number) + ". " + in.text(one.plan.title) + round),
             one.is_void() ? struck_title : title);
         for (const void_note& note : void_notes(in, one)) text(on, row++, 0, without_isolates(note.text), strong);
+        if (const std::string note = motion_note(in, one); !note.empty()) text(on, row++, 0, without_isolates(note));
+        for (const std::string& caution : vote_cautions(in, told, one))
+            text(on, row++, 0, without_isolates(caution), strong);
         text(on, row++, 0, method_name(in, one.plan.method));
         if (const std::string outcome = outcome_text(in, one); !outcome.empty())
             text(on, row++, 0, without_isolates(outcome), strong);
