@@ -158,6 +158,23 @@ inEachEngine('entered text', (place) => {
       [...document.querySelectorAll('.slip[data-stamp="draft"] .slip-name')].map(({ textContent }) => textContent),
     );
     assert.deepEqual(unsent, [text]);
+    await desk.act('open', { item: 'ideas' });
+    await phone.page.reload();
+    await phone.seesState('counted');
+    await phone.presses('change');
+    assert.deepEqual(await fields(phone), ['A short idea', text]);
+  });
+
+  test('that a new round interrupted can still be copied', async (t) => {
+    const { desk, phone } = await phoneAt(place, t, 'ideas');
+    await phone.page.raw.fill('[data-word="0"]', 'An unfinished idea');
+    for (const command of ['close', 'round', 'open']) await desk.act(command, { item: 'ideas' });
+    await phone.sees(
+      'the text is above the new form',
+      () =>
+        document.querySelector('[data-view="vote"]') &&
+        document.querySelector('.missed-text')?.textContent === 'An unfinished idea',
+    );
   });
 
   test('that missed the close is named after the next ballot, and among the receipts', async (t) => {
@@ -238,6 +255,15 @@ inEachEngine('a choice', (place) => {
     );
     await phone.opensReceipts();
     await until('the receipt says so too', () => isShown(phone, '[data-part="lost-change"]'));
+  });
+
+  test('is still shown after an empty later round and a reload', async (t) => {
+    const { desk, phone } = await phoneAt(place, t, 'choice');
+    await phone.votes({ choice: 'lab' });
+    for (const command of ['close', 'round', 'open', 'close', 'hide']) await desk.act(command, { item: 'choice' });
+    await phone.page.reload();
+    await phone.seesView('closed');
+    await phone.seesState('counted');
   });
 
   test('of several pages can be submitted by the main button when time is nearly up', async (t) => {

@@ -142,7 +142,9 @@ export function createVoting(storage, outbox, kindOf) {
       const key = keyOf(item, item.round),
         abstained = ballot && Object.keys(ballot).length === 0;
       reopened.set(key, false);
-      keep(DRAFTS, key, fitting(item, abstained ? storage.get(SET_ASIDE)?.[key] : ballot));
+      // A text that was sent shortened is edited in full.
+      if (abstained || !same(finished(item, draftOf(item)), ballot))
+        keep(DRAFTS, key, fitting(item, abstained ? storage.get(SET_ASIDE)?.[key] : ballot));
     },
     /** Leaves what was sent as it is. @param {Item} item */
     leave(item) {

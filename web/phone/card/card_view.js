@@ -122,8 +122,10 @@ export function createCardView(context, { scanned, claim, watch }, entered) {
       setAttr(field, 'readonly', isChecking());
       // The next digits replace a refused code, or a typist would add to it.
       if (tablet && text && problem.hidden) field.select();
+      const is_new = !!text && problem.hidden;
       setText(problem, text);
       setShown(problem, text !== '');
+      if (is_new) requestAnimationFrame(() => problem.scrollIntoView({ block: 'center' }));
       setAttr(problem, 'data-problem', text && (own_problem === null ? session.card_problem : 'length'));
       setText(button, i18n.t(isChecking() ? 'card_checking' : 'card_use'));
       setAttr(button, 'aria-disabled', isChecking() ? 'true' : null);

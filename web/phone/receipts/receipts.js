@@ -330,11 +330,13 @@ export function createReceipts({ i18n, late, say, refresh }, session) {
       keyed(
         missed,
         missedVotes(),
-        ({ item }) => item.id,
-        ({ item }) => el('p', { class: 'notice', 'data-no-receipt': item.id }, el('bdi'), el('br'), el('strong')),
+        ({ item }) => `${item.id}/${item.round}`,
+        ({ item }) =>
+          el('p', { class: 'notice', 'data-no-receipt': item.id }, el('bdi'), el('span'), el('br'), el('strong')),
         (node, { item }) => {
           setWords(node.children[0], i18n.pick(item.title));
-          setText(node.children[2], i18n.t('proof_not_submitted'));
+          setText(node.children[1], state.items[item.id].round > 1 ? ` · ${i18n.t('round', { n: item.round })}` : '');
+          setText(node.children[3], i18n.t('proof_not_submitted'));
         },
       );
       setShown(missed, missed.children.length > 0);

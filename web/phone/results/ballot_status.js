@@ -15,16 +15,42 @@ import { keyOf } from '../drafts.js';
 export function standingIn(voting, state, item, round) {
   const newest = state.mine[item.id],
     key = keyOf(item, round),
-    receipt = newest?.round > round && voting.receipts()[key];
+    receipt = newest?.round !== round && voting.receipts()[key];
   if (!receipt) return voting.standing(item, round, newest);
   const { id = '', entry, code } = receipt;
   return voting.standing(item, round, { round, id, entry, code, ballot: voting.sent()[key] ?? {} });
 }
 
-/** @param {State} state @param {Voting} voting @returns {{item: Item, changed: boolean, draft: import('../../shared/wire.js').Ballot}[]} `changed`: an earlier vote counts */
+/**
+ * The closed rounds in which something was entered that the server does not have. Each `item` has that round's number.
+ * @param {State} state @param {Voting} voting
+ * @returns {{item: Item, changed: boolean, texts: string[]}[]} `changed`: an earlier vote counts
+ */
 export const missedOf = (state, voting) =>
   itemsInOrder(state)
-    .filter(({ kind, status }) => kind === 'vote' && status === 'closed')
-    .map((item) => ({ item, standing: voting.standing(item, item.round, state.mine[item.id]) }))
+    .filter(({ kind }) => kind === 'vote')
+    .flatMap((item) =>
+      Array.from({ length: item.round - Number(item.status !== 'closed') }, (_, at) => ({ ...item, round: at + 1 })),
+    )
+    .map((item) => ({ item, standing: standingIn(voting, state, item, item.round) }))
     .filter(({ standing }) => standing.touched && !standing.pending)
-    .map(({ item, standing: { mine, draft } }) => ({ item, changed: mine !== null, draft }));
+    .map(({ item, standing }) => ({ item, changed: standing.mine !== null, texts: unsentTexts(standing) }));
+
+/** @param {import('../../shared/wire.js').Ballot} ballot */
+const textsIn = ({ words = [], sheets = [] }) =>
+  [
+    ...words,
+    ...sheets.flatMap(({ cost = '', ...answers }) => [...Object.values(answers), /^\d/u.test(cost) ? cost : '']),
+  ]
+    .map((text) =>
+      String(text ?? '')
+        .replace(/\s+/gu, ' ')
+        .trim(),
+    )
+    .filter(Boolean);
+
+/** What was written and is not in the counted ballot. @param {import('../voting.js').Standing} standing */
+export function unsentTexts({ draft, mine }) {
+  const sent = textsIn(mine?.ballot ?? {});
+  return textsIn(draft).filter((text) => !sent.includes(text));
+}

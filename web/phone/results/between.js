@@ -10,15 +10,11 @@ import { missedOf } from './ballot_status.js';
 
 const TOLD = 'missed_told'; // by item and round: the item on whose screen the phone said so
 
-/** @param {import('../../shared/wire.js').Ballot} draft */
-const writtenIn = ({ words = [], sheets = [] }) =>
-  [...words, ...sheets.flatMap((sheet) => Object.values(sheet))].filter(Boolean).join('\n');
-
 /** At most one, so that they never pile up. @param {import('../session.js').Session} session @param {State} state @param {string} shown the item */
 function missedToTell({ voting, storage }, state, shown) {
   const told = storage.get(TOLD) ?? {},
     due = missedOf(state, voting).filter(
-      ({ item, draft }) => (told[keyOf(item, item.round)] ?? shown) === shown || writtenIn(draft),
+      ({ item, texts }) => (told[keyOf(item, item.round)] ?? shown) === shown || texts.length > 0,
     ),
     newest = due.filter(({ item }) => item.id !== shown).slice(-1);
   for (const { item } of [...newest, ...due.filter((one) => one.item.id === shown)])
@@ -34,22 +30,26 @@ function missedToTell({ voting, storage }, state, shown) {
 export function showBetween(place, { i18n, wordsFor, session, refresh, durable }, state, { quiet, shown, name }) {
   const { code, long_code, voting } = session,
     item = state.items[shown ?? ''],
-    // Above a ballot that is being filled in, a notice would move the buttons.
-    has_voted = name === 'vote' && !!item && voting.standing(item, item.round, state.mine[item.id]).name === 'counted',
-    all = quiet && !has_voted ? [] : missedToTell(session, state, shown ?? ''),
+    is_voting = name === 'vote' && !!item,
+    has_voted = is_voting && voting.standing(item, item.round, state.mine[item.id]).name === 'counted',
+    // Text from an earlier round can be copied into this one. Other notices wait: they would move a ballot's buttons.
+    earlier = is_voting ? missedOf(state, voting).filter((one) => one.item.id === shown && one.texts.length > 0) : [],
+    all = has_voted || !quiet ? missedToTell(session, state, shown ?? '') : earlier.slice(-1),
     notes = [!quiet && state.stage.plan && 'plan_read', !durable && !quiet && !shown && 'memory'].filter(Boolean),
     entries = /** @type {(typeof all[0]|string)[]} */ ([...all, ...notes]);
   setShown(place, entries.length > 0);
+  setAttr(place, 'data-below', has_voted); // the receipt comes first
   keyed(
     place,
     entries,
-    (one) => (typeof one === 'string' ? ` ${one}` : one.item.id),
+    (one) => (typeof one === 'string' ? ` ${one}` : keyOf(one.item, one.item.round)),
     (one) =>
       typeof one !== 'string'
         ? el(
             'div',
             { class: 'card', 'data-missed': one.item.id },
             el('p', null, el('bdi', { class: 'missed-title' }), el('br'), el('span')),
+            el('strong'),
             el('p', { class: 'missed-text', dir: 'auto' }),
             el('button', {
               class: 'button',
@@ -68,12 +68,14 @@ export function showBetween(place, { i18n, wordsFor, session, refresh, durable }
         if (one !== 'memory') setAttr(node, 'href', `/plan/${code}?lang=${i18n.lang}${long_code}`);
         return setText(node, i18n.t(one));
       }
-      const [told, text, button] = node.children,
+      const [told, label, text, button] = node.children,
         { t } = wordsFor(one.item.id);
       setWords(told.children[0], i18n.pick(one.item.title));
       setText(told.children[2], t(one.changed ? 'closed_unsent_change' : 'missed'));
       // What somebody wrote can still be read and copied.
-      const written = writtenIn(one.draft);
+      const written = one.texts.join('\n');
+      setText(label, t('never_sent'));
+      setShown(label, one.changed && !!written);
       setText(text, written);
       setShown(text, !!written);
       setText(button, i18n.t('missed_ok'));

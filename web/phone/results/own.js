@@ -3,6 +3,7 @@
 
 import { el, setShown } from '../../shared/dom.js';
 import { createSlip } from '../slip.js';
+import { unsentTexts } from './ballot_status.js';
 
 /** @typedef {import('../voting.js').Standing} Standing */
 
@@ -14,14 +15,6 @@ export function createOwn({ i18n, kindOf }) {
       (item) => /** @type {import('../kinds.js').Kind} */ ({ ...kindOf(item), lines: () => lost_lines }),
     );
   let lost_lines = /** @type {ReturnType<import('../kinds.js').Kind['lines']>} */ ([]);
-
-  /** What was written and is not in the counted ballot. @param {import('../../shared/wire.js').Item} item @param {Standing} standing */
-  function unsentLines(item, { draft, mine }) {
-    const kind = kindOf(item);
-    if (!kind || !mine || !['texts', 'sheets'].includes(item.form?.ballot ?? '')) return [];
-    const sent = kind.lines(i18n, item, mine.ballot).map(({ text }) => text.text);
-    return kind.lines(i18n, item, draft).filter(({ text }) => !sent.includes(text.text));
-  }
 
   return {
     root: el('div', { class: 'later' }, lost.root, slip.root),
@@ -38,7 +31,10 @@ export function createOwn({ i18n, kindOf }) {
       setShown(slip.root, unsent || (name !== 'draft' && wanted(name)));
       slip.update(item, { ...standing, name }, standing.pending ? local - standing.pending.at : 0);
       const is_text = item.form?.ballot === 'texts';
-      lost_lines = stale || (name === 'counted' && is_text) ? unsentLines(item, standing) : [];
+      lost_lines =
+        stale || (name === 'counted' && is_text)
+          ? unsentTexts(standing).map((text, at) => ({ id: `unsent-${at}`, text: { text, lang: '', dir: 'auto' } }))
+          : [];
       setShown(lost.root, lost_lines.length > 0);
       if (lost_lines.length > 0) lost.update(item, { ...standing, name: 'draft' }, 0);
       return { name, unsent, notice: stale ? 'closed_unsent_change' : lost_lines.length > 0 ? 'closed_shortened' : '' };
